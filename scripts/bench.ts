@@ -5,14 +5,14 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { findProgram } from '../lib/checks/probe/programs/command.ts'
 import { stayOffline } from '../test/support/offline.ts'
-import { commandsOf, type Plan, planBench } from './bench/commands.ts'
+import { type BenchPlan, commandsOf, planBench } from './bench/commands.ts'
 import { benchConnections } from './bench/connections.ts'
 import { measureFootprint } from './bench/footprint/measure.ts'
 import { type Footprints, renderFootprint } from './bench/footprint/report.ts'
 import { allVariants, manyClusters, type Variant } from './bench/footprint/variants.ts'
 import { measureLarge } from './bench/large.ts'
-import { type Command, launch } from './bench/launch.ts'
-import { measureUnderNagios, type Served, services } from './bench/nagios.ts'
+import { type BenchCommand, launch } from './bench/launch.ts'
+import { measureUnderNagios, type ServeMeasurement, services } from './bench/nagios.ts'
 import {
   type Costs,
   cpuTargets,
@@ -163,8 +163,8 @@ async function bench(rounds: number): Promise<string> {
 async function benchSingle(rounds: number): Promise<string> {
   const { ports, stop } = await startServers()
   try {
-    const plan: Plan = selectTargets(planBench(ports))
-    const checks: Command[] = plan.checks.flatMap(({ ours, peers }) => [ours, ...peers])
+    const plan: BenchPlan = selectTargets(planBench(ports))
+    const checks: BenchCommand[] = plan.checks.flatMap(({ ours, peers }) => [ours, ...peers])
     const costs: Costs = await launch([plan.floor, ...checks], rounds)
     return `${[...renderBeside(plan, costs), '', ...renderTargets(plan, costs)].join('\n')}\n`
   } finally {
@@ -175,7 +175,7 @@ async function benchSingle(rounds: number): Promise<string> {
 async function benchShort(rounds: number): Promise<string> {
   const { ports, stop } = await startServers()
   try {
-    const plan: Plan = selectTargets(planBench(ports))
+    const plan: BenchPlan = selectTargets(planBench(ports))
     const costs: Costs = await launch([plan.floor, ...plan.checks.map(({ ours }) => ours)], rounds)
     const served = findProgram('nagios4') === undefined ? [] : await measureUnderNagios(plan.checks, true)
     return `${renderTargets(plan, costs, served).join('\n')}\n`
@@ -184,7 +184,7 @@ async function benchShort(rounds: number): Promise<string> {
   }
 }
 
-function selectTargets(plan: Plan): Plan {
+function selectTargets(plan: BenchPlan): BenchPlan {
   return { ...plan, starts: [], checks: plan.checks.filter(({ ours }) => ours.title in cpuTargets) }
 }
 
@@ -197,9 +197,9 @@ async function startServers(): Promise<{ ports: Ports; stop(): void }> {
 }
 
 function renderPage(
-  plan: Plan,
+  plan: BenchPlan,
   costs: Costs,
-  served: readonly Served[],
+  served: readonly ServeMeasurement[],
   scales: readonly Scale[],
   rounds: number,
   machine: string,

@@ -12,15 +12,15 @@ import {
   bundleAgent,
   bundleCheck,
   bundleForward,
-  bundleKeeper,
   bundleLazyParts,
   bundleProgram,
   bundleQuick,
   bundleSeaMain,
+  bundleSupervisor,
   quickScripts,
   root,
 } from './build/bundle.ts'
-import type { Range } from './build/compile-ranges.ts'
+import type { SourceRange } from './build/compile-ranges.ts'
 import { emptyDictionaries } from './build/empty-dictionaries.ts'
 import { findScript } from './build/find-script.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
@@ -34,7 +34,7 @@ import {
   seedPkgHome,
 } from './build/node-runtime.ts'
 import { isCurrent, makeWorkDirectory, program, publish, writeStamp } from './build/output.ts'
-import type { PackOrder } from './build/pack.ts'
+import type { PackOptions } from './build/pack.ts'
 import { hashSources } from './build/sources.ts'
 import { listCaches } from './build/warm-calls.ts'
 import { readOptions } from './options.ts'
@@ -62,7 +62,7 @@ interface Parts {
   /** The program, each check, and the parts that are loaded on demand, by name. */
   readonly scripts: ReadonlyMap<string, string>
   /** The code caches of a script contain all functions in these parts of it. */
-  readonly ranges: Readonly<Record<string, readonly Range[]>>
+  readonly ranges: Readonly<Record<string, readonly SourceRange[]>>
   readonly seaMain: string
 }
 
@@ -122,7 +122,7 @@ async function bundleParts(names: readonly string[]): Promise<Parts> {
   scripts.set('agent', agent.text)
   const forward: string = await bundleForward()
   scripts.set('ssh-command', forward)
-  scripts.set('keeper', await bundleKeeper())
+  scripts.set('keeper', await bundleSupervisor())
   for (const [name, allowed] of Object.entries(quickScripts))
     scripts.set(name, await bundleQuick(name, allowed))
   const ranges: Parts['ranges'] = { agent: agent.ranges, 'ssh-command': [[0, forward.length]] }
@@ -174,7 +174,7 @@ async function pack(
   try {
     for (const name of options.separate ? [program, ...names] : [program]) {
       const only = name === program ? {} : { [`only:${name}`]: main }
-      const order: PackOrder = {
+      const order: PackOptions = {
         main,
         output: join(work, 'packed'),
         arch: options.arch,

@@ -5,13 +5,13 @@ import { join } from 'node:path'
 import { root } from './build/bundle.ts'
 import { readOptions } from './options.ts'
 import { readFirstSection } from './release/changelog.ts'
-import { findObstacles } from './release/obstacles.ts'
+import { findReleaseBlockers } from './release/obstacles.ts'
 
 readOptions('npm run release', {})
 process.exitCode = main()
 
 function main(): number {
-  const obstacles = findObstacles(root)
+  const obstacles = findReleaseBlockers(root)
   if (obstacles.length > 0) {
     process.stderr.write(
       `release: this commit is not ready\n${obstacles.map(each => `  ${each}\n`).join('')}`,

@@ -18,7 +18,7 @@ import {
 } from './predict/reload/readiness.ts'
 import { listServerCalls } from './predict/reload/server-calls.ts'
 import { runInTurns } from './probe/concurrency.ts'
-import { type Director, listVirtualServices } from './site/file/directors.ts'
+import { type ConfiguredDirector, listVirtualServices } from './site/file/directors.ts'
 import { emptySite, type Site } from './site/file/site.ts'
 import { listStates } from './site/file/site-options.ts'
 import { listRealServers, type RealServerHost } from './site/plan/hosts.ts'
@@ -74,7 +74,7 @@ export async function askNewServers(
  */
 function indexHosts({ next, source }: PendingReload, cluster: Cluster, site: Site): Map<string, NamedHost> {
   const { name, addresses } = source
-  const directors: Director[] = [{ given: {}, name, address: name, addresses, model: next.model }]
+  const directors: ConfiguredDirector[] = [{ given: {}, name, address: name, addresses, model: next.model }]
   const known = new Map<string, NamedHost>(
     [...cluster.realServers, ...cluster.directors].flatMap(host =>
       [host.name, ...host.addresses].map(key => [key, host] as const),

@@ -11,7 +11,7 @@ import { listStops } from './model/settings/stops.ts'
 import { clusterFiles } from './probe/stored-files.ts'
 import { readStored } from './wire/fields.ts'
 import { updateName } from './wire/settings/names.ts'
-import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
+import { packChanges, type SettingChange, Unpacker } from './wire/settings/pack.ts'
 import {
   type HostSettingsHistory,
   hostPastSchema,
@@ -97,10 +97,10 @@ function updateSettingsJournal(
     { host, sections: old },
     { host, sections: present },
   )
-  const readEarlier = (): readonly Change[] | undefined =>
+  const readEarlier = (): readonly SettingChange[] | undefined =>
     known?.journal === undefined ? [] : new Unpacker().readChanges(known.journal)
   const stops = listStops(old, present, differences, () => readEarlier() ?? [])
-  const changes = [...differences, ...stops].map((each): Change => {
+  const changes = [...differences, ...stops].map((each): SettingChange => {
     const from: number = find(old, each.section)?.seen ?? until
     const loaded: number = (find(present, each.section)?.loaded ?? 0) - (findDirector(host)?.clock.ahead ?? 0)
     // A log only shows whole seconds.
@@ -129,9 +129,9 @@ function updateSettingsJournal(
   )
   if (changes.length === 0) return { host, since, later, journal: known?.journal, sections }
   const earlier = readEarlier()
-  const all: Change[] = [...(earlier ?? []), ...changes]
+  const all: SettingChange[] = [...(earlier ?? []), ...changes]
   const max: number = findDirector(host) ? clusterLimits.changesOfDirector : clusterLimits.changesOfServer
-  const kept: Change[] = all.slice(
+  const kept: SettingChange[] = all.slice(
     Math.max(
       all.length - max,
       all.findIndex(each => each.until > oldest),

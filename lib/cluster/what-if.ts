@@ -11,9 +11,9 @@ import { askAboutBoot } from './collect/boot.ts'
 import { readFiles } from './collect/files.ts'
 import { surveyWhole } from './collect/whole-cluster.ts'
 import { assumeHealthyHosts, type Cluster, hasConfiguration, makeCluster } from './model/cluster.ts'
-import type { Director, RealServer } from './model/parts.ts'
+import type { ClusterRealServer, Director } from './model/parts.ts'
 import { addDirectors } from './predict/assess.ts'
-import { type Failure, predictFailure, predictFailures } from './predict/failures.ts'
+import { type FailureEvent, predictFailure, predictFailures } from './predict/failures.ts'
 import { findSimulated } from './predict/moves.ts'
 import { hasKeepalived } from './predict/other-servers.ts'
 import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predict/planned-work.ts'
@@ -209,7 +209,7 @@ function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] 
  * Parses a value of --fail into a failure of a director, or a real server.
  * An IPv6 address and a tracker may both contain colons.
  */
-function readFailure(word: string, cluster: Cluster): Failure | RealServer {
+function readFailure(word: string, cluster: Cluster): FailureEvent | ClusterRealServer {
   const names = listNames(cluster)
   const cuts = [word.length, ...[...word.matchAll(/:/g)].map(({ index }) => index).toReversed()]
   const cut = cuts.find(at => names.has(word.slice(0, at))) ?? cuts[1] ?? word.length
@@ -229,7 +229,7 @@ function readFailure(word: string, cluster: Cluster): Failure | RealServer {
   throw new UserError(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
 }
 
-type AnyHost = Director | RealServer
+type AnyHost = Director | ClusterRealServer
 
 const isDirector = (host: AnyHost): host is Director => 'keepalived' in host
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { findProgram } from '../../lib/checks/probe/programs/command.ts'
 import { registry } from '../../lib/cluster/registry.ts'
-import type { Command } from './launch.ts'
+import type { BenchCommand } from './launch.ts'
 import type { Ports } from './servers.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -10,24 +10,24 @@ const peers = '/usr/lib/nagios/plugins'
 const node = process.execPath
 
 /** The commands to measure: ours, ours from source, other plugins, and two idle programs for comparison. */
-export interface Plan {
+export interface BenchPlan {
   /** Shows the cost of the launcher itself. */
-  readonly launcher: Command
+  readonly launcher: BenchCommand
   /** An idle Node. */
-  readonly floor: Command
-  readonly starts: readonly Command[]
+  readonly floor: BenchCommand
+  readonly starts: readonly BenchCommand[]
   readonly checks: readonly Comparison[]
   /** Plugins that are not installed here. */
   readonly missing: readonly string[]
 }
 
 export interface Comparison {
-  readonly ours: Command
-  readonly source: Command
-  readonly peers: readonly Command[]
+  readonly ours: BenchCommand
+  readonly source: BenchCommand
+  readonly peers: readonly BenchCommand[]
 }
 
-export function planBench(ports: Ports): Plan {
+export function planBench(ports: Ports): BenchPlan {
   if (!existsSync(`${root}dist/lvs-checks`))
     throw new Error('dist/lvs-checks is missing, run npm run build first')
   const hasPing = findProgram('ping') !== undefined
@@ -43,7 +43,7 @@ export function planBench(ports: Ports): Plan {
 }
 
 /** Calls without any work. */
-export function planStarts(names: readonly string[]): Command[] {
+export function planStarts(names: readonly string[]): BenchCommand[] {
   return names.flatMap(name =>
     [
       ['--help', '--help'],
@@ -160,7 +160,7 @@ function isInstalled(peer: string): boolean {
 }
 
 /** All commands, in the order of a round. */
-export function commandsOf(plan: Plan): Command[] {
+export function commandsOf(plan: BenchPlan): BenchCommand[] {
   const checks = plan.checks.flatMap(each => [each.ours, ...each.peers, each.source])
   return [plan.launcher, plan.floor, ...plan.starts, ...checks]
 }

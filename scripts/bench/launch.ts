@@ -10,7 +10,7 @@ export interface Cost {
 }
 
 /** A command with its possible exit codes. Any other one fails the benchmark. */
-export interface Command {
+export interface BenchCommand {
   readonly title: string
   readonly words: readonly string[]
   readonly exits: readonly number[]
@@ -26,9 +26,9 @@ const warmUp = 3
 
 /** Runs all commands in turn, round by round, and returns the cost of each run. */
 export async function launch(
-  commands: readonly Command[],
+  commands: readonly BenchCommand[],
   rounds: number,
-): Promise<ReadonlyMap<Command, readonly Cost[]>> {
+): Promise<ReadonlyMap<BenchCommand, readonly Cost[]>> {
   const numbers = systemCalls[process.arch]
   if (numbers === undefined) throw new Error(`the system calls of ${process.arch} are unknown`)
   const perl = spawn('perl', [script, String(rounds + warmUp), ...numbers], {
@@ -43,8 +43,8 @@ export async function launch(
   return readReport(report, commands)
 }
 
-function readReport(report: string, commands: readonly Command[]): Map<Command, Cost[]> {
-  const costs = new Map<Command, Cost[]>(commands.map(command => [command, []]))
+function readReport(report: string, commands: readonly BenchCommand[]): Map<BenchCommand, Cost[]> {
+  const costs = new Map<BenchCommand, Cost[]>(commands.map(command => [command, []]))
   for (const line of report.trimEnd().split('\n')) {
     const [round = 0, at = 0, exit, wall = 0, cpu = 0, peak = 0] = line.split(' ').map(Number)
     const command = commands[at]

@@ -3,12 +3,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { startBusyNagios } from '../../test/integration/monitoring-systems/busy-nagios.ts'
 import { startServe } from '../../test/integration/monitoring-systems/serve.ts'
 import type { Comparison } from './commands.ts'
-import type { Command } from './launch.ts'
+import type { BenchCommand } from './launch.ts'
 
 export const services = 3_000
 
 /** One kind of check, run in one way by a real Nagios. */
-export interface Served {
+export interface ServeMeasurement {
   readonly title: string
   /** `serve`, `executable`, or the name of another plugin. */
   readonly way: string
@@ -29,8 +29,11 @@ const usualInterval = 60
  * Runs each kind of check by the first of its peers, by `serve`, and by our executable.
  * @param isShort only the first two, at the shortest interval
  */
-export async function measureUnderNagios(checks: readonly Comparison[], isShort = false): Promise<Served[]> {
-  const rows: Served[] = []
+export async function measureUnderNagios(
+  checks: readonly Comparison[],
+  isShort = false,
+): Promise<ServeMeasurement[]> {
+  const rows: ServeMeasurement[] = []
   for (const { ours, peers } of checks) {
     const { title } = ours
     const interval = intervals[title]
@@ -45,7 +48,7 @@ export async function measureUnderNagios(checks: readonly Comparison[], isShort 
   return rows
 }
 
-async function measure({ words }: Command, interval: number, isServed = false) {
+async function measure({ words }: BenchCommand, interval: number, isServed = false) {
   // Each service has its own command line, as in a real site.
   const commands = Array.from({ length: services }, (_, at) => `${words.join(' ')} -t ${10 + at}`)
   await using nagios = await startBusyNagios({ commands, interval })

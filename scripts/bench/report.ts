@@ -1,10 +1,10 @@
-import type { Plan } from './commands.ts'
-import type { Command, Cost } from './launch.ts'
-import type { Served } from './nagios.ts'
+import type { BenchPlan } from './commands.ts'
+import type { BenchCommand, Cost } from './launch.ts'
+import type { ServeMeasurement } from './nagios.ts'
 import type { Scale } from './scale.ts'
 import { median, type Ratio, ratioOf } from './statistics.ts'
 
-export type Costs = ReadonlyMap<Command, readonly Cost[]>
+export type Costs = ReadonlyMap<BenchCommand, readonly Cost[]>
 
 /** A Markdown table; all columns but the first are figures. */
 export function renderTable(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
@@ -18,17 +18,17 @@ export function showRatio({ median, from, to }: Pick<Ratio, 'median' | 'from' | 
   return `${digits(median)} (${digits(from)}–${digits(to)})`
 }
 
-function ratio(costs: Costs, of: Command, to: Command, what: keyof Cost): Ratio {
-  const figures = (command: Command) => (costs.get(command) ?? []).map(cost => cost[what])
+function ratio(costs: Costs, of: BenchCommand, to: BenchCommand, what: keyof Cost): Ratio {
+  const figures = (command: BenchCommand) => (costs.get(command) ?? []).map(cost => cost[what])
   return ratioOf(figures(of), figures(to))
 }
 
-function middle(costs: Costs, command: Command, what: keyof Cost): string {
+function middle(costs: Costs, command: BenchCommand, what: keyof Cost): string {
   return median((costs.get(command) ?? []).map(cost => cost[what])).toFixed(1)
 }
 
 /** Compares the start-up of our checks with an idle Node. */
-export function renderStart(plan: Plan, costs: Costs): string[] {
+export function renderStart(plan: BenchPlan, costs: Costs): string[] {
   const ours = [...plan.starts, ...plan.checks.map(each => each.ours)]
   const rows = ours.map(command => [
     command.title,
@@ -44,7 +44,7 @@ export function renderStart(plan: Plan, costs: Costs): string[] {
 }
 
 /** Compares our checks with other plugins. */
-export function renderBeside(plan: Plan, costs: Costs): string[] {
+export function renderBeside(plan: BenchPlan, costs: Costs): string[] {
   const rows = plan.checks.flatMap(({ ours, peers }) =>
     peers.map(peer => [
       `${ours.title}, compared with ${peer.title}`,
@@ -57,9 +57,9 @@ export function renderBeside(plan: Plan, costs: Costs): string[] {
 }
 
 /** The figures behind the ratios. */
-export function renderFigures(plan: Plan, costs: Costs): string[] {
+export function renderFigures(plan: BenchPlan, costs: Costs): string[] {
   const least = middle(costs, plan.launcher, 'peakMb')
-  const rows = (title: string, command: Command) => {
+  const rows = (title: string, command: BenchCommand) => {
     const peak = middle(costs, command, 'peakMb')
     const memory = Number(peak) - Number(least) < 0.1 ? `≤ ${peak}` : peak
     return [title, middle(costs, command, 'wallMs'), middle(costs, command, 'cpuMs'), memory]
@@ -101,7 +101,11 @@ function judge({ interval: [low, high] }: Ratio, limit: number): string {
   return high <= limit ? 'yes' : low > limit ? 'no' : 'too close to tell'
 }
 
-export function renderTargets(plan: Plan, costs: Costs, served: readonly Served[] = []): string[] {
+export function renderTargets(
+  plan: BenchPlan,
+  costs: Costs,
+  served: readonly ServeMeasurement[] = [],
+): string[] {
   const commands = [...plan.starts, ...plan.checks.map(each => each.ours)]
   const judgeStarts = (what: 'cpuMs' | 'wallMs', label: string): string[][] =>
     commands.flatMap(command => {
@@ -123,7 +127,7 @@ export function renderTargets(plan: Plan, costs: Costs, served: readonly Served[
   )
 }
 
-function judgeServed(rows: readonly Served[]): string[][] {
+function judgeServed(rows: readonly ServeMeasurement[]): string[][] {
   return rows.flatMap(row => {
     const share: number | undefined = compareWithPeer(row, rows)
     if (row.way !== 'serve' || !(row.title in cpuTargets) || share === undefined) return []
@@ -133,13 +137,16 @@ function judgeServed(rows: readonly Served[]): string[][] {
 }
 
 /** Compares with the plugin in C at the same interval, or else at another one. */
-function compareWithPeer({ title, interval, cpuMs }: Served, rows: readonly Served[]): number | undefined {
-  const peers: Served[] = rows.filter(each => each.title === title && each.way.startsWith('check_'))
-  const peer: Served | undefined = peers.find(each => each.interval === interval) ?? peers.at(-1)
+function compareWithPeer(
+  { title, interval, cpuMs }: ServeMeasurement,
+  rows: readonly ServeMeasurement[],
+): number | undefined {
+  const peers: ServeMeasurement[] = rows.filter(each => each.title === title && each.way.startsWith('check_'))
+  const peer: ServeMeasurement | undefined = peers.find(each => each.interval === interval) ?? peers.at(-1)
   return peer === undefined ? undefined : cpuMs / peer.cpuMs
 }
 
-function judgeMemory(costs: Costs, command: Command): string[] {
+function judgeMemory(costs: Costs, command: BenchCommand): string[] {
   const peaks = (costs.get(command) ?? []).map(cost => cost.peakMb)
   const measured = ratioOf(
     peaks,
@@ -151,7 +158,7 @@ function judgeMemory(costs: Costs, command: Command): string[] {
 }
 
 /** The CPU time of a check under Nagios, compared with the plugin in C that does the same. */
-export function renderServed(rows: readonly Served[]): string[] {
+export function renderServed(rows: readonly ServeMeasurement[]): string[] {
   const cells = rows.map(row => {
     const { title, way, perSecond, cpuMs, nagiosMs } = row
     const share: string = compareWithPeer(row, rows)?.toFixed(2) ?? ''

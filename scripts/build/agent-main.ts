@@ -7,11 +7,11 @@ import { delegateCommands } from '../../lib/checks/probe/programs/command.ts'
 import { guardSelf } from '../../lib/checks/probe/programs/kill-children.ts'
 import { parts } from '../../lib/checks/registry.ts'
 import { main, ownProcess } from '../../lib/checks/runtime/main.ts'
-import type { CheckLoaders } from '../../lib/cluster/commands/ssh/allowed.ts'
+import type { AllowedChecks } from '../../lib/cluster/commands/ssh/allowed.ts'
 import { runSshCommand } from '../../lib/cluster/commands/ssh/command.ts'
 import { Starter } from '../../lib/cluster/probe/starter.ts'
 
-const checks: CheckLoaders = {
+const checks: AllowedChecks = {
   check_lvs_cluster: async () => (await import('./agent-cluster.ts')).check,
   ...parts,
 }

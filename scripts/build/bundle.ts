@@ -4,7 +4,7 @@ import { dirname, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
 import { isAgentCheck } from '../../lib/checks/core/ssh-call.ts'
-import type { Range } from './compile-ranges.ts'
+import type { SourceRange } from './compile-ranges.ts'
 import { importDirectly } from './direct-imports.ts'
 import { unreachedByWarmCalls } from './warm-calls.ts'
 
@@ -116,7 +116,7 @@ export function bundleCheck(name: string): Promise<string> {
 }
 
 /** `ranges` has the places of the files in `unreachedByWarmCalls`. */
-export async function bundleAgent(): Promise<{ readonly text: string; readonly ranges: Range[] }> {
+export async function bundleAgent(): Promise<{ readonly text: string; readonly ranges: SourceRange[] }> {
   const { text, inputs } = await bundleWithInputs({
     ...asFunction,
     entryPoints: ['scripts/build/agent-main.ts'],
@@ -126,7 +126,7 @@ export async function bundleAgent(): Promise<{ readonly text: string; readonly r
   })
   // The helpers of esbuild come before the first file.
   let end: number = text.lastIndexOf(asFunction.footer.js)
-  const ranges: Range[] = inputs.toReversed().flatMap(([file, bytes]): Range[] => {
+  const ranges: SourceRange[] = inputs.toReversed().flatMap(([file, bytes]): SourceRange[] => {
     end -= bytes
     return unreachedByWarmCalls.some(start => file.startsWith(start)) ? [[end, end + bytes]] : []
   })
@@ -141,7 +141,7 @@ export function bundleForward(): Promise<string> {
   })
 }
 
-export function bundleKeeper(): Promise<string> {
+export function bundleSupervisor(): Promise<string> {
   return bundle({ ...asFunction, entryPoints: ['scripts/build/keeper-main.ts'] })
 }
 

@@ -1,13 +1,13 @@
 import { Session } from 'node:inspector/promises'
 
 /** The offsets at which some code begins and ends in a script. */
-export type Range = readonly [from: number, to: number]
+export type SourceRange = readonly [from: number, to: number]
 
 /**
  * Lets V8 compile all functions in these parts of a script, without running them. It does that when a debugger asks for breakpoints.
  * @param text that of a script which has already run in this process
  */
-export async function compileRanges(text: string, ranges: readonly Range[]): Promise<void> {
+export async function compileRanges(text: string, ranges: readonly SourceRange[]): Promise<void> {
   const session = new Session()
   session.connect()
   let scriptId: string = ''

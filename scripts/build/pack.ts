@@ -7,7 +7,7 @@
 import { createRequire } from 'node:module'
 
 /** The order for pack.ts, as JSON. */
-export interface PackOrder {
+export interface PackOptions {
   readonly main: string
   /** Absolute, because pkg changes the working directory. */
   readonly output: string
@@ -42,7 +42,7 @@ interface Sea {
 }
 
 if (import.meta.main) {
-  const order = JSON.parse(process.argv[2] ?? '') as PackOrder
+  const order = JSON.parse(process.argv[2] ?? '') as PackOptions
   // The command line of pkg ignores seaConfig, but this function accepts it.
   const { default: makeSea } = createRequire(import.meta.url)('@yao-pkg/pkg/lib-es5/sea') as Sea
   const target = {

@@ -16,12 +16,12 @@ import { dirname, join, relative, resolve } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { Script } from 'node:vm'
 import { quoteWord, splitWords } from '../../lib/plugin/text/shell-word.ts'
-import { compileRanges, type Range } from './compile-ranges.ts'
+import { compileRanges, type SourceRange } from './compile-ranges.ts'
 import { findScript } from './find-script.ts'
 import { warmAgent } from './warm-calls.ts'
 
 const [scriptFile = '', cacheFile = ''] = process.argv.slice(2, 4).map(file => resolve(file))
-const ranges: Range[] = JSON.parse(process.argv[4] ?? '')
+const ranges: SourceRange[] = JSON.parse(process.argv[4] ?? '')
 const calls: string[] = process.argv.slice(5)
 const load = createRequire(import.meta.url)
 const reallyExit = process.exit.bind(process)

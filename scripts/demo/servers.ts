@@ -13,13 +13,13 @@ export const addresses = {
   web2: '127.0.0.22',
 } as const
 
-export interface Cluster extends Disposable {
+export interface DemoCluster extends Disposable {
   /** All servers have the same port. */
   readonly port: number
   stopWeb1(): void
 }
 
-export async function startCluster(): Promise<Cluster> {
+export async function startCluster(): Promise<DemoCluster> {
   for (let port = 8080; ; port++) {
     try {
       return await listen(port)
@@ -29,7 +29,7 @@ export async function startCluster(): Promise<Cluster> {
   }
 }
 
-async function listen(port: number): Promise<Cluster> {
+async function listen(port: number): Promise<DemoCluster> {
   const serve = (name: string): Server => createWebServer((_, response) => response.end(`${name}\n`))
   const servers: Record<keyof typeof addresses, Server> = {
     director: createServer(client => client.on('error', () => undefined).end()),

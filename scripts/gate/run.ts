@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { stripVTControlCharacters } from 'node:util'
 import { findStalls } from './stalls.ts'
-import type { Step } from './steps.ts'
+import type { GateStep } from './steps.ts'
 
-export interface Result {
+export interface StepResult {
   readonly name: string
   readonly outcome: 'passed' | 'FAILED' | 'not run'
   readonly seconds: number
@@ -14,7 +14,7 @@ export interface Result {
   readonly stalls?: readonly string[]
 }
 
-export interface Surroundings {
+export interface GateEnvironment {
   print(text: string | Buffer): void
   /** Ends the steps that run, and starts no other one. */
   readonly signal: AbortSignal
@@ -22,15 +22,15 @@ export interface Surroundings {
 
 /** A failure stops only the steps that need the failed one, so one run shows every fault. */
 export async function runStages(
-  stages: readonly (readonly Step[])[],
-  around: Surroundings,
-): Promise<Result[]> {
-  const results: Result[] = []
+  stages: readonly (readonly GateStep[])[],
+  around: GateEnvironment,
+): Promise<StepResult[]> {
+  const results: StepResult[] = []
   const hasPassed = (name: string) => results.some(each => each.name === name && each.outcome === 'passed')
   for (const stage of stages) {
     // Only the first step prints at once, so that the lines of the steps do not mix.
     const kept: (string | Buffer)[][] = stage.map(() => [])
-    const running = stage.map((step, at): Result | Promise<Result> => {
+    const running = stage.map((step, at): StepResult | Promise<StepResult> => {
       const print = at === 0 ? around.print : (text: string | Buffer) => void kept[at]?.push(text)
       return !around.signal.aborted && (step.needs ?? []).every(hasPassed)
         ? runStep(step, { print, signal: around.signal })
@@ -42,7 +42,10 @@ export async function runStages(
   return results
 }
 
-async function runStep({ name, about, script }: Step, { print, signal }: Surroundings): Promise<Result> {
+async function runStep(
+  { name, about, script }: GateStep,
+  { print, signal }: GateEnvironment,
+): Promise<StepResult> {
   const began = performance.now()
   print(`== ${name}: ${about}\n`)
   const child = spawn('bash', ['-ec', `exec 2>&1\n${script}`], {

@@ -1,5 +1,5 @@
 /** One step of the gate. */
-export interface Step {
+export interface GateStep {
   readonly name: string
   /** What it proves, for `.ci/run --list`. */
   readonly about: string
@@ -30,7 +30,7 @@ ${asNobody} npm ci
 ${inContainer} npm start`
 
 /** The stages run one after the other, and the steps of a stage side by side. */
-export const stages: readonly (readonly Step[])[] = [
+export const stages: readonly (readonly GateStep[])[] = [
   [
     {
       name: 'prepare',
@@ -122,14 +122,14 @@ export const stages: readonly (readonly Step[])[] = [
  * The stages for the words after `.ci/run`.
  * @throws an error if a word is unknown
  */
-export function chooseStages(words: readonly string[]): Step[][] {
-  const steps: Step[] = stages.flat()
-  const named: Step[] = words.flatMap(word => {
+export function chooseStages(words: readonly string[]): GateStep[][] {
+  const steps: GateStep[] = stages.flat()
+  const named: GateStep[] = words.flatMap(word => {
     const found = steps.filter(({ name }) => word === '--all' || word === name)
     if (found.length === 0) throw new Error(`unknown step '${word}', see .ci/run --list`)
     return found
   })
-  const chosen: Step[] = words.length === 0 ? steps.filter(({ isSlow }) => !isSlow) : named
+  const chosen: GateStep[] = words.length === 0 ? steps.filter(({ isSlow }) => !isSlow) : named
   const names = new Set(chosen.flatMap(({ name, needs = [] }) => [name, ...needs]))
   return stages.map(stage => stage.filter(({ name }) => names.has(name))).filter(stage => stage.length > 0)
 }

@@ -15,7 +15,7 @@ import { commonOptionsBeside } from '../../lib/plugin/options/common.ts'
 import type { Option, OptionTable } from '../../lib/plugin/options/option.ts'
 
 /** How the value of an option is completed. */
-export type Values =
+export type CompletionValues =
   | { readonly kind: 'none' | 'file' | 'rule' }
   | { readonly kind: 'words'; readonly words: readonly string[] }
 
@@ -96,7 +96,7 @@ export function programWords(checks: readonly Check[]) {
 /** Only an option with a list of words refuses this one. */
 const anyWord = 'no-such-word'
 
-export function valuesOf(option: Option): Values {
+export function valuesOf(option: Option): CompletionValues {
   if (option.type === 'flag' || option.type === 'count') return { kind: 'none' }
   const { kind } = option
   if (kind.placeholder === 'RULE=STATE') return { kind: 'rule' }

@@ -11,8 +11,8 @@ import {
   PageError,
   parseSections,
   type Remedy,
-  type Section,
-  type Step,
+  type RemedySection,
+  type RemedyStep,
 } from '../../lib/cluster/commands/explain/remedy.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/cluster/commands/explain/render.ts'
 
@@ -20,14 +20,14 @@ import { aboutAdvice, describeCases, stateOf } from '../../lib/cluster/commands/
 interface Entry {
   readonly check: string
   readonly rule: Rule
-  readonly section: Section
+  readonly section: RemedySection
 }
 
 const rollOutOrder =
   'stop keepalived on the standby, reload it on the active director, and start it on the standby.'
 
 /** Most remedies for keepalived.conf have these steps. A page asks for one with `<!-- shared: NAME -->`. */
-const sharedSteps: ReadonlyMap<string, Step> = new Map([
+const sharedSteps: ReadonlyMap<string, RemedyStep> = new Map([
   ['show-line', { run: 'check_keepalived_config -v', text: 'It shows the line, and a hint.' }],
   [
     'test-file',
@@ -92,11 +92,11 @@ export function listRuleIds(checks: readonly Check[]): string[] {
 
 /** Keeps the remedies of a page, and writes all else again. Throws a PageError if the page does not fit the rule. */
 export function updateRulePage(id: string, page: string, checks: readonly Check[]): string {
-  const sections: Map<string, Section> = parseSections(id, page)
+  const sections: Map<string, RemedySection> = parseSections(id, page)
   const entries: Entry[] = checks.flatMap(({ name, rules }) => {
     const rule: Rule | undefined = rules[id]
     if (rule === undefined) return []
-    const section: Section | undefined = sections.get(name)
+    const section: RemedySection | undefined = sections.get(name)
     if (section === undefined) throw new PageError(describeMissing(id, name))
     return [{ check: name, rule, section: fillSection(id, section) }]
   })
@@ -123,11 +123,11 @@ function describeMissing(id: string, check: string): string {
   ])
 }
 
-function fillSection(id: string, section: Section): Section {
+function fillSection(id: string, section: RemedySection): RemedySection {
   if ('sameAs' in section) return section
-  const fill = (step: Step): Step => {
+  const fill = (step: RemedyStep): RemedyStep => {
     if (step.shared === undefined) return step
-    const source: Step | undefined = sharedSteps.get(step.shared)
+    const source: RemedyStep | undefined = sharedSteps.get(step.shared)
     if (source !== undefined) return { ...source, shared: step.shared }
     const known: string = [...sharedSteps.keys()].join(', ')
     throw new PageError(`docs/${pathOf(id)}: unknown shared step "${step.shared}", use one of ${known}`)
@@ -193,7 +193,7 @@ function renderOrder({ title, about, stages }: TroubleshootingGuide): string[] {
 }
 
 function renderRulePage(id: string, entries: readonly Entry[]): string[] {
-  const steps: Step[] = entries.flatMap(({ section }) =>
+  const steps: RemedyStep[] = entries.flatMap(({ section }) =>
     'sameAs' in section ? [] : [...section.confirm, ...section.fix],
   )
   const links: string = entries.map(({ check }) => `[${check}](#${check})`).join(', ')
@@ -240,7 +240,7 @@ function renderRemedy({ means, confirm, fix, never }: Remedy): string[] {
   ]
 }
 
-function renderLegend(steps: readonly Step[]): string[] {
+function renderLegend(steps: readonly RemedyStep[]): string[] {
   const isRestarting: boolean = steps.some(({ run, text }) => /restart keepalived/i.test(`${run} ${text}`))
   return [
     '---',
@@ -256,11 +256,11 @@ function joinLines(lines: readonly string[]): string {
   return `${lines.join('\n').trimEnd()}\n`
 }
 
-function bullets(steps: readonly Step[], margin: string): string[] {
+function bullets(steps: readonly RemedyStep[], margin: string): string[] {
   return steps.map(step => `${margin}- ${phrase(step)}`)
 }
 
-function phrase({ run, text, shared }: Step): string {
+function phrase({ run, text, shared }: RemedyStep): string {
   const command: string = run === undefined ? '' : `\`${run}\`: `
   const comment: string = shared === undefined ? '' : ` <!-- shared: ${shared} -->`
   return command + escapeText(text) + comment

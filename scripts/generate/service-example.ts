@@ -13,7 +13,7 @@ import {
   nrpeLine,
 } from '../../lib/cluster/commands/objects/write/escape.ts'
 import { addressOption } from '../../lib/cluster/commands/objects/write/nagios-commands.ts'
-import { type Call, readCall, wordsOf } from '../../lib/cluster/site/options/call.ts'
+import { type CheckCall, readCall, wordsOf } from '../../lib/cluster/site/options/call.ts'
 
 /** The VIP of the examples. It is the address of the host, so the service does not name it. */
 const vip = '192.0.2.10'
@@ -42,7 +42,7 @@ export function renderServiceExamples(check: Check): string[] {
   ]
 }
 
-function renderOfVip(check: Check, mode: AnyMode, call: Call): string[] {
+function renderOfVip(check: Check, mode: AnyMode, call: CheckCall): string[] {
   const rest = withoutAddress(call, mode)
   const words = wordsOf(rest, check).filter(word => word !== `--${mode.flag}`)
   const command = [
@@ -67,7 +67,7 @@ function renderOfVip(check: Check, mode: AnyMode, call: Call): string[] {
 }
 
 /** An agent on the host runs these checks. */
-function renderOfAgent(check: Check, call: Call): string[] {
+function renderOfAgent(check: Check, call: CheckCall): string[] {
   const title = titleOf(check, check.modes[0])
   const host = check.name === 'check_lvs_realserver' ? 'web1' : 'lvs1'
   const line = `command[${check.name}]=${nrpeLine([`${systems.debian.plugins}/${check.name}`, ...wordsOf(call, check)])}`
@@ -94,7 +94,7 @@ function renderOfAgent(check: Check, call: Call): string[] {
 }
 
 /** The call for a host that has the address already. */
-function withoutAddress(call: Call, mode: AnyMode): Call {
+function withoutAddress(call: CheckCall, mode: AnyMode): CheckCall {
   const given = addressOption(mode.options)
   const options = Object.entries(call.options).filter(
     ([name, value]) => name !== given && !(name === 'hostname' && [value].flat().join() === vip),

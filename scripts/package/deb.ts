@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Content, compress, docs, listContent, type Places, readText } from './content.ts'
-import { type Order, pack } from './order.ts'
+import { type PackageOptions, pack } from './order.ts'
 import { maintainer, packageName, type Release } from './release.ts'
 import { stage } from './stage.ts'
 
@@ -18,7 +18,14 @@ const architectures = { x64: 'amd64', arm64: 'arm64' } as const
 export const largestDeb = 33e6
 
 /** Makes a package for Debian, Ubuntu and their relatives, and returns its name. */
-export async function makeDeb({ binary, arch, release, fast, work, output }: Order): Promise<string> {
+export async function makeDeb({
+  binary,
+  arch,
+  release,
+  fast,
+  work,
+  output,
+}: PackageOptions): Promise<string> {
   const version = `${release.version}-1`
   const architecture = architectures[arch]
   const content = await listContent(binary, places)
@@ -39,7 +46,10 @@ export async function makeDeb({ binary, arch, release, fast, work, output }: Ord
  * dpkg-deb cannot use the filter of xz for x86 code, which saves 3 %, but every dpkg reads it. That for arm64 needs xz 5.4.
  * The usual level of xz exceeds the limit of the size.
  */
-async function compressData(deb: string, order: Pick<Order, 'arch' | 'release' | 'work'>): Promise<void> {
+async function compressData(
+  deb: string,
+  order: Pick<PackageOptions, 'arch' | 'release' | 'work'>,
+): Promise<void> {
   const { arch, release, work } = order
   const data: string = join(work, 'data.tar')
   await pack('ar', ['x', `--output=${work}`, deb, 'data.tar'], release)

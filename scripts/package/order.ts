@@ -5,7 +5,7 @@ import { type Architecture, BuildProblem } from '../build/node-runtime.ts'
 import type { Release } from './release.ts'
 
 /** One package to make. */
-export interface Order {
+export interface PackageOptions {
   readonly release: Release
   readonly arch: Architecture
   /** The built program for this processor. */

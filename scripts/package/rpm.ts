@@ -4,7 +4,7 @@ import { systems } from '../../lib/checks/core/systems.ts'
 import { root } from '../build/bundle.ts'
 import { machines } from '../build/node-runtime.ts'
 import { type Content, docs, listContent, type Places, readText } from './content.ts'
-import { type Order, pack } from './order.ts'
+import { type PackageOptions, pack } from './order.ts'
 import { maintainer, packageName } from './release.ts'
 import { stage } from './stage.ts'
 
@@ -20,7 +20,14 @@ const places: Places = {
 const aboutInclude = `# Nagios reads this file only if ${nagios.main} has the line cfg_dir=${nagios.folder}\n`
 
 /** Makes a package for Red Hat, Fedora and their relatives, and returns its name. */
-export async function makeRpm({ binary, arch, release, fast, work, output }: Order): Promise<string> {
+export async function makeRpm({
+  binary,
+  arch,
+  release,
+  fast,
+  work,
+  output,
+}: PackageOptions): Promise<string> {
   const tree = join(work, 'tree')
   const content = await listContent(binary, places)
   content.set(`${docs}/CHANGELOG.md`, { text: readText('CHANGELOG.md') })

@@ -4,13 +4,20 @@ import { root } from '../build/bundle.ts'
 import { program } from '../build/output.ts'
 import { checks, type Item, listPages, readText } from './content.ts'
 import { renderCopyright } from './copyright.ts'
-import { type Order, pack } from './order.ts'
+import { type PackageOptions, pack } from './order.ts'
 import { packageName } from './release.ts'
 import { renderShellFiles, type ShellFiles } from './shell-files.ts'
 import { stage } from './stage.ts'
 
 /** Makes an archive for all other distributions, and returns its name. */
-export async function makeTar({ binary, arch, release, fast, work, output }: Order): Promise<string> {
+export async function makeTar({
+  binary,
+  arch,
+  release,
+  fast,
+  work,
+  output,
+}: PackageOptions): Promise<string> {
   const directory = `${packageName}-${release.version}-linux-${arch}`
   const content = new Map<string, Item>([
     [program, { copyOf: binary }],

@@ -1,5 +1,5 @@
 /** The first section of CHANGELOG.md. */
-export interface Section {
+export interface ChangelogSection {
   readonly version: string
   /** The words in parentheses: the date of the release, or `unreleased`. */
   readonly date: string
@@ -7,7 +7,7 @@ export interface Section {
   readonly notes: string
 }
 
-export function readFirstSection(changelog: string): Section {
+export function readFirstSection(changelog: string): ChangelogSection {
   const [, first = ''] = changelog.split(/^## /m)
   const [title = '', ...lines] = first.split('\n')
   const [, version = '', date = ''] = /^(\S+) \((.+)\)$/.exec(title) ?? []

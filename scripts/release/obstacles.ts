@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { readFirstSection } from './changelog.ts'
 
 /** Why the project in FOLDER cannot be released as it is: one instruction for each reason. */
-export function findObstacles(directory: string): string[] {
+export function findReleaseBlockers(directory: string): string[] {
   const read = (name: string) => readFileSync(join(directory, name), 'utf8')
   const git = (...words: string[]) => execFileSync('git', words, { cwd: directory, encoding: 'utf8' }).trim()
   const { version } = JSON.parse(read('package.json')) as { version: string }

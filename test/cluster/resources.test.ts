@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { parseNginxFile } from '../../lib/checks/balancers/nginx/config.ts'
 import { listNeeds, parseComplaints } from '../../lib/checks/balancers/nginx/needs.ts'
-import type { LocalFacts } from '../../lib/checks/lvs-realserver/facts.ts'
+import type { LocalServerFacts } from '../../lib/checks/lvs-realserver/facts.ts'
 import type { DiskSpace } from '../../lib/checks/probe/files/disk-space.ts'
 import type { FileFacts } from '../../lib/checks/probe/files/file-facts.ts'
 import type { StoredText } from '../../lib/checks/probe/files/store.ts'
@@ -59,7 +59,7 @@ describe('the program of a real server', () => {
   const facts = {
     expected: success({ targets: [target] }),
     path: { listeners: [{ port: 80, pid: 7, name: 'node', unit: 'app.service' }] },
-  } as unknown as LocalFacts
+  } as unknown as LocalServerFacts
   const group: string = '/sys/fs/cgroup/system.slice/app.service'
   const usual = {
     '/proc/uptime': '9999.00 0.00\n',

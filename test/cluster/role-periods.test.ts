@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { listRolePeriods } from '../../lib/cluster/report/words/role-periods.ts'
 import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
-import type { History, HostView, Instance, LogEvent } from '../../lib/cluster/wire/answer.ts'
+import type { HostView, Instance, LogEvent, LogHistory } from '../../lib/cluster/wire/answer.ts'
 import { logNotes } from '../../lib/cluster/wire/write-answer.ts'
 
 const minute = 60_000
@@ -12,7 +12,7 @@ function viewOf(
   host: string,
   role: Instance['role'],
   log: Record<number, string>,
-  more?: Partial<History>,
+  more?: Partial<LogHistory>,
 ): HostView {
   const events = Object.entries(log).map(([at, text]): LogEvent => {
     const time = Number(at) * minute

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { readMemory } from '../../lib/cluster/wire/memory.ts'
-import type { Change } from '../../lib/cluster/wire/settings/pack.ts'
+import type { SettingChange } from '../../lib/cluster/wire/settings/pack.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'
 import { readRecording } from '../lab/runner/recordings.ts'
@@ -57,7 +57,7 @@ describe('two faults stay two', () => {
   })
 
   test('if one edit has two changes, and a mistake lies in neither line', () => {
-    const addOther = (changes: readonly Change[]): Change[] =>
+    const addOther = (changes: readonly SettingChange[]): SettingChange[] =>
       changes.flatMap(each =>
         each.kind === 'keepalived'
           ? [each, { ...each, name: 'priority', before: '150', after: '160', place: undefined }]

@@ -9,8 +9,8 @@ import type {
   Checker,
   Model,
   RealServer,
-  Target,
   VirtualServer,
+  VirtualServerTarget,
   VrrpInstance,
 } from '../../lib/checks/parsers/keepalived/model.ts'
 import { granularityOf, servicesOf } from '../../lib/checks/parsers/keepalived/services.ts'
@@ -58,14 +58,14 @@ function toServer(server: VirtualServer): DumpedServer {
   }
 }
 
-function toEntry(target: Target): string {
+function toEntry(target: VirtualServerTarget): string {
   if (target.kind === 'fwmark') return `fwmark ${target.fwmark}`
   const { first, last, port } = target
   return `${first === last ? first : `${first}-${last}`} ${port}`
 }
 
 /** keepalived does not print a mask of all bits, because it is the default. */
-function toGranularity(bits: number, targets: readonly Target[]): string | undefined {
+function toGranularity(bits: number, targets: readonly VirtualServerTarget[]): string | undefined {
   if (targets.some(({ family }) => family === 6)) return bits === 128 ? undefined : String(bits)
   if (bits === 32) return undefined
   const mask = (0xffffffff << (32 - bits)) >>> 0

@@ -9,7 +9,7 @@ import { makeStatus, type Status } from '../../lib/cluster/commands/status/outpu
 import { judgeCluster } from '../../lib/cluster/report/cluster-check.ts'
 import type { Finding } from '../../lib/cluster/rules/findings.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
-import type { History } from '../../lib/cluster/wire/answer.ts'
+import type { LogHistory } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
@@ -155,7 +155,7 @@ export async function describeStatusOutput(): Promise<string[]> {
 
 /** The recordings lack these parts. */
 function addRareFacts(facts: Snapshot): Snapshot[] {
-  const history: Required<History> = {
+  const history: Required<LogHistory> = {
     events: [{ time: facts.ended - 1000, kind: 'MASTER', subject: 'VI_1' }],
     begins: facts.ended - 2000,
     problem: 'x',

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { registry } from '../../lib/cluster/registry.ts'
 import { commandsOf, planBench } from '../../scripts/bench/commands.ts'
-import type { Command } from '../../scripts/bench/launch.ts'
+import type { BenchCommand } from '../../scripts/bench/launch.ts'
 import { need } from '../support/need.ts'
 
 need('binaries', 'ping')('the plan', () => {
   const ports = { tcp: 1, http: 2, https: 3, authority: '/ca.pem', clusters: '/clusters' }
   const ours = Object.keys(registry)
-  const called = (command: Command) => ours.filter(name => command.words[0]?.endsWith(`/dist/${name}`))
+  const called = (command: BenchCommand) => ours.filter(name => command.words[0]?.endsWith(`/dist/${name}`))
 
   test('measures the start of each check, and a real call of each check', () => {
     const plan = planBench(ports)

@@ -3,8 +3,8 @@ import { formatService } from '../../lib/checks/core/service.ts'
 import { parseTable } from '../../lib/checks/parsers/ipvs/parse-table.ts'
 import { readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
 import { writeConfig, writeTable } from '../../scripts/bench/cluster.ts'
-import type { Plan } from '../../scripts/bench/commands.ts'
-import type { Command } from '../../scripts/bench/launch.ts'
+import type { BenchPlan } from '../../scripts/bench/commands.ts'
+import type { BenchCommand } from '../../scripts/bench/launch.ts'
 import {
   renderBeside,
   renderFigures,
@@ -49,7 +49,7 @@ describe('statistics', () => {
 })
 
 describe('report', () => {
-  const command = (title: string): Command => ({ title, words: [title], exits: [0] })
+  const command = (title: string): BenchCommand => ({ title, words: [title], exits: [0] })
   const [launcher, floor, start, ours, source, peer] = [
     '/bin/true',
     'node -e 0',
@@ -57,8 +57,8 @@ describe('report', () => {
     'TCP',
     'TCP',
     'check_tcp',
-  ].map(command) as [Command, Command, Command, Command, Command, Command]
-  const plan: Plan = {
+  ].map(command) as [BenchCommand, BenchCommand, BenchCommand, BenchCommand, BenchCommand, BenchCommand]
+  const plan: BenchPlan = {
     launcher,
     floor,
     starts: [start],

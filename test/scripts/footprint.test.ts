@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { listDisturbances, type Result } from '../../scripts/bench/footprint/monitoring.ts'
+import { listDisturbances, type MonitoringResult } from '../../scripts/bench/footprint/monitoring.ts'
 import { type Footprint, renderFootprint } from '../../scripts/bench/footprint/report.ts'
 import { planFirstRuns } from '../../scripts/bench/footprint/schedule.ts'
 
@@ -44,7 +44,7 @@ test('many clusters share one idle monitoring host, but not their directors', ()
   expect(page).toMatch(/20 clusters, monitoring host: .* \| 1\.09 met \| 1\.13 \*\*missed/)
 })
 
-const green: Result = {
+const green: MonitoringResult = {
   name: 'a!b',
   state: 0,
   output: 'text',

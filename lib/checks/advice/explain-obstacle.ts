@@ -15,7 +15,7 @@ export interface ExpectedFailover {
 }
 
 /** The reason and its fix. Without a fix, the standby has a fault of its own, whose cause is still to find. */
-export type Explanation = readonly [because: Phrase, fix?: Phrase]
+export type ObstacleExplanation = readonly [because: Phrase, fix?: Phrase]
 
 export const promoteSecondaries =
   'On all directors, add promote_secondaries to the instances of these VIPs, and reload keepalived'
@@ -24,7 +24,7 @@ export function explainObstacle(
   obstacle: Exclude<FailoverObstacle, { kind: 'deaf' }>,
   { instance, vips, trackers, isForeseen }: ExpectedFailover,
   nameOf: (director: string) => Phrase = director => director,
-): Explanation {
+): ObstacleExplanation {
   const standby = nameOf(obstacle.director)
   const names = listTrackers(trackers) || 'its trackers'
   // Not "no weight": a tracked file then has weight 1, and a tracked script that of its vrrp_script.

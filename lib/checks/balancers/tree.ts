@@ -105,7 +105,7 @@ export interface Pool {
 
 export const maxDetours: number = 10
 
-export interface Route {
+export interface WebsiteRoute {
   /** The beginning of its paths. Absent for all other requests, and if another condition chooses the route. */
   readonly path?: string | undefined
   /** Absent if the proxy answers itself, for example with a redirect or a file. */
@@ -125,10 +125,10 @@ export interface WebsiteAccess {
   readonly usesProxyHeader?: true | undefined
   readonly obstacle?: (typeof obstacles)[number] | undefined
   /** A path for each of its pools, and `/` if the proxy has an answer for that. */
-  readonly pages: readonly Page[]
+  readonly pages: readonly WebsitePage[]
 }
 
-export interface Page {
+export interface WebsitePage {
   readonly path: string
   /** The pool, only if each request for this path goes there. */
   readonly pool?: string | undefined
@@ -140,7 +140,7 @@ export interface Website {
   /** Empty if clients may ask for any name. */
   readonly names: readonly string[]
   readonly services: readonly string[]
-  readonly routes: readonly Route[]
+  readonly routes: readonly WebsiteRoute[]
   /** True if the website also gets the requests for unknown names. */
   readonly isDefault?: true | undefined
   /** How clients reach it through each service. Absent for IPVS, for other protocols, and from agents before 0.12.0. */
@@ -252,7 +252,7 @@ export function listLeaders(pool: Pool): Server[] {
  */
 export function nameWebsites(websites: readonly Website[], pools: ReadonlySet<string>): string[] {
   const names = websites.flatMap(({ names: [name], routes }) => {
-    const own: Route[] = routes.filter(({ pool }) => pool !== undefined && pools.has(pool))
+    const own: WebsiteRoute[] = routes.filter(({ pool }) => pool !== undefined && pools.has(pool))
     if (name === undefined || own.length === 0) return []
     const isWhole: boolean = own.length === routes.length || own.some(({ path }) => path === undefined)
     return isWhole ? name : own.map(({ path }) => name + path)

@@ -6,7 +6,7 @@ import { formatEndpoint } from './endpoint.ts'
 export type Protocol = 'TCP' | 'UDP' | 'SCTP'
 
 /** Traffic that IPVS balances: to an address and port (0 is every port), or with a firewall mark. */
-export type Service =
+export type ServiceId =
   | {
       readonly kind: 'address'
       readonly protocol: Protocol
@@ -18,7 +18,7 @@ export type Service =
   | { readonly kind: 'fwmark'; readonly family: 4 | 6; readonly mark: number }
 
 /** The name of a service, also used as its key: `TCP 192.0.2.10:80`, `UDP [2001:db8::10]:53`, `FWM 5`, `FWM 5 IPv6`. */
-export function formatService(service: Service): string {
+export function formatService(service: ServiceId): string {
   if (service.kind === 'fwmark') return `FWM ${service.mark}${service.family === 6 ? ' IPv6' : ''}`
   return `${service.protocol} ${formatEndpoint(service.address, service.port)}`
 }

@@ -73,7 +73,7 @@ export {
   listPorts,
   namePorts,
   type Protocol,
-  type Service,
+  type ServiceId,
   type ServicePort,
   shortenKey,
 } from '../core/service.ts'

@@ -10,7 +10,7 @@ export {
   type RequestResult,
 } from '../core/observed.ts'
 export { compare, compareFacts } from '../ipvs-drift/compare/compare.ts'
-export { type DriftFacts, type ExpectedFacts, syncDaemonGap } from '../ipvs-drift/facts.ts'
+export { type DriftFacts, type ExpectedTableFacts, syncDaemonGap } from '../ipvs-drift/facts.ts'
 export type { ConfigFacts } from '../keepalived-config/facts.ts'
 export { findLoaded, findStartTime, listLoads } from '../lvs-director/daemon/config-loaded.ts'
 export { findNewest } from '../lvs-director/daemon/gather/expected.ts'
@@ -23,7 +23,7 @@ export { listExpected } from '../lvs-realserver/expected/gather.ts'
 export { portsOf, targetsOfModel } from '../lvs-realserver/expected/targets.ts'
 export type {
   ForwardedService,
-  LocalFacts as LocalRealServerFacts,
+  LocalServerFacts as LocalRealServerFacts,
   RealServerFacts,
 } from '../lvs-realserver/facts.ts'
 export { findDirectorFacingLinks, isInNetwork } from '../lvs-realserver/interfaces/director-links.ts'

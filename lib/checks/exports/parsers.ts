@@ -1,9 +1,9 @@
 /** `@lvs/checks/parsers` has the parsers for keepalived.conf, logs, IPVS tables and firewalls, and their models. */
 
 export {
+  type HandshakeProtocol,
   type HandshakeResult,
   namesAddress,
-  type Protocol,
   productNames,
   protocols,
 } from '../parsers/exchange/standing.ts'
@@ -20,17 +20,17 @@ export {
 export { parseIptablesSave } from '../parsers/firewall/parse-iptables.ts'
 export { nameProtocol } from '../parsers/firewall/protocols.ts'
 export {
-  type Action as FirewallAction,
   type Chain,
   type ChainBase,
   type Condition,
   type Hook,
   listValues,
   programIn,
-  type Range,
   type Rule as FirewallRule,
+  type RuleAction as FirewallAction,
   type Ruleset,
   unknown as unknownCondition,
+  type ValueRange,
 } from '../parsers/firewall/ruleset.ts'
 export { type AddressRange, contains, parseAddressRange } from '../parsers/firewall/span.ts'
 export { redactHttpStatus, redactText, redactToolMessage } from '../parsers/foreign/admit.ts'
@@ -53,14 +53,18 @@ export { localRouteOf, parseLocalRoutes } from '../parsers/host/local-route.ts'
 export { findMount, type Mount, parseMounts, translatePath } from '../parsers/host/mounts.ts'
 export { isPermanent, isUnanswered, type Neighbour } from '../parsers/host/neighbour.ts'
 export { readEndpoint } from '../parsers/host/parse-sockets.ts'
-export { type Runner, readInterpreter, type ScriptDefect } from '../parsers/host/script/script-flaw.ts'
-export { type Command, parseShell, type Statement as ShellStatement } from '../parsers/host/script/shell.ts'
+export { readInterpreter, type ScriptDefect, type ScriptStarter } from '../parsers/host/script/script-flaw.ts'
+export {
+  parseShell,
+  type ShellCommand,
+  type Statement as ShellStatement,
+} from '../parsers/host/script/shell.ts'
 export { expandCommand, listAssignments, parseEnvironmentFile } from '../parsers/host/service-unit.ts'
 export { isWildcard, type Socket } from '../parsers/host/socket.ts'
 export {
-  type Connection,
   estimateStateTimeouts,
   formatHexEndpoint,
+  type IpvsConnection,
   keyOf,
   parseConnections,
   parseFlows,
@@ -107,9 +111,9 @@ export { adviseOnDrops } from '../parsers/keepalived/lint-model.ts'
 export { matchInstances } from '../parsers/keepalived/match-instances.ts'
 export type {
   Checker,
+  CheckerUrl,
   HealthCheckRequest,
   Model,
-  Page,
   Script,
   Sourced,
 } from '../parsers/keepalived/model.ts'

@@ -6,12 +6,12 @@ export type {
   VirtualServerConnections,
 } from '../simulation/kernel.ts'
 export type {
-  Director,
   Event,
   InstanceState,
   Link,
   SecondsRange,
   SimulatedCluster,
+  SimulatedDirector,
   TableRow,
   TrackerRef,
 } from '../simulation/situation.ts'

@@ -5,7 +5,7 @@ import type { NotifyScript } from '#parsers/keepalived/candidate.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import type { GlobalModel, Origin, SyncDaemon, VirtualServer } from '#parsers/keepalived/model.ts'
 import { isVaultStandby } from '#parsers/role.ts'
-import type { Verdict } from '#probe/host/health/verdict.ts'
+import type { HealthCheckResult } from '#probe/host/health/verdict.ts'
 import type { OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
 import type { RulesFile } from '#probe/host/ipvs-rules.ts'
 import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
@@ -17,7 +17,7 @@ export interface DriftFacts {
   readonly config: string
   /** undefined for a plain keepalived.service. */
   readonly manager?: KeepalivedManager
-  readonly expected: Outcome<ExpectedFacts>
+  readonly expected: Outcome<ExpectedTableFacts>
   /** If the configuration cannot be read, the table is not read: then this is the same failure. */
   readonly table: Outcome<TableFacts>
   /** Addresses of this host, if a virtual server has ha_suspend. */
@@ -80,7 +80,7 @@ export interface HealthFact {
   readonly elsewhere?: string
   /** Set if the path of the health check names a role, such as `/primary`. Vault has its own statuses for a standby. */
   readonly asksRole?: true | 'of Vault'
-  readonly verdict: Verdict
+  readonly verdict: HealthCheckResult
   /** Set if the real server does not respond, but its host answers ARP: something drops the packets. */
   readonly answersArp?: true
   readonly ignoresPing?: boolean
@@ -130,7 +130,7 @@ export interface ClientFact {
   readonly isConnectionOnly?: true
 }
 
-export interface ExpectedFacts {
+export interface ExpectedTableFacts {
   /** Where the virtual servers come from. Absent for keepalived.conf. */
   readonly origin?: Origin
   /** The id that lines with `@ID` were compared with, and whether there are such lines. */

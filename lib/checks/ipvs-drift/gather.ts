@@ -27,7 +27,7 @@ import {
 import { findOtherKeepalived } from '#shared/other-servers/other-keepalived.ts'
 import { findStandbyScript } from '#shared/standby-script.ts'
 import { compare, isAsConfigured } from './compare/compare.ts'
-import type { DriftFacts, ExpectedFacts } from './facts.ts'
+import type { DriftFacts, ExpectedTableFacts } from './facts.ts'
 import { repeatChecks } from './health/gather/repeat-checks.ts'
 import { concealChecks, readExpected } from './inputs/gather/config.ts'
 import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
@@ -179,7 +179,7 @@ async function readWithoutKeepalived(
   deadline: Deadline,
 ): Promise<DriftFacts> {
   const config: string = options.config ?? options.table ?? kernelTable
-  const given: ExpectedFacts = expectServers([], 'rules file')
+  const given: ExpectedTableFacts = expectServers([], 'rules file')
   const table =
     options.table === undefined
       ? await readLiveTable(options, undefined, given, probes, deadline)

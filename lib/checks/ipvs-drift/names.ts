@@ -5,11 +5,11 @@ import { formatEndpoint } from '#core/endpoint.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
 import type { LineMark } from '#core/mark.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
-import { formatService, type Service } from '#core/service.ts'
+import { formatService, type ServiceId } from '#core/service.ts'
 import { countUp, type ServerInService, type ServerPair, type ServiceDrift } from './compare/compare.ts'
 
 /** `192.0.2.10:80 TCP`, `FWM 5`, `FWM 5 IPv6`. The address comes first, because readers search for it. */
-export function nameService(service: Service): string {
+export function nameService(service: ServiceId): string {
   if (service.kind === 'fwmark') return formatService(service)
   return `${formatEndpoint(service.address, service.port)} ${service.protocol}`
 }

@@ -16,7 +16,7 @@ import {
 import { parseDecimal } from '@lvs/plugin/text'
 import { parseAddress, parseNetwork } from '#core/address.ts'
 import { type Endpoint, parseEndpoint } from '#core/endpoint.ts'
-import type { Service } from '#core/service.ts'
+import type { ServiceId } from '#core/service.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { address } from '#runtime/address-kinds.ts'
 import { familyIdle } from '#runtime/families.ts'
@@ -238,7 +238,7 @@ export function validateDrift(options: DriftOptions): string | undefined {
 
 /** True if --virtual-server and --ignore select this virtual server. */
 export function isSelected(
-  service: Service,
+  service: ServiceId,
   { 'virtual-server': selected, ignore }: Pick<DriftOptions, 'virtual-server' | 'ignore'>,
 ): boolean {
   const isOneOf = (filters: readonly ServiceFilter[]) => filters.some(each => matches(service, each))
@@ -250,7 +250,7 @@ export function isWholeTable(options: Pick<DriftOptions, 'virtual-server'>): boo
   return options['virtual-server'].length === 0
 }
 
-export function matches(service: Service, filter: ServiceFilter): boolean {
+export function matches(service: ServiceId, filter: ServiceFilter): boolean {
   if ('fwmark' in filter) return service.kind === 'fwmark' && service.mark === filter.fwmark
   if (service.kind === 'fwmark') return false
   if ('network' in filter) return isInSubnet(service.address, filter.network, filter.prefix)

@@ -1,14 +1,14 @@
 import type { Outcome } from '#probe/outcome.ts'
 import type { Backups } from './backup/facts.ts'
 import type { ConfigAnalysis, ConfigRemark } from './file/facts.ts'
-import type { RunningFacts } from './running/facts.ts'
+import type { LoadedConfigFacts } from './running/facts.ts'
 
 export interface ConfigFacts {
   readonly path: string
   /** The id that was given, or that of keepalived. undefined for the name of this host. */
   readonly configId?: string
   readonly reading: Outcome<ConfigAnalysis>
-  readonly running?: RunningFacts
+  readonly running?: LoadedConfigFacts
   readonly peer?: PeerFacts
   readonly backup?: Backups
   readonly test?: Outcome<TestFacts>

@@ -7,11 +7,18 @@ import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
 import type { KeepalivedLaunch } from '#probe/host/second-keepalived.ts'
 import type { Outcome } from '#probe/outcome.ts'
 import type { KernelLosses } from '#shared/kernel/facts.ts'
-import type { RemoteFacts } from './from-outside/facts.ts'
+import type { RemoteDirectorFacts } from './from-outside/facts.ts'
 import type { IpvsFacts, SettingsFacts } from './ipvs/facts.ts'
 import type { LogFacts } from './log/facts.ts'
 import type { BalancedService, DirectorFirewallFacts } from './packet-filter/facts.ts'
-import type { Ipv6Loss, ListedServer, MisplacedVip, OffLink, PathFacts, VmacSettings } from './path/facts.ts'
+import type {
+  DirectorPathFacts,
+  Ipv6Loss,
+  ListedServer,
+  MisplacedVip,
+  OffLink,
+  VmacSettings,
+} from './path/facts.ts'
 import type { OwnVips, SenderFacts, StoppedProgram, StuckInstance, VipElsewhere } from './roles/facts.ts'
 import type { RunningFacts } from './running/facts.ts'
 
@@ -21,7 +28,7 @@ import type { RunningFacts } from './running/facts.ts'
  */
 export interface DirectorFacts {
   readonly local?: LocalFacts
-  readonly remote?: RemoteFacts
+  readonly remote?: RemoteDirectorFacts
 }
 
 export interface LocalFacts {
@@ -59,7 +66,7 @@ export interface LocalFacts {
    * The path to the real servers. undefined without a table in this network namespace.
    * Without virtual servers, it only has the settings for ARP.
    */
-  readonly path?: PathFacts
+  readonly path?: DirectorPathFacts
   readonly vmacs?: readonly VmacSettings[]
   /** undefined with --no-log. */
   readonly log?: Outcome<LogFacts>

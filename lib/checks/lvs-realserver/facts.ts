@@ -7,7 +7,7 @@ import type { ArpRule } from '#parsers/firewall/arp-rules.ts'
 import type { ArpSettings, InterfaceSetting } from '#parsers/host/arp-settings.ts'
 import type { FouPort } from '#parsers/host/fou-port.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import type { Load } from '#parsers/host/load.ts'
+import type { LoadAverages } from '#parsers/host/load.ts'
 import type { LocalRoute } from '#parsers/host/local-route.ts'
 import type { DefaultRoute, TableRoute } from '#parsers/host/route.ts'
 import type { ScriptDefect } from '#parsers/host/script/script-flaw.ts'
@@ -23,15 +23,15 @@ import type { KernelLosses } from '#shared/kernel/facts.ts'
 import type { FirewallFacts, UnreadRules } from '#shared/packet-filter/facts.ts'
 import type { TargetFacts } from '#vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '#vip-service/facts.ts'
-import type { PathFacts } from './path/facts.ts'
+import type { ClientPathFacts } from './path/facts.ts'
 
 /**
  * Everything the check has read, as plain JSON, so that the facts of an incident can be a test fixture.
  * They contain no password.
  */
 export type RealServerFacts =
-  | { readonly local: LocalFacts; readonly remote?: undefined }
-  | { readonly remote: RemoteFacts; readonly local?: undefined }
+  | { readonly local: LocalServerFacts; readonly remote?: undefined }
+  | { readonly remote: RemoteServerFacts; readonly local?: undefined }
 
 /** One service that directors forward to this host. */
 export interface ForwardedService {
@@ -112,7 +112,7 @@ export interface RealServerExpectations {
 }
 
 /** The facts that are read on the real server itself. A fact that this run does not need is missing. */
-export interface LocalFacts {
+export interface LocalServerFacts {
   /** Where the VIPs and ports come from: `the options`, or the path of keepalived.conf. */
   readonly from: string
   readonly expected: Outcome<RealServerExpectations>
@@ -140,10 +140,10 @@ export interface LocalFacts {
   }
   /** Other return paths to the directors. Set only for a family whose default route does not lead to them. */
   readonly waysBack?: { readonly 4?: ReturnPath; readonly 6?: ReturnPath }
-  readonly path?: PathFacts
+  readonly path?: ClientPathFacts
   /** What the counters of the kernel show since earlier runs. */
   readonly losses?: KernelLosses
-  readonly load: Outcome<Load>
+  readonly load: Outcome<LoadAverages>
   readonly firewall: FirewallFacts
   /** Addresses of directors, as far as this host knows them: their health checks must pass. */
   readonly directors?: readonly string[]
@@ -236,7 +236,7 @@ export interface ForwardingLoop {
 }
 
 /** The facts that are collected from the monitoring host. */
-export interface RemoteFacts {
+export interface RemoteServerFacts {
   readonly ping?: TargetFacts
   readonly ports: readonly TcpAttempt[]
   readonly page?: HttpAttempt
@@ -245,7 +245,7 @@ export interface RemoteFacts {
 }
 
 /** Returns the interfaces, or an empty list if they cannot be read. The topic `interfaces` reports that error. */
-export function interfacesOf({ interfaces }: Pick<LocalFacts, 'interfaces'>): readonly Interface[] {
+export function interfacesOf({ interfaces }: Pick<LocalServerFacts, 'interfaces'>): readonly Interface[] {
   return interfaces.ok ? interfaces.value : []
 }
 

@@ -14,7 +14,7 @@ import { gatherOwnTable } from './also-director/gather/gather.ts'
 import { isArpQuiet } from './arp/exposure.ts'
 import { gatherArpFilter, readArpSettings } from './arp/gather.ts'
 import { listExpected } from './expected/gather.ts'
-import type { LocalFacts, RealServerFacts } from './facts.ts'
+import type { LocalServerFacts, RealServerFacts } from './facts.ts'
 import { gatherGateways } from './gateway/gather.ts'
 import { findDirectorFacingLinks } from './interfaces/director-links.ts'
 import { trimInterfaces } from './interfaces/gather.ts'
@@ -41,7 +41,7 @@ export async function gatherRealServer(
 ): Promise<RealServerFacts> {
   if (options['local-service'].length > 0) {
     const { gatherOnDirector } = await import('./on-director/gather.ts')
-    const facts: LocalFacts = await gatherOnDirector(
+    const facts: LocalServerFacts = await gatherOnDirector(
       options,
       shareCommands(probes, isSharedCommand),
       deadline,
@@ -52,8 +52,8 @@ export async function gatherRealServer(
     const { gatherRemote } = await import('./from-outside/gather.ts')
     return { remote: await gatherRemote(options, probes, deadline) }
   }
-  const facts: LocalFacts = await gatherLocal(options, shareCommands(probes, isSharedCommand), deadline)
-  const local: LocalFacts = await addConnected(facts, probes, deadline)
+  const facts: LocalServerFacts = await gatherLocal(options, shareCommands(probes, isSharedCommand), deadline)
+  const local: LocalServerFacts = await addConnected(facts, probes, deadline)
   if (options['vip-script'] === undefined) return { local }
   const { gatherScript } = await import('./vip-script/gather.ts')
   const script = await gatherScript(options['vip-script'], options.backup, probes, deadline)
@@ -64,7 +64,7 @@ async function gatherLocal(
   options: RealServerOptions,
   probes: Probes,
   deadline: Deadline,
-): Promise<LocalFacts> {
+): Promise<LocalServerFacts> {
   const [interfaces, load, firewall] = await Promise.all([
     readInterfaces(probes, deadline),
     readLoad(probes),

@@ -24,7 +24,7 @@ import {
 import { listUnfilteredExposures } from './arp/exposure.ts'
 import { judgeArp } from './arp/judge.ts'
 import { reportLimits, reportNoEntry, reportStandby, reportUnreadable } from './expected/judge.ts'
-import type { ForwardedService, LocalFacts, RealServerFacts } from './facts.ts'
+import type { ForwardedService, LocalServerFacts, RealServerFacts } from './facts.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { type GatewayVerdict, judgeGateways } from './gateway/judge.ts'
 import { isLoopbackDown, judgeInterfaces, judgeUnreadableAddresses } from './interfaces/judge.ts'
@@ -48,11 +48,11 @@ import { judgeMissingVips, judgeNetmasks } from './vips/judge.ts'
 import {
   belongsHere,
   describeLocation,
+  type ExpectedServerVip,
   isInUse,
   isReceived,
   listVips,
   locateVip,
-  type Vip,
 } from './vips/vip-state.ts'
 
 const noGateway: GatewayVerdict = { findings: [], words: [], details: [] }
@@ -62,7 +62,7 @@ export function judgeRealServer(facts: RealServerFacts, options: RealServerOptio
   return (facts.local.ownVips === undefined ? judgeLocal : judgeOnDirector)(facts.local, options)
 }
 
-function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
+function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Finding {
   const { expected, path } = facts
   if (!expected.ok) return reportUnreadable(expected, facts)
   const { targets, gateways, standbyScript } = expected.value
@@ -77,7 +77,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
     ({ address }) => !(familyOf(address) === 6 && isWithoutLo) && path?.ipv6?.vips.includes(address) !== true,
   )
   const awaited = vips.filter(vip => isNeededOnlyAsMaster(vip, facts))
-  const isNeeded = (vip: Vip): boolean => !awaited.includes(vip)
+  const isNeeded = (vip: ExpectedServerVip): boolean => !awaited.includes(vip)
   const inUse = vips.filter(vip => isInUse(vip) || !isNeeded(vip)).map(({ address }) => address)
   // Where the VIP is missing, that is the problem.
   const reachable = ports.filter(
@@ -129,10 +129,10 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
 
 /** The input of `summarize`: the facts, and what the judges have concluded from them. */
 interface SummaryInput {
-  readonly facts: LocalFacts
+  readonly facts: LocalServerFacts
   readonly targets: readonly ForwardedService[]
   /** The VIPs that belong on this host. */
-  readonly vips: readonly Vip[]
+  readonly vips: readonly ExpectedServerVip[]
   readonly ports: readonly ServicePortState[]
   readonly load: readonly Metric[]
   /** True if a route leads to a VIP of the directors; undefined without NAT. */
@@ -196,7 +196,7 @@ function summarize(judged: SummaryInput): Finding {
   return state('OK', joinPhrases(words, ', '), { metrics, details, observed })
 }
 
-function listDefaultGateways({ defaultRoutes }: LocalFacts): string[] | undefined {
+function listDefaultGateways({ defaultRoutes }: LocalServerFacts): string[] | undefined {
   return (
     defaultRoutes &&
     Object.values(defaultRoutes).flatMap(routes => (routes?.ok && routes.value[0]?.gateway) || [])
@@ -212,7 +212,7 @@ function listChecked(targets: readonly ForwardedService[]): CheckedVip[] {
   })
 }
 
-function describeVip(vip: Vip, ports: readonly ServicePortState[]): string {
+function describeVip(vip: ExpectedServerVip, ports: readonly ServicePortState[]): string {
   const methods = [...new Set(vip.targets.map(({ method }) => method))].join(' and ')
   const own = ports
     .filter(({ target }) => target.method !== 'NAT' && vip.targets.includes(target))
@@ -225,14 +225,14 @@ function describeVip(vip: Vip, ports: readonly ServicePortState[]): string {
   )
 }
 
-function describeLocations(vips: readonly Vip[]): Phrase[] {
+function describeLocations(vips: readonly ExpectedServerVip[]): Phrase[] {
   return groupAlike(vips, vip => JSON.stringify(locateVip(vip))).map(
     same => say`${withVerb(addressesOf(same))} ${describeLocation(locateVip(same[0]))}`,
   )
 }
 
 /** Returns the text for an OK result if the check knows that no interface answers ARP or NDP for a VIP. */
-function describeQuiet(vips: readonly Vip[], facts: LocalFacts): string[] {
+function describeQuiet(vips: readonly ExpectedServerVip[], facts: LocalServerFacts): string[] {
   const names = [...new Set(vips.flatMap(({ address }) => facts.facing[address] ?? []))]
   // An active director does answer.
   if (names.length === 0 || facts.director !== undefined) return []

@@ -4,7 +4,7 @@ import { count, quoteWord } from '@lvs/plugin/text'
 import { type DisruptiveStep, disruptiveStep } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { sumOf } from '#core/lists.ts'
-import { formatService, type Service } from '#core/service.ts'
+import { formatService, type ServiceId } from '#core/service.ts'
 import { formatMask } from '#parsers/ipvs/field.ts'
 import { type Timeouts, timeoutNames } from '#parsers/ipvs/limits.ts'
 import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
@@ -12,17 +12,17 @@ import type { RealServer, SyncDaemon, VirtualServer } from '#parsers/keepalived/
 import { granularityOf } from '#parsers/keepalived/services.ts'
 
 /** A virtual server as ipvsadm(8) names it: `-t 192.0.2.10:80`, `-f 5 -6`. */
-export function nameTarget(service: Service): string {
+export function nameTarget(service: ServiceId): string {
   if (service.kind === 'fwmark') return `-f ${service.mark}${service.family === 6 ? ' -6' : ''}`
   const letter = { TCP: '-t', UDP: '-u', SCTP: '--sctp-service' }[service.protocol]
   return `${letter} ${formatEndpoint(service.address, service.port)}`
 }
 
-export function addService(service: Service, block: VirtualServer): string {
+export function addService(service: ServiceId, block: VirtualServer): string {
   return editService(service, block).replace(' -E ', ' -A ')
 }
 
-export function editService(service: Service, block: VirtualServer): string {
+export function editService(service: ServiceId, block: VirtualServer): string {
   const { scheduler, flags, persistence, onePacket } = block
   const words = [`ipvsadm -E ${nameTarget(service)} -s ${scheduler}`]
   if (flags.length > 0) words.push(`-b ${flags.join(',')}`)
@@ -52,7 +52,7 @@ function addConnections(name: string, servers: readonly TableServer[]): string {
 /** Builds the command that adds (`-a`) or changes (`-e`) a real server. `name` is its endpoint, such as `192.0.2.11:80`. */
 export function putServer(
   letter: '-a' | '-e',
-  service: Service,
+  service: ServiceId,
   name: string,
   server: Pick<RealServer, 'method' | 'tunnel' | 'weight' | 'upper' | 'lower'>,
 ): string {
@@ -67,7 +67,7 @@ export function putServer(
   return words.join(' ')
 }
 
-export function removeServer(service: Service, server: TableServer): DisruptiveStep {
+export function removeServer(service: ServiceId, server: TableServer): DisruptiveStep {
   const name: string = formatEndpoint(server.address, server.port)
   const shown: string = addConnections(server.port === 0 ? server.address : name, [server])
   return disruptiveStep(`ipvsadm -d ${nameTarget(service)} -r ${name}`, shown)

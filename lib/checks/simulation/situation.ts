@@ -6,10 +6,10 @@ import type { SimulatedIpvsState } from './kernel.ts'
 
 /** The state of a cluster at one moment: the input of each simulation, and its result. Plain JSON. */
 export interface SimulatedCluster {
-  readonly directors: readonly Director[]
+  readonly directors: readonly SimulatedDirector[]
 }
 
-export interface Director {
+export interface SimulatedDirector {
   readonly name: string
   /** The configuration that its keepalived has loaded, or loads at its next start. */
   readonly model: DescribedModel

@@ -24,7 +24,7 @@ import {
 import { planRound, usualCount } from './plan.ts'
 
 /** A host with its MAC, or with an address in this network that leads to its MAC. */
-export interface NamedHost {
+export interface KnownHostOption {
   readonly name: string
   readonly mac?: string
   readonly address?: string
@@ -34,7 +34,7 @@ const adviseLength = (text: string): string | undefined =>
   /^[^=]{64}/.test(text) ? 'the limit for a name is 63 characters' : undefined
 
 /** `lvs1=00:00:5e:00:53:01`, `lvs1=192.0.2.2`. */
-const namedHost: OptionValueType<NamedHost> = {
+const namedHost: OptionValueType<KnownHostOption> = {
   placeholder: 'NAME=MAC|ADDRESS',
   expected: 'NAME=MAC or NAME=ADDRESS such as lvs1=00:00:5e:00:53:01 or lvs1=192.0.2.2',
   example: 'lvs1=192.0.2.2',

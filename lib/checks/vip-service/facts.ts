@@ -27,12 +27,12 @@ export interface ServiceFacts<Attempt> {
   /** Further connections through the VIP that only read the certificate: a real server may have another one. */
   readonly certificates?: readonly Attempt[]
   /** This host has the VIP itself: the connections did not leave it. */
-  readonly own?: OwnVip
+  readonly own?: LocallyBoundVip
   /** The first hop of the packets for the VIP. Only set if nothing at the VIP has responded. */
   readonly firstHop?: FirstHop
 }
 
-export interface OwnVip extends OwnAddress {
+export interface LocallyBoundVip extends OwnAddress {
   /**
    * What the IPVS of this host does with its own connections to the VIP. With `NAT` they reach a real server.
    * With `direct` (DR, TUN) no response can come back. With `marks` IPVS may not see them.
@@ -63,7 +63,7 @@ export interface TcpAttempt extends ServiceAttempt, Partial<Timed> {
 }
 
 /** One redirect that was followed. */
-export interface Redirect {
+export interface HttpRedirect {
   readonly status: number
   readonly to: string
 }
@@ -90,7 +90,7 @@ export interface HttpAttempt extends ServiceAttempt, Partial<Timed> {
   readonly status?: number
   readonly statusLine?: string
   readonly headers?: readonly (readonly [string, string])[]
-  readonly hops: readonly Redirect[]
+  readonly hops: readonly HttpRedirect[]
   /** Why the last redirect was not followed. */
   readonly redirectProblem?: string
   readonly bodyBytes?: number

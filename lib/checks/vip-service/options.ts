@@ -6,9 +6,9 @@ import {
   integer,
   many,
   maybe,
+  type OptionValues,
   percentRange,
   single,
-  type Values,
   warnsFirst,
   withDefault,
 } from '@lvs/plugin'
@@ -78,7 +78,7 @@ export const proxyOptions = {
   }),
 } as const
 
-export type ProxyChoice = Partial<Values<typeof proxyOptions>>
+export type ProxyChoice = Partial<OptionValues<typeof proxyOptions>>
 
 /** The version of the PROXY protocol, if the options ask for it. */
 export function proxyVersionOf(options: ProxyChoice): ProxyVersion | undefined {

@@ -7,7 +7,7 @@ import type { Range } from '@lvs/plugin'
 import { applyStates } from '@lvs/plugin/runner'
 import { shorten } from '@lvs/plugin/text'
 import type { Report } from '#wire/answer.ts'
-import type { Chain } from '#wire/certificate.ts'
+import type { CertificateChain } from '#wire/certificate.ts'
 import { summarize } from './summarize.ts'
 
 const untilExpired: Range = { start: 0, end: Number.POSITIVE_INFINITY, inside: false }
@@ -20,7 +20,7 @@ export function summarizeCertificates(
   if (call.check.name !== 'check_vip_service' || facts === undefined) return {}
   const { vip, realServers, certificates = [] } = facts as ServiceFacts<ServiceAttempt>
   const all: ServiceAttempt[] = [...vip, ...realServers, ...certificates]
-  const first: Chain | undefined = findFirstToExpire(all)
+  const first: CertificateChain | undefined = findFirstToExpire(all)
   const { certificate: days, state } = call.values as unknown as Partial<ServiceOptions>
   if (days === undefined) return first ? { certificateEnd: first.end } : {}
   const isExpiring: boolean = all.some(
@@ -51,7 +51,7 @@ function findTls({ connection, firstConnection = connection }: ServiceAttempt) {
   return tls && { ...findEarliestExpiry(tls), subject: tls.subject, issuer: tls.expiringIssuer?.kind }
 }
 
-function findFirstToExpire(attempts: readonly ServiceAttempt[]): Chain | undefined {
+function findFirstToExpire(attempts: readonly ServiceAttempt[]): CertificateChain | undefined {
   return attempts
     .flatMap(each => findTls(each) ?? [])
     .map(({ subject, validTo, issuer }) => ({

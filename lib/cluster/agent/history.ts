@@ -15,7 +15,7 @@ import {
 } from '@lvs/checks/parsers'
 import { isCrashOfOtherProgram, readLogOf, valueIfOk } from '@lvs/checks/probe'
 import { formatPhrase, shorten } from '@lvs/plugin/text'
-import type { History, InstanceHistory, LogEvent } from '#wire/answer.ts'
+import type { InstanceHistory, LogEvent, LogHistory } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
 import type { Context } from './run-check.ts'
 
@@ -32,7 +32,7 @@ export async function readHistory(
   director: LocalFacts,
   file: string | undefined,
   { probes, deadline }: Context,
-): Promise<History> {
+): Promise<LogHistory> {
   const since = deadline.today() - seconds * 1000
   const { keepalived, manager } = director
   const owner = { running: valueIfOk(keepalived)?.running, manager }

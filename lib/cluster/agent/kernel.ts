@@ -2,9 +2,9 @@
 
 import { type NoteSource, reportSource } from '@lvs/checks/balancers'
 import { formatEndpoint, formatService } from '@lvs/checks/core'
-import type { DriftFacts, ExpectedFacts, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
+import type { DriftFacts, ExpectedTableFacts, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
 import { withoutQueued } from '@lvs/checks/facts'
-import { type Connection, formats, parseConnections, type TableService } from '@lvs/checks/parsers'
+import { formats, type IpvsConnection, parseConnections, type TableService } from '@lvs/checks/parsers'
 import {
   type Failure,
   hasNetAdmin,
@@ -29,7 +29,7 @@ export interface IpvsKernelState extends Pick<SimulatedIpvsState, 'settings' | '
   /** The fingerprints of the connections. Only present if the whole list was read. */
   readonly prints?: readonly ConnectionFingerprint[]
   /** The connections that this director forwards, and the number of all entries that were read. */
-  readonly list?: { readonly connections: readonly Connection[]; readonly entries: number }
+  readonly list?: { readonly connections: readonly IpvsConnection[]; readonly entries: number }
 }
 
 /**
@@ -53,7 +53,7 @@ export async function readKernel(pid: number | undefined, probes: Probes): Promi
   }
   if (!text.ok) return { settings, problem: text }
   const isWhole = text.value.length < sampleSize - maxLineLength
-  const connections: Connection[] = parseConnections(text.value)
+  const connections: IpvsConnection[] = parseConnections(text.value)
   const { prints, ...counts } = summarizeConnections(text.value, connections)
   const templates: number = counts.remembered.reduce((sum, [, clients]) => sum + clients, 0)
   const entries: number = text.value.split('\n').length - templates
@@ -90,7 +90,7 @@ export async function describeKernel(
 }
 
 /** True if the table is in another network namespace than this process. */
-function isTableElsewhere({ global }: ExpectedFacts, director: LocalFacts | undefined): boolean {
+function isTableElsewhere({ global }: ExpectedTableFacts, director: LocalFacts | undefined): boolean {
   return (
     global.ipvsNamespace !== undefined ||
     (director?.keepalived.ok === true && director.keepalived.value.running?.network === 'other')
@@ -154,7 +154,7 @@ export async function gatherTraffic(
     .flatMap(({ servers }) => servers)
     .reduce((sum, { active = 0, inactive = 0 }) => sum + active + inactive, 0)
   const oneIn = sample?.isWhole ? undefined : Math.max(1, Number((total / list.entries).toFixed(1)))
-  const readAgain = async (): Promise<Connection[] | undefined> => {
+  const readAgain = async (): Promise<IpvsConnection[] | undefined> => {
     const text: Outcome<string> = await readList(pid, probes)
     if (text.ok) return parseConnections(text.value)
     noteSource(reportSource(source, text))

@@ -1,6 +1,6 @@
 import { failure, type Outcome, type Probes, success } from '@lvs/checks/probe'
 import { openIniFiles, synonyms } from '@lvs/checks/runtime'
-import type { OptionTable, Values } from '@lvs/plugin'
+import type { OptionTable, OptionValues } from '@lvs/plugin'
 import { commonOptions, readFileWords } from '@lvs/plugin/runner'
 import { parseCommand } from '#core/command.ts'
 
@@ -10,7 +10,7 @@ export async function parseCall<T extends OptionTable>(
   options: T,
   argv: readonly string[],
   probes: Probes,
-): Promise<Outcome<Values<typeof commonOptions & T>>> {
+): Promise<Outcome<OptionValues<typeof commonOptions & T>>> {
   const table = { ...commonOptions, ...options }
   const words = await readFileWords(check, [{ table }], argv, openIniFiles(probes), synonyms)
   if (!words.ok) return failure('malformed', `--call: ${words.text}`)

@@ -11,7 +11,7 @@ import {
 import { chosenFamily, withinSeconds } from '@lvs/plugin'
 import { quoteWords } from '@lvs/plugin/text'
 import { type Context, findSince, secondsLeft } from '#agent/run-check.ts'
-import type { Director } from '#site/file/directors.ts'
+import type { ConfiguredDirector } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
 import { listStates } from '#site/file/site-options.ts'
 import { findOwnPort } from '#site/file/ssh-login.ts'
@@ -58,7 +58,7 @@ export type AgentContext = Context & {
 
 /** All that is needed to send further queries to a cluster after a run. */
 export interface AskedCluster {
-  readonly directors: readonly Director[]
+  readonly directors: readonly ConfiguredDirector[]
   readonly plan: Plan
   readonly asking: AgentContext
 }

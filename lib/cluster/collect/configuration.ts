@@ -23,8 +23,8 @@ import {
 import {
   type Finding as CheckFinding,
   compareModels,
-  type Difference,
   joinDifferences,
+  type PeerDifference,
   stateOf,
   toFinding,
 } from '@lvs/checks/rules'
@@ -35,7 +35,7 @@ import { summarize } from '#agent/summarize.ts'
 import { namesOf } from '#core/lists.ts'
 import type { Finding } from '#rules/findings.ts'
 import {
-  type Director,
+  type ConfiguredDirector,
   type DirectorSource,
   hasOnlyCopies,
   listVirtualServices,
@@ -82,7 +82,7 @@ export async function checkConfiguration(
 }
 
 function findUndescribed(
-  { name: host, silence }: Director,
+  { name: host, silence }: ConfiguredDirector,
   { site }: AgentContext,
 ): CollectionError | undefined {
   const usesSsh: boolean = site.transport === 'ssh'
@@ -94,7 +94,7 @@ function describePeer({ given: { address = '' }, silence }: DirectorSource, host
 }
 
 async function findOutdatedCopies(
-  directors: readonly Director[],
+  directors: readonly ConfiguredDirector[],
   { probes, deadline, site }: AgentContext,
 ): Promise<CollectionError | undefined> {
   const found = await Promise.all(directors.map(each => findOutdated(each, probes, deadline)))
@@ -111,7 +111,7 @@ async function findOutdatedCopies(
  * Reports a director that reads another file than the site file names.
  * NRPE takes no arguments, so the path only has an effect once the director has its new commands.
  */
-function findIgnoredFile(directors: readonly Director[]): CollectionError | undefined {
+function findIgnoredFile(directors: readonly ConfiguredDirector[]): CollectionError | undefined {
   for (const { name: host, given, description: { file: read = '' } = {} } of directors)
     if (given.file && resolve(given.file) !== read)
       return { kind: 'ignored file', host, named: given.file, read }
@@ -141,8 +141,8 @@ function findMismatch({ mismatches }: Plan): CollectionError | undefined {
  * Reports the ports that the directors serve on a VIP, although the site file lacks them.
  * Somebody may have added a port on only one director.
  */
-function findUnmonitored(directors: readonly Director[], site: Site): CollectionError | undefined {
-  const current: Director[] = directors.filter(
+function findUnmonitored(directors: readonly ConfiguredDirector[], site: Site): CollectionError | undefined {
+  const current: ConfiguredDirector[] = directors.filter(
     ({ isCurrent, description, age }) => isCurrent && description && age === undefined,
   )
   const balanced: ReadonlySet<string> = new Set(listVirtualServices(directors).map(({ key }) => key))
@@ -185,7 +185,7 @@ function findUnmonitored(directors: readonly Director[], site: Site): Collection
   return { kind: 'unmonitored ports', ports: [first, ...others], serving, lacking }
 }
 
-type ComparedDirector = Pick<Director, 'name' | 'model' | 'next' | 'description'>
+type ComparedDirector = Pick<ConfiguredDirector, 'name' | 'model' | 'next' | 'description'>
 
 interface Comparison {
   readonly host: string
@@ -258,18 +258,18 @@ function isCovered(instance: DescribedInstance | undefined, others: readonly Des
 function findReload(
   own: ComparedDirector,
   peer: ComparedDirector,
-): (difference: Difference) => Hint | undefined {
+): (difference: PeerDifference) => Hint | undefined {
   const waiting = [own, peer].flatMap(({ name, next, description }) =>
     next === undefined ? [] : { host: name, manager: description?.manager },
   )
   if (waiting.length === 0) return () => undefined
-  const keyOf = ({ rule, values }: Difference) => JSON.stringify([rule, values])
+  const keyOf = ({ rule, values }: PeerDifference) => JSON.stringify([rule, values])
   const lasting = new Set(compareModels(own.next ?? own.model, peer.next ?? peer.model).map(keyOf))
   const hint = fitToDirectors(waiting, names => fix(`Load the changed file on ${names}`, daemon.reload))
   return difference => (lasting.has(keyOf(difference)) ? undefined : hint)
 }
 
-function nameFixes({ fixes }: Difference, own: ComparedDirector, peer: ComparedDirector): Hint {
+function nameFixes({ fixes }: PeerDifference, own: ComparedDirector, peer: ComparedDirector): Hint {
   const names: Readonly<Record<string, string>> = { host: own.name, peer: peer.name }
   return fixes.map(each => elsewhere(fix(formatPhrase(each, ({ of, text }) => names[of] ?? text))))
 }
@@ -279,7 +279,7 @@ function nameFixes({ fixes }: Difference, own: ComparedDirector, peer: ComparedD
  * The file has the same path on all directors, so its location begins with the name of the director.
  */
 function reportDifference(
-  { rule, text, values, mark, related = [], affected }: Difference,
+  { rule, text, values, mark, related = [], affected }: PeerDifference,
   hint: Hint,
   findBlock: FindBlock,
 ): CheckFinding {

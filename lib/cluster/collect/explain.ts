@@ -20,10 +20,10 @@ import { emptySite, type Site } from '#site/file/site.ts'
 import { findSshPort, findSshUser, setupKey } from '#site/file/ssh-login.ts'
 import { lastLine } from '#wire/envelope.ts'
 import { type Jump, locateFailure } from './jump-host.ts'
-import { isDropped, type Login } from './ssh.ts'
+import { isDropped, type SshLogin } from './ssh.ts'
 
 /** The details of an ssh call that the hints need. */
-interface SshCall extends Omit<Login, 'settings' | 'keeps'> {
+interface SshCall extends Omit<SshLogin, 'settings' | 'keeps'> {
   readonly address: string
   readonly family: DistributionFamily | undefined
   readonly site: Site
@@ -175,7 +175,7 @@ function explainConnection(message: string, attempt: SshCall): Failure {
 }
 
 /** Describes a timeout. It names all jump hosts, because ssh does not show which host does not respond. */
-export function describeSilence({ jumps }: Pick<Login, 'jumps'>): string {
+export function describeSilence({ jumps }: Pick<SshLogin, 'jumps'>): string {
   const names: string = namesOf(jumps).join(',')
   return names === '' ? 'no answer in time' : `no answer in time through the jump host ${names}`
 }

@@ -5,7 +5,7 @@ import type { ConfigFacts } from '@lvs/checks/facts'
 import { readModel } from '@lvs/checks/probe'
 import { formatPhrase } from '@lvs/plugin/text'
 import { type Context, runCheck } from '#agent/run-check.ts'
-import { type Director, nameDirectors } from '#site/file/directors.ts'
+import { type ConfiguredDirector, nameDirectors } from '#site/file/directors.ts'
 import { readCluster } from '#site/file/read-cluster.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { UserError } from '#site/options/refusal.ts'
@@ -49,9 +49,9 @@ export async function readFiles(
 
 async function readFor(
   version: string | undefined,
-  director: Director,
+  director: ConfiguredDirector,
   { probes, deadline }: Context,
-): Promise<Director> {
+): Promise<ConfiguredDirector> {
   const { name, copy } = director
   if (copy === undefined)
     throw new UserError(`--files-only needs a copy of keepalived.conf for ${name}`, [
@@ -65,7 +65,7 @@ async function readFor(
 
 /** Runs check_keepalived_config on a copy, because the model of a file with an error may not be what keepalived does. */
 async function checkFile(
-  { name, copy }: Director,
+  { name, copy }: ConfiguredDirector,
   version: string | undefined,
   context: Context,
 ): Promise<Report> {

@@ -5,7 +5,7 @@ import { failure, type Outcome, success } from '@lvs/checks/probe'
 import { withinSeconds } from '@lvs/plugin'
 import { secondsLeft } from '#agent/run-check.ts'
 import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
-import { type Call, dropSwitchedOff, valuesOf, wordsOf } from '#site/options/call.ts'
+import { type CheckCall, dropSwitchedOff, valuesOf, wordsOf } from '#site/options/call.ts'
 import { withFirewall } from '#site/plan/firewall.ts'
 import type { HostView } from '#wire/answer.ts'
 import { readAnswer } from '#wire/read-answer.ts'
@@ -29,7 +29,7 @@ const reserved = 1
  */
 export async function askNewServer(
   host: Remote,
-  calls: readonly Call['options'][],
+  calls: readonly CheckCall['options'][],
   given: AgentContext,
 ): Promise<Outcome<ServerAnswer>> {
   const seconds: number = secondsLeft(given.deadline) - reserved
@@ -40,7 +40,7 @@ export async function askNewServer(
 
 async function askBySsh(
   host: Remote,
-  calls: readonly Call['options'][],
+  calls: readonly CheckCall['options'][],
   context: AgentContext,
 ): Promise<Outcome<ServerAnswer>> {
   const { site, checks } = context
@@ -55,8 +55,8 @@ async function askBySsh(
     ...general
   } = dropSwitchedOff(site.options[check])
   const lines: string[][] = calls.map(own => {
-    const named: Call['options'] = own.method === 'NAT' && gateway !== undefined ? { gateway } : {}
-    const call: Call = withFirewall({ check, options: { ...general, ...own, ...named } }, site)
+    const named: CheckCall['options'] = own.method === 'NAT' && gateway !== undefined ? { gateway } : {}
+    const call: CheckCall = withFirewall({ check, options: { ...general, ...own, ...named } }, site)
     return [check, ...wordsOf(call, loaded)]
   })
   const request = { command: '', words: (seconds: number) => agentWords(lines, seconds) }
@@ -72,7 +72,7 @@ async function askBySsh(
   return success({ ...answer.value, reports })
 }
 
-function listChecked({ method, vip, port }: Call['options']): CheckedVip[] {
+function listChecked({ method, vip, port }: CheckCall['options']): CheckedVip[] {
   const ports: string[] = valuesOf(port)
   if (method !== 'DR' && method !== 'TUN') return [{ method: 'NAT', ports }]
   return valuesOf(vip).map(each => ({ method, vip: each, ports }))

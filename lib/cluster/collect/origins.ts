@@ -1,11 +1,11 @@
 import { unique } from '@lvs/checks/core'
 import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
-import { type Director, vipsOf } from '#site/file/directors.ts'
+import { type ConfiguredDirector, vipsOf } from '#site/file/directors.ts'
 import { listLocalPorts } from '#site/plan/listeners.ts'
-import type { DirectorConfiguration, Origin } from '#wire/snapshot.ts'
+import type { ConfigurationOrigin, DirectorConfiguration } from '#wire/snapshot.ts'
 
 /** Lists for each director where its configuration comes from: the director itself, an earlier response, or a copy. */
-export function listOrigins(directors: readonly Director[]): Origin[] {
+export function listOrigins(directors: readonly ConfiguredDirector[]): ConfigurationOrigin[] {
   const isEachKnown = directors.every(({ description }) => description !== undefined)
   const known = new Set(directors.flatMap(({ description }) => description?.addresses ?? []))
   return directors.map(({ name, model: { instances }, description, copy, age, silence }) => {
@@ -31,7 +31,7 @@ export function listOrigins(directors: readonly Director[]): Origin[] {
 }
 
 /** Converts a director into its entry in a snapshot. A copy of keepalived.conf loses its secrets. */
-export function toSource(director: Director, now: number): DirectorConfiguration {
+export function toSource(director: ConfiguredDirector, now: number): DirectorConfiguration {
   const { name, model, description, copy, given, age = 0, isCurrent, silence } = director
   const known = { name, isCurrent, silence: silence && { text: silence.text, hint: silence.hint } }
   if (description === undefined)

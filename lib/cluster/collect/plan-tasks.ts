@@ -7,7 +7,7 @@ import { splitWords } from '@lvs/plugin/text'
 import { type CheckRun, runCheck } from '#agent/run-check.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { formatSiteKey } from '#site/file/service-key.ts'
-import { type Call, type Checks, commandOf, valuesOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, commandOf, valuesOf } from '#site/options/call.ts'
 import { systemOf } from '#site/plan/agent-system.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import { nameOf } from '#site/plan/plan-layout.ts'
@@ -52,9 +52,9 @@ export async function listTasks(plan: Plan, layout: Layout, context: AgentContex
       const { report } = await runCheck(words, context, subject)
       return { report: { ...report, time: context.deadline.today() } }
     })
-  const runCall = (call: Call, about: Scope, look?: AttemptNumber) =>
+  const runCall = (call: CheckCall, about: Scope, look?: AttemptNumber) =>
     runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
-  const runHere = async (call: Call, about: Scope, look?: AttemptNumber): Promise<AgentResults> => ({
+  const runHere = async (call: CheckCall, about: Scope, look?: AttemptNumber): Promise<AgentResults> => ({
     reports: [{ ...about, ...(await runCall(call, about, look)).report }],
   })
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
@@ -104,7 +104,7 @@ export async function listTasks(plan: Plan, layout: Layout, context: AgentContex
  * Adapts the host check of a director so that its port only shows whether the host is up.
  * If the port is closed, the query of the agent reports that.
  */
-function askIfUp({ options: all, ...call }: Call): Call {
+function askIfUp({ options: all, ...call }: CheckCall): CheckCall {
   const state = [...valuesOf(all.state), 'port-closed=ok']
   return { ...call, options: { ...all, state, 'ping-first': true } }
 }

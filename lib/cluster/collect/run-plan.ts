@@ -30,7 +30,7 @@ import { runInTurns } from '#probe/concurrency.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { hasTimedService } from '#site/file/site-options.ts'
 import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
-import { type Call, type Checks, checkOf, commandOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, checkOf, commandOf } from '#site/options/call.ts'
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import { nameOf } from '#site/plan/plan-layout.ts'
@@ -370,7 +370,7 @@ async function askThroughAgents(
   return answers.flat()
 }
 
-function targetOf(call: Call, checks: Checks): string | undefined {
+function targetOf(call: CheckCall, checks: Checks): string | undefined {
   const read = readCall(checkOf(call, checks), commandOf(call, checks).slice(1))
   return 'exitCode' in read ? undefined : describeTarget(read)
 }

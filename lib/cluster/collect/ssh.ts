@@ -8,7 +8,7 @@ import { acceptsSetup, findSshUser, locateHostKeys, setupUser } from '#site/file
 import { addCredentials, type Jump, listJumps, locateFailure, writeProxyCommand } from './jump-host.ts'
 
 /** How this user logs in to one host. */
-export interface Login {
+export interface SshLogin {
   /** True if the login uses the files of `lvs-checks ssh-setup`. */
   readonly isSetUp: boolean
   /**
@@ -20,7 +20,7 @@ export interface Login {
   readonly unreadKey: string | undefined
   /** Options for ssh, each as after its -o. */
   readonly settings: readonly string[]
-  readonly jumps: readonly (Jump & Pick<Login, 'settings'>)[]
+  readonly jumps: readonly (Jump & Pick<SshLogin, 'settings'>)[]
 }
 
 /**
@@ -55,7 +55,7 @@ export async function chooseLogin(
   site: Site,
   probes: Probes,
   deadline: Deadline,
-): Promise<Login> {
+): Promise<SshLogin> {
   const hostKeys: string = locateHostKeys(address)
   const setupKeys: string[] = acceptsSetup(site) ? await listSetupKeys(address, probes) : []
   const isSetUp: boolean = setupKeys.length > 0
@@ -95,7 +95,7 @@ export async function chooseLogin(
  * @param listWords returns the arguments after the options of the login
  */
 export async function logIn(
-  login: Login,
+  login: SshLogin,
   listWords: () => readonly string[],
   probes: Probes,
   deadline: Deadline,
@@ -128,7 +128,7 @@ export async function logIn(
  * Returns the -o arguments of ssh. LogLevel ERROR hides banners, but would also hide why a jump host gets no connection.
  * @param isVerbose OpenSSH 10 needs this to report a connection that was dropped before the greeting
  */
-function listOptions({ jumps, settings }: Login, connect: number, isVerbose: boolean): string[] {
+function listOptions({ jumps, settings }: SshLogin, connect: number, isVerbose: boolean): string[] {
   const level = (usual: string): string => `LogLevel=${isVerbose ? 'VERBOSE' : usual}`
   return [
     ...writeProxyCommand(jumps.map(each => ({ ...each, settings: [...each.settings, level('INFO')] }))),

@@ -7,7 +7,7 @@ import { groupAlike } from '@lvs/checks/core'
 import type { State } from '@lvs/plugin'
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'
-import type { Certificate, Chain } from '#wire/certificate.ts'
+import type { Certificate, CertificateChain } from '#wire/certificate.ts'
 import type { VirtualService } from '#wire/layout.ts'
 import type { DirectAnswer, Snapshot } from '#wire/snapshot.ts'
 import { findLimits, isExpiring } from '#wire/website-answers.ts'
@@ -71,7 +71,7 @@ type CertificateAtHost = Pick<Certificate, 'host' | 'chain'>
 
 function listOnDirectors(
   { key, scheduler }: VirtualService,
-  ofVip: Chain | undefined,
+  ofVip: CertificateChain | undefined,
   { layout, views, direct = [] }: Snapshot,
 ): CertificateAtHost[] {
   if (scheduler !== undefined) return []

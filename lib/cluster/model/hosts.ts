@@ -11,11 +11,11 @@ import type { DirectorConfiguration, Snapshot } from '#wire/snapshot.ts'
 import { listAdvertDrops } from './filtered-adverts.ts'
 import {
   type ClusterParts,
+  type ClusterRealServer,
   type Director,
   type DirectorTree,
   Observation,
   type ObservedInstance,
-  type RealServer,
 } from './parts.ts'
 
 export function listHosts(
@@ -25,7 +25,7 @@ export function listHosts(
   const { layout, planned = [] } = snapshot
   const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
   const views = new Map(snapshot.views.toReversed().map(each => [each.host, each]))
-  const makeHost = (named: NamedHost): RealServer => {
+  const makeHost = (named: NamedHost): ClusterRealServer => {
     const reports: readonly Report[] = reportsOf.get(named.name) ?? []
     const view: HostView | undefined = views.get(named.name)
     const { agentAnswers = view && true, answersPing, fullDisks } = joinFacts(reports)
@@ -150,7 +150,7 @@ export function findRole({ role, isFollower }: ObservedInstance): Instance['role
 /** Merges what the agent of a real server has observed. It checks each VIP in a call of its own. */
 function readRealServer(
   all: readonly ObservedFacts[],
-): Pick<RealServer, 'listens' | 'usesGatewayVip' | 'binding' | 'hasVipsElsewhere'> {
+): Pick<ClusterRealServer, 'listens' | 'usesGatewayVip' | 'binding' | 'hasVipsElsewhere'> {
   const holdsOnce = (fact: 'listens' | 'usesGatewayVip'): Observation => {
     const known: boolean[] = all.flatMap(each => each[fact] ?? [])
     return new Observation(known.length === 0 ? undefined : known.includes(true))

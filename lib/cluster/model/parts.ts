@@ -6,7 +6,7 @@ import type { DescribedModel } from '@lvs/checks/parsers'
 import type { SimulatedIpvsState, TableRow } from '@lvs/checks/simulation'
 import type { KnownValues } from '#rules/findings.ts'
 import type { AddressIndex } from '#site/plan/address-index.ts'
-import type { History, HostView, Instance, LocalService, SentProblem } from '#wire/answer.ts'
+import type { HostView, Instance, LocalService, LogHistory, SentProblem } from '#wire/answer.ts'
 import type { Description } from '#wire/description/description.ts'
 import type {
   ConfiguredInstance,
@@ -16,7 +16,7 @@ import type {
   VirtualService,
 } from '#wire/layout.ts'
 import type { Replica } from '#wire/replication.ts'
-import type { DirectAnswer, DirectorConfiguration, Origin } from '#wire/snapshot.ts'
+import type { ConfigurationOrigin, DirectAnswer, DirectorConfiguration } from '#wire/snapshot.ts'
 
 /** A value that a run may or may not have observed. To read it, the caller must say what holds if it is unknown. */
 export class Observation<Value = boolean> {
@@ -39,7 +39,7 @@ export interface ClusterParts {
   /** The names of the hosts, websites and pools in maintenance. */
   readonly planned: readonly string[]
   readonly directors: readonly Director[]
-  readonly realServers: readonly RealServer[]
+  readonly realServers: readonly ClusterRealServer[]
   /** One for each balancer on each director, if its agent has shown it. */
   readonly trees: readonly DirectorTree[]
   readonly vips: readonly Vip[]
@@ -56,7 +56,7 @@ export interface ClusterParts {
   readonly findVip: (address: string | undefined) => Vip
 }
 
-export interface RealServer extends NamedHost {
+export interface ClusterRealServer extends NamedHost {
   readonly isPlanned: boolean
   readonly isUp: Observation
   /** Whether its agent has sent results. Unknown if it was not queried. */
@@ -80,13 +80,13 @@ export interface RealServer extends NamedHost {
 
 /** A director. It may be a real server too. */
 export interface Director
-  extends RealServer,
+  extends ClusterRealServer,
     Omit<DirectorConfiguration, 'description'>,
     Pick<HostView, 'manager' | 'whyNoServices' | 'links'> {
   readonly description: Description | undefined
   /** The model of its files, if keepalived still uses an earlier one. */
   readonly next: DescribedModel | undefined
-  readonly origin: Origin | undefined
+  readonly origin: ConfigurationOrigin | undefined
   /** This run has compared its configuration with another one. */
   readonly isCompared: boolean
   /** Whether keepalived runs. */
@@ -113,7 +113,7 @@ export interface Director
   readonly lacksSyncDaemon: boolean
   /** Advice about the shares of connections. */
   readonly shares: readonly SentProblem[]
-  readonly history: Observation<History>
+  readonly history: Observation<LogHistory>
   /** Milliseconds by which its clock is proven to be ahead, and the largest possible error of this value. */
   readonly clock: { readonly ahead: number; readonly error: number }
 }

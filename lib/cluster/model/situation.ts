@@ -2,7 +2,7 @@
 
 import {
   type InstanceState,
-  type Director as Simulated,
+  type SimulatedDirector as Simulated,
   type SimulatedCluster,
   simulateEvent,
   type TrackerRef,

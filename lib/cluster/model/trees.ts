@@ -9,9 +9,9 @@ import {
   ipvs,
   listPoolNames,
   type Pool,
-  type Route,
   splitAddress,
   type Tree,
+  type WebsiteRoute,
 } from '@lvs/checks/balancers'
 import { isLoopbackAddress, parseAddress, unique } from '@lvs/checks/core'
 import type { ObservedFacts } from '@lvs/checks/facts'
@@ -176,7 +176,7 @@ export function listMissingWebsites(
   const now: ServiceBranch | undefined = branches.find(({ isActive }) => isActive)
   const next: ServiceBranch | undefined = branches.find(({ director }) => director === standby)
   if (now === undefined || next === undefined || now === next) return []
-  const known = new Map<string, Route[]>()
+  const known = new Map<string, WebsiteRoute[]>()
   for (const { names, routes } of next.websites)
     for (const name of names) known.getOrInsert(name, []).push(...routes.filter(({ pool }) => pool))
   const forAnyName = new Set(
@@ -189,8 +189,8 @@ export function listMissingWebsites(
   const missing = now.websites.flatMap(({ names, routes }) => {
     const [name] = names
     if (name === undefined || names.some(isOwn)) return []
-    const there: Route[] | undefined = names.map(each => known.get(each)).find(Boolean)
-    const lost: Route[] = routes.filter(
+    const there: WebsiteRoute[] | undefined = names.map(each => known.get(each)).find(Boolean)
+    const lost: WebsiteRoute[] = routes.filter(
       ({ path, pool = '' }) =>
         working.has(pool) &&
         !(there?.some(each => each.pool === pool || each.path === path) ?? forAnyName.has(pool)),

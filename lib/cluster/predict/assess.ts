@@ -2,7 +2,7 @@
 
 import { orderBy, uniqueBy } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
-import type { Director, Event, SimulatedCluster, VipFailoverResult } from '@lvs/checks/simulation'
+import type { Event, SimulatedCluster, SimulatedDirector, VipFailoverResult } from '@lvs/checks/simulation'
 import { severity } from '@lvs/plugin'
 import { withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -113,7 +113,7 @@ export function assessStart(
 export function changeDirector(
   { directors }: SimulatedCluster,
   host: string,
-  change: Partial<Director>,
+  change: Partial<SimulatedDirector>,
 ): SimulatedCluster {
   return { directors: directors.map(each => (each.name === host ? { ...each, ...change } : each)) }
 }

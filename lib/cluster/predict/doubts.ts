@@ -13,13 +13,13 @@ import type { ReasonId } from '#rules/concerns.ts'
 import { adviseReload } from './gaps.ts'
 import { adviseUpgrade, cannotPredict, checkLogAccess, findCauseOn } from './words.ts'
 
-export type Explanation = Pick<Concern, 'actions' | 'location'> & { readonly because: string }
+export type DoubtExplanation = Pick<Concern, 'actions' | 'location'> & { readonly because: string }
 
-function because(text: string, ...actions: readonly Action[]): Explanation {
+function because(text: string, ...actions: readonly Action[]): DoubtExplanation {
   return { because: text, actions: actions.map(elsewhere) }
 }
 
-export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): Explanation {
+export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): DoubtExplanation {
   const findCause = findCauseOn(director)
   switch (kind) {
     case 'silent': {

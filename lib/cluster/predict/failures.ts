@@ -3,11 +3,11 @@
 import { elsewhere, familyOf, fix, isLoopbackAddress, unique } from '@lvs/checks/core'
 import type { DescribedInstance, DetailedTracker } from '@lvs/checks/parsers'
 import {
-  type Director,
   type Event,
   isSameTracker,
   listTracked,
   listWatches,
+  type SimulatedDirector,
   type TrackerRef,
 } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
@@ -35,7 +35,7 @@ import { explainStay } from './stay.ts'
 import { cannotPredict, describeUnknownVipOwner, joinServices, unpredictable } from './words.ts'
 
 /** A failure to simulate: a director dies, or one of its trackers fails. */
-export interface Failure {
+export interface FailureEvent {
   readonly host: string
   readonly tracker?: TrackerRef
 }
@@ -68,7 +68,7 @@ export function predictServerFailures(cluster: Cluster): Prediction[] {
   )
 }
 
-function listFailures(director: Director): Failure[] {
+function listFailures(director: SimulatedDirector): FailureEvent[] {
   const { name: host, keepalived, failing } = director
   if (keepalived === 'host down') return []
   const isIntact = (tracker: TrackerRef) => !failing.some(each => isSameTracker(each, tracker))
@@ -77,7 +77,10 @@ function listFailures(director: Director): Failure[] {
 }
 
 /** Predicts what happens if all of these failures occur. */
-export function predictFailure(cluster: Cluster, failures: readonly [Failure, ...Failure[]]): Prediction {
+export function predictFailure(
+  cluster: Cluster,
+  failures: readonly [FailureEvent, ...FailureEvent[]],
+): Prediction {
   const unnoticed = failures.flatMap(each => judgeUnnoticed(each, cluster))
   const events = failures.flatMap(({ host: director, tracker }): Event[] => {
     if (tracker === undefined) return [{ kind: 'dies', director }]
@@ -114,14 +117,14 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
 }
 
 /** True if a director loses its only interface, and with it the servers that run on it. */
-function isCutOff({ host, tracker }: Failure, { findDirector }: Cluster): boolean {
+function isCutOff({ host, tracker }: FailureEvent, { findDirector }: Cluster): boolean {
   const addresses: readonly string[] = findDirector(host)?.description?.addresses ?? []
   const own: string[] = addresses.filter(each => familyOf(each) === 4 && !isLoopbackAddress(each))
   return tracker?.kind === 'interface' && own.length === 1
 }
 
 /** Returns doubts about the servers on a director that loses one of several interfaces. They may be on another interface. */
-function judgeLostLink(failure: Failure, rest: Cluster): Concern[] {
+function judgeLostLink(failure: FailureEvent, rest: Cluster): Concern[] {
   const { host, tracker } = failure
   const subject = tracker?.kind === 'interface' ? findUsedServer(host, rest) : undefined
   if (subject === undefined || isCutOff(failure, rest)) return []
@@ -138,7 +141,7 @@ function judgeLostLink(failure: Failure, rest: Cluster): Concern[] {
   )
 }
 
-function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Concern | [] {
+function judgeUnnoticed({ host, tracker }: FailureEvent, cluster: Cluster): Concern | [] {
   const instances = cluster.findDirector(host)?.instances.or([]) ?? []
   const blind = listSelfFinding(host, cluster)
   const users = instances.flatMap(({ name, held, standing }) => {
@@ -171,7 +174,7 @@ function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Concern |
  * Returns a concern if a tracked script is broken, so that keepalived would not notice the failure.
  * The log does not show every such script.
  */
-function judgeBrokenTracker({ host, tracker }: Failure, cluster: Cluster): Concern | [] {
+function judgeBrokenTracker({ host, tracker }: FailureEvent, cluster: Cluster): Concern | [] {
   const director = findSimulated(cluster.situation, host)
   if (tracker?.kind !== 'script' || director === undefined) return []
   const findWatch = (instance: DescribedInstance) =>

@@ -16,7 +16,7 @@ import type { State } from '@lvs/plugin'
 import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { type Explanation, explainDoubt } from './doubts.ts'
+import { type DoubtExplanation, explainDoubt } from './doubts.ts'
 import { explainStandby } from './leaders.ts'
 import { findOutageSeconds, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { explainStay } from './stay.ts'
@@ -39,7 +39,7 @@ const usualOverlap = 1.5
 
 /** A concern that several VIPs with the same outcome can share. */
 interface SharedVipConcern
-  extends Partial<Explanation>,
+  extends Partial<DoubtExplanation>,
     Pick<Concern, 'rule' | 'state' | 'isByDesign' | 'values'> {
   describe(names: readonly string[]): string
 }
@@ -132,7 +132,7 @@ function judgeEndOfSplit(
 function explain(
   move: Move,
   cluster: Cluster,
-): Partial<Explanation> & Pick<SharedVipConcern, 'isByDesign' | 'values'> {
+): Partial<DoubtExplanation> & Pick<SharedVipConcern, 'isByDesign' | 'values'> {
   const obstacle = chooseObstacle(move, cluster)
   if (obstacle !== undefined)
     return {
@@ -164,7 +164,7 @@ function chooseObstacle({ obstacles }: Move, { situation }: Cluster): FailoverOb
     .toSorted(orderBy(each => lastResorts.indexOf(each.kind)))[0]
 }
 
-function explainMove(obstacle: FailoverObstacle, move: Move, cluster: Cluster): Explanation {
+function explainMove(obstacle: FailoverObstacle, move: Move, cluster: Cluster): DoubtExplanation {
   const trackers = move.failed.slice(-1).map(({ tracker }) => tracker)
   const [because, action] = explainStay(obstacle, { ...move, trackers })
   const place = action.kind === 'fix' ? obstacle.place : undefined
@@ -234,7 +234,7 @@ function judgeGap(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   }
 }
 
-function explainTimers({ failed }: Move): Explanation & Pick<SharedVipConcern, 'isByDesign'> {
+function explainTimers({ failed }: Move): DoubtExplanation & Pick<SharedVipConcern, 'isByDesign'> {
   const tracker = failed.at(-1)?.tracker.name
   const [event, setting] =
     tracker === undefined

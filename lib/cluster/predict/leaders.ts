@@ -5,7 +5,7 @@
 
 import { describeLeaderHint } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, unique } from '@lvs/checks/core'
-import type { Director, Event, FailoverObstacle, SimulatedCluster } from '@lvs/checks/simulation'
+import type { Event, FailoverObstacle, SimulatedCluster, SimulatedDirector } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { listFollowers } from '#model/leaderships.ts'
@@ -13,7 +13,7 @@ import type { Concern } from '#model/problem.ts'
 import { findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { serviceFails } from './words.ts'
 
-function fails({ failing }: Director, script: string): boolean {
+function fails({ failing }: SimulatedDirector, script: string): boolean {
   return failing.some(({ kind, name }) => kind === 'script' && name === script)
 }
 
@@ -23,7 +23,7 @@ export function listPromotions({ leaderships, situation }: Cluster, events: read
     const members = situation.directors.filter(
       ({ keepalived, model }) => keepalived === 'running' && listFollowers(model, script).length > 0,
     )
-    const isLost = ({ name, model }: Director): boolean =>
+    const isLost = ({ name, model }: SimulatedDirector): boolean =>
       events.some(event => {
         if (event.director !== name || event.kind !== 'fails')
           return event.director === name && event.kind === 'dies'

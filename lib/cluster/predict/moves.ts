@@ -3,10 +3,10 @@
 import { unique } from '@lvs/checks/core'
 import type { DescribedInstance } from '@lvs/checks/parsers'
 import {
-  type Director,
   type Event,
   type SecondsRange,
   type SimulatedCluster,
+  type SimulatedDirector,
   simulateEvent,
   type TrackerRef,
   type VipFailoverResult,
@@ -49,7 +49,7 @@ export function simulateEvents(
 }
 
 /** Returns a director in a simulated situation. `Cluster.findDirector` returns what was observed, which no event changes. */
-export function findSimulated({ directors }: SimulatedCluster, host: string): Director | undefined {
+export function findSimulated({ directors }: SimulatedCluster, host: string): SimulatedDirector | undefined {
   return directors.find(({ name }) => name === host)
 }
 

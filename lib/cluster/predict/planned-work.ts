@@ -11,9 +11,9 @@ import {
   describeQuestion,
   isAllowed,
   type Prediction,
-  type Step,
   sortConcerns,
   type WhatIfQuestion,
+  type WorkStep,
 } from './prediction.ts'
 import type { RebootOutcome } from './reboot/judge.ts'
 import { findUsedServer } from './services/places.ts'
@@ -76,7 +76,7 @@ export function addReturn(prediction: Prediction, { concerns, changes, unseen }:
 function stopAndStart(
   cluster: Cluster,
   question: WhatIfQuestion,
-): [down: Prediction, up: Prediction, undo: Step[]] {
+): [down: Prediction, up: Prediction, undo: WorkStep[]] {
   const { host } = question
   const { after, ...own } = assess(cluster, question, [{ kind: 'stops', director: host }])
   const stopped = { ...cluster, situation: after }
@@ -100,14 +100,14 @@ function stopAndStart(
 }
 
 /** Returns the step to schedule a downtime. Only the monitoring system knows its downtimes, so no later step waits for this one. */
-export function scheduleDowntime(hosts: readonly string[], { planned }: Cluster): Step {
+export function scheduleDowntime(hosts: readonly string[], { planned }: Cluster): WorkStep {
   const names: string = `the ${plural(hosts.length, 'host', 'hosts')} ${joinWords(hosts)}`
   const action = elsewhere(fix(`Schedule a downtime for ${names} in your monitoring system`))
   return { status: hosts.every(host => planned.includes(host)) ? 'done' : 'unknown', action }
 }
 
 /** Returns the status of a step that verifies a condition. Files alone do not show that a condition holds. */
-export function markCondition(holds: boolean, { isFilesOnly }: Cluster): Step['status'] {
+export function markCondition(holds: boolean, { isFilesOnly }: Cluster): WorkStep['status'] {
   return holds ? (isFilesOnly ? 'unknown' : 'done') : 'next'
 }
 
@@ -129,7 +129,7 @@ export function judgeOtherWork({ question, vips }: Prediction, { planned }: Clus
  * Lists the steps of planned work on a director.
  * `whole` is the prediction including its return: no step may begin the work unless that verdict allows it.
  */
-function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Prediction = down): Step[] {
+function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Prediction = down): WorkStep[] {
   const { host } = down.question
   // Only the admin knows how to stop and start the programs of such a director.
   if (!hasKeepalived(cluster.findDirector(host))) return []
@@ -138,7 +138,7 @@ function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Pred
   const [isReplaced, isReady] = [isAllowed(down), isAllowed(whole)]
   const check = elsewhere(inspect('Make sure that another director can serve all clients'))
   const checkReturn = elsewhere(inspect(`Make sure that ${host} comes back as it is`))
-  const drain: readonly Step[] = (down.steps ?? []).map(step =>
+  const drain: readonly WorkStep[] = (down.steps ?? []).map(step =>
     (isStopped && isReady) || step.status === 'done' ? step : { ...step, status: 'later' },
   )
   const isDrained: boolean = drain.every(({ status }) => status === 'done')

@@ -25,7 +25,7 @@ export interface Prediction {
   /** For a reload or a reboot: what differs afterwards. */
   readonly changes?: readonly PredictedChange[]
   /** For planned work: all steps in their order. */
-  readonly steps?: readonly Step[]
+  readonly steps?: readonly WorkStep[]
   /** What the prediction could not check. A gap that could change the verdict is a concern too. */
   readonly unseen: readonly Gap[]
 }
@@ -49,7 +49,7 @@ export interface PredictedChange {
   readonly detail?: string
 }
 
-export interface Step {
+export interface WorkStep {
   readonly status: 'done' | 'next' | 'later' | 'unknown'
   readonly action: Action
   /** `12 connections are left` */

@@ -14,9 +14,9 @@ import {
   isAllowed,
   type Prediction,
   type SimulatedPrediction,
-  type Step,
   sortConcerns,
   type WhatIfQuestion,
+  type WorkStep,
 } from './prediction.ts'
 import { reportFatal } from './reload/judge-file.ts'
 import { preventsStart } from './reload/pending.ts'
@@ -144,7 +144,7 @@ function judgeRemoved({ question: { host }, vips, services }: Prediction, cluste
   }))
 }
 
-function listSteps(prediction: Prediction, cluster: Cluster): Step[] {
+function listSteps(prediction: Prediction, cluster: Cluster): WorkStep[] {
   const { host } = prediction.question
   const isReady = isAllowed(prediction)
   const check = elsewhere(inspect('Make sure that clients are served during the restart, and afterwards'))

@@ -19,13 +19,13 @@ import type { Cluster } from '#model/cluster.ts'
 import { adviseReload } from '#model/group/renewals.ts'
 import { castToKnownValues, type Finding } from '#rules/findings.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
-import type { Certificate, Chain } from '#wire/certificate.ts'
+import type { Certificate, CertificateChain } from '#wire/certificate.ts'
 import { sanitizeForNotification } from './pager/mail.ts'
 
 const maxListed: number = 20
 
 export interface RatedCertificate extends Certificate {
-  readonly chain: Chain
+  readonly chain: CertificateChain
   readonly days: number
   readonly state: State
 }

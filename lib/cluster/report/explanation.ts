@@ -14,7 +14,7 @@ import { listCutOffHosts, type SuspectSelection, selectSuspects } from '#model/g
 import { isOfWebsite, type Problem } from '#model/problem.ts'
 import { lowerFirst } from '#predict/words.ts'
 import { isMistakeInFile } from '#rules/rule-index.ts'
-import { type Line, listTexts, makeCauseLines, makeLines } from './words/budget.ts'
+import { listTexts, makeCauseLines, makeLines, type OutputLine } from './words/budget.ts'
 import { describeImpacts, isMeasured } from './words/clients.ts'
 import { type ConsequenceSummary, summarizeConsequences } from './words/consequences.ts'
 import { usualFreeLength, writeFirstLine } from './words/first-line.ts'
@@ -45,13 +45,13 @@ export interface FaultExplanation {
   /** The sentences that follow the first line. */
   readonly lines: readonly string[]
   /** The same as `lines`, each with its kind. */
-  readonly body: readonly Line[]
+  readonly body: readonly OutputLine[]
   /** Writes the first line and the following ones again, with `end` appended to the first. */
   write(end: string): Folded
   /** The cause for a reader who already knows what clients get: the full wording, then shorter ones. */
   readonly reason: NonEmpty<string>
   /** The sentences that follow the reason, such as why the VIP stays. */
-  readonly background: readonly Line[]
+  readonly background: readonly OutputLine[]
   /** The main consequence. */
   readonly headline: ConsequenceSummary | undefined
   /** All other consequences. */
@@ -111,7 +111,7 @@ export function explainFault(
   const reason: NonEmpty<string> = inquiry?.isWeak
     ? [result && isNew(result) ? result.text : describeLead(inquiry)]
     : ofRule
-  const effects: Line[] = [
+  const effects: OutputLine[] = [
     ...(result && isNew(result)
       ? [{ kind: 'effect' as const, text: `As a result, ${result.text}`, standalone: result.text }]
       : []),
@@ -120,16 +120,16 @@ export function explainFault(
       : []),
   ]
   const mainSteps: NextStep[] = listMainSteps(fault, cluster, details)
-  const suspects: Line[] = (inquiry?.suspects ?? []).map((each, at) => ({
+  const suspects: OutputLine[] = (inquiry?.suspects ?? []).map((each, at) => ({
     kind: 'change',
     text: describeSuspect(each, cluster),
     isForStep: at === 0 && mainSteps[0]?.isUndo,
   }))
   // "As a result" must not seem to follow from a change.
-  const nearest: Line[] = inquiry?.isWeak
+  const nearest: OutputLine[] = inquiry?.isWeak
     ? [...suspects, ...makeLines('effect', describeWeakSuspect(inquiry, ofRule[0]))]
     : [...effects, ...suspects]
-  const further: Line[] = [
+  const further: OutputLine[] = [
     ...makeLines('evidence', describeEvidence(fault, cluster)),
     ...makeLines('reason', describeFullDisks(fault, cluster)),
     ...makeLines('reason', describeStay(stay)),
@@ -149,14 +149,14 @@ export function explainFault(
     usualFreeLength,
     maxFirstLineLength - `${cluster.name.slice(0, 50)} is CRITICAL: `.length,
   )
-  const arrange = (end: string): { line: string; body: Line[] } => {
+  const arrange = (end: string): { line: string; body: OutputLine[] } => {
     const { line, rest } = writeFirstLine(start, reason, [end], maxLength)
-    const affected: Line[] = makeLines('clients', others)
-    const middle: Line[] = suspects.length > 0 ? [...nearest, ...affected] : [...affected, ...nearest]
+    const affected: OutputLine[] = makeLines('clients', others)
+    const middle: OutputLine[] = suspects.length > 0 ? [...nearest, ...affected] : [...affected, ...nearest]
     const whole: string = `${line}. ${relief}`
     if (relief && rest.length + effects.length === 0 && whole.length <= maxLength)
       return { line: whole, body: [...middle, ...further] }
-    const well: Line[] = makeLines('clients', relief ? [relief] : [])
+    const well: OutputLine[] = makeLines('clients', relief ? [relief] : [])
     return {
       line,
       body: [...makeCauseLines(rest, fault.cause.values.comparison), ...middle, ...well, ...further],

@@ -31,11 +31,11 @@ export interface ServiceTable extends Pick<ServiceBranch, 'director' | 'isActive
   readonly service: string
   /** True if the sorry server gets clients. Absent without a sorry server. */
   readonly isSorryActive?: boolean
-  readonly servers: readonly TableServer[]
+  readonly servers: readonly ServerMeasurement[]
 }
 
 /** A server in the table of a service. Behind a proxy, its `entries` are its connections. */
-export interface TableServer extends Server {
+export interface ServerMeasurement extends Server {
   readonly isSorry: boolean
   /** True if the server is in the table with a weight above 0, so that it gets new connections. */
   readonly isUp: boolean
@@ -109,14 +109,14 @@ export function listTables({ services, trees, findDirector }: Cluster): ServiceT
 
 function makeTable(service: string, { director, balancer, isActive, pools }: ServiceBranch): ServiceTable {
   const all: Server[] = pools.flatMap(({ servers }) => servers)
-  const servers: TableServer[] = balancer.proxy ? listBackends(all) : listRealServers(all)
+  const servers: ServerMeasurement[] = balancer.proxy ? listBackends(all) : listRealServers(all)
   const sorry: Server | undefined = balancer.proxy ? undefined : all.find(({ isBackup }) => isBackup)
   const isSorryActive: boolean | undefined = sorry && sorry.inUse === 'yes'
   return { service, director, isActive, isSorryActive, forwarded: pools[0]?.forwarded, servers }
 }
 
 /** Lists the backends of a proxy. A backup does not count as a sorry server, because it can serve as well as the others. */
-function listBackends(all: readonly Server[]): TableServer[] {
+function listBackends(all: readonly Server[]): ServerMeasurement[] {
   const known = all
     .filter(each => summarizeServer(each) !== 'unknown')
     .map(each => ({ ...each, entries: each.connections, isSorry: false, isUp: isUsable(each) }))
@@ -124,7 +124,7 @@ function listBackends(all: readonly Server[]): TableServer[] {
 }
 
 /** Lists the real servers, one for each address. A sorry server may share its entry with a real server. */
-function listRealServers(all: readonly Server[]): TableServer[] {
+function listRealServers(all: readonly Server[]): ServerMeasurement[] {
   return groupAlike(all, ({ address }) => address).map(same => {
     const [first] = same
     const { weight, entries, connections, total } = same.findLast(each => each.weight !== undefined) ?? first

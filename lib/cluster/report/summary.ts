@@ -17,7 +17,7 @@ import { listVipOwners } from '#model/vips.ts'
 import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
 import { followClients } from '#predict/path/follow.ts'
 import { explainFault, type FaultExplanation, findDetails } from './explanation.ts'
-import { type Line, listTexts, makeLines } from './words/budget.ts'
+import { listTexts, makeLines, type OutputLine } from './words/budget.ts'
 import {
   claimsOwnRequests,
   describePendingImpact,
@@ -56,7 +56,7 @@ export interface Summary {
   /** What else the reader should know, each a sentence. */
   readonly remarks: readonly string[]
   /** The same as `remarks`, each with its kind. */
-  readonly notes: readonly Line[]
+  readonly notes: readonly OutputLine[]
   /** More remarks, about the directors whose configuration is unknown. */
   readonly unknowns: readonly string[]
   /** The risks of the next failover, without those that would only repeat a fault. */
@@ -90,7 +90,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
   const isAffected: boolean = causes.some(({ hurtsUsers }) => hurtsUsers)
   const brief: string | undefined = describePendingImpact(cluster)
   const calm = (): string => (brief === undefined ? describeHealthy(cluster) : `${noLastingFault}. ${brief}`)
-  const notes: Line[] = [
+  const notes: OutputLine[] = [
     ...makeLines('planned', describePlanned(cluster, planned, explain)),
     ...describeFailoverRisks(outlook, cluster),
     ...describeUntested(cluster),

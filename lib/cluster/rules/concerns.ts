@@ -3,7 +3,7 @@
 import type { Doubt, FailoverObstacle } from '@lvs/checks/simulation'
 import type { State } from '@lvs/plugin'
 import type { Obstacle as BootObstacle } from '#probe/boot/effect.ts'
-import type { ConnectionLossReason, Outcome, OutcomeReason } from '#simulation/ipvs/course.ts'
+import type { ConnectionLossReason, OutcomeReason, ServiceOutcome } from '#simulation/ipvs/course.ts'
 import type { RuleId } from './findings.ts'
 
 /** The concerns that only planned work has. Those of failures are the rules of check_lvs_failover. */
@@ -91,7 +91,7 @@ export interface ConcernValues {
   readonly hop?: string
   /** True if clients are already affected. */
   readonly isPresent?: boolean
-  readonly outcome?: Outcome
+  readonly outcome?: ServiceOutcome
   readonly cause?: OutcomeReason | `flows ${string}`
   readonly loss?: ConnectionLossReason
   readonly quorum?: number

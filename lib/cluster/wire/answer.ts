@@ -270,7 +270,7 @@ const counters = z.object({
   connections: z.array(amount.nullable()).optional(),
 })
 /** The traffic of a virtual server, since it was added to the table. */
-export type Counters = TypeOf<typeof counters>
+export type IpvsCounters = TypeOf<typeof counters>
 
 const servers = z.array(z.tuple([name, amount, name, amount, amount]))
 const row = z.object({
@@ -326,7 +326,7 @@ const history = z.object({
   /** Why the log could not be read. */
   problem: text.optional(),
 })
-export type History = TypeOf<typeof history>
+export type LogHistory = TypeOf<typeof history>
 
 export const sentView = z.object({
   /** The VRRP instances. Absent if the host is not a director, or if the check cannot read its addresses. */

@@ -15,7 +15,7 @@ export const chainSchema = z.object({
   /** Set if the first certificate to expire is not the server's own. */
   issuer: z.enum(['intermediate', 'root']).optional(),
 })
-export type Chain = TypeOf<typeof chainSchema>
+export type CertificateChain = TypeOf<typeof chainSchema>
 
 /** The thresholds of -C, in days. With `state`, the user has chosen another state for the rule. */
 export const limitsSchema = z.object({ warning: amount, critical: amount, state: state.optional() })

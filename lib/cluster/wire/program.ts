@@ -14,12 +14,12 @@ import {
   observations,
   obstacles,
   poolNeeds,
-  type Route,
   roles,
   serverStates,
   unusedReasons,
   type Website,
   type WebsiteAccess,
+  type WebsiteRoute,
   webProtocols,
   withoutTree,
 } from '@lvs/checks/balancers'
@@ -83,7 +83,7 @@ const pool = z.object({
   traffic: trafficSchema,
 })
 
-const route = z.object({ path: name.optional(), pool: name.optional() } satisfies KeysOf<Route>)
+const route = z.object({ path: name.optional(), pool: name.optional() } satisfies KeysOf<WebsiteRoute>)
 
 const access = z.object({
   service: name,

@@ -79,7 +79,7 @@ const origin = z.object({
   isAlone: flag,
 })
 /** How the check knows the configuration of a director. */
-export type Origin = TypeOf<typeof origin>
+export type ConfigurationOrigin = TypeOf<typeof origin>
 
 export const snapshotSchema = z.object({
   /** Set if nothing was checked: the reason. */

@@ -9,9 +9,9 @@ export {
   maybe,
   type Option,
   type OptionTable,
+  type OptionValues,
   type OptionValueType,
   single,
-  type Values,
   withDefault,
 } from '../options/option.ts'
 export {

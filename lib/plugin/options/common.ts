@@ -1,5 +1,5 @@
 import type { IneffectiveOptions } from './idle.ts'
-import { counter, flag, many, maybe, type OptionTable, type Values, withDefault } from './option.ts'
+import { counter, flag, many, maybe, type OptionTable, type OptionValues, withDefault } from './option.ts'
 import { choice, locator, ruleState, seconds, text } from './option-types.ts'
 
 const checksNothing = 'the call would check nothing'
@@ -51,7 +51,7 @@ export const commonOptions = {
 } as const
 
 /** The values of the options that every check has. */
-export type CommonValues = Values<typeof commonOptions>
+export type CommonValues = OptionValues<typeof commonOptions>
 
 /** Declares that these options have no effect with `--output prometheus`, because they only change sentences. */
 export function idleOnMetrics<const Name extends string>(...options: readonly Name[]) {
@@ -75,7 +75,7 @@ export function chosenFamily(values: Pick<CommonValues, 'use-ipv4' | 'use-ipv6'>
 }
 
 /** The values of a mode's own options and of the common ones. */
-export type Given<T extends OptionTable> = Values<T> & CommonValues
+export type Given<T extends OptionTable> = OptionValues<T> & CommonValues
 
 /** The common options that no mode of a check defines itself, for example with another default. */
 export function commonOptionsBeside(modes: readonly { readonly options: OptionTable }[]): OptionTable {

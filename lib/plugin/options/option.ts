@@ -107,7 +107,7 @@ type ValueOf<O> =
           : boolean
 
 /** The typed values of all options in a table. */
-export type Values<T extends OptionTable> = { readonly [Name in keyof T]: ValueOf<T[Name]> }
+export type OptionValues<T extends OptionTable> = { readonly [Name in keyof T]: ValueOf<T[Name]> }
 
 /** Makes an option without a value, such as `--ssl`. */
 export function flag(about: OptionMetadata): Flag {

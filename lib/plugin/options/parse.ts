@@ -5,8 +5,8 @@ import {
   type Many,
   type Option,
   type OptionTable,
+  type OptionValues,
   takesValue,
-  type Values,
   type WithValue,
 } from './option.ts'
 import { findSynonym, type Synonyms } from './synonyms.ts'
@@ -15,7 +15,7 @@ import { findSynonym, type Synonyms } from './synonyms.ts'
 export type Invalid = { readonly ok: false; readonly problem: string }
 
 /** The values of a command line, or its first mistake. */
-export type Parsed<T extends OptionTable> = { readonly ok: true; readonly values: Values<T> } | Invalid
+export type Parsed<T extends OptionTable> = { readonly ok: true; readonly values: OptionValues<T> } | Invalid
 
 /** An option as the user typed it, with its value as text. */
 export interface GivenOption {
@@ -71,7 +71,7 @@ function catchMistake<T>(read: () => T): ({ readonly ok: true } & T) | Invalid {
 }
 
 /** The values of a command line without any option. */
-export function defaultsOf<T extends OptionTable>(table: T): Values<T> {
+export function defaultsOf<T extends OptionTable>(table: T): OptionValues<T> {
   return assign(table, [])
 }
 
@@ -319,7 +319,7 @@ function take(
 }
 
 /** Collects the uses of each option, and reads their values according to its kind. */
-function assign<T extends OptionTable>(table: T, given: readonly GivenOption[]): Values<T> {
+function assign<T extends OptionTable>(table: T, given: readonly GivenOption[]): OptionValues<T> {
   const usesOf = Map.groupBy(given, ({ name }) => name)
   const { names, unused } = indexTable(table)
   const values: Record<string, unknown> = { ...unused }
@@ -335,7 +335,7 @@ function assign<T extends OptionTable>(table: T, given: readonly GivenOption[]):
       uses.length,
     )
   }
-  return values as Values<T>
+  return values as OptionValues<T>
 }
 
 /** The names of a table, and the values of its options if they are not used. */

@@ -4,7 +4,7 @@ import type { Call, Check, Mode } from '../check.ts'
 import { commonIdle, commonOptions, validateCommon } from '../options/common.ts'
 import { renderHelp } from '../options/help.ts'
 import type { IneffectiveOptions } from '../options/idle.ts'
-import type { OptionTable, Values } from '../options/option.ts'
+import type { OptionTable, OptionValues } from '../options/option.ts'
 import {
   containsFlag,
   findName,
@@ -190,7 +190,7 @@ function hasOption(table: OptionTable, written: string): boolean {
   return Object.values(table).some(option => option.short === written.slice(1))
 }
 
-function unknownRule(check: Check, values: Values<typeof commonOptions>): string | undefined {
+function unknownRule(check: Check, values: OptionValues<typeof commonOptions>): string | undefined {
   const names = Object.keys(check.rules)
   const stranger = values.state.find(each => findRuleId(check.rules, each.rule) === undefined)
   if (stranger === undefined) return undefined

@@ -1,6 +1,6 @@
 import { askLivestatus } from '../../../test/docs/monitoring-system.ts'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
-import type { MonitoringSystem, Result } from './monitoring.ts'
+import type { MonitoringResult, MonitoringSystem } from './monitoring.ts'
 
 /** Debian 13 has version 2.14, the first one that can use serve. */
 export const icinga: MonitoringSystem = {
@@ -31,7 +31,7 @@ export async function repeatFailedChecks(monitor: BootedHost): Promise<void> {
   await monitor.shell(`cat >/run/icinga2/cmd/icinga2.cmd <<'END'\n${lines.join('')}END`)
 }
 
-async function readResults(monitor: BootedHost): Promise<Result[]> {
+async function readResults(monitor: BootedHost): Promise<MonitoringResult[]> {
   const columns: string = 'state plugin_output last_check last_state_change check_interval'
   const hosts: unknown[][] = (await askLivestatus(monitor, 'hosts', `${columns} name`)) ?? []
   const services: unknown[][] =

@@ -11,7 +11,7 @@ import type { Footprint, Footprints } from './report.ts'
 import { followHandbook, followSetup } from './setups.ts'
 import { countClusters, manyClusters, setups, type Variant } from './variants.ts'
 
-export interface FootprintOrder {
+export interface FootprintOptions {
   readonly variants: readonly Variant[]
   readonly minutes: number
   /** The path of the built release. */
@@ -24,7 +24,11 @@ const settleMs: number = 65_000
 const say = (text: string) => process.stderr.write(`${new Date().toTimeString().slice(0, 8)} ${text}\n`)
 
 /** @throws an error that lists the services that were not green, unless it can return the figures of the first window */
-export async function measureFootprint({ variants, minutes, release }: FootprintOrder): Promise<Footprints> {
+export async function measureFootprint({
+  variants,
+  minutes,
+  release,
+}: FootprintOptions): Promise<Footprints> {
   if (process.getuid?.() !== 0) throw new Error('--footprint boots hosts: run it as root')
   const needsRelease: boolean = variants.some(variant => setups[variant].checks === 'release')
   const layer: string | undefined = needsRelease ? await makeReleaseLayer(release) : undefined

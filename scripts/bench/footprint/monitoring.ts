@@ -12,11 +12,11 @@ export interface MonitoringSystem {
   /** Reads the objects, but runs no check yet. */
   prepare?(monitor: BootedHost): Promise<void>
   startChecks(monitor: BootedHost): Promise<void>
-  readResults(monitor: BootedHost): Promise<Result[]>
+  readResults(monitor: BootedHost): Promise<MonitoringResult[]>
 }
 
 /** The last result of a host or a service. Its times are seconds since 1970. */
-export interface Result {
+export interface MonitoringResult {
   readonly name: string
   readonly state: number
   readonly output: string
@@ -44,7 +44,7 @@ const graceSeconds: number = 25
  * @param window its start and its end, in seconds since 1970
  */
 export function listDisturbances(
-  results: readonly Result[],
+  results: readonly MonitoringResult[],
   [from, to]: readonly [number, number],
 ): string[] {
   if (results.length === 0) return ['the monitoring system has no services']

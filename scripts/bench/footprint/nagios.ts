@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { type Checked, parseStatus } from '../../../test/integration/monitoring-systems/status.ts'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { until } from '../../../test/support/until.ts'
-import type { MonitoringSystem, Result } from './monitoring.ts'
+import type { MonitoringResult, MonitoringSystem } from './monitoring.ts'
 import { planFirstRuns } from './schedule.ts'
 
 const statusFile: string = '/var/lib/nagios4/status.dat'
@@ -54,7 +54,7 @@ function readChecks(monitor: BootedHost): Checked[] {
   return [...hosts, ...services]
 }
 
-async function readResults(monitor: BootedHost): Promise<Result[]> {
+async function readResults(monitor: BootedHost): Promise<MonitoringResult[]> {
   return readChecks(monitor).map(each => ({
     name: each.service === '' ? each.host : `${each.host}!${each.service}`,
     state: each.state,

@@ -6,8 +6,8 @@ import { createHash } from 'node:crypto'
 import type { Check } from '../../../lib/checks/runtime/check.ts'
 import { helpOf, usageOf } from '../../../lib/plugin/options/help.ts'
 import type { Option } from '../../../lib/plugin/options/option.ts'
-import { type Command, commandNameOf, makeCommand, nrpeCommand, variableOf } from './commands.ts'
-import { listServices, type Role, roles, type Service } from './services.ts'
+import { type BasketCommand, commandNameOf, makeCommand, nrpeCommand, variableOf } from './commands.ts'
+import { type BasketService, type HostRole, listServices, roles } from './services.ts'
 
 export interface Datafield {
   readonly varname: string
@@ -36,7 +36,7 @@ export interface IcingaObject {
 type ByName<T> = Readonly<Record<string, T>>
 
 export interface Basket {
-  readonly Command: ByName<Command & Pick<IcingaObject, 'fields'>>
+  readonly Command: ByName<BasketCommand & Pick<IcingaObject, 'fields'>>
   readonly HostTemplate: ByName<IcingaObject>
   readonly ServiceTemplate: ByName<IcingaObject>
   readonly ServiceSet: ByName<IcingaObject & { readonly services: ByName<IcingaObject> }>
@@ -47,13 +47,13 @@ export interface Basket {
 /** A data field, with the option that it sets. */
 interface Field {
   readonly id: number
-  readonly service: Service
+  readonly service: BasketService
   readonly name: string
   readonly option: Option
 }
 
 const baseTemplate = 'LVS service'
-const templateOf = ({ name }: Service): string => `LVS ${name}`
+const templateOf = ({ name }: BasketService): string => `LVS ${name}`
 
 export function renderBasket(basket: Basket): string {
   return `${JSON.stringify(basket, undefined, 2)}\n`
@@ -95,12 +95,12 @@ function byName<T extends { readonly object_name: string }>(objects: readonly T[
   return Object.fromEntries(objects.map(object => [object.object_name, object]))
 }
 
-function isLocal(service: Service): boolean {
+function isLocal(service: BasketService): boolean {
   return service.address === undefined
 }
 
 /** It only adds the fields of the set to the form of a host. */
-function makeHostTemplate(role: Role, fields: readonly Field[]): IcingaObject {
+function makeHostTemplate(role: HostRole, fields: readonly Field[]): IcingaObject {
   const shown = fields
     .filter(({ service }) => service.role === role && !service.isOptional)
     .filter(
@@ -114,7 +114,7 @@ function makeHostTemplate(role: Role, fields: readonly Field[]): IcingaObject {
 }
 
 /** With `use_agent`, Icinga refuses the service for a host without an agent, and never runs it on the master instead. */
-function makeServiceTemplate(service: Service, fields: readonly Field[]): IcingaObject {
+function makeServiceTemplate(service: BasketService, fields: readonly Field[]): IcingaObject {
   return {
     object_name: templateOf(service),
     object_type: 'template',
@@ -126,7 +126,7 @@ function makeServiceTemplate(service: Service, fields: readonly Field[]): Icinga
   }
 }
 
-function makeNrpeTemplate(service: Service): IcingaObject {
+function makeNrpeTemplate(service: BasketService): IcingaObject {
   return {
     object_name: `${templateOf(service)} by NRPE`,
     object_type: 'template',
@@ -138,7 +138,7 @@ function makeNrpeTemplate(service: Service): IcingaObject {
   }
 }
 
-function makeSet(role: Role, services: readonly Service[]): Basket['ServiceSet'][string] {
+function makeSet(role: HostRole, services: readonly BasketService[]): Basket['ServiceSet'][string] {
   const members = services.filter(service => service.role === role && !service.isOptional)
   return {
     object_name: `LVS ${role}`,
@@ -157,7 +157,7 @@ function makeSet(role: Role, services: readonly Service[]): Basket['ServiceSet']
 }
 
 /** A service of a set requires no value, because its host has the required ones. */
-function linkServiceFields(service: Service, fields: readonly Field[]): FieldLink[] {
+function linkServiceFields(service: BasketService, fields: readonly Field[]): FieldLink[] {
   return fields
     .filter(field => field.service === service)
     .map(field => link(field, service.isOptional === true && isRequired(field)))

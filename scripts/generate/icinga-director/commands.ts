@@ -8,7 +8,7 @@ import {
 import { modeWordsOf } from '../../../lib/cluster/site/options/call.ts'
 import { helpOf } from '../../../lib/plugin/options/help.ts'
 import type { Option } from '../../../lib/plugin/options/option.ts'
-import type { Service } from './services.ts'
+import type { BasketService } from './services.ts'
 
 export interface Argument {
   readonly value?: string | { readonly type: 'Function'; readonly body: string }
@@ -19,7 +19,7 @@ export interface Argument {
   readonly description: string
 }
 
-export interface Command {
+export interface BasketCommand {
   readonly object_name: string
   readonly object_type: 'object'
   readonly methods_execute: 'PluginCheck'
@@ -35,15 +35,15 @@ export interface Command {
 const plugin = { object_type: 'object', methods_execute: 'PluginCheck', timeout: '60' } as const
 
 /** The package defines `lvs_director`, and `lvs-checks objects` `lvs-lvs_director`. A second definition would stop Icinga. */
-export function commandNameOf({ check, mode }: Service): string {
+export function commandNameOf({ check, mode }: BasketService): string {
   return `lvs_basket_${icingaCommandName(check, mode.flag).replace(/^lvs_/, '')}`
 }
 
-export function variableOf({ check, mode }: Service, option: string): string {
+export function variableOf({ check, mode }: BasketService, option: string): string {
   return icingaVariable(check, mode.flag, option)
 }
 
-export function makeCommand(service: Service): Command {
+export function makeCommand(service: BasketService): BasketCommand {
   const { check, mode, options, defaults = {} } = service
   return {
     object_name: commandNameOf(service),
@@ -58,7 +58,7 @@ export function makeCommand(service: Service): Command {
   }
 }
 
-function makeArguments(service: Service, name: string, option: Option): [key: string, Argument][] {
+function makeArguments(service: BasketService, name: string, option: Option): [key: string, Argument][] {
   const [key, variable] = [`--${name}`, variableOf(service, name)]
   const isServiceOnly = service.serviceOnly?.includes(name) ?? false
   const macro = isServiceOnly ? `$service.vars.${variable}$` : `$${variable}$`
@@ -92,7 +92,7 @@ return address`
 }
 
 /** It has the variables of Icinga's command `nrpe`, which the Director only knows after a kickstart. */
-export const nrpeCommand: Command = {
+export const nrpeCommand: BasketCommand = {
   object_name: 'lvs_basket_nrpe',
   ...plugin,
   command: 'check_nrpe',

@@ -4,11 +4,11 @@ import { commonOptionsBeside } from '../../../lib/plugin/options/common.ts'
 import type { Option, OptionTable } from '../../../lib/plugin/options/option.ts'
 
 export const roles = ['director', 'real server', 'VIP'] as const
-export type Role = (typeof roles)[number]
+export type HostRole = (typeof roles)[number]
 
 interface Definition {
   readonly name: string
-  readonly role: Role
+  readonly role: HostRole
   readonly check: string
   /** The flag of the mode. Default: the first mode. */
   readonly flag?: string
@@ -53,7 +53,7 @@ const definitions: readonly Definition[] = [
   { ...vipService, name: 'UDP', flag: 'udp', isOptional: true, address: 'hostname', required: ['port'] },
 ]
 
-export interface Service extends Omit<Definition, 'check' | 'flag'> {
+export interface BasketService extends Omit<Definition, 'check' | 'flag'> {
   readonly check: Check
   readonly mode: AnyMode
   /** The arguments of its command. */
@@ -67,7 +67,7 @@ const unused: readonly string[] = ['output', 'version', 'help']
 /** These options get a data field, although the short help and the examples of a mode may lack them. */
 const alsoCommon: readonly string[] = ['port', 'state', 'no-verify']
 
-export function listServices(checks: readonly Check[]): Service[] {
+export function listServices(checks: readonly Check[]): BasketService[] {
   return definitions.map(({ check: name, flag, ...definition }) => {
     const check = checks.find(each => each.name === name)
     const mode = check?.modes.find(each => flag === undefined || each.flag === flag)

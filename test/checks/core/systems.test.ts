@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { formatForDistribution, install } from '../../../lib/checks/core/systems.ts'
 import { findFamily } from '../../../lib/checks/probe/this-host.ts'
-import type { Step } from '../../../lib/cluster/commands/explain/remedy.ts'
+import type { RemedyStep } from '../../../lib/cluster/commands/explain/remedy.ts'
 import { explainedRules } from '../../cluster/commands/explain/steps.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
@@ -21,8 +21,8 @@ test('only the table contains the values of a family', () => {
 })
 
 test('a remedy names the family beside such a value', () => {
-  const steps: Step[] = explainedRules.flatMap(({ remedy }) => [...remedy.confirm, ...remedy.fix])
-  const unnamed: Step[] = steps.filter(({ run = '', text }) => {
+  const steps: RemedyStep[] = explainedRules.flatMap(({ remedy }) => [...remedy.confirm, ...remedy.fix])
+  const unnamed: RemedyStep[] = steps.filter(({ run = '', text }) => {
     const searchesBoth: boolean = run.includes(' /etc/sysconfig/network-scripts')
     return (
       ofOneFamily.test(`${run} ${text}`) &&

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Service } from '../../../lib/checks/core/service.ts'
+import type { ServiceId } from '../../../lib/checks/core/service.ts'
 import { check } from '../../../lib/checks/ipvs-drift/check.ts'
 import { isSelected } from '../../../lib/checks/ipvs-drift/options.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
@@ -7,10 +7,10 @@ import { readOptions } from '../../support/drift.ts'
 import { parseOutput } from '../../support/output.ts'
 import { deafProbes } from '../../support/probes.ts'
 
-const web: Service = { kind: 'address', protocol: 'TCP', family: 4, address: '192.0.2.10', port: 80 }
-const secure: Service = { ...web, port: 443 }
-const web6: Service = { ...web, family: 6, address: '2001:db8::10' }
-const marked: Service = { kind: 'fwmark', family: 6, mark: 5 }
+const web: ServiceId = { kind: 'address', protocol: 'TCP', family: 4, address: '192.0.2.10', port: 80 }
+const secure: ServiceId = { ...web, port: 443 }
+const web6: ServiceId = { ...web, family: 6, address: '2001:db8::10' }
+const marked: ServiceId = { kind: 'fwmark', family: 6, mark: 5 }
 const all = { web, secure, web6, marked }
 
 describe('--virtual-server and --ignore', () => {

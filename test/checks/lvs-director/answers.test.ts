@@ -5,7 +5,7 @@ import {
   findIdleStates,
   withoutQueued,
 } from '../../../lib/checks/lvs-director/path/gather/count-answers.ts'
-import { type Connection, keyOf, parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
+import { type IpvsConnection, keyOf, parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 
 const recorded = (name: string) =>
   parseConnections(readFileSync(new URL(`../../fixtures/connections/${name}.txt`, import.meta.url), 'utf8'))
@@ -38,7 +38,7 @@ describe('connections of a real kernel', () => {
 })
 
 describe('made up', () => {
-  const connect = (client: string, server: number, state: string, left: number): Connection => ({
+  const connect = (client: string, server: number, state: string, left: number): IpvsConnection => ({
     client: client.padStart(8, '0'),
     port: `${left}`.padStart(4, '0'),
     virtual: 'C000020A 0050',
@@ -47,7 +47,7 @@ describe('made up', () => {
     state,
     left,
   })
-  const look = (connections: readonly Connection[], waiting?: ReadonlyMap<string, number>) =>
+  const look = (connections: readonly IpvsConnection[], waiting?: ReadonlyMap<string, number>) =>
     countAnswers(connections, undefined, waiting)[0]?.servers.find(({ address }) => address === '192.0.2.22')
 
   test('a client that another service with NAT has answered is not a scanner', () => {

@@ -1,5 +1,5 @@
 import { fix } from '../../../lib/checks/core/action.ts'
-import type { RemoteFacts } from '../../../lib/checks/lvs-director/from-outside/facts.ts'
+import type { RemoteDirectorFacts } from '../../../lib/checks/lvs-director/from-outside/facts.ts'
 import type { fromOutsideRules } from '../../../lib/checks/lvs-director/from-outside/rules.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { firstHops } from '../vip-ping/first-hops.ts'
@@ -12,7 +12,7 @@ const unresolved = failure('unresolved', 'name has no address')
 const noPing = failure('missing', 'ping is not installed', [
   fix('Install it', 'apt-get install iputils-ping'),
 ])
-export const remote = (about: Partial<RemoteFacts> = {}) => {
+export const remote = (about: Partial<RemoteDirectorFacts> = {}) => {
   const connection = success({ address: '192.0.2.11', connectMs: 0.5 })
   const facts = { remote: { ping: success(good), port: 22, connection, ...about } }
   return { argv: ['-H', '192.0.2.11'], facts }

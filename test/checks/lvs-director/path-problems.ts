@@ -1,7 +1,7 @@
 import type {
+  DirectorPathFacts,
   Ipv6Loss,
   MtuRejections,
-  PathFacts,
   ServerAnswers,
   ServerPathFacts,
   VirtualAnswers,
@@ -37,7 +37,7 @@ function withVmac(settings: Partial<VmacSettings>): Edit {
   }
 }
 
-export function withPath(path: PathFacts): Edit {
+export function withPath(path: DirectorPathFacts): Edit {
   return facts => {
     Object.assign(facts, { path })
   }

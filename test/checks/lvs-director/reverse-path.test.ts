@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { findReversePathLoss } from '../../../lib/checks/lvs-director/path/gather/reverse-path.ts'
-import type { RouteEntry } from '../../../lib/checks/parsers/host/route-table.ts'
+import type { MatchedRoute } from '../../../lib/checks/parsers/host/route-table.ts'
 import type { Table } from '../../../lib/checks/parsers/ipvs/table.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
@@ -20,7 +20,7 @@ interface Director {
   readonly kind?: string
 }
 
-const routes: RouteEntry[] = [
+const routes: MatchedRoute[] = [
   { network: '0.0.0.0/0', prefix: 0, device: 'eth0', hasGateway: true },
   { network: '192.0.2.0/24', prefix: 24, device: 'eth0', hasGateway: false },
   { network: '198.51.100.0/24', prefix: 24, device: 'eth1', hasGateway: false },

@@ -3,7 +3,7 @@ import { check } from '../../../lib/checks/lvs-director/check.ts'
 import type { DirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import type { RunningFacts } from '../../../lib/checks/lvs-director/running/facts.ts'
 import { countConnected } from '../../../lib/checks/lvs-director/running/gather.ts'
-import { type Connection, selectNewConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
+import { type IpvsConnection, selectNewConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import type { ClientConnections } from '../../../lib/checks/shared/connected-clients.ts'
 import { levelOf, statementsOf } from '../../../lib/plugin/result/finding.ts'
@@ -114,7 +114,7 @@ describe('new connections', () => {
     port: string,
     state: string = 'ESTABLISHED',
     virtual: string = 'C000020A 0050',
-  ): Connection => ({
+  ): IpvsConnection => ({
     client: 'CB007105',
     port,
     virtual,

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { LocalFacts, SocketFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { LocalServerFacts, SocketFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { parseIptablesSave } from '../../../lib/checks/parsers/firewall/parse-iptables.ts'
 import type { Interface, InterfaceAddress } from '../../../lib/checks/parsers/host/interface.ts'
 import { type Failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
@@ -15,13 +15,13 @@ type Editable<T> = T extends Failure
     : T
 
 /** One change of a scene. */
-export type Edit = (facts: Editable<LocalFacts>) => void
+export type Edit = (facts: Editable<LocalServerFacts>) => void
 
 export const vip = '10.99.0.100'
 export const vip6 = 'fd99::100'
 
 /** The facts of a scene, with these changes. */
-export function scene(name: string, ...edits: readonly Edit[]): { readonly local: LocalFacts } {
+export function scene(name: string, ...edits: readonly Edit[]): { readonly local: LocalServerFacts } {
   const { local } = JSON.parse(readFileSync(`${savedFacts}/check_lvs_realserver/${name}.json`, 'utf8'))
   for (const edit of edits) edit(local)
   return { local }
@@ -114,7 +114,7 @@ export const filterWith =
 
 /** Replaces facts, or leaves them out. */
 export const replace =
-  (about: { readonly [Key in keyof LocalFacts]?: unknown }): Edit =>
+  (about: { readonly [Key in keyof LocalServerFacts]?: unknown }): Edit =>
   facts => {
     Object.assign(facts, about)
   }

@@ -1,4 +1,4 @@
-import type { RemoteFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { RemoteServerFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
 import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
 import { type Failure, type FailureKind, failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
@@ -9,10 +9,10 @@ const rip = '192.0.2.11'
 const argv = ['-H', rip]
 const http = [...argv, '-u', '/health']
 
-const remote = (facts: Partial<RemoteFacts>): { readonly remote: RemoteFacts } => ({
+const remote = (facts: Partial<RemoteServerFacts>): { readonly remote: RemoteServerFacts } => ({
   remote: { ports: [], ...facts },
 })
-const ping = (answer: Partial<PingReply> | Failure): Pick<RemoteFacts, 'ping'> => ({
+const ping = (answer: Partial<PingReply> | Failure): Pick<RemoteServerFacts, 'ping'> => ({
   ping: {
     target: rip,
     answer: 'ok' in answer ? answer : success({ ...good, address: rip, ...answer }),
@@ -25,7 +25,7 @@ const fails = (port: number, kind: FailureKind, text: string): TcpAttempt => ({
   endpoint: `${rip}:${port}`,
   trouble: failure(kind, text),
 })
-const page = (statusLine: string, found = true): Pick<RemoteFacts, 'page'> => ({
+const page = (statusLine: string, found = true): Pick<RemoteServerFacts, 'page'> => ({
   page: {
     endpoint: `${rip}:80`,
     hops: [],

@@ -1,4 +1,4 @@
-import type { LocalFacts, ReturnPath } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { LocalServerFacts, ReturnPath } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { known, replace, scene } from './edit-facts.ts'
@@ -6,7 +6,7 @@ import { known, replace, scene } from './edit-facts.ts'
 const router = success([{ gateway: '10.99.0.12', device: 'eth0', metric: 0 }])
 
 /** The default route leads to a router. @param isVip the gateway is also the VIP of the clients */
-const withWayBack = (back: ReturnPath, more: Partial<LocalFacts> = {}, isVip = false) =>
+const withWayBack = (back: ReturnPath, more: Partial<LocalServerFacts> = {}, isVip = false) =>
   scene(
     'nat-well',
     replace({ defaultRoutes: { 4: router }, waysBack: { 4: back }, ...more }),
@@ -15,7 +15,7 @@ const withWayBack = (back: ReturnPath, more: Partial<LocalFacts> = {}, isVip = f
     },
   )
 
-const waiting = (waitsFor: number): Partial<LocalFacts> => ({
+const waiting = (waitsFor: number): Partial<LocalServerFacts> => ({
   path: {
     beyond: [],
     ways: [

@@ -1,4 +1,4 @@
-import type { ClientPath, PathFacts } from '../../../lib/checks/lvs-realserver/path/facts.ts'
+import type { ClientPath, ClientPathFacts } from '../../../lib/checks/lvs-realserver/path/facts.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import {
@@ -34,7 +34,7 @@ const refuse = (message: string) =>
 
 const shaper = { name: 'eth0', removal: 'tc qdisc del dev eth0 root' }
 
-const withPath = (path: Partial<PathFacts>) =>
+const withPath = (path: Partial<ClientPathFacts>) =>
   scene('dr-well', replace({ path: { ways: [near], beyond: [], ...path } }))
 const withWays = (...ways: readonly ClientPath[]) => withPath({ ways })
 const natWith = (way: Partial<ClientPath>) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { LocalFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { LocalServerFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { gatherRedirects } from '../../../lib/checks/lvs-realserver/redirect/gather/gather.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
@@ -14,9 +14,9 @@ function readFacts(check: string): unknown {
 }
 
 test('a REDIRECT rule serves a VIP that no interface has, even if the local routes are unknown', async () => {
-  const local = readFacts('check_lvs_realserver') as LocalFacts
+  const local = readFacts('check_lvs_realserver') as LocalServerFacts
   // The facts of the real server keep no rule that it has already followed.
-  const { firewall } = (readFacts('check_lvs_director') as { packetFilter: LocalFacts }).packetFilter
+  const { firewall } = (readFacts('check_lvs_director') as { packetFilter: LocalServerFacts }).packetFilter
   const targets = local.expected.ok ? local.expected.value.targets : []
   const unknown = failure('timeout', 'no answer')
   const found = await gatherRedirects(

@@ -2,7 +2,7 @@ import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
 import { formatService } from '../../../lib/checks/core/service.ts'
 import type { DriftFacts, HealthFact } from '../../../lib/checks/ipvs-drift/facts.ts'
 import type { DirectorFacts, ExpectedFacts } from '../../../lib/checks/lvs-director/facts.ts'
-import type { ForwardedService, LocalFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { ForwardedService, LocalServerFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { listOwnServices } from '../../../lib/checks/lvs-realserver/on-director/readiness.ts'
 import type { TableService } from '../../../lib/checks/parsers/ipvs/table.ts'
 import type { Model } from '../../../lib/checks/parsers/keepalived/model.ts'
@@ -189,7 +189,7 @@ export function gatherConflict(cluster: Cluster, director: Machine): ConflictFac
 }
 
 /** What check_lvs_realserver --local-service gathers. */
-export function gatherProxy(cluster: Cluster, director: Machine): LocalFacts {
+export function gatherProxy(cluster: Cluster, director: Machine): LocalServerFacts {
   const { family } = cluster
   const own = cluster.applications.filter(({ delivery }) => delivery === 'local')
   const vips = own.flatMap(each => each.vips)

@@ -3,7 +3,7 @@ import type { RealServerFacts } from '../../../lib/checks/lvs-realserver/facts.t
 import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
 import type { Method } from '../../../lib/checks/parsers/keepalived/model.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
-import type { Call } from '../../../lib/cluster/site/options/call.ts'
+import type { CheckCall } from '../../../lib/cluster/site/options/call.ts'
 import type { Application, Cluster } from './cluster.ts'
 import { connectDirectly, findApplication } from './effects.ts'
 import { dropPacketsFor } from './network.ts'
@@ -12,7 +12,7 @@ import { dropPacketsFor } from './network.ts'
 export function gatherRealServer(
   cluster: Cluster,
   address: string,
-  options: Call['options'],
+  options: CheckCall['options'],
 ): RealServerFacts {
   const { family, gateway, applications } = cluster
   const [vips, method] = [options.vip as string[], options.method as Method]

@@ -10,7 +10,7 @@ import { report } from '../../../lib/cluster/rules/cluster.ts'
 import { makeOutline } from '../../../lib/cluster/simulation/reload/make-outline.ts'
 import { nameDirectors } from '../../../lib/cluster/site/file/directors.ts'
 import { emptySite } from '../../../lib/cluster/site/file/site.ts'
-import { type Call, checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
+import { type CheckCall, checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import type { PlanHost, PlanService } from '../../../lib/cluster/site/plan/plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
@@ -61,7 +61,7 @@ export async function runChecks(cluster: Cluster): Promise<Snapshot> {
   // A site file would refuse most of these names.
   const nameOf = (address: string) => (findDirector(address) ?? findServer(address))?.name ?? address
 
-  const gatherOutside = ({ check, options }: Call, address: string): unknown => {
+  const gatherOutside = ({ check, options }: CheckCall, address: string): unknown => {
     const answer = ping(
       address,
       check === 'check_vip_ping' ? listHolders(cluster, address).length > 0 : isUp(address),
@@ -81,7 +81,7 @@ export async function runChecks(cluster: Cluster): Promise<Snapshot> {
       realServers: asked.map(each => connect(formatEndpoint(each.address, port), connectDirectly(each))),
     }
   }
-  const gatherInside = ({ check, options }: Call, address: string): unknown => {
+  const gatherInside = ({ check, options }: CheckCall, address: string): unknown => {
     const own = configured.find(({ director }) => director.address === address)
     if (own === undefined) return gatherRealServer(cluster, address, options)
     const { director, expected, model } = own

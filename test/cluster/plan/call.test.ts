@@ -8,7 +8,7 @@ import {
   icingaVariables,
   nagiosCommandName,
 } from '../../../lib/cluster/commands/objects/write/command-names.ts'
-import { type Call, readCall, wordsOf } from '../../../lib/cluster/site/options/call.ts'
+import { type CheckCall, readCall, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
 import type { Option } from '../../../lib/plugin/options/option.ts'
 import { parseOptions } from '../../../lib/plugin/options/parse.ts'
@@ -55,7 +55,7 @@ describe('words of a call', () => {
     )
   })
 
-  test.each<[string, Call['options']]>([
+  test.each<[string, CheckCall['options']]>([
     ['has no option --portal', { portal: '1' }],
     ['--ssl takes one value', { ssl: ['1.2', '1.3'] }],
     ['--linespan takes no value', { linespan: 'yes' }],
@@ -91,7 +91,7 @@ describe('words of a call', () => {
     )
     fc.assert(
       fc.property(value, fc.array(value, { minLength: 1 }), (send, expected) => {
-        const call: Call = {
+        const call: CheckCall = {
           check: service.name,
           mode: 'tcp',
           options: { send, expect: expected, all: true },

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { validatePlan } from '../../../lib/cluster/commands/objects/validate-plan.ts'
 import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
 import type { DirectorSource } from '../../../lib/cluster/site/file/directors.ts'
-import { type Call, checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
+import { type CheckCall, checkOf, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 import type { Plan } from '../../../lib/cluster/site/plan/plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
@@ -33,7 +33,7 @@ function plan(source: DirectorSource, yaml = ''): Plan {
   return made
 }
 
-const spell = (call: Call): string => wordsOf(call, checkOf(call, checks)).join(' ')
+const spell = (call: CheckCall): string => wordsOf(call, checkOf(call, checks)).join(' ')
 
 /** The command lines of check_vip_service, by the names of their services. */
 function listCalls(config: string, yaml = ''): Record<string, string> {

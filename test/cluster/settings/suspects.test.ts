@@ -1,6 +1,6 @@
 /** Recorded faults, each with an invented journal. */
 import { expect, test } from 'vitest'
-import { type Change, packChanges } from '../../../lib/cluster/wire/settings/pack.ts'
+import { packChanges, type SettingChange } from '../../../lib/cluster/wire/settings/pack.ts'
 import { readSnapshot } from '../../lab/runner/recorded.ts'
 import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { explainAll } from '../diagnose.ts'
@@ -19,7 +19,7 @@ const faults = {
   'wrong certificate, on both directors': ['nginx/listen-3', 'lb1', 'lb2'],
 } as const
 
-type Edit = Pick<Change, 'kind' | 'name'> & Partial<Change>
+type Edit = Pick<SettingChange, 'kind' | 'name'> & Partial<SettingChange>
 
 function addJournal(fault: keyof typeof faults, minutes: number, edits: Edit[]) {
   const [scene, ...hosts] = faults[fault]

@@ -14,7 +14,7 @@ import {
   nagiosArgument,
 } from '../../../lib/cluster/commands/objects/write/escape.ts'
 import { registry } from '../../../lib/cluster/registry.ts'
-import { type Call, wordsOf } from '../../../lib/cluster/site/options/call.ts'
+import { type CheckCall, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
@@ -33,7 +33,7 @@ const read = (file: string) =>
 
 /** A call of a command and its expected result. The services that these calls need run on the loopback. */
 interface Case {
-  readonly call: Call
+  readonly call: CheckCall
   readonly state: State
   /** Part of the first line. */
   readonly contains: string
@@ -96,10 +96,10 @@ afterAll(async () => {
 function makeCases(config: string, table: string, http: string, tcp: string): readonly Case[] {
   const at = (
     check: string,
-    options: Call['options'],
+    options: CheckCall['options'],
     contains: string,
     state: State = 'OK',
-    mode: Pick<Call, 'mode'> = {},
+    mode: Pick<CheckCall, 'mode'> = {},
   ) => ({ call: { check, options, ...mode }, state, contains })
   return [
     at('check_lvs_cluster', { call: [`check_keepalived_config --copy '${config}'`] }, 'found no problem'),
@@ -152,7 +152,7 @@ const checkOf = ({ call }: Case): Check => {
 }
 
 /** The command uses the address of the host. */
-function withoutAddress({ call }: Case): Call {
+function withoutAddress({ call }: Case): CheckCall {
   const { hostname: _, 'IP-address': __, ...options } = call.options
   return { ...call, options }
 }

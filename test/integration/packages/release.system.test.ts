@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { findObstacles } from '../../../scripts/release/obstacles.ts'
+import { findReleaseBlockers } from '../../../scripts/release/obstacles.ts'
 import { need } from '../../support/need.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
@@ -26,7 +26,7 @@ function prepare(
   git('commit', '--quiet', '--message', 'All')
   git('tag', 'v1.2.0')
   change(folder.write, git)
-  return findObstacles(folder.path)
+  return findReleaseBlockers(folder.path)
 }
 
 need('git')('the obstacles to a release', () => {

@@ -1,6 +1,6 @@
 import { renderText } from '../../../lib/cluster/commands/what-if/output/text.ts'
 import type { Cluster as Observed } from '../../../lib/cluster/model/cluster.ts'
-import type { RealServer } from '../../../lib/cluster/model/parts.ts'
+import type { ClusterRealServer } from '../../../lib/cluster/model/parts.ts'
 import type { Prediction } from '../../../lib/cluster/predict/prediction.ts'
 import type { DirectorSource } from '../../../lib/cluster/site/file/directors.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
@@ -62,7 +62,7 @@ async function ask(
   return { reports: answer.reports.map(each => ({ ...each, host })), view: { ...answer.view, host } }
 }
 
-export function findServer({ realServers }: Observed, name: HostName): RealServer {
+export function findServer({ realServers }: Observed, name: HostName): ClusterRealServer {
   const host = realServers.find(each => each.name === name)
   if (host === undefined) throw new Error(`the cluster has no real server ${name}`)
   return host

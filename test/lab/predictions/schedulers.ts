@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { findScheduler, schedulers } from '../../../lib/checks/parsers/ipvs/schedulers.ts'
-import type { Director } from '../../../lib/checks/simulation/situation.ts'
+import type { SimulatedDirector } from '../../../lib/checks/simulation/situation.ts'
 import { judgeSchedulers } from '../../../lib/cluster/predict/services/schedulers.ts'
 import { loseServer } from '../../../lib/cluster/simulation/ipvs/lose-server.ts'
 import { poolsOf } from '../../../lib/cluster/simulation/ipvs/pool.ts'
@@ -83,12 +83,17 @@ until [ -e /run/ends.ready ]; do sleep 0.2; done`
     JSON.parse(await m.shell(`${callEnds('ask', among)} ${round}`, 300))
   const problems = (await ask(0, flows)).map(port => `port ${port} does not answer before the event`)
   const observed = await observe(cluster)
-  const live = observed.situation.directors.find(({ name }) => name === 'd2') as Director
+  const live = observed.situation.directors.find(({ name }) => name === 'd2') as SimulatedDirector
   const kept = live.table?.find(({ key }) => key === `TCP ${vips.web}:80`)?.scheduler
   if (kept !== 'rr' || judgeSchedulers(observed, 'd2').length !== 1)
     problems.push(`after a reload with ${absent}, the scheduler is ${kept}, or a restart raises no doubt`)
 
-  const compare = (source: string, director: Director, failed: readonly number[], among = services) => {
+  const compare = (
+    source: string,
+    director: SimulatedDirector,
+    failed: readonly number[],
+    among = services,
+  ) => {
     for (const { key, port, title } of among) {
       const verdict = predict(director, key)
       const seen = failed.includes(port) ? 'hurt' : 'served'
@@ -111,7 +116,7 @@ until [ -e /run/ends.ready ]; do sleep 0.2; done`
   return problems
 }
 
-function predict(director: Director, key: string): 'served' | 'hurt' | 'unknown' {
+function predict(director: SimulatedDirector, key: string): 'served' | 'hurt' | 'unknown' {
   const pool = poolsOf(director).get(key)
   if (pool === undefined) throw new Error(`the model lacks ${key}`)
   const { outcome, flows } = loseServer({ director, pool, isActive: true }, new Set([addressOf('r3')]))

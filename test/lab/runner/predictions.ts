@@ -1,5 +1,5 @@
 /** What `what-if` predicts for a saved look. */
-import type { Step } from '../../../lib/cluster/predict/prediction.ts'
+import type { WorkStep } from '../../../lib/cluster/predict/prediction.ts'
 import { askWhatIf } from './answers.ts'
 import type { Recording } from './recordings.ts'
 
@@ -30,7 +30,7 @@ export interface Predicted {
   }[]
   readonly services: readonly { readonly secondsUntilNoticed?: { readonly most: number } }[]
   readonly brokenConnections?: number
-  readonly steps?: readonly Step[]
+  readonly steps?: readonly WorkStep[]
 }
 
 export function parsePredictions(output: string): Predicted[] {

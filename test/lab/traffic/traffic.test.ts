@@ -1,7 +1,7 @@
 /** Judges what the kernel of the lab has shown. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import type { TimeBucket } from '../../../lib/checks/balancers/traffic/traffic.ts'
-import { type Connection, parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
+import { type IpvsConnection, parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
@@ -24,7 +24,7 @@ describe.each(Object.entries(scenesOfShapes))('%s', (shape, scenes) => {
     const [table = '', ...lists] = text.split(/^@ /m)
     const [began, first] = [Date.now(), Number.parseFloat(lists[0] ?? '')]
     let reads: number = 0
-    const read = (): Connection[] => {
+    const read = (): IpvsConnection[] => {
       // The agent reads the list once before it begins to watch.
       const list: string = lists[Math.max(0, reads++ - 1)] ?? ''
       // On a busy machine, the lists are more than a second apart.

@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { DescribedModel } from '../../../lib/checks/parsers/keepalived/configuration.ts'
 import { readConfig } from '../../../lib/checks/parsers/keepalived/read.ts'
 import type {
-  Director,
   Event,
   SimulatedCluster,
+  SimulatedDirector,
   TrackerRef,
 } from '../../../lib/checks/simulation/situation.ts'
 import { findTrackers, keyOf } from '../../../lib/checks/simulation/vrrp/trackers.ts'
@@ -26,7 +26,7 @@ export interface Actor {
   readonly real: RealDirector
   readonly deafTo: readonly string[]
   model: DescribedModel
-  keepalived: Exclude<Director['keepalived'], 'unknown'>
+  keepalived: Exclude<SimulatedDirector['keepalived'], 'unknown'>
   /** The real state of each tracker, by keyOf(): the content of a file, or 0 for success and 1 for an error. */
   readonly readings: Map<string, number>
 }
@@ -92,7 +92,7 @@ export async function readSituation(
   const states = await Promise.all(
     actors.map(each => (each.keepalived === 'running' ? each.real.readStates() : {})),
   )
-  const directors = actors.map((actor, at): Director => {
+  const directors = actors.map((actor, at): SimulatedDirector => {
     const { name, model, keepalived, deafTo, real } = actor
     const next = events.find(each => each.kind === 'reloads' && each.director === name)
     const unseen = [...findTrackers(model).values()].flatMap(({ tracked }) =>

@@ -1,5 +1,5 @@
 import { replyToGreeting } from '../../../lib/checks/parsers/greeting/greeting.ts'
-import type { Reply } from '../../../lib/checks/parsers/greeting/turn.ts'
+import type { GreetingReply } from '../../../lib/checks/parsers/greeting/turn.ts'
 import { greetings, mysqlAnswers } from '../../support/greetings.ts'
 import type { Target } from './target.ts'
 
@@ -14,9 +14,9 @@ export const greeting: Target = {
     ...Object.values(mysqlAnswers).map(answer => [greetings.mysql, answer, mysqlAnswers.denied].join(pause)),
   ],
   run(input) {
-    let reply: Reply | undefined = replyToGreeting
+    let reply: GreetingReply | undefined = replyToGreeting
     for (const heard of input.split(pause)) {
-      const turn: ReturnType<Reply> = reply?.(Buffer.from(heard.slice(0, 4_096), 'latin1'))
+      const turn: ReturnType<GreetingReply> = reply?.(Buffer.from(heard.slice(0, 4_096), 'latin1'))
       if ((turn?.send?.length ?? 0) > 100) throw new Error('the server has chosen the size of our answer')
       reply = turn?.next
     }

@@ -1,6 +1,6 @@
 import type { HttpViolation } from '../../../lib/checks/parsers/http/flaws.ts'
 import { FrameWatcher } from '../../../lib/checks/parsers/http/frames.ts'
-import { type Listener, ResponseParser } from '../../../lib/checks/parsers/http/response.ts'
+import { type ResponseListener, ResponseParser } from '../../../lib/checks/parsers/http/response.ts'
 import { properAnswers, sloppyAnswers } from '../../support/http-answers.ts'
 import type { Target } from './target.ts'
 
@@ -8,7 +8,7 @@ import type { Target } from './target.ts'
 export function readAnswer(text: string, size = text.length) {
   const seen = { status: 0, body: '', isComplete: false, problem: '' }
   const flaws = new Set<HttpViolation>()
-  const listener: Listener = {
+  const listener: ResponseListener = {
     onHead: ({ status }) => Object.assign(seen, { status }).status > 0,
     onBody: piece => Object.assign(seen, { body: seen.body + piece.toString('latin1') }).body !== '',
     onEnd: () => Object.assign(seen, { isComplete: true }),

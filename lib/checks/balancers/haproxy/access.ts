@@ -1,7 +1,7 @@
 /** What a bind line of haproxy.cfg expects from a client (configuration.txt of HAProxy, chapter 5.1). */
 import { type ListedWebsite, readHostName } from '../proxy/proxy.ts'
 import type { WebsiteAccess } from '../tree.ts'
-import { inherit, type Line, listFollowing, type Section, select } from './sections.ts'
+import { type HaproxyLine, type HaproxySection, inherit, listFollowing, select } from './sections.ts'
 
 /** One line of a crt-list. */
 export interface ListedCertificate {
@@ -9,7 +9,7 @@ export interface ListedCertificate {
   readonly demandsCertificate: boolean
 }
 
-export function listCertificateFiles(options: Line): string[] {
+export function listCertificateFiles(options: HaproxyLine): string[] {
   return listFollowing(options, 'crt-list')
 }
 
@@ -27,8 +27,8 @@ export function readCertificateList(text: string): ListedCertificate[] {
 /** Completes `access` of each website from a bind line. It is absent unless the port speaks HTTP or TLS. */
 export function addAccess(
   websites: readonly ListedWebsite[],
-  section: Section,
-  options: Line,
+  section: HaproxySection,
+  options: HaproxyLine,
   certificates: readonly ListedCertificate[],
 ): ListedWebsite[] {
   const protocol: WebsiteAccess['protocol'] | undefined = findProtocol(section, options.includes('ssl'))
@@ -54,13 +54,13 @@ export function addAccess(
   })
 }
 
-function findProtocol(section: Section, usesTls: boolean): WebsiteAccess['protocol'] | undefined {
+function findProtocol(section: HaproxySection, usesTls: boolean): WebsiteAccess['protocol'] | undefined {
   if (select(inherit(section), 'mode').at(-1)?.[0] === 'http') return usesTls ? 'https' : 'http'
   const readsSni: boolean = section.lines.some(line => line.some(word => /req[._]ssl_sni/.test(word)))
   return usesTls || readsSni ? 'tls' : undefined
 }
 
-function findObstacle({ lines }: Section, options: Line): WebsiteAccess['obstacle'] {
+function findObstacle({ lines }: HaproxySection, options: HaproxyLine): WebsiteAccess['obstacle'] {
   const has = (key: string, value: string): boolean => options[options.lastIndexOf(key) + 1] === value
   if (has('verify', 'required')) return 'client certificate'
   if (has('proto', 'h2')) return 'HTTP/2'

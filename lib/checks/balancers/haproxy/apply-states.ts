@@ -1,14 +1,14 @@
 /** Turns the states that HAProxy reports into those of the tree. */
 import { isVaultStandby } from '#parsers/role.ts'
 import { locateDefect } from '../defect.ts'
-import type { ConfiguredPool, ListedServer } from '../proxy/proxy.ts'
+import type { ConfiguredBackend, ConfiguredPool } from '../proxy/proxy.ts'
 import type { ServerState } from './state.ts'
 
 /** Seconds beside its interval, until the first health check of a server has a result. */
 export const firstCheckSeconds: number = 15
 
 export interface Reported {
-  readonly server: ListedServer
+  readonly server: ConfiguredBackend
   /** undefined if no source shows it. */
   readonly state: ServerState | undefined
 }
@@ -28,12 +28,16 @@ export function applyStates(pool: ConfiguredPool, all: readonly Reported[], age:
   }
 }
 
-function applyState(listed: ListedServer, state: ServerState, { needs }: ConfiguredPool): ListedServer {
+function applyState(
+  listed: ConfiguredBackend,
+  state: ServerState,
+  { needs }: ConfiguredPool,
+): ConfiguredBackend {
   const { status, address, wasUp: _, isFromLog, ...facts } = state
   // A server without a port gets that of the client.
   const isKnown: boolean = address !== undefined && address !== 'unix' && !address.endsWith(':0')
-  const server: ListedServer = { ...listed, ...facts, address: (isKnown && address) || listed.address }
-  const used: ListedServer = { ...server, inUse: 'yes', whyUnused: undefined }
+  const server: ConfiguredBackend = { ...listed, ...facts, address: (isKnown && address) || listed.address }
+  const used: ConfiguredBackend = { ...server, inUse: 'yes', whyUnused: undefined }
   switch (status) {
     case 'up':
       return { ...used, alive: 'yes', role: needs === 'any' ? 'none' : needs }
@@ -66,7 +70,7 @@ function applyState(listed: ListedServer, state: ServerState, { needs }: Configu
  * True if a server may only be down because it has the other database role. With `isFromLog`, a connection error counts too:
  * a follower stays down after its restart, so the log keeps the reason from the time before.
  */
-function mayHaveOtherRole({ defect, link }: ListedServer, isFromLog: boolean = false): boolean {
+function mayHaveOtherRole({ defect, link }: ConfiguredBackend, isFromLog: boolean = false): boolean {
   const kind = defect?.kind
   // After a switchover, the new role must pass several health checks.
   if (kind === 'recovering') return true

@@ -6,7 +6,12 @@ import { parseEndpoint } from '#core/endpoint.ts'
 import { redactForeignUrl } from '#parsers/foreign/admit.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { HealthCheckContrast } from '../defect.ts'
-import type { CheckRequest, ConfiguredPool, ListedServer, ProxyObservationRequest } from '../proxy/proxy.ts'
+import type {
+  ConfiguredBackend,
+  ConfiguredPool,
+  ProxyObservationRequest,
+  ProxyTestRequest,
+} from '../proxy/proxy.ts'
 
 const maxPools: number = 3
 const maxSeconds: number = 2
@@ -42,7 +47,7 @@ export function testAsClient(
  * True if the failed health check may be wrong about the server.
  * Most 5xx do not count: with them, a server reports a fault that its other pages may not show.
  */
-function mayBeMisjudged({ defect, link }: ListedServer): boolean {
+function mayBeMisjudged({ defect, link }: ConfiguredBackend): boolean {
   if (defect === undefined || link.isUntestable) return false
   const { kind, code = 0 } = defect
   if (link.isCheckedElsewhere) return kind === 'refused' || kind === 'timeout'
@@ -54,8 +59,8 @@ function mayBeMisjudged({ defect, link }: ListedServer): boolean {
  * Sends at most two requests, because the server may be in trouble already.
  */
 async function findContrast(
-  { address, defect, link }: ListedServer,
-  check: CheckRequest,
+  { address, defect, link }: ConfiguredBackend,
+  check: ProxyTestRequest,
   website: string | undefined,
   probes: Probes,
   deadline: Deadline,
@@ -64,14 +69,14 @@ async function findContrast(
   if (host === undefined || port === undefined) return undefined
   const tls = link.usesTls && { serverName: host, verify: false }
   const target = { host, port, tls, proxyProtocol: link.proxyProtocol, isHttp: true } as const
-  const ask = async ({ host: name, ...request }: CheckRequest): Promise<number> => {
+  const ask = async ({ host: name, ...request }: ProxyTestRequest): Promise<number> => {
     const headers = name === undefined ? [] : [['Host', name] as const]
     const reply = await probes.http({ ...request, target, headers, readBody: false, maxBody: 0 }, deadline)
     return reply.ok ? reply.value.status : 0
   }
   const code: number = defect?.code ?? 0
   if (isGood(code)) return { of: 'status', check: '', client: '', status: code }
-  const client: CheckRequest = { ...check, method: 'GET', version: '1.1', host: website ?? address }
+  const client: ProxyTestRequest = { ...check, method: 'GET', version: '1.1', host: website ?? address }
   const status: number = await ask(client)
   if (link.isCheckedElsewhere)
     return isGood(status) ? { of: 'port', check: `${check.port}`, client: `${port}`, status } : undefined
@@ -92,14 +97,17 @@ function isGood(status: number): boolean {
 }
 
 function describeBoth(
-  check: CheckRequest,
-  client: CheckRequest,
+  check: ProxyTestRequest,
+  client: ProxyTestRequest,
 ): Pick<HealthCheckContrast, 'check' | 'client'> {
   return { check: describeDifference(check, client), client: describeDifference(client, check) }
 }
 
 /** Describes a request by what differs from the other one: `GET /health without Host`. */
-function describeDifference({ method, path, version, host }: CheckRequest, other: CheckRequest): string {
+function describeDifference(
+  { method, path, version, host }: ProxyTestRequest,
+  other: ProxyTestRequest,
+): string {
   const words: string[] = [method, redactForeignUrl(path).slice(0, 60)]
   if (version !== other.version) words.push(`HTTP/${version}`)
   if (host !== other.host) words.push(host === undefined ? 'without Host' : `with Host ${host.slice(0, 100)}`)

@@ -2,33 +2,37 @@
 
 import { formatCount } from '@lvs/plugin/text'
 import type { ConfiguredPool } from '../proxy/proxy.ts'
-import type { Route } from '../tree.ts'
+import type { WebsiteRoute } from '../tree.ts'
 import type { Bind } from './conditions.ts'
-import { type Section, select } from './sections.ts'
-import { followRules, type Routing, type Targets } from './websites.ts'
+import { type HaproxySection, select } from './sections.ts'
+import { followRules, type HaproxyRouting, type Targets } from './websites.ts'
 
-type Website = Routing['websites'][number]
+type Website = HaproxyRouting['websites'][number]
 
 /** The next frontend, as the clients of a pool reach it. */
 interface Link extends Bind {
-  readonly section: Section
+  readonly section: HaproxySection
 }
 
-export type Follow = (section: Section, bind: Bind, certified: readonly (readonly string[])[]) => Routing
+export type Follow = (
+  section: HaproxySection,
+  bind: Bind,
+  certified: readonly (readonly string[])[],
+) => HaproxyRouting
 
 const max = { depth: 3, links: 10, routes: 100, websites: 2_000 }
 
 /** Returns followRules() for frontends, with the websites and pools at the end of each chain. */
 export function followChains(
-  fronts: readonly Section[],
+  fronts: readonly HaproxySection[],
   pools: readonly ConfiguredPool[],
   targets: Targets,
 ): Follow {
   const links: ReadonlyMap<string | undefined, Link> = findLinks(fronts, pools)
-  const known = new Map<string, Routing>()
-  const follow = (outer: Routing, depth: number): Routing => {
+  const known = new Map<string, HaproxyRouting>()
+  const follow = (outer: HaproxyRouting, depth: number): HaproxyRouting => {
     if (links.size === 0) return outer
-    const inner = new Map<string | undefined, Routing>()
+    const inner = new Map<string | undefined, HaproxyRouting>()
     const gaps = [...outer.gaps]
     for (const pool of new Set(outer.websites.flatMap(({ routes }) => routes.map(each => each.pool)))) {
       const link: Link | undefined = links.get(pool)
@@ -61,7 +65,7 @@ export function followChains(
 }
 
 /** Maps the name of each pool whose servers all lead to one frontend to that frontend. */
-function findLinks(fronts: readonly Section[], pools: readonly ConfiguredPool[]): Map<string, Link> {
+function findLinks(fronts: readonly HaproxySection[], pools: readonly ConfiguredPool[]): Map<string, Link> {
   const sockets = new Map<string, Link>()
   for (const section of fronts)
     for (const [address = '', ...options] of select(section.lines, 'bind'))
@@ -81,14 +85,14 @@ function findLinks(fronts: readonly Section[], pools: readonly ConfiguredPool[])
 
 function continueWebsite(
   website: Website,
-  inner: ReadonlyMap<string | undefined, Routing>,
+  inner: ReadonlyMap<string | undefined, HaproxyRouting>,
 ): readonly Website[] {
   const { names, routes } = website
   const [only, other] = routes
-  const whole: Routing | undefined =
+  const whole: HaproxyRouting | undefined =
     names.length === 0 && other === undefined && only?.path === undefined ? inner.get(only?.pool) : undefined
   if (whole !== undefined) return whole.websites
-  const continued = routes.slice(0, max.routes).flatMap((route): Route | Route[] => {
+  const continued = routes.slice(0, max.routes).flatMap((route): WebsiteRoute | WebsiteRoute[] => {
     const { websites } = inner.get(route.pool) ?? {}
     if (websites === undefined) return route
     const named = websites.filter(each => names.length === 0 || each.names.includes(names[0] ?? ''))

@@ -1,6 +1,6 @@
 /** The conditions of rules in haproxy.cfg (configuration.txt of HAProxy, chapter 7), as far as they choose a website. */
 import { type ProxyListener, readHostName } from '../proxy/proxy.ts'
-import { type Line, listFollowing, type Section, select } from './sections.ts'
+import { type HaproxyLine, type HaproxySection, listFollowing, select } from './sections.ts'
 
 /** What all connections of a bind line have in common. */
 export interface Bind extends Pick<ProxyListener, 'ports'> {
@@ -8,7 +8,7 @@ export interface Bind extends Pick<ProxyListener, 'ports'> {
 }
 
 /** The requests that meet one alternative of a condition. */
-export interface Match {
+export interface AclMatch {
   /** The host names. Empty: any name. */
   readonly names: readonly string[]
   /** The path as it is written. Absent: any path. */
@@ -17,7 +17,7 @@ export interface Match {
   readonly isCertain: boolean
 }
 
-export const everything: Match = { names: [], isCertain: true }
+export const everything: AclMatch = { names: [], isCertain: true }
 
 const ofName = /^(?:(?:req\.)?f?hdr(?:_(\w+))?\(host\)|(?:ssl_fc_sni|req[._]ssl_sni)(?:_(\w+))?)(?:,|$)/i
 const ofPath = /^(?:path|url)(?:_(\w+))?(?:,|$)/
@@ -32,12 +32,12 @@ export function fetchesPath(sample: string): boolean {
 }
 
 /** Lists the files that `-f` names in tests of the host name. */
-export function listNameLists(line: Line): string[] {
+export function listNameLists(line: HaproxyLine): string[] {
   return line.some(fetchesName) ? listFollowing(line, '-f') : []
 }
 
 /** The regular expressions and parts of names in the tests of a line. */
-export function listNamePatterns(line: Line): string[] {
+export function listNamePatterns(line: HaproxyLine): string[] {
   const start: number = line.findIndex(fetchesName)
   const end: number = line.indexOf('}', start)
   if (start < 0) return []
@@ -45,12 +45,12 @@ export function listNamePatterns(line: Line): string[] {
   return /^(?:reg|sub)$/.test(findMethod(sample, rest) ?? '') ? listValues(rest) : []
 }
 
-function findMethod(sample: string, rest: Line): string | undefined {
+function findMethod(sample: string, rest: HaproxyLine): string | undefined {
   const [, ofHeader, ofSni] = ofName.exec(sample) ?? []
   return rest.includes('-m') ? rest[rest.indexOf('-m') + 1] : (ofHeader ?? ofSni)
 }
 
-function listValues(rest: Line): string[] {
+function listValues(rest: HaproxyLine): string[] {
   return rest.filter((word, at) => !word.startsWith('-') && !/^-[fmu]$/.test(rest[at - 1] ?? ''))
 }
 
@@ -59,26 +59,26 @@ function listValues(rest: Line): string[] {
  * Its result is empty if no request on this bind line meets the rule.
  */
 export function readConditions(
-  { lines }: Section,
+  { lines }: HaproxySection,
   bind: Bind | undefined,
   lists: ReadonlyMap<string, string>,
-): (rule: Line) => Match[] {
+): (rule: HaproxyLine) => AclMatch[] {
   const acls = Map.groupBy(select(lines, 'acl'), ([name]) => name)
-  const known = new Map<string, Match[]>()
-  const readAcl = (name: string): Match[] => {
+  const known = new Map<string, AclMatch[]>()
+  const readAcl = (name: string): AclMatch[] => {
     if (name === 'TRUE' || name === 'FALSE') return name === 'TRUE' ? [everything] : []
     const own = acls.get(name)?.flatMap(([, ...test]) => readTest(test, bind, lists))
     return own === undefined ? [{ ...everything, isCertain: false }] : joinNames(own)
   }
-  const readTerm = ({ isNegated, test }: Term): Match[] => {
-    const matches: Match[] =
+  const readTerm = ({ isNegated, test }: Term): AclMatch[] => {
+    const matches: AclMatch[] =
       typeof test === 'string' ? known.getOrInsertComputed(test, readAcl) : readTest(test, bind, lists)
     return isNegated ? negate(matches) : matches
   }
   return rule => {
     const start: number = rule.findIndex(word => word === 'if' || word === 'unless')
     if (start < 0) return [everything]
-    const matches: Match[] = splitCondition(rule.slice(start + 1)).flatMap(terms =>
+    const matches: AclMatch[] = splitCondition(rule.slice(start + 1)).flatMap(terms =>
       terms.map(readTerm).reduce(intersect, [everything]),
     )
     return rule[start] === 'if' ? matches : negate(matches)
@@ -88,10 +88,10 @@ export function readConditions(
 interface Term {
   readonly isNegated: boolean
   /** The name of an ACL, or the words between braces. */
-  readonly test: string | Line
+  readonly test: string | HaproxyLine
 }
 
-function splitCondition(words: Line): Term[][] {
+function splitCondition(words: HaproxyLine): Term[][] {
   const alternatives: Term[][] = [[]]
   let isNegated: boolean = false
   let inside: string[] | undefined
@@ -114,12 +114,12 @@ function splitCondition(words: Line): Term[][] {
 }
 
 function readTest(
-  [sample = '', ...rest]: Line,
+  [sample = '', ...rest]: HaproxyLine,
   bind: Bind | undefined,
   lists: ReadonlyMap<string, string>,
-): Match[] {
+): AclMatch[] {
   const values: string[] = listValues(rest)
-  const other: Match[] = [{ ...everything, isCertain: false }]
+  const other: AclMatch[] = [{ ...everything, isCertain: false }]
   if (sample.startsWith('ssl_fc_sni') && bind?.usesTls === false) return []
   if (fetchesName(sample)) {
     const method: string | undefined = findMethod(sample, rest)
@@ -154,7 +154,7 @@ export function readName(value: string, method: string | undefined): string | un
 }
 
 /** Merges the matches with host names into one. The lines of one ACL usually list the names of one website. */
-function joinNames(matches: readonly Match[]): Match[] {
+function joinNames(matches: readonly AclMatch[]): AclMatch[] {
   const { named = [], others = [] } = Object.groupBy(matches, ({ names }) =>
     names.length > 0 ? 'named' : 'others',
   )
@@ -165,7 +165,7 @@ function joinNames(matches: readonly Match[]): Match[] {
   ]
 }
 
-function intersect(one: readonly Match[], other: readonly Match[]): Match[] {
+function intersect(one: readonly AclMatch[], other: readonly AclMatch[]): AclMatch[] {
   const both = one.flatMap(first =>
     other.map(second => ({
       names: first.names.length > 0 ? first.names : second.names,
@@ -180,12 +180,12 @@ function intersect(one: readonly Match[], other: readonly Match[]): Match[] {
  * Negates a condition.
  * The clients of a website never request the path of ACME, so the opposite of that path holds for all of them.
  */
-function negate(matches: readonly Match[]): Match[] {
+function negate(matches: readonly AclMatch[]): AclMatch[] {
   if (matches.some(isEverything)) return []
-  const isAcme = ({ path = '' }: Match): boolean => /\.well-known(?:\/?$|\/acme)/.test(path)
+  const isAcme = ({ path = '' }: AclMatch): boolean => /\.well-known(?:\/?$|\/acme)/.test(path)
   return [{ ...everything, isCertain: matches.every(isAcme) }]
 }
 
-export function isEverything({ names, path, isCertain }: Match): boolean {
+export function isEverything({ names, path, isCertain }: AclMatch): boolean {
   return isCertain && names.length === 0 && path === undefined
 }

@@ -5,11 +5,11 @@ import { formatEndpoint } from '#core/endpoint.ts'
 import { asksForActiveVault, findAskedRole } from '#parsers/role.ts'
 import { patroniPort } from '../proxy/patroni.ts'
 import {
-  type CheckRequest,
+  type ConfiguredBackend,
   type ConfiguredPool,
-  type ListedServer,
   type ProxyConfig,
   type ProxyListener,
+  type ProxyTestRequest,
   parseListening,
 } from '../proxy/proxy.ts'
 import type { Pool } from '../tree.ts'
@@ -19,19 +19,19 @@ import type { Bind } from './conditions.ts'
 import { readRequestLog } from './log-format.ts'
 import {
   findValue,
+  type HaproxyLine,
+  type HaproxySection,
   inherit,
-  type Line,
   listFollowing,
   readSections,
-  type Section,
   select,
   usesEnvironment,
 } from './sections.ts'
 import {
   answersAll,
   type Detours,
+  type HaproxyRouting,
   listDetours,
-  type Routing,
   showsStatistics,
   type Targets,
 } from './websites.ts'
@@ -41,11 +41,11 @@ export function parseHaproxyConfig(
   text: string,
   lists: ReadonlyMap<string, string> = new Map(),
 ): ProxyConfig {
-  const written: Section[] = readSections(text)
-  const sections: Section[] = written.filter(isEnabled)
-  const global: Line[] = sections.flatMap(({ kind, lines }) => (kind === 'global' ? lines : []))
-  const fronts: Section[] = sections.filter(({ kind }) => kind === 'frontend' || kind === 'listen')
-  const backs: Section[] = sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
+  const written: HaproxySection[] = readSections(text)
+  const sections: HaproxySection[] = written.filter(isEnabled)
+  const global: HaproxyLine[] = sections.flatMap(({ kind, lines }) => (kind === 'global' ? lines : []))
+  const fronts: HaproxySection[] = sections.filter(({ kind }) => kind === 'frontend' || kind === 'listen')
+  const backs: HaproxySection[] = sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
   const detours: Detours = listDetours(fronts)
   const pools = backs.flatMap(each => readPool(each, detours))
   const poolNames = new Set(pools.map(({ name }) => name))
@@ -80,7 +80,7 @@ export function parseHaproxyConfig(
   }
 }
 
-function isEnabled(section: Section): boolean {
+function isEnabled(section: HaproxySection): boolean {
   return inherit(section).findLast(([key]) => key === 'disabled' || key === 'enabled')?.[0] !== 'disabled'
 }
 
@@ -98,19 +98,19 @@ interface PoolDefaults {
   readonly hasSource: boolean
   readonly isRedis: boolean
   readonly isVault: boolean
-  readonly check: CheckRequest | undefined
+  readonly check: ProxyTestRequest | undefined
   /** The servers to which use-server sends clients, even with weight 0. */
   readonly chosen: ReadonlySet<string | undefined>
 }
 
 /** Reads a backend or listen section as a pool. A backend that responds itself is not a pool. */
-function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
-  const lines: Line[] = inherit(section)
-  const findOption = (name: string): Line | undefined => {
+function readPool(section: HaproxySection, detours: Detours): ConfiguredPool | [] {
+  const lines: HaproxyLine[] = inherit(section)
+  const findOption = (name: string): HaproxyLine | undefined => {
     const last = lines.findLast(line => line.includes('option') && line.includes(name))
     return last?.[0] === 'no' ? undefined : last
   }
-  const redispatch: Line | undefined = findOption('redispatch')
+  const redispatch: HaproxyLine | undefined = findOption('redispatch')
   const isVault: boolean = asksVault(lines)
   const shared: PoolDefaults = {
     needs: isVault ? 'leader' : findNeed(lines),
@@ -122,9 +122,9 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
     isRedis: select(lines, 'tcp-check', 'expect').some(line => /^role:/.test(line.at(-1) ?? '')),
     chosen: new Set(select(lines, 'use-server').map(([name]) => name)),
   }
-  const servers: ListedServer[] = []
+  const servers: ConfiguredBackend[] = []
   const timeouts: Timeouts = readTimeouts(lines)
-  let usual: Line = []
+  let usual: HaproxyLine = []
   let slowest: number = 0
   for (const [key, ...words] of lines) {
     if (key === 'default-server') usual = [...usual, ...words].slice(-200)
@@ -153,9 +153,12 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
  * True if the health check only passes on the active Vault server.
  * An expected status other than 200 may let its standbys pass too.
  */
-function asksVault(lines: readonly Line[]): boolean {
-  const words: Line = [...select(lines, 'option', 'httpchk'), ...select(lines, 'http-check', 'send')].flat()
-  const expected: Line[] = select(lines, 'http-check', 'expect')
+function asksVault(lines: readonly HaproxyLine[]): boolean {
+  const words: HaproxyLine = [
+    ...select(lines, 'option', 'httpchk'),
+    ...select(lines, 'http-check', 'send'),
+  ].flat()
+  const expected: HaproxyLine[] = select(lines, 'http-check', 'expect')
   return words.some(asksForActiveVault) && expected.every(each => each.join(' ') === 'status 200')
 }
 
@@ -163,8 +166,8 @@ function asksVault(lines: readonly Line[]): boolean {
  * Returns the database role that the health check of a pool tests for.
  * Only its path, its command, or the response that it expects can name a role.
  */
-function findNeed(lines: readonly Line[]): Pool['needs'] {
-  const request: Line | undefined = select(lines, 'option', 'httpchk').at(-1)
+function findNeed(lines: readonly HaproxyLine[]): Pool['needs'] {
+  const request: HaproxyLine | undefined = select(lines, 'option', 'httpchk').at(-1)
   const paths: string[] = [
     ...(request ?? []).filter(word => word.startsWith('/')).slice(0, 1),
     ...select(lines, 'http-check', 'send').flatMap(line => findValue(line, 'uri') ?? []),
@@ -188,8 +191,12 @@ function findNeed(lines: readonly Line[]): Pool['needs'] {
   return paths.some(path => /^\/(?:a?sync|quorum|read-only)/.test(path)) ? 'follower' : 'any'
 }
 
-function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: PoolDefaults): ListedServer {
-  const words: Line = [...usual, ...own]
+function readServer(
+  [name = '', address = '', ...own]: HaproxyLine,
+  usual: HaproxyLine,
+  pool: PoolDefaults,
+): ConfiguredBackend {
+  const words: HaproxyLine = [...usual, ...own]
   const has = (word: string, opposite = `no-${word}`): true | undefined =>
     words.lastIndexOf(word) > words.lastIndexOf(opposite) || undefined
   const weight: number = Math.min(256, Number(/^\d+$/.exec(findValue(words, 'weight') ?? '')?.[0] ?? 1))
@@ -236,9 +243,9 @@ function toTarget(written: string): string {
   return formatEndpoint(isAny ? '127.0.0.1' : (parseAddress(host)?.text ?? host), Number(port))
 }
 
-function readEntrances(section: Section, follow: Follow, lists: Targets['lists']): ProxyListener[] {
-  const paths = new Map<string, Routing>()
-  const doubtful: Routing = {
+function readEntrances(section: HaproxySection, follow: Follow, lists: Targets['lists']): ProxyListener[] {
+  const paths = new Map<string, HaproxyRouting>()
+  const doubtful: HaproxyRouting = {
     websites: [],
     forAcme: [],
     gaps: [
@@ -257,11 +264,11 @@ function readEntrances(section: Section, follow: Follow, lists: Targets['lists']
     if (listening === undefined) return []
     if (conditional.includes(line)) return { name: section.name, ...listening, ...doubtful }
     const bind: Bind = { ports: listening.ports, usesTls: options.includes('ssl') }
-    const path: Routing = paths.getOrInsertComputed(JSON.stringify([bind, options]), () => {
+    const path: HaproxyRouting = paths.getOrInsertComputed(JSON.stringify([bind, options]), () => {
       const certificates = [...new Set(listCertificateFiles(options))].flatMap(file =>
         readCertificateList(lists.get(file) ?? ''),
       )
-      const found: Routing = follow(
+      const found: HaproxyRouting = follow(
         section,
         bind,
         certificates.map(({ names }) => names),
@@ -272,7 +279,7 @@ function readEntrances(section: Section, follow: Follow, lists: Targets['lists']
   })
 }
 
-function listBinds({ lines }: Section): { readonly address: string; readonly options: Line }[] {
+function listBinds({ lines }: HaproxySection): { readonly address: string; readonly options: HaproxyLine }[] {
   return select(lines, 'bind').flatMap(([list = '', ...options]) =>
     list.split(',', 20).map(address => ({ address, options })),
   )
@@ -282,7 +289,7 @@ function listBinds({ lines }: Section): { readonly address: string; readonly opt
  * Lists the addresses of the stats page of a section, only if it has no access rules: a refused request would be an error in
  * the log.
  */
-function readPages(section: Section): ProxyConfig['statistics'] {
+function readPages(section: HaproxySection): ProxyConfig['statistics'] {
   const { lines } = section
   const page: string | undefined =
     select(lines, 'stats', 'uri')[0]?.[0] ?? (select(lines, 'stats', 'enable')[0] && '/haproxy?stats')
@@ -297,7 +304,7 @@ function readPages(section: Section): ProxyConfig['statistics'] {
   )
 }
 
-function listNeeds(line: Line, global: readonly Line[]): string[] {
+function listNeeds(line: HaproxyLine, global: readonly HaproxyLine[]): string[] {
   return line.flatMap((word, at) => {
     const key: string = line[0] === 'errorfile' && at === 2 ? 'errorfile' : (line[at - 1] ?? '')
     if (!/^(?:crt|crt-list|ca-file|errorfile|-f|lua-load)$/.test(key)) return []
@@ -309,16 +316,16 @@ function listNeeds(line: Line, global: readonly Line[]): string[] {
 }
 
 function listCertificates(
-  fronts: readonly Section[],
-  global: readonly Line[],
+  fronts: readonly HaproxySection[],
+  global: readonly HaproxyLine[],
   lists: Targets['lists'],
 ): string[] {
-  const options: Line = fronts.flatMap(({ lines }) => select(lines, 'bind').flat())
+  const options: HaproxyLine = fronts.flatMap(({ lines }) => select(lines, 'bind').flat())
   const named: string[] = listFollowing(options, 'crt')
   const listed: string[] = [...new Set(listCertificateFiles(options))].flatMap(
     file => lists.get(file)?.match(/^[^\s#]+/gm) ?? [],
   )
-  const bases: Line[] = global.filter(([key]) => key === 'crt-base')
+  const bases: HaproxyLine[] = global.filter(([key]) => key === 'crt-base')
   return [...new Set([...named, ...listed])].flatMap(path => listNeeds(['crt', path], bases))
 }
 
@@ -326,8 +333,8 @@ function listCertificates(
  * Reads the request of `option httpchk` (configuration.txt of HAProxy, chapter 4.2).
  * Returns undefined unless the agent can send the same request, and that changes nothing on a server.
  */
-function readHttpCheck(lines: readonly Line[]): CheckRequest | undefined {
-  const option: Line | undefined = select(lines, 'option', 'httpchk').at(-1)
+function readHttpCheck(lines: readonly HaproxyLine[]): ProxyTestRequest | undefined {
+  const option: HaproxyLine | undefined = select(lines, 'option', 'httpchk').at(-1)
   const [send = [], ...more] = select(lines, 'http-check', 'send')
   const hasOwnConnection: boolean = select(lines, 'http-check', 'connect').some(({ length }) => length > 0)
   if (option === undefined || more.length > 0 || hasOwnConnection) return undefined
@@ -336,7 +343,9 @@ function readHttpCheck(lines: readonly Line[]): CheckRequest | undefined {
   // Old files append headers to the version. splitLine() has removed the backslashes of their \r\n.
   const [, version, appendedHost] =
     /^HTTP\/(1\.[01])(?:rnHost: ?([\w.-]+))?$/i.exec(findValue(send, 'ver') ?? rest) ?? []
-  const headers: Line[] = send.flatMap((word, at) => (word === 'hdr' ? [send.slice(at + 1, at + 3)] : []))
+  const headers: HaproxyLine[] = send.flatMap((word, at) =>
+    word === 'hdr' ? [send.slice(at + 1, at + 3)] : [],
+  )
   const method: string = findValue(send, 'meth') ?? usualMethod
   const path: string = findValue(send, 'uri') ?? usualPath
   const host: string | undefined = headers[0]?.[1] ?? appendedHost ?? usualHost
@@ -352,13 +361,13 @@ function readHttpCheck(lines: readonly Line[]): CheckRequest | undefined {
 /** `timeout connect` and `timeout check`, in seconds. */
 type Timeouts = Readonly<Record<'connect' | 'check', number | undefined>>
 
-function readTimeouts(lines: readonly Line[]): Timeouts {
+function readTimeouts(lines: readonly HaproxyLine[]): Timeouts {
   const read = (name: string): number | undefined => readSeconds(select(lines, 'timeout', name).at(-1)?.[0])
   return { connect: read('connect'), check: read('check') }
 }
 
 /** Returns the seconds between two health checks, from the options of a server. */
-function readInterval(options: Line): number {
+function readInterval(options: HaproxyLine): number {
   return readSeconds(findValue(options, 'inter')) ?? 2
 }
 
@@ -366,7 +375,7 @@ function readInterval(options: Line): number {
  * Returns the longest time in seconds until HAProxy marks a server whose host is silent as down (configuration.txt of
  * HAProxy: `inter`, `fall` and `timeout check`). Infinity without a health check of its own.
  */
-function timeToNotice(options: Line, { connect, check }: Timeouts): number {
+function timeToNotice(options: HaproxyLine, { connect, check }: Timeouts): number {
   if (options.lastIndexOf('check') <= options.lastIndexOf('no-check')) return Infinity
   const interval: number = readInterval(options)
   const afterFailure: number = readSeconds(findValue(options, 'fastinter')) ?? interval

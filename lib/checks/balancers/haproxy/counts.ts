@@ -5,7 +5,7 @@
  */
 import type { RequestCounts } from '../traffic/counters.ts'
 
-export type Row = (column: string) => string
+export type StatisticsRow = (column: string) => string
 
 export interface PoolCounts {
   /** In TCP mode, HAProxy only knows whether a server has accepted the connection. */
@@ -19,11 +19,11 @@ const answers: readonly string[] = ['hrsp_2xx', 'hrsp_3xx', 'hrsp_4xx', 'hrsp_5x
 /** rtime is a moving average of so many requests: TIME_STATS_SAMPLES in defaults.h. The manual wrongly gives 1,024. */
 const window: number = 512
 
-function add(row: Row, ...columns: readonly string[]): number {
+function add(row: StatisticsRow, ...columns: readonly string[]): number {
   return columns.reduce((sum, each) => sum + (/^\d{1,15}$/.test(row(each)) ? Number(row(each)) : 0), 0)
 }
 
-export function countPool(backend: Row, servers: ReadonlyMap<string, Row>): PoolCounts {
+export function countPool(backend: StatisticsRow, servers: ReadonlyMap<string, StatisticsRow>): PoolCounts {
   const isHttp: boolean = backend('mode') === 'http'
   const addServers = (column: string): number =>
     servers.values().reduce((sum, row) => sum + add(row, column), 0)
@@ -46,7 +46,7 @@ export function countPool(backend: Row, servers: ReadonlyMap<string, Row>): Pool
  * Counts the requests and failures of a server in HTTP mode. eresp does not distinguish a timeout from a closed connection.
  * A response that breaks off in its body counts as two requests.
  */
-function countRequests(row: Row): RequestCounts {
+function countRequests(row: StatisticsRow): RequestCounts {
   return {
     requests: add(row, ...answers, 'econ', 'eresp'),
     failures: {
@@ -59,7 +59,7 @@ function countRequests(row: Row): RequestCounts {
 }
 
 /** Counts the connections and failures of a server in TCP mode. stot counts each attempt, so the retries are subtracted. */
-function countConnections(row: Row): RequestCounts {
+function countConnections(row: StatisticsRow): RequestCounts {
   return {
     requests: Math.max(0, add(row, 'stot') - add(row, 'wretr')),
     failures: { 'no connection': add(row, 'econ') },

@@ -3,7 +3,7 @@
 import { getOwn } from '#core/own-value.ts'
 import type { RequestLog } from '../proxy/proxy.ts'
 import type { RequestFailure } from '../traffic/traffic.ts'
-import { inherit, type Line, type Section } from './sections.ts'
+import { type HaproxyLine, type HaproxySection, inherit } from './sections.ts'
 
 /** One logged request. Its client and its path must not leave the host. */
 export interface RequestLine {
@@ -30,7 +30,10 @@ const maxFormats: number = 5
 const maxFields: number = 60
 const maxFormatLength: number = 8_000
 
-export function readRequestLog(fronts: readonly Section[], all: readonly Section[]): RequestLog {
+export function readRequestLog(
+  fronts: readonly HaproxySection[],
+  all: readonly HaproxySection[],
+): RequestLog {
   const formats: string[] = [...new Set(fronts.flatMap(each => findFormat(inherit(each)) ?? []))]
   const isSafe: boolean =
     formats.length <= maxFormats && formats.every(each => toLinePattern(each).includes('(?<pool>'))
@@ -41,7 +44,7 @@ export function readRequestLog(fronts: readonly Section[], all: readonly Section
   }
 }
 
-function findFormat(lines: readonly Line[]): string | undefined {
+function findFormat(lines: readonly HaproxyLine[]): string | undefined {
   const [key, value = '', variant] =
     lines.findLast(([first, next]) => first === 'log-format' || (first === 'option' && options.has(next))) ??
     []

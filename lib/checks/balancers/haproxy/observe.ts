@@ -15,9 +15,9 @@ import { connectToUnknown } from '../proxy/connect.ts'
 import { askPatroni } from '../proxy/patroni.ts'
 import { joinPortGroups, type PortGroup } from '../proxy/port-groups.ts'
 import type {
+  ConfiguredBackend,
   ConfiguredPool,
   ConnectionUsage,
-  ListedServer,
   PortsRequest,
   PortsTraffic,
   ProxyConfig,
@@ -284,7 +284,7 @@ async function readLoggedStates(
   }
   const asked = new Set(lines.map(({ text }) => parseRequestLine(text)?.pool))
   const age: number = (now - proxy.loaded) / 1000
-  const assumeState = ({ inUse, link: { checkSeconds } }: ListedServer): ServerState | undefined => {
+  const assumeState = ({ inUse, link: { checkSeconds } }: ConfiguredBackend): ServerState | undefined => {
     if (!isComplete || inUse === 'no') return undefined
     if (checkSeconds === undefined) return { status: 'no check' }
     return { status: age > firstCheckSeconds + checkSeconds ? 'up' : 'changing' }

@@ -1,24 +1,24 @@
 /** The syntax of haproxy.cfg (configuration.txt of HAProxy, chapter 2). */
 
-export type Line = readonly string[]
+export type HaproxyLine = readonly string[]
 
-export interface Section {
+export interface HaproxySection {
   readonly kind: string
   readonly name: string
-  readonly defaults: Section | undefined
-  readonly lines: Line[]
+  readonly defaults: HaproxySection | undefined
+  readonly lines: HaproxyLine[]
 }
 
 export const sectionKinds =
   /^(?:global|defaults|frontend|backend|listen|peers|resolvers|userlist|mailers|program|cache|ring|http-errors|log-forward|log-profile|fcgi-app|crt-store|traces|acme)$/
 
-export function readSections(text: string): Section[] {
-  const sections: Section[] = []
-  const named = new Map<string, Section>()
-  let last: Section | undefined
+export function readSections(text: string): HaproxySection[] {
+  const sections: HaproxySection[] = []
+  const named = new Map<string, HaproxySection>()
+  let last: HaproxySection | undefined
   let depth: number = 0
   for (const row of text.split('\n')) {
-    const line: Line = splitLine(row)
+    const line: HaproxyLine = splitLine(row)
     const [kind, name = '', third] = line
     if (kind === '.if' || kind === '.endif') depth = Math.max(0, depth + (kind === '.if' ? 1 : -1))
     if (kind === undefined) continue
@@ -28,8 +28,8 @@ export function readSections(text: string): Section[] {
       continue
     }
     const parent = line.at(-2) === 'from' ? named.get(line.at(-1) ?? '') : last
-    const lines: Line[] = third?.includes(':') ? [['bind', third]] : []
-    const section: Section = { kind, name, defaults: kind === 'defaults' ? undefined : parent, lines }
+    const lines: HaproxyLine[] = third?.includes(':') ? [['bind', third]] : []
+    const section: HaproxySection = { kind, name, defaults: kind === 'defaults' ? undefined : parent, lines }
     if (kind === 'defaults') {
       if (line.includes('from')) lines.push(...(parent?.lines.slice(0, 200) ?? []))
       named.set(name, section)
@@ -40,24 +40,24 @@ export function readSections(text: string): Section[] {
   return sections
 }
 
-export function splitLine(row: string): Line {
+export function splitLine(row: string): HaproxyLine {
   const words: string[] = row.slice(0, 4_000).match(/#.*|(?:\\.|"[^"]*"|'[^']*'|[^\s#"'\\])+/g) ?? []
   return words.flatMap(word => (word.startsWith('#') ? [] : word.replace(/\\(.)|["']/g, '$1')))
 }
 
 /** The rest of each line that begins with these words. */
-export function select(lines: readonly Line[], ...start: readonly string[]): Line[] {
+export function select(lines: readonly HaproxyLine[], ...start: readonly string[]): HaproxyLine[] {
   return lines.flatMap(line =>
     start.every((word, at) => line[at] === word) ? [line.slice(start.length)] : [],
   )
 }
 
-export function findValue(words: Line, key: string): string | undefined {
+export function findValue(words: HaproxyLine, key: string): string | undefined {
   const at: number = words.lastIndexOf(key)
   return at < 0 ? undefined : words[at + 1]
 }
 
-export function inherit({ defaults, lines }: Section): Line[] {
+export function inherit({ defaults, lines }: HaproxySection): HaproxyLine[] {
   return [...(defaults?.lines.slice(0, 200) ?? []), ...lines]
 }
 
@@ -67,6 +67,6 @@ export function usesEnvironment(text: string): boolean {
 }
 
 /** Each word that follows this key. */
-export function listFollowing(words: Line, key: string): string[] {
+export function listFollowing(words: HaproxyLine, key: string): string[] {
   return words.filter((_, at) => words[at - 1] === key)
 }

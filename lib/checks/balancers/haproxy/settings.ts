@@ -4,7 +4,7 @@ import { omission, type Setting, withChecksum } from '#core/setting.ts'
 import { isDottedName, isPlainFilePath } from '../proxy/declared.ts'
 import { describeLine, describeUnknown, listWords, type Vocabulary } from '../proxy/settings.ts'
 import { fetchesName } from './conditions.ts'
-import { type Line, sectionKinds, splitLine } from './sections.ts'
+import { type HaproxyLine, sectionKinds, splitLine } from './sections.ts'
 
 const vocabulary: Vocabulary = {
   withNames:
@@ -38,7 +38,7 @@ export function listHaproxySettings(
   let block: Setting[] = sections
   for (const [file, text] of files)
     for (const [at, row] of text.split('\n').entries()) {
-      const words: Line = splitLine(row)
+      const words: HaproxyLine = splitLine(row)
       const [keyword, name = ''] = words
       if (keyword === undefined) continue
       if (keyword === 'acl') acls.add(name)
@@ -51,7 +51,7 @@ export function listHaproxySettings(
   return [...sections, ...[...lists].map(([file, text]) => describeList(file, text))]
 }
 
-function describeSetting(words: Line, acls: ReadonlySet<string>): Setting {
+function describeSetting(words: HaproxyLine, acls: ReadonlySet<string>): Setting {
   const [keyword = '', name] = words
   const length: number = countNaming(words)
   const declared: boolean[] = markDeclared(words, acls).slice(length)
@@ -70,7 +70,7 @@ const matchMethod: RegExp = /^(?:str|beg|end|dom|sub)$/
 const plainConverter: RegExp = /^(?:lower|host_only|(?:field|word)\(1,:\))$/
 
 /** Returns for each word whether it names a website, a directory or an ACL, or introduces such a name. */
-function markDeclared(words: Line, acls: ReadonlySet<string>): boolean[] {
+function markDeclared(words: HaproxyLine, acls: ReadonlySet<string>): boolean[] {
   let isInCondition: boolean = false
   let isInBraces: boolean = false
   let testsName: boolean = false
@@ -104,7 +104,7 @@ function isSampleOfName(word: string): boolean {
 }
 
 /** Returns how many words name the setting: two for `timeout server`. */
-function countNaming(words: Line): number {
+function countNaming(words: HaproxyLine): number {
   if (words[0] === 'no' || (words.length > 2 && vocabulary.withNames.test(words.slice(0, 3).join(' '))))
     return 3
   return ['timeout', 'option', 'acl'].includes(words[0] ?? '') ? 2 : 1
@@ -113,7 +113,7 @@ function countNaming(words: Line): number {
 /** Converts a map or a list to a setting. It shows only the names of websites. */
 function describeList(file: string, text: string): Setting {
   const block = text.split('\n').flatMap((row, at): Setting | [] => {
-    const words: Line = splitLine(row)
+    const words: HaproxyLine = splitLine(row)
     const [key, ...rest] = words
     if (key === undefined) return []
     const value: string = rest.length === 0 ? '' : withChecksum(omission, rest.join(' '))

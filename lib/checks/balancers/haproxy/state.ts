@@ -4,7 +4,7 @@ import { redactText, withheld } from '#parsers/foreign/admit.ts'
 import type { Defect } from '../defect.ts'
 import type { ConnectionUsage } from '../proxy/proxy.ts'
 import type { Server } from '../tree.ts'
-import { countPool, type PoolCounts, type Row } from './counts.ts'
+import { countPool, type PoolCounts, type StatisticsRow } from './counts.ts'
 
 /** What HAProxy reports about one server. */
 export interface ServerState
@@ -46,7 +46,7 @@ export function parseStatistics(text: string): HaproxyState | undefined {
   const pools = new Map<string, PoolState>()
   const usage: ConnectionUsage[] = []
   const drained: ReadonlySet<string> = findDrained(text.slice(0, start))
-  const serverRows = new Map<string, Map<string, Row>>()
+  const serverRows = new Map<string, Map<string, StatisticsRow>>()
   const open = Number(/^CurrConns: (\d+)/m.exec(text)?.[1])
   const max = Number(/^Maxconn: (\d+)/m.exec(text)?.[1])
   if (max && open >= 0) usage.push({ scope: 'process', name: '', used: open, limit: max })
@@ -99,7 +99,7 @@ function readNumber(text: string): number | undefined {
   return /^\d{1,9}$/.test(text) ? Number(text) : undefined
 }
 
-function readServer(read: Row, isDrained: boolean): ServerState {
+function readServer(read: StatisticsRow, isDrained: boolean): ServerState {
   const status: string = read('status')
   const numbers = {
     address: read('addr') || undefined,

@@ -4,9 +4,10 @@ import { formatCount } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { limits } from '#core/limits.ts'
 import { choosePages, isForAcme, type ListedWebsite, type ProxyListener, readPath } from '../proxy/proxy.ts'
-import { maxDetours, type Page, type Route } from '../tree.ts'
+import { maxDetours, type WebsitePage, type WebsiteRoute } from '../tree.ts'
 import { listCertificateFiles } from './access.ts'
 import {
+  type AclMatch,
   type Bind,
   everything,
   fetchesName,
@@ -14,13 +15,12 @@ import {
   isEverything,
   listNameLists,
   listNamePatterns,
-  type Match,
   readConditions,
   readName,
 } from './conditions.ts'
-import { inherit, type Line, readSections, type Section, select } from './sections.ts'
+import { type HaproxyLine, type HaproxySection, inherit, readSections, select } from './sections.ts'
 
-export type Routing = Pick<ProxyListener, 'websites' | 'namePatterns' | 'forAcme' | 'gaps'>
+export type HaproxyRouting = Pick<ProxyListener, 'websites' | 'namePatterns' | 'forAcme' | 'gaps'>
 
 export interface Targets {
   /** The names of all backends, and of those that are pools. */
@@ -35,7 +35,7 @@ export interface Targets {
 }
 
 /** The requests that a rule matches, and their backend. Without a backend, HAProxy responds itself. */
-interface Choice extends Match {
+interface Choice extends AclMatch {
   readonly backend?: string | undefined
   /** True if the rule ends the connection without a proper response. */
   readonly isDropped?: boolean | undefined
@@ -60,7 +60,7 @@ export function listNameFiles(text: string): string[] {
 }
 
 /** Lists the rules with which HAProxy responds itself. After an `allow`, later ones may not apply. */
-function listAnswers({ lines }: Section): Line[] {
+function listAnswers({ lines }: HaproxySection): HaproxyLine[] {
   const allowed: number = lines.findIndex(([key, action]) => key === 'http-request' && action === 'allow')
   return (allowed < 0 ? lines : lines.slice(0, allowed)).filter(
     ([key, action = '']) =>
@@ -70,11 +70,11 @@ function listAnswers({ lines }: Section): Line[] {
   )
 }
 
-export function showsStatistics(line: Line): boolean {
+export function showsStatistics(line: HaproxyLine): boolean {
   return line[0] === 'stats' || line.includes('prometheus-exporter')
 }
 
-export function answersAll(section: Section): boolean {
+export function answersAll(section: HaproxySection): boolean {
   const readRule = readConditions(section, undefined, new Map())
   return listAnswers(section).some(rule => readRule(rule).some(isEverything))
 }
@@ -82,13 +82,13 @@ export function answersAll(section: Section): boolean {
 export type Detours = ReadonlyMap<string, readonly string[]>
 
 /** The pools that stand in for each other: those whose state a rule tests, and the one that gets their clients. */
-export function listDetours(fronts: readonly Section[]): Detours {
-  const listTested = (line: Line): string[] =>
+export function listDetours(fronts: readonly HaproxySection[]): Detours {
+  const listTested = (line: HaproxyLine): string[] =>
     line.flatMap(word => /^(?:nbsrv|srv_is_up)\(([^/)]+)/.exec(word)?.[1] ?? [])
   const detours = new Map<string, string[]>()
   for (const front of fronts) {
     const acls = new Map(select(front.lines, 'acl').map(([name = '', ...test]) => [name, listTested(test)]))
-    const rules: Line[] = [
+    const rules: HaproxyLine[] = [
       ...select(front.lines, 'use_backend'),
       ...select(inherit(front), 'default_backend').slice(-1),
     ]
@@ -117,13 +117,13 @@ export function listDetours(fronts: readonly Section[]): Detours {
  * `certified` holds the names of each certificate in its crt-list.
  */
 export function followRules(
-  section: Section,
+  section: HaproxySection,
   bind: Bind,
   targets: Targets,
   certified: readonly (readonly string[])[],
-): Routing {
+): HaproxyRouting {
   const readRule = readConditions(section, bind, targets.lists)
-  const gaps: Routing['gaps'][number][] = []
+  const gaps: HaproxyRouting['gaps'][number][] = []
   const addGap = (reason: string) => gaps.push({ subject: `the websites of ${section.name}`, reason })
   // Only a rule for whole names shows that a website needs no pool.
   const choices: Choice[] = listAnswers(section)
@@ -137,7 +137,7 @@ export function followRules(
   for (const [target = '', ...condition] of select(section.lines, 'use_backend')) {
     const { found, isKnown, lost = [] } = readTarget(target, targets)
     for (const name of lost.flatMap(({ names }) => names)) orphans.add(name)
-    const matches: Match[] = readRule(condition)
+    const matches: AclMatch[] = readRule(condition)
     if (!isKnown) addGap('its map is unreadable')
     if (choices.length + found.length * matches.length > limits.choices) {
       addGap(`its rules have more than ${formatCount(limits.choices)} alternatives`)
@@ -176,19 +176,19 @@ export function followRules(
 }
 
 /** The file of a map whose keys are regular expressions. */
-function listPatternMap([key, target = '']: Line): string[] {
+function listPatternMap([key, target = '']: HaproxyLine): string[] {
   const [, , sample = '', method = '', file = ''] = (key === 'use_backend' && mapped.exec(target)) || []
   return fetchesName(sample) && /^(?:reg|sub)/.test(method) ? [file] : []
 }
 
-function listDefault(section: Section, { pools }: Targets): Choice[] {
+function listDefault(section: HaproxySection, { pools }: Targets): Choice[] {
   const { kind, name } = section
   const named: string | undefined = select(inherit(section), 'default_backend').at(-1)?.[0]
   const backend: string | undefined = kind === 'listen' && pools.has(name) ? name : named
   return backend === undefined ? [] : [{ ...everything, backend }]
 }
 
-function narrow(choice: Choice, { names, path, isCertain }: Match): Choice {
+function narrow(choice: Choice, { names, path, isCertain }: AclMatch): Choice {
   return {
     backend: choice.backend,
     names: choice.names.length > 0 ? choice.names : names,
@@ -261,14 +261,14 @@ function groupWebsites(
   mentioned: readonly (readonly string[])[],
   orphans: ReadonlySet<string>,
   { pools, empty }: Targets,
-): Omit<Routing, 'gaps'> {
+): Omit<HaproxyRouting, 'gaps'> {
   const { acme = [], usual = [] } = Object.groupBy(choices, ({ path = '', backend = '' }) =>
     isForAcme(path, backend) ? 'acme' : 'usual',
   )
   // An empty backend is also the usual way to refuse unknown names, or a path.
   const isPool = ({ names, path, isCertain, backend = '' }: Choice): boolean =>
     pools.has(backend) && (!empty.has(backend) || (isCertain && names.length > 0 && path === undefined))
-  const toRoute = (choice: Choice): Route => ({
+  const toRoute = (choice: Choice): WebsiteRoute => ({
     path: readPath(choice.path ?? ''),
     pool: isPool(choice) ? choice.backend : undefined,
   })
@@ -284,16 +284,18 @@ function groupWebsites(
       each => (places.get(each) ?? 0) < (places.get(last ?? each) ?? 0) || !last,
     )
     const all: Choice[] = [...shared, ...same, ...(last ? [] : rest)]
-    const routes: Route[] = [...new Map(all.map(toRoute).map(each => [JSON.stringify(each), each])).values()]
+    const routes: WebsiteRoute[] = [
+      ...new Map(all.map(toRoute).map(each => [JSON.stringify(each), each])).values(),
+    ]
     const root: Choice | undefined = last ?? rest[0] ?? (orphans.has(names[0] ?? '') ? everything : undefined)
     // Nothing shows that the default pool knows a name without a rule. Another rule may refuse some clients.
     const isSure: boolean = same.length > 0 && same.every(each => each.path !== undefined || isPool(each))
-    const toPage = (choice: Choice): Page => ({
+    const toPage = (choice: Choice): WebsitePage => ({
       path: choice.path ?? '/',
       pool: isSure || choice !== root ? toRoute(choice).pool : undefined,
     })
     const ofPaths: Choice[] = all.filter(({ isCertain, path }) => isCertain && path !== undefined)
-    const pages: Page[] = choosePages([...ofPaths, ...(root ? [root] : [])].map(toPage))
+    const pages: WebsitePage[] = choosePages([...ofPaths, ...(root ? [root] : [])].map(toPage))
     const obstacle = root?.isDropped ? 'no answer' : undefined
     return { names, routes, access: { protocol: 'http', obstacle, pages } }
   }

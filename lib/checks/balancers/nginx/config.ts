@@ -7,7 +7,7 @@ import { type Directive, flatten, select } from './directives.ts'
 import { findServerName, type NginxConfig, type NginxSite, preparePlaces } from './logs/sites.ts'
 import { readMaps } from './maps.ts'
 import { listNeeds } from './needs.ts'
-import { listPasses, type Module, type Routing, readServerBlock } from './server-block.ts'
+import { listPasses, type Module, type NginxRouting, readServerBlock } from './server-block.ts'
 
 export const deepestBlock: number = 30
 
@@ -99,9 +99,10 @@ function listErrorLogs(top: readonly Directive[], modules: readonly Directive[])
   return [...all].filter(path => /^\/(?!dev\/)/.test(path))
 }
 
-type Listening = ProxyListener & Routing & { readonly server: Directive; readonly options: readonly string[] }
+type Listening = ProxyListener &
+  NginxRouting & { readonly server: Directive; readonly options: readonly string[] }
 
-function listEntrances(server: Directive, module: Directive, path: Routing): Listening[] {
+function listEntrances(server: Directive, module: Directive, path: NginxRouting): Listening[] {
   const { block = [] } = server
   const given: (readonly string[])[] = select(block, 'listen').map(({ words }) => words.slice(1))
   const lines = given.length === 0 && module.words[0] === 'http' ? [['80']] : given

@@ -15,8 +15,8 @@ import type { Probes } from '#probe/probes.ts'
 import { connectToUnknown } from '../proxy/connect.ts'
 import { listDeclared } from '../proxy/declared.ts'
 import {
+  type ConfiguredBackend,
   type ConfiguredPool,
-  type ListedServer,
   type ProxyObservation,
   type ProxyObservationRequest,
   recentMs,
@@ -53,7 +53,7 @@ export async function observeNginx(
   const resolved: Resolved = request.isEdited
     ? new Map()
     : await resolveServers(request.pools, probes, deadline)
-  const inLog = ({ address }: ListedServer): string => resolved.get(address)?.[0] ?? address
+  const inLog = ({ address }: ConfiguredBackend): string => resolved.get(address)?.[0] ?? address
   const split: ConfiguredPool[] = request.pools.map(pool => splitByAddress(pool, resolved))
   const pools = (await connectToUnknown({ ...request, pools: split }, probes, deadline)).map(
     (pool): ConfiguredPool => {
@@ -74,7 +74,7 @@ export async function observeNginx(
 function findMainError(
   recent: readonly NginxError[],
   { pools, config }: ProxyObservationRequest,
-  inLog: (server: ListedServer) => string,
+  inLog: (server: ConfiguredBackend) => string,
   now: number,
 ): LoggedError | undefined {
   // Each client can cause errors about files, certificates and sizes.
@@ -131,7 +131,7 @@ async function selectNewest(paths: readonly string[], probes: Probes): Promise<s
     .map(({ path }) => path)
 }
 
-function addErrors(server: ListedServer, errors: readonly NginxError[]): ListedServer {
+function addErrors(server: ConfiguredBackend, errors: readonly NginxError[]): ConfiguredBackend {
   if (server.alive !== 'yes' || errors.length < manyErrors) return server
   const kind = errors.some(({ text }) => text.includes('timed out')) ? 'late answers' : 'invalid answers'
   return { ...server, inUse: 'no', whyUnused: 'failed', alive: 'no', defect: { kind } }
@@ -141,7 +141,7 @@ function addErrors(server: ListedServer, errors: readonly NginxError[]): ListedS
  * Marks a server that lets clients wait as `isUnchecked`.
  * nginx only tries the next server after its timeout, and soon tries this one again.
  */
-function markSlow(server: ListedServer): ListedServer {
+function markSlow(server: ConfiguredBackend): ConfiguredBackend {
   const kind = server.defect?.kind
   const isSlow: boolean = kind === 'timeout' || kind === 'hangs' || kind === 'late answers'
   // Each attempt waits up to 3 s for ARP.
@@ -210,7 +210,7 @@ async function resolveServers(
 
 /** Replaces a server whose name has several addresses by one server for each. A name with one address keeps its name. */
 function splitByAddress(pool: ConfiguredPool, resolved: Resolved): ConfiguredPool {
-  const split = (server: ListedServer): ListedServer[] => {
+  const split = (server: ConfiguredBackend): ConfiguredBackend[] => {
     const all: readonly string[] = resolved.get(server.address) ?? []
     const ofName: string | undefined = splitAddress(server.address).host
     return all.length < 2 ? [server] : all.map(address => ({ ...server, name: address, address, ofName }))

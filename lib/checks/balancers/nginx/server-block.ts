@@ -4,16 +4,16 @@ import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { removeLogin } from '#core/url-login.ts'
 import {
+  type ConfiguredBackend,
   type ConfiguredPool,
   choosePages,
   isForAcme,
-  type ListedServer,
   type ListedWebsite,
   type ProxyListener,
   readHostName,
   readPath,
 } from '../proxy/proxy.ts'
-import { maxDetours, type Page, type Route, type Server } from '../tree.ts'
+import { maxDetours, type Server, type WebsitePage, type WebsiteRoute } from '../tree.ts'
 import { type Directive, flatten, select } from './directives.ts'
 import { expandTarget, findMap, type ValueMap, type ValueMaps } from './maps.ts'
 
@@ -45,7 +45,10 @@ export function listPasses(
   })
 }
 
-export type Routing = Pick<ProxyListener, 'websites' | 'namePatterns' | 'forAcme' | 'foreign' | 'gaps'> & {
+export type NginxRouting = Pick<
+  ProxyListener,
+  'websites' | 'namePatterns' | 'forAcme' | 'foreign' | 'gaps'
+> & {
   /** For each website: the pools of each location. */
   readonly byLocation: readonly ReadonlyMap<string, readonly string[]>[]
 }
@@ -82,7 +85,7 @@ export function readServerBlock(
   block: readonly Directive[],
   module: Module,
   pools: Map<string, ConfiguredPool>,
-): Routing {
+): NginxRouting {
   const all: Directive[] = flatten(block)
   const written: string[] = select(block, 'server_name').flatMap(({ words }) => words.slice(1))
   const names: string[] = readNames(written)
@@ -191,8 +194,8 @@ function readWebsite(
   }
   const domains = new Set<string>(names.map(findDomain))
   const byLocation = new Map<string, string[]>()
-  const routes: Route[] = []
-  const pages: Page[] = []
+  const routes: WebsiteRoute[] = []
+  const pages: WebsitePage[] = []
   const forAcme: string[] = []
   const foreign: string[] = []
   let isUnknown: boolean = false
@@ -261,7 +264,7 @@ function readTarget(target: string, block: Connecting): ConfiguredPool | undefin
   if (upstream === undefined ? !isFixed : upstream.some(({ words }) => words[0]?.startsWith('balancer_by_')))
     return undefined
   const usesTls = block.usesTls || /^(?:http|grpc)s$/.test(scheme) || undefined
-  const link: ListedServer['link'] = {
+  const link: ConfiguredBackend['link'] = {
     isUntestable: block.hasSource || undefined,
     isHttp: (scheme === 'http' && !usesTls) || undefined,
     usesTls,

@@ -8,7 +8,7 @@ import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Defect } from '../defect.ts'
 import { isPaused } from '../tree.ts'
-import type { ConfiguredPool, ListedServer, ProxyObservationRequest } from './proxy.ts'
+import type { ConfiguredBackend, ConfiguredPool, ProxyObservationRequest } from './proxy.ts'
 import { explainUnloaded } from './reload.ts'
 
 /** The time limit for a connection. The kernel repeats a lost packet after one second. */
@@ -25,14 +25,14 @@ export async function connectToUnknown(
   deadline: Deadline,
 ): Promise<ConfiguredPool[]> {
   const asked = new Map<string, Promise<ConnectResult>>()
-  const findObstacle = ({ address, link }: ListedServer): Failure | undefined => {
+  const findObstacle = ({ address, link }: ConfiguredBackend): Failure | undefined => {
     if (link.isUntestable) return failure('missing', 'the check cannot connect to them in the same way')
     if (isEdited) return explainUnloaded(proxy)
     return asked.size >= limits.askedBackEnds && !asked.has(address)
       ? failure('malformed', `the check connects to at most ${limits.askedBackEnds} of them`)
       : undefined
   }
-  const complete = async (server: ListedServer): Promise<ListedServer> => {
+  const complete = async (server: ConfiguredBackend): Promise<ConfiguredBackend> => {
     if (server.alive !== 'unknown' || isPaused(server)) return server
     const obstacle: Failure | undefined = findObstacle(server)
     if (obstacle !== undefined) {
@@ -61,13 +61,13 @@ function isRefusal(tried: ConnectResult): boolean {
  * A health check at another port still passes after the program for the clients has died.
  */
 function shareRefusals(pools: readonly ConfiguredPool[], refused: ReadonlySet<string>): ConfiguredPool[] {
-  const isOverlooked = ({ address, alive, link }: ListedServer): boolean =>
+  const isOverlooked = ({ address, alive, link }: ConfiguredBackend): boolean =>
     refused.has(address) && alive === 'yes' && link.isCheckedElsewhere === true
   const overlooked = new Set(
     pools.flatMap(({ servers }) => servers.filter(isOverlooked).map(({ address }) => address)),
   )
   const defect: Defect = { kind: 'unchecked port' }
-  const correct = (server: ListedServer): ListedServer => {
+  const correct = (server: ConfiguredBackend): ConfiguredBackend => {
     if (isOverlooked(server))
       return addResult({ ...server, isUnchecked: !server.link.triesOthers || undefined }, defect)
     return overlooked.has(server.address) && server.alive === 'no' ? { ...server, defect } : server
@@ -75,10 +75,10 @@ function shareRefusals(pools: readonly ConfiguredPool[], refused: ReadonlySet<st
   return pools.map(pool => ({ ...pool, servers: pool.servers.map(correct) }))
 }
 
-function addResult(server: ListedServer, tried: ConnectResult): ListedServer {
+function addResult(server: ConfiguredBackend, tried: ConnectResult): ConfiguredBackend {
   if (tried === undefined) return server
   if (tried === 'answers') return { ...server, alive: 'yes' }
-  const dead: ListedServer = { ...server, alive: 'no', defect: tried, seconds: undefined }
+  const dead: ConfiguredBackend = { ...server, alive: 'no', defect: tried, seconds: undefined }
   const role = server.role === 'none' ? 'none' : 'unknown'
   return server.isUnchecked && server.inUse !== 'no'
     ? dead
@@ -86,7 +86,7 @@ function addResult(server: ListedServer, tried: ConnectResult): ListedServer {
 }
 
 async function tryServer(
-  { address, ofName, link }: ListedServer,
+  { address, ofName, link }: ConfiguredBackend,
   probes: Probes,
   deadline: Deadline,
 ): Promise<ConnectResult> {

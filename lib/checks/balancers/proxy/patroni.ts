@@ -15,7 +15,7 @@ import {
 } from '#parsers/exchange/patroni.ts'
 import type { Probes } from '#probe/probes.ts'
 import { splitAddress } from '../tree.ts'
-import type { ConfiguredPool, ListedServer } from './proxy.ts'
+import type { ConfiguredBackend, ConfiguredPool } from './proxy.ts'
 
 export const patroniPort: number = 8008
 const answerSeconds: number = 2.5
@@ -30,8 +30,10 @@ export async function askPatroni(
   probes: Probes,
   deadline: Deadline,
 ): Promise<ConfiguredPool[]> {
-  const all: ListedServer[] = pools.flatMap(({ servers }) => servers.filter(({ link }) => link.isPatroni))
-  const listHosts = (test: (server: ListedServer) => boolean): Set<string> =>
+  const all: ConfiguredBackend[] = pools.flatMap(({ servers }) =>
+    servers.filter(({ link }) => link.isPatroni),
+  )
+  const listHosts = (test: (server: ConfiguredBackend) => boolean): Set<string> =>
     new Set(all.filter(test).flatMap(({ address }) => splitAddress(address).host ?? []))
   const doubtful: Set<string> = listHosts(isWaiting).difference(listHosts(({ inUse }) => inUse === 'yes'))
   const stopped = new Set<string | undefined>()
@@ -52,11 +54,11 @@ export async function askPatroni(
     defect: { kind: 'no database' },
     seconds: undefined,
   } as const
-  const isDown = (server: ListedServer): boolean =>
+  const isDown = (server: ConfiguredBackend): boolean =>
     server.link.isPatroni === true && isWaiting(server) && stopped.has(splitAddress(server.address).host)
   return pools.map(pool => {
     const known = listReplications(pool, members, deadline.today())
-    const complete = (server: ListedServer): ListedServer =>
+    const complete = (server: ConfiguredBackend): ConfiguredBackend =>
       known.has(server) ? { ...server, replication: known.get(server) } : server
     return {
       ...pool,
@@ -70,8 +72,8 @@ function listReplications(
   { needs, servers }: ConfiguredPool,
   members: ReadonlyMap<string | undefined, PatroniMember | undefined>,
   now: number,
-): ReadonlyMap<ListedServer, Replication | undefined> {
-  const named = new Map<ListedServer, NamedMember>()
+): ReadonlyMap<ConfiguredBackend, Replication | undefined> {
+  const named = new Map<ConfiguredBackend, NamedMember>()
   for (const server of needs === 'leader' ? servers : []) {
     const { host = '' } = splitAddress(server.address)
     const member: PatroniMember | undefined = server.link.isPatroni && members.get(host)
@@ -81,7 +83,7 @@ function listReplications(
   return new Map(named.entries().map(([server, member]) => [server, findReplication(member, all, now)]))
 }
 
-function isWaiting({ whyUnused, alive }: ListedServer): boolean {
+function isWaiting({ whyUnused, alive }: ConfiguredBackend): boolean {
   return whyUnused === 'other role' && alive === 'yes'
 }
 

@@ -19,9 +19,9 @@ import { listPoolNames, markBackups, type Pool, type Website, type WebsiteAccess
 import { examineCertificates } from './certificates.ts'
 import { findEdit, hasEditedList, testChange } from './change.ts'
 import {
+  type ConfiguredBackend,
   type ConfiguredPool,
   findProxyListeners,
-  type ListedServer,
   type LocatedConfig,
   type ProxyConfig,
   type ProxyListener,
@@ -227,7 +227,7 @@ function splitNames(names: readonly string[]): (readonly string[])[] {
 }
 
 /** Adds the port of the service to a server that has none. HAProxy then uses the port to which the client connected. */
-function addPort(server: ListedServer, { port }: LocallyServedPort): ListedServer {
+function addPort(server: ConfiguredBackend, { port }: LocallyServedPort): ConfiguredBackend {
   const endpoint = server.address.startsWith('/') ? undefined : parseEndpoint(server.address)
   return endpoint === undefined || endpoint.port !== undefined || endpoint.host.includes(':')
     ? server

@@ -15,7 +15,14 @@ import type { Probes } from '#probe/probes.ts'
 import type { NoteSource } from '../source.ts'
 import type { LoadedConfig } from '../traffic/pages/page.ts'
 import type { Traffic } from '../traffic/traffic.ts'
-import { maxPages, type Page, type Pool, type Server, type Website, type WebsiteAccess } from '../tree.ts'
+import {
+  maxPages,
+  type Pool,
+  type Server,
+  type Website,
+  type WebsiteAccess,
+  type WebsitePage,
+} from '../tree.ts'
 import type { ProxyFiles } from './files.ts'
 
 /** The part of an adapter that runs on a director. */
@@ -193,17 +200,17 @@ export interface ListedWebsite extends Omit<Website, 'services' | 'access'> {
 }
 
 export interface ConfiguredPool extends Omit<Pool, 'services' | 'servers'> {
-  readonly servers: readonly ListedServer[]
+  readonly servers: readonly ConfiguredBackend[]
 }
 
 /** A server, with the configured way in which the proxy connects to it and checks it. */
-export interface ListedServer extends Server {
+export interface ConfiguredBackend extends Server {
   readonly link: {
     /** The seconds between two health checks. Absent without any. */
     readonly checkSeconds?: number | undefined
     /** The health check uses another port than the clients, such as that of Patroni. */
     readonly isCheckedElsewhere?: true | undefined
-    readonly check?: CheckRequest | undefined
+    readonly check?: ProxyTestRequest | undefined
     /** The proxy tries another server if this one refuses a client. */
     readonly triesOthers?: true | undefined
     /** The proxy keeps trying this server after its errors. */
@@ -224,7 +231,7 @@ export interface ListedServer extends Server {
 }
 
 /** The request of a health check with HTTP. */
-export interface CheckRequest {
+export interface ProxyTestRequest {
   readonly method: string
   readonly path: string
   readonly version: '1.0' | '1.1'
@@ -296,9 +303,11 @@ export function readPath(word: string): string | undefined {
 }
 
 /** Returns the first page of each pool. `/` stands for the pool that serves it. */
-export function choosePages(pages: readonly Page[]): Page[] {
+export function choosePages(pages: readonly WebsitePage[]): WebsitePage[] {
   const { root = [], others = [] } = Object.groupBy(pages, ({ path }) => (path === '/' ? 'root' : 'others'))
-  const usable: Page[] = others.filter(({ path, pool }) => pool !== undefined && readPath(path) !== undefined)
+  const usable: WebsitePage[] = others.filter(
+    ({ path, pool }) => pool !== undefined && readPath(path) !== undefined,
+  )
   const byPool = groupAlike([...root.slice(0, 1), ...usable], ({ pool }) => pool)
   return byPool.map(([first]) => first).slice(0, maxPages)
 }

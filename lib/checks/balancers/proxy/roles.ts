@@ -1,7 +1,7 @@
 /** Combines the health checks of leader pools and follower pools to find the role of each database server. */
 
 import type { Pool, Server } from '../tree.ts'
-import type { ConfiguredPool, ListedServer } from './proxy.ts'
+import type { ConfiguredBackend, ConfiguredPool } from './proxy.ts'
 
 /**
  * Corrects the role of each server by comparing the leader and follower pools. A failed health check for one role does not
@@ -31,7 +31,7 @@ export function joinRoles(pools: readonly Pool[]): Pool[] {
  * Patroni is exempt, because it may exclude a member on purpose.
  */
 export function failRoleless(pools: readonly ConfiguredPool[]): ConfiguredPool[] {
-  const fails = (server: ListedServer, needs: Pool['needs']): boolean =>
+  const fails = (server: ConfiguredBackend, needs: Pool['needs']): boolean =>
     server.link.isRedis === true && hasOtherRole(server) && server.alive === 'yes' && server.role !== needs
   const listAddresses = (needs: Pool['needs'], isFailing: boolean): Set<string> =>
     new Set(

@@ -9,8 +9,8 @@ import { findLostPageRequests, type LostPageRequest, markFailed } from './pages/
 import {
   collectClients,
   type LoadedConfig,
+  type LoggedPage,
   listPages,
-  type Page,
   type SavedPage,
   scopeOf,
   selectPagesToSave,
@@ -49,7 +49,11 @@ export async function followRequests(
   const time: number = deadline.today()
   const memory = await loadTraffic<readonly SavedPage[]>(name, probes, deadline)
   const known: SavedPage[] = selectValidSavedPages(memory.own, time)
-  const pages: Page[] = listPages(withoutOldDenials(sampleFloods(logged, hasUsualAnswers)), known, config)
+  const pages: LoggedPage[] = listPages(
+    withoutOldDenials(sampleFloods(logged, hasUsualAnswers)),
+    known,
+    config,
+  )
   const losses: LostPageRequest[] = findLostPageRequests(pages, time)
   const failed = new Map(losses.map(each => [each.request, markFailed(each)]))
   // The log has no line for a pool that has lost its route.
@@ -70,7 +74,7 @@ export async function followRequests(
   const regulars = collectClients(isOfRealServer ? pages.flatMap(({ served }) => served) : [])
   const summaries = summarizeSubjects(requests, { since, pasts, slow, slowed, regulars, now: time })
   const buckets = new Map([...summaries].map(([key, each]) => [key, each.stretches]))
-  const slowPages: Page[] =
+  const slowPages: LoggedPage[] =
     slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(each => slowed.has(each)))
   const affected = new Set([...losses.map(({ page }) => page), ...slowPages])
   const own: SavedPage[] = selectPagesToSave(pages, affected, isQuick, known, time, config)

@@ -2,17 +2,17 @@
 
 import { formatEndpoint } from '#core/endpoint.ts'
 import { sumOf } from '#core/lists.ts'
-import { formatService, type Service } from '#core/service.ts'
+import { formatService, type ServiceId } from '#core/service.ts'
 import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
-import type { Verdict } from '#probe/host/health/verdict.ts'
+import type { HealthCheckResult } from '#probe/host/health/verdict.ts'
 import type { DriftFacts, HealthFact, TableFacts } from '../facts.ts'
 import {
   compareServer,
   compareService,
   compareSorry,
-  type Difference,
   type ServerStatus,
   statusOf,
+  type TableDifference,
 } from './differences.ts'
 import { type Configured, type ExpectedServer, type ExpectedService, listExpected } from './expected.ts'
 import { deduceRate, fitsUsualRate } from './jiffies.ts'
@@ -22,7 +22,7 @@ export interface ServerPair {
   readonly expected: ExpectedServer
   readonly found: TableServer | undefined
   readonly status: ServerStatus
-  readonly differences: readonly Difference[]
+  readonly differences: readonly TableDifference[]
   /** The result of its health check, if this check has repeated it. */
   readonly health?: HealthFact | undefined
 }
@@ -37,11 +37,11 @@ export interface ServiceDrift {
   readonly strays: readonly TableServer[]
   /** The sorry server if the kernel has it, whatever its weight. */
   readonly sorry: TableServer | undefined
-  readonly sorryDifferences: readonly Difference[]
+  readonly sorryDifferences: readonly TableDifference[]
   /** Only if the kernel has an entry that the sorry server shares with a real server. */
   readonly twin?: SharedEntryRole
   /** Differences of the virtual server itself. */
-  readonly differences: readonly Difference[]
+  readonly differences: readonly TableDifference[]
 }
 
 /** A real server, and the virtual server that should have it. */
@@ -58,7 +58,7 @@ export interface Drift {
    * Persistent virtual servers whose timeouts in jiffies cannot all be right, whatever a jiffy is. Which of them are wrong
    * is unknown.
    */
-  readonly inconsistentTimeouts: readonly Service[]
+  readonly inconsistentTimeouts: readonly ServiceId[]
   /** True if the configuration has more virtual servers than were compared. */
   readonly excess: boolean
 }
@@ -264,7 +264,7 @@ export function nameOf(server: TableServer): string {
 }
 
 /** The results of repeated health checks, by `VIRTUAL_SERVER REAL_SERVER`. */
-type Verdicts = ReadonlyMap<string, Verdict>
+type Verdicts = ReadonlyMap<string, HealthCheckResult>
 
 /**
  * Whose entry the kernel has, if a real server is also the sorry server.

@@ -7,7 +7,7 @@ import type { DriftRule } from '../rules.ts'
 import type { ExpectedServer, ExpectedService } from './expected.ts'
 import { fitsUsualRate } from './jiffies.ts'
 
-export interface Difference {
+export interface TableDifference {
   readonly rule: Extract<
     DriftRule,
     `${string}-differ${'s' | ''}` | 'real-server-missing' | 'real-server-inhibited'
@@ -40,11 +40,14 @@ export function compareServer(
   { real, port }: ExpectedServer,
   found: TableServer | undefined,
   status: ServerStatus,
-): Difference[] {
+): TableDifference[] {
   if (found === undefined) return [{ rule: 'real-server-missing' }]
-  const differences: Difference[] = []
-  const add = (rule: Difference['rule'], setting: string, values: Pick<Difference, 'found' | 'expected'>) =>
-    differences.push({ rule, setting, ...values })
+  const differences: TableDifference[] = []
+  const add = (
+    rule: TableDifference['rule'],
+    setting: string,
+    values: Pick<TableDifference, 'found' | 'expected'>,
+  ) => differences.push({ rule, setting, ...values })
   if (found.port !== port) add('port-differs', 'port', { expected: port })
   differences.push(...compareForwarding(real, found), ...compareThresholds(real, found))
   if (status === 'inhibited') add('real-server-inhibited', 'weight', { found: 0 })
@@ -69,14 +72,14 @@ function describeLimit({ weight, weightLimit = 0 }: RealServer): string {
  * Compares a sorry server with its entry. With sorry_server_inhibit, it waits in the table with weight 0.
  * Otherwise it waits outside.
  */
-export function compareSorry({ real }: ExpectedServer, found: TableServer | undefined): Difference[] {
+export function compareSorry({ real }: ExpectedServer, found: TableServer | undefined): TableDifference[] {
   if (found === undefined) return real.inhibitOnFailure ? [{ rule: 'real-server-missing' }] : []
   const isLeft = found.weight === 0 && !real.inhibitOnFailure
   if (isLeft) return [{ rule: 'weight-differs', setting: 'weight', found: 0, expected: 'no entry' }]
   return [...compareForwarding(real, found), ...compareThresholds(real, found)]
 }
 
-function compareForwarding({ method, tunnel = ipip }: RealServer, found: TableServer): Difference[] {
+function compareForwarding({ method, tunnel = ipip }: RealServer, found: TableServer): TableDifference[] {
   // `Local` is a real server that is the director itself, whatever method is configured.
   if (found.forward === 'Local') return []
   if (found.forward !== method) return differ('forward-differs', 'forwarding method', found.forward, method)
@@ -90,7 +93,7 @@ function compareForwarding({ method, tunnel = ipip }: RealServer, found: TableSe
 
 const ipip: Tunnel = { type: 'ipip' }
 
-function compareThresholds({ upper, lower }: RealServer, found: TableServer): Difference[] {
+function compareThresholds({ upper, lower }: RealServer, found: TableServer): TableDifference[] {
   return [
     ...differ('threshold-differs', 'uthreshold', found.upper ?? upper, upper),
     ...differ('threshold-differs', 'lthreshold', found.lower ?? lower, lower),
@@ -98,11 +101,11 @@ function compareThresholds({ upper, lower }: RealServer, found: TableServer): Di
 }
 
 function differ<Value extends string | number>(
-  rule: Difference['rule'],
+  rule: TableDifference['rule'],
   setting: string,
   found: Value,
   expected: Value,
-): Difference[] {
+): TableDifference[] {
   return found === expected ? [] : [{ rule, setting, found, expected }]
 }
 
@@ -114,9 +117,9 @@ export function compareService(
   { block, service }: ExpectedService,
   found: TableService,
   rate: number | undefined,
-): Difference[] {
-  const differences: Difference[] = []
-  const compare = (rule: Difference['rule'], setting: string, value: string, expected: string) => {
+): TableDifference[] {
+  const differences: TableDifference[] = []
+  const compare = (rule: TableDifference['rule'], setting: string, value: string, expected: string) => {
     differences.push(...differ(rule, setting, value, expected))
   }
   compare('scheduler-differs', 'scheduler', found.scheduler, block.scheduler)

@@ -1,8 +1,8 @@
 import { formatEndpoint } from '#core/endpoint.ts'
-import { formatService, type Service } from '#core/service.ts'
+import { formatService, type ServiceId } from '#core/service.ts'
 import type { RealServer, VirtualServer } from '#parsers/keepalived/model.ts'
 import { servicesOf } from '#parsers/keepalived/services.ts'
-import type { ExpectedFacts } from '../facts.ts'
+import type { ExpectedTableFacts } from '../facts.ts'
 
 /** A real server as one virtual server of the kernel should have it. */
 export interface ExpectedServer {
@@ -14,7 +14,7 @@ export interface ExpectedServer {
 
 /** A virtual server as the kernel should have it. */
 export interface ExpectedService {
-  readonly service: Service
+  readonly service: ServiceId
   /** The block of keepalived.conf that configures it. */
   readonly block: VirtualServer
   readonly servers: readonly ExpectedServer[]
@@ -26,7 +26,7 @@ export interface ExpectedService {
   readonly isSynced: boolean
 }
 
-export type Configured = Pick<ExpectedFacts, 'virtualServers' | 'global' | 'syncDaemon'>
+export type Configured = Pick<ExpectedTableFacts, 'virtualServers' | 'global' | 'syncDaemon'>
 
 /**
  * The maximum numbers of virtual servers and real servers to compare, which is more than a kernel has.
@@ -81,7 +81,7 @@ type Servers = Pick<ExpectedService, 'servers' | 'sorry'>
  * Returns a function that lists the servers of a block.
  * It caches them for each port, because a range has thousands of virtual servers.
  */
-function createServersOf({ realServers, sorryServer }: VirtualServer): (service: Service) => Servers {
+function createServersOf({ realServers, sorryServer }: VirtualServer): (service: ServiceId) => Servers {
   const made = new Map<string, Servers>()
   const sorry = sorryServer === undefined ? [] : [toRealServer(sorryServer)]
   return service => {

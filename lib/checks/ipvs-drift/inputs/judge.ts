@@ -4,7 +4,7 @@ import { rulesFiles } from '#core/systems.ts'
 import type { Finding } from '#findings.ts'
 import type { Failure } from '#probe/outcome.ts'
 import { serverLimit, serviceLimit } from '../compare/expected.ts'
-import type { ExpectedFacts } from '../facts.ts'
+import type { ExpectedTableFacts } from '../facts.ts'
 import type { DriftOptions } from '../options.ts'
 import { report } from '../rules.ts'
 
@@ -12,7 +12,7 @@ import { report } from '../rules.ts'
 const shownErrors = 3
 
 /** Reports the errors that may hide a virtual server or a real server, which makes the comparison incomplete. */
-export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[] {
+export function judgeErrors({ errors }: ExpectedTableFacts, config: string): Finding[] {
   const advice = [inspect('Show all errors', `check_keepalived_config --config ${quoteWord(config)}`)]
   const findings = errors.slice(0, shownErrors).map(({ rule, text, mark, hint = advice }) => {
     const span = mark && { file: mark.file, line: mark.line, column: mark.column }
@@ -26,7 +26,7 @@ export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[
 }
 
 /** Names the lines of a rules file that ipvsadm does not load, and those that the check cannot evaluate. */
-export function judgeRulesFile({ faultyRules }: ExpectedFacts): Finding[] {
+export function judgeRulesFile({ faultyRules }: ExpectedTableFacts): Finding[] {
   if (!faultyRules?.ok) return faultyRules ? [reportUnreadable('config-unreadable', faultyRules)] : []
   const { path, problems, losesService } = faultyRules.value
   return problems.toReversed().map(({ effect, line, text, hasName }) => {
@@ -55,7 +55,7 @@ export function judgeRulesFile({ faultyRules }: ExpectedFacts): Finding[] {
 
 export function judgeNothing(
   config: string,
-  { conditional, configId, origin }: ExpectedFacts,
+  { conditional, configId, origin }: ExpectedTableFacts,
   options: DriftOptions,
 ): Finding {
   const isFiltered = options['virtual-server'].length > 0 || options.ignore.length > 0

@@ -1,6 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { fix } from '#core/action.ts'
-import { formatService, type Service } from '#core/service.ts'
+import { formatService, type ServiceId } from '#core/service.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import type { VrrpInstance } from '#parsers/keepalived/model.ts'
@@ -33,7 +33,7 @@ export async function gatherLoad(
   // ipvsadm would load a missing module.
   if (!facts.table.ok || facts.table.value.saved || facts.table.value.noModule) return undefined
   const table: TableFacts = facts.table.value
-  const services: Service[] = compareFacts(facts)
+  const services: ServiceId[] = compareFacts(facts)
     .map(({ expected }) => expected.service)
     .filter(service => isSelected(service, options))
   return {
@@ -47,7 +47,7 @@ export async function gatherLoad(
  * Only ipvsadm shows those of each server, and only to root.
  */
 async function readCounters(
-  services: readonly Service[],
+  services: readonly ServiceId[],
   table: TableFacts,
   options: DriftOptions,
   probes: Probes,
@@ -79,7 +79,7 @@ async function readCounters(
 
 /** The virtual servers whose clients go to another director. */
 async function findStandby(
-  services: readonly Service[],
+  services: readonly ServiceId[],
   { pid, enter = [] }: TableFacts,
   options: DriftOptions,
   probes: Probes,
@@ -100,7 +100,7 @@ async function findStandby(
   const held = new Map(vips.map(vip => [vip.address, own.has(vip.address) && !isMisplaced(vip, read.value)]))
   // Clients of a firewall mark or of a routed address may arrive through any VIP.
   const holdsAll: boolean = held.values().every(Boolean)
-  const isActive = (service: Service): boolean =>
+  const isActive = (service: ServiceId): boolean =>
     service.kind === 'fwmark'
       ? holdsAll
       : (held.get(service.address) ?? (holdsAll && own.has(service.address)))

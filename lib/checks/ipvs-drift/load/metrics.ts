@@ -6,7 +6,7 @@ import { nameOf, type ServiceDrift } from '../compare/compare.ts'
 import type { LoadFacts, TableFacts } from '../facts.ts'
 import { nameService } from '../names.ts'
 import type { DriftOptions } from '../options.ts'
-import { type ListedServer, type LoadMeasurement, listAllServers } from './readings.ts'
+import { type LoadMeasurement, listAllServers, type MeasurableServer } from './readings.ts'
 
 const counterLabels = [
   ['packetsIn', 'packets_in'],
@@ -52,7 +52,7 @@ export function measureLoad(
 }
 
 /** Returns the metrics of a real server. One that is missing from the table keeps its labels, with weight 0. */
-function measureServer(prefix: string, { found }: ListedServer, { source }: TableFacts): Metric[] {
+function measureServer(prefix: string, { found }: MeasurableServer, { source }: TableFacts): Metric[] {
   const measure = (label: string, value = 0): Metric => countMetric(prefix + label, value)
   const weight: Metric = measure('weight', found?.weight)
   // ipvsadm -Sn shows no connections.

@@ -1,6 +1,6 @@
 import { countMetric, type Metric } from '@lvs/plugin'
 import { sumOf } from '#core/lists.ts'
-import { formatService, type Service } from '#core/service.ts'
+import { formatService, type ServiceId } from '#core/service.ts'
 import type { TableServer } from '#parsers/ipvs/table.ts'
 import { countUp, nameOf, type ServiceDrift } from '../compare/compare.ts'
 import type { LoadFacts, TableFacts } from '../facts.ts'
@@ -17,18 +17,18 @@ import {
 export interface LoadMeasurement {
   readonly kind: LoadThresholdKind
   readonly drift: ServiceDrift
-  readonly server?: ListedServer
+  readonly server?: MeasurableServer
   readonly metric: Metric
 }
 
 /** A real server that is configured, or that the kernel has. */
-export interface ListedServer {
+export interface MeasurableServer {
   readonly name: string
   readonly address: string
   readonly found: TableServer | undefined
 }
 
-export function listAllServers({ expected, pairs, strays, sorry }: ServiceDrift): ListedServer[] {
+export function listAllServers({ expected, pairs, strays, sorry }: ServiceDrift): MeasurableServer[] {
   const configured = expected.servers.map(({ name, real }, at) => ({
     name,
     address: real.address,
@@ -40,7 +40,7 @@ export function listAllServers({ expected, pairs, strays, sorry }: ServiceDrift)
     found,
   }))
   // A sorry server may share its entry with a real server.
-  const byName = new Map<string, ListedServer>([...configured, ...others].map(each => [each.name, each]))
+  const byName = new Map<string, MeasurableServer>([...configured, ...others].map(each => [each.name, each]))
   if (expected.sorry) {
     const { name, real } = expected.sorry
     byName.getOrInsert(name, { name, address: real.address, found: undefined })
@@ -94,7 +94,7 @@ export function listLoadMeasurements(
  * Counts the open connections or UDP flows. IPVS counts each UDP flow as inactive.
  * With TCP, the inactive connections are not open.
  */
-function countConnections(service: Service, servers: readonly TableServer[]): number {
+function countConnections(service: ServiceId, servers: readonly TableServer[]): number {
   const kind = service.kind === 'address' && service.protocol === 'UDP' ? 'inactive' : 'active'
   return sumOf(servers, server => server[kind] ?? 0)
 }

@@ -5,7 +5,7 @@ import { formatEndpoint } from '#core/endpoint.ts'
 import { sumOf } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
 import { networkOf } from '#core/subnet.ts'
-import { type Connection, formatHexEndpoint, selectNewConnections } from '#parsers/ipvs/connections.ts'
+import { formatHexEndpoint, type IpvsConnection, selectNewConnections } from '#parsers/ipvs/connections.ts'
 import { readConnections } from '#probe/host/ipvs.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -89,7 +89,7 @@ function keyOf({ drift }: Skew): string {
   return formatService(drift.expected.service)
 }
 
-function selectOwn({ drift: { expected } }: Skew, connections: readonly Connection[]): Connection[] {
+function selectOwn({ drift: { expected } }: Skew, connections: readonly IpvsConnection[]): IpvsConnection[] {
   const { service } = expected
   if (service.kind !== 'address' || service.protocol !== 'TCP') return []
   const own = formatEndpoint(service.address, service.port)
@@ -105,12 +105,12 @@ function isUnchanged(skew: Skew, later: ServiceDrift | undefined): boolean {
   return sumOf(now.idle, countConnections) <= sumOf(skew.idle, countConnections)
 }
 
-function countFresh(skew: Skew, fresh: readonly Connection[]): ShareFact {
+function countFresh(skew: Skew, fresh: readonly IpvsConnection[]): ShareFact {
   const toBusy = fresh.filter(({ server }) => formatHexEndpoint(server) === skew.busy.found.address).length
   return { service: keyOf(skew), fresh: { toBusy, toOthers: fresh.length - toBusy } }
 }
 
-function countClients(skew: Skew, connections: readonly Connection[]): ShareFact {
+function countClients(skew: Skew, connections: readonly IpvsConnection[]): ShareFact {
   const { granularity = 0 } = skew.drift.found?.persistence ?? {}
   const clients = [...new Set(connections.map(({ client }) => client))].map(formatHexEndpoint)
   const networks = new Set(clients.map(client => networkOf(client, granularity)))

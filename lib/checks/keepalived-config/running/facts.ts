@@ -1,5 +1,5 @@
 /** The state of the keepalived that runs with this file. */
-export interface RunningFacts {
+export interface LoadedConfigFacts {
   /** True if keepalived has a VRRP process that has survived its start. */
   readonly hasVrrp: boolean
   /** The instances whose VIPs are all on this host. */

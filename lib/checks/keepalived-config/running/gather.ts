@@ -8,7 +8,7 @@ import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
 import type { ConfigRemark } from '../file/facts.ts'
 import { claims } from './claims.ts'
-import type { RunningFacts } from './facts.ts'
+import type { LoadedConfigFacts } from './facts.ts'
 
 /**
  * The minimum age of a process that counts as running, in seconds.
@@ -23,7 +23,7 @@ export async function gatherRunning(
   remarks: readonly ConfigRemark[],
   probes: Probes,
   deadline: Deadline,
-): Promise<RunningFacts | undefined> {
+): Promise<LoadedConfigFacts | undefined> {
   if (running === undefined || other !== undefined || !remarks.some(({ rule }) => claims[rule]))
     return undefined
   const uptime = await readUptime(probes)

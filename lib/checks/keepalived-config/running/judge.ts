@@ -2,13 +2,16 @@ import { joinWords, withVerb } from '@lvs/plugin/text'
 import { describeRisk, nextStart } from '#advice/forecast.ts'
 import type { Finding } from '#findings.ts'
 import { claims } from './claims.ts'
-import type { RunningFacts } from './facts.ts'
+import type { LoadedConfigFacts } from './facts.ts'
 
 /**
  * Rewords a configuration mistake as a risk for the next start, if the running keepalived contradicts it.
  * The mistake keeps its state, because a script may check the file before a reload.
  */
-export function reconcileWithRunningKeepalived(finding: Finding, running: RunningFacts | undefined): Finding {
+export function reconcileWithRunningKeepalived(
+  finding: Finding,
+  running: LoadedConfigFacts | undefined,
+): Finding {
   const opposite: string | undefined = running && findOpposite(finding, running)
   if (opposite === undefined) return finding
   // The next start would change nothing, so the conclusion of the check is wrong.
@@ -26,7 +29,7 @@ export function reconcileWithRunningKeepalived(finding: Finding, running: Runnin
 
 function findOpposite(
   { rule, about: { instances = [], trackers = [] } = {} }: Finding,
-  { hasVrrp, masters, passingScripts }: RunningFacts,
+  { hasVrrp, masters, passingScripts }: LoadedConfigFacts,
 ): string | undefined {
   const includesAll = (known: readonly string[], names: readonly string[]): boolean =>
     names.length > 0 && names.every(name => known.includes(name))

@@ -4,7 +4,7 @@ import type { PingReply } from '#probe/net/ping.ts'
 import type { Outcome } from '#probe/outcome.ts'
 
 /** How a director responds to the monitoring host. */
-export interface RemoteFacts {
+export interface RemoteDirectorFacts {
   readonly ping: Outcome<PingReply>
   readonly port: number
   /** The TCP connection. With --ping-first, only if ping has got no reply. */

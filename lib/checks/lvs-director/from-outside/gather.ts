@@ -8,7 +8,7 @@ import { type Outcome, success } from '#probe/outcome.ts'
 import { waitUntilIdle } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { type DirectorOptions, directorDefaults } from '../options.ts'
-import type { RemoteFacts } from './facts.ts'
+import type { RemoteDirectorFacts } from './facts.ts'
 
 const packets = 3
 const interval = 0.2
@@ -31,7 +31,7 @@ export async function gatherRemote(
   options: DirectorOptions,
   probes: Probes,
   deadline: Deadline,
-): Promise<RemoteFacts> {
+): Promise<RemoteDirectorFacts> {
   const { hostname: target = '', timeout } = options
   const port = options.port ?? directorDefaults.port
   const family = chosenFamily(options)
@@ -59,7 +59,7 @@ export async function gatherRemote(
   return { ...facts, firstHop: await look(address) }
 }
 
-function isAnswered(ping: RemoteFacts['ping']): boolean {
+function isAnswered(ping: RemoteDirectorFacts['ping']): boolean {
   return ping.ok && ping.value.received > 0
 }
 
@@ -67,7 +67,7 @@ function isAnswered(ping: RemoteFacts['ping']): boolean {
  * Returns the result of the TCP connection alone. The port is open even if the agent does not respond.
  * Its own services report that.
  */
-function connectionOf(tcp: Outcome<TcpReply>): RemoteFacts['connection'] {
+function connectionOf(tcp: Outcome<TcpReply>): RemoteDirectorFacts['connection'] {
   const reached = ({ address, connectMs }: ConnectionFacts) => success({ address, connectMs })
   if (tcp.ok) return reached(tcp.value.connection)
   return tcp.connection === undefined ? tcp : reached(tcp.connection)

@@ -8,11 +8,14 @@ import type { Finding } from '#findings.ts'
 import { type Failure, isPeersFault, valueIfOk } from '#probe/outcome.ts'
 import { findOwnHostFault, judgeProbeOfOwnVip } from '#vip-ping/judge-own-host.ts'
 import type { DirectorOptions } from '../options.ts'
-import type { RemoteFacts } from './facts.ts'
+import type { RemoteDirectorFacts } from './facts.ts'
 import { report } from './rules.ts'
 
 /** Judges a host check. Any response shows that the host is up, even a refused connection. */
-export function judgeRemote(facts: RemoteFacts, { hostname = 'the director' }: DirectorOptions): Finding {
+export function judgeRemote(
+  facts: RemoteDirectorFacts,
+  { hostname = 'the director' }: DirectorOptions,
+): Finding {
   const finding: Finding = judgeProbeOfOwnVip(judgeHost(facts, hostname), facts.own, 'check_lvs_director')
   const answersPing = facts.ping.ok ? facts.ping.value.received > 0 : undefined
   const isUnresolved: boolean = [facts.ping, facts.connection].every(
@@ -25,7 +28,7 @@ export function judgeRemote(facts: RemoteFacts, { hostname = 'the director' }: D
   }
 }
 
-function judgeHost(facts: RemoteFacts, host: string): Finding {
+function judgeHost(facts: RemoteDirectorFacts, host: string): Finding {
   const { ping, connection, port, firstHop } = facts
   const rta = ping.ok && ping.value.rta !== undefined ? ` (${formatNumber(ping.value.rta)} ms)` : ''
   if (connection === undefined) return state('OK', `${host} answers ping${rta}`)
@@ -81,7 +84,7 @@ const checkFilter = elsewhere(inspect('On the director, check the firewall', 'nf
 function reportSilence(
   name: Phrase,
   about: ProblemSubjects,
-  { ping, port }: RemoteFacts,
+  { ping, port }: RemoteDirectorFacts,
   refuses: boolean,
 ): Finding {
   const answer = refuses ? `refuses connections to port ${port}, so it is up` : `port ${port} is open`
@@ -102,7 +105,7 @@ function reportPort(name: Phrase, about: ProblemSubjects, port: number, { kind, 
   })
 }
 
-function metricsOf({ ping, connection }: RemoteFacts): Metric[] {
+function metricsOf({ ping, connection }: RemoteDirectorFacts): Metric[] {
   const reply = valueIfOk(ping)
   const loss =
     reply?.sent === undefined || reply.sent === 0 ? undefined : 100 - (reply.received / reply.sent) * 100

@@ -1,5 +1,5 @@
 import type { Protocol } from '#core/service.ts'
-import type { Range } from '#parsers/firewall/ruleset.ts'
+import type { ValueRange } from '#parsers/firewall/ruleset.ts'
 import type { Method } from '#parsers/keepalived/model.ts'
 import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
 
@@ -45,7 +45,7 @@ export interface BalancedService {
   readonly port?: number
   readonly mark?: number
   /** All addresses and ports that get this mark, if the rules name the addresses. Without ports: all of them. */
-  readonly marked?: { readonly addresses: readonly string[]; readonly ports: readonly Range[] }
+  readonly marked?: { readonly addresses: readonly string[]; readonly ports: readonly ValueRange[] }
   /** The clients that have had responses lately, if they are few. */
   readonly clients?: readonly string[]
   readonly servers: readonly BalancedServer[]

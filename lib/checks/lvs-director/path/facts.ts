@@ -6,7 +6,7 @@ import type { Outcome } from '#probe/outcome.ts'
 import type { SlowLink } from '#shared/kernel/facts.ts'
 
 /** Facts about the path of a packet through this director: from the client to the real server, and what comes back. */
-export interface PathFacts {
+export interface DirectorPathFacts {
   /** How many clients get responses. Only if this host has VIPs. */
   readonly answers?: Outcome<readonly VirtualAnswers[]>
   /** The routes to some of the real servers that packets may not reach. */

@@ -8,7 +8,7 @@ import { familyOf } from '#core/address.ts'
 import { formatService } from '#core/service.ts'
 import { readVirtualMac } from '#parsers/arp/mac.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import { type Connection, formatHexEndpoint, selectNewConnections } from '#parsers/ipvs/connections.ts'
+import { formatHexEndpoint, type IpvsConnection, selectNewConnections } from '#parsers/ipvs/connections.ts'
 import type { Table, TableService } from '#parsers/ipvs/table.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { readConnections } from '#probe/host/ipvs.ts'
@@ -121,7 +121,7 @@ async function watchConnections(
   await pause(watchingTime, deadline)
   const second = await readConnections(undefined, probes)
   if (!second.ok) return []
-  const added: Connection[] = selectNewConnections(first.value, second.value)
+  const added: IpvsConnection[] = selectNewConnections(first.value, second.value)
   // The packets of this host itself meet other rules and routes than those of clients.
   const own = new Set(
     await selectLocal([...new Set(added.map(({ client }) => formatHexEndpoint(client)))], probes),
@@ -133,7 +133,10 @@ async function watchConnections(
 }
 
 /** Counts the connections with a response, for each virtual server and real server that responds to most of them. */
-export function countConnected(connections: readonly Connection[], { services }: Table): ClientConnections[] {
+export function countConnected(
+  connections: readonly IpvsConnection[],
+  { services }: Table,
+): ClientConnections[] {
   const marked = [...services.values()].filter(({ service }) => service.kind === 'fwmark')
   const groups = Map.groupBy(connections, ({ virtual, server }) => `${virtual} ${server}`)
   return [...groups.values()].flatMap((same): ClientConnections | [] => {

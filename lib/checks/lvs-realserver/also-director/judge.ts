@@ -10,14 +10,17 @@ import { type Action, fix, joinCommands } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { hostAt, placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import type { ForwardedService, LocalFacts, OwnTableFacts } from '../facts.ts'
+import type { ForwardedService, LocalServerFacts, OwnTableFacts } from '../facts.ts'
 import { isVipOwner } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
-import { aboutVips, isInUse, type Vip } from '../vips/vip-state.ts'
+import { aboutVips, type ExpectedServerVip, isInUse } from '../vips/vip-state.ts'
 import { report } from './rules.ts'
 
 /** True if this host is a director of the service. As MASTER it has the VIP, and its responses need no other director. */
-export function isBalancedHere({ vip }: Pick<ForwardedService, 'vip'>, { director }: LocalFacts): boolean {
+export function isBalancedHere(
+  { vip }: Pick<ForwardedService, 'vip'>,
+  { director }: LocalServerFacts,
+): boolean {
   return director !== undefined && (director.marks || director.vips.includes(vip ?? ''))
 }
 
@@ -25,14 +28,14 @@ export function isBalancedHere({ vip }: Pick<ForwardedService, 'vip'>, { directo
  * True if the VIP may be missing until this host becomes MASTER.
  * No other director sends its clients here, so keepalived adds it in time.
  */
-export function isNeededOnlyAsMaster(vip: Vip, facts: LocalFacts): boolean {
+export function isNeededOnlyAsMaster(vip: ExpectedServerVip, facts: LocalServerFacts): boolean {
   const isUnshared = facts.expected.ok && facts.expected.value.unshared?.includes(vip.address) === true
   const isUnlisted = facts.director?.unlisted?.includes(vip.address) === true && !facts.redirectDoubt?.dropped
   return (isUnshared || isUnlisted) && !isInUse(vip) && isBalancedHere({ vip: vip.address }, facts)
 }
 
 /** Marks a finding as having no impact yet if all its VIPs are in `awaited`: another director serves their clients. */
-export function clearImpactOnStandby(finding: Finding, awaited: readonly Vip[]): Finding {
+export function clearImpactOnStandby(finding: Finding, awaited: readonly ExpectedServerVip[]): Finding {
   const isSpared = finding.about?.vips?.every(vip => awaited.some(({ address }) => address === vip)) === true
   return isSpared ? { ...finding, text: withoutForecast(finding.text), clients: 'nothing yet' } : finding
 }
@@ -43,7 +46,10 @@ const standby = placeholder('host', 'this backup director')
  * Reports a forwarding loop, or the risk of one: a backup director that is also a real server may send requests back to the
  * active one.
  */
-export function judgeDirectorLoop(vips: readonly Vip[], { director, redirects = {} }: LocalFacts): Finding[] {
+export function judgeDirectorLoop(
+  vips: readonly ExpectedServerVip[],
+  { director, redirects = {} }: LocalServerFacts,
+): Finding[] {
   if (director?.backupOnly === undefined) return []
   if (!director.backupOnly.ok)
     return [reportUnreadableSetting('net.ipv4.vs.backup_only is unknown', director.backupOnly)]

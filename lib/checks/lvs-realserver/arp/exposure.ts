@@ -4,8 +4,8 @@ import { familyOf, hostPrefixLength } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { stopsArp } from '#parsers/firewall/arp-rules.ts'
 import { announcesArp, answersArp, effectiveSetting } from '#parsers/host/arp-settings.ts'
-import { interfacesOf, type LocalFacts } from '../facts.ts'
-import { isInUse, type Vip } from '../vips/vip-state.ts'
+import { interfacesOf, type LocalServerFacts } from '../facts.ts'
+import { type ExpectedServerVip, isInUse } from '../vips/vip-state.ts'
 
 /** How an interface reveals a VIP to its network, according to the settings of the kernel. */
 export interface ArpExposure {
@@ -18,16 +18,16 @@ export interface ArpExposure {
   readonly isNear: boolean
 }
 
-export type ArpFacts = Pick<LocalFacts, 'arp' | 'facing' | 'interfaces' | 'director'>
+export type ArpFacts = Pick<LocalServerFacts, 'arp' | 'facing' | 'interfaces' | 'director'>
 
 /** Lists how each interface that leads to the directors reveals the VIP. It follows the logic of the kernel. */
-export function listExposures(vip: Vip, facts: ArpFacts): ArpExposure[] {
+export function listExposures(vip: ExpectedServerVip, facts: ArpFacts): ArpExposure[] {
   if (!isInUse(vip)) return []
   return (facts.facing[vip.address] ?? []).flatMap(name => findExposure(vip, name, facts) ?? [])
 }
 
 /** Lists the exposures that no firewall rule prevents. Rules for ARP can replace the settings. */
-export function listUnfilteredExposures(vip: Vip, facts: LocalFacts): ArpExposure[] {
+export function listUnfilteredExposures(vip: ExpectedServerVip, facts: LocalServerFacts): ArpExposure[] {
   const rules = familyOf(vip.address) === 4 ? (facts.arpFilter?.rules ?? []) : []
   return listExposures(vip, facts)
     .map(each => ({
@@ -39,7 +39,7 @@ export function listUnfilteredExposures(vip: Vip, facts: LocalFacts): ArpExposur
 }
 
 function findExposure(
-  { address: vip, holdings }: Vip,
+  { address: vip, holdings }: ExpectedServerVip,
   name: string,
   facts: ArpFacts,
 ): ArpExposure | undefined {
@@ -69,7 +69,7 @@ function findExposure(
 }
 
 /** True if a VIP can be added to lo without a change of the ARP settings. */
-export function isArpQuiet({ arp, facing }: Pick<LocalFacts, 'arp' | 'facing'>): boolean {
+export function isArpQuiet({ arp, facing }: Pick<LocalServerFacts, 'arp' | 'facing'>): boolean {
   const names = Object.values(facing).flat()
   const settings = arp?.ok === true ? arp.value.filter(each => names.includes(each.interface)) : []
   return settings.every(
@@ -83,6 +83,6 @@ export function isArpQuiet({ arp, facing }: Pick<LocalFacts, 'arp' | 'facing'>):
  * True if the exposure does not matter: the VIP does not use DR and is in no network of the interface.
  * A tunnel may lead to a network in which no host sends ARP requests for the VIP.
  */
-export function isHarmless({ targets }: Vip, { isNear }: ArpExposure): boolean {
+export function isHarmless({ targets }: ExpectedServerVip, { isNear }: ArpExposure): boolean {
   return !isNear && targets.every(({ method }) => method !== 'DR')
 }

@@ -5,18 +5,18 @@ import { type Interface, isLoopback } from '#parsers/host/interface.ts'
 import { readSetting } from '#probe/host/sysctl.ts'
 import { success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { LocalFacts } from '../facts.ts'
-import type { Vip } from '../vips/vip-state.ts'
+import type { LocalServerFacts } from '../facts.ts'
+import type { ExpectedServerVip } from '../vips/vip-state.ts'
 import { type ArpFacts, isHarmless, listExposures } from './exposure.ts'
 
 /** Reads the firewall rules for ARP, but only if the settings do not keep ARP quiet. */
 export async function gatherArpFilter(
-  vips: readonly Vip[],
-  facts: ArpFacts & Pick<LocalFacts, 'firewall'>,
+  vips: readonly ExpectedServerVip[],
+  facts: ArpFacts & Pick<LocalServerFacts, 'firewall'>,
   probes: Probes,
   deadline: Deadline,
-): Promise<LocalFacts['arpFilter']> {
-  const isExposed = (vip: Vip): boolean =>
+): Promise<LocalServerFacts['arpFilter']> {
+  const isExposed = (vip: ExpectedServerVip): boolean =>
     familyOf(vip.address) === 4 && listExposures(vip, facts).some(each => !isHarmless(vip, each))
   if (!vips.some(isExposed)) return undefined
   return (await import('./gather-rules.ts')).gatherArpRules(facts.firewall, probes, deadline)
@@ -25,10 +25,10 @@ export async function gatherArpFilter(
 /** Reads arp_ignore and arp_announce of the interfaces to the directors and of lo. IPv6 has no such settings. */
 export async function readArpSettings(
   vips: readonly string[],
-  facing: LocalFacts['facing'],
+  facing: LocalServerFacts['facing'],
   interfaces: readonly Interface[],
   probes: Probes,
-): Promise<LocalFacts['arp']> {
+): Promise<LocalServerFacts['arp']> {
   const asked = vips.filter(each => parseAddress(each)?.family === 4).flatMap(each => facing[each] ?? [])
   if (asked.length === 0) return undefined
   const loopbacks = interfaces.filter(isLoopback).map(({ name }) => name)

@@ -13,11 +13,11 @@ import {
 import { isLoopback } from '#parsers/host/interface.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { hintToRead } from '#shared/packet-filter/facts.ts'
-import { interfacesOf, type LocalFacts } from '../facts.ts'
+import { interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { listGlobalAddresses } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { moveToLoopback } from '../vips/judge.ts'
-import { aboutVips, type Vip } from '../vips/vip-state.ts'
+import { aboutVips, type ExpectedServerVip } from '../vips/vip-state.ts'
 import { nameVips } from '../words.ts'
 import { type ArpExposure, isArpQuiet, isHarmless, listUnfilteredExposures } from './exposure.ts'
 import { report } from './rules.ts'
@@ -26,7 +26,7 @@ import { report } from './rules.ts'
  * Reports interfaces that answer ARP or NDP for a VIP, which only the director may do, and interfaces that answer no ARP at
  * all.
  */
-export function judgeArp(vips: readonly Vip[], facts: LocalFacts): Finding[] {
+export function judgeArp(vips: readonly ExpectedServerVip[], facts: LocalServerFacts): Finding[] {
   const settings = valueIfOk(facts.arp) ?? []
   const found = vips
     // If unread rules probably exist, the result names them as not checked instead.
@@ -46,7 +46,7 @@ export function judgeArp(vips: readonly Vip[], facts: LocalFacts): Finding[] {
 }
 
 /** True if the interface must answer ARP for an address of its own. One that has only VIPs may be silent. */
-function needsArp(name: string, vips: readonly Vip[], facts: LocalFacts): boolean {
+function needsArp(name: string, vips: readonly ExpectedServerVip[], facts: LocalServerFacts): boolean {
   const link = interfacesOf(facts).find(each => each.name === name)
   const isOwn = (address: string): boolean =>
     familyOf(address) === 4 && !vips.some(vip => vip.address === address)
@@ -58,10 +58,10 @@ const askNetwork: Action = elsewhere(
 )
 
 function reportAnswers(
-  found: readonly Vip[],
+  found: readonly ExpectedServerVip[],
   exposure: ArpExposure,
   settings: readonly ArpSettings[],
-  facts: LocalFacts,
+  facts: LocalServerFacts,
 ): Finding {
   const { name, prefix, answers, announces, isNear } = exposure
   const vips = addressesOf(found)
@@ -131,7 +131,7 @@ function describe(setting: InterfaceSetting, name: string): string {
 }
 
 /** True if the ARP settings were made for lo. This is a common mistake: no request for the VIP ever arrives on lo. */
-function isSetForLoopback(settings: readonly ArpSettings[], facts: LocalFacts): boolean {
+function isSetForLoopback(settings: readonly ArpSettings[], facts: LocalServerFacts): boolean {
   const isOfLoopback = (name: string) =>
     interfacesOf(facts).some(each => each.name === name && isLoopback(each))
   return settings.some(each => isOfLoopback(each.interface) && (each.ignore.own > 0 || each.announce.own > 0))

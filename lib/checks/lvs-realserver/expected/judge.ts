@@ -5,7 +5,7 @@ import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { NotifyScript } from '#parsers/keepalived/candidate.ts'
 import type { Failure } from '#probe/outcome.ts'
-import { interfacesOf, type LocalFacts, type RealServerExpectations } from '../facts.ts'
+import { interfacesOf, type LocalServerFacts, type RealServerExpectations } from '../facts.ts'
 import { listGlobalAddresses } from '../interfaces/director-links.ts'
 import { report as reportInterface } from '../interfaces/rules.ts'
 import { report } from './rules.ts'
@@ -15,7 +15,7 @@ import { serviceLimit, targetLimit } from './targets.ts'
  * Reports that the expected services are unknown, because the file or the addresses of this host are unreadable.
  * The addresses decide which real server of the file this host is.
  */
-export function reportUnreadable({ text, hint }: Failure, { interfaces }: LocalFacts): Finding {
+export function reportUnreadable({ text, hint }: Failure, { interfaces }: LocalServerFacts): Finding {
   return interfaces.ok
     ? report('config-unreadable', text, { actions: hint })
     : reportInterface('addresses-unreadable', text, { actions: hint })
@@ -23,7 +23,7 @@ export function reportUnreadable({ text, hint }: Failure, { interfaces }: LocalF
 
 /** Reports services that are configured but not checked. */
 export function reportLimits(
-  { from }: LocalFacts,
+  { from }: LocalServerFacts,
   { marks, excess, targets }: RealServerExpectations,
 ): Finding[] {
   const actions = [fix('Name the VIPs and ports: --vip VIP -p PORT')]
@@ -38,7 +38,7 @@ export function reportLimits(
 }
 
 /** Returns an OK result for a standby whose file does not show which services it has as a real server. */
-export function reportStandby({ from }: LocalFacts, { keyword, program }: NotifyScript): Finding {
+export function reportStandby({ from }: LocalServerFacts, { keyword, program }: NotifyScript): Finding {
   const text: string = `${from} has no virtual server on this standby, but ${keyword} ${program} may add some`
   const actions = [fix('Name the service: --vip VIP -p PORT')]
   const unchecked = [
@@ -47,7 +47,7 @@ export function reportStandby({ from }: LocalFacts, { keyword, program }: Notify
   return { ...state('OK', text), unchecked }
 }
 
-export function reportNoEntry(facts: LocalFacts): Finding {
+export function reportNoEntry(facts: LocalServerFacts): Finding {
   const { from } = facts
   const own = interfacesOf(facts).flatMap(listGlobalAddresses)
   const shown = own.length === 0 ? '' : ` (${joinWords(own)})`

@@ -1,7 +1,7 @@
 /** Builds the list of services that the directors forward to this real server, from the options or from keepalived.conf. */
 
 import { familyOf, isLoopbackAddress, parseAddress, vipsOf } from '#core/address.ts'
-import type { Service, ServicePort } from '#core/service.ts'
+import type { ServiceId, ServicePort } from '#core/service.ts'
 import type {
   DescribedModel,
   DescribedRealServer,
@@ -179,7 +179,7 @@ function findCheckPort(
 export function portsOf(
   { protocol }: DescribedVirtualServer,
   { method, port: own, checkers = [] }: Omit<ExpectedServer, 'address'>,
-  service: Service,
+  service: ServiceId,
   named: readonly ServicePort[],
 ): readonly (ServicePort | undefined)[] {
   if (service.kind === 'address') {

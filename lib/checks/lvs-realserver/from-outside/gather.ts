@@ -5,7 +5,7 @@ import { describePackets } from '#vip-ping/options.ts'
 import { planPing } from '#vip-ping/plan.ts'
 import { gatherHttp } from '#vip-service/http/gather/gather.ts'
 import { attemptTcp } from '#vip-service/tcp/gather.ts'
-import type { RemoteFacts } from '../facts.ts'
+import type { RemoteServerFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { httpOptionsOf, pingOptionsOf, portsToAsk } from './options.ts'
 
@@ -14,7 +14,7 @@ export async function gatherRemote(
   options: RealServerOptions,
   probes: Probes,
   deadline: Deadline,
-): Promise<RemoteFacts> {
+): Promise<RemoteServerFacts> {
   const { hostname: target = '', packets, url } = options
   const family = chosenFamily(options)
   const ping = async () => {

@@ -7,11 +7,11 @@ import { judgeTarget } from '#vip-ping/judge.ts'
 import { judgeProbeOfOwnVip } from '#vip-ping/judge-own-host.ts'
 import { judgeHttp } from '#vip-service/http/judge.ts'
 import { judgeTcp } from '#vip-service/tcp/judge.ts'
-import type { RemoteFacts } from '../facts.ts'
+import type { RemoteServerFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { httpOptionsOf, pingOptionsOf, tcpOptionsOf } from './options.ts'
 
-export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Finding {
+export function judgeRemote(facts: RemoteServerFacts, options: RealServerOptions): Finding {
   const { answer } = facts.ping ?? {}
   const answersPing = answer?.ok ? answer.value.received > 0 : undefined
   const ports: string = options.port.map(({ port }) => ` -p ${port}`).join('')
@@ -19,7 +19,7 @@ export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Fin
   return { ...judgeProbeOfOwnVip(judgeHost(facts, options), facts.own, command), observed: { answersPing } }
 }
 
-function judgeHost(facts: RemoteFacts, options: RealServerOptions): Finding {
+function judgeHost(facts: RemoteServerFacts, options: RealServerOptions): Finding {
   const { hostname = '' } = options
   const address = parseAddress(hostname)?.text
   const about = { host: address ?? hostname, realServers: address === undefined ? undefined : [address] }

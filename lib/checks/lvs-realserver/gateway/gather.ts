@@ -12,7 +12,7 @@ import { queryIp, readDefaultRoutes } from '#probe/host/iproute.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import { singlePing } from '#probe/net/single-ping.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { ForwardedService, LocalFacts, RealServerExpectations, ReturnPath } from '../facts.ts'
+import type { ForwardedService, LocalServerFacts, RealServerExpectations, ReturnPath } from '../facts.ts'
 import { hasAddress, isInNetwork } from '../interfaces/director-links.ts'
 import { listBehindNat, listUsableGateways } from './behind-nat.ts'
 
@@ -25,7 +25,7 @@ export async function gatherGateways(
   interfaces: readonly Interface[],
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<LocalFacts, 'defaultRoutes' | 'waysBack'>> {
+): Promise<Pick<LocalServerFacts, 'defaultRoutes' | 'waysBack'>> {
   if (expected.targets.every(({ method }) => method !== 'NAT')) return {}
   const gather = async (family: 4 | 6) => {
     const served: ForwardedService[] = listBehindNat(expected.targets, family)

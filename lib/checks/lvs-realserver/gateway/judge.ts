@@ -8,7 +8,7 @@ import { thisHost } from '#core/phrase.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Finding } from '#findings.ts'
 import type { DefaultRoute } from '#parsers/host/route.ts'
-import { type ForwardedService, interfacesOf, type LocalFacts, type ReturnPath } from '../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalServerFacts, type ReturnPath } from '../facts.ts'
 import type { ClientPath } from '../path/facts.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { aboutTargets } from '../words.ts'
@@ -42,7 +42,7 @@ interface NatServices {
 export function judgeGateways(
   targets: readonly ForwardedService[],
   gateways: readonly string[],
-  facts: LocalFacts,
+  facts: LocalServerFacts,
 ): GatewayVerdict {
   const verdicts = ([4, 6] as const).map((family): Partial<GatewayVerdict> => {
     const routes = facts.defaultRoutes?.[family]
@@ -131,7 +131,7 @@ function hasOwnGateway({ expected, served }: NatServices): boolean {
  * Reports a permanent neighbour entry for the gateway.
  * The gateway moves between the directors, and only a virtual MAC address of VRRP moves with it.
  */
-function judgePermanentGatewayEntry(gateways: readonly string[], { path }: LocalFacts): Finding[] {
+function judgePermanentGatewayEntry(gateways: readonly string[], { path }: LocalServerFacts): Finding[] {
   const pinned = path?.pinned?.find(
     ({ address, mac = '' }) => gateways.includes(address) && !/^00:00:5e:00:0[12]/.test(mac),
   )

@@ -1,12 +1,12 @@
 import { type Interface, isLoopback } from '#parsers/host/interface.ts'
-import type { ForwardedService, LocalFacts } from '../facts.ts'
+import type { ForwardedService, LocalServerFacts } from '../facts.ts'
 import { findDeadLinks, isTunnel } from './director-links.ts'
 
 /** Keeps only the interfaces that matter for the services, because a host may have thousands. */
 export function trimInterfaces(
   interfaces: readonly Interface[],
   targets: readonly ForwardedService[],
-  facing: LocalFacts['facing'],
+  facing: LocalServerFacts['facing'],
 ): Interface[] {
   const names = new Set(Object.values(facing).flat())
   const addresses = new Set(targets.flatMap(({ vip, rip }) => [vip, rip]))

@@ -7,22 +7,22 @@ import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { findAddressAssignments, isLoopback } from '#parsers/host/interface.ts'
 import type { Failure } from '#probe/outcome.ts'
-import { type ForwardedService, interfacesOf, type LocalFacts } from '../facts.ts'
-import { belongsHere, isInUse, type Vip } from '../vips/vip-state.ts'
+import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
+import { belongsHere, type ExpectedServerVip, isInUse } from '../vips/vip-state.ts'
 import { commandToReaddAddress } from '../words.ts'
 import { findDeadLinks, listGlobalAddresses } from './director-links.ts'
 import { report } from './rules.ts'
 
 export function judgeInterfaces(
   targets: readonly ForwardedService[],
-  vips: readonly Vip[],
-  facts: LocalFacts,
+  vips: readonly ExpectedServerVip[],
+  facts: LocalServerFacts,
 ): Finding[] {
   return [...judgeLinks(targets, facts), ...judgeLoopback(vips, facts), ...judgeOwnAddresses(targets, facts)]
 }
 
 /** Reports interfaces to the directors that are down or have no link. Without such a link, nothing else on this host matters. */
-function judgeLinks(targets: readonly ForwardedService[], facts: LocalFacts): Finding[] {
+function judgeLinks(targets: readonly ForwardedService[], facts: LocalServerFacts): Finding[] {
   const dead = new Set(targets.flatMap(({ vip, rip }) => findDeadLinks(vip, rip, interfacesOf(facts))))
   return [...dead].map(link => {
     const { name, flags } = link
@@ -38,12 +38,12 @@ function judgeLinks(targets: readonly ForwardedService[], facts: LocalFacts): Fi
   })
 }
 
-export function isLoopbackDown(facts: LocalFacts): boolean {
+export function isLoopbackDown(facts: LocalServerFacts): boolean {
   return interfacesOf(facts).some(each => isLoopback(each) && !each.flags.includes('UP'))
 }
 
 /** Reports that lo is down. The kernel then removes its IPv6 addresses, and local programs cannot reach each other. */
-function judgeLoopback(vips: readonly Vip[], facts: LocalFacts): Finding[] {
+function judgeLoopback(vips: readonly ExpectedServerVip[], facts: LocalServerFacts): Finding[] {
   if (!isLoopbackDown(facts)) return []
   const lost = vips.filter(each => belongsHere(each) && !isInUse(each)).map(({ address }) => address)
   const shown = lost.length === 0 ? '' : `, and it drops packets for ${joinWords(lost)}`
@@ -65,7 +65,7 @@ function judgeLoopback(vips: readonly Vip[], facts: LocalFacts): Finding[] {
  * Reports an address of the real server that is a duplicate, or whose interface has no ARP.
  * The directors must find this address, for health checks and for clients.
  */
-function judgeOwnAddresses(targets: readonly ForwardedService[], facts: LocalFacts): Finding[] {
+function judgeOwnAddresses(targets: readonly ForwardedService[], facts: LocalServerFacts): Finding[] {
   const rips = new Set(targets.flatMap(({ rip }) => rip ?? []))
   const held = [...rips].flatMap(rip => findAddressAssignments(rip, interfacesOf(facts)))
   const twice = held.filter(({ address }) => address.dadFailed)
@@ -92,7 +92,7 @@ function judgeOwnAddresses(targets: readonly ForwardedService[], facts: LocalFac
 }
 
 /** Reports addresses or local routes that cannot be read. The other topics still judge the rest. */
-export function judgeUnreadableAddresses({ interfaces, routes }: LocalFacts): Finding[] {
+export function judgeUnreadableAddresses({ interfaces, routes }: LocalServerFacts): Finding[] {
   const route = [routes[4], routes[6]].find(each => each?.ok === false)
   // Both come from ip: if it cannot run at all, that is one problem.
   const isSame = !interfaces.ok && route?.ok === false && interfaces.kind === route.kind

@@ -1,8 +1,8 @@
-import { countProcessors, type Load, parseLoadAverages } from '#parsers/host/load.ts'
+import { countProcessors, type LoadAverages, parseLoadAverages } from '#parsers/host/load.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 
-export async function readLoad(probes: Probes): Promise<Outcome<Load>> {
+export async function readLoad(probes: Probes): Promise<Outcome<LoadAverages>> {
   const [loadavg, online] = ['/proc/loadavg', '/sys/devices/system/cpu/online'] as const
   const content = await probes.readFile(loadavg, 4_096)
   if (!content.ok) return content

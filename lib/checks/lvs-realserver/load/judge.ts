@@ -2,7 +2,7 @@ import { type Metric, worstFirst } from '@lvs/plugin'
 import { count, formatNumber } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
-import type { LocalFacts } from '../facts.ts'
+import type { LocalServerFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { report } from './rules.ts'
 
@@ -10,7 +10,7 @@ import { report } from './rules.ts'
 const periods = [1, 5, 15]
 
 export function loadMetrics(
-  { load }: LocalFacts,
+  { load }: LocalServerFacts,
   { warning, critical }: Pick<RealServerOptions, 'warning' | 'critical'>,
 ): readonly Metric[] {
   return periods.map((minutes, at) => ({
@@ -25,7 +25,7 @@ export function loadMetrics(
   }))
 }
 
-export function judgeLoad({ load }: LocalFacts, metrics: readonly Metric[]): Finding[] {
+export function judgeLoad({ load }: LocalServerFacts, metrics: readonly Metric[]): Finding[] {
   if (!load.ok) {
     const hasThresholds = metrics.some(({ warning, critical }) => (warning ?? critical) !== undefined)
     return hasThresholds

@@ -14,7 +14,7 @@ import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
 import { gatherFirewall } from '#shared/packet-filter/gather.ts'
-import type { ForwardedService, LocalFacts, OwnVip, SocketFacts } from '../facts.ts'
+import type { ForwardedService, LocalServerFacts, OwnVip, SocketFacts } from '../facts.ts'
 import { findDirectorFacingLinks } from '../interfaces/director-links.ts'
 import { trimInterfaces } from '../interfaces/gather.ts'
 import { readLoad } from '../load/gather.ts'
@@ -32,7 +32,7 @@ export async function gatherOnDirector(
   options: RealServerOptions,
   probes: Probes,
   deadline: Deadline,
-): Promise<LocalFacts> {
+): Promise<LocalServerFacts> {
   const usesIpv6: boolean = options['local-service'].some(({ vip }) => familyOf(vip) === 6)
   const [interfaces, load, firewall, { model, isElsewhere, ...own }] = await Promise.all([
     readInterfaces(forFirstReading(probes), deadline),
@@ -111,7 +111,10 @@ async function readOwnConfig(
   probes: Probes,
   deadline: Deadline,
 ): Promise<
-  { readonly model?: Model; readonly isElsewhere: boolean } & Pick<LocalFacts, 'ownConfig' | 'ownNamespace'>
+  { readonly model?: Model; readonly isElsewhere: boolean } & Pick<
+    LocalServerFacts,
+    'ownConfig' | 'ownNamespace'
+  >
 > {
   const located = await locateConfig({ config, configId }, probes)
   if (!located.ok) return { isElsewhere: false, ownConfig: located }

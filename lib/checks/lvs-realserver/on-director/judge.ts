@@ -12,11 +12,11 @@ import { isWildcard } from '#parsers/host/socket.ts'
 import { firewallIfRead } from '#shared/packet-filter/facts.ts'
 import { describeFirewall } from '#shared/packet-filter/words.ts'
 import { report as reportConfig } from '../expected/rules.ts'
-import type { LocalFacts } from '../facts.ts'
+import type { LocalServerFacts } from '../facts.ts'
 import { judgeUnreadableAddresses } from '../interfaces/judge.ts'
 import type { RealServerOptions } from '../options.ts'
 import { judgeFirewall } from '../packet-filter/judge.ts'
-import type { PathFacts } from '../path/facts.ts'
+import type { ClientPathFacts } from '../path/facts.ts'
 import { judgePath } from '../path/judge/judge.ts'
 import { judgeProgram } from '../proxy/judge/program.ts'
 import {
@@ -35,7 +35,7 @@ import { report } from './rules.ts'
  * Evaluates the services that a director serves itself (--local-service).
  * On a director without the VIP, a problem only reduces redundancy.
  */
-export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): Finding {
+export function judgeOnDirector(facts: LocalServerFacts, options: RealServerOptions): Finding {
   const services = listOwnServices(facts)
   const seen = services.filter(each => !isUntested(each))
   const { held = [], standing = [] } = Object.groupBy(seen, ({ isHeld }) => (isHeld ? 'held' : 'standing'))
@@ -46,7 +46,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
     ...(firewall !== 'not asked' && !firewall.ok ? judgeFirewall([], facts, options) : []),
   ]
   // A connection to a VIP that is not here would reach the other director.
-  const asStandby: LocalFacts = {
+  const asStandby: LocalServerFacts = {
     ...facts,
     redirects: {},
     path: facts.path && { ...facts.path, ways: [], beyond: [], lost: undefined },
@@ -76,7 +76,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
  * Reports services that could not be tested. Without the VIP, only keepalived.conf shows whether a port must be open.
  * The sockets of another namespace are hidden.
  */
-function judgeUntestedServices(services: readonly OwnService[], facts: LocalFacts): Finding[] {
+function judgeUntestedServices(services: readonly OwnService[], facts: LocalServerFacts): Finding[] {
   const unseen = services.filter(({ socket }) => socket === 'unknown')
   const { ownVips = [], ownConfig, ownNamespace, interfaces } = facts
   if (unseen.length === 0 || !interfaces.ok) return []
@@ -101,7 +101,7 @@ function judgeUntestedServices(services: readonly OwnService[], facts: LocalFact
 
 function judgeServices(
   services: readonly OwnService[],
-  facts: LocalFacts,
+  facts: LocalServerFacts,
   options: RealServerOptions,
 ): Finding[] {
   const { path, sockets, firewall } = facts
@@ -147,7 +147,7 @@ function judgeServices(
  * Adds the last logged error of the program to a finding.
  * It may show why the program accepts no connections, for example a limit of open files.
  */
-function addLoggedError(finding: Finding, { programs = [] }: LocalFacts): Finding {
+function addLoggedError(finding: Finding, { programs = [] }: LocalServerFacts): Finding {
   const program = programs.find(({ services }) =>
     services.some(key => finding.about?.services?.includes(key)),
   )
@@ -167,7 +167,7 @@ function addLoggedError(finding: Finding, { programs = [] }: LocalFacts): Findin
  * Returns the client paths, without rp_filter for clients of other networks unless its counter has risen.
  * They may arrive on any interface of a director, so only the counter shows that they are dropped.
  */
-function listProvenPaths({ ways: paths, rises }: PathFacts): PathFacts['ways'] {
+function listProvenPaths({ ways: paths, rises }: ClientPathFacts): ClientPathFacts['ways'] {
   if ((rises?.IPReversePathFilter ?? 0) > 0) return paths
   return paths.map(path => (path.isNear ? path : { ...path, rpFilter: undefined }))
 }

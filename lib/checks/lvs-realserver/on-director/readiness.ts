@@ -8,7 +8,7 @@ import { keyOfService } from '#core/service.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
 import { firewallIfRead } from '#shared/packet-filter/facts.ts'
 import { findBlockedPackets } from '#shared/packet-filter/packet-to-follow.ts'
-import type { ForwardedService, LocalFacts, OwnVip } from '../facts.ts'
+import type { ForwardedService, LocalServerFacts, OwnVip } from '../facts.ts'
 import { listJourneys } from '../packet-filter/packets-to-follow.ts'
 import { findListening, type ServicePortState } from '../service/listening.ts'
 
@@ -48,7 +48,7 @@ export function isUntested({ socket }: Pick<ServiceReadiness, 'socket'>): boolea
 }
 
 /** Lists the services of --local-service with their states. Empty if the sockets are unreadable. */
-export function listOwnServices(facts: LocalFacts): OwnService[] {
+export function listOwnServices(facts: LocalServerFacts): OwnService[] {
   const { expected, sockets, ownVips = [] } = facts
   if (!expected.ok || sockets?.ok !== true) return []
   const forwarded = findForwarded(expected.value.targets, facts)
@@ -80,7 +80,7 @@ function findState(
  * Returns the services that the firewall redirects.
  * A container, or a program on another port, needs no socket on the port of the service.
  */
-function findForwarded(targets: readonly ForwardedService[], facts: LocalFacts): Set<ForwardedService> {
+function findForwarded(targets: readonly ForwardedService[], facts: LocalServerFacts): Set<ForwardedService> {
   const reading = firewallIfRead(facts.firewall)
   if (reading === undefined) return new Set()
   const found = findBlockedPackets(reading.ruleset, listJourneys(targets, facts), ({ target }) =>

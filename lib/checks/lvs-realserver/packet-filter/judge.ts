@@ -7,7 +7,7 @@ import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { judgeLimits, reportUnreadable } from '#shared/packet-filter/judge.ts'
 import { type BlockedPackets, findBlockedPackets } from '#shared/packet-filter/packet-to-follow.ts'
 import { describeRule, hintToPass, nameRule, ruleOfStop, variantOfStop } from '#shared/packet-filter/words.ts'
-import { type ForwardedService, type LocalFacts, servedAddress } from '../facts.ts'
+import { type ForwardedService, type LocalServerFacts, servedAddress } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { reconcileWithConnections } from '../running/judge.ts'
 import { socketEndpointOf } from '../service/listening.ts'
@@ -16,7 +16,7 @@ import { listJourneys, parseRedirectEndpoint, type ServerJourney } from './packe
 import { report } from './rules.ts'
 
 type FilterFacts = Pick<
-  LocalFacts,
+  LocalServerFacts,
   'firewall' | 'facing' | 'interfaces' | 'directors' | 'clients' | 'redirects' | 'connected'
 >
 

@@ -8,7 +8,7 @@ import type { Packet } from '#parsers/firewall/packet.ts'
 import { contains, parseAddressRange } from '#parsers/firewall/span.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import type { PacketToTrace } from '#shared/packet-filter/packet-to-follow.ts'
-import { type ForwardedService, interfacesOf, type LocalFacts, servedAddress } from '../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalServerFacts, servedAddress } from '../facts.ts'
 import { hasAddress, isTunnel } from '../interfaces/director-links.ts'
 
 /** A sample packet of a service, with its kind. */
@@ -23,7 +23,7 @@ export interface ServerJourney extends PacketToTrace {
  */
 export function listJourneys(
   targets: readonly ForwardedService[],
-  facts: Pick<LocalFacts, 'facing' | 'interfaces' | 'directors' | 'clients'>,
+  facts: Pick<LocalServerFacts, 'facing' | 'interfaces' | 'directors' | 'clients'>,
 ): ServerJourney[] {
   const { facing, directors = [], clients = {} } = facts
   const all = interfacesOf(facts)
@@ -118,7 +118,7 @@ function findIngressInterfaces(
 /** Lists the hosts that use the address of the real server, but not the VIP. They are directors, not clients. */
 function listCheckers(
   { vip = '', rip = '' }: ForwardedService,
-  clients: NonNullable<LocalFacts['clients']>,
+  clients: NonNullable<LocalServerFacts['clients']>,
 ): string[] {
   return (clients[rip] ?? []).filter(each => clients[vip]?.includes(each) === false)
 }

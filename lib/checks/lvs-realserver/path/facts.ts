@@ -5,7 +5,7 @@ import type { Outcome } from '#probe/outcome.ts'
 import type { SlowLink } from '#shared/kernel/facts.ts'
 
 /** The facts about the path of packets through this host, between the directors and the clients. Plain JSON. */
-export interface PathFacts {
+export interface ClientPathFacts {
   readonly ways: readonly ClientPath[]
   /** Interfaces to the directors by which responses to other networks do not leave. */
   readonly beyond: readonly DefaultRouteMismatch[]

@@ -8,7 +8,7 @@ import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { type ClientConnections, watchingTime } from '#shared/connected-clients.ts'
 import { firewallIfRead } from '#shared/packet-filter/facts.ts'
-import type { ForwardedService, LocalFacts } from '../facts.ts'
+import type { ForwardedService, LocalServerFacts } from '../facts.ts'
 import { groupByTunnel, listTunnelDevices } from '../tunnel/devices.ts'
 import { judgeUnpacking } from '../tunnel/unpacking.ts'
 
@@ -17,10 +17,10 @@ import { judgeUnpacking } from '../tunnel/unpacking.ts'
  * Without such a setting, the check does not watch connections, so a healthy host costs nothing.
  */
 export async function addConnected(
-  facts: LocalFacts,
+  facts: LocalServerFacts,
   probes: Probes,
   deadline: Deadline,
-): Promise<LocalFacts> {
+): Promise<LocalServerFacts> {
   // Behind NAT, health checks look like clients.
   const targets = facts.expected.ok
     ? facts.expected.value.targets.filter(({ method }) => method !== 'NAT')
@@ -31,7 +31,7 @@ export async function addConnected(
   return connected.length === 0 ? facts : { ...facts, connected }
 }
 
-async function seemsBlocked(targets: readonly ForwardedService[], facts: LocalFacts): Promise<boolean> {
+async function seemsBlocked(targets: readonly ForwardedService[], facts: LocalServerFacts): Promise<boolean> {
   const ports = valueIfOk(facts.fouPorts)
   if (groupByTunnel(targets).some(sent => judgeUnpacking(sent, listTunnelDevices(facts), ports).length > 0))
     return true

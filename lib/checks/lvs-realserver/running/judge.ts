@@ -1,6 +1,6 @@
 import type { Finding } from '#findings.ts'
 import { type Contradiction, contradictFilter, downgradeIfClientsConnect } from '#shared/connected-clients.ts'
-import type { LocalFacts } from '../facts.ts'
+import type { LocalServerFacts } from '../facts.ts'
 import { realServerRules } from '../rules.ts'
 
 /**
@@ -9,7 +9,7 @@ import { realServerRules } from '../rules.ts'
  */
 export function reconcileWithConnections(
   findings: readonly Finding[],
-  { connected }: Pick<LocalFacts, 'connected'>,
+  { connected }: Pick<LocalServerFacts, 'connected'>,
 ): Finding[] {
   return downgradeIfClientsConnect(findings, connected, realServerRules, findContradiction)
 }

@@ -15,8 +15,8 @@ import { isWildcard, type Socket } from '#parsers/host/socket.ts'
 import type { InactiveService } from '#probe/host/idle-units.ts'
 import type { ListeningProgram } from '#probe/host/listeners.ts'
 import { hintToRead } from '#shared/packet-filter/facts.ts'
-import { type ForwardedService, type LocalFacts, type SocketFacts, waitingSeconds } from '../facts.ts'
-import type { PathFacts } from '../path/facts.ts'
+import { type ForwardedService, type LocalServerFacts, type SocketFacts, waitingSeconds } from '../facts.ts'
+import type { ClientPathFacts } from '../path/facts.ts'
 import { aboutTargets, impactOf } from '../words.ts'
 import { type ServicePortState, socketEndpointOf } from './listening.ts'
 import { report } from './rules.ts'
@@ -25,7 +25,7 @@ import { report } from './rules.ts'
 export function judgeClosedPorts(
   ports: readonly ServicePortState[],
   sockets: SocketFacts,
-  unread?: Pick<LocalFacts, 'redirectDoubt' | 'firewall'>,
+  unread?: Pick<LocalServerFacts, 'redirectDoubt' | 'firewall'>,
 ): Finding[] {
   const closed = ports.filter(({ isOpen }) => !isOpen)
   const byPlace = groupAlike(closed, ({ target, openOn }) =>
@@ -85,7 +85,7 @@ export function judgeClosedPorts(
 export function judgeQueues(
   targets: readonly ForwardedService[],
   facts: SocketFacts,
-  rises: PathFacts['rises'] = {},
+  rises: ClientPathFacts['rises'] = {},
   hasHealthChecks = true,
 ): Finding[] {
   const full = facts.sockets.filter(each => each.waiting !== undefined && !isOnlyForChecks(each, targets))
@@ -132,7 +132,7 @@ function isOnlyForChecks(socket: Socket, targets: readonly ForwardedService[]): 
  * Reports connections that were dropped because half-open ones fill the backlog.
  * The kernel counts these drops only without SYN cookies.
  */
-export function judgeBacklog(rises: PathFacts['rises']): Finding[] {
+export function judgeBacklog(rises: ClientPathFacts['rises']): Finding[] {
   const dropped = rises?.TCPReqQFullDrop ?? 0
   if (dropped === 0) return []
   const text = say`half-open connections fill the backlog of a port, and SYN cookies are off: ${thisHost} dropped ${count(dropped, 'new connection')} just now`
@@ -140,7 +140,7 @@ export function judgeBacklog(rises: PathFacts['rises']): Finding[] {
   return [report('not-accepted', text, { clients: 'some fail', values: { dropped }, actions })]
 }
 
-export function judgeUnreadableSockets({ sockets }: LocalFacts): Finding[] {
+export function judgeUnreadableSockets({ sockets }: LocalServerFacts): Finding[] {
   if (sockets?.ok !== false) return []
   return [
     report('sockets-unreadable', `the open ports are unknown: ${sockets.text}`, { actions: sockets.hint }),

@@ -1,7 +1,7 @@
 import { addressesOf, familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { type ForwardedService, interfacesOf, type LocalFacts } from '../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import { aboutTargets } from '../words.ts'
 import type { TunnelDevice, TunnelTraffic } from './unpacking.ts'
@@ -21,7 +21,7 @@ export function groupByTunnel(targets: readonly ForwardedService[]): TunnelTraff
   }))
 }
 
-export function listTunnelDevices(facts: LocalFacts): TunnelDevice[] {
+export function listTunnelDevices(facts: LocalServerFacts): TunnelDevice[] {
   const tunnels = interfacesOf(facts).filter(isTunnel)
   return tunnels.map(({ name, kind, flags, mtu, carries, limits, addresses }) => {
     const setting = facts.rpFilter?.[name]

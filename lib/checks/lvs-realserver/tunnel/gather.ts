@@ -3,7 +3,7 @@ import type { Interface } from '#parsers/host/interface.ts'
 import { readFouPorts } from '#probe/host/iproute.ts'
 import { readSetting } from '#probe/host/sysctl.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { ForwardedService, LocalFacts } from '../facts.ts'
+import type { ForwardedService, LocalServerFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 
 export async function gatherTunnels(
@@ -11,7 +11,7 @@ export async function gatherTunnels(
   interfaces: readonly Interface[],
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<LocalFacts, 'rpFilter' | 'fouPorts'>> {
+): Promise<Pick<LocalServerFacts, 'rpFilter' | 'fouPorts'>> {
   if (!targets.some(({ method }) => method === 'TUN')) return {}
   // The kernel checks decapsulated packets as if the tunnel interface had received them.
   const settings = interfaces

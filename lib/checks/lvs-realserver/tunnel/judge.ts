@@ -3,7 +3,7 @@ import { keepNetwork } from '#advice/lasting.ts'
 import { runCommand } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { type ForwardedService, interfacesOf, type LocalFacts } from '../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { reconcileWithConnections } from '../running/judge.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { groupByTunnel, listTunnelDevices } from './devices.ts'
@@ -11,7 +11,7 @@ import { report } from './rules.ts'
 import { judgeUnpacking, selectUsedTunnels, type TunnelDevice, type TunnelTraffic } from './unpacking.ts'
 
 /** Reports problems of TUN. It needs an interface that decapsulates the packets, and no setting that drops them afterwards. */
-export function judgeTunnels(targets: readonly ForwardedService[], facts: LocalFacts): Finding[] {
+export function judgeTunnels(targets: readonly ForwardedService[], facts: LocalServerFacts): Finding[] {
   const { interfaces, fouPorts } = facts
   if (!interfaces.ok) return []
   const devices: TunnelDevice[] = listTunnelDevices(facts)
@@ -27,7 +27,7 @@ export function judgeTunnels(targets: readonly ForwardedService[], facts: LocalF
 function judgeUnreadable(
   { name }: TunnelDevice,
   { inner }: TunnelTraffic,
-  { rpFilter }: LocalFacts,
+  { rpFilter }: LocalServerFacts,
 ): Finding[] {
   const setting = inner === 4 ? rpFilter?.[name] : undefined
   return setting?.ok === false ? [reportUnreadableSetting(`rp_filter of ${name} is unknown`, setting)] : []
@@ -36,7 +36,7 @@ function judgeUnreadable(
 function judgeMtu(
   { name, mtu }: TunnelDevice,
   { vips, about, outer: family }: TunnelTraffic,
-  facts: LocalFacts,
+  facts: LocalServerFacts,
 ): Finding[] {
   const header: number = family === 6 ? 40 : 20
   const names = vips.flatMap(vip => facts.facing[vip] ?? [])

@@ -4,7 +4,7 @@ import { type LocalRoute, localRouteOf, parseLocalRoutes } from '#parsers/host/l
 import { queryIp } from '#probe/host/iproute.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { LocalFacts } from '../facts.ts'
+import type { LocalServerFacts } from '../facts.ts'
 
 /**
  * Reads the local routes that cover the VIPs.
@@ -14,7 +14,7 @@ export async function readLocalRoutes(
   vips: readonly string[],
   probes: Probes,
   deadline: Deadline,
-): Promise<LocalFacts['routes']> {
+): Promise<LocalServerFacts['routes']> {
   const read = async (family: 4 | 6): Promise<Outcome<readonly LocalRoute[]> | undefined> => {
     const own = vips.filter(each => parseAddress(each)?.family === family)
     if (own.length === 0) return undefined

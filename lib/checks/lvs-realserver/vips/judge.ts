@@ -13,7 +13,7 @@ import type { Finding } from '#findings.ts'
 import { isLoopback, isRunning } from '#parsers/host/interface.ts'
 import { hintToRead } from '#shared/packet-filter/facts.ts'
 import { isArpQuiet } from '../arp/exposure.ts'
-import type { LocalFacts } from '../facts.ts'
+import type { LocalServerFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import type { ClientPath } from '../path/facts.ts'
 import type { ServicePortState } from '../service/listening.ts'
@@ -22,10 +22,10 @@ import { report } from './rules.ts'
 import {
   belongsHere,
   describeLocation,
+  type ExpectedServerVip,
   isReceived,
   listUnredirected,
   locateVip,
-  type Vip,
   type VipStatus,
 } from './vip-state.ts'
 
@@ -35,14 +35,14 @@ import {
  * That is the right way to remove a real server: first the service, then the VIP.
  */
 export function judgeMissingVips(
-  vips: readonly Vip[],
+  vips: readonly ExpectedServerVip[],
   ports: readonly ServicePortState[],
-  facts: LocalFacts,
+  facts: LocalServerFacts,
 ): Finding[] {
   const missing = vips.filter(
     each => belongsHere(each) && each.route === 'missing' && !isOnDeadLoopback(each) && !isReceived(each),
   )
-  const describe = (vip: Vip): MissingVipState => {
+  const describe = (vip: ExpectedServerVip): MissingVipState => {
     const own = selectPorts([vip], ports)
     const active = own.filter(({ isOpen, checksPass }) => isOpen || checksPass)
     const closed = active.length === 0 ? own.map(({ port }) => port) : []
@@ -64,16 +64,19 @@ interface MissingVipState {
   readonly isPartly: boolean
 }
 
-function selectPorts(vips: readonly Vip[], ports: readonly ServicePortState[]): ServicePortState[] {
+function selectPorts(
+  vips: readonly ExpectedServerVip[],
+  ports: readonly ServicePortState[],
+): ServicePortState[] {
   const targets = new Set(vips.flatMap(listUnredirected))
   return ports.filter(({ target }) => targets.has(target))
 }
 
 function reportAbsence(
-  vips: readonly Vip[],
+  vips: readonly ExpectedServerVip[],
   { location, closed, checksPass, isPartly }: MissingVipState,
   ports: readonly ServicePortState[],
-  facts: LocalFacts,
+  facts: LocalServerFacts,
 ): Finding {
   const addresses = addressesOf(vips)
   const where = say`${nameVips(addresses)} ${plural(addresses.length, 'is', 'are')} ${describeLocation(location)}`
@@ -126,7 +129,7 @@ function reportAbsence(
 }
 
 /** True if, with these VIPs on lo, this backup director would balance their requests again. */
-function wouldLoop(vips: readonly string[], { director }: LocalFacts): boolean {
+function wouldLoop(vips: readonly string[], { director }: LocalServerFacts): boolean {
   const isGuarded: boolean = director?.backupOnly?.ok !== true || director.backupOnly.value !== 0
   return !isGuarded && vips.some(vip => director?.shared.includes(vip))
 }
@@ -144,12 +147,12 @@ function hintToRedirect(ports: readonly ServicePortState[]): Action[] {
 }
 
 /** True if the VIP is only on lo, and lo is down. `judgeLoopback` reports that, with all its VIPs. */
-function isOnDeadLoopback({ holdings }: Vip): boolean {
+function isOnDeadLoopback({ holdings }: ExpectedServerVip): boolean {
   return holdings.length > 0 && holdings.every(({ interface: own }) => isLoopback(own) && !isRunning(own))
 }
 
 /** Returns the command after which the kernel accepts packets for these VIPs. */
-function activateVips(vips: readonly Vip[]): string {
+function activateVips(vips: readonly ExpectedServerVip[]): string {
   const absent = vips.flatMap(({ address, holdings }) =>
     holdings.length === 0 ? `${address}/${hostPrefixLength(address)}` : [],
   )
@@ -161,7 +164,7 @@ function activateVips(vips: readonly Vip[]): string {
   ])
 }
 
-function activateVip(address: string, holding: Vip['holdings'][number]): string {
+function activateVip(address: string, holding: ExpectedServerVip['holdings'][number]): string {
   const { name } = holding.interface
   const { prefix } = holding.address
   if (!isLoopback(holding.interface) && !isTunnel(holding.interface))
@@ -175,7 +178,10 @@ export function moveToLoopback(vip: string, prefix: number, name: string): strin
 }
 
 /** Reports VIPs on lo that are not host addresses. On lo, an address with a shorter prefix makes its whole network local. */
-export function judgeNetmasks(vips: readonly Vip[], paths: readonly ClientPath[] = []): Finding[] {
+export function judgeNetmasks(
+  vips: readonly ExpectedServerVip[],
+  paths: readonly ClientPath[] = [],
+): Finding[] {
   return vips.filter(belongsHere).flatMap(({ address: vip, holdings }) => {
     const full = hostPrefixLength(vip)
     // `ifconfig lo:1 VIP/32` sets the prefix length 0, for which the kernel adds no IPv4 route.

@@ -6,11 +6,11 @@ import type { ProblemSubjects } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'
 import { type AddressAssignment, findAddressAssignments, isRunning } from '#parsers/host/interface.ts'
 import { type LocalRoute, localRouteOf } from '#parsers/host/local-route.ts'
-import { type ForwardedService, interfacesOf, type LocalFacts } from '../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { aboutTargets } from '../words.ts'
 
 /** A VIP of the expected services, and its state on this host. */
-export interface Vip {
+export interface ExpectedServerVip {
   readonly address: string
   readonly targets: readonly ForwardedService[]
   /** Interfaces that have the address, in use or not. */
@@ -21,8 +21,8 @@ export interface Vip {
 
 export function listVips(
   targets: readonly ForwardedService[],
-  facts: Pick<LocalFacts, 'routes' | 'interfaces'>,
-): Vip[] {
+  facts: Pick<LocalServerFacts, 'routes' | 'interfaces'>,
+): ExpectedServerVip[] {
   return [...Map.groupBy(targets, ({ vip }) => vip)].flatMap(([address, own]) => {
     if (address === undefined) return []
     const local = facts.routes[familyOf(address)]
@@ -32,22 +32,22 @@ export function listVips(
 }
 
 /** True if the kernel accepts packets for the VIP. */
-export function isInUse({ route }: Pick<Vip, 'route'>): boolean {
+export function isInUse({ route }: Pick<ExpectedServerVip, 'route'>): boolean {
   return typeof route === 'object'
 }
 
 /** True if clients reach this host: it has the VIP, or the firewall redirects each of its services. */
-export function isReceived(vip: Vip): boolean {
+export function isReceived(vip: ExpectedServerVip): boolean {
   return isInUse(vip) || (belongsHere(vip) && listUnredirected(vip).length === 0)
 }
 
 /** Returns the services that need the VIP on this host. */
-export function listUnredirected({ targets }: Vip): ForwardedService[] {
+export function listUnredirected({ targets }: ExpectedServerVip): ForwardedService[] {
   return targets.filter(({ method, redirect }) => method !== 'NAT' && redirect === undefined)
 }
 
 /** True if this host needs the VIP. Behind NAT, only the directors have it. */
-export function belongsHere({ targets }: Pick<Vip, 'targets'>): boolean {
+export function belongsHere({ targets }: Pick<ExpectedServerVip, 'targets'>): boolean {
   return targets.some(({ method }) => method !== 'NAT')
 }
 
@@ -69,7 +69,7 @@ export interface VipStatus {
   readonly chain?: string
 }
 
-export function locateVip(vip: Vip): VipStatus {
+export function locateVip(vip: ExpectedServerVip): VipStatus {
   const { holdings, route, targets } = vip
   const interfaces = [...new Set(holdings.map(each => each.interface.name))]
   if (route === 'unknown') return { status: route, interfaces }
@@ -110,6 +110,6 @@ export function describeLocation({ status, interfaces, network, chain }: VipStat
  * Returns the VIPs and services that a finding about these VIPs concerns.
  * NAT services are left out: their packets for the VIP never reach this host.
  */
-export function aboutVips(vips: readonly Vip[]): ProblemSubjects {
+export function aboutVips(vips: readonly ExpectedServerVip[]): ProblemSubjects {
   return aboutTargets(vips.flatMap(({ targets }) => targets.filter(({ method }) => method !== 'NAT')))
 }

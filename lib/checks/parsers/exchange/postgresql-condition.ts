@@ -14,7 +14,7 @@ import {
 } from '#core/replication.ts'
 import { type DatabaseHealth, lockSeconds, readAmount, readSeconds, readUsage } from './condition.ts'
 
-export type Row = Readonly<Record<string, unknown>>
+export type QueryRow = Readonly<Record<string, unknown>>
 
 /** Tests whether the other queries can run. A query that fails would leave an error in the log. */
 export const accessQuery: string = `SELECT current_setting('server_version_num')::int >= 100000 AND count(*) = 4 AS allowed
@@ -58,7 +58,10 @@ export const replicasQuery: string = `SELECT host(r.client_addr) AS address, r.s
 FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid) WHERE a.datid IS NULL LIMIT ${maxReplicas}`
 
 /** Parses the row of `conditionQuery` and those of `replicasQuery`. `replicas` is undefined if the server is a replica. */
-export function readPostgresqlCondition(row: Row, replicas: readonly Row[] | undefined): DatabaseHealth {
+export function readPostgresqlCondition(
+  row: QueryRow,
+  replicas: readonly QueryRow[] | undefined,
+): DatabaseHealth {
   const clients: number | undefined = readAmount(row.waiting)
   if (clients === undefined) return { isUnread: true }
   const common: DatabaseHealth = {
@@ -74,7 +77,7 @@ export function readPostgresqlCondition(row: Row, replicas: readonly Row[] | und
   }
 }
 
-function readCommits(row: Row): Pick<DatabaseHealth, 'stall' | 'lacksSyncReplica'> {
+function readCommits(row: QueryRow): Pick<DatabaseHealth, 'stall' | 'lacksSyncReplica'> {
   const [needed = 0, present = 0, clients = 0] = [row.sync_needed, row.sync_replicas, row.stalled].map(
     readAmount,
   )
@@ -83,7 +86,7 @@ function readCommits(row: Row): Pick<DatabaseHealth, 'stall' | 'lacksSyncReplica
   return { lacksSyncReplica, stall: needed > 0 && row.sees_waits !== 't' ? 'no privilege' : undefined }
 }
 
-function readReplication(row: Row): Replication {
+function readReplication(row: QueryRow): Replication {
   const [uptime = 0, delay = 0, age = 0] = [row.uptime, row.delay, row.age].map(readSeconds)
   if (row.is_paused === 't') return { state: 'stopped', reason: 'paused' }
   if (row.is_streaming !== 't') {
@@ -102,7 +105,7 @@ function readReplication(row: Row): Replication {
  * Parses a row of `replicasQuery`. The primary cannot distinguish a slow replay from an intended delay.
  * So only the time until the replica has the data counts.
  */
-function readReplica({ address: given, state, lag }: Row): ReplicaSeenByPrimary {
+function readReplica({ address: given, state, lag }: QueryRow): ReplicaSeenByPrimary {
   const address: string = parseAddress(`${given}`)?.text ?? ''
   const seconds: number = readSeconds(lag) ?? 0
   if (state !== 'streaming') return { address, state: 'starting' }

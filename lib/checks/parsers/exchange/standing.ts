@@ -4,9 +4,9 @@ import { redactText, withheld } from '../foreign/admit.ts'
 import type { DatabaseHealth } from './condition.ts'
 
 export const protocols = ['postgresql', 'mysql', 'redis', 'smtp'] as const
-export type Protocol = (typeof protocols)[number]
+export type HandshakeProtocol = (typeof protocols)[number]
 
-export const productNames: Readonly<Record<Protocol, string>> = {
+export const productNames: Readonly<Record<HandshakeProtocol, string>> = {
   postgresql: 'PostgreSQL',
   mysql: 'MySQL',
   redis: 'Redis',

@@ -1,4 +1,4 @@
-import type { Action, Condition, Rule } from './ruleset.ts'
+import type { Condition, Rule, RuleAction } from './ruleset.ts'
 
 const names: Readonly<Record<string, string>> = {
   address: 'daddr',
@@ -61,7 +61,7 @@ function list(values: readonly string[]): string {
   return values.length > 3 ? `${values.slice(0, 3).join(',')},…` : values.join(',')
 }
 
-function describeAction(action: Action): string {
+function describeAction(action: RuleAction): string {
   if ('chain' in action) return `${action.do} ${action.chain}`
   return 'to' in action && action.to !== undefined ? `${action.do} to ${action.to}` : action.do
 }

@@ -11,9 +11,9 @@ import {
   type Condition,
   type Hook,
   listAllowedSources,
-  type Range,
   type Rule,
   type Ruleset,
+  type ValueRange,
 } from './ruleset.ts'
 import { contains, parseAddressRange } from './span.ts'
 import { type Assumptions, meetsRules, type PacketPath, PacketWalk, type walkLimits } from './walk.ts'
@@ -97,7 +97,7 @@ function listPassing({ passed, ends }: PacketWalk): PacketPath[] {
 }
 
 /** The ephemeral ports from which Linux connects. Most of those of other systems are among them. */
-const clientPorts: Range = [32_768, 60_999]
+const clientPorts: ValueRange = [32_768, 60_999]
 
 /**
  * Decides open conditions as they would be for an ordinary client.
@@ -138,7 +138,7 @@ function isClientPort({ on }: Condition, { port, sourcePort }: TracedPacket): bo
  * Returns `yes` if the ranges cover nearly all of a range, and `no` if they cover nearly none.
  * Up to `few` values make no difference.
  */
-function matchMost(ranges: readonly Range[], [from, to]: Range, few = 100): Match {
+function matchMost(ranges: readonly ValueRange[], [from, to]: ValueRange, few = 100): Match {
   const count = ranges.reduce(
     (sum, [low, high]) => sum + Math.max(0, Math.min(high, to) - Math.max(low, from) + 1),
     0,

@@ -4,21 +4,25 @@ import { findChain, mapReached } from './chain-index.ts'
 import { type FilterPosition, followMark } from './follow.ts'
 import type { Packet } from './packet.ts'
 import {
-  type Action,
   type Chain,
   type Condition,
   listPorts,
   listValues,
-  type Range,
   type Rule,
+  type RuleAction,
   type Ruleset,
+  type ValueRange,
 } from './ruleset.ts'
 
 /**
  * Returns the ports of the rules that may give a packet this mark before it reaches a service of this host; `any` if one of
  * them names no ports.
  */
-export function findMarkedPorts(ruleset: Ruleset, family: 4 | 6, mark: number): readonly Range[] | 'any' {
+export function findMarkedPorts(
+  ruleset: Ruleset,
+  family: 4 | 6,
+  mark: number,
+): readonly ValueRange[] | 'any' {
   const rules = findSetters(ruleset, family, mark)
   const ports = rules.map(({ conditions }) => listPorts(conditions))
   return ports.some(({ length }) => length === 0) ? 'any' : ports.flat()
@@ -112,12 +116,12 @@ function listMarking(ruleset: Ruleset, family: 4 | 6): readonly FilterPosition[]
  * True if the action is a target that the parser does not know, such as TPROXY.
  * It looks like a jump to an unknown chain, and may set marks.
  */
-function isTarget(action: Action, { table }: Chain, ruleset: Ruleset): boolean {
+function isTarget(action: RuleAction, { table }: Chain, ruleset: Ruleset): boolean {
   return action.do === 'jump' && findChain(ruleset, table, action.chain) === undefined
 }
 
 /** True if the action may set this mark. Bits outside the mask may come from another rule. */
-function maySet(action: Action, mark: number): boolean {
+function maySet(action: RuleAction, mark: number): boolean {
   if (action.do === 'mark') return ((action.value ^ mark) & action.mask) === 0 && action.value !== 0
   return action.do === 'restore mark' || action.do === 'unknown'
 }

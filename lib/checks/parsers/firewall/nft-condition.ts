@@ -6,10 +6,10 @@ import {
   always,
   type Condition,
   never,
-  type Range,
   type RangeField,
   type TextField,
   unknown,
+  type ValueRange,
 } from './ruleset.ts'
 
 /** Looks up a named object of the table: the elements of `@NAME`, or the fields of `limit NAME`. */
@@ -117,7 +117,7 @@ function texts(
 
 function numbers(on: RangeField, implied: readonly Condition[] = []): Field {
   const equals = (values: readonly unknown[]): Condition => {
-    const ranges = values.flatMap((value): Range[] => {
+    const ranges = values.flatMap((value): ValueRange[] => {
       const [from, to] = isObject(value) && Array.isArray(value.range) ? value.range : [value, value]
       const [first, last] = [numberIn(from), numberIn(to)]
       return first === undefined || last === undefined ? [] : [[first, last]]

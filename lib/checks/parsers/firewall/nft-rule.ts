@@ -2,7 +2,7 @@
 
 import { type Fields, isObject, numberIn, textIn } from '../host/json.ts'
 import { type FindNamed, listOf, readCondition, readValue } from './nft-condition.ts'
-import { type Action, type Condition, type Rule, unknown } from './ruleset.ts'
+import { type Condition, type Rule, type RuleAction, unknown } from './ruleset.ts'
 
 /** Statements that only count, log or copy. */
 const harmless = ['counter', 'log', 'last', 'comment', 'dup', 'flow', 'ct helper', 'secmark']
@@ -11,7 +11,7 @@ const harmless = ['counter', 'log', 'last', 'comment', 'dup', 'flow', 'ct helper
 export function readRule({ expr, handle, family }: Fields, findNamed: FindNamed): Rule[] {
   const text = `handle ${numberIn(handle) ?? 0}`
   const conditions: Condition[] = []
-  const actions: Action[] = []
+  const actions: RuleAction[] = []
   const statements = Array.isArray(expr) ? expr : []
   for (const statement of statements) {
     // nft prints a statement as text if it has no JSON for it.
@@ -146,7 +146,7 @@ function readVerdicts({ key, data }: Fields, findNamed: FindNamed): Omit<Rule, '
   })
 }
 
-function readAction(name: string, content: unknown): Action[] {
+function readAction(name: string, content: unknown): RuleAction[] {
   const fields = isObject(content) ? content : {}
   switch (name) {
     case 'accept':
@@ -198,7 +198,7 @@ function nameField(field: unknown): string {
 }
 
 /** `meta mark set 1`, `meta mark set mark and 0xffffff00 or 1` */
-function readChange({ key, value }: Fields): Action[] {
+function readChange({ key, value }: Fields): RuleAction[] {
   if (nameField(key) !== 'meta mark') return unimportant.test(nameField(key)) ? [] : [{ do: 'unknown' }]
   const whole = numberIn(value)
   if (whole !== undefined) return [{ do: 'mark', value: whole, mask: 0xffff_ffff }]

@@ -1,18 +1,18 @@
 import { nameProtocol } from './protocols.ts'
 import {
-  type Action,
   always,
   type Chain,
   type ChainBase,
   type Condition,
   type Hook,
   never,
-  type Range,
   type RangeField,
   type Rule,
+  type RuleAction,
   type Ruleset,
   type TextField,
   unknown,
+  type ValueRange,
 } from './ruleset.ts'
 
 const hooks: Readonly<Record<string, Hook>> = {
@@ -98,7 +98,7 @@ function splitWords(text: string): string[] {
   )
 }
 
-function readTarget(words: readonly string[]): Action[] {
+function readTarget(words: readonly string[]): RuleAction[] {
   const kind = words[0]
   const target = words[1] ?? ''
   const options = words.slice(2)
@@ -144,7 +144,7 @@ function readTarget(words: readonly string[]): Action[] {
 }
 
 /** `0x1/0xffffffff` */
-function readMark(text: string): Action {
+function readMark(text: string): RuleAction {
   const [value, mask] = text.split('/').map(Number)
   if (value === undefined || Number.isNaN(value)) return { do: 'restore mark' }
   return { do: 'mark', value, mask: mask ?? 0xffff_ffff }
@@ -264,7 +264,7 @@ function readFlags(text: string): string[] {
   return text === 'NONE' ? [] : text.toLowerCase().split(',')
 }
 
-function readRange(text: string): Range {
+function readRange(text: string): ValueRange {
   const [from = '', to = from] = text.split(':')
   return [Number(from), to === '' ? 65_535 : Number(to)]
 }

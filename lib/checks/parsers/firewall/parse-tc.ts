@@ -1,6 +1,6 @@
 import { parseShaping } from '../host/traffic-control.ts'
 import { nameProtocol } from './protocols.ts'
-import { type Action, type Chain, type Condition, type Rule, unknown } from './ruleset.ts'
+import { type Chain, type Condition, type Rule, type RuleAction, unknown } from './ruleset.ts'
 
 /**
  * Parses the output of `tc filter show dev DEVICE ingress` or `egress` into a chain.
@@ -35,7 +35,7 @@ function readFilter(filter: string, link: Condition): Rule | undefined {
   const { rate } = parseShaping(/ police .{0,200} action drop/.exec(filter)?.[0] ?? '')
   const passes =
     isKnown && !filter.includes(' police ') && actions.every(each => each.endsWith('gact action pass'))
-  const action: Action = { do: drops || rate !== undefined ? 'drop' : passes ? 'return' : 'unknown' }
+  const action: RuleAction = { do: drops || rate !== undefined ? 'drop' : passes ? 'return' : 'unknown' }
   const conditions: Condition[] = [
     link,
     { on: 'family', values: families },

@@ -1,4 +1,4 @@
-import type { Action, Ruleset } from './ruleset.ts'
+import type { RuleAction, Ruleset } from './ruleset.ts'
 
 /** Parses /proc/net/netfilter/nfnetlink_queue: the number of a queue is the first column of its line. */
 export function parseQueues(text: string): ReadonlySet<number> {
@@ -14,7 +14,7 @@ export function hasQueues(ruleset: Ruleset): boolean {
  * That happens when an intrusion detection system has ended.
  */
 export function dropUnreadQueues(ruleset: Ruleset, read: ReadonlySet<number>): Ruleset {
-  const decide = (action: Action): Action =>
+  const decide = (action: RuleAction): RuleAction =>
     action.do === 'queue' && !read.has(action.number) ? { do: 'drop' } : action
   return ruleset.map(chain => ({
     ...chain,

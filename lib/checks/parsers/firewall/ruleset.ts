@@ -36,13 +36,13 @@ export interface Rule {
   /** The conditions, which must all match. */
   readonly conditions: readonly Condition[]
   /** What the rule does with a packet, in order. */
-  readonly actions: readonly Action[]
+  readonly actions: readonly RuleAction[]
 }
 
 /** A condition matches if the packet has one of the values; with `not`, if it has none of them. */
 export type Condition = { readonly not?: true } & (
   | { readonly on: TextField; readonly values: readonly string[] }
-  | { readonly on: RangeField; readonly ranges: readonly Range[] }
+  | { readonly on: RangeField; readonly ranges: readonly ValueRange[] }
   /** Matches if `mark & mask == value`. */
   | { readonly on: 'mark'; readonly value: number; readonly mask: number }
   /** Of these TCP flags, only `set` are set. */
@@ -88,9 +88,9 @@ export const unknown: Condition = { on: 'unknown' }
 export const never: Condition = { on: 'any', lists: [] }
 export const always: Condition = { on: 'any', lists: [[]] }
 
-export type Range = readonly [from: number, to: number]
+export type ValueRange = readonly [from: number, to: number]
 
-export type Action =
+export type RuleAction =
   | { readonly do: 'accept' | 'drop' | 'return' | 'notrack' }
   | { readonly do: 'jump' | 'goto'; readonly chain: string }
   /** The new mark is `(mark & ~mask) ^ value`. */
@@ -105,7 +105,7 @@ export type Action =
   | { readonly do: 'unknown' }
 
 /** The ports to which these conditions limit a rule. */
-export function listPorts(conditions: readonly Condition[]): Range[] {
+export function listPorts(conditions: readonly Condition[]): ValueRange[] {
   return conditions.flatMap(each => (each.on === 'port' && each.not !== true ? each.ranges : []))
 }
 

@@ -7,7 +7,7 @@ import { limits } from '#core/limits.ts'
 import { ChainIndex, findChain, type IndexedRule } from './chain-index.ts'
 import { type Assume, matchAll, type TracedPacket, toTracedPacket } from './match.ts'
 import { meetsNat, type Packet } from './packet.ts'
-import type { Action, Chain, Condition, Hook, Rule, Ruleset } from './ruleset.ts'
+import type { Chain, Condition, Hook, Rule, RuleAction, Ruleset } from './ruleset.ts'
 
 /** The rule or policy at which a packet is dropped or translated. */
 export interface PacketStop {
@@ -150,7 +150,7 @@ export class PacketWalk {
   }
 
   #act(
-    action: Action,
+    action: RuleAction,
     entry: IndexedRule,
     chain: Chain,
     path: PacketPath,
@@ -234,7 +234,7 @@ function merge(paths: readonly PacketPath[]): readonly PacketPath[] {
 }
 
 function applyMark(
-  { value, mask }: Extract<Action, { do: 'mark' }>,
+  { value, mask }: Extract<RuleAction, { do: 'mark' }>,
   mark: number | undefined,
 ): number | undefined {
   if (mask === 0xffff_ffff) return value

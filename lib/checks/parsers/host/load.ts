@@ -1,5 +1,5 @@
 /** The load of a host. Plain JSON. */
-export interface Load {
+export interface LoadAverages {
   /** Averages over 1, 5 and 15 minutes, of the whole host. */
   readonly averages: readonly [number, number, number]
   /** Processors that are online. */
@@ -7,7 +7,7 @@ export interface Load {
 }
 
 /** Parses /proc/loadavg: `0.42 0.31 0.28 2/345 6789`. undefined for any other text. */
-export function parseLoadAverages(text: string): Load['averages'] | undefined {
+export function parseLoadAverages(text: string): LoadAverages['averages'] | undefined {
   const [, one, five, fifteen] = /^(\d{1,20}\.\d\d) (\d{1,20}\.\d\d) (\d{1,20}\.\d\d) /.exec(text) ?? []
   return fifteen === undefined ? undefined : [Number(one), Number(five), Number(fifteen)]
 }

@@ -3,7 +3,7 @@
 import { isInSubnet, networkOf } from '#core/subnet.ts'
 
 /** A line of the routing table. Plain JSON. */
-export interface RouteEntry {
+export interface MatchedRoute {
   /** The destination, as `networkOf` writes it: `192.0.2.0/24`. */
   readonly network: string
   readonly prefix: number
@@ -18,7 +18,7 @@ export interface RouteEntry {
  * Addresses are in the byte order of the processor, which is little-endian wherever keepalived has packages.
  * A metric from 2^31 on is printed as a negative number.
  */
-export function parseRoutes4(text: string): RouteEntry[] {
+export function parseRoutes4(text: string): MatchedRoute[] {
   const lines = text.matchAll(
     /^(\S+)\t([\dA-F]{8})\t([\dA-F]{8})\t[\dA-F]{4}\t\d+\t\d+\t-?\d+\t([\dA-F]{8})\t.*\n/gm,
   )
@@ -41,14 +41,14 @@ const reject = 0x200
 const own = 0x8010_0000
 
 /** Parses `/proc/net/ipv6_route` (rt6_info_route in ip6_fib.c), without multicast and without the addresses of this host. */
-export function parseRoutes6(text: string): RouteEntry[] {
+export function parseRoutes6(text: string): MatchedRoute[] {
   const lines = text.matchAll(
     /^([\da-f]{32}) ([\da-f]{2}) [\da-f]{32} [\da-f]{2} ([\da-f]{32}) [\da-f]{8} [\da-f]{8} [\da-f]{8} ([\da-f]{8}) +(\S+)\n/gm,
   )
   // Each interface has a route to fe80::/64.
   const networks = new Map<string, string>()
   const routes = lines.flatMap(
-    ([, digits = '', length = '', gateway = '', flags = '', device = '']): RouteEntry[] => {
+    ([, digits = '', length = '', gateway = '', flags = '', device = '']): MatchedRoute[] => {
       const [prefix, bits] = [Number.parseInt(length, 16), Number.parseInt(flags, 16)]
       const isDropped = (bits & reject) !== 0
       // The kernel ends its table with a route for everything that has no other one.
@@ -64,8 +64,8 @@ export function parseRoutes6(text: string): RouteEntry[] {
 }
 
 /** Returns a function that finds the most specific route to an address. */
-export function makeRouter(routes: readonly RouteEntry[]): (address: string) => RouteEntry | undefined {
-  const byNetwork = new Map<string, RouteEntry>()
+export function makeRouter(routes: readonly MatchedRoute[]): (address: string) => MatchedRoute | undefined {
+  const byNetwork = new Map<string, MatchedRoute>()
   // The kernel prefers the first of several routes to the same network.
   for (const route of routes) byNetwork.getOrInsert(route.network, route)
   const prefixes = [...new Set(routes.map(({ prefix }) => prefix))].toSorted((one, other) => other - one)
@@ -79,7 +79,7 @@ export function makeRouter(routes: readonly RouteEntry[]): (address: string) => 
 }
 
 /** True if the route leads to a subnet of the network of the other one. */
-export function isPartOf(route: RouteEntry, other: RouteEntry): boolean {
+export function isPartOf(route: MatchedRoute, other: MatchedRoute): boolean {
   const [address = '', network = ''] = [route, other].map(each => each.network.split('/')[0])
   return other.prefix < route.prefix && isInSubnet(address, network, other.prefix)
 }

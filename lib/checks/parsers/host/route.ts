@@ -33,13 +33,13 @@ export function parseRouteMtu(text: string): (Route & { readonly mtu: number | u
 }
 
 /** An entry of the routing table: `192.0.2.0/24 dev eth0`. */
-export interface RouteEntry extends Route {
+export interface MatchedRoute extends Route {
   /** `192.0.2.0/24`, `192.0.2.10`, `default`. */
   readonly destination: string
 }
 
 /** Parses the output of `ip -j route get fibmatch ADDRESS`: the entry itself, not its result. undefined for any other text. */
-export function parseRouteMatch(text: string): RouteEntry | undefined {
+export function parseRouteMatch(text: string): MatchedRoute | undefined {
   const route = parseRouteGet(text)
   const destination = textIn(parseObjects(text)?.[0]?.dst)
   return route === undefined || destination === undefined ? undefined : { ...route, destination }

@@ -9,7 +9,7 @@ export interface HeadLimits {
 }
 
 /** The callbacks that receive what the parser finds. Returning false stops the parser. */
-export interface Listener {
+export interface ResponseListener {
   onHead(head: Head): boolean
   /** Receives a piece of the body. The callback must not keep the buffer. */
   onBody(piece: Buffer): boolean
@@ -26,7 +26,7 @@ const [lf, cr] = [0x0a, 0x0d]
 
 export class ResponseParser {
   readonly #flaws: Set<HttpViolation>
-  readonly #listener: Listener
+  readonly #listener: ResponseListener
   readonly #limits: HeadLimits
   #stage: Stage = 'status'
   #head: Head = { status: 0, statusLine: '', headers: [] }
@@ -40,7 +40,7 @@ export class ResponseParser {
   #bytesSinceBody = 0
 
   /** The parser adds the violations of the response to `flaws`. */
-  constructor(listener: Listener, limits: HeadLimits, flaws: Set<HttpViolation>) {
+  constructor(listener: ResponseListener, limits: HeadLimits, flaws: Set<HttpViolation>) {
     this.#flaws = flaws
     this.#listener = listener
     this.#limits = limits

@@ -7,7 +7,7 @@ import { formatEndpoint } from '#core/endpoint.ts'
 import { readHexEndpoint } from './field.ts'
 
 /** A connection of a client that IPVS forwards. Addresses and ports are as the kernel writes them: `C000020A 0050`. */
-export interface Connection {
+export interface IpvsConnection {
   readonly client: string
   readonly port: string
   /** The address and port that the client uses. */
@@ -36,7 +36,7 @@ export const defaultStateTimeouts: Readonly<Record<string, number>> = {
 export const recentConnectionSeconds = 30
 
 /** True if the client of the connection has sent a packet in the last half minute. */
-export function isRecent({ state, left }: Connection): boolean {
+export function isRecent({ state, left }: IpvsConnection): boolean {
   return (defaultStateTimeouts[state] ?? left) - left < recentConnectionSeconds
 }
 
@@ -49,12 +49,12 @@ const opened: ReadonlySet<string> = new Set([
 ])
 
 /** True if the TCP handshake is complete. Only the state shows that: ActiveConn of the table includes half-open connections. */
-export function hasHandshake({ state }: Connection): boolean {
+export function hasHandshake({ state }: IpvsConnection): boolean {
   return opened.has(state)
 }
 
 /** Estimates the timeout of each state. If somebody has changed it, the youngest connection in that state shows the real one. */
-export function estimateStateTimeouts(connections: readonly Connection[]): ReadonlyMap<string, number> {
+export function estimateStateTimeouts(connections: readonly IpvsConnection[]): ReadonlyMap<string, number> {
   const longest = new Map<string, number>()
   for (const { state, left } of connections) longest.set(state, Math.max(left, longest.get(state) ?? 0))
   return new Map(
@@ -72,7 +72,7 @@ export function estimateStateTimeouts(connections: readonly Connection[]): Reado
  * Returns the states whose timeout `estimateStateTimeouts` can only guess, with that guess.
  * Somebody has changed the timeout, or all these connections are idle: one snapshot cannot distinguish that.
  */
-export function findGuessedTimeouts(connections: readonly Connection[]): ReadonlyMap<string, number> {
+export function findGuessedTimeouts(connections: readonly IpvsConnection[]): ReadonlyMap<string, number> {
   return new Map(
     [...estimateStateTimeouts(connections)].filter(
       ([state, time]) => time !== (defaultStateTimeouts[state] ?? time),
@@ -80,7 +80,7 @@ export function findGuessedTimeouts(connections: readonly Connection[]): Readonl
   )
 }
 
-export function keyOf({ client, port, virtual }: Connection): string {
+export function keyOf({ client, port, virtual }: IpvsConnection): string {
   return `${client} ${port} ${virtual}`
 }
 
@@ -104,9 +104,9 @@ const line = new RegExp(
  * Behind the last known connection, old ones may have moved into it, so these are ignored.
  */
 export function selectNewConnections(
-  first: readonly Connection[],
-  second: readonly Connection[],
-): Connection[] {
+  first: readonly IpvsConnection[],
+  second: readonly IpvsConnection[],
+): IpvsConnection[] {
   const known = new Set(first.map(keyOf))
   const end: number = second.findLastIndex(each => known.has(keyOf(each)))
   return second.slice(0, end + 1).filter(each => !known.has(keyOf(each)))
@@ -117,9 +117,9 @@ export function selectNewConnections(
  * ip_vs_conn.c). Ignores persistence templates, which have no client port, and a line that is cut at the end.
  * With `origin` SYNC, returns instead the copies of those that the other director forwards.
  */
-export function parseConnections(text: string, origin: 'LOCAL' | 'SYNC' = 'LOCAL'): Connection[] {
+export function parseConnections(text: string, origin: 'LOCAL' | 'SYNC' = 'LOCAL'): IpvsConnection[] {
   const lines = text.matchAll(line)
-  const connections: Connection[] = []
+  const connections: IpvsConnection[] = []
   // Thousands of lines: this is faster than a list of names.
   for (const {
     1: client = '',
@@ -146,7 +146,7 @@ const template = new RegExp(
  * Parses the persistence templates in /proc/net/ip_vs_conn_sync: one for each client.
  * The kernel marks an invalid one with the ports 65535.
  */
-export function parseTemplates(text: string): Pick<Connection, 'server' | 'left'>[] {
+export function parseTemplates(text: string): Pick<IpvsConnection, 'server' | 'left'>[] {
   return [...text.matchAll(template)].flatMap(({ 1: virtualPort, 2: server = '', 3: port, 4: left }) =>
     virtualPort === 'FFFF' && port === 'FFFF' ? [] : { server, left: readSeconds(left) },
   )

@@ -1,5 +1,5 @@
 import { formatEndpoint } from '#core/endpoint.ts'
-import { formatService, type Protocol, type Service } from '#core/service.ts'
+import { formatService, type Protocol, type ServiceId } from '#core/service.ts'
 import { readEndpoint, readMark } from './field.ts'
 import { type IpvsTrafficCounters, toIpvsTrafficCounters } from './statistics.ts'
 import { TableError } from './table-error.ts'
@@ -48,7 +48,7 @@ export function parseServiceCounters(text: string): ReadonlyMap<string, ServiceC
   return services
 }
 
-function readService(kind: string, place: string, isIpv6: boolean): Service {
+function readService(kind: string, place: string, isIpv6: boolean): ServiceId {
   return kind === 'FWM'
     ? { kind: 'fwmark', family: isIpv6 ? 6 : 4, mark: readMark(place) }
     : { kind: 'address', protocol: kind as Protocol, ...readEndpoint(place) }

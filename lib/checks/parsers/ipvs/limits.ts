@@ -10,23 +10,23 @@ export function parseTimeouts(text: string): Timeouts | undefined {
   return tcp === undefined ? undefined : { tcp: Number(tcp), tcpfin: Number(tcpfin), udp: Number(udp) }
 }
 
-export interface Thresholds {
+export interface ConnectionLimits {
   readonly upper: number
   readonly lower: number
 }
 
 /** Returns the number of connections below which a full real server gets clients again (ip_vs_unbind_dest in ip_vs_conn.c). */
-export function findLowerThreshold({ upper, lower }: Thresholds): number {
+export function findLowerThreshold({ upper, lower }: ConnectionLimits): number {
   return lower || Math.ceil(0.75 * upper)
 }
 
 /** The connection thresholds, by virtual server and real server: `TCP 192.0.2.10:80`, `192.0.2.11:80`. */
-export type TableThresholds = ReadonlyMap<string, ReadonlyMap<string, Thresholds>>
+export type TableThresholds = ReadonlyMap<string, ReadonlyMap<string, ConnectionLimits>>
 
 /** The output of `ipvsadm -Ln --thresholds`. */
 export function parseThresholds(text: string): TableThresholds {
-  const services = new Map<string, Map<string, Thresholds>>()
-  let servers: Map<string, Thresholds> | undefined
+  const services = new Map<string, Map<string, ConnectionLimits>>()
+  let servers: Map<string, ConnectionLimits> | undefined
   for (const line of text.split('\n')) {
     const [, service] = /^((?:TCP|UDP|SCTP|FWM) +\S+(?: IPv6)?)/.exec(line) ?? []
     // ipvsadm writes large firewall marks as negative numbers.

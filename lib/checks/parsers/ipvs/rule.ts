@@ -1,7 +1,7 @@
 /** Reads one line of a rules file or of `ipvsadm -Sn`, as parse_options() and process_options() in ipvsadm.c of 1.31 do. */
 
 import { quote } from '@lvs/plugin/text'
-import type { Protocol, Service } from '#core/service.ts'
+import type { Protocol, ServiceId } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import { type NumericEndpoint, readMark, readMask, splitWords } from './field.ts'
 import { OptionError, type RuleOption, readOptions } from './rule-options.ts'
@@ -81,7 +81,7 @@ const patterns: Readonly<Record<string, RegExp>> = {
 interface ParsedRuleOptions {
   readonly given: Map<string, RuleOption>
   readonly numbers: Map<string, number>
-  service?: Service
+  service?: ServiceId
   endpoint?: NumericEndpoint
   family: 4 | 6
   granularity?: number
@@ -188,7 +188,7 @@ function readValue(option: RuleOption, values: ParsedRuleOptions, context: RuleC
 
 function readEntry(
   command: string,
-  service: Service,
+  service: ServiceId,
   values: ParsedRuleOptions,
   context: RuleContext,
 ): NonNullable<IpvsadmRule['entry']> {

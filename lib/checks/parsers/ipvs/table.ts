@@ -1,4 +1,4 @@
-import type { Service } from '#core/service.ts'
+import type { ServiceId } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 
 /** How packets reach a real server. The kernel shows `Local` if the real server is this host. */
@@ -24,7 +24,7 @@ export interface TableServer {
 
 /** A virtual server of the kernel. */
 export interface TableService {
-  readonly service: Service
+  readonly service: ServiceId
   readonly scheduler: string
   /** Flags of the scheduler such as `sh-port`; undefined if the source does not show them. */
   readonly flags?: readonly string[]

@@ -5,7 +5,7 @@
 
 import { isLoopbackAddress } from '#core/address.ts'
 import type { LineMark } from '#core/mark.ts'
-import type { Model, Origin, RealServer, Target, VirtualServer } from '../keepalived/model.ts'
+import type { Model, Origin, RealServer, VirtualServer, VirtualServerTarget } from '../keepalived/model.ts'
 import type { TableServer, TableService } from './table.ts'
 
 /** Converts one virtual server. `file` is the path of the rules file, or of the kernel's table. */
@@ -13,7 +13,7 @@ export function toVirtualServer(entry: TableService, origin: Origin, file: strin
   const { service, scheduler, flags = [], onePacket = false, persistence } = entry
   const mark: LineMark = { file, line: 0, column: 0, length: 0 }
   const { family } = service
-  const target: Target =
+  const target: VirtualServerTarget =
     service.kind === 'fwmark'
       ? { kind: 'fwmark', family, fwmark: service.mark, mark }
       : { kind: 'address', family, first: service.address, last: service.address, port: service.port, mark }

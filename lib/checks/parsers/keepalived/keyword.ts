@@ -2,7 +2,7 @@
 
 import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from './diagnostic.ts'
-import type { Report } from './report.ts'
+import type { ReportDiagnostic } from './report.ts'
 import type { KeepalivedProcessRole, Statement } from './tree.ts'
 
 /** The keywords of one block by name. Case matters. `Draft` collects the settings of the block. */
@@ -93,7 +93,7 @@ export interface BlockDraft {
   readonly owner: string
   /** The settings that keepalived uses, each with the line that counts. */
   readonly taken: Map<string, Statement>
-  readonly report: Report
+  readonly report: ReportDiagnostic
   /** keepalived drops the whole block and stops reading it. */
   dropped?: boolean
 }

@@ -3,7 +3,7 @@ import { daemon, fix, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import type { Diagnostic } from './diagnostic.ts'
-import type { Model, Target, VrrpInstance } from './model.ts'
+import type { Model, VirtualServerTarget, VrrpInstance } from './model.ts'
 import { nameOf } from './report.ts'
 import { removeStrict } from './vrrp/lint.ts'
 
@@ -22,7 +22,7 @@ export function emptyConfiguration(path: string): Diagnostic {
 
 interface Use {
   readonly address: string
-  readonly target: Target & { readonly kind: 'address' }
+  readonly target: VirtualServerTarget & { readonly kind: 'address' }
 }
 
 /** Finds balanced addresses that no vrrp_instance binds. Without any instance, another program binds them. */
@@ -66,7 +66,7 @@ function findDroppedVips({ instances, virtualServers }: Model): Diagnostic[] {
   return instances.flatMap(({ name, mark, drops, vips }): Diagnostic | [] => {
     if (drops === undefined || vips.length === 0) return []
     const addresses = new Set(vips.map(({ address }) => address))
-    const isHit = (target: Target) =>
+    const isHit = (target: VirtualServerTarget) =>
       target.kind === 'address' && (addresses.has(target.first) || addresses.has(target.last))
     const [first, ...others] = virtualServers.filter(({ targets }) => targets.some(isHit))
     const why = drops.value

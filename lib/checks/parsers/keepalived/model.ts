@@ -73,7 +73,7 @@ export interface SyncDaemon {
   readonly ttl?: number
 }
 
-export interface Vip {
+export interface ConfiguredVip {
   readonly family: 4 | 6
   /** Canonical text. */
   readonly address: string
@@ -116,7 +116,7 @@ export interface VrrpInstance {
   readonly sendsFromVmac?: true
   /** The interface that keepalived creates for the instance; undefined if it creates none. */
   readonly ownInterface?: string
-  readonly vips: readonly Vip[]
+  readonly vips: readonly ConfiguredVip[]
   readonly trackScripts: readonly TrackedScript[]
   readonly trackInterfaces: readonly TrackedInterface[]
   readonly candidate?: ElectionSettings
@@ -205,7 +205,7 @@ export interface VirtualServer {
   /** Absent for a virtual server of keepalived.conf. */
   readonly origin?: Origin
   /** An address or a mark has one target. A group has one for each entry, and a range stays one target. */
-  readonly targets: readonly Target[]
+  readonly targets: readonly VirtualServerTarget[]
   readonly protocol: Protocol
   readonly scheduler: string
   /** Scheduler flags with the names that IPVS uses: `sh-port`, `sh-fallback`, `mh-port`, `mh-fallback`, `flag-1`… */
@@ -236,7 +236,7 @@ export interface VirtualServer {
 }
 
 /** An address or a firewall mark that IPVS balances. The kernel has one service for each address of a range. */
-export type Target =
+export type VirtualServerTarget =
   | {
       readonly kind: 'address'
       readonly family: 4 | 6
@@ -310,7 +310,7 @@ export type HealthCheckRequest =
   | {
       readonly kind: 'http'
       readonly protocol: '1.0' | '1.0c' | '1.1'
-      readonly pages: readonly Page[]
+      readonly pages: readonly CheckerUrl[]
     }
   | { readonly kind: 'smtp'; readonly helo: string }
   | { readonly kind: 'dns'; readonly type: string; readonly name: string }
@@ -330,7 +330,7 @@ export type HealthCheckRequest =
     }
 
 /** A url block of HTTP_GET or SSL_GET. */
-export interface Page {
+export interface CheckerUrl {
   readonly path: string
   /** The Host header. undefined: the address and port of the real server. */
   readonly host: string | undefined

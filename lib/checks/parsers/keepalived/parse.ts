@@ -7,7 +7,7 @@ import { expand } from './syntax/expand.ts'
 import { reread, toWords } from './syntax/lex.ts'
 import { parseAsProcess } from './syntax/reading.ts'
 import { explainStructure } from './syntax/structure.ts'
-import type { KeepalivedProcessRole, Tree } from './tree.ts'
+import type { KeepalivedProcessRole, SyntaxTree } from './tree.ts'
 import { changesOf, newestVersion } from './version.ts'
 
 export interface ParseOptions {
@@ -23,7 +23,7 @@ export interface ParseOptions {
 
 /** The result of parsing, also for broken files: the trees as far as they can be read, and all problems. */
 export interface ParsedSyntax {
-  readonly trees: Readonly<Record<KeepalivedProcessRole, Tree>>
+  readonly trees: Readonly<Record<KeepalivedProcessRole, SyntaxTree>>
   /** The problems, in the order of the lines. A problem that several processes find is listed once. */
   readonly diagnostics: readonly Diagnostic[]
   /** Includes that the sources do not contain yet: read them and parse again. */
@@ -53,7 +53,7 @@ export function parse(sources: Sources, options: ParseOptions): ParsedSyntax {
   const remarks = readings.flatMap(reading => reading.remarks.map(({ diagnostic }) => diagnostic))
   const all = [...diagnostics, ...explainStructure(lines, readings, keywords), ...remarks]
   return {
-    trees: trees as Record<KeepalivedProcessRole, Tree>,
+    trees: trees as Record<KeepalivedProcessRole, SyntaxTree>,
     diagnostics: mergeDiagnostics(all),
     wanted,
     conditions,

@@ -8,7 +8,7 @@ import { readLines } from './reader.ts'
 import { createDiagnosticCollector } from './report.ts'
 import type { ConfigFiles, Sources } from './sources.ts'
 import { findRepaired, foldConsequences } from './syntax/consequences.ts'
-import type { Tree } from './tree.ts'
+import type { SyntaxTree } from './tree.ts'
 import { newestVersion } from './version.ts'
 import { readVirtualServers } from './virtual-server/virtual-servers.ts'
 import { readVrrp } from './vrrp/vrrp.ts'
@@ -85,7 +85,7 @@ function readWithConsequences(sources: Sources, options: ParseOptions): ReadConf
 }
 
 /** Finds the problems of the bfd_instance blocks, in the tree of the BFD process. */
-function lintBfd(tree: Tree, version: string): Diagnostic[] {
+function lintBfd(tree: SyntaxTree, version: string): Diagnostic[] {
   const rule = 'bfd-value'
   const { diagnostics, report } = createDiagnosticCollector(
     { value: rule, misread: rule, again: rule, deprecated: rule },

@@ -23,7 +23,7 @@ interface CommonRules {
 }
 
 /** Adds a diagnostic about a block. The text must not contain a password. A string as hint is the text of one fix. */
-export interface Report {
+export interface ReportDiagnostic {
   (
     rule: ParserRule,
     mark: LineMark | undefined,
@@ -40,9 +40,9 @@ export interface Report {
 export function createDiagnosticCollector(
   rules: CommonRules,
   version: string,
-): { readonly diagnostics: Diagnostic[]; readonly report: Report } {
+): { readonly diagnostics: Diagnostic[]; readonly report: ReportDiagnostic } {
   const diagnostics: Diagnostic[] = []
-  const add = (...[rule, mark, text, hint, ...related]: Parameters<Report>) => {
+  const add = (...[rule, mark, text, hint, ...related]: Parameters<ReportDiagnostic>) => {
     diagnostics.push({
       rule,
       text,

@@ -1,5 +1,5 @@
 import { parseAddress } from '#core/address.ts'
-import type { Protocol, Service } from '#core/service.ts'
+import type { Protocol, ServiceId } from '#core/service.ts'
 import type { DescribedModel, DescribedVirtualServer } from './configuration.ts'
 import type { Model, SyncDaemon } from './model.ts'
 import { fromBits, toBits } from './values/address.ts'
@@ -7,7 +7,7 @@ import { fromBits, toBits } from './values/address.ts'
 type TargetsWithProtocol = Pick<DescribedVirtualServer, 'targets' | 'protocol'>
 
 /** Yields the services that the kernel has for a virtual server, one by one: a range may contain thousands. */
-export function* servicesOf({ targets, protocol }: TargetsWithProtocol): Generator<Service> {
+export function* servicesOf({ targets, protocol }: TargetsWithProtocol): Generator<ServiceId> {
   for (const target of targets) {
     if (target.kind === 'fwmark') {
       yield { kind: 'fwmark', family: target.family, mark: target.fwmark }
@@ -87,7 +87,7 @@ export function serves(
  */
 export function granularityOf(
   { targets, persistence }: Pick<DescribedVirtualServer, 'targets' | 'persistence'>,
-  service: Service,
+  service: ServiceId,
 ): number {
   const whole = service.family === 4 ? 32 : 128
   const mixed = targets.some(target => target.family !== service.family)

@@ -44,6 +44,6 @@ export interface Block {
 }
 
 /** The configuration as one of keepalived's processes sees it. */
-export interface Tree {
+export interface SyntaxTree {
   readonly statements: readonly Statement[]
 }

@@ -1,4 +1,4 @@
-import type { Service } from '#core/service.ts'
+import type { ServiceId } from '#core/service.ts'
 
 /**
  * Matches the message that keepalived has added a virtual server or a real server that the IPVS table contained already.
@@ -8,7 +8,7 @@ export const entryExists =
   /^IPVS(?: cmd IP_VS_SO_SET_ADD(?:DEST)?\(\d+\) error| \(cmd \d+, errno \d+\))? ?: (?:Service|Destination) already exists(?:\(\d+\))?(?: \((.{1,120}?)(?: -> .{0,80}?)?\))?$/
 
 /** Formats a virtual server as keepalived logs it: `192.0.2.10:tcp:80`, `Fwm 2 inet6`. */
-export function formatLoggedService(service: Service): string {
+export function formatLoggedService(service: ServiceId): string {
   if (service.kind === 'fwmark') return `Fwm ${service.mark}${service.family === 6 ? ' inet6' : ''}`
   return `${service.address}:${service.protocol.toLowerCase()}:${service.port}`
 }

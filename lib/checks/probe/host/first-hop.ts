@@ -9,7 +9,7 @@ import { isInSubnet } from '#core/subnet.ts'
 import { macsOf } from '#parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
 import { isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
-import { parseRouteError, type RouteEntry } from '#parsers/host/route.ts'
+import { type MatchedRoute, parseRouteError } from '#parsers/host/route.ts'
 import { singlePing } from '../net/single-ping.ts'
 import type { Probes } from '../probes.ts'
 import { matchRoute, readInterfaces } from './iproute.ts'
@@ -20,7 +20,7 @@ export interface FirstHop {
   readonly address: string
   /** Set if this host has no route, or one that discards the packets. */
   readonly lack?: 'no route' | 'blackhole' | 'prohibit' | 'unreachable'
-  readonly route?: RouteEntry
+  readonly route?: MatchedRoute
   /** The neighbour entry of the router, or of the address itself if it is on the link. */
   readonly neighbour?: Neighbour
   /** The interface whose network contains the address, although the route leads to a router. */

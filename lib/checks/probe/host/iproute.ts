@@ -6,11 +6,11 @@ import type { Interface } from '#parsers/host/interface.ts'
 import { parseInterfaces } from '#parsers/host/parse-interfaces.ts'
 import {
   type DefaultRoute,
+  type MatchedRoute,
   parseDefaultRoutes,
   parseRouteGet,
   parseRouteMatch,
   type Route,
-  type RouteEntry,
 } from '#parsers/host/route.ts'
 import { noteGap } from '../gaps.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
@@ -42,7 +42,7 @@ export async function matchRoute(
   address: string,
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Outcome<RouteEntry>> {
+): Promise<Outcome<MatchedRoute>> {
   return queryIp(['-j', 'route', 'get', 'fibmatch', address], parseRouteMatch, probes, deadline)
 }
 

@@ -4,7 +4,7 @@ import type { Deadline } from '@lvs/plugin'
 import { decodeSavedText } from '@lvs/plugin/text'
 import { elsewhere, fix, inspect } from '#core/action.ts'
 import { formats } from '#parsers/host/formats.ts'
-import { type Connection, parseConnections } from '#parsers/ipvs/connections.ts'
+import { type IpvsConnection, parseConnections } from '#parsers/ipvs/connections.ts'
 import { parseServiceCounters, type ServiceCounters } from '#parsers/ipvs/counters.ts'
 import { parseTable } from '#parsers/ipvs/parse-table.ts'
 import { removePasted } from '#parsers/ipvs/pasted.ts'
@@ -132,7 +132,7 @@ export async function readConnections(
   pid: number | undefined,
   probes: Pick<Probes, 'readFileStart'>,
   origin?: 'SYNC',
-): Promise<Outcome<readonly Connection[]>> {
+): Promise<Outcome<readonly IpvsConnection[]>> {
   const path = `${netDirectory(pid)}/ip_vs_conn_sync`
   const content = await readKernelFileStart(path, sampleSize, formats.connections, probes)
   return content.ok ? success(parseConnections(content.value, origin)) : content

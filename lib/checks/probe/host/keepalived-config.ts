@@ -23,7 +23,7 @@ import { type ConfigRequest, loadKeepalivedState, saveKeepalivedState } from './
 import { asContained, relateToConfig } from './keepalived-owner.ts'
 import type { KeepalivedNames } from './keepalived-pid-files.ts'
 import type { Keepalived } from './keepalived-process.ts'
-import { readServiceOptions, type ServiceOptions, startsAtBoot } from './keepalived-service.ts'
+import { readServiceOptions, startsAtBoot, type UnitOptions } from './keepalived-service.ts'
 import { isSameFile, isStartedByRoot, readCommandLine } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'describeFile'>
@@ -62,7 +62,7 @@ export interface ConfigLocation {
 
 /** The files of this host's own keepalived. */
 interface Host {
-  readonly service: ServiceOptions | undefined
+  readonly service: UnitOptions | undefined
   readonly usual: string
   readonly ofService: string
 }

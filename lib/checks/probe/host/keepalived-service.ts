@@ -17,7 +17,7 @@ import { readTextFile } from './text-file.ts'
 type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory'>
 
 /** The options with which keepalived.service starts keepalived. */
-export interface ServiceOptions {
+export interface UnitOptions {
   /** -f, as an absolute path. */
   readonly config: string | undefined
   readonly configId: string | undefined
@@ -48,7 +48,7 @@ export async function readService(
 }
 
 /** Returns undefined if the unit is missing, or if this user cannot read its options. */
-export async function readServiceOptions(probes: NeededProbes): Promise<ServiceOptions | undefined> {
+export async function readServiceOptions(probes: NeededProbes): Promise<UnitOptions | undefined> {
   const service = await readService(probes)
   if (service === undefined) return undefined
   const { command, environment, folder } = service

@@ -1,6 +1,6 @@
 import { limits } from '#core/limits.ts'
 import { formats } from '#parsers/host/formats.ts'
-import { parseRoutes4, parseRoutes6, type RouteEntry } from '#parsers/host/route-table.ts'
+import { type MatchedRoute, parseRoutes4, parseRoutes6 } from '#parsers/host/route-table.ts'
 import { type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readKernelFileStart } from './sources.ts'
@@ -9,7 +9,7 @@ import { readKernelFileStart } from './sources.ts'
 async function readRoutes(
   family: 4 | 6,
   probes: Pick<Probes, 'readFileStart'>,
-): Promise<Outcome<readonly RouteEntry[]>> {
+): Promise<Outcome<readonly MatchedRoute[]>> {
   const [name, format, parse] =
     family === 4 ? ['route', formats.routes4, parseRoutes4] : ['ipv6_route', formats.routes6, parseRoutes6]
   const text = await readKernelFileStart(`/proc/net/${name}`, limits.routes, format, probes)
@@ -23,7 +23,7 @@ async function readRoutes(
 export async function readRoutesFor(
   addresses: readonly string[],
   probes: Pick<Probes, 'readFileStart'>,
-): Promise<RouteEntry[]> {
+): Promise<MatchedRoute[]> {
   const families = addresses.some(each => each.includes(':')) ? ([4, 6] as const) : ([4] as const)
   const read = await Promise.all(families.map(family => readRoutes(family, probes)))
   return read.flatMap(each => valueIfOk(each) ?? [])

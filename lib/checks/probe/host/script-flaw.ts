@@ -1,8 +1,8 @@
 import {
   findTextFlaw,
-  type Runner,
   readInterpreter,
   type ScriptDefect,
+  type ScriptStarter,
 } from '#parsers/host/script/script-flaw.ts'
 import type { Probes } from '../probes.ts'
 
@@ -13,7 +13,7 @@ export const scriptLimit = 1_000_000
 export async function findFlaw(
   text: string,
   mode: number,
-  runner: Runner,
+  runner: ScriptStarter,
   probes: Pick<Probes, 'describeFile' | 'findProgram'>,
 ): Promise<ScriptDefect | undefined> {
   const flaw = findTextFlaw(text, mode, runner)

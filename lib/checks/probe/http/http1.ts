@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { fix } from '#core/action.ts'
-import { type Listener, ResponseParser } from '#parsers/http/response.ts'
+import { type ResponseListener, ResponseParser } from '#parsers/http/response.ts'
 import { releaseBuffer } from '../force-gc.ts'
 import type { HttpProtocolClient, HttpResponseCollector } from './answer.ts'
 import { formatRequest, type HttpRequest } from './request.ts'
@@ -16,7 +16,7 @@ export function startHttp1Request(
   socket: Socket,
 ): HttpProtocolClient {
   let beginning: string | undefined
-  const listener: Listener = {
+  const listener: ResponseListener = {
     onHead: head => answer.takeHead(head),
     onBody: piece => answer.addBody(piece),
     onEnd: () => {

@@ -3,7 +3,7 @@
 import type { Socket } from 'node:net'
 import { limitWaiting } from '@lvs/plugin/runner'
 import { replyToGreeting } from '#parsers/greeting/greeting.ts'
-import type { ClientTurn, Reply } from '#parsers/greeting/turn.ts'
+import type { ClientTurn, GreetingReply } from '#parsers/greeting/turn.ts'
 import { countGarbage, releaseBuffer } from '../force-gc.ts'
 import { closingConnections } from './closing.ts'
 import type { Target } from './target.ts'
@@ -106,7 +106,7 @@ async function addTls(plain: Socket, { host, tls }: Target): Promise<Socket> {
 
 async function awaitTurn(
   socket: Socket,
-  reply: Reply,
+  reply: GreetingReply,
   ms: number,
   before: Buffer = Buffer.alloc(0),
 ): Promise<ClientTurn | undefined> {

@@ -1,4 +1,4 @@
-import type { Protocol } from '#parsers/exchange/standing.ts'
+import type { HandshakeProtocol } from '#parsers/exchange/standing.ts'
 import type { ProxyVersion } from './proxy-header.ts'
 
 /** Where to connect to, and with which TLS settings. */
@@ -20,7 +20,7 @@ export interface Target {
 
 /** The settings for a protocol handshake with a database or a mail server. With a password, the probe logs in. */
 export interface HandshakeRequest {
-  readonly protocol: Protocol
+  readonly protocol: HandshakeProtocol
   readonly user?: string
   readonly password?: string
   readonly database?: string

@@ -9,9 +9,9 @@ import { formatEndpoint } from '#core/endpoint.ts'
 import { formatService } from '#core/service.ts'
 import { formats } from '#parsers/host/formats.ts'
 import {
-  type Connection,
   formatHexEndpoint,
   hasHandshake,
+  type IpvsConnection,
   parseConnections,
 } from '#parsers/ipvs/connections.ts'
 import { parseTable } from '#parsers/ipvs/parse-table.ts'
@@ -149,14 +149,14 @@ async function selectUnused(entries: readonly TableService[], probes: Probes): P
   if (doubtful.length === 0) return new Set()
   const list = await readKernelFileStart('/proc/net/ip_vs_conn_sync', sampleSize, formats.connections, probes)
   // The connections of a removed real server stay in this list for a while.
-  const all: Connection[] = list.ok ? parseConnections(list.value) : []
+  const all: IpvsConnection[] = list.ok ? parseConnections(list.value) : []
   const byService = Map.groupBy(all, ({ virtual }) => `TCP ${formatHexEndpoint(virtual)}`)
   const isUsed = (entry: TableService): boolean => {
     const { service, servers } = entry
     // Only a TCP port gets test requests without being declared.
     const isTcpPort: boolean = service.kind === 'address' && service.protocol === 'TCP' && service.port > 0
     if (!isTcpPort || !list.ok) return countConnections(entry) > 0
-    const own: Connection[] | undefined = byService.get(formatService(service))
+    const own: IpvsConnection[] | undefined = byService.get(formatService(service))
     // The sample lacks most connections of a busy director.
     if (own === undefined) return servers.some(({ inactive = 0 }) => inactive > 0)
     const clients = new Set(own.map(({ client }) => client))

@@ -3,11 +3,11 @@
  * where it has an effect.
  */
 import type { DescribedInstance, DescribedModel } from '#parsers/keepalived/configuration.ts'
-import type { Director } from '../situation.ts'
+import type { SimulatedDirector } from '../situation.ts'
 import { familyOf, identifyInstance } from './identity.ts'
 import { findDevice, keyOf, listUses } from './trackers.ts'
 
-export type Host = Pick<Director, 'name' | 'model' | 'addresses'>
+export type Host = Pick<SimulatedDirector, 'name' | 'model' | 'addresses'>
 
 /** One VRRP instance on one director. */
 export interface DirectorInstance {

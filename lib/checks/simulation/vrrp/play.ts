@@ -6,7 +6,7 @@
 
 import { isInSubnet, networkOf } from '#core/subnet.ts'
 import type { DescribedInstance, DescribedModel } from '#parsers/keepalived/configuration.ts'
-import type { Director, Event, InstanceState, SimulatedCluster, TrackerRef } from '../situation.ts'
+import type { Event, InstanceState, SimulatedCluster, SimulatedDirector, TrackerRef } from '../situation.ts'
 import { hasSwitch } from './adverts.ts'
 import type { FailoverResult, VipFailoverResult } from './course.ts'
 import { type ElectionLayout, findLayout, type VrrpElection } from './layout.ts'
@@ -57,7 +57,7 @@ function findIdle(
 }
 
 /** Applies an event to a director, except for the roles of its instances. */
-function apply(director: Director, event: Event): Director {
+function apply(director: SimulatedDirector, event: Event): SimulatedDirector {
   switch (event.kind) {
     case 'dies':
       return { ...director, keepalived: 'host down', instances: {} }
@@ -90,7 +90,10 @@ function apply(director: Director, event: Event): Director {
  * Translates the failing trackers for a reloaded configuration.
  * With a new `reverse`, the same result of a tracker has the opposite meaning.
  */
-function translateFailing({ model, failing }: Director, next: Director['model']): TrackerRef[] {
+function translateFailing(
+  { model, failing }: SimulatedDirector,
+  next: SimulatedDirector['model'],
+): TrackerRef[] {
   const [old, fresh] = [findTrackers(model), findTrackers(next)]
   const failed = new Set(failing.map(keyOf))
   const isKept = (key: string): boolean => old.has(key) && fresh.has(key)
@@ -100,7 +103,10 @@ function translateFailing({ model, failing }: Director, next: Director['model'])
   return [...failing.filter(each => !isKept(keyOf(each))), ...kept.map(([, { tracked }]) => tracked)]
 }
 
-export function addStates(directors: readonly Director[], resolved: Iterable<ElectionResult>): Director[] {
+export function addStates(
+  directors: readonly SimulatedDirector[],
+  resolved: Iterable<ElectionResult>,
+): SimulatedDirector[] {
   const changes = new Map<string, [string, InstanceState][]>()
   const known = new Map(directors.map(({ name, instances }) => [name, instances]))
   for (const { states } of resolved) {
@@ -162,7 +168,7 @@ function dropSecondaries(before: SimulatedCluster, course: FailoverResult): Fail
 }
 
 function findLosses(
-  { name, lostVips = [] }: Director,
+  { name, lostVips = [] }: SimulatedDirector,
   { vips, primary, isSeen }: Subnet,
   courseOf: ReadonlyMap<string, VipFailoverResult>,
 ): LostVip[] {
@@ -202,13 +208,13 @@ function promotes({ instances }: DescribedModel, device: string): boolean {
 const known = new WeakMap<DescribedModel, WeakMap<object, readonly Subnet[]>>()
 
 /** Returns the subnets in which a VIP may be the primary address. They are cached, because each simulated failure needs them. */
-function listSubnets(director: Director): readonly Subnet[] {
+function listSubnets(director: SimulatedDirector): readonly Subnet[] {
   return known
     .getOrInsertComputed(director.model, () => new WeakMap())
     .getOrInsertComputed(director.links ?? director.addresses, () => findSubnets(director))
 }
 
-function findSubnets({ model, links, addresses }: Director): Subnet[] {
+function findSubnets({ model, links, addresses }: SimulatedDirector): Subnet[] {
   const all = model.instances.flatMap(instance =>
     instance.vips.flatMap(({ family, address, prefix, device = instance.interface?.value }) => {
       // keepalived always sets promote_secondaries on an interface of its own.

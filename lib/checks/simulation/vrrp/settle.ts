@@ -1,4 +1,4 @@
-import type { Director } from '../situation.ts'
+import type { SimulatedDirector } from '../situation.ts'
 import type { FailoverResult } from './course.ts'
 import { findLayout, type Host } from './layout.ts'
 import { addStates } from './play.ts'
@@ -11,7 +11,7 @@ import { findReports } from './world.ts'
  */
 export function simulateHealthyStart(hosts: readonly Host[]): FailoverResult {
   const stopped = hosts.map(
-    ({ name, model, addresses }): Director => ({
+    ({ name, model, addresses }): SimulatedDirector => ({
       name,
       model,
       addresses,
@@ -25,7 +25,7 @@ export function simulateHealthyStart(hosts: readonly Host[]): FailoverResult {
   const resolved = findLayout(stopped).elections.map(election =>
     resolveElection(election, reports, { kind: 'all start' }),
   )
-  const running = stopped.map((each): Director => ({ ...each, keepalived: 'running' }))
+  const running = stopped.map((each): SimulatedDirector => ({ ...each, keepalived: 'running' }))
   return {
     after: { directors: addStates(running, resolved) },
     vips: resolved.flatMap(({ vips }) =>

@@ -7,7 +7,7 @@
  */
 import type { DetailedTracker, Tracker } from '#parsers/keepalived/candidate.ts'
 import type { DescribedInstance, DescribedModel, DescribedVip } from '#parsers/keepalived/configuration.ts'
-import type { Director, SecondsRange, TrackerRef } from '../situation.ts'
+import type { SecondsRange, SimulatedDirector, TrackerRef } from '../situation.ts'
 
 /** The value of a tracker. For a file it is the content. For other trackers, 0 means success and 1 means an error. */
 export type TrackerValue = number
@@ -38,7 +38,7 @@ export function isSameTracker(one: TrackerRef, other: TrackerRef): boolean {
 }
 
 /** Lists all trackers that can fail on a director, including the interfaces of its instances. */
-export function listTracked({ model }: Pick<Director, 'model'>): TrackerRef[] {
+export function listTracked({ model }: Pick<SimulatedDirector, 'model'>): TrackerRef[] {
   return [...findTrackers(model).values()].map(({ tracked }) => tracked)
 }
 

@@ -1,7 +1,7 @@
 /** Looks up the state of each instance and tracker in the directors' reports, with an assumption for all that they leave open. */
 import type { DetailedTracker } from '#parsers/keepalived/candidate.ts'
 import { changes, isNewer, unknownVersion } from '#parsers/keepalived/version.ts'
-import type { Director, InstanceState, SimulatedCluster } from '../situation.ts'
+import type { InstanceState, SimulatedCluster, SimulatedDirector } from '../situation.ts'
 import { type AdvertAssumptions, hasSwitch } from './adverts.ts'
 import type { Doubt } from './course.ts'
 import type { DirectorInstance } from './layout.ts'
@@ -31,7 +31,7 @@ export interface Assumption extends AdvertAssumptions {
 
 /** The reported state of a director, indexed for lookups. */
 interface DirectorReport {
-  readonly director: Director
+  readonly director: SimulatedDirector
   readonly order: number
   readonly failing: ReadonlySet<string>
   readonly unseen: ReadonlySet<string>
@@ -46,7 +46,7 @@ export interface AssumedState {
 const reports = new WeakMap<SimulatedCluster, AssumedState['reports']>()
 
 export function findReports(situation: SimulatedCluster): AssumedState['reports'] {
-  const prepare = (director: Director, order: number): [string, DirectorReport] => {
+  const prepare = (director: SimulatedDirector, order: number): [string, DirectorReport] => {
     const failing = new Set(director.failing.map(keyOf))
     return [
       director.name,
@@ -133,7 +133,7 @@ export function isDroppable(
   {
     instance,
     host,
-  }: { readonly instance: DirectorInstance['instance']; readonly host: Pick<Director, 'model'> },
+  }: { readonly instance: DirectorInstance['instance']; readonly host: Pick<SimulatedDirector, 'model'> },
   { kind, weight, isOfGroup }: DetailedTracker,
 ): boolean {
   const { version } = host.model.global

@@ -11,11 +11,11 @@ import { singlePing } from '#probe/net/single-ping.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import type { ConflictFacts, HostFacts, VipFacts } from '../facts.ts'
 import type { RequestContext } from '../gather-context.ts'
-import type { ConflictOptions, NamedHost } from '../options.ts'
+import type { ConflictOptions, KnownHostOption } from '../options.ts'
 import { mapVipsInParallel } from '../plan.ts'
 
 /** A director or a real server, before the check knows its MAC. */
-interface KnownHost extends NamedHost {
+interface KnownHost extends KnownHostOption {
   readonly role: HostFacts['role']
   /** Its address is that of its adverts, which may use another network than the VIPs. */
   readonly isUnicastPeer?: true

@@ -16,7 +16,7 @@ import { hostAt } from '#core/phrase.ts'
 import { describePause, describeReplication, isReplicationBroken } from '#core/replication.ts'
 import type { Finding } from '#findings.ts'
 import { isNearLimit } from '#parsers/exchange/condition.ts'
-import { type HandshakeResult, type Protocol, productNames } from '#parsers/exchange/standing.ts'
+import { type HandshakeProtocol, type HandshakeResult, productNames } from '#parsers/exchange/standing.ts'
 import { hostOf } from '../connection/judge.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { report } from '../rules.ts'
@@ -24,7 +24,7 @@ import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
 /** A database server that has served the check. */
 interface Database extends Pick<HandshakeResult, 'isReadOnly' | 'condition'> {
-  readonly protocol: Protocol
+  readonly protocol: HandshakeProtocol
   readonly endpoint: string
   /** The name with which each sentence about the server begins. */
   readonly name: Phrase

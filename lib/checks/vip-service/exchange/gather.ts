@@ -1,6 +1,6 @@
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
-import type { Protocol } from '#parsers/exchange/standing.ts'
+import type { HandshakeProtocol } from '#parsers/exchange/standing.ts'
 import type { HandshakeRequest } from '#probe/net/target.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -15,7 +15,7 @@ import { type TcpGiven, usesLogin } from '../tcp/options.ts'
  * The result contains the password, so it must not become a part of the facts.
  */
 export async function readHandshakeRequest(
-  protocol: Protocol,
+  protocol: HandshakeProtocol,
   options: TcpGiven,
   probes: Probes,
 ): Promise<Outcome<HandshakeRequest>> {

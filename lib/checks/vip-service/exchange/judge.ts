@@ -6,12 +6,12 @@
 import { quote, say } from '@lvs/plugin/text'
 import { type Action, fix, inspect, orElse } from '#core/action.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
-import { type HandshakeResult, type Protocol, productNames } from '#parsers/exchange/standing.ts'
+import { type HandshakeProtocol, type HandshakeResult, productNames } from '#parsers/exchange/standing.ts'
 import { adviseMysqlUnblock, isMysqlHostBlocked } from '#shared/blocked-host.ts'
 import type { ProbedServer, ResponseProblem } from '../connection/judge.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
-const subjects: Readonly<Record<Protocol, string>> = { ...productNames, smtp: 'the mail server' }
+const subjects: Readonly<Record<HandshakeProtocol, string>> = { ...productNames, smtp: 'the mail server' }
 
 const refusals = {
   memory: {
@@ -26,7 +26,7 @@ const refusals = {
 
 /** Describes a server that serves: `answers as Redis (writable)`. */
 export function describeHandshakeResult(
-  protocol: Protocol,
+  protocol: HandshakeProtocol,
   { isReadOnly, condition }: HandshakeResult,
 ): string {
   // Redis reports that it refuses writes. The others look the same with a full disk, so the check only knows their mode.
@@ -42,7 +42,7 @@ export function describeHandshakeResult(
  */
 export function judgeHandshakeResult(
   { name, report }: ProbedServer,
-  protocol: Protocol,
+  protocol: HandshakeProtocol,
   { kind, words = '', isReadOnly, condition: { refusal } = {} }: HandshakeResult,
   options: TcpGiven,
   about: ProblemSubjects,
@@ -104,14 +104,14 @@ export function judgeHandshakeResult(
   })
 }
 
-const limits: Readonly<Record<Protocol, string>> = {
+const limits: Readonly<Record<HandshakeProtocol, string>> = {
   postgresql: 'max_connections',
   mysql: 'max_connections',
   redis: 'maxclients',
   smtp: 'its limit of processes',
 }
 
-function adviseOnRejection(protocol: Protocol, words: string): Action {
+function adviseOnRejection(protocol: HandshakeProtocol, words: string): Action {
   const subject: string = subjects[protocol]
   if (isMysqlHostBlocked(words)) return adviseMysqlUnblock('the database server')
   if (/too many|slots|max number|no more conn|ports are busy/i.test(words))
@@ -124,7 +124,7 @@ function adviseOnRejection(protocol: Protocol, words: string): Action {
   return inspect(`Read the log of ${subject}: it shows when and why this began`)
 }
 
-function adviseOnLogin(protocol: Protocol, options: TcpGiven): Action {
+function adviseOnLogin(protocol: HandshakeProtocol, options: TcpGiven): Action {
   if (usesLogin(options))
     return fix('Correct USER:PASSWORD in the file of --auth-file, or let this account log in')
   if (protocol !== 'postgresql') return fix(`Let ${subjects[protocol]} accept connections from this host`)

@@ -16,11 +16,11 @@ import {
 import type { ServiceOptions } from '../options.ts'
 import { report } from '../rules.ts'
 import { judgeCertificates } from '../tls/judge/old-certificates.ts'
-import { describeFailures, summarizeAttempts, type VirtualService } from '../vip/judge/connections.ts'
+import { describeFailures, summarizeAttempts, type TestedService } from '../vip/judge/connections.ts'
 import { adviseTracingPath, type PathToVip } from '../vip/judge/path.ts'
 
 /** The result of all connections through the VIP together, and of each one. */
-interface VipVerdict extends PathToVip, VirtualService {
+interface VipVerdict extends PathToVip, TestedService {
   readonly finding: Finding
   readonly verdicts: readonly AttemptVerdict[]
 }

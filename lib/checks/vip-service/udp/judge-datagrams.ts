@@ -19,7 +19,7 @@ import {
 } from '../connection/judge.ts'
 import type { ServiceOptions } from '../options.ts'
 import { report } from '../rules.ts'
-import type { VirtualService } from '../vip/judge/connections.ts'
+import type { TestedService } from '../vip/judge/connections.ts'
 import type { DatagramAttempt } from './facts.ts'
 
 /** Evaluates a response: its source, its content and its time. `answers` describes it, such as `answers 'pong'`. */
@@ -98,7 +98,7 @@ const toleratedShare: number = 0.1
  * lost datagrams.
  */
 export function nameCommonCause(
-  { name, endpoint, about }: VirtualService,
+  { name, endpoint, about }: TestedService,
   connected: Finding,
   verdicts: readonly AttemptVerdict[],
 ): Finding {

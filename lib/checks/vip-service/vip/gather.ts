@@ -5,7 +5,7 @@ import { findOwnAddresses } from '#probe/host/own-address.ts'
 import { resolve } from '#probe/net/resolve.ts'
 import type { Target } from '#probe/net/target.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { OwnVip } from '../facts.ts'
+import type { LocallyBoundVip } from '../facts.ts'
 
 /**
  * Finds out whether this host has the VIP itself, and what its IPVS does with its own connections. A name counts if all its
@@ -16,7 +16,7 @@ export async function findOwnVip(
   protocol: Protocol,
   probes: Probes,
   deadline: Deadline,
-): Promise<OwnVip | undefined> {
+): Promise<LocallyBoundVip | undefined> {
   // The connections reuse this lookup.
   const addresses = await resolve(host, family, deadline)
   if (!addresses.ok) return undefined
@@ -37,7 +37,7 @@ function findForwarding(
   port: number,
   protocol: Protocol,
   { services }: Table,
-): OwnVip['ipvs'] {
+): LocallyBoundVip['ipvs'] {
   const all = [...services.values()]
   const fitting = all.filter(
     ({ service }) =>

@@ -16,7 +16,7 @@ import {
 } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { splitWords } from '@lvs/plugin/text'
-import { type Line, listLines } from '#parsers/boot/lines.ts'
+import { type BootFileLine, listLines } from '#parsers/boot/lines.ts'
 import { findOwnCalls } from '../own-calls.ts'
 import { parseCall } from '../parse-call.ts'
 
@@ -40,7 +40,7 @@ export interface OwnKeepalived {
   readonly location: ConfigLocation
   readonly model: Model
   /** The lines of the configuration. They contain secrets. */
-  readonly lines: readonly Line[]
+  readonly lines: readonly BootFileLine[]
 }
 
 const noCalls = failure('missing', 'its agent does not know what this host does in the cluster', [
@@ -109,7 +109,7 @@ async function readKeepalived(
   if (denied !== undefined) return failure('denied', denied.text, denied.hint)
   const read = await parseCompleteConfig(files.value)
   if (!read.ok) return read
-  const lines: Line[] = filesOf(files.value.sources).flatMap(({ text, path }) =>
+  const lines: BootFileLine[] = filesOf(files.value.sources).flatMap(({ text, path }) =>
     listLines(text.replace(/[!#].*/g, ''), path),
   )
   const { model } = read.value

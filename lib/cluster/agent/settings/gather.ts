@@ -40,7 +40,13 @@ import { type CheckRun, factsOf, listRealServerFacts } from '../run-check.ts'
 import { gatherNetwork } from './network.ts'
 import type { ProbeRecorder } from './readings.ts'
 import { sumScripts } from './scripts.ts'
-import { addLoaded, type Load, makeSection, openOwnSettings, type SettingsContext } from './section.ts'
+import {
+  addLoaded,
+  type LoadedSettingsSource,
+  makeSection,
+  openOwnSettings,
+  type SettingsContext,
+} from './section.ts'
 
 export async function gatherSettings(
   checked: readonly CheckRun[],
@@ -229,7 +235,7 @@ async function gatherProxy(
 
   if (!config.ok) return [describeConfig(name, config)]
   const edit = await findEdit(proxy, config.value, context.probes)
-  const load: Load = { time, isEdited: 'unknown', reload: formatReload(proxy) }
+  const load: LoadedSettingsSource = { time, isEdited: 'unknown', reload: formatReload(proxy) }
   const files: SettingsSection = describeConfig(name, config)
   const sections: SettingsSection[] = [
     await addLoaded(files, edit?.isOfConfig ? { ...load, isEdited: true } : load, context),

@@ -26,7 +26,7 @@ export function makeSection(
   return used === undefined ? { name, kind, gap: `they exceed the limit of ${limit}` } : { name, kind, used }
 }
 
-export interface Load extends Pick<SettingsSection, 'reload'> {
+export interface LoadedSettingsSource extends Pick<SettingsSection, 'reload'> {
   /** When the program has last read the source of a section, in milliseconds since the epoch. */
   readonly time: number
   /** Whether that source has changed since. `unknown`: only its content shows that. */
@@ -39,7 +39,7 @@ export interface Load extends Pick<SettingsSection, 'reload'> {
  */
 export async function addLoaded(
   present: SettingsSection,
-  load: Load,
+  load: LoadedSettingsSource,
   context: SettingsContext,
 ): Promise<SettingsSection> {
   const { used, ...rest } = present

@@ -1,17 +1,17 @@
 /** Groups the IPVS connections by the virtual servers and real servers of the table. */
 import { formatEndpoint, formatService } from '@lvs/checks/core'
 import {
-  type Connection,
   estimateStateTimeouts,
   findScheduler,
   formatHexEndpoint,
+  type IpvsConnection,
   keyOf,
   type TableServer,
   type TableService,
 } from '@lvs/checks/parsers'
 
 /** A TCP connection. The address of its client never leaves this host. */
-export interface Entry extends Pick<Connection, 'client' | 'state'> {
+export interface Entry extends Pick<IpvsConnection, 'client' | 'state'> {
   readonly id: string
   /** Seconds since its last packet. */
   readonly age: number
@@ -46,7 +46,7 @@ export function hasEnded({ state }: Entry): boolean {
 /** Groups the connections by virtual server and real server. Virtual servers without a connection are omitted. */
 export function groupConnectionsByServer(
   services: readonly TableService[],
-  connections: readonly Connection[],
+  connections: readonly IpvsConnection[],
   times: ReadonlyMap<string, number> = estimateStateTimeouts(connections),
 ): PoolEntries[] {
   const findServer = indexServers(services)
@@ -54,7 +54,7 @@ export function groupConnectionsByServer(
   const byServer = Map.groupBy(connections, each =>
     places.getOrInsertComputed(each.virtual + each.server + each.serverPort, () => findServer(each)),
   )
-  const toEntry = (connection: Connection): Entry => {
+  const toEntry = (connection: IpvsConnection): Entry => {
     const { client, state, left } = connection
     return { id: keyOf(connection), client, state, age: Math.max(0, (times.get(state) ?? left) - left) }
   }
@@ -80,7 +80,7 @@ export function groupConnectionsByServer(
  * Returns a function that finds the real server of a connection.
  * An entry does not show its firewall mark, so it belongs to no server if several marks fit.
  */
-function indexServers(services: readonly TableService[]): (each: Connection) => TableServer | undefined {
+function indexServers(services: readonly TableService[]): (each: IpvsConnection) => TableServer | undefined {
   const byKey = new Map(services.map(({ service, servers }) => [formatService(service), servers]))
   const marked = services.flatMap(({ service, servers }) => (service.kind === 'fwmark' ? servers : []))
   return ({ virtual, server, serverPort }) => {

@@ -11,7 +11,7 @@ import {
   type TimeBucket,
   type Traffic,
 } from '@lvs/checks/balancers'
-import { type Connection, estimateStateTimeouts, type TableService } from '@lvs/checks/parsers'
+import { estimateStateTimeouts, type IpvsConnection, type TableService } from '@lvs/checks/parsers'
 import { type Probes, pause } from '@lvs/checks/probe'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { listByServer, type ServerTraffic, scaleTraffic } from '../traffic/select.ts'
@@ -22,13 +22,13 @@ import { type ConnectionListSample, compareLifetimes, isSuspicious } from './lif
 export interface ConnectionList {
   readonly services: readonly TableService[]
   /** The connections that this director forwards. The copies from the sync daemon do not show how a connection ends. */
-  readonly connections: readonly Connection[]
+  readonly connections: readonly IpvsConnection[]
   /** When they were read, in milliseconds since the epoch. */
   readonly time: number
   /** Only for a sample: it contains one of so many connections. */
   readonly oneIn: number | undefined
   /** Returns undefined after a failure. An empty list would mean that all connections have ended. */
-  readAgain(): Promise<readonly Connection[] | undefined>
+  readAgain(): Promise<readonly IpvsConnection[] | undefined>
 }
 
 /** Milliseconds between two readings, and for all that follows the last one. */
@@ -106,7 +106,7 @@ async function followLifetimes(
   ) {
     if (at > 0) await pause(interval, deadline)
     const seconds: number = (deadline.elapsed() - began) / 1000
-    const connections: readonly Connection[] | undefined = await readAgain()
+    const connections: readonly IpvsConnection[] | undefined = await readAgain()
     if (connections === undefined) break
     for (const pool of groupConnectionsByServer(services, connections)) {
       const glimpses: ConnectionListSample[] | undefined = watched.get(pool.key)

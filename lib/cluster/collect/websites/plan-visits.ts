@@ -3,7 +3,7 @@
  * Names and paths come from the files of a director, so they are untrusted.
  */
 
-import { matchesName, type Page } from '@lvs/checks/balancers'
+import { matchesName, type WebsitePage } from '@lvs/checks/balancers'
 import { groupAlike, unique, uniqueBy } from '@lvs/checks/core'
 import { clusterLimits } from '#core/limits.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
@@ -108,7 +108,7 @@ function offerDiscovered(port: WebPort): WebsiteOnPort[] {
     website.names.map(name => ({ name, port, website })),
   )
   const nameless: OfferedWebsite | undefined = websites.find(({ names }) => names.length === 0)
-  const pages: Page[] = nameless?.pages.filter(({ path }) => path !== '/') ?? []
+  const pages: WebsitePage[] = nameless?.pages.filter(({ path }) => path !== '/') ?? []
   if (nameless === undefined || usual === undefined || pages.length === 0)
     return offers.slice(0, clusterLimits.visits)
   return [
@@ -140,7 +140,7 @@ function offerListed(
   return (proxied.length > 0 ? proxied : isClear ? others : []).map(port => {
     const known: OfferedWebsite | undefined = findWebsite(port.websites, name)
     const usual = known?.protocol ?? port.usual?.protocol ?? (port.port === 80 ? 'http' : 'https')
-    const pages: readonly Page[] =
+    const pages: readonly WebsitePage[] =
       path === undefined && known?.pages.length
         ? known.pages
         : [{ path: path ?? '/', pool: known && findPool(known, path ?? '/') }]
@@ -166,7 +166,9 @@ function preferTls(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
     const others: WebsiteOnPort[] | undefined = secure.get(identify(offer))
     if (others === undefined || offer.website.protocol !== 'http') return offer
     const asked = new Set(others.flatMap(({ website }) => website.pages.map(({ pool }) => pool)))
-    const pages: Page[] = offer.website.pages.filter(({ pool }) => pool !== undefined && !asked.has(pool))
+    const pages: WebsitePage[] = offer.website.pages.filter(
+      ({ pool }) => pool !== undefined && !asked.has(pool),
+    )
     return pages.length === 0 || offer.isListed ? [] : { ...offer, website: { ...offer.website, pages } }
   })
 }
@@ -175,9 +177,9 @@ function preferTls(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
 function dropSharedPages(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
   const seen = new Set<string>()
   return offers.map(offer => {
-    const isNew = ({ path, pool }: Page): boolean =>
+    const isNew = ({ path, pool }: WebsitePage): boolean =>
       path === '/' || seen.size < seen.add(`${offer.port.service} ${path} ${pool}`).size
-    const pages: Page[] = offer.website.pages.filter(isNew)
+    const pages: WebsitePage[] = offer.website.pages.filter(isNew)
     const isNeeded: boolean = offer.isListed || (pages.length === 0 && offer.website.names.length > 0)
     return isNeeded ? offer : { ...offer, website: { ...offer.website, pages } }
   })
@@ -186,7 +188,7 @@ function dropSharedPages(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
 function planPages(offer: WebsiteOnPort): PlannedVisit[] {
   const { name, port, website, isListed } = offer
   const { usual, isDown, lostPools, isCertain } = port
-  const pages: Page[] = website.pages.filter(({ path }) => isListed || validPath.test(path))
+  const pages: WebsitePage[] = website.pages.filter(({ path }) => isListed || validPath.test(path))
   if (pages.length === 0) {
     const isPaused: boolean = isDown || (website.protocol === 'tls' && lostPools.has(findPool(website, '/')))
     return website.protocol === 'http' || website.names.length === 0
@@ -194,7 +196,7 @@ function planPages(offer: WebsiteOnPort): PlannedVisit[] {
       : [makeVisit(offer, { kind: 'doubtful', isPaused: isPaused || undefined })]
   }
   // Skip the page that the request of the service covers: the user has chosen its expected response.
-  const own: Page[] = pages.filter(
+  const own: WebsitePage[] = pages.filter(
     ({ path }) => usual?.name !== name || (path !== usual.path && (isListed || path !== '/')),
   )
   return own.map(({ path, pool }) => {

@@ -5,7 +5,7 @@ import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Site } from '#site/file/site.ts'
-import type { Call } from '#site/options/call.ts'
+import type { CheckCall } from '#site/options/call.ts'
 import { AddressIndex, groupRequests } from '#site/plan/address-index.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { indexCalls } from '#site/plan/plan-layout.ts'
@@ -59,7 +59,7 @@ export interface Standby {
 
 export function listWebPorts(gathered: UntimedSnapshot, plan: Plan, site: Site): WebPort[] {
   const { layout, views, reports } = gathered
-  const calls: ReadonlyMap<string, Call> = indexCalls(plan)
+  const calls: ReadonlyMap<string, CheckCall> = indexCalls(plan)
   const index = new AddressIndex(layout)
   const requests = groupRequests(gathered, index)
   const proxied: string[] = views.flatMap(({ services = [] }) => services.map(({ key }) => key))
@@ -133,7 +133,7 @@ function listMissing(
     .filter(({ names }) => names.length > 0)
 }
 
-function readUsual(call: Call | undefined): UsualRequest | undefined {
+function readUsual(call: CheckCall | undefined): UsualRequest | undefined {
   if (call === undefined || call.mode !== undefined) return undefined
   const { hostname, url = '/', ssl } = call.options
   return {

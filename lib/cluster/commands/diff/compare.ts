@@ -4,7 +4,7 @@ import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { sumChanges } from '#model/settings/changes.ts'
 import type { SettingsComparison } from '#model/settings/settings.ts'
-import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 
 export interface Diff extends SettingsComparison {
   readonly cluster: Cluster
@@ -13,7 +13,7 @@ export interface Diff extends SettingsComparison {
   readonly host: string
   /** The host that has the values `before`. */
   readonly other?: string
-  readonly differences: readonly (SectionDifference & Partial<Change>)[]
+  readonly differences: readonly (SectionDifference & Partial<SettingChange>)[]
 }
 
 /** Compares the first host with each other one. */
@@ -38,7 +38,7 @@ const nothing: SettingsComparison = { differences: [], compared: [], gaps: [] }
 export function compareWithTime(host: string, time: number, cluster: Cluster, showsAll: boolean): Diff {
   const { settings, ended } = cluster
   const { since = ended, changes = [], all = [] } = settings.readJournal(host) ?? {}
-  const isNew = ({ until }: Change): boolean => until > time
+  const isNew = ({ until }: SettingChange): boolean => until > time
   const uncovered = settings.listUncovered(host, time)
   const compared: string[] = settings
     .of(host)

@@ -5,9 +5,9 @@ import {
   file,
   flag,
   many,
+  type OptionValues,
   type OptionValueType,
   single,
-  type Values,
   withDefault,
 } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
@@ -60,7 +60,7 @@ export const diffOptions = {
   help: statusOptions.help,
 } as const
 
-export type DiffOptions = Values<typeof diffOptions>
+export type DiffOptions = OptionValues<typeof diffOptions>
 
 const examples: Readonly<Record<string, string>> = {
   'lvs-checks diff': 'On the monitoring host: how the directors of each cluster differ.',

@@ -16,11 +16,18 @@ import {
 } from '@lvs/checks/core'
 import { explainSystemError, type Probes, pause, readOutput } from '@lvs/checks/probe'
 import { hasSystemd, nameHelper, readAllowed } from '@lvs/checks/runtime'
-import { type Deadline, exitCodes, remaining, type Signal, type Values, withinSeconds } from '@lvs/plugin'
+import {
+  type Deadline,
+  exitCodes,
+  type OptionValues,
+  remaining,
+  type Signal,
+  withinSeconds,
+} from '@lvs/plugin'
 import { containsFlag, type Result, renderLine, startDeadline } from '@lvs/plugin/runner'
 import { clean, quote, quoteWords } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
-import { type Account, findAccount } from '../permissions/account.ts'
+import { type AgentAccount, findAccount } from '../permissions/account.ts'
 import { doorHelp, doorOptions } from './options.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from './state.ts'
 import { renderUnit, unitFile } from './unit.ts'
@@ -103,8 +110,8 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
 }
 
 async function openHelper(
-  account: Account,
-  { allow, revoke }: Values<typeof doorOptions>,
+  account: AgentAccount,
+  { allow, revoke }: OptionValues<typeof doorOptions>,
   changes: Changes,
 ): Promise<void> {
   const program: string = process.execPath
@@ -143,7 +150,7 @@ async function openHelper(
   await waitForAnswer(account, changes.deadline)
 }
 
-async function startUnit(program: string, account: Account, changes: Changes): Promise<void> {
+async function startUnit(program: string, account: AgentAccount, changes: Changes): Promise<void> {
   const unit: string = `lvs-checks-door@${nameHelper(account)}.service`
   const isCurrent: boolean = isUnitCurrent(program)
   if (!isCurrent) {
@@ -164,13 +171,13 @@ async function startUnit(program: string, account: Account, changes: Changes): P
  * True if the socket belongs to the user and the helper responds.
  * Root can connect to each socket, so a response alone does not show that the user gets one.
  */
-async function isWorking(account: Account, { deadline }: Changes): Promise<boolean> {
+async function isWorking(account: AgentAccount, { deadline }: Changes): Promise<boolean> {
   const socket = statSync(locateHelper(account.uid), { throwIfNoEntry: false })
   const isOwn: boolean = socket?.uid === account.uid && (socket.mode & 0o200) !== 0
   return isOwn && (await tryHelper(account, withinSeconds(20, deadline))).ok
 }
 
-async function startByHand(program: string, account: Account, changes: Changes): Promise<void> {
+async function startByHand(program: string, account: AgentAccount, changes: Changes): Promise<void> {
   if (await isWorking(account, changes)) return
   const words: string[] = ['door', '--keep', nameHelper(account)]
   spawn(program, words, { cwd: '/', env: {}, detached: true, stdio: 'ignore' }).unref()
@@ -180,7 +187,7 @@ async function startByHand(program: string, account: Account, changes: Changes):
   )
 }
 
-async function waitForAnswer(account: Account, deadline: Deadline): Promise<void> {
+async function waitForAnswer(account: AgentAccount, deadline: Deadline): Promise<void> {
   const soon: Deadline = withinSeconds(20, deadline)
   let answer = await tryHelper(account, soon)
   while (!answer.ok && remaining(soon) > 2_000) {

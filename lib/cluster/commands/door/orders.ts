@@ -11,7 +11,7 @@ import { findRights, shortCommandPattern } from './fixed-commands.ts'
 import { findChangeable } from './ownership.ts'
 
 /** The reply to an order, as one line of JSON. `end` and `limit` get none. */
-export interface Reply {
+export interface SupervisorReply {
   readonly id: string
   /** The exit code, or the code of an error, such as `ENOENT`. */
   readonly code: number | string | null
@@ -20,7 +20,7 @@ export interface Reply {
   readonly stderr?: string
 }
 
-type Answer = Omit<Reply, 'id'>
+type Answer = Omit<SupervisorReply, 'id'>
 
 /** A worker must send its `limit` within this time. */
 const startMs: number = 60_000

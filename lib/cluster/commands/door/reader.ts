@@ -40,9 +40,9 @@ import {
 import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
 import { clean, formatSize, quote, quoteWord, shorten } from '@lvs/plugin/text'
-import { authorizeCall, type CheckLoaders } from '../ssh/allowed.ts'
+import { type AllowedChecks, authorizeCall } from '../ssh/allowed.ts'
 import { findRights } from './fixed-commands.ts'
-import type { Reply } from './orders.ts'
+import type { SupervisorReply } from './orders.ts'
 
 /** The maximum size of a request in bytes. Linux allows an argument of 128 KiB. */
 const maxRequestLength: number = 1_000_000
@@ -52,7 +52,7 @@ export async function runHelperWorker(
   user: string,
   signal: Signal,
   surroundings: CheckEnvironment,
-  checks: CheckLoaders,
+  checks: AllowedChecks,
 ): Promise<Result> {
   enableLinkGuard()
   const decline = ({ text, hint }: Failure): never =>
@@ -130,7 +130,7 @@ function refuse(text: string, action?: Action): Result {
 }
 
 /** Sends an order to the supervisor. The signal ends the order, and the reply has its output until then. */
-type SendToSupervisor = (order: string, signal?: Signal) => Promise<Reply>
+type SendToSupervisor = (order: string, signal?: Signal) => Promise<SupervisorReply>
 
 /**
  * Returns the probes of the worker. It reads files itself, and asks the supervisor for all that needs more privileges.
@@ -212,14 +212,14 @@ function listFilesThatRootMustOwn(
 
 function connectToSupervisor(onEnd: () => void): SendToSupervisor {
   const channel = new Socket({ fd: 3 }).on('error', () => undefined).once('close', onEnd)
-  const waiting = new Map<string, (reply: Reply) => void>()
+  const waiting = new Map<string, (reply: SupervisorReply) => void>()
   // To load node:readline would cost more than all orders.
   let rest: string = ''
   channel.setEncoding('utf8').on('data', (part: string) => {
     const lines: string[] = part.split('\n')
     lines[0] = rest + lines[0]
     rest = lines.pop() ?? ''
-    for (const reply of lines.map((line): Reply => JSON.parse(line))) waiting.get(reply.id)?.(reply)
+    for (const reply of lines.map((line): SupervisorReply => JSON.parse(line))) waiting.get(reply.id)?.(reply)
   })
   let orders: number = 0
   return async (order, signal) => {
@@ -228,7 +228,7 @@ function connectToSupervisor(onEnd: () => void): SendToSupervisor {
     channel.write(`${id} ${order}\n`)
     signal?.addEventListener('abort', end)
     if (signal?.aborted) end()
-    const reply: Reply = await new Promise(resolve => waiting.set(id, resolve))
+    const reply: SupervisorReply = await new Promise(resolve => waiting.set(id, resolve))
     signal?.removeEventListener('abort', end)
     waiting.delete(id)
     return reply
@@ -284,6 +284,6 @@ async function askStatistics(
   }
 }
 
-function toError(code: Reply['code']): Error {
+function toError(code: SupervisorReply['code']): Error {
   return Object.assign(new Error(`${code}`), { code })
 }

@@ -5,7 +5,7 @@ import { hasSystemd, requestHelperOnce } from '@lvs/checks/runtime'
 import type { Deadline } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import type { Account } from '../permissions/account.ts'
+import type { AgentAccount } from '../permissions/account.ts'
 import { findChangeable } from './ownership.ts'
 import { renderUnit, unitFile } from './unit.ts'
 
@@ -27,7 +27,7 @@ export function isUnitCurrent(program: string): boolean {
 }
 
 /** Tests the privileged helper with a complete call that checks nothing. */
-export function tryHelper(account: Account, deadline: Deadline): Promise<Outcome<Result>> {
+export function tryHelper(account: AgentAccount, deadline: Deadline): Promise<Outcome<Result>> {
   return requestHelperOnce(
     account,
     { words: ['check_lvs_cluster', '--version'], colour: false, isNrpe: false },

@@ -1,4 +1,4 @@
-import type { Step } from './remedy.ts'
+import type { RemedyStep } from './remedy.ts'
 
 /** A troubleshooting guide for one part of the cluster. Frequent faults and quick tests come first. */
 export interface TroubleshootingGuide {
@@ -11,38 +11,38 @@ export interface TroubleshootingGuide {
 /** One place to look, with its commands. */
 interface Stage {
   readonly name: string
-  readonly steps: readonly Step[]
+  readonly steps: readonly RemedyStep[]
 }
 
-const keepalivedLog: Step = {
+const keepalivedLog: RemedyStep = {
   run: 'journalctl -u keepalived -n 50',
   text: 'The messages of keepalived. Look at the first error: later ones are often its consequences.',
 }
-const keepalivedStatus: Step = {
+const keepalivedStatus: RemedyStep = {
   run: 'systemctl status keepalived',
   text: 'If keepalived has stopped, this shows "failed" or "inactive". The last lines show why.',
 }
-const kernelLog: Step = {
+const kernelLog: RemedyStep = {
   run: 'journalctl -p warning -n 50',
   text: 'Warnings of the kernel and of all services: disks, memory, network links, services that have stopped.',
 }
-const addresses: Step = {
+const addresses: RemedyStep = {
   run: 'ip -br address',
   text: 'The interfaces must be UP and have the right addresses.',
 }
-const networkPathStep: Step = {
+const networkPathStep: RemedyStep = {
   run: 'ping -c 3 HOST',
   text: 'Try the other director, the router and the monitoring host. If one does not answer: traceroute -n HOST.',
 }
-const bound: Step = {
+const bound: RemedyStep = {
   run: 'ip address show to VIP',
   text: 'Shows the interface with the VIP. No output: this host does not have it.',
 }
-const table: Step = {
+const table: RemedyStep = {
   run: 'ipvsadm -Ln',
   text: 'Shows the virtual servers, their real servers and the weights. If it is empty on the MASTER, the service is down.',
 }
-const filter: Step = { run: 'nft list ruleset', text: 'If you use iptables: iptables -S.' }
+const filter: RemedyStep = { run: 'nft list ruleset', text: 'If you use iptables: iptables -S.' }
 
 const director: TroubleshootingGuide = {
   title: 'A director',

@@ -3,15 +3,15 @@ export interface Remedy {
   /** What the alarm means for users and for the cluster, in one to three sentences. */
   readonly means: string
   /** Commands that confirm the problem without changing anything; at least one. */
-  readonly confirm: readonly Step[]
+  readonly confirm: readonly RemedyStep[]
   /** Steps that fix it, in this order. */
-  readonly fix: readonly Step[]
+  readonly fix: readonly RemedyStep[]
   /** A tempting step that makes it worse or only hides it, as a sentence. */
   readonly never?: string
 }
 
 /** A Step is a command with the reason or the expected result, or only a sentence. */
-export interface Step {
+export interface RemedyStep {
   readonly run?: string
   readonly text: string
   /** The name of a step that many pages share. `npm run generate` writes its command and its text into the page. */
@@ -19,7 +19,7 @@ export interface Step {
 }
 
 /** The part of a page that belongs to one check. */
-export type Section = Remedy | { readonly sameAs: string }
+export type RemedySection = Remedy | { readonly sameAs: string }
 
 /** The words that begin the parts of a section. */
 export const labels = {
@@ -34,19 +34,19 @@ export class PageError extends Error {}
 
 /** Returns the remedy of a rule for one check. */
 export function parseRemedy(id: string, page: string, check: string): Remedy {
-  const sections: Map<string, Section> = parseSections(id, page)
-  const own: Section | undefined = sections.get(check)
+  const sections: Map<string, RemedySection> = parseSections(id, page)
+  const own: RemedySection | undefined = sections.get(check)
   const name: string = own !== undefined && 'sameAs' in own ? own.sameAs : check
-  const section: Section | undefined = sections.get(name)
+  const section: RemedySection | undefined = sections.get(name)
   if (section === undefined || 'sameAs' in section)
     throw new PageError(`docs/rules/${id}.md: missing a remedy below "## ${name}"`)
   return section
 }
 
 /** Returns the sections of the page of a rule, by the name of their check. */
-export function parseSections(id: string, page: string): Map<string, Section> {
+export function parseSections(id: string, page: string): Map<string, RemedySection> {
   const [body = ''] = page.split(/^---\n+Run the commands /m)
-  const sections = new Map<string, Section>()
+  const sections = new Map<string, RemedySection>()
   for (const text of body.split(/^## /m).slice(1)) {
     const [check = '', ...lines] = text
       .split('\n')
@@ -59,7 +59,7 @@ export function parseSections(id: string, page: string): Map<string, Section> {
   return sections
 }
 
-function parseSection(all: readonly string[], place: string): Section {
+function parseSection(all: readonly string[], place: string): RemedySection {
   // The lines before the first label come from rules.ts.
   const start: number = all.findIndex(line => line.startsWith(labels.means) || line.startsWith(labels.sameAs))
   if (start < 0) throw new PageError(`${place}: missing a line that begins with "${labels.means}"`)
@@ -75,27 +75,27 @@ function parseSection(all: readonly string[], place: string): Section {
     if (text !== undefined) lines.shift()
     return text
   }
-  const takeSteps = (label: string, bullet: string, example: string): Step[] => {
+  const takeSteps = (label: string, bullet: string, example: string): RemedyStep[] => {
     if (take(`(${label})`) === undefined) fail(`"${label}"`)
-    const steps: Step[] = []
+    const steps: RemedyStep[] = []
     for (let text = take(`${bullet} (.+)`); text !== undefined; text = take(`${bullet} (.+)`))
       steps.push(parseStep(text))
     return steps.length > 0 ? steps : fail(`a step that begins with "${example}"`)
   }
   const takeRemedy = (): Remedy => {
     const means: string = take(`${labels.means} (.+)`) ?? fail(`the text in the line of "${labels.means}"`)
-    const confirm: Step[] = takeSteps(labels.confirm, '-', '- ')
-    const fix: Step[] = takeSteps(labels.fix, String.raw`\d+\.`, '1. ')
+    const confirm: RemedyStep[] = takeSteps(labels.confirm, '-', '- ')
+    const fix: RemedyStep[] = takeSteps(labels.fix, String.raw`\d+\.`, '1. ')
     const never: string | undefined = take(String.raw`\*\*(.+)\*\*`)
     return { means: unescapeText(means), confirm, fix, never: never && unescapeText(never) }
   }
 
   const sameAs: string | undefined = take(String.raw`${labels.sameAs} \[(\w+)\]\(#\1\)\.`)
-  const section: Section = sameAs === undefined ? takeRemedy() : { sameAs }
+  const section: RemedySection = sameAs === undefined ? takeRemedy() : { sameAs }
   return lines.length === 0 ? section : fail('the end of the remedy')
 }
 
-function parseStep(line: string): Step {
+function parseStep(line: string): RemedyStep {
   const [, run, text = '', shared] = /^(?:`([^`]+)`: )?(.*?) ?(?:<!-- shared: (\S+) -->)?$/.exec(line) ?? []
   return { run, text: unescapeText(text), shared }
 }

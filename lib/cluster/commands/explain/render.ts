@@ -1,7 +1,7 @@
 import type { Rule } from '@lvs/checks/rules'
 import { wrap } from '@lvs/plugin/runner'
 import type { TroubleshootingGuide } from './order-of-work.ts'
-import type { Remedy, Step } from './remedy.ts'
+import type { Remedy, RemedyStep } from './remedy.ts'
 
 const width = 79
 
@@ -42,7 +42,7 @@ export function describeCases({ cases = {} }: Rule): string[] {
   return Object.entries(cases).map(([name, state]) => `It is ${state} ${name}.`)
 }
 
-function numbered(steps: readonly Step[]): string[] {
+function numbered(steps: readonly RemedyStep[]): string[] {
   return steps.flatMap((step, at) => {
     const [first = '', ...others] = renderStep(step, '     ')
     return [`  ${at + 1}. ${first.trimStart()}`, ...others]
@@ -50,7 +50,7 @@ function numbered(steps: readonly Step[]): string[] {
 }
 
 /** Renders a command in one line, whatever its length, with its explanation below. */
-function renderStep({ run, text }: Step, margin: string): string[] {
+function renderStep({ run, text }: RemedyStep, margin: string): string[] {
   if (run === undefined) return indent(text, margin.length)
   return [margin + run, ...indent(text, margin.length + 4)]
 }

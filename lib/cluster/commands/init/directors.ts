@@ -9,7 +9,7 @@ import { withVerb } from '@lvs/plugin/text'
 import type { Context } from '#agent/run-check.ts'
 import type { FoundCluster } from '#collect/survey.ts'
 import { nameTransport } from '#collect/transport.ts'
-import { type Director, nameDirectors, objectName } from '#site/file/directors.ts'
+import { type ConfiguredDirector, nameDirectors, objectName } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
 import { findOwnPort, findSshPort } from '#site/file/ssh-login.ts'
 import { quotePath, UserError } from '#site/options/refusal.ts'
@@ -73,8 +73,11 @@ function adviseSetup(silence: string, probes: Probes): Hint | undefined {
 }
 
 /** The directors with the names and the addresses that the monitoring will use. */
-export function identifyDirectors({ sources }: FoundCluster, context: Context): Promise<Director[]> {
-  const directors: Director[] = nameDirectors(sources)
+export function identifyDirectors(
+  { sources }: FoundCluster,
+  context: Context,
+): Promise<ConfiguredDirector[]> {
+  const directors: ConfiguredDirector[] = nameDirectors(sources)
   const soon: Deadline = withinSeconds(5, context.deadline)
   return Promise.all(
     directors.map(async each => {
@@ -89,8 +92,9 @@ export function identifyDirectors({ sources }: FoundCluster, context: Context): 
  * Chooses the name of a director.
  * One that was named by its address gets its own host name, unless another director has the same.
  */
-function chooseName(director: Director, all: readonly Director[]): string {
-  const shortOf = ({ description }: Director): string => description?.hostName.split('.', 1)[0] ?? ''
+function chooseName(director: ConfiguredDirector, all: readonly ConfiguredDirector[]): string {
+  const shortOf = ({ description }: ConfiguredDirector): string =>
+    description?.hostName.split('.', 1)[0] ?? ''
   const own: string = shortOf(director)
   const isTaken: boolean = all.some(each => each !== director && [each.name, shortOf(each)].includes(own))
   const isUsable: boolean = /^[A-Za-z][\w-]{0,62}$/.test(own) && own !== 'localhost' && !isTaken
@@ -98,7 +102,7 @@ function chooseName(director: Director, all: readonly Director[]): string {
 }
 
 /** Resolves a host name that only ~/.ssh/config knows. Ping, NRPE and the user of the monitoring system need an address. */
-async function resolveAlias({ address, description }: Director, context: Context): Promise<string> {
+async function resolveAlias({ address, description }: ConfiguredDirector, context: Context): Promise<string> {
   const config = await readSshConfig(address, context.probes, context.deadline)
   const target: string = parseHost(config.get('hostname') ?? '') ?? address
   return target === address ? (description?.addresses[0] ?? address) : target
@@ -110,11 +114,11 @@ async function resolveAlias({ address, description }: Director, context: Context
  */
 export async function keepLogin(
   { site, sources }: FoundCluster,
-  directors: readonly Director[],
+  directors: readonly ConfiguredDirector[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<Site['ssh']> {
-  const asked: Director[] = nameDirectors(sources)
+  const asked: ConfiguredDirector[] = nameDirectors(sources)
   const at: number = directors.findIndex(({ address }, index) => address !== asked[index]?.address)
   if (at < 0 || site.transport !== 'ssh') return site.ssh
   const [alias, bare] = await Promise.all(
@@ -132,7 +136,7 @@ export async function keepLogin(
 }
 
 /** Returns the site with the ports that differ from the common one, under the names that init has chosen for the directors. */
-export function keepPorts(site: Site, directors: readonly Director[]): Site {
+export function keepPorts(site: Site, directors: readonly ConfiguredDirector[]): Site {
   const common: number | undefined = site.transport === 'ssh' ? findSshPort(site) : site.nrpe.port
   const own = directors.flatMap(({ name, given }) => {
     const port: number | undefined = findOwnPort(objectName(given.name ?? given.address ?? name), site)

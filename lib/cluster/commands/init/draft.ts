@@ -18,7 +18,7 @@ import { listJumps } from '#collect/jump-host.ts'
 import { callAgent } from '#collect/transport.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import { usualPrefix } from '#simulation/ipvs/gateways.ts'
-import { type Director, listVirtualServices, type VirtualService } from '#site/file/directors.ts'
+import { type ConfiguredDirector, type ConfiguredService, listVirtualServices } from '#site/file/directors.ts'
 import { parseSiteKey } from '#site/file/service-key.ts'
 import { emptySite, type Site } from '#site/file/site.ts'
 import { findSshPort } from '#site/file/ssh-login.ts'
@@ -65,7 +65,7 @@ const maxAsked: number = 100
  * @param reached has the one by which the directors have responded
  */
 export async function draftSite(
-  directors: readonly Director[],
+  directors: readonly ConfiguredDirector[],
   site: Site,
   reached: Site,
   context: Context,
@@ -136,7 +136,7 @@ export async function draftSite(
  */
 function findPortWithoutDefault(
   { vip, port, isBound }: LocalPort,
-  directors: readonly Director[],
+  directors: readonly ConfiguredDirector[],
 ): PortWithoutDefaultSite | undefined {
   return directors
     .flatMap(({ description }) => description?.withoutDefault ?? [])
@@ -201,7 +201,7 @@ const seconds: number = 15
  * @param keys each as `192.0.2.10:80`
  */
 async function askForTrees(
-  directors: readonly Director[],
+  directors: readonly ConfiguredDirector[],
   keys: readonly string[],
   site: Site,
   { probes, deadline }: Context,
@@ -236,7 +236,7 @@ export function listPassedOn(trees: readonly Tree[]): Set<string> {
 /** Returns the ports of the directors to which a proxy sends its clients, except for ports with backends of their own. */
 export function listBackendPorts(
   pools: readonly Pool[],
-  directors: readonly Pick<Director, 'name' | 'addresses' | 'description'>[],
+  directors: readonly Pick<ConfiguredDirector, 'name' | 'addresses' | 'description'>[],
 ): Set<number> {
   const own = new Set(
     directors.flatMap(({ name, addresses, description }) => [
@@ -266,7 +266,7 @@ const connectSeconds: number = 3
  */
 export async function findUnreachable(
   servers: readonly SiteEntry<readonly string[]>[],
-  serving: readonly VirtualService[],
+  serving: readonly ConfiguredService[],
   site: Site,
   probes: Probes,
   deadline: Deadline,

@@ -1,6 +1,6 @@
 /** Recognizes databases and mail servers by a protocol handshake, and chooses their entries for the site file. */
 
-import { type HandshakeResult, type Protocol, productNames } from '@lvs/checks/parsers'
+import { type HandshakeProtocol, type HandshakeResult, productNames } from '@lvs/checks/parsers'
 import { type Outcome, success, type Target } from '@lvs/checks/probe'
 import { withinSeconds } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
@@ -8,7 +8,7 @@ import type { Context } from '#agent/run-check.ts'
 import type { FoundService } from './entry.ts'
 
 /** The usual ports of each protocol. 5000 and 5001 are the ports in Patroni's example for HAProxy. */
-const usualPorts: Readonly<Record<Protocol, readonly number[]>> = {
+const usualPorts: Readonly<Record<HandshakeProtocol, readonly number[]>> = {
   postgresql: [5432, 5433, 6432, 5000, 5001],
   mysql: [3306],
   redis: [6379, 6380, 26379],
@@ -22,22 +22,22 @@ const aboutLogin: string =
   'Without a login, the check cannot see whether writes work. Add the option auth-file, a file with USER:PASSWORD.'
 
 export interface HandshakeAttempt {
-  readonly protocol: Protocol
+  readonly protocol: HandshakeProtocol
   readonly outcome: Outcome<HandshakeResult>
 }
 
-export function guessByPort(port: number): Protocol | undefined {
-  return (Object.keys(usualPorts) as Protocol[]).find(each => usualPorts[each].includes(port))
+export function guessByPort(port: number): HandshakeProtocol | undefined {
+  return (Object.keys(usualPorts) as HandshakeProtocol[]).find(each => usualPorts[each].includes(port))
 }
 
 /** Guesses the protocol from the greeting of a server. The code 220 alone does not prove SMTP: FTP greets with it too. */
-export function guessByGreeting(greeting: string): Protocol | undefined {
+export function guessByGreeting(greeting: string): HandshakeProtocol | undefined {
   if (greeting.slice(1, 5) === '\0\0\0\n') return 'mysql'
   return /^220[ -].*SMTP/.test(greeting) ? 'smtp' : undefined
 }
 
 export async function tryProtocolHandshake(
-  protocol: Protocol,
+  protocol: HandshakeProtocol,
   target: Target,
   { probes, deadline }: Context,
 ): Promise<HandshakeAttempt> {

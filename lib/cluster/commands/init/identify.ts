@@ -1,7 +1,7 @@
 /** Detects the protocol at a port of a VIP, so that `lvs-checks init` can choose a check for it. */
 
 import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
-import type { Protocol } from '@lvs/checks/parsers'
+import type { HandshakeProtocol } from '@lvs/checks/parsers'
 import { findPortConvention, type HttpRequest, type ProxyVersion, type Target } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
@@ -43,7 +43,7 @@ export async function detectService(door: ServiceEndpoint, context: Context): Pr
   const target: Target = { host: door.vip, port: door.port }
   const opened = await probes.tcp({ target }, withinSeconds(seconds.connection, deadline))
   if (!opened.ok) return { kind: 'silent', reason: opened.text }
-  const usual: Protocol | undefined = guessByPort(door.port)
+  const usual: HandshakeProtocol | undefined = guessByPort(door.port)
   const tried: HandshakeAttempt | undefined = usual && (await tryProtocolHandshake(usual, target, context))
   if (tried !== undefined && (tried.outcome.ok || notForHttp.has(door.port)))
     return { kind: 'exchange', ...tried }
@@ -52,7 +52,7 @@ export async function detectService(door: ServiceEndpoint, context: Context): Pr
     const maxWait: number = Math.max(seconds.greeting, findPortConvention(door.port).greetingMs / 1000)
     const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(maxWait, deadline))
     if (heard.ok && heard.value.bytes > 0) {
-      const protocol: Protocol | undefined = guessByGreeting(heard.value.received)
+      const protocol: HandshakeProtocol | undefined = guessByGreeting(heard.value.received)
       if (protocol === undefined) return { kind: heard.value.received.startsWith('SSH-') ? 'ssh' : 'tcp' }
       return { kind: 'exchange', ...(await tryProtocolHandshake(protocol, target, context)) }
     }

@@ -1,4 +1,4 @@
-import { file, flag, many, single, text, type Values } from '@lvs/plugin'
+import { file, flag, many, type OptionValues, single, text } from '@lvs/plugin'
 import { commonOptions } from '@lvs/plugin/runner'
 import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
 
@@ -34,4 +34,4 @@ export const initOptions = {
   help: helpOption,
 } as const
 
-export type InitOptions = Values<typeof initOptions>
+export type InitOptions = OptionValues<typeof initOptions>

@@ -4,9 +4,9 @@ import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import { type Context, runCheck } from '#agent/run-check.ts'
 import type { PortWithoutDefaultSite } from '#balancers/proxy/defaults.ts'
 import { runInTurns } from '#probe/concurrency.ts'
-import type { VirtualService } from '#site/file/directors.ts'
+import type { ConfiguredService } from '#site/file/directors.ts'
 import type { SiteOptions, SiteService } from '#site/file/site.ts'
-import { type Call, wordsOf } from '#site/options/call.ts'
+import { type CheckCall, wordsOf } from '#site/options/call.ts'
 import type { LocalPort } from '#site/plan/listeners.ts'
 import { toLocalService } from '#site/plan/local-services.ts'
 import { findWhyUnasked, isDnsOrUdpCall, whyUnasked } from '#site/plan/questions.ts'
@@ -29,7 +29,7 @@ interface ProxyPort extends LocalPort {
 
 /** Connects to each service, and chooses the check that fits its answer. */
 export async function findServices(
-  balanced: readonly VirtualService[],
+  balanced: readonly ConfiguredService[],
   local: readonly ProxyPort[],
   context: Context,
 ): Promise<FoundService[]> {
@@ -63,7 +63,7 @@ function omitIfUnasked(found: FoundService): FoundService {
   return { key, value: undefined, note: 'The checks have seen no client of it. Add it if clients need it.' }
 }
 
-async function examineVirtualServer(virtual: VirtualService, context: Context): Promise<FoundService> {
+async function examineVirtualServer(virtual: ConfiguredService, context: Context): Promise<FoundService> {
   const { key, service, block } = virtual
   if (service.kind === 'fwmark')
     return { key, value: {}, note: 'Add the address and the port that clients use.' }
@@ -209,12 +209,12 @@ function chooseCheck(
  * @param local the services that were found at the ports of the directors
  */
 export function assignToMarks(
-  balanced: readonly VirtualService[],
+  balanced: readonly ConfiguredService[],
   found: readonly FoundService[],
   local: readonly FoundService[],
 ): FoundService[] {
   const assigned = new Map<string, FoundService>()
-  const owners = new Map<FoundService, VirtualService>()
+  const owners = new Map<FoundService, ConfiguredService>()
   for (const virtual of balanced.filter(({ service }) => service.kind === 'fwmark')) {
     const { key, block } = virtual
     const ports = new Set(
@@ -231,7 +231,7 @@ export function assignToMarks(
   return [...found.map(each => assigned.get(each.key) ?? each), ...local.filter(each => !owners.has(each))]
 }
 
-function listAddresses({ block }: VirtualService): string {
+function listAddresses({ block }: ConfiguredService): string {
   return block.realServers
     .map(({ address }) => address)
     .toSorted()
@@ -242,10 +242,13 @@ function listAddresses({ block }: VirtualService): string {
 const seconds: string = '5'
 
 /** Sends a service the same query as its health checks. Returns undefined for a TCP service without a DNS_CHECK. */
-async function examineQuestion(virtual: VirtualService, context: Context): Promise<FoundService | undefined> {
+async function examineQuestion(
+  virtual: ConfiguredService,
+  context: Context,
+): Promise<FoundService | undefined> {
   const { key, block } = virtual
   const endpoint = endpointOf(virtual)
-  const known: Call | undefined = endpoint && callService(virtual, endpoint)
+  const known: CheckCall | undefined = endpoint && callService(virtual, endpoint)
   if (known !== undefined && isDnsOrUdpCall(known)) return examineCall(key, known, context)
   if (block.protocol !== 'UDP') return undefined
   const guess = endpoint?.port === 53 ? callService(virtual, endpoint, { check: 'dns' }) : undefined
@@ -259,7 +262,7 @@ async function examineQuestion(virtual: VirtualService, context: Context): Promi
   return { key, value: {}, note }
 }
 
-async function examineCall(key: string, call: Call, context: Context): Promise<FoundService> {
+async function examineCall(key: string, call: CheckCall, context: Context): Promise<FoundService> {
   const value: SiteService = { check: call.mode === 'dns' ? 'dns' : 'udp' }
   if (call.options['no-reply-needed'] !== undefined)
     return {
@@ -279,7 +282,10 @@ async function examineCall(key: string, call: Call, context: Context): Promise<F
   return { key, value: { ...value, 'ask-real-servers': false }, note, answersAt }
 }
 
-async function listProblems({ options, ...call }: Call, context: Context): Promise<readonly SentProblem[]> {
+async function listProblems(
+  { options, ...call }: CheckCall,
+  context: Context,
+): Promise<readonly SentProblem[]> {
   const check = await context.checks[call.check]?.()
   if (check === undefined) throw new RangeError(`unknown check ${call.check}`)
   const words: string[] = wordsOf({ ...call, options: { ...options, timeout: seconds } }, check)

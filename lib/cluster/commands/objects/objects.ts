@@ -29,7 +29,7 @@ import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import { refuseSkipped } from '#site/file/read-site.ts'
 import type { Site } from '#site/file/site.ts'
 import { siteDirectory } from '#site/file/site-folder.ts'
-import { type Call, writeOption } from '#site/options/call.ts'
+import { type CheckCall, writeOption } from '#site/options/call.ts'
 import { monitoringSystems } from '#site/options/monitored.ts'
 import { refuseAfter, refuseWithoutDirector, UserError } from '#site/options/refusal.ts'
 import { expandWords, siteEnding } from '#site/options/typed-words.ts'
@@ -227,7 +227,10 @@ function append(result: Result, text: string): Result {
 }
 
 /** Returns the options with which check_lvs_cluster finds the same cluster, from any working directory. */
-function listClusterOptions(options: ObjectsOptions, sources: readonly DirectorSource[]): Call['options'] {
+function listClusterOptions(
+  options: ObjectsOptions,
+  sources: readonly DirectorSource[],
+): CheckCall['options'] {
   const { site, cluster, config, 'config-id': ids, ssh, 'ssh-option': path, 'check-nrpe': program } = options
   const directors = config.map((word, at) => {
     const { given, copy } = sources[at] ?? {}

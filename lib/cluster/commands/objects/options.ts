@@ -1,5 +1,5 @@
 import { families, parseAddress } from '@lvs/checks/core'
-import { choice, file, flag, many, type OptionValueType, single, type Values } from '@lvs/plugin'
+import { choice, file, flag, many, type OptionValues, type OptionValueType, single } from '@lvs/plugin'
 import { doubtText, name as hostName, network } from '#site/file/site-values.ts'
 import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
 import { type Format, usualTextfileDirectory } from './files.ts'
@@ -99,7 +99,7 @@ export const objectsOptions = {
   help: helpOption,
 } as const
 
-export type ObjectsOptions = Values<typeof objectsOptions>
+export type ObjectsOptions = OptionValues<typeof objectsOptions>
 
 /** For the help, the man page and shell completion. */
 export const formatSummaries: Readonly<Record<Format, string>> = {

@@ -1,6 +1,6 @@
 import type { DirectorSource } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
-import type { Call, Checks } from '#site/options/call.ts'
+import type { CheckCall, Checks } from '#site/options/call.ts'
 import { monitoringSystems, writeGenerated } from '#site/options/monitored.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
 import type { Plan, PlanService } from '#site/plan/plan.ts'
@@ -18,7 +18,7 @@ import { validatePlan } from './validate-plan.ts'
 export function planObjects(
   format: Format,
   { site, sources }: { readonly site: Site; readonly sources: readonly DirectorSource[] },
-  files: Call['options'] | undefined,
+  files: CheckCall['options'] | undefined,
   checks: Checks,
   earlierHosts?: ReadonlySet<string>,
 ): Plan {

@@ -2,7 +2,7 @@ import { commonOptions, validateCommon } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import type { Site } from '#site/file/site.ts'
-import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, checkOf, modeOf, optionWordsOf } from '#site/options/call.ts'
 import { UserError } from '#site/options/refusal.ts'
 import { listAgentHosts } from '#site/plan/agent-system.ts'
 import type { Plan } from '#site/plan/plan.ts'
@@ -51,7 +51,7 @@ const modeAdvice: Readonly<Record<string, string>> = {
   udp: 'a datagram: write check: udp',
 }
 
-function validateCall(subject: string, call: Call, checks: Checks): void {
+function validateCall(subject: string, call: CheckCall, checks: Checks): void {
   const check = checkOf(call, checks)
   const mode = modeOf(check, call.mode)
   const table = { ...commonOptions, ...mode.options }

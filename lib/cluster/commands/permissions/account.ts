@@ -6,7 +6,7 @@ import type { Deadline } from '@lvs/plugin'
 import { joinWords, quote } from '@lvs/plugin/text'
 
 /** The user that runs the checks. */
-export interface Account {
+export interface AgentAccount {
   readonly name: string
   readonly uid: number
   readonly gid: number
@@ -21,7 +21,7 @@ export async function findAccount(
   name: string,
   probes: Probes,
   deadline: Deadline,
-): Promise<Account | undefined> {
+): Promise<AgentAccount | undefined> {
   const [user, uid, gid, group, groups = ''] = await Promise.all(
     ['-un', '-u', '-g', '-gn', '-G'].map(async option => {
       const answer = await probes.command('id', [option, '--', name], deadline)
@@ -41,7 +41,7 @@ export async function chooseAccount(
   ofNrpe: string | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Account | string> {
+): Promise<AgentAccount | string> {
   const own = userInfo().username
   const isRoot = process.getuid?.() === 0
   if (!isRoot && given !== undefined && given !== own)
@@ -55,7 +55,7 @@ export async function chooseAccount(
 }
 
 /** Drops root privileges permanently: the process gets the uid and all groups of the user. */
-export function becomeUser({ uid, gid, groups }: Account): void {
+export function becomeUser({ uid, gid, groups }: AgentAccount): void {
   process.setgroups?.(groups)
   process.setgid?.(gid)
   process.setuid?.(uid)

@@ -2,13 +2,13 @@
 
 import { type DistributionFamily, systems, type Tool } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
-import type { Account } from './account.ts'
+import type { AgentAccount } from './account.ts'
 import type { AccessBarrier } from './barrier.ts'
 import type { MissingAccess } from './lacks.ts'
 
 /** The facts about this host that decide which commands grant a permission. Plain data. */
 export interface GrantHost {
-  readonly account: Account
+  readonly account: AgentAccount
   /** Whether the checks ran as root first, which can see everything. */
   readonly isRoot: boolean
   /** The family of the Linux distribution; undefined if it is not a known one. */

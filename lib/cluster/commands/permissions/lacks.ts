@@ -11,7 +11,7 @@ import type { Deadline } from '@lvs/plugin'
 import { findChangeable } from '../door/ownership.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from '../door/state.ts'
 import type { AgentCall } from '../ssh/allowed.ts'
-import type { Account } from './account.ts'
+import type { AgentAccount } from './account.ts'
 import { type AccessBarrier, hasAccess, listBarriers, requiredPermission } from './barrier.ts'
 import type { AccessRecord } from './record.ts'
 
@@ -63,7 +63,7 @@ export function prepareAccessTest({ paths }: AccessRecord): () => InaccessiblePa
 /** Sends each call through the privileged helper. Returns the setup that is missing, or the reasons why the helper refuses. */
 export async function testHelper(
   calls: readonly AgentCall[],
-  account: Account,
+  account: AgentAccount,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<MissingAccess, 'door' | 'refusals'>> {

@@ -1,6 +1,6 @@
 import { type FactSource, factSources } from '@lvs/checks/core'
 import { findProgram, locateConfig, type Probes, readTextFile } from '@lvs/checks/probe'
-import { exitCodes, type Signal, type Values } from '@lvs/plugin'
+import { exitCodes, type OptionValues, type Signal } from '@lvs/plugin'
 import {
   containsFlag,
   type Result,
@@ -14,8 +14,8 @@ import { findCalls, readNrpe } from '#agent/nrpe-calls.ts'
 import { parseCommand } from '#core/command.ts'
 import { setupUser } from '#site/file/ssh-login.ts'
 import { firewallReaders } from '#site/plan/firewall.ts'
-import { type AgentCall, type CheckLoaders, readAgentCall } from '../ssh/allowed.ts'
-import { type Account, becomeUser, chooseAccount } from './account.ts'
+import { type AgentCall, type AllowedChecks, readAgentCall } from '../ssh/allowed.ts'
+import { type AgentAccount, becomeUser, chooseAccount } from './account.ts'
 import { type GrantHost, planCommands } from './grants.ts'
 import {
   findRefusedPing,
@@ -37,7 +37,7 @@ const seconds = 60
 export async function runPermissions(
   words: readonly string[],
   signal: Signal,
-  checks: CheckLoaders,
+  checks: AllowedChecks,
   probes: Probes,
 ): Promise<Result> {
   if (containsFlag(permissionsOptions, words, 'help'))
@@ -55,9 +55,9 @@ export async function runPermissions(
  * Finally it becomes the user of the agent and tries to read the same.
  */
 async function testHost(
-  { user, ssh }: Values<typeof permissionsOptions>,
+  { user, ssh }: OptionValues<typeof permissionsOptions>,
   given: Calls,
-  checks: CheckLoaders,
+  checks: AllowedChecks,
   probes: Probes,
   deadline: RunningDeadline,
 ): Promise<Result> {
@@ -110,7 +110,7 @@ async function testHost(
 /** Parses a command line as a call of the agent about this host. Returns undefined for any other call. */
 async function parseLocalAgentCall(
   words: readonly string[],
-  checks: CheckLoaders,
+  checks: AllowedChecks,
 ): Promise<AgentCall | undefined> {
   const call = await readAgentCall(words, 'the privileged helper', checks).catch(error => {
     if (!(error instanceof RangeError)) throw error
@@ -119,7 +119,7 @@ async function parseLocalAgentCall(
   return isRemote ? undefined : (call ?? undefined)
 }
 
-async function describeHost(account: Account, probes: Probes): Promise<GrantHost> {
+async function describeHost(account: AgentAccount, probes: Probes): Promise<GrantHost> {
   const selinux = await readTextFile('/sys/fs/selinux/enforce', 100, probes)
   return {
     account,

@@ -1,5 +1,5 @@
 import { version } from '@lvs/checks/runtime'
-import { file, flag, integer, port, single, type Values, withDefault } from '@lvs/plugin'
+import { file, flag, integer, type OptionValues, port, single, withDefault } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 
 /** The CheckCommands for Icinga 2 rely on these four constants. */
@@ -42,7 +42,7 @@ export const serveOptions = {
   port: withDefault(port, '5668', { help: 'Port on 127.0.0.1.', section: 'Icinga 2' }),
 } as const
 
-export type ServeOptions = Values<typeof serveOptions>
+export type ServeOptions = OptionValues<typeof serveOptions>
 
 export function serveHelp(): string {
   return `${[

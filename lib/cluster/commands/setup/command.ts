@@ -10,10 +10,10 @@ import { readDirectors } from './directors.ts'
 import { thisMachine } from './machines.ts'
 import { renderCallAs } from './monitoring.ts'
 import { type SetupOptions, setupHelp, setupOptions } from './options.ts'
-import { type Plan, planSetup } from './plan.ts'
+import { planSetup, type SetupPlan } from './plan.ts'
 import { verifyAgents } from './proof/prove.ts'
 import { planNewKey } from './replace-key.ts'
-import { type SetupProgram, SetupSession, type Step } from './session.ts'
+import { type SetupProgram, SetupSession, type SetupStep } from './session.ts'
 import { findSiteFile, refuseOtherDirectors, type SiteFile } from './site.ts'
 import { openTerminal, type Terminal } from './terminal.ts'
 import { planSetupUndo } from './undo.ts'
@@ -57,7 +57,7 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
   const directors = await readDirectors(session, options.director)
   const site: SiteFile = await findSiteFile(options.cluster, directors, session.program.probes)
   refuseOtherDirectors(site, directors)
-  const plan: Plan = await choosePlanner(options)(session, options, site, directors)
+  const plan: SetupPlan = await choosePlanner(options)(session, options, site, directors)
   terminal.print(`The plan to ${plan.title}:`)
   for (const [at, { title, details = [] }] of plan.steps.entries()) {
     terminal.print(`${`${at + 1}.`.padStart(4)} ${title}`)
@@ -106,10 +106,10 @@ async function confirm(terminal: Terminal): Promise<void> {
 /** Returns the errors of the steps that have failed, and the steps that have succeeded. */
 async function runSteps(
   session: SetupSession,
-  { steps }: Plan,
-): Promise<{ failures: unknown[]; done: Set<Step> }> {
+  { steps }: SetupPlan,
+): Promise<{ failures: unknown[]; done: Set<SetupStep> }> {
   const failures: unknown[] = []
-  const done = new Set<Step>()
+  const done = new Set<SetupStep>()
   for (const [at, step] of steps.entries()) {
     if (step.needs?.some(each => !done.has(each))) continue
     session.terminal.print(`${`[${at + 1}/${steps.length}]`.padEnd(5)} ${step.title}`)

@@ -5,7 +5,7 @@ import { hidePassword, quote } from '@lvs/plugin/text'
 import { parseTypedHost } from '#core/typed-host.ts'
 import { UserError } from '#site/options/refusal.ts'
 import { readSshConfig } from '../init/ssh-config.ts'
-import type { Login } from './machines.ts'
+import type { AdminLogin } from './machines.ts'
 import type { Machine } from './root-shell.ts'
 import type { SetupSession } from './session.ts'
 
@@ -13,7 +13,7 @@ import type { SetupSession } from './session.ts'
 export interface NamedDirector {
   /** The director as an argument for `lvs-checks init`. It needs no user, because the setup logs in itself. */
   readonly word: string
-  readonly login: Login
+  readonly login: AdminLogin
   readonly machine: Machine
   /** The names and addresses that a site file may have for it, in lower case. */
   readonly aliases: readonly string[]

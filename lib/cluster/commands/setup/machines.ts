@@ -9,7 +9,7 @@ import type { TypedHost } from '#core/typed-host.ts'
 import { UserError } from '#site/options/refusal.ts'
 import { collectStdout, listLastLines, type Machine } from './root-shell.ts'
 
-export type Login = Pick<TypedHost, 'host' | 'user' | 'port'>
+export type AdminLogin = Pick<TypedHost, 'host' | 'user' | 'port'>
 
 export const thisMachine: Machine = { name: 'this host', start: line => spawn('/bin/sh', ['-c', line]) }
 
@@ -33,7 +33,7 @@ export class Connections implements Disposable {
   // The path of a socket must be short.
   readonly #folder: string = mkdtempSync('/tmp/lvs-checks-setup-')
 
-  open(login: Login): Machine {
+  open(login: AdminLogin): Machine {
     const options: string[] = [...settings, `ControlPath=${this.#folder}/%C`].flatMap(each => ['-o', each])
     return {
       name: login.host,
@@ -51,11 +51,11 @@ export class Connections implements Disposable {
   }
 }
 
-function listDestination({ host, user, port }: Login): string[] {
+function listDestination({ host, user, port }: AdminLogin): string[] {
   return [...(port === undefined ? [] : ['-p', `${port}`]), ...(user === undefined ? [] : ['-l', user]), host]
 }
 
-function explainLogin(login: Login, message: string): UserError {
+function explainLogin(login: AdminLogin, message: string): UserError {
   const byHand: string = quoteWords(['ssh', ...listDestination(login)])
   const tryIt = fix('Make sure that this login works, and that you know its host key', byHand)
   const hint: Hint =

@@ -6,7 +6,7 @@ import { UserError } from '#site/options/refusal.ts'
 import { formats } from '../objects/files.ts'
 import { adviseLog, icingaListener, type MonitoringInstallation } from './monitoring.ts'
 import { locateRecords, type SetupRecord } from './record.ts'
-import type { SetupSession, Step } from './session.ts'
+import type { SetupSession, SetupStep } from './session.ts'
 import type { SiteFile } from './site.ts'
 
 /** Plans the step that writes the objects and reloads the monitoring system. */
@@ -14,7 +14,7 @@ export function planObjects(
   session: SetupSession,
   monitoring: MonitoringInstallation,
   { cluster, path }: SiteFile,
-): Step {
+): SetupStep {
   const { format, title, folder, unit, isRunning } = monitoring
   const stamp: string = locateRecords(cluster).reload
   const files: string[] = [cluster, 'commands'].map(name => locateFile(monitoring, name))
@@ -47,10 +47,10 @@ export function planObjectsUndo(
   start: SetupRecord,
   monitoring: MonitoringInstallation | undefined,
   cluster: string,
-): Step[] {
+): SetupStep[] {
   const { format, folder } = start
   let isRemoved: boolean = false
-  const removal: Step = {
+  const removal: SetupStep = {
     title: `Remove the objects from ${folder}`,
     mayFail: true,
     left: `the objects in ${locateFile(start, cluster)}. Their checks send alarms for each host without an agent.`,
@@ -63,7 +63,7 @@ export function planObjectsUndo(
   }
   if (monitoring === undefined) return [removal]
   const { title, unit, verify, isRunning } = monitoring
-  const reload: Step = {
+  const reload: SetupStep = {
     title: `Verify the configuration of ${title}${isRunning ? ', and reload it if the objects are removed' : ''}`,
     mayFail: true,
     left: `the old configuration in the running ${title}`,

@@ -1,5 +1,5 @@
 import { version } from '@lvs/checks/runtime'
-import { choice, file, flag, many, type OptionValueType, single, text, type Values } from '@lvs/plugin'
+import { choice, file, flag, many, type OptionValues, type OptionValueType, single, text } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 import { clusterName, mailAddress } from '#site/file/site.ts'
 import { monitoringSystems } from '#site/options/monitored.ts'
@@ -65,7 +65,7 @@ export const setupOptions = {
   help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
 } as const
 
-export type SetupOptions = Values<typeof setupOptions>
+export type SetupOptions = OptionValues<typeof setupOptions>
 
 export function setupHelp(): string {
   return `${[

@@ -14,7 +14,7 @@ import type { Machine } from './root-shell.ts'
 import type { SetupSession } from './session.ts'
 
 /** The facts about a host that can be read without sudo. */
-export interface HostFacts {
+export interface InstallationFacts {
   /** The installed version of lvs-checks. */
   readonly version: string | undefined
   readonly format: 'deb' | 'rpm'
@@ -26,7 +26,7 @@ export interface HostFacts {
 
 export interface PackageFile {
   readonly path: string
-  readonly format: HostFacts['format']
+  readonly format: InstallationFacts['format']
   readonly content: Buffer
 }
 
@@ -51,7 +51,7 @@ command -v ${systems.debian.installer} >/dev/null && echo 'fact format deb'
 sed 's/^/fact table /' /proc/net/ip_vs 2>/dev/null`
 
 /** Reads the facts of a host. Throws `Refusal` if the login fails. */
-export async function readFacts(machine: Machine): Promise<HostFacts> {
+export async function readFacts(machine: Machine): Promise<InstallationFacts> {
   const output: string = await runAsAdmin(machine, factsScript)
   const read = (name: string): string[] => output.match(new RegExp(`(?<=^fact ${name} ).*`, 'gm')) ?? []
   return {
@@ -82,7 +82,7 @@ export function readPackage(path: string): PackageFile {
  */
 export function choosePackage(
   host: string,
-  facts: HostFacts,
+  facts: InstallationFacts,
   files: readonly PackageFile[],
 ): PackageFile | undefined {
   if (facts.version !== undefined && facts.version.localeCompare(version, 'en', { numeric: true }) >= 0)

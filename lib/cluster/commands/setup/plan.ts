@@ -16,13 +16,13 @@ import { listHostChanges, ownChanges } from '../ssh/changes.ts'
 import { type AgentSettings, type AgentTarget, findAgentTargets, prepareKey, setUpAgent } from './agents.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
 import { SshKeyInstaller } from './keys.ts'
-import type { Login } from './machines.ts'
+import type { AdminLogin } from './machines.ts'
 import { findMonitoring, type MonitoringInstallation, refuseUnreadDirectory } from './monitoring.ts'
 import { findExistingHosts, hasObjects, planObjects } from './objects.ts'
 import type { SetupOptions } from './options.ts'
 import {
   choosePackage,
-  type HostFacts,
+  type InstallationFacts,
   installPackage,
   type PackageFile,
   readFacts,
@@ -30,11 +30,11 @@ import {
 } from './package.ts'
 import type { AgentToVerify } from './proof/prove.ts'
 import { planVerification } from './proof/step.ts'
-import { type ListedServer, listServers, queryRealServerAddresses, readAddresses } from './real-servers.ts'
+import { listServers, queryRealServerAddresses, readAddresses, type SetupServer } from './real-servers.ts'
 import { locateRecords, readSetupRecord, recordDirectory, type SetupRecord, sharedRecords } from './record.ts'
 import type { Machine } from './root-shell.ts'
 import { planServe } from './serve.ts'
-import type { SetupSession, Step } from './session.ts'
+import type { SetupSession, SetupStep } from './session.ts'
 import {
   enableAgentInSite,
   makeOptionsWithoutSite,
@@ -44,9 +44,9 @@ import {
 } from './site.ts'
 import { findCommonJump, findSshRoute, writeSshSection } from './ssh-settings.ts'
 
-export interface Plan {
+export interface SetupPlan {
   readonly title: string
-  readonly steps: readonly Step[]
+  readonly steps: readonly SetupStep[]
   /** Asks for the passwords, before the first change. */
   begin(): Promise<void>
   /** The user as whom `status` runs at the end. */
@@ -61,18 +61,18 @@ export async function planSetup(
   options: SetupOptions,
   site: SiteFile,
   directors: readonly NamedDirector[],
-): Promise<Plan> {
+): Promise<SetupPlan> {
   refuseUnsupportedSite(site)
   const files: PackageFile[] = options.package.map(readPackage)
   const earlier: SetupRecord | undefined = readSetupRecord(site.cluster)
   const monitoring: MonitoringInstallation = await chooseMonitoring(options, site, earlier)
   const opensHelper: boolean = !options['no-door'] && earlier?.opensDoor !== false
   const machines: Machine[] = directors.map(({ machine }) => machine)
-  const facts: HostFacts[] = []
-  const installs: Step[] = []
+  const facts: InstallationFacts[] = []
+  const installs: SetupStep[] = []
   // ssh may ask for a passphrase or about a host key, so it logs in to one host after the other.
   for (const machine of machines) {
-    const own: HostFacts = await readFacts(machine)
+    const own: InstallationFacts = await readFacts(machine)
     facts.push(own)
     installs.push(...planInstall(session, machine, choosePackage(machine.name, own, files)))
   }
@@ -86,7 +86,7 @@ export async function planSetup(
     owner: monitoring.user,
     opensDoor: opensHelper,
   })
-  const serve: Step[] = options['no-serve'] ? [] : await planServe(session, monitoring)
+  const serve: SetupStep[] = options['no-serve'] ? [] : await planServe(session, monitoring)
   return {
     title: `set up the monitoring of ${site.cluster} in ${monitoring.title}`,
     steps: [
@@ -145,7 +145,7 @@ async function chooseMonitoring(
   return found
 }
 
-function planInstall(session: SetupSession, machine: Machine, file: PackageFile | undefined): Step[] {
+function planInstall(session: SetupSession, machine: Machine, file: PackageFile | undefined): SetupStep[] {
   if (file === undefined) return []
   return [
     {
@@ -174,7 +174,7 @@ class AgentPlanner {
     this.#settings = settings
   }
 
-  planDirector(director: NamedDirector): Step {
+  planDirector(director: NamedDirector): SetupStep {
     const { machine } = director
     const details: string[] = [
       'Each host with an agent gets:',
@@ -196,7 +196,7 @@ class AgentPlanner {
     }
   }
 
-  planServer({ address, title, machine }: ListedServer, files: readonly PackageFile[]): Step {
+  planServer({ address, title, machine }: SetupServer, files: readonly PackageFile[]): SetupStep {
     const session: SetupSession = this.#session
     const install: string = files.length === 0 ? '' : ', install the package if needed,'
     return {
@@ -216,7 +216,7 @@ class AgentPlanner {
     }
   }
 
-  adviseRest(listed: readonly ListedServer[], options: SetupOptions): string[] {
+  adviseRest(listed: readonly SetupServer[], options: SetupOptions): string[] {
     const names: string[] = (this.#needed ?? [])
       .filter(({ isDirector, address }) => !isDirector && !listed.some(each => each.address === address))
       .flatMap(({ name, address }) => (existsSync(locateHostKeys(address)) ? [] : name))
@@ -277,7 +277,7 @@ async function planSite(
   directors: readonly NamedDirector[],
   monitoring: MonitoringInstallation,
   mail: readonly string[],
-): Promise<Step> {
+): Promise<SetupStep> {
   const jump: string | undefined = await findCommonJump(
     directors.map(({ login }) => login),
     session.readSshConfig,
@@ -298,7 +298,7 @@ async function planSite(
         address => findDirector(directors, address)?.machine,
         context => examineCluster(given, false, path, context),
       )
-      const logins: Map<string, Login> = await listLogins(session, found, directors)
+      const logins: Map<string, AdminLogin> = await listLogins(session, found, directors)
       const servers: string[] = [...logins.keys()].slice(directors.length)
       const existing: string[] = await findExistingHosts(session, monitoring, cluster, [
         ...logins.keys(),
@@ -333,7 +333,7 @@ async function listLogins(
   session: SetupSession,
   found: SiteDraft,
   directors: readonly NamedDirector[],
-): Promise<Map<string, Login>> {
+): Promise<Map<string, AdminLogin>> {
   const logins = new Map(directors.map(({ login }, at) => [found.directors[at]?.name ?? login.host, login]))
   const servers = found.realServers.filter(({ key }) => !logins.has(key) && !found.unreachable.includes(key))
   const listed = await listServers(
@@ -342,7 +342,7 @@ async function listLogins(
     directors,
   )
   for (const { key, value } of servers) {
-    const login: Login | undefined = listed.find(({ address }) => address === value?.[0])?.login
+    const login: AdminLogin | undefined = listed.find(({ address }) => address === value?.[0])?.login
     if (login !== undefined) logins.set(key, login)
   }
   return logins
@@ -355,7 +355,7 @@ async function listLogins(
 async function addTarget(
   session: SetupSession,
   director: SiteDraft['directors'][number],
-  login: Login | undefined,
+  login: AdminLogin | undefined,
 ): Promise<SiteDraft['directors'][number]> {
   const target: string | undefined = login && (await findSshRoute(login, session.readSshConfig)).target
   return target === undefined || target.toLowerCase() === login?.host.toLowerCase()

@@ -18,18 +18,18 @@ import { removeAgentMarks } from '../init/render.ts'
 import { readSshConfig } from '../init/ssh-config.ts'
 import { readText } from '../objects/publish/survey.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
-import type { Login } from './machines.ts'
-import type { HostFacts } from './package.ts'
+import type { AdminLogin } from './machines.ts'
+import type { InstallationFacts } from './package.ts'
 import type { Machine } from './root-shell.ts'
 import type { SetupSession } from './session.ts'
 import { makeOptionsWithoutSite, matchDirectors, type SiteFile } from './site.ts'
 
 /** A real server that the plan lists. The setup logs in to no other one. */
-export interface ListedServer {
+export interface SetupServer {
   readonly address: string
   /** Its name in the plan, such as `web1 (192.0.2.21)`. */
   readonly title: string
-  readonly login: Login
+  readonly login: AdminLogin
   readonly machine: Machine
 }
 
@@ -68,7 +68,10 @@ export async function queryRealServerAddresses(
  * Reads the addresses of the real servers from the IPVS tables, the only source without our package.
  * The tables lack sorry servers, and servers that are down.
  */
-export function readAddresses(facts: readonly HostFacts[], directors: readonly NamedDirector[]): string[] {
+export function readAddresses(
+  facts: readonly InstallationFacts[],
+  directors: readonly NamedDirector[],
+): string[] {
   const services = facts.flatMap(({ table }) => [
     ...(parseTable(table, 'proc').table?.services.values() ?? []),
   ])
@@ -79,7 +82,7 @@ export function readAddresses(facts: readonly HostFacts[], directors: readonly N
 }
 
 /** Returns the user and the port of the directors, each only if all of them have the same. */
-export function findCommonLogin(directors: readonly NamedDirector[]): Omit<Login, 'host'> {
+export function findCommonLogin(directors: readonly NamedDirector[]): Omit<AdminLogin, 'host'> {
   const findCommon = <Value>(values: readonly Value[]) => (new Set(values).size === 1 ? values[0] : undefined)
   return {
     user: findCommon(directors.map(({ login }) => login.user)),
@@ -95,7 +98,7 @@ export function listServers(
   session: SetupSession,
   addresses: readonly string[],
   directors: readonly NamedDirector[],
-): Promise<ListedServer[]> {
+): Promise<SetupServer[]> {
   const { user, port } = findCommonLogin(directors)
   return session.ask(
     () => undefined,
@@ -112,7 +115,7 @@ export function listServers(
         )
         const candidates: string[] = named.length === 1 ? named : await filterKnownHosts(names, context)
         const host: string = (await findNameForAddress(candidates, address, context)) ?? address
-        const login: Login = { host, user, port }
+        const login: AdminLogin = { host, user, port }
         const title: string = host === address ? address : `${host} (${address})`
         return { address, title, login, machine: session.connections.open(login) }
       })

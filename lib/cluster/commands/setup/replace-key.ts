@@ -10,16 +10,16 @@ import { listDirectors, planReplacement } from '../ssh/plan-replacement.ts'
 import type { KeyHolder } from '../ssh/script.ts'
 import type { NamedDirector } from './directors.ts'
 import { SshKeyInstaller } from './keys.ts'
-import type { Login } from './machines.ts'
+import type { AdminLogin } from './machines.ts'
 import { findMonitoring, type MonitoringInstallation } from './monitoring.ts'
 import type { SetupOptions } from './options.ts'
-import type { Plan } from './plan.ts'
+import type { SetupPlan } from './plan.ts'
 import type { AgentToVerify } from './proof/prove.ts'
 import { planVerification } from './proof/step.ts'
 import { findCommonLogin, listServers } from './real-servers.ts'
 import { readSetupRecord, type SetupRecord } from './record.ts'
 import type { Machine } from './root-shell.ts'
-import type { SetupSession, Step } from './session.ts'
+import type { SetupSession, SetupStep } from './session.ts'
 import { matchDirectors, type SiteFile } from './site.ts'
 
 /** Builds the plan of `lvs-checks setup --replace-key`. Throws `Refusal` if this host has no record of a setup for the cluster. */
@@ -28,7 +28,7 @@ export async function planNewKey(
   _: SetupOptions,
   file: SiteFile,
   directors: readonly NamedDirector[],
-): Promise<Plan> {
+): Promise<SetupPlan> {
   const { path, cluster, site } = file
   const start: SetupRecord | undefined = readSetupRecord(cluster)
   if (start === undefined || site === undefined)
@@ -42,18 +42,18 @@ export async function planNewKey(
   const { holders, hasBegun } = await planReplacement(path, session.program.probes)
   const keys = new SshKeyInstaller(session, monitoring.user)
   const named = matchDirectors(site, directors)
-  const steps: Step[] = []
+  const steps: SetupStep[] = []
   for (const holder of holders) {
     const machine: Machine =
       named.get(holder.address)?.machine ?? (await openOther(session, holder, directors))
     steps.push(planHolder(keys, holder, machine))
   }
-  const begin: Step = {
+  const begin: SetupStep = {
     title: describeNewKey(hasBegun),
     details: keyChanges,
     run: async () => void (await keys.run('begin_replacement')),
   }
-  const end: Step = {
+  const end: SetupStep = {
     title: 'Remove the old key from this host',
     async run() {
       const rest: string = await keys.run('end_replacement')
@@ -76,7 +76,7 @@ export async function planNewKey(
   }
 }
 
-function planHolder(keys: SshKeyInstaller, holder: KeyHolder, machine: Machine): Step {
+function planHolder(keys: SshKeyInstaller, holder: KeyHolder, machine: Machine): SetupStep {
   const { address, isSetUp, site } = holder
   return {
     title: `Log in to ${machine.name} of ${site.cluster}, and ${isSetUp ? 'replace' : 'remove'} the old key`,
@@ -95,7 +95,7 @@ async function openOther(
   directors: readonly NamedDirector[],
 ): Promise<Machine> {
   const [listed] = isIP(address) === 0 ? [] : await listServers(session, [address], directors)
-  const login: Login = {
+  const login: AdminLogin = {
     host: listed?.login.host ?? address,
     user: findCommonLogin(directors).user ?? findSshUser(site),
     port: port ?? findSshPort(site),

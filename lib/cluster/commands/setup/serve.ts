@@ -7,7 +7,7 @@ import { runDirectory, serveOptions } from '../serve/options.ts'
 import { runAsAdmin, thisMachine } from './machines.ts'
 import { adviseLog, icingaData, type MonitoringInstallation, renderCallAs } from './monitoring.ts'
 import { hasOtherCluster, sharedRecords } from './record.ts'
-import type { SetupSession, Step } from './session.ts'
+import type { SetupSession, SetupStep } from './session.ts'
 
 /** The directories of the CA and of the certificates of Icinga 2. */
 const [authority, certificates] = [`${icingaData}/ca`, `${icingaData}/certs`]
@@ -45,7 +45,7 @@ const aboutIcinga: readonly string[] = [
 export async function planServe(
   session: SetupSession,
   { format, user, canUseServe }: MonitoringInstallation,
-): Promise<Step[]> {
+): Promise<SetupStep[]> {
   const unit: string = quoteWord(`lvs-checks@${user}`)
   const state: string = await runAsAdmin(thisMachine, `systemctl is-enabled ${unit}`)
   if (!canUseServe || state.trim() !== 'disabled' || existsSync(sharedRecords.serveSettled)) return []
@@ -100,7 +100,7 @@ export async function giveUpServe(session: SetupSession, output: string): Promis
  * Plans the step that disables `lvs-checks serve` and removes the CA that the setup has created.
  * There is none while another cluster has a setup.
  */
-export function planServeUndo(session: SetupSession, cluster: string): Step[] {
+export function planServeUndo(session: SetupSession, cluster: string): SetupStep[] {
   const isMade: boolean = [sharedRecords.serve, sharedRecords.authority].some(path => existsSync(path))
   if (!isMade || hasOtherCluster(cluster)) return []
   const script = `${disableServe}

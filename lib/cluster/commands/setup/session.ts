@@ -20,14 +20,14 @@ export interface SetupProgram extends SetupDependencies {
 }
 
 /** One step of the setup, which is one numbered line of the plan. */
-export interface Step {
+export interface SetupStep {
   readonly title: string
   /** Further lines of the plan. */
   readonly details?: readonly string[]
   /** True if the setup continues after this step has failed. */
   readonly mayFail?: boolean
   /** This step is skipped unless all these steps have succeeded. */
-  readonly needs?: readonly Step[]
+  readonly needs?: readonly SetupStep[]
   /** For an undo: what is left if this step fails or is skipped. */
   readonly left?: string
   /** Performs the step. Throws `Refusal` on failure. */

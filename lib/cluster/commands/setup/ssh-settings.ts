@@ -6,7 +6,7 @@
 import { formatEndpoint } from '@lvs/checks/core'
 import { parseTypedHost, type TypedHost } from '#core/typed-host.ts'
 import type { SshConfig } from '../init/ssh-config.ts'
-import type { Login } from './machines.ts'
+import type { AdminLogin } from './machines.ts'
 
 /** Returns the effective ssh configuration for a host. */
 export type SshConfigReader = (host: string) => Promise<SshConfig>
@@ -15,7 +15,7 @@ const usualPort: number = 22
 
 /** Returns the host and the port to which ssh connects for a login. */
 export async function findSshRoute(
-  login: Login,
+  login: AdminLogin,
   read: SshConfigReader,
 ): Promise<{ target: string; port: number }> {
   const config: SshConfig = await read(login.host)
@@ -30,7 +30,7 @@ export async function findSshRoute(
  * The site file has only one for all hosts.
  */
 export async function findCommonJump(
-  logins: readonly Login[],
+  logins: readonly AdminLogin[],
   read: SshConfigReader,
 ): Promise<string | undefined> {
   const configs: SshConfig[] = await Promise.all(logins.map(({ host }) => read(host)))
@@ -53,7 +53,7 @@ async function formatJump(word: string, read: SshConfigReader): Promise<string> 
  * The keys of `logins` are the names of the hosts in the site file.
  */
 export async function writeSshSection(
-  logins: ReadonlyMap<string, Login>,
+  logins: ReadonlyMap<string, AdminLogin>,
   jump: string | undefined,
   read: SshConfigReader,
 ): Promise<Record<string, unknown> | undefined> {

@@ -13,8 +13,8 @@ import { findDirector, type NamedDirector } from './directors.ts'
 import { findMonitoring } from './monitoring.ts'
 import { planObjectsUndo } from './objects.ts'
 import type { SetupOptions } from './options.ts'
-import type { Plan } from './plan.ts'
-import { type ListedServer, listServers } from './real-servers.ts'
+import type { SetupPlan } from './plan.ts'
+import { listServers, type SetupServer } from './real-servers.ts'
 import {
   hasOtherCluster,
   locateRecords,
@@ -24,7 +24,7 @@ import {
   sharedRecords,
 } from './record.ts'
 import { planServeUndo } from './serve.ts'
-import type { SetupSession, Step } from './session.ts'
+import type { SetupSession, SetupStep } from './session.ts'
 import { matchDirectors, planSiteUndo, type SiteFile } from './site.ts'
 
 /**
@@ -38,7 +38,7 @@ export async function planSetupUndo(
   options: SetupOptions,
   file: SiteFile,
   directors: readonly NamedDirector[],
-): Promise<Plan> {
+): Promise<SetupPlan> {
   const { cluster } = file
   const start: SetupRecord | undefined = readSetupRecord(cluster)
   if (start === undefined)
@@ -53,7 +53,7 @@ export async function planSetupUndo(
     ...(keepsAgents ? ['the agents'] : []),
   ]
   const advice = `The undo has kept ${joinWords(kept)}, because of a setup by hand. To remove them, see: lvs-checks docs agents`
-  const steps: Step[] = [
+  const steps: SetupStep[] = [
     ...(start.hadObjects ? [] : planObjectsUndo(session, start, monitoring, cluster)),
     ...planServeUndo(session, cluster),
     ...(keepsAgents ? [] : await planAgentsUndo(session, options, file, directors)),
@@ -75,9 +75,9 @@ async function planAgentsUndo(
   options: SetupOptions,
   { path, site, cluster }: SiteFile,
   directors: readonly NamedDirector[],
-): Promise<Step[]> {
+): Promise<SetupStep[]> {
   const matched = site && matchDirectors(site, directors)
-  const own: ListedServer[] = directors.map(director => ({
+  const own: SetupServer[] = directors.map(director => ({
     address: [...(matched ?? [])].find(([, each]) => each === director)?.[0] ?? director.login.host,
     title: director.machine.name,
     login: director.login,
@@ -99,7 +99,7 @@ async function planAgentsUndo(
     throw new UserError(`${withVerb(titles, 'has', 'have')} an agent too`, [
       fix('Use --real-servers, so that the undo may log in there'),
     ])
-  const all: ListedServer[] = [...own.filter(({ address }) => isOpen(address)), ...others]
+  const all: SetupServer[] = [...own.filter(({ address }) => isOpen(address)), ...others]
   const { hosts } = await session.ask(
     address => findDirector(directors, address)?.machine,
     ({ probes, deadline }) =>
@@ -111,7 +111,7 @@ async function planAgentsUndo(
       ),
   )
   const runWithKeys = (script: string): Promise<string> => session.runHere(`${ownKeyFunctions}\n${script}`)
-  const planHost = ({ address, title, machine }: ListedServer): Step => {
+  const planHost = ({ address, title, machine }: SetupServer): SetupStep => {
     const { neededBy }: Partial<UndoneHost> = hosts.find(each => each.address === address) ?? {}
     const forget = `rm -f ${quoteWord(locateHostKeys(address))}; echo ${quoteWord(address)} >>${undone}`
     return {
@@ -129,8 +129,8 @@ async function planAgentsUndo(
       },
     }
   }
-  const steps: Step[] = all.map(planHost)
-  const removeKey: Step = {
+  const steps: SetupStep[] = all.map(planHost)
+  const removeKey: SetupStep = {
     title: 'Remove the key from this host, unless another cluster needs it',
     needs: steps,
     left: `the key in ${setupDirectory}`,
@@ -140,7 +140,7 @@ async function planAgentsUndo(
   return [...steps, removeKey]
 }
 
-async function planOwnFiles(session: SetupSession, file: SiteFile, keepsSite: boolean): Promise<Step> {
+async function planOwnFiles(session: SetupSession, file: SiteFile, keepsSite: boolean): Promise<SetupStep> {
   const site = keepsSite ? undefined : await planSiteUndo(session, file)
   const shared: string[] = hasOtherCluster(file.cluster) ? [] : Object.values(sharedRecords)
   const script = `${site?.script ?? ''}

@@ -4,10 +4,10 @@ import { isAgentCheck } from '@lvs/checks/core'
 import { locateConfig, type Probes } from '@lvs/checks/probe'
 import { type Check, listRiskyOptions } from '@lvs/checks/runtime'
 import { quote, quoteWords, splitWords } from '@lvs/plugin/text'
-import { type Call, readCall, wordsOf } from '#site/options/call.ts'
+import { type CheckCall, readCall, wordsOf } from '#site/options/call.ts'
 
 /** A function that loads each check, by the name of the check. */
-export type CheckLoaders = Readonly<Record<string, () => Promise<Check>>>
+export type AllowedChecks = Readonly<Record<string, () => Promise<Check>>>
 
 export interface AgentCall {
   readonly check: Check
@@ -25,7 +25,7 @@ export async function authorizeCall(
   words: readonly string[],
   allowed: readonly string[],
   subject: string,
-  checks: CheckLoaders,
+  checks: AllowedChecks,
   probes: Probes,
 ): Promise<AgentCall> {
   const call: AgentCall = await readAgentCall(words, subject, checks)
@@ -41,7 +41,7 @@ export async function authorizeCall(
 export async function readAgentCall(
   [name = '', ...words]: readonly string[],
   subject: string,
-  checks: CheckLoaders,
+  checks: AllowedChecks,
   isNested: boolean = false,
 ): Promise<AgentCall> {
   const request = isNested && name === 'check_vip_service' ? await checks[name]?.() : undefined
@@ -53,7 +53,7 @@ export async function readAgentCall(
   const check = isAgentCheck(name) && !(isCluster && isNested) ? await checks[name]?.() : undefined
   if (check === undefined)
     throw new RangeError(`${subject} only runs the agent${name === '' ? '' : `, not ${quote(name)}`}`)
-  const call: Call = readCall(check, words)
+  const call: CheckCall = readCall(check, words)
   const options = { ...call.options }
   if (call.mode !== undefined) throw new RangeError(`${subject} does not allow --${call.mode}`)
   if (isCluster && options.agent === undefined && options.version === undefined)

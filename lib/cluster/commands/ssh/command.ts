@@ -4,7 +4,7 @@ import { exitCodes, type Signal } from '@lvs/plugin'
 import { containsFlag, type Result, renderLine } from '@lvs/plugin/runner'
 import { parseCommand } from '#core/command.ts'
 import { sshService } from '#core/ssh-call.ts'
-import { authorizeCall, type CheckLoaders } from './allowed.ts'
+import { type AllowedChecks, authorizeCall } from './allowed.ts'
 import { splitCommand } from './forward.ts'
 import { sshCommandHelp, sshCommandOptions } from './options.ts'
 
@@ -16,7 +16,7 @@ export async function runSshCommand(
   argv: readonly string[],
   signal: Signal,
   surroundings: CheckEnvironment,
-  checks: CheckLoaders,
+  checks: AllowedChecks,
   unanswered?: FailedHelperCall,
 ): Promise<Result> {
   if (containsFlag(sshCommandOptions, argv, 'help'))

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { fix } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
 import { defaultsOf } from '@lvs/plugin/runner'
-import { type Director, nameDirectors, undescribed } from '#site/file/directors.ts'
+import { type ConfiguredDirector, nameDirectors, undescribed } from '#site/file/directors.ts'
 import { addTransport, readSiteFile } from '#site/file/read-cluster.ts'
 import type { Site } from '#site/file/site.ts'
 import { addSiteOptions } from '#site/file/site-options.ts'
@@ -65,6 +65,6 @@ function describeVipOwner(address: string, written: Site): KeyHolder {
 }
 
 /** Returns the directors of a site file with their names and addresses, without querying them. */
-export function listDirectors(site: Site): Director[] {
+export function listDirectors(site: Site): ConfiguredDirector[] {
   return nameDirectors((site.directors ?? []).map(undescribed), new Set())
 }

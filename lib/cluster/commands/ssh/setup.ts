@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { explainCommand, fix } from '@lvs/checks/core'
 import { failure, makeReadOnly, type Probes } from '@lvs/checks/probe'
 import { type Check, listRiskyOptions } from '@lvs/checks/runtime'
-import { type Deadline, exitCodes, type Signal, state, type Values } from '@lvs/plugin'
+import { type Deadline, exitCodes, type OptionValues, type Signal, state } from '@lvs/plugin'
 import { containsFlag, defaultsOf, type Result, renderText, startDeadline } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
 import { findCluster } from '#collect/find-cluster.ts'
@@ -79,7 +79,7 @@ function runScript(script: string, work: string): Result {
 }
 
 async function writeScript(
-  given: Values<typeof sshSetupOptions>,
+  given: OptionValues<typeof sshSetupOptions>,
   program: SetupDependencies,
   deadline: Deadline,
 ): Promise<string> {

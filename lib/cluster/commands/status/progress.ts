@@ -3,7 +3,7 @@ import type { Progress } from '#agent/run-check.ts'
 import { namesOf } from '#core/lists.ts'
 
 /** The part of a terminal that the progress line needs. */
-export interface Terminal {
+export interface ProgressTerminal {
   readonly isTTY?: boolean
   /** 0 or undefined if the terminal does not report its width. */
   readonly columns?: number
@@ -21,7 +21,7 @@ const eraseLine = '\r\x1b[K'
 export async function withProgress<Result>(
   output: string,
   work: (progress?: Progress) => Promise<Result>,
-  terminal: Terminal = process.stdout,
+  terminal: ProgressTerminal = process.stdout,
 ): Promise<Result> {
   if (output !== 'text' || terminal.isTTY !== true || process.env.TERM === 'dumb') return work()
   const waiting = new Set<{ readonly name: string }>()

@@ -18,7 +18,7 @@ import {
   textLimit,
 } from '@lvs/checks/probe'
 import { findPitfalls, type HostDiagnostic } from '@lvs/checks/rules'
-import { type Deadline, exitCodes, type Values } from '@lvs/plugin'
+import { type Deadline, exitCodes, type OptionValues } from '@lvs/plugin'
 import { containsFlag, type Result, startDeadline } from '@lvs/plugin/runner'
 import {
   clean,
@@ -37,7 +37,7 @@ import { runOnce, type ScriptRun } from './run.ts'
 import { type CheckingScript, listScripts } from './scripts.ts'
 import { readInherited } from './surroundings.ts'
 
-type Options = Values<typeof tryScriptOptions>
+type Options = OptionValues<typeof tryScriptOptions>
 
 /** The timeout for everything except the script, which has its own. */
 const seconds = 30

@@ -1,5 +1,14 @@
 import { configOptions } from '@lvs/checks/options'
-import { choice, flag, many, type OptionValueType, single, text, type Values, withDefault } from '@lvs/plugin'
+import {
+  choice,
+  flag,
+  many,
+  type OptionValues,
+  type OptionValueType,
+  single,
+  text,
+  withDefault,
+} from '@lvs/plugin'
 import { directorsOptions } from '#site/options/directors-options.ts'
 import { clusterOptions, statusOptions } from '#site/options/options.ts'
 
@@ -80,7 +89,7 @@ export const whatIfOptions = {
   help: statusOptions.help,
 } as const
 
-export type WhatIfOptions = Values<typeof whatIfOptions>
+export type WhatIfOptions = OptionValues<typeof whatIfOptions>
 
 const questions = ['fail', 'stop', 'reboot', 'reload', 'restart'] as const
 

@@ -5,8 +5,8 @@ import {
   listPoolNames,
   matchesName,
   type Pool,
-  type Route,
   type Website,
+  type WebsiteRoute,
 } from '@lvs/checks/balancers'
 import { judgeLeaders, judgePools, judgeUnpacking, type PoolContext } from '@lvs/checks/rules'
 import { group, statementsOf, worstFirst } from '@lvs/plugin'
@@ -135,6 +135,6 @@ export function listPoolsReachedBy(websites: readonly Website[], request: PageRe
   const named: Website[] = websites.filter(({ names }) => names.some(name => matchesName(name, host)))
   const reached: Website[] =
     named.length > 0 ? named : websites.filter(each => each.names.length === 0 || each.isDefault)
-  const isOnPath = ({ path = '' }: Route): boolean => request.path.startsWith(path)
+  const isOnPath = ({ path = '' }: WebsiteRoute): boolean => request.path.startsWith(path)
   return listPoolNames(reached.map(({ routes }) => ({ routes: routes.filter(isOnPath) })))
 }

@@ -13,7 +13,7 @@ import type { Report, SentProblem } from '#wire/answer.ts'
 import type { VirtualService } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listHosts } from '../hosts.ts'
-import type { ClusterParts, RealServer, Service, Vip } from '../parts.ts'
+import type { ClusterParts, ClusterRealServer, Service, Vip } from '../parts.ts'
 import { listGateways, observeAnswers } from '../services.ts'
 import { indexVips } from '../vips.ts'
 
@@ -111,12 +111,12 @@ function listUnreached(
   silences: ReadonlyMap<string, SentProblem>,
   reach: Reachability,
   snapshot: Snapshot,
-): RealServer[] {
+): ClusterRealServer[] {
   // A ping without a result, as on an overloaded host, says nothing about the network.
   const asked = new Set(
     snapshot.reports.flatMap(({ host, state }) => (state !== 'UNKNOWN' || silences.has(host) ? host : [])),
   )
-  const findNetwork = ({ addresses: [address = ''] }: RealServer) =>
+  const findNetwork = ({ addresses: [address = ''] }: ClusterRealServer) =>
     networkOf(address, usualPrefix[familyOf(address)])
   // In a large cluster, only suspect servers are probed. Without NAT, their silence says nothing about their network.
   const tried = new Set(snapshot.reports.map(({ host }) => host))
@@ -127,10 +127,10 @@ function listUnreached(
   const reached: ReadonlySet<string> = listReached(reach, snapshot)
   return groupAlike(witnesses, findNetwork).flatMap(servers => {
     // With DR and TUN, a firewall that only drops ping stays a WARNING.
-    const isHeard = ({ name, agent, isBehindNat }: RealServer): boolean =>
+    const isHeard = ({ name, agent, isBehindNat }: ClusterRealServer): boolean =>
       !silences.has(name) || (agent.or(false) && !isBehindNat)
     if (servers.some(isHeard)) return []
-    const isAlive = ({ name, agent, isBehindNat }: RealServer): boolean =>
+    const isAlive = ({ name, agent, isBehindNat }: ClusterRealServer): boolean =>
       reached.has(name) ||
       agent.or(false) ||
       (isBehindNat === true && silences.get(name)?.rule === 'own-network')

@@ -2,24 +2,24 @@
 
 import { groupAlike, unique } from '@lvs/checks/core'
 import { updateName } from '#wire/settings/names.ts'
-import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 
 export function identifySetting({ section, within, name }: SectionDifference): string {
   return [updateName(section), ...within, name].join('\n')
 }
 
 /** Returns the net changes of one host. Two changes of a value become one, and a change that was undone disappears. */
-export function sumChanges(oldestFirst: readonly Change[]): Change[] {
-  const remaining = new Set<Change>()
+export function sumChanges(oldestFirst: readonly SettingChange[]): SettingChange[] {
+  const remaining = new Set<SettingChange>()
   /** The remaining changes, by the value that each has set or removed. */
-  const open = new Map<string, Change[]>()
+  const open = new Map<string, SettingChange[]>()
   for (const change of oldestFirst) {
-    const find = (value: string | undefined, absent: string | undefined): Change[] =>
+    const find = (value: string | undefined, absent: string | undefined): SettingChange[] =>
       open.getOrInsert(`${identifySetting(change)}\n${value === undefined ? `-${absent}` : `+${value}`}`, [])
-    const candidates: Change[] = find(change.before, change.after)
+    const candidates: SettingChange[] = find(change.before, change.after)
     // Within one snapshot, two settings with the same name may exchange their values.
     const earlier = Number(candidates.at(-1)?.until) < change.until ? candidates.pop() : undefined
-    const sum: Change =
+    const sum: SettingChange =
       earlier === undefined ? change : { ...change, before: earlier.before, from: earlier.from }
     if (earlier !== undefined) remaining.delete(earlier)
     if (sum.before === sum.after) continue
@@ -33,7 +33,7 @@ export function sumChanges(oldestFirst: readonly Change[]): Change[] {
 export type OnHosts<Own extends SectionDifference> = Own & { readonly hosts: readonly string[] }
 
 /** Merges the same difference of several hosts. The times of the result cover those of all hosts. */
-export function joinHosts<Own extends SectionDifference & Partial<Change>>(
+export function joinHosts<Own extends SectionDifference & Partial<SettingChange>>(
   all: readonly OnHosts<Own>[],
 ): OnHosts<Own>[] {
   return groupAlike(all, each => `${identifySetting(each)}\n${each.before}\n${each.after}`).map(same => {

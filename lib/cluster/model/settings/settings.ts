@@ -12,7 +12,7 @@ import { compareSettings, type Identities } from '#parsers/settings/compare.ts'
 import type { Certificate } from '#wire/certificate.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
 import { updateName } from '#wire/settings/names.ts'
-import { type Change, packSettings, type SectionDifference, Unpacker } from '#wire/settings/pack.ts'
+import { packSettings, type SectionDifference, type SettingChange, Unpacker } from '#wire/settings/pack.ts'
 import type { GoodSnapshot, HostSettingsHistory, SettingsSection } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
@@ -42,13 +42,13 @@ export interface OwnSubnet {
   readonly device: string
 }
 
-export interface Journal {
+export interface SettingsJournal {
   /** The journal has all changes after this time. */
   readonly since: number
   /** The changes without derived values, oldest first. */
-  readonly changes: readonly Change[]
+  readonly changes: readonly SettingChange[]
   /** The changes including derived values. */
-  readonly all: readonly Change[]
+  readonly all: readonly SettingChange[]
 }
 
 const withInterfaces: readonly SettingKind[] = ['keepalived', 'filter', 'link', 'address', 'route', 'sysctl']
@@ -65,7 +65,7 @@ export class ClusterSettings {
   readonly #certificates: readonly Certificate[]
   readonly #unpacker = new Unpacker()
   readonly #sections = new Map<string, readonly SettingsSection[]>()
-  readonly #journals = new Map<string, Journal | undefined>()
+  readonly #journals = new Map<string, SettingsJournal | undefined>()
   /** The remaining budget for comparisons. In a saved snapshot, thousands of hosts may share the same huge texts. */
   #workLeft: number = 4 * clusterLimits.settingsOfLook
 
@@ -209,7 +209,7 @@ export class ClusterSettings {
   }
 
   /** Returns the journal of a host, or undefined if the snapshot has no history of it. */
-  readJournal(host: string): Journal | undefined {
+  readJournal(host: string): SettingsJournal | undefined {
     return this.#journals.getOrInsertComputed(host, () => {
       const past = this.#pasts.get(host)
       const all = past?.journal === undefined ? [] : this.#unpacker.readChanges(past.journal)
@@ -220,7 +220,7 @@ export class ClusterSettings {
   }
 
   /** The changes in the journal of a host. Empty if it has no journal. */
-  readChanges(host: string): readonly Change[] {
+  readChanges(host: string): readonly SettingChange[] {
     return this.readJournal(host)?.changes ?? []
   }
 

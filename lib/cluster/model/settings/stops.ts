@@ -3,7 +3,7 @@
  * A stopped program sends no section, so comparing sections does not show that.
  */
 
-import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { SettingsSection } from '#wire/settings/schema.ts'
 
 const prefix: string = 'process of '
@@ -16,7 +16,7 @@ export function listStops(
   old: readonly SettingsSection[],
   present: readonly SettingsSection[],
   others: readonly SectionDifference[],
-  readJournal: () => readonly Change[],
+  readJournal: () => readonly SettingChange[],
 ): SectionDifference[] {
   const lastSnapshot: number = Math.max(...old.map(({ seen = 0 }) => seen))
   // A user with fewer rights may not see the process either.

@@ -4,14 +4,14 @@ import { omission, type SettingKind } from '@lvs/checks/core'
 import { joinWords, shorten } from '@lvs/plugin/text'
 import { readMarkedTime, withoutChecksum } from '#core/setting-values.ts'
 import { formatTime } from '#core/time.ts'
-import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { OnHosts } from './changes.ts'
 
 /** If two snapshots are at most this far apart, the time of the second one is exact enough for a change. */
 const maxBlurMs: number = 150_000
 
 /** Describes a change: `changed at 03:12, on lvs1: MTU of eth0 from 1500 to 1400`. */
-export function describeChange({ loaded, ...change }: OnHosts<Change>, now: number): string {
+export function describeChange({ loaded, ...change }: OnHosts<SettingChange>, now: number): string {
   const { from, until, hosts } = change
   const isExact: boolean = loaded !== undefined || until - from <= maxBlurMs
   const time: string = isExact
@@ -25,13 +25,13 @@ export function describePending(difference: OnHosts<SectionDifference>, now: num
 }
 
 /** Describes the period of a change in whole minutes, or with seconds if both times are in the same minute. */
-export function describeSpan({ from, until }: Pick<Change, 'from' | 'until'>, now: number): string {
+export function describeSpan({ from, until }: Pick<SettingChange, 'from' | 'until'>, now: number): string {
   const end: number | undefined = Math.floor(from / 60_000) === Math.floor(until / 60_000) ? undefined : -3
   return `between ${formatTime(from, now).slice(0, end)} and ${formatTime(until, from).slice(0, end)}`
 }
 
 /** Describes an edit: `lb_kind of 192.0.2.10:80 from DR to NAT (keepalived.conf:31, reloaded at 03:11:40)`. */
-export function describeEdit(change: SectionDifference & Pick<Change, 'loaded'>, now: number): string {
+export function describeEdit(change: SectionDifference & Pick<SettingChange, 'loaded'>, now: number): string {
   const { name, within, loaded } = change
   const [before, after] = [change.before, change.after].map(each => formatValue(each, now))
   const source: string = describeSource(
@@ -66,7 +66,7 @@ export function describeDifference(
 }
 
 /** Converts a difference for the JSON output. */
-export function publishDifference(difference: SectionDifference & Partial<Change>): object {
+export function publishDifference(difference: SectionDifference & Partial<SettingChange>): object {
   const write = (value: string | undefined) =>
     value && (writeTime(readMarkedTime(value)) ?? withoutChecksum(value))
   const { name, within, before, after, from, until, loaded } = difference

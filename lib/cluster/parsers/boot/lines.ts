@@ -1,5 +1,5 @@
 /** A line of a configuration file, without comments and surplus blanks. */
-export interface Line {
+export interface BootFileLine {
   readonly text: string
   /** The file and line, such as `/etc/rc.local:12`. */
   readonly place: string
@@ -11,7 +11,7 @@ const maxLineLength = 2_000
  * Splits a file into lines, and joins continued ones.
  * A `#` only starts a comment at the beginning of a line, as for systemd, ifupdown and cron.
  */
-export function listLines(text: string, path: string): Line[] {
+export function listLines(text: string, path: string): BootFileLine[] {
   let begun = ''
   return text.split('\n').flatMap((raw, at) => {
     if (/^[#;]/.test(raw.trimStart())) return []
@@ -30,7 +30,7 @@ export interface SystemdEntry {
   readonly place: string
 }
 
-export function listEntries(lines: readonly Line[]): SystemdEntry[] {
+export function listEntries(lines: readonly BootFileLine[]): SystemdEntry[] {
   let section = ''
   return lines.flatMap(({ text, place }) => {
     section = /^\[(.*)\]$/.exec(text)?.[1] ?? section

@@ -2,7 +2,7 @@
 
 import { parseAddress } from '@lvs/checks/core'
 import { addAddress, addGateway, type BootChange } from './commands.ts'
-import type { Line } from './lines.ts'
+import type { BootFileLine } from './lines.ts'
 
 /** The settings of one interface for ifupdown. */
 export interface Stanza {
@@ -10,7 +10,7 @@ export interface Stanza {
   /** The method, such as `static`, `dhcp`, `loopback` or `manual`. */
   readonly method: string
   readonly place: string
-  readonly options: Line[]
+  readonly options: BootFileLine[]
   /** The keyword that activates the interface. */
   readonly start: 'auto' | 'allow-hotplug' | undefined
 }
@@ -19,10 +19,10 @@ export interface Stanza {
  * Parses the stanzas in the lines of all files (interfaces(5)).
  * Returns undefined if ifup rejects one of the lines, and with it all of them.
  */
-export function listStanzas(lines: readonly Line[]): Stanza[] | undefined {
+export function listStanzas(lines: readonly BootFileLine[]): Stanza[] | undefined {
   const stanzas: Omit<Stanza, 'start'>[] = []
   const starts = new Map<string, Stanza['start']>()
-  let options: Line[] | undefined
+  let options: BootFileLine[] | undefined
   for (const line of lines) {
     const [keyword = '', ...words] = line.text.split(' ')
     if (keyword === 'iface') {

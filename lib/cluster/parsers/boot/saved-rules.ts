@@ -8,10 +8,10 @@ import {
   type Hook,
   nameProtocol,
   parseIptablesSave,
-  type Range,
   type FirewallRule as Rule,
   type Ruleset,
   unknownCondition as unknown,
+  type ValueRange,
 } from '@lvs/checks/parsers'
 
 /** The chains of iptables by their tables, each with its policy and its rules. */
@@ -180,7 +180,7 @@ function readCondition(field: string, text: string): Condition {
   const on = fields[field]
   if (/[@$]/.test(text) || field === 'type') return unknown
   if (on !== undefined) return { on, values: on === 'protocol' ? values.map(nameProtocol) : values }
-  const ranges = values.map((each): Range => {
+  const ranges = values.map((each): ValueRange => {
     const [from = Number.NaN, to = from] = each.split('-').map(port => services[port] ?? Number(port))
     return [from, to]
   })

@@ -4,8 +4,8 @@
  */
 
 import {
-  type Connection,
   formatHexEndpoint,
+  type IpvsConnection,
   parseConnections,
   parseFlows,
   parseTemplates,
@@ -46,7 +46,7 @@ const maxFingerprints = 1_000
 /** Returns what is needed to compare the connections of two directors, from the text of `/proc/net/ip_vs_conn_sync`. */
 export function summarizeConnections(
   text: string,
-  own: readonly Connection[] = parseConnections(text),
+  own: readonly IpvsConnection[] = parseConnections(text),
 ): ConnectionSample {
   // A copy stays marked as one after a failover, although this director forwards it.
   const copies = parseConnections(text, 'SYNC')
@@ -55,11 +55,11 @@ export function summarizeConnections(
   const { established = [], closed = [] } = Object.groupBy(all, ({ state }) =>
     state === 'ESTABLISHED' ? 'established' : closing.has(state) ? 'closed' : 'other',
   )
-  const isIdle = (each: Connection) => silenceOf(each) >= settlingSeconds
+  const isIdle = (each: IpvsConnection) => silenceOf(each) >= settlingSeconds
   const recent = closed.filter(each => silenceOf(each) < maxReadLagSeconds)
   // The copy of an entry that ends soon may be gone when the other agent reads its list.
-  const hasEnded = (each: Connection) => closing.has(each.state) && each.left > maxReadLagSeconds
-  const print = (each: Connection, kind: ConnectionFingerprint['kind']): ConnectionFingerprint => ({
+  const hasEnded = (each: IpvsConnection) => closing.has(each.state) && each.left > maxReadLagSeconds
+  const print = (each: IpvsConnection, kind: ConnectionFingerprint['kind']): ConnectionFingerprint => ({
     virtual: formatHexEndpoint(each.virtual),
     server: formatHexEndpoint(each.server),
     kind,
@@ -99,7 +99,7 @@ const usualTimeouts: Readonly<Record<string, number>> = { ESTABLISHED: 900, FIN_
  * The list only shows the time that is left, and only root may read the timeouts.
  * But a timeout is a round number, and at least as long as any time that is left.
  */
-function measureSilence(all: readonly Connection[]): (connection: Connection) => number {
+function measureSilence(all: readonly IpvsConnection[]): (connection: IpvsConnection) => number {
   const timeouts = new Map<string, number>()
   for (const [state, own] of Map.groupBy(all, each => each.state)) {
     const max = own.reduce((longest, { left }) => Math.max(longest, left), 0)
@@ -113,7 +113,7 @@ function measureSilence(all: readonly Connection[]): (connection: Connection) =>
  * Hashes a connection to 16 bits of FNV-1a.
  * A third of all addresses have a port that leads to the same value, so the hash cannot confirm a guessed client.
  */
-function makeFingerprint({ client, port, virtual }: Connection): string {
+function makeFingerprint({ client, port, virtual }: IpvsConnection): string {
   const text = `${client} ${port} ${virtual}`
   let hash = 0x81_1c_9d_c5
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x1_00_01_93)

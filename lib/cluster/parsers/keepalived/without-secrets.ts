@@ -1,11 +1,11 @@
 import { checksumOfSecret } from '@lvs/checks/core'
 import {
   type Checker,
+  type CheckerUrl,
   configurationSchema,
   type DescribedChecker,
   type DescribedInstance,
   type DescribedModel,
-  type Page,
 } from '@lvs/checks/parsers'
 import { keepDeclared } from '../keep-declared.ts'
 import { passwordLength } from './public-lines.ts'
@@ -80,7 +80,7 @@ export function hideInChecker({
   }
 }
 
-function describeErrors(page: Page | undefined): Pick<DescribedChecker, 'acceptedErrors'> {
+function describeErrors(page: CheckerUrl | undefined): Pick<DescribedChecker, 'acceptedErrors'> {
   const acceptedErrors: number[] = errorStatuses.filter(code =>
     page?.status.some(([first, last]) => first <= code && code <= last),
   )

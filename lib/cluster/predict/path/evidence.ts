@@ -10,7 +10,7 @@ import { describeProblem } from '#model/names.ts'
 import type { Director, Service } from '#model/parts.ts'
 import { findTableScript } from '#model/table-scripts.ts'
 import type { ReasonId } from '#rules/concerns.ts'
-import type { Outcome, PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact, ServiceOutcome } from '#simulation/ipvs/course.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
 import { predictOutcome } from '#simulation/ipvs/outcome.ts'
 import { hasHealthCheck, isServing, poolsOf, type SimulatedServer } from '#simulation/ipvs/pool.ts'
@@ -174,7 +174,7 @@ export function checkServer(visit: HopContext, course: PredictedServiceImpact | 
   const table = findTable(director, after, service)
   const lacksEntry: boolean = service.origin !== undefined && !hasEntry(table, service)
   if (service.isUnused || lacksEntry || findTableScript(director, table) !== undefined) return yes
-  const outcome: Outcome = findOutcome(visit, service, course)
+  const outcome: ServiceOutcome = findOutcome(visit, service, course)
   if (outcome === 'some refused') return refuse(visit, 'its scheduler chooses a real server with weight 0')
   if (outcome !== 'served') return refuse(visit, 'no real server gets its clients')
   if (cluster.isFilesOnly || after.model !== director.model) return yes
@@ -269,7 +269,7 @@ function findOutcome(
   { cluster, director, after }: HopContext,
   service: Service,
   course: PredictedServiceImpact | undefined,
-): Outcome {
+): ServiceOutcome {
   if (after.model !== director.model && service.origin === undefined) return 'served'
   const key: string = translateKey(service.key, after, cluster.situation)
   const pool = poolsOf(after).get(key)

@@ -1,7 +1,7 @@
 /** Lists the health checks of a new file that the director has never run, and summarizes the results of trying them. */
 
 import { fix, orderBy } from '@lvs/checks/core'
-import type { DescribedRealServer, Page } from '@lvs/checks/parsers'
+import type { CheckerUrl, DescribedRealServer } from '@lvs/checks/parsers'
 import type { Gap } from '@lvs/plugin'
 import { formatPhrase, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -25,7 +25,7 @@ export interface NewCheckResults {
   readonly gaps: readonly Gap[]
 }
 
-export interface Reload extends PendingReload {
+export interface PlannedReload extends PendingReload {
   readonly health: NewCheckResults
   readonly newServers: readonly Readiness[]
 }
@@ -93,7 +93,7 @@ function completeCheckers({
     virtualServers.flatMap(each => each.realServers.flatMap(({ checkers }) => checkers))
   const originals = whole === undefined ? [] : list(whole)
   const known = new Map(list(model).map((each, at) => [each, originals[at]]))
-  const guess = (checker: KnownChecker, status: Page['status']): KnownChecker => {
+  const guess = (checker: KnownChecker, status: CheckerUrl['status']): KnownChecker => {
     const pages = [{ path: checker.subject ?? '', host: checker.virtualHost, status }]
     return { ...checker, question: { kind: 'http', protocol: '1.0', pages } }
   }

@@ -21,11 +21,11 @@ import type { ServerPlan } from '#simulation/reload/servers.ts'
 import type { ServicePlan } from '#simulation/reload/services.ts'
 import { adviseOnHash, describeQuorum, explainHash, impacts } from '../services/outcomes.ts'
 import { aboutServices, checkDrift, formatSeconds, nameServices } from '../words.ts'
-import type { Reload } from './health.ts'
+import type { PlannedReload } from './health.ts'
 import { placeOf } from './pending.ts'
 
 /** A director at the moment of its reload. */
-export interface ReloadContext extends Reload {
+export interface ReloadContext extends PlannedReload {
   /** True if the IPVS table of the director was read. */
   readonly isLive: boolean
   /** True if the director has the clients of this service. */

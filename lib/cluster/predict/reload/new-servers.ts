@@ -10,13 +10,13 @@ import {
   isInSubnet,
   isLoopbackAddress,
   parseEndpoint,
-  type Service,
+  type ServiceId,
   type Tunnel,
   unique,
 } from '@lvs/checks/core'
 import { portsOf } from '@lvs/checks/facts'
 import type { DescribedModel, DescribedRealServer } from '@lvs/checks/parsers'
-import type { Director } from '@lvs/checks/simulation'
+import type { SimulatedDirector } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import { gatewaysOf, usualPrefix } from '#simulation/ipvs/gateways.ts'
 import { isServing, poolsOf, type SimulatedPool, type SimulatedServer } from '#simulation/ipvs/pool.ts'
@@ -153,7 +153,7 @@ function findTunnel(
   return server && (server.tunnel ?? { type: 'ipip' })
 }
 
-function toService({ key, vip, block: { protocol } }: SimulatedPool): Service {
+function toService({ key, vip, block: { protocol } }: SimulatedPool): ServiceId {
   if (vip === undefined) return { kind: 'fwmark', family: familyOfMark(key), mark: Number(key.split(' ')[1]) }
   const port: number = parseKey(key)?.port ?? 0
   return { kind: 'address', protocol, family: familyOf(vip), address: vip, port }
@@ -203,7 +203,7 @@ export function listUsedServers(cluster: Cluster): UsedServer[] {
 }
 
 /** Lists the servers with a weight above 0. Prefers the IPVS table, which also has those that were added with ipvsadm. */
-function listServing(director: Director): Omit<UsedServer, 'vip'>[] {
+function listServing(director: SimulatedDirector): Omit<UsedServer, 'vip'>[] {
   if (director.table !== undefined)
     return director.table.flatMap(({ key, servers }) =>
       servers.flatMap(([address, , method, weight]) => (weight > 0 ? { key, address, method } : [])),

@@ -16,13 +16,13 @@ import {
   makePrediction,
   type Prediction,
   type SimulatedPrediction,
-  type Step,
   sortConcerns,
   stateOf,
+  type WorkStep,
 } from '../prediction.ts'
 import { fitToHost } from '../words.ts'
 import { confirmAlreadyLoaded } from './arrival.ts'
-import type { Reload } from './health.ts'
+import type { PlannedReload } from './health.ts'
 import { reportFatal } from './judge-file.ts'
 import { isStopped, listHeld, type PendingReload, type UnpredictableReload } from './pending.ts'
 import { simulateReload } from './step.ts'
@@ -31,7 +31,7 @@ export interface RequestedReloads {
   readonly obscure: readonly UnpredictableReload[]
   /** The requests whose files keepalived has already loaded. */
   readonly arrived: readonly PendingReload[]
-  readonly reloads: readonly Reload[]
+  readonly reloads: readonly PlannedReload[]
 }
 
 /** Returns one prediction for each request: first those whose files are already loaded, then the others in their best order. */
@@ -48,7 +48,7 @@ export function predictReloads(
   ]
 }
 
-function listOwnFiles({ host, file, next: { whole, model } }: Reload): string[] {
+function listOwnFiles({ host, file, next: { whole, model } }: PlannedReload): string[] {
   const files = whole === undefined ? [] : [file, ...model.instances.map(({ mark }) => mark.file)]
   return files.map(each => `${host}:${each}`)
 }
@@ -64,7 +64,7 @@ function reportUnpredictable({ host, concern, mistakes = [] }: UnpredictableRelo
 
 /** Predicts the reloads in their best order. `others` are the directors that keep their files. */
 function predictSequence(
-  reloads: readonly Reload[],
+  reloads: readonly PlannedReload[],
   cluster: Cluster,
   others: readonly string[],
 ): Prediction[] {
@@ -155,7 +155,7 @@ function judgeLaterFailures(cluster: Cluster, after: SimulatedCluster, isPartial
 
 /** An order in which several directors load their files, with its predictions. */
 interface Sequence {
-  readonly reloads: readonly Reload[]
+  readonly reloads: readonly PlannedReload[]
   readonly played: readonly SimulatedPrediction[]
   /** The concerns of all steps. */
   readonly concerns: readonly Concern[]
@@ -165,13 +165,13 @@ interface Sequence {
 const maxPermuted = 3
 
 /** Simulates the orders, and sorts them best first. Of equal ones, the order that begins with the standbys comes first. */
-function rankOrders(reloads: readonly Reload[], cluster: Cluster): Sequence[] {
+function rankOrders(reloads: readonly PlannedReload[], cluster: Cluster): Sequence[] {
   const sorted = reloads.toSorted((one, other) => compareHeld(one, other, cluster))
   const orders = sorted.length > maxPermuted ? [sorted, sorted.toReversed()] : permute(sorted)
   return orders.map(order => playOrder(order, cluster)).toSorted(compare)
 }
 
-function compareHeld(one: Reload, other: Reload, cluster: Cluster): number {
+function compareHeld(one: PlannedReload, other: PlannedReload, cluster: Cluster): number {
   return listHeld(cluster, one.host).length - listHeld(cluster, other.host).length
 }
 
@@ -180,7 +180,7 @@ function permute<Item>(items: readonly Item[]): Item[][] {
   return items.flatMap((first, at) => permute(items.toSpliced(at, 1)).map(rest => [first, ...rest]))
 }
 
-function playOrder(reloads: readonly Reload[], cluster: Cluster): Sequence {
+function playOrder(reloads: readonly PlannedReload[], cluster: Cluster): Sequence {
   const played: SimulatedPrediction[] = []
   for (const each of reloads) {
     const situation = played.at(-1)?.after ?? cluster.situation
@@ -203,7 +203,7 @@ function compare(one: Sequence, other: Sequence): number {
 function findDetour(
   { reloads, played }: Sequence,
   cluster: Cluster,
-): { readonly action: Action; readonly steps: Step[]; readonly last?: SimulatedPrediction } | undefined {
+): { readonly action: Action; readonly steps: WorkStep[]; readonly last?: SimulatedPrediction } | undefined {
   const isSplit = played
     .slice(0, -1)
     .some(({ concerns }) =>
@@ -230,29 +230,30 @@ function findDetour(
   return { action, steps: finishSteps(steps, reloads, cluster), last: rest.played.at(-1) }
 }
 
-function listSteps({ reloads }: Sequence, cluster: Cluster): Step[] {
-  const load = (each: Reload) => command(isStopped(cluster, each.host) ? 'start' : 'reload', each, cluster)
+function listSteps({ reloads }: Sequence, cluster: Cluster): WorkStep[] {
+  const load = (each: PlannedReload) =>
+    command(isStopped(cluster, each.host) ? 'start' : 'reload', each, cluster)
   const steps = reloads.map(each => ({ action: load(each) }))
   return finishSteps(steps, reloads, cluster)
 }
 
 function finishSteps(
-  steps: readonly Omit<Step, 'status'>[],
-  reloads: readonly Reload[],
+  steps: readonly Omit<WorkStep, 'status'>[],
+  reloads: readonly PlannedReload[],
   cluster: Cluster,
-): Step[] {
+): WorkStep[] {
   const confirm = { action: inspect('Run this command again, to see whether keepalived has loaded the file') }
   const all = cluster.isFilesOnly || cluster.isSaved ? steps : [...steps, confirm]
   const hosts: string[] = reloads.map(({ host }) => host).toSorted()
   return [
     scheduleDowntime(hosts, cluster),
-    ...all.map((each, at): Step => ({ ...each, status: at === 0 ? 'next' : 'later' })),
+    ...all.map((each, at): WorkStep => ({ ...each, status: at === 0 ? 'next' : 'later' })),
   ]
 }
 
 function command(
   verb: 'stop' | 'start' | 'reload',
-  { host, file, waiting }: Reload,
+  { host, file, waiting }: PlannedReload,
   cluster: Cluster,
 ): Action {
   const install = verb === 'stop' || file === undefined || waiting !== undefined ? '' : `install ${file} and `

@@ -23,7 +23,7 @@ import { listUntriedSchedulers } from '../services/schedulers.ts'
 import { joinServices, unpredictable } from '../words.ts'
 import { listReloadChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
-import type { Reload } from './health.ts'
+import type { PlannedReload } from './health.ts'
 import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
 import {
   judgeNewAddresses,
@@ -44,7 +44,7 @@ import { isStopped, listHeld } from './pending.ts'
 
 /** Simulates the reload of one director. `earlier` are the directors that were reloaded before it. */
 export function simulateReload(
-  reload: Reload,
+  reload: PlannedReload,
   cluster: Cluster,
   earlier: readonly string[],
 ): SimulatedPrediction {
@@ -52,7 +52,7 @@ export function simulateReload(
   const isStart = isStopped(cluster, host)
   const action = isStart ? `start keepalived on ${host}` : `reload ${host}`
   const result = isStart ? findStartResult(reload) : plan.result
-  const known: Reload = { ...reload, plan: { ...plan, result } }
+  const known: PlannedReload = { ...reload, plan: { ...plan, result } }
   const played = result === 'loaded' ? playLoad(known, cluster) : playRejection(known, cluster)
   const mistakes = judgeMistakes(reload).filter(
     ({ values }) =>
@@ -79,18 +79,18 @@ export function simulateReload(
 }
 
 /** Returns the result of starting keepalived with the new file. The loaded file does not count then. */
-function findStartResult({ mistakes, plan: { result } }: Reload): ReloadPlan['result'] {
+function findStartResult({ mistakes, plan: { result } }: PlannedReload): ReloadPlan['result'] {
   if (mistakes.some(({ isFatal }) => isFatal)) return 'fatal'
   return result === 'strict' || result === 'test fails' ? 'strict' : 'loaded'
 }
 
-function* describeState({ host, waiting, health: { passed } }: Reload): Generator<string> {
+function* describeState({ host, waiting, health: { passed } }: PlannedReload): Generator<string> {
   const verb = waiting?.refusedFor === undefined ? 'has not loaded it' : 'has refused it at its last reload'
   if (waiting !== undefined) yield `the new file is on ${host}, but keepalived ${verb}`
   if (passed.length > 0) yield `${withVerb(passed, 'passes', 'pass', 3)} the new health checks from ${host}`
 }
 
-function playLoad(reload: Reload, cluster: Cluster): SimulatedPrediction {
+function playLoad(reload: PlannedReload, cluster: Cluster): SimulatedPrediction {
   const { host, plan, next } = reload
   // The models of all directors must be comparable: descriptions have checksums instead of passwords.
   const model = (cluster.isFilesOnly && next.whole) || next.model
@@ -134,7 +134,7 @@ function playLoad(reload: Reload, cluster: Cluster): SimulatedPrediction {
 /** Adds what is known about the servers that get clients for the first time. */
 export function addNewServers(
   played: SimulatedPrediction,
-  { newServers, health }: Pick<Reload, 'newServers'> & Partial<Pick<Reload, 'health'>>,
+  { newServers, health }: Pick<PlannedReload, 'newServers'> & Partial<Pick<PlannedReload, 'health'>>,
   cluster: Cluster,
 ): SimulatedPrediction {
   const { host } = played.question
@@ -185,7 +185,7 @@ function judgeRepair(concern: Concern, { plan, isActive }: ReloadContext, { serv
 /** Rewords the concern about a VIP that has no owner on purpose: it is new, or the new file removes it. */
 function judgeIntended(
   concern: Concern,
-  { loaded, next, plan }: Reload,
+  { loaded, next, plan }: PlannedReload,
   { vips: courses }: SimulatedPrediction,
   cluster: Cluster,
 ): Concern {
@@ -221,7 +221,7 @@ function judgeIntended(
   }
 }
 
-function playRejection(reload: Reload, cluster: Cluster): SimulatedPrediction {
+function playRejection(reload: PlannedReload, cluster: Cluster): SimulatedPrediction {
   const { host, plan, mistakes } = reload
   const question: WhatIfQuestion = { kind: 'reload', host }
   const concerns = judgeRejection(reload, listHeld(cluster, host))

@@ -3,7 +3,7 @@
 import { unique } from '@lvs/checks/core'
 import type { SimulatedCluster } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
-import type { RealServer, Service } from '#model/parts.ts'
+import type { ClusterRealServer, Service } from '#model/parts.ts'
 import { type PlacedPool, placeServers } from '#simulation/ipvs/holders.ts'
 import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
 import { translateKey } from '#simulation/ipvs/twins.ts'
@@ -28,7 +28,7 @@ export function listPlaces(cluster: Cluster, { addresses }: Pick<NamedHost, 'add
 export function findServerOn(
   name: string,
   { findDirector, realServers, directors }: Cluster,
-): RealServer | undefined {
+): ClusterRealServer | undefined {
   const director = findDirector(name)
   if (director === undefined) return undefined
   const isOwn = (address: string): boolean => director.addresses.includes(address)
@@ -43,7 +43,8 @@ export function findServerOn(
 
 /** Returns the servers on a director, if a director whose keepalived runs may send clients there. */
 export function findUsedServer(director: string, cluster: Cluster): ServerOrHost | undefined {
-  const host: RealServer | undefined = findServerOn(director, cluster) ?? cluster.findDirector(director)
+  const host: ClusterRealServer | undefined =
+    findServerOn(director, cluster) ?? cluster.findDirector(director)
   const subject: ServerOrHost | undefined = host && { ...host, host: director }
   const isUsed = (each: ServerOrHost): boolean =>
     listPlaces(cluster, each).length > 0 ||

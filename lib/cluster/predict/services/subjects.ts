@@ -12,7 +12,7 @@ import { groupAlike, unique } from '@lvs/checks/core'
 import type { SimulatedCluster } from '@lvs/checks/simulation'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
-import type { DirectorTree, RealServer } from '#model/parts.ts'
+import type { ClusterRealServer, DirectorTree } from '#model/parts.ts'
 import { listProxyTrees } from '#model/trees.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { indexVipOwners } from '#simulation/ipvs/holders.ts'
@@ -20,8 +20,8 @@ import { findLeaders } from '../moves.ts'
 
 /** A host with all servers on it, or one server by its name. Only a real server has addresses and an agent. */
 export interface ServerOrHost
-  extends Pick<RealServer, 'name' | 'addresses'>,
-    Partial<Pick<RealServer, 'listens' | 'binding' | 'hasVipsElsewhere'>> {
+  extends Pick<ClusterRealServer, 'name' | 'addresses'>,
+    Partial<Pick<ClusterRealServer, 'listens' | 'binding' | 'hasVipsElsewhere'>> {
   /** The name of the director that is the same host, if that name differs. */
   readonly host?: string
 }

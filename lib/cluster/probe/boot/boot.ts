@@ -19,7 +19,7 @@ import { KnownPrograms } from './programs.ts'
 import { loadFirewalld } from './rules.ts'
 import { startUnit, usualPath } from './start-unit.ts'
 import { type KernelFiles, readKernelFiles } from './sysctl.ts'
-import { nameUnitOf, Services, type Unit } from './units.ts'
+import { nameUnitOf, Services, type SystemdUnit } from './units.ts'
 
 /** What a host does at boot, as far as this user can read it. */
 export interface Boot extends KernelFiles {
@@ -74,7 +74,7 @@ export async function readBoot(known: KnownBootInputs, probes: Probes, deadline:
       path,
       begin(path),
     )
-  const isEarly = ({ entries }: Unit): boolean =>
+  const isEarly = ({ entries }: SystemdUnit): boolean =>
     entries.some(({ key, value }) => key === 'Unit.Before' && value.includes('network-pre.target'))
   const { early = [], late = [] } = Object.groupBy(services.started.values(), each =>
     isEarly(each) ? 'early' : 'late',

@@ -1,6 +1,6 @@
 /** The types with which the simulation of a boot passes from one command to the next. */
 
-import type { Runner } from '@lvs/checks/parsers'
+import type { ScriptStarter } from '@lvs/checks/parsers'
 import type { BootChange } from '#parsers/boot/commands.ts'
 import type { SysctlAssignment } from '#parsers/boot/sysctl-files.ts'
 import type { BootEffects, BootOrigin } from './effect.ts'
@@ -27,7 +27,7 @@ export interface Programs {
   readonly files: BootFiles
   readonly services: Services
   takeStep(): boolean
-  run(words: readonly string[], call: BootCall, runner: Runner): Promise<BootCommandStatus>
+  run(words: readonly string[], call: BootCall, runner: ScriptStarter): Promise<BootCommandStatus>
   runLine(text: string, call: BootCall): Promise<BootCommandStatus>
   apply(changes: readonly BootChange[], origin: BootOrigin): BootCommandStatus
   assign(assignments: readonly SysctlAssignment[], origin: BootOrigin): BootCommandStatus

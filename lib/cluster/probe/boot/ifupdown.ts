@@ -9,7 +9,7 @@ import {
   makeInterface,
   raiseInterface,
 } from '#parsers/boot/commands.ts'
-import { type Line, listLines } from '#parsers/boot/lines.ts'
+import { type BootFileLine, listLines } from '#parsers/boot/lines.ts'
 import { listStanzas, type Stanza } from '#parsers/boot/network-files.ts'
 import type { BootCall, Programs } from './call.ts'
 import type { BootOrigin, Obstacle } from './effect.ts'
@@ -26,7 +26,7 @@ export async function startIfupdown(
   hardware: readonly string[],
   programs: Programs,
 ): Promise<void> {
-  const lines: Line[] = await readLines(`${directory}/interfaces`, programs.files, new Set())
+  const lines: BootFileLine[] = await readLines(`${directory}/interfaces`, programs.files, new Set())
   const defaults: string = (await programs.files.read('/etc/default/networking')) ?? ''
   const skipsSome: boolean = /^(?:CONFIGURE_INTERFACES="?no|EXCLUDE_INTERFACES="?\w)/m.test(defaults)
   const stanzas = skipsSome ? undefined : listStanzas(lines)
@@ -54,8 +54,8 @@ export async function startIfupdown(
   }
 }
 
-async function readLines(path: string, files: BootFiles, seen: Set<string>): Promise<Line[]> {
-  const lines: Line[][] = []
+async function readLines(path: string, files: BootFiles, seen: Set<string>): Promise<BootFileLine[]> {
+  const lines: BootFileLine[][] = []
   seen.add(path)
   for (const line of listLines((await files.read(path, 'network')) ?? '', path)) {
     lines.push([line])
@@ -75,7 +75,7 @@ async function raise(
   origin: BootOrigin,
   programs: Programs,
 ): Promise<boolean> {
-  const select = (keyword: RegExp): Line[] =>
+  const select = (keyword: RegExp): BootFileLine[] =>
     options.flatMap(({ text, place }) => {
       const [first = '', ...words] = text.split(' ')
       return keyword.test(first) ? { text: words.join(' '), place } : []
@@ -115,7 +115,7 @@ async function raise(
   if (isMade) programs.apply([makeInterface(name)], { ...origin, isSure })
   programs.apply([raiseInterface(name)], { ...origin, isSure })
   if (method === 'dhcp') programs.apply([{ kind: 'lease', name }], { ...origin, isSure })
-  const addresses: Line[] = select(/^address$/)
+  const addresses: BootFileLine[] = select(/^address$/)
   for (const { text, place } of addresses) {
     const changes: BootChange[] = method === 'static' && addresses.length === 1 ? addAddress(text, name) : []
     if (changes.length === 0) programs.effects.mention(text, { ...origin, place })

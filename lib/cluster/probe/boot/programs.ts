@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { type Runner, readInterpreter } from '@lvs/checks/parsers'
+import { readInterpreter, type ScriptStarter } from '@lvs/checks/parsers'
 import { findFlaw } from '@lvs/checks/probe'
 import { type BootChange, parseBootCommand } from '#parsers/boot/commands.ts'
 import { unknown } from '#parsers/boot/expand-word.ts'
@@ -8,7 +8,7 @@ import type { BootCall, BootCommandStatus, Programs } from './call.ts'
 import { BootEffects, type BootOrigin, type Obstacle } from './effect.ts'
 import type { BootFiles } from './files.ts'
 import { loadRules } from './rules.ts'
-import { Script } from './script.ts'
+import { BootScript } from './script.ts'
 import { startUnit } from './start-unit.ts'
 import { type KernelFiles, sysctlConf } from './sysctl.ts'
 import type { Services } from './units.ts'
@@ -50,13 +50,13 @@ export class KnownPrograms implements Programs {
   }
 
   runLine(text: string, call: BootCall): Promise<BootCommandStatus> {
-    return new Script(this, call, 'sh', []).follow(text)
+    return new BootScript(this, call, 'sh', []).follow(text)
   }
 
   async run(
     [program = '', ...words]: readonly string[],
     call: BootCall,
-    runner: Runner,
+    runner: ScriptStarter,
   ): Promise<BootCommandStatus> {
     const name: string = posix.basename(program)
     if (name === 'echo' && call.output?.startsWith('/proc/sys/'))
@@ -165,14 +165,14 @@ export class KnownPrograms implements Programs {
     const at: number = words.findIndex(each => !each.startsWith('-'))
     const [shell, [script = '', ...rest]] = [[name, ...words.slice(0, at)].join(' '), words.slice(at)]
     if (!/ -\w*c/.test(shell)) return this.#runScript(script, rest, call, 'shell', shell)
-    return { status: await new Script(this, call, shell, rest.slice(1)).follow(script) }
+    return { status: await new BootScript(this, call, shell, rest.slice(1)).follow(script) }
   }
 
   async #runScript(
     path: string,
     words: readonly string[],
     call: BootCall,
-    runner: Runner,
+    runner: ScriptStarter,
     given?: string,
   ): Promise<{ status: BootCommandStatus } | undefined> {
     this.called.add(path)
@@ -196,7 +196,7 @@ export class KnownPrograms implements Programs {
       this.effects.mentionFile(fixed, path, own)
       return undefined
     }
-    const status: BootCommandStatus = await new Script(this, own, shell, words).follow(fixed, path)
+    const status: BootCommandStatus = await new BootScript(this, own, shell, words).follow(fixed, path)
     return { status: flaw === undefined ? status : mayWork ? undefined : false }
   }
 

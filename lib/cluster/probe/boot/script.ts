@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { type Command, parseShell, type ShellStatement as Statement } from '@lvs/checks/parsers'
+import { parseShell, type ShellCommand, type ShellStatement as Statement } from '@lvs/checks/parsers'
 import { matches } from '@lvs/checks/probe'
 import { expandWord, unknown } from '#parsers/boot/expand-word.ts'
 import type { BootCall, BootCommandStatus, Programs } from './call.ts'
@@ -14,7 +14,7 @@ const libraries = /^(?:\/usr)?\/lib\/lsb\/init-functions$|^\/etc\/(?:rc\.d\/)?in
  * Follows a shell script with its arguments, but runs nothing.
  * After a condition that it cannot decide, the commands are uncertain.
  */
-export class Script {
+export class BootScript {
   readonly #programs: Programs
   readonly #call: BootCall
   readonly #isBash: boolean
@@ -179,7 +179,7 @@ export class Script {
     return /^[a-z_]/i.test(name) ? (this.#variables.get(name) ?? '') : unknown
   }
 
-  async #runCommand({ words: raws, input, output, line }: Command): Promise<BootCommandStatus> {
+  async #runCommand({ words: raws, input, output, line }: ShellCommand): Promise<BootCommandStatus> {
     const place: string = this.#path === undefined ? this.#call.place : `${this.#path}:${line}`
     const origin: BootOrigin = { ...this.#call, place, isSure: this.#isSure }
     const isDeclared: boolean = /^(?:export|local|readonly)$/.test(raws[0] ?? '')

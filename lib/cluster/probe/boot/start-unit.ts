@@ -2,7 +2,7 @@ import { expandCommand, listAssignments, parseEnvironmentFile } from '@lvs/check
 import { findValue, isYes, type SystemdEntry, selectEntries } from '#parsers/boot/lines.ts'
 import { allHold, type BootCall, type BootCommandStatus, type Programs } from './call.ts'
 import type { BootOrigin, Obstacle } from './effect.ts'
-import type { Unit } from './units.ts'
+import type { SystemdUnit } from './units.ts'
 
 export const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
@@ -79,7 +79,7 @@ export async function startUnit(
 }
 
 async function runCommands(
-  unit: Unit,
+  unit: SystemdUnit,
   keys: readonly string[],
   call: BootCall,
   programs: Programs,
@@ -103,7 +103,7 @@ async function runCommands(
 }
 
 async function readEnvironment(
-  { entries }: Unit,
+  { entries }: SystemdUnit,
   environment: Map<string, string>,
   programs: Programs,
 ): Promise<BootCommandStatus> {
@@ -118,7 +118,7 @@ async function readEnvironment(
   return true
 }
 
-async function checkConditions(unit: Unit, programs: Programs): Promise<BootCommandStatus> {
+async function checkConditions(unit: SystemdUnit, programs: Programs): Promise<BootCommandStatus> {
   const conditions: SystemdEntry[] = unit.entries.filter(({ key }) => /^Unit\.(?:Condition|Assert)/.test(key))
   const results: BootCommandStatus[] = []
   for (const { key, value } of conditions) {

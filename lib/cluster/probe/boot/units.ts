@@ -3,7 +3,7 @@ import { makeUnitFile, type UnitFile } from '#parsers/boot/unit-file.ts'
 import type { Obstacle } from './effect.ts'
 import type { BootFiles } from './files.ts'
 
-export interface Unit extends UnitFile {
+export interface SystemdUnit extends UnitFile {
   readonly name: string
   readonly path: string
   /** An id that is the same for all aliases of a unit. */
@@ -27,7 +27,7 @@ const maxUnits = 2_000
  */
 export class Services {
   /** The units that a boot starts, by their names. */
-  readonly started = new Map<string, Unit>()
+  readonly started = new Map<string, SystemdUnit>()
   /** The units that a timer, a device or another target may start. */
   readonly possible = new Set<string>()
   /** The init scripts that no unit replaces, and whether they are enabled. */
@@ -99,7 +99,7 @@ export class Services {
     return unique(names.flat()).filter(name => /[^@]\.service$/.test(name))
   }
 
-  async load(name: string): Promise<Unit | undefined> {
+  async load(name: string): Promise<SystemdUnit | undefined> {
     if (!this.hasSystemd) return undefined
     const files: BootFiles = this.#files
     const names: string[] = unique([name, name.replace(/@.+\./, '@.')])

@@ -9,7 +9,7 @@ import { type Cluster, withoutBriefFailures } from '#model/cluster.ts'
 import { findRole } from '#model/hosts.ts'
 import type { TrackerState } from '#wire/answer.ts'
 import { rateCertificates } from '../certificates.ts'
-import { listTables, listTakeovers, type ServiceTable, type TableServer } from '../measurements.ts'
+import { listTables, listTakeovers, type ServerMeasurement, type ServiceTable } from '../measurements.ts'
 import { identifyCause } from '../pager/causes.ts'
 import { reportClientAlarms } from '../pager/questions.ts'
 import { findVerdicts } from '../pager/verdicts.ts'
@@ -145,7 +145,7 @@ function listServiceSamples(summary: Summary): ClusterSample[] {
 /** A real server of one virtual server on one director. It has up to six series. */
 interface Entry {
   readonly table: ServiceTable
-  readonly server: TableServer
+  readonly server: ServerMeasurement
 }
 
 const maxEntries = 5_000

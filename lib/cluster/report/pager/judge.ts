@@ -11,7 +11,7 @@ import { type AlarmLevels, joinLevels } from '#wire/levels.ts'
 import { type Notice, type PreviousResults, writeMemory } from '#wire/memory.ts'
 import { explainFault } from '../explanation.ts'
 import type { Summary } from '../summary.ts'
-import { type Line, listTexts, makeCauseLines, makeLines } from '../words/budget.ts'
+import { listTexts, makeCauseLines, makeLines, type OutputLine } from '../words/budget.ts'
 import { claimsOwnRequests, describePendingImpact, listTargets, noLastingFault } from '../words/clients.ts'
 import { usualFreeLength, writeFirstLine } from '../words/first-line.ts'
 import { makeStep, type NextStep } from '../words/steps.ts'
@@ -154,14 +154,14 @@ function reportAlarms(
     const isRepeated = ({ isUndo }: NextStep): boolean => Boolean(isUndo && words.steps[0]?.isUndo)
     const needed: readonly NextStep[] =
       change.length > 0 ? own.steps : steps.filter(each => !isRepeated(each))
-    const lines: Line[] = writeStepLines(needed, writer.status)
+    const lines: OutputLine[] = writeStepLines(needed, writer.status)
     return { ...finding, explanation: [...change, ...listTexts(lines.slice(0, 1))] }
   }
   const starts: string[] = [who.text, who.brief].flatMap(each => (each === undefined ? [] : begin(each)))
   const reason: NonEmpty<string> = writeReason(cause, words, writer)
   const { line, rest } = writeFirstLine(starts, reason, ends)
   const steps: readonly NextStep[] = cause === undefined ? [] : listOwnSteps(words, writer)
-  const stepLines: Line[] = writeStepLines(steps, writer.status)
+  const stepLines: OutputLine[] = writeStepLines(steps, writer.status)
   const step: string | undefined = stepLines[0]?.text
   // The default notification of Nagios has only the first line.
   const whole: string | undefined = step && `${sanitizeForNotification(line)}. ${upperFirst(step)}`
@@ -173,11 +173,11 @@ function reportAlarms(
     (hasStep && whole) || sanitizeForNotification(line),
   )
   const comparison: string | undefined = isFault(cause) ? cause.cause.values.comparison : undefined
-  const facts: Line[] = [...makeCauseLines(rest, comparison), ...words.background]
+  const facts: OutputLine[] = [...makeCauseLines(rest, comparison), ...words.background]
   const children: Finding[] = others.slice(0, maxListed).map(reportOther)
   if (writer.isNotification) {
-    const protect = (each: Line): Line => ({ ...each, text: sanitizeForNotification(each.text) })
-    const lines: Line[] = [
+    const protect = (each: OutputLine): OutputLine => ({ ...each, text: sanitizeForNotification(each.text) })
+    const lines: OutputLine[] = [
       ...[
         ...facts,
         ...makeLines(

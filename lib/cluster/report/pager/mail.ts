@@ -2,7 +2,7 @@
 
 import type { Action } from '@lvs/checks/core'
 import { formatAction, isContinuation, numberCommands } from '@lvs/plugin/text'
-import { fitLines, type Line, listTexts, makeLines } from '../words/budget.ts'
+import { fitLines, listTexts, makeLines, type OutputLine } from '../words/budget.ts'
 import { beginSentence } from '../words/first-line.ts'
 import { listStepLines, type NextStep } from '../words/steps.ts'
 
@@ -28,8 +28,8 @@ function removeFragile(text: string): string {
 export const maxBodyLines: number = 3
 
 /** Chooses and orders the lines below the first one. At most one of them comes before the step. */
-export function fitNotification(lines: readonly Line[]): string[] {
-  const kept: Line[] = fitLines(lines, maxBodyLines)
+export function fitNotification(lines: readonly OutputLine[]): string[] {
+  const kept: OutputLine[] = fitLines(lines, maxBodyLines)
   const [first, second, step] = kept
   if (first === undefined || second === undefined || step?.kind !== 'step') return listTexts(kept)
   // The step may speak of "this change", but a sentence that continues the first line cannot move.
@@ -38,14 +38,14 @@ export function fitNotification(lines: readonly Line[]): string[] {
   const [before, after] = isSwapped ? [second, first] : [first, second]
   // Below the step, "As a result" would seem to follow from it.
   if (after.kind !== 'effect') return listTexts([before, step, after])
-  const moved: Line[] = makeLines(
+  const moved: OutputLine[] = makeLines(
     'evidence',
     after.standalone ? [sanitizeForNotification(after.standalone)] : [],
   )
   return fitNotification([...lines.filter(each => each !== after), ...moved])
 }
 
-export function writeStepLines(steps: readonly NextStep[], status: string): Line[] {
+export function writeStepLines(steps: readonly NextStep[], status: string): OutputLine[] {
   return listStepLines(steps, each => writeLabelledStep(each, status))
 }
 

@@ -51,7 +51,7 @@ const priorities = [
 ] as const
 
 /** A line of output below the first one. */
-export interface Line {
+export interface OutputLine {
   /** Only `-v` shows a `detail`. */
   readonly kind: (typeof priorities)[number] | 'detail'
   readonly text: string
@@ -63,7 +63,7 @@ export interface Line {
   readonly standalone?: string
 }
 
-export function makeLines(kind: Line['kind'], texts: readonly string[]): Line[] {
+export function makeLines(kind: OutputLine['kind'], texts: readonly string[]): OutputLine[] {
   return texts.map(text => ({ kind, text }))
 }
 
@@ -72,7 +72,7 @@ export function makeLines(kind: Line['kind'], texts: readonly string[]): Line[] 
  * The first sentence of `comparison` compares the directors.
  * It gets a lower priority, so that it cannot push out the log message that follows it.
  */
-export function makeCauseLines(rest: readonly string[], comparison: string = ''): Line[] {
+export function makeCauseLines(rest: readonly string[], comparison: string = ''): OutputLine[] {
   const [compared] = splitSentences(comparison)
   return rest.map(text => ({
     kind: isAside(text) ? 'aside' : text === compared ? 'comparison' : 'cause',
@@ -80,17 +80,17 @@ export function makeCauseLines(rest: readonly string[], comparison: string = '')
   }))
 }
 
-export function listTexts(lines: readonly Line[]): string[] {
+export function listTexts(lines: readonly OutputLine[]): string[] {
   return lines.map(({ text }) => text)
 }
 
 /** Keeps the most important lines, each text once and in the given order. */
-export function fitLines(lines: readonly Line[], maxLines: number): Line[] {
-  const candidates: Line[] = lines.filter(({ kind }) => kind !== 'detail')
-  const distinct: Line[] = groupAlike(candidates, ({ text }) => text).map(([first]) => first)
+export function fitLines(lines: readonly OutputLine[], maxLines: number): OutputLine[] {
+  const candidates: OutputLine[] = lines.filter(({ kind }) => kind !== 'detail')
+  const distinct: OutputLine[] = groupAlike(candidates, ({ text }) => text).map(([first]) => first)
   const queues = Map.groupBy(distinct, ({ kind }) => kind)
-  const ranked: Line[] = priorities.flatMap(kind => queues.get(kind)?.shift() ?? [])
-  const needed: Line[] = [...ranked.slice(0, 1), ...distinct.filter(({ isForStep }) => isForStep)]
+  const ranked: OutputLine[] = priorities.flatMap(kind => queues.get(kind)?.shift() ?? [])
+  const needed: OutputLine[] = [...ranked.slice(0, 1), ...distinct.filter(({ isForStep }) => isForStep)]
   const kept = new Set(unique([...needed, ...ranked, ...distinct]).slice(0, maxLines))
   return distinct.filter(each => kept.has(each))
 }

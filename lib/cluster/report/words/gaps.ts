@@ -10,7 +10,7 @@ import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'
 import { listProxyTrees } from '#model/trees.ts'
 import { suggestQuestion, whyUnasked } from '#site/plan/questions.ts'
-import type { Origin } from '#wire/snapshot.ts'
+import type { ConfigurationOrigin } from '#wire/snapshot.ts'
 
 /** Lists the gaps of a run: each subject once, with its hosts. */
 function listUnchecked(cluster: Cluster): Gap[] {
@@ -107,7 +107,7 @@ function describeUnprobedServices({ services, isOnlyConfiguration }: Cluster): s
 }
 
 /** Remarks about the directors whose present configuration the check has not seen. */
-export function describeOrigins(origins: readonly Origin[]): string[] {
+export function describeOrigins(origins: readonly ConfigurationOrigin[]): string[] {
   const own = origins.flatMap(origin => describeOrigin(origin) ?? [])
   if (origins[0]?.isAlone)
     return [...own, 'only one director is known: name the others too, so that they are checked']
@@ -120,7 +120,14 @@ export function describeUnknownConfigurations({ directors }: Cluster): string[] 
   return describeOrigins(directors.flatMap(({ origin }) => (origin?.from === 'nothing' ? origin : [])))
 }
 
-function describeOrigin({ host, from, file, loaded, age = 0, silence }: Origin): string | undefined {
+function describeOrigin({
+  host,
+  from,
+  file,
+  loaded,
+  age = 0,
+  silence,
+}: ConfigurationOrigin): string | undefined {
   const earlier = `is ${describeAge(age)} old`
   if (from === 'nothing')
     return `the configuration of ${host} is unknown, so its VIPs and services may be missing`

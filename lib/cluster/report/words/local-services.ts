@@ -6,7 +6,7 @@ import { joinWords, plural, shorten, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
-import { type Line, makeLines } from './budget.ts'
+import { makeLines, type OutputLine } from './budget.ts'
 
 /** A standby about which a run cannot tell whether it could serve. */
 interface UntestedStandby {
@@ -68,12 +68,12 @@ const reasons: Readonly<Record<ServiceReadiness['socket'], string>> = {
 }
 
 /** Describes which local services were not tested, and why. */
-export function describeUntested(cluster: Cluster): Line[] {
+export function describeUntested(cluster: Cluster): OutputLine[] {
   const untested = groupAlike(listUntested(cluster), ({ host, socket }) => `${host} ${socket}`)
   const unasked = Map.groupBy(cluster.directors, ({ whyNoServices }) => whyNoServices)
   return [
     // describeReservation() names these hosts, and nobody can act on the reasons.
-    ...untested.map((same): Line => {
+    ...untested.map((same): OutputLine => {
       const keys = joinWords(unique(same.map(({ key }) => shortenKey(key))), 3)
       return {
         kind: 'detail',

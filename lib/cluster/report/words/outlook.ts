@@ -7,7 +7,7 @@ import type { FailoverRisks } from '#diagnose/failover-risks.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { FailoverRisk } from '#predict/outlook/outlook.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
-import { type Line, makeLines } from './budget.ts'
+import { makeLines, type OutputLine } from './budget.ts'
 import { describeGap } from './gaps.ts'
 
 const maxShown = 3
@@ -15,7 +15,7 @@ const maxShown = 3
 export function describeFailoverRisks(
   outlook: FailoverRisks | undefined,
   { naming, faults, gaps, directors }: Cluster,
-): Line[] {
+): OutputLine[] {
   if (outlook === undefined) return []
   const { weaknesses: risks, unseen } = outlook
   const command = writeCommandLine('what-if', naming)
@@ -36,7 +36,7 @@ export function describeFailoverRisks(
   return [
     ...makeLines('failover risk', risks.slice(0, maxShown).map(describe)),
     ...makeLines('remark', risks.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
-    ...unseen.map((gap): Line => ({ kind: isNew(gap) ? 'gap' : 'detail', text: describeGap(gap) })),
+    ...unseen.map((gap): OutputLine => ({ kind: isNew(gap) ? 'gap' : 'detail', text: describeGap(gap) })),
   ]
 }
 

@@ -28,7 +28,7 @@ import { chooseSsCommand } from '#model/names.ts'
 import type { Problem } from '#model/problem.ts'
 import { lowerFirst } from '#predict/words.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
-import type { Line } from './budget.ts'
+import type { OutputLine } from './budget.ts'
 import { adviseCutOff } from './cut-off.ts'
 
 /** An action with a label, for a reader who does not know where the check ran. */
@@ -205,11 +205,11 @@ export function makeStep(label: string, action: Action, namesHost: boolean): Nex
 export function listStepLines(
   steps: readonly NextStep[],
   write = ({ label, text }: NextStep): string => `${label}: ${text}`,
-): Line[] {
-  const lines: Line[] = steps.map((step, at) => {
+): OutputLine[] {
+  const lines: OutputLine[] = steps.map((step, at) => {
     const isNeeded: boolean = step.kind === 'fix' && !step.action.isAlternative
     const isSequel: boolean = steps[0]?.kind === 'fix' && step.command !== undefined && !step.action.isLasting
-    const later: Line['kind'] = isSequel ? 'sequel' : 'repair'
+    const later: OutputLine['kind'] = isSequel ? 'sequel' : 'repair'
     return {
       kind: at === 0 ? 'step' : isNeeded ? later : 'option',
       text: write(step),

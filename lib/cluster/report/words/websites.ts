@@ -9,7 +9,7 @@ import { describeFailure, nameVisit } from '#model/evaluate/websites.ts'
 import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
 import { findCertificateLoss, ratePage } from '#wire/website-answers.ts'
 import type { SkippedWebsite, WebsiteRequest } from '#wire/websites.ts'
-import { type Line, makeLines } from './budget.ts'
+import { makeLines, type OutputLine } from './budget.ts'
 
 const giveUrl: string = 'To check one, list its name under websites in the site file'
 const addUrl: string = 'Add a url under websites in the site file'
@@ -67,7 +67,7 @@ export function countAnswering(
 }
 
 /** Describes which websites were not checked, and why. */
-export function describeWebsites(cluster: Cluster): Line[] {
+export function describeWebsites(cluster: Cluster): OutputLine[] {
   const { visits = [], skipped = [], unreached = [] } = cluster.websites ?? {}
   const active: WebsiteRequest[] = visits.filter(({ isPaused }) => !isPaused)
   const closed = new Set(unreached.map(({ service, standby }) => `${service} ${standby}`))
@@ -130,7 +130,7 @@ export function describeWebsites(cluster: Cluster): Line[] {
         ? []
         : [`skipped: the certificate of ${list(foreign)}: it is meant for other names`],
     ),
-    ...groupAlike(skipped, ({ reason }) => reason).map((own): Line => {
+    ...groupAlike(skipped, ({ reason }) => reason).map((own): OutputLine => {
       const [{ reason }] = own
       const names: string = joinWords(namesOf(own))
       return {

@@ -16,9 +16,9 @@ export interface PredictedServiceImpact {
   /** The addresses of the real servers that get new clients. */
   readonly before: readonly string[]
   readonly after: readonly string[]
-  readonly outcome: Outcome
+  readonly outcome: ServiceOutcome
   /** The outcome before the event. Absent if no director had its clients. */
-  readonly was?: Outcome
+  readonly was?: ServiceOutcome
   readonly cause?: OutcomeReason
   /** Real servers that get clients although they are dead or drained: until `noticed`, or else for good. */
   readonly wrong?: readonly string[]
@@ -49,7 +49,7 @@ export interface PredictedServiceImpact {
  * What the clients of a virtual server get. `missing`: the director lacks this virtual server.
  * `some fail`: a dead real server keeps getting clients. `no way back`: the responses go to another director.
  */
-export type Outcome =
+export type ServiceOutcome =
   | 'served'
   | 'some refused'
   | 'some fail'

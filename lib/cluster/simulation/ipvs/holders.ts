@@ -1,6 +1,6 @@
 /** Determines which director gets the clients of each VIP and virtual server in a simulated cluster. */
 
-import type { Director, SimulatedCluster } from '@lvs/checks/simulation'
+import type { SimulatedCluster, SimulatedDirector } from '@lvs/checks/simulation'
 import { countEntries } from './outcome.ts'
 import { type DirectorPool, poolsOf } from './pool.ts'
 import { translateKey } from './twins.ts'
@@ -42,10 +42,10 @@ export function placeServers(
 
 interface VipOwners {
   /** The directors whose keepalived may run. */
-  readonly alive: readonly Director[]
-  readonly held: ReadonlyMap<Director, ReadonlySet<string>>
+  readonly alive: readonly SimulatedDirector[]
+  readonly held: ReadonlyMap<SimulatedDirector, ReadonlySet<string>>
   /** Returns the directors that get the clients of a VIP or an instance. */
-  find(leader: string): readonly Director[]
+  find(leader: string): readonly SimulatedDirector[]
 }
 
 export function indexVipOwners({ directors }: SimulatedCluster): VipOwners {
@@ -55,7 +55,7 @@ export function indexVipOwners({ directors }: SimulatedCluster): VipOwners {
 }
 
 /** Lists the instances in which the director is MASTER, and their VIPs. */
-function listHeld({ model, instances }: Director): ReadonlySet<string> {
+function listHeld({ model, instances }: SimulatedDirector): ReadonlySet<string> {
   const own = model.instances.filter(
     ({ name }) => Object.hasOwn(instances, name) && instances[name]?.role === 'MASTER',
   )

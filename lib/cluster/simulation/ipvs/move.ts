@@ -7,10 +7,10 @@ import { isLoopbackAddress } from '@lvs/checks/core'
 import { type DescribedModel, findScheduler } from '@lvs/checks/parsers'
 import type {
   ConnectionListStatistics,
-  Director,
   FailoverResult,
   SecondsRange,
   SimulatedCluster,
+  SimulatedDirector,
   VipFailoverResult,
   VirtualServerConnections,
 } from '@lvs/checks/simulation'
@@ -35,8 +35,8 @@ import { translateKey } from './twins.ts'
 
 /** A move of clients from one director to another. */
 interface Move {
-  readonly from?: Director
-  readonly to: Director
+  readonly from?: SimulatedDirector
+  readonly to: SimulatedDirector
   readonly course: VipFailoverResult
 }
 
@@ -308,7 +308,10 @@ function countUncopied(old: DirectorPool, next: DirectorPool, isStarting: boolea
  * IPVS copies each connection that ends, however short it was.
  * Established ones prove nothing: they are copied at their third packet, and then only at every 50th.
  */
-function isSyncFailing({ kernel: sender }: Director, { kernel: receiver }: Director): boolean {
+function isSyncFailing(
+  { kernel: sender }: SimulatedDirector,
+  { kernel: receiver }: SimulatedDirector,
+): boolean {
   if (sender?.settings.sync_persist_mode === 1) return false
   return (sender?.sample?.ended ?? 0) >= minEnded && receiver?.sample?.endedCopies === 0
 }

@@ -10,7 +10,7 @@ import {
   type DescribedVirtualServer,
   servicesOf,
 } from '@lvs/checks/parsers'
-import type { Director, TableRow, VirtualServerConnections } from '@lvs/checks/simulation'
+import type { SimulatedDirector, TableRow, VirtualServerConnections } from '@lvs/checks/simulation'
 
 /** A virtual server as one director has it: its configuration, joined with its table. */
 export interface SimulatedPool {
@@ -28,7 +28,7 @@ export interface SimulatedPool {
 
 /** A virtual server on one director. */
 export interface DirectorPool {
-  readonly director: Director
+  readonly director: SimulatedDirector
   readonly pool: SimulatedPool
 }
 
@@ -61,7 +61,11 @@ const absent = {}
  * Returns the configured virtual servers of a director, by their keys.
  * The result is cached, because thousands of predictions share it.
  */
-export function poolsOf({ model, table, kernel }: Pick<Director, 'model' | 'table' | 'kernel'>): Pools {
+export function poolsOf({
+  model,
+  table,
+  kernel,
+}: Pick<SimulatedDirector, 'model' | 'table' | 'kernel'>): Pools {
   return known
     .getOrInsertComputed(model, () => new WeakMap())
     .getOrInsertComputed(table ?? absent, () => new WeakMap())
@@ -70,7 +74,7 @@ export function poolsOf({ model, table, kernel }: Pick<Director, 'model' | 'tabl
 
 function makePools(
   model: DescribedModel,
-  table: Director['table'],
+  table: SimulatedDirector['table'],
   loads: readonly VirtualServerConnections[] | undefined,
 ): Pools {
   const rows = new Map(table?.map(row => [row.key, row]))

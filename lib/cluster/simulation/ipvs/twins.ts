@@ -2,7 +2,7 @@
 
 import { formatService } from '@lvs/checks/core'
 import { type DescribedModel, findTwinMarks } from '@lvs/checks/parsers'
-import type { Director } from '@lvs/checks/simulation'
+import type { SimulatedDirector } from '@lvs/checks/simulation'
 
 const known = new WeakMap<DescribedModel, WeakMap<DescribedModel, ReadonlyMap<string, string>>>()
 
@@ -12,8 +12,8 @@ const known = new WeakMap<DescribedModel, WeakMap<DescribedModel, ReadonlyMap<st
  */
 export function translateKey(
   key: string,
-  { model }: Pick<Director, 'model'>,
-  { directors }: { readonly directors: readonly Pick<Director, 'model'>[] },
+  { model }: Pick<SimulatedDirector, 'model'>,
+  { directors }: { readonly directors: readonly Pick<SimulatedDirector, 'model'>[] },
 ): string {
   if (!key.startsWith('FWM')) return key
   return directors.map(other => mapTwins(other.model, model).get(key)).find(each => each !== undefined) ?? key

@@ -4,7 +4,7 @@ import { parseAddress, unique } from '@lvs/checks/core'
 import type { Outline, OutlineEntry } from './outline.ts'
 
 /** A keyword or a block that two configurations do not have in the same way. */
-export interface Difference {
+export interface OutlineDifference {
   /** The enclosing blocks, the outermost first. They are those of the new file. */
   readonly within: readonly OutlineEntry[]
   /** All lines with this keyword, or the block, or the line of a list. One side may be empty. */
@@ -31,7 +31,7 @@ export function compareOutlines(
   before: Outline,
   after: Outline,
   predecessors: ReadonlyMap<string, string | undefined>,
-): Difference[] {
+): OutlineDifference[] {
   const continued = new Set(predecessors.values())
   const nameOld = (name: string) => (continued.has(name) || !predecessors.has(name) ? name : `old ${name}`)
   const nameNew = (name: string) =>
@@ -41,7 +41,7 @@ export function compareOutlines(
 
 type Groups = ReadonlyMap<string, readonly OutlineEntry[]>
 
-function compareGroups(old: Groups, current: Groups, within: readonly OutlineEntry[]): Difference[] {
+function compareGroups(old: Groups, current: Groups, within: readonly OutlineEntry[]): OutlineDifference[] {
   return unique([...old.keys(), ...current.keys()]).flatMap(key => {
     const [before = [], after = []] = [old.get(key), current.get(key)]
     const head = after[0] ?? before[0]

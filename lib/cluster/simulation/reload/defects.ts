@@ -1,11 +1,11 @@
 /** The known bugs of keepalived releases that a reload can trigger, and the changes that trigger them. */
 
 import { type DescribedModel, isNewer } from '@lvs/checks/parsers'
-import type { Difference } from './compare-outlines.ts'
+import type { OutlineDifference } from './compare-outlines.ts'
 import type { ServicePlan } from './services.ts'
 
 interface Changes {
-  readonly differences: readonly Difference[]
+  readonly differences: readonly OutlineDifference[]
   readonly services: readonly ServicePlan[]
   readonly loaded: DescribedModel
   readonly next: DescribedModel
@@ -83,7 +83,7 @@ export function listDefects(changes: Changes): DefectName[] {
   })
 }
 
-export function keywordOf({ before, after }: Difference): string {
+export function keywordOf({ before, after }: OutlineDifference): string {
   return (after[0] ?? before[0])?.[0] ?? ''
 }
 

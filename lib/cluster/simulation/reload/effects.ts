@@ -1,7 +1,7 @@
 /** Classifies what a reload of keepalived does with one changed setting. */
 
 import { isNewer } from '@lvs/checks/parsers'
-import type { Difference } from './compare-outlines.ts'
+import type { OutlineDifference } from './compare-outlines.ts'
 import type { OutlineEntry } from './outline.ts'
 
 /** The effects that a reload can have on a setting, the worst first. */
@@ -38,7 +38,7 @@ const atStart =
   /^(?:state|startup_script(?:_timeout)?|lvs_flush|use_pid_dir|namespace_with_ipsets|net_namespace_ipvs|vrrp_startup_delay|vrrp_delay_after_boot|enable_snmp_\w+|snmp_socket)$/
 
 /** Returns what a reload does with a difference, unless its instance is recreated. */
-export function findEffect({ within, before, after }: Difference, version: string): ReloadEffect {
+export function findEffect({ within, before, after }: OutlineDifference, version: string): ReloadEffect {
   const [keyword = '', , , block] = after[0] ?? before[0] ?? []
   if (block !== undefined || keyword === '')
     return before.length === 0 ? 'added' : after.length === 0 ? 'removed' : 'changed in place'

@@ -6,8 +6,8 @@ import type {
   DescribedModel,
   DescribedVirtualServer,
 } from '@lvs/checks/parsers'
-import { type Director, identifyInstance } from '@lvs/checks/simulation'
-import { compareOutlines, type Difference } from './compare-outlines.ts'
+import { identifyInstance, type SimulatedDirector } from '@lvs/checks/simulation'
+import { compareOutlines, type OutlineDifference } from './compare-outlines.ts'
 import { type DefectName, listDefects } from './defects.ts'
 import { findEffect, type ReloadEffect } from './effects.ts'
 import type { DescribedOutline, Outline, OutlineEntry } from './outline.ts'
@@ -27,7 +27,7 @@ interface NewFile extends Configuration {
   readonly failsTest: boolean
 }
 
-export interface Edit extends Difference {
+export interface Edit extends OutlineDifference {
   readonly effect: ReloadEffect
 }
 
@@ -68,7 +68,7 @@ export interface ReloadPlan {
 export function planReload(
   loaded: Configuration,
   next: NewFile,
-  state: Pick<Director, 'table' | 'kernel'>,
+  state: Pick<SimulatedDirector, 'table' | 'kernel'>,
 ): ReloadPlan {
   const instances = matchInstances(loaded.model, next.model)
   const compared =
@@ -149,7 +149,7 @@ function chooseLines({ model, outline }: Configuration, compared: ReloadPlan['co
 }
 
 function* listEdits(
-  differences: readonly Difference[],
+  differences: readonly OutlineDifference[],
   instances: readonly InstanceMatch[],
   services: readonly ServicePlan[],
   version: string,
@@ -184,11 +184,11 @@ function* listEdits(
 }
 
 /** True for a change of weight or lvs_method. Only these make keepalived send a real server to the kernel again. */
-function isSending(difference: Difference): boolean {
+function isSending(difference: OutlineDifference): boolean {
   return hasKeyword(difference, /^(?:weight|lvs_method)$/)
 }
 
-function hasKeyword({ before, after }: Difference, pattern: RegExp): boolean {
+function hasKeyword({ before, after }: OutlineDifference, pattern: RegExp): boolean {
   return [...before, ...after].some(([keyword]) => pattern.test(keyword))
 }
 

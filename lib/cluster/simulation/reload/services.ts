@@ -2,7 +2,7 @@
 
 import { sumOf } from '@lvs/checks/core'
 import type { DescribedModel, DescribedRealServer, DescribedVirtualServer } from '@lvs/checks/parsers'
-import type { Director } from '@lvs/checks/simulation'
+import type { SimulatedDirector } from '@lvs/checks/simulation'
 import {
   idleWeightOfSorry,
   isDown,
@@ -33,7 +33,7 @@ export interface ServicePlan {
 }
 
 export function planServices(
-  director: Pick<Director, 'model' | 'table' | 'kernel'>,
+  director: Pick<SimulatedDirector, 'model' | 'table' | 'kernel'>,
   next: DescribedModel,
 ): ServicePlan[] {
   const [loaded, configured] = [poolsOf(director), poolsOf({ model: next })]
@@ -132,9 +132,9 @@ function hasQuorum(pool: SimulatedPool): boolean {
 
 /** Returns the table and the connections of a director after a reload. */
 export function applyServices(
-  { table, kernel }: Pick<Director, 'table' | 'kernel'>,
+  { table, kernel }: Pick<SimulatedDirector, 'table' | 'kernel'>,
   pools: readonly SimulatedPool[],
-): Pick<Director, 'table' | 'kernel'> {
+): Pick<SimulatedDirector, 'table' | 'kernel'> {
   if (table === undefined) return { table, kernel }
   const present = pools.flatMap(pool =>
     pool.isMissing ? [] : { pool, members: pool.members.filter(({ weight }) => weight !== undefined) },

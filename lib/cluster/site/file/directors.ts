@@ -9,7 +9,7 @@ import {
   formatService,
   parseAddress,
   parseHost,
-  type Service,
+  type ServiceId,
   unique,
 } from '@lvs/checks/core'
 import {
@@ -59,7 +59,7 @@ export interface ConfigCopy {
   readonly unreadIds?: readonly string[]
 }
 
-export interface Director extends DirectorSource {
+export interface ConfiguredDirector extends DirectorSource {
   readonly name: string
   /** The address that the monitoring host uses, or a name that it can resolve. */
   readonly address: string
@@ -90,7 +90,7 @@ export function undescribed(given: SiteDirector): DirectorSource {
 export function nameDirectors(
   sources: readonly DirectorSource[],
   earlier: ReadonlySet<string> = new Set(),
-): Director[] {
+): ConfiguredDirector[] {
   const names = chooseNames(sources, earlier)
   return sources.map((source, at) => {
     const { given, copy, description } = source
@@ -160,10 +160,10 @@ function chooseNames(sources: readonly DirectorSource[], earlier: ReadonlySet<st
  * A service in the kernel, with the virtual_server block that it comes from. A block can stand for many services. A program
  * on the directors, such as HAProxy, is a service without real servers.
  */
-export interface VirtualService {
+export interface ConfiguredService {
   /** As in the site file: `192.0.2.10:80`, `[2001:db8::10]:80/udp`, `fwmark 1`, `fwmark 1 IPv6`. */
   readonly key: string
-  readonly service: Service
+  readonly service: ServiceId
   readonly block: Pick<DescribedVirtualServer, 'protocol' | 'realServers' | 'sorryServer' | 'persistence'> &
     Partial<Pick<OtherServer, 'origin' | 'isUnused'>>
   /** A program on the directors answers, such as HAProxy. */
@@ -173,8 +173,8 @@ export interface VirtualService {
 const serviceLimit = 20_000
 
 /** The services of all directors, each once. */
-export function listVirtualServices(directors: readonly Director[]): VirtualService[] {
-  const found = new Map<string, VirtualService>()
+export function listVirtualServices(directors: readonly ConfiguredDirector[]): ConfiguredService[] {
+  const found = new Map<string, ConfiguredService>()
   for (const { name, model } of directors) {
     for (const block of listAllServers(model)) {
       for (const service of servicesOf(block)) {
@@ -194,7 +194,7 @@ export function listVirtualServices(directors: readonly Director[]): VirtualServ
 }
 
 /** True if the block comes from an agent before 0.10.0, which does not describe the queries of DNS_CHECK and UDP_CHECK. */
-export function lacksQuestions({ realServers }: VirtualService['block']): boolean {
+export function lacksQuestions({ realServers }: ConfiguredService['block']): boolean {
   return realServers.some(({ checkers }) =>
     checkers.some(
       each => /^(?:DNS|UDP)_CHECK$/.test(each.type) && !('question' in each) && !each.publicQuestion,
@@ -215,7 +215,10 @@ export function listFloating({ vips }: Pick<Site, 'vips'>): FloatingAddress[] {
 }
 
 /** The addresses that move between the directors, by keepalived or by a script. */
-export function listMovingAddresses(directors: readonly Pick<Director, 'model'>[], site: Site): string[] {
+export function listMovingAddresses(
+  directors: readonly Pick<ConfiguredDirector, 'model'>[],
+  site: Site,
+): string[] {
   return [...directors.flatMap(listOwnVips), ...listFloating(site).map(({ address }) => address)]
 }
 
@@ -223,7 +226,7 @@ export function listMovingAddresses(directors: readonly Pick<Director, 'model'>[
 export function serversOf({
   realServers,
   sorryServer,
-}: VirtualService['block']): readonly Pick<DescribedRealServer, 'address' | 'method'>[] {
+}: ConfiguredService['block']): readonly Pick<DescribedRealServer, 'address' | 'method'>[] {
   return sorryServer === undefined ? realServers : [...realServers, sorryServer]
 }
 
@@ -263,6 +266,6 @@ function digest(text: string): string {
 }
 
 /** The VIPs of all instances of a director. */
-export function listOwnVips({ model }: Pick<Director, 'model'>): string[] {
+export function listOwnVips({ model }: Pick<ConfiguredDirector, 'model'>): string[] {
   return model.instances.flatMap(vipsOf)
 }

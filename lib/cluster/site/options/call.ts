@@ -7,7 +7,7 @@ import { commonOptions, textsOf } from '@lvs/plugin/runner'
 export type CallOptionValue = true | string | readonly string[]
 
 /** A call of a check: its options by their long names, with the texts of their values, or true for a flag. */
-export interface Call {
+export interface CheckCall {
   readonly check: string
   /** The flag that selects the mode, without dashes. Default: the first mode. */
   readonly mode?: string
@@ -17,7 +17,7 @@ export interface Call {
 /** Removes the flags that a site file has switched off. */
 export function dropSwitchedOff(
   options: Readonly<Record<string, CallOptionValue | false>> = {},
-): Call['options'] {
+): CheckCall['options'] {
   return Object.fromEntries(
     Object.entries(options).flatMap(([name, value]) => (value === false ? [] : [[name, value]])),
   )
@@ -38,14 +38,14 @@ export type CallableCheck = Pick<Check, 'name' | 'modes'>
  * Returns the check of a call.
  * Like most functions here, it throws a RangeError for a check, a mode, an option or a value that does not exist.
  */
-export function checkOf({ check: name }: Call, checks: Checks): Check {
+export function checkOf({ check: name }: CheckCall, checks: Checks): Check {
   const check = checks.get(name)
   if (check === undefined) throw new RangeError(`unknown check ${name}`)
   return check
 }
 
 /** The words of the command line after the name of the check. */
-export function wordsOf(call: Call, check: CallableCheck): string[] {
+export function wordsOf(call: CheckCall, check: CallableCheck): string[] {
   return [...modeWordsOf(check, modeOf(check, call.mode)), ...optionWordsOf(call, check)]
 }
 
@@ -53,7 +53,7 @@ export function wordsOf(call: Call, check: CallableCheck): string[] {
  * The whole command line for a run of the cluster. If the check does not have an option, it refuses this one call itself, and the
  * others still run.
  */
-export function commandOf(call: Call, checks: Checks): string[] {
+export function commandOf(call: CheckCall, checks: Checks): string[] {
   const check: Check = checkOf(call, checks)
   try {
     return [call.check, ...wordsOf(call, check)]
@@ -67,14 +67,14 @@ export function commandOf(call: Call, checks: Checks): string[] {
 }
 
 /** The words of wordsOf() without the flag that selects the mode. */
-export function optionWordsOf(call: Call, check: CallableCheck): string[] {
+export function optionWordsOf(call: CheckCall, check: CallableCheck): string[] {
   const mode = modeOf(check, call.mode)
   return Object.entries(call.options).flatMap(([name, value]) =>
     writeOption(name, optionOf(check, mode, name), value),
   )
 }
 
-export function readCall(check: CallableCheck, argv: readonly string[]): Call {
+export function readCall(check: CallableCheck, argv: readonly string[]): CheckCall {
   const chosen = check.modes.find(({ flag }) => flag !== undefined && argv.includes(`--${flag}`))
   const mode = chosen ?? check.modes[0]
   const rest = argv.filter(word => mode.flag === undefined || word !== `--${mode.flag}`)

@@ -3,11 +3,11 @@ import {
   file,
   flag,
   many,
+  type OptionValues,
   type OptionValueType,
   seconds,
   single,
   text,
-  type Values,
   withDefault,
 } from '@lvs/plugin'
 
@@ -65,7 +65,7 @@ export const directorsOptions = {
   ),
 } as const
 
-export type DirectorsOptions = Values<typeof directorsOptions>
+export type DirectorsOptions = OptionValues<typeof directorsOptions>
 export type NamingOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh'> &
   Partial<Pick<DirectorsOptions, 'no-keepalived'>>
 

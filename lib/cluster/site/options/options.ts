@@ -8,11 +8,11 @@ import {
   type IneffectiveOptions,
   integer,
   many,
+  type OptionValues,
   type OptionValueType,
   seconds,
   single,
   text,
-  type Values,
   withDefault,
 } from '@lvs/plugin'
 import { commonOptions, families, idleOnMetrics } from '@lvs/plugin/runner'
@@ -344,7 +344,7 @@ export const statusOptions = {
   help: helpOption,
 } as const
 
-export type StatusOptions = Values<typeof statusOptions>
+export type StatusOptions = OptionValues<typeof statusOptions>
 
 /**
  * The options that decide which hosts and checks are queried, and how.

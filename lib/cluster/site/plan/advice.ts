@@ -3,11 +3,11 @@
 import { addressesOf, familyOf, formatEndpoint, unique } from '@lvs/checks/core'
 import { stringify } from 'yaml'
 import {
-  type Director,
+  type ConfiguredDirector,
+  type ConfiguredService,
   type DirectorSource,
   listOwnVips,
   nameDirectors,
-  type VirtualService,
 } from '../file/directors.ts'
 import type { Site, SiteService } from '../file/site.ts'
 import { guessAddresses } from './dual-stack.ts'
@@ -20,9 +20,9 @@ import { findWhyUnasked, suggestQuestion, whyUnasked } from './questions.ts'
  * `unchecked` holds the virtual servers whose address, port or test request is unknown.
  */
 export function adviseServices(
-  unchecked: readonly VirtualService[],
-  services: readonly VirtualService[],
-  directors: readonly Director[],
+  unchecked: readonly ConfiguredService[],
+  services: readonly ConfiguredService[],
+  directors: readonly ConfiguredDirector[],
   site: Site,
 ): Advice[] {
   const idle = listIdleVips(services, directors, site)
@@ -41,8 +41,8 @@ export function adviseServices(
  * With NAT, the VIPs on an interface of their own are the gateways of the real servers, and need none.
  */
 function listIdleVips(
-  services: readonly VirtualService[],
-  directors: readonly Director[],
+  services: readonly ConfiguredService[],
+  directors: readonly ConfiguredDirector[],
   site: Site,
 ): string[] {
   const busy = new Set(
@@ -67,7 +67,7 @@ function adviseVip(vip: string): Advice {
   }
 }
 
-function adviseUnchecked(virtual: VirtualService, vips: readonly string[]): Advice {
+function adviseUnchecked(virtual: ConfiguredService, vips: readonly string[]): Advice {
   const { key, service, block } = virtual
   if (service.kind === 'fwmark') {
     const vip = vips.find(each => familyOf(each) === service.family) ?? 'VIP'
@@ -125,7 +125,7 @@ export function adviseOptions(
 
 /** Suggests joining an IPv4 and an IPv6 real server that may be the same host. */
 export function adviseJoins(
-  services: readonly VirtualService[],
+  services: readonly ConfiguredService[],
   realServers: readonly RealServerHost[],
 ): Advice[] {
   const single = new Map(
@@ -153,7 +153,10 @@ function yamlString(text: string): string {
  * Suggests writing the names of the directors into the site file.
  * `lvs-checks objects` keeps the names of an earlier run, but check_lvs_cluster does not know them.
  */
-export function adviseNames(sources: readonly DirectorSource[], directors: readonly Director[]): Advice[] {
+export function adviseNames(
+  sources: readonly DirectorSource[],
+  directors: readonly ConfiguredDirector[],
+): Advice[] {
   const usual = nameDirectors(sources)
   if (directors.every(({ name }, at) => name === usual[at]?.name)) return []
   const lines = sources.map(({ given }, at) => `- ${JSON.stringify({ name: directors[at]?.name, ...given })}`)

@@ -2,9 +2,9 @@
 
 import type { directorOptions } from '@lvs/checks/options'
 import { defaultConfigs } from '@lvs/checks/parsers'
-import type { Director } from '../file/directors.ts'
+import type { ConfiguredDirector } from '../file/directors.ts'
 import type { Site, SiteDirector } from '../file/site.ts'
-import { type Call, dropSwitchedOff, valuesOf } from '../options/call.ts'
+import { type CheckCall, dropSwitchedOff, valuesOf } from '../options/call.ts'
 
 const [usualFile] = defaultConfigs
 
@@ -14,9 +14,9 @@ const [usualFile] = defaultConfigs
  */
 export function optionsOfFile(
   check: string,
-  { given, description }: Pick<Director, 'given' | 'description'>,
+  { given, description }: Pick<ConfiguredDirector, 'given' | 'description'>,
   site: Site,
-): Call['options'] {
+): CheckCall['options'] {
   if (given.keepalived === false && check !== 'check_lvs_realserver') return { 'no-keepalived': true }
   const general = dropSwitchedOff(site.options[check])
   const described =
@@ -34,10 +34,10 @@ export function optionsOfFile(
  * With `isForRun`, the option is not needed, because the model of the cluster knows the scripts too.
  */
 export function optionsOfLeader(
-  { model, description }: Director,
+  { model, description }: ConfiguredDirector,
   site: Site,
   isForRun: boolean,
-): Call['options'] {
+): CheckCall['options'] {
   const declared = site['leader-scripts']
   if (declared.length === 0) return {}
   const tracked = [...model.instances, ...model.syncGroups].flatMap(({ trackScripts }) => trackScripts)
@@ -64,7 +64,7 @@ export function callOfDescription(given: SiteDirector, site: Site): string[] {
 }
 
 /** Returns the option `state` that switches some rules off. The states of the site file stay. */
-export function disableRules(check: string, rules: readonly string[], site: Site): Call['options'] {
+export function disableRules(check: string, rules: readonly string[], site: Site): CheckCall['options'] {
   return {
     state: [...rules.map(rule => `${rule}=ok`), ...valuesOf(dropSwitchedOff(site.options[check]).state)],
   }

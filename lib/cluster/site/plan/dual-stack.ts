@@ -1,7 +1,7 @@
 /** Finds the IPv4 and IPv6 addresses that belong to the same real server. */
 
 import { familyOf, groupAlike } from '@lvs/checks/core'
-import type { VirtualService } from '../file/directors.ts'
+import type { ConfiguredService } from '../file/directors.ts'
 
 /** The IPv4 address of a real server and its IPv6 address. */
 type AddressPair = readonly [ipv4: string, ipv6: string]
@@ -10,7 +10,7 @@ type AddressPair = readonly [ipv4: string, ipv6: string]
  * The addresses that certainly belong to the same real servers: of two services with the same port, host name
  * and number of real servers, all addresses end alike, as 192.0.2.21 and 2001:db8::21 do, and no other service contradicts it.
  */
-export function joinAddresses(services: readonly VirtualService[]): AddressPair[] {
+export function joinAddresses(services: readonly ConfiguredService[]): AddressPair[] {
   const pairs = groupAlike(services, each => `${signatureOf(each)} ${endOf(vipOf(each))}`)
     .filter(alike => alike.length === 2)
     .flatMap(pairServers)
@@ -25,7 +25,7 @@ export function joinAddresses(services: readonly VirtualService[]): AddressPair[
 }
 
 /** Addresses that may belong to the same real servers: they end alike, or have the same place in the same service. */
-export function guessAddresses(services: readonly VirtualService[]): AddressPair[] {
+export function guessAddresses(services: readonly ConfiguredService[]): AddressPair[] {
   return groupAlike(services, signatureOf)
     .flatMap(pairServers)
     .flatMap(own =>
@@ -37,7 +37,7 @@ export function guessAddresses(services: readonly VirtualService[]): AddressPair
 }
 
 /** Pairs the services of both families in their order, and returns the real servers of each pair. */
-function pairServers(alike: readonly VirtualService[]): AddressPair[][] {
+function pairServers(alike: readonly ConfiguredService[]): AddressPair[][] {
   const { 4: four = [], 6: six = [] } = Object.groupBy(alike, ({ service }) => service.family)
   if (four.length !== six.length) return []
   return four.map(({ block }, service) =>
@@ -49,13 +49,13 @@ function pairServers(alike: readonly VirtualService[]): AddressPair[][] {
   )
 }
 
-function signatureOf({ service, block }: VirtualService): string {
+function signatureOf({ service, block }: ConfiguredService): string {
   const front = service.kind === 'fwmark' ? `mark ${service.mark}` : `${service.protocol} ${service.port}`
   const names = block.realServers.map(({ checkers }) => checkers.flatMap(each => each.virtualHost ?? []))
   return `${front} ${JSON.stringify(names)}`
 }
 
-function vipOf({ service }: VirtualService): string {
+function vipOf({ service }: ConfiguredService): string {
   return service.kind === 'address' ? service.address : ''
 }
 

@@ -1,5 +1,5 @@
 import type { Site } from '../file/site.ts'
-import { type Call, valuesOf } from '../options/call.ts'
+import { type CheckCall, valuesOf } from '../options/call.ts'
 
 /** The checks with the option --firewall. */
 export const firewallReaders: readonly string[] = ['check_lvs_director', 'check_lvs_realserver']
@@ -9,7 +9,7 @@ const ignoreUnreadable = 'firewall-unreadable=ok'
  * Adds --firewall to a call, so that the agent reads the firewall.
  * A missing permission is only a problem if the options of the site file demand --firewall.
  */
-export function withFirewall(call: Call, site: Pick<Site, 'firewall' | 'options'>): Call {
+export function withFirewall(call: CheckCall, site: Pick<Site, 'firewall' | 'options'>): CheckCall {
   const { check, options } = call
   const firewall: boolean = site.firewall && site.options[check]?.firewall !== false
   if (!firewall || !firewallReaders.includes(check) || options.firewall !== undefined) return call
@@ -20,7 +20,7 @@ export function withFirewall(call: Call, site: Pick<Site, 'firewall' | 'options'
 }
 
 /** The call as it was before withFirewall(). */
-export function withoutFirewall(call: Call): Call {
+export function withoutFirewall(call: CheckCall): CheckCall {
   const { firewall: _, state, ...options } = call.options
   const [first, ...states] = valuesOf(state)
   return first === ignoreUnreadable ? { ...call, options: { ...options, state: states } } : call

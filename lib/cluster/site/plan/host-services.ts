@@ -1,9 +1,9 @@
 /** Plans the services that Nagios or Icinga gets for each director and each real server. */
 
 import { type DescribedModel, defaultConfigs } from '@lvs/checks/parsers'
-import type { Director } from '../file/directors.ts'
+import type { ConfiguredDirector } from '../file/directors.ts'
 import type { Site } from '../file/site.ts'
-import type { Call } from '../options/call.ts'
+import type { CheckCall } from '../options/call.ts'
 import { disableRules, optionsOfFile, optionsOfLeader } from './director-calls.ts'
 import type { RealServerHost } from './hosts.ts'
 import type { PlanService } from './plan.ts'
@@ -19,11 +19,11 @@ const checkAgent = (host: string, groups: readonly string[] = []): PlanService =
 })
 
 function checkOnDirector(
-  director: Director,
+  director: ConfiguredDirector,
   name: string,
   check: string,
   site: Site,
-  more?: Call['options'],
+  more?: CheckCall['options'],
 ): PlanService {
   return {
     host: director.name,
@@ -36,7 +36,7 @@ function checkOnDirector(
 
 /** Plans the checks that the agent of a director runs. Without virtual servers, keepalived only moves VIPs. */
 export function servicesOfDirector(
-  director: Director,
+  director: ConfiguredDirector,
   hasVirtualServers: boolean,
   site: Site,
   isForRun: boolean,
@@ -61,7 +61,7 @@ export function servicesOfDirector(
  * `mayBeStandby` means that a program such as Pacemaker may keep the VIPs and the IPVS table on another director.
  */
 export function servicesWithoutKeepalived(
-  director: Director,
+  director: ConfiguredDirector,
   mayBeStandby: boolean,
   site: Site,
 ): PlanService[] {
@@ -78,8 +78,8 @@ export function servicesWithoutKeepalived(
 
 /** Plans the services that compare the copies on the monitoring host: that of this director with that of each later one. */
 export function compareCopies(
-  { name: host, given, copy }: Director,
-  later: readonly Director[],
+  { name: host, given, copy }: ConfiguredDirector,
+  later: readonly ConfiguredDirector[],
   { preferences }: Site,
 ): PlanService[] {
   const [config, configId] = [given.copy, copy?.id ?? given['config-id']]
@@ -125,7 +125,7 @@ export function servicesOfRealServer(
  * Lets the real server check of a director accept a missing VIP: a director that serves only its own clients has the VIP
  * only as MASTER. The check sees that in its keepalived.conf, but older agents also need the option `state`.
  */
-export function allowStandby(service: PlanService, director: Director, site: Site): PlanService {
+export function allowStandby(service: PlanService, director: ConfiguredDirector, site: Site): PlanService {
   const { call } = service
   if (call === undefined) return service
   const hasMarks = Object.keys(site.services).some(key => key.startsWith('fwmark'))
@@ -134,13 +134,13 @@ export function allowStandby(service: PlanService, director: Director, site: Sit
 }
 
 /** Plans the real server check for a director that is a real server too. It may find the VIPs of its firewall marks itself. */
-export function checkMarks(director: Director, site: Site): PlanService {
+export function checkMarks(director: ConfiguredDirector, site: Site): PlanService {
   const call = { check: 'check_lvs_realserver', options: readOwnFile(director, 'mark-without-vip', site) }
   return { host: director.name, name: 'Real server', groups: [], call, command: 'lvs_realserver' }
 }
 
 /** The options with which check_lvs_realserver reads the file of a director, and does not report this rule. */
-function readOwnFile(director: Director, rule: string, site: Site): Call['options'] {
+function readOwnFile(director: ConfiguredDirector, rule: string, site: Site): CheckCall['options'] {
   const check = 'check_lvs_realserver'
   return {
     config: defaultConfigs[0],

@@ -5,10 +5,15 @@ import { proxyOptions } from '@lvs/checks/options'
 import { findOwnServers } from '@lvs/checks/parsers'
 import { namesOf } from '#core/lists.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
-import { type Director, listMovingAddresses, serversOf, type VirtualService } from '../file/directors.ts'
+import {
+  type ConfiguredDirector,
+  type ConfiguredService,
+  listMovingAddresses,
+  serversOf,
+} from '../file/directors.ts'
 import type { Site, SiteService, SiteVip } from '../file/site.ts'
 import { findSshPort, narrowToHost } from '../file/ssh-login.ts'
-import { type Call, dropSwitchedOff, valuesOf } from '../options/call.ts'
+import { type CheckCall, dropSwitchedOff, valuesOf } from '../options/call.ts'
 import { UserError } from '../options/refusal.ts'
 import { callOfDescription } from './director-calls.ts'
 import { joinAddresses } from './dual-stack.ts'
@@ -32,8 +37,8 @@ export interface RealServerHost {
  * @param earlier the hosts of an earlier run: two of them do not become one
  */
 export function listRealServers(
-  directors: readonly Director[],
-  services: readonly VirtualService[],
+  directors: readonly ConfiguredDirector[],
+  services: readonly ConfiguredService[],
   { cluster, 'real-servers': named, 'unreachable-hosts': unreachable }: Site,
   earlier: ReadonlySet<string>,
 ): RealServerHost[] {
@@ -82,8 +87,8 @@ export function indexVips({ vips }: Site): Map<string, SiteVip> {
 
 /** The VIPs of all VRRP instances and virtual servers. */
 export function listVips(
-  directors: readonly Director[],
-  services: readonly VirtualService[],
+  directors: readonly ConfiguredDirector[],
+  services: readonly ConfiguredService[],
   site: Site,
 ): string[] {
   const balanced = services.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))
@@ -104,8 +109,8 @@ const acceptSilence: string[] = ['no-reply=ok', 'unreachable=ok', 'own-network=o
  * `ping: true`. The directors report a gateway that none of them has.
  */
 export function listInnerGateways(
-  directors: readonly Director[],
-  services: readonly VirtualService[],
+  directors: readonly ConfiguredDirector[],
+  services: readonly ConfiguredService[],
   site: Site,
 ): Set<string> {
   const used = new Set(services.map(each => findAskedVip(each, site)))
@@ -119,7 +124,7 @@ export function listInnerGateways(
 }
 
 /** Changes the ping of a VIP that the monitoring host need not reach, so that no reply is OK. */
-export function acceptUnreached(call: Call): Call {
+export function acceptUnreached(call: CheckCall): CheckCall {
   return { ...call, options: { ...call.options, state: [...valuesOf(call.options.state), ...acceptSilence] } }
 }
 
@@ -127,8 +132,8 @@ export function acceptUnreached(call: Call): Call {
  * Returns the host check of a VIP without ping: a connection to its first TCP port, or else a request to the first UDP
  * service whose query is known.
  */
-function callWithoutPing(vip: string, services: readonly VirtualService[], site: Site): Call {
-  const calls = services.flatMap((service): Call[] => {
+function callWithoutPing(vip: string, services: readonly ConfiguredService[], site: Site): CheckCall {
+  const calls = services.flatMap((service): CheckCall[] => {
     const given: SiteService = { ...site.services[service.key], 'ask-real-servers': false }
     const endpoint = endpointOf(service, given)
     const call = endpoint && callService(service, endpoint, given, site.options.check_vip_service)
@@ -139,21 +144,21 @@ function callWithoutPing(vip: string, services: readonly VirtualService[], site:
     const options = { hostname: vip, port: `${endpoint.port}`, ...Object.fromEntries(proxy) }
     return [{ check: call.check, mode: 'tcp', options }]
   })
-  const silent: Call = { check: 'check_vip_ping', options: { hostname: [vip], state: acceptSilence } }
+  const silent: CheckCall = { check: 'check_vip_ping', options: { hostname: [vip], state: acceptSilence } }
   return calls.find(call => protocolOf(call) === 'TCP') ?? calls[0] ?? silent
 }
 
 /** Returns the options for the port of the agent. The host check of a director connects to it if ping gets no reply. */
-function chooseAgentPort(site: Site): Call['options'] {
+function chooseAgentPort(site: Site): CheckCall['options'] {
   if (site.transport === 'ssh') return { port: `${findSshPort(site) ?? 22}` }
   return { port: `${site.nrpe.port}`, ...(site.nrpe.port === 5666 ? {} : { nrpe: true }) }
 }
 
 /** Plans a host for each director, real server and VIP. Throws a `Refusal` if two hosts have the same name. */
 export function planHosts(
-  directors: readonly Director[],
+  directors: readonly ConfiguredDirector[],
   realServers: readonly RealServerHost[],
-  services: readonly VirtualService[],
+  services: readonly ConfiguredService[],
   site: Site,
 ): PlanHost[] {
   const { cluster } = site
@@ -162,7 +167,7 @@ export function planHosts(
     name: string,
     addresses: readonly string[],
     parents: readonly string[],
-    call: Call,
+    call: CheckCall,
   ): PlanHost => ({
     kind,
     name,
@@ -199,12 +204,12 @@ export function planHosts(
       .filter(({ isDirector }) => !isDirector)
       .map(({ name, addresses, isUnreachable }) => {
         const [hostname = ''] = addresses
-        const options: Call['options'] = isUnreachable
+        const options: CheckCall['options'] = isUnreachable
           ? { hostname, state: acceptSilence }
           : { ...dropSwitchedOff(site['host-check']), hostname }
         // With NAT only, a real server is in a network behind the directors.
         const behind = addresses.some(each => direct.has(each)) ? [] : parents
-        const call: Call = { check: 'check_lvs_realserver', options }
+        const call: CheckCall = { check: 'check_lvs_realserver', options }
         const planned = host('real server', name, addresses, behind, call)
         return isUnreachable ? { ...planned, isRedundant: true } : planned
       }),
@@ -212,7 +217,7 @@ export function planHosts(
       const { name = `${cluster}-vip-${address}`, ping = true } = settings.get(address) ?? {}
       const instead = ping ? undefined : callWithoutPing(address, byVip.get(address) ?? [], site)
       const options = { ...dropSwitchedOff(site.options.check_vip_ping), hostname: [address] }
-      const call: Call = instead ?? { check: 'check_vip_ping', options }
+      const call: CheckCall = instead ?? { check: 'check_vip_ping', options }
       return { ...host('VIP', name, [address], parents, call), isRedundant: instead !== undefined }
     }),
   ]
@@ -228,6 +233,6 @@ export function planHosts(
 }
 
 /** Returns the VIP to which the checks send the requests for a service. For a firewall mark, the site file names it. */
-function findAskedVip(service: VirtualService, { services }: Site): string | undefined {
+function findAskedVip(service: ConfiguredService, { services }: Site): string | undefined {
   return endpointOf(service, services[service.key])?.vip
 }

@@ -5,16 +5,16 @@
 
 import { familyOf } from '@lvs/checks/core'
 import {
-  type Director,
+  type ConfiguredDirector,
+  type ConfiguredService,
   type DirectorSource,
   listOwnVips,
   listVirtualServices,
   nameDirectors,
-  type VirtualService,
 } from '../file/directors.ts'
 import { toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
-import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
 import { optionsOfFile } from './director-calls.ts'
 import { withFirewall } from './firewall.ts'
 import { listBoundServices } from './listeners.ts'
@@ -28,8 +28,8 @@ import { callService, endpointOf, type VipEndpoint } from './virtual-services.ts
  */
 export function addLocalCalls(
   hosts: readonly PlanHost[],
-  directors: readonly Director[],
-  { local, balanced }: Readonly<Record<'local' | 'balanced', readonly VirtualService[]>>,
+  directors: readonly ConfiguredDirector[],
+  { local, balanced }: Readonly<Record<'local' | 'balanced', readonly ConfiguredService[]>>,
   site: Site,
 ): PlanHost[] {
   // A firewall mark, or a virtual server with port 0, may take the packets of any port.
@@ -47,7 +47,7 @@ export function addLocalCalls(
   })
   const vipsBy = new Map(directors.map(each => [each, new Set(listOwnVips(each))]))
   // Of three directors, only two may share a VIP.
-  const mayHold = (director: Director, vip: string): boolean =>
+  const mayHold = (director: ConfiguredDirector, vip: string): boolean =>
     vipsBy.get(director)?.has(vip) === true ||
     director.model.instances.length === 0 ||
     vipsBy.values().every(vips => !vips.has(vip))
@@ -72,7 +72,7 @@ export function planStandby(
 ): PlanService | undefined {
   if (site.alarms === 'cluster' || hosts.filter(({ local }) => local !== undefined).length < 2)
     return undefined
-  const call: Call = { check: 'check_lvs_cluster', options: { ...whole.call?.options, standby: true } }
+  const call: CheckCall = { check: 'check_lvs_cluster', options: { ...whole.call?.options, standby: true } }
   return { ...whole, name: 'Standby', call }
 }
 
@@ -121,13 +121,13 @@ export function addBoundServices(plan: Plan, sources: readonly DirectorSource[],
 /** Returns the call of check_lvs_realserver for the local services of a director. Each key is like `192.0.2.10:80`. */
 function callLocalServices(
   keys: readonly string[],
-  director: Pick<Director, 'given' | 'description'>,
+  director: Pick<ConfiguredDirector, 'given' | 'description'>,
   site: Site,
-): Call {
+): CheckCall {
   const check = 'check_lvs_realserver'
   // The other options of this check are for real servers.
   const { state, firewall } = dropSwitchedOff(site.options[check])
-  const options: Call['options'] = {
+  const options: CheckCall['options'] = {
     'local-service': [keys.join(',')],
     ...optionsOfFile('check_lvs_director', director, site),
     ...(state !== undefined && { state }),
@@ -136,7 +136,7 @@ function callLocalServices(
   return withFirewall({ check, options }, site)
 }
 
-function planRequest(call: Call, { vip, port }: VipEndpoint, address: string): DirectRequest {
+function planRequest(call: CheckCall, { vip, port }: VipEndpoint, address: string): DirectRequest {
   const onDirector = redirect(call, vip, familyOf(vip) === 4 ? '127.0.0.1' : '::1')
   return {
     key: keyOfCall(vip, call),
@@ -148,7 +148,7 @@ function planRequest(call: Call, { vip, port }: VipEndpoint, address: string): D
 }
 
 /** Returns the same request for another address, without its time thresholds: a standby is idle and cold. */
-function redirect(call: Call, vip: string, address: string): Call {
+function redirect(call: CheckCall, vip: string, address: string): CheckCall {
   const { warning: _w, critical: _c, realserver: _r, config: _f, 'config-id': _i, ...kept } = call.options
   const {
     'keepalived-version': _k,
@@ -159,7 +159,7 @@ function redirect(call: Call, vip: string, address: string): Call {
     ...options
   } = kept
   const usesTls = options.ssl !== undefined || options.certificate !== undefined
-  const place: Call['options'] =
+  const place: CheckCall['options'] =
     call.mode === 'tcp' || isDnsOrUdpCall(call)
       ? { hostname: address, ...(usesTls && { sni: options.sni ?? hostname }) }
       : { 'IP-address': address, hostname }
@@ -176,7 +176,7 @@ const publicOptions: ReadonlySet<string> = new Set(
   expect-nxdomain expect-authority protocol read-only user database`.split(/\s+/),
 )
 
-function isPublic({ options }: Call): boolean {
+function isPublic({ options }: CheckCall): boolean {
   return (
     Object.keys(options).every(name => publicOptions.has(name)) &&
     ![options.url, options.hostname].some(text => /[?#;@]/.test(`${text}`))

@@ -1,5 +1,5 @@
 import { familyOf, type Protocol, parseAddress } from '@lvs/checks/core'
-import { type Director, listMovingAddresses, type VirtualService } from '../file/directors.ts'
+import { type ConfiguredDirector, type ConfiguredService, listMovingAddresses } from '../file/directors.ts'
 import { parseSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 
@@ -10,14 +10,14 @@ import type { Site } from '../file/site.ts'
  * - `lost`: no director has them. If a director has lost one by mistake, its clients get no answer.
  */
 export function listUnbalanced(
-  directors: readonly Director[],
-  balanced: readonly VirtualService[],
+  directors: readonly ConfiguredDirector[],
+  balanced: readonly ConfiguredService[],
   site: Site,
-): Partial<Record<'local' | 'lost', VirtualService[]>> {
+): Partial<Record<'local' | 'lost', ConfiguredService[]>> {
   const vips = new Set(listMovingAddresses(directors, site))
   const balancedVips = new Set(balanced.map(({ service }) => service.kind === 'address' && service.address))
   const keys = new Set(balanced.map(({ key }) => key))
-  const services = Object.entries(site.services).flatMap(([key, { check }]): VirtualService[] => {
+  const services = Object.entries(site.services).flatMap(([key, { check }]): ConfiguredService[] => {
     const { host = '', port, protocol } = parseSiteKey(key) ?? {}
     if (port === undefined || parseAddress(host) === undefined || keys.has(key)) return []
     const isLocal: boolean = vips.has(host) && (!balancedVips.has(host) || check !== undefined)
@@ -31,7 +31,7 @@ export function toLocalService(
   address: string,
   port: number,
   protocol: Protocol = 'TCP',
-): VirtualService {
+): ConfiguredService {
   return {
     key,
     service: { kind: 'address', protocol, family: familyOf(address), address, port },

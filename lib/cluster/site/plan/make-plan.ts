@@ -8,15 +8,15 @@ import { findOwnServers } from '@lvs/checks/parsers'
 import { namesOf } from '#core/lists.ts'
 import { alarmCount } from '#wire/memory.ts'
 import {
+  type ConfiguredService,
   type DirectorSource,
   hasOnlyCopies,
   listVirtualServices,
   nameDirectors,
-  type VirtualService,
 } from '../file/directors.ts'
 import type { Site } from '../file/site.ts'
 import { describeSkippedOptions } from '../file/site-options.ts'
-import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
 import { refuseWithoutDirector, UserError } from '../options/refusal.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { withFirewall } from './firewall.ts'
@@ -63,7 +63,7 @@ import { callService, endpointOf, findPath } from './virtual-services.ts'
 export function makePlan(
   sources: readonly DirectorSource[],
   site: Site,
-  files?: Call['options'],
+  files?: CheckCall['options'],
   earlier: ReadonlySet<string> = new Set(),
   isForRun = false,
 ): Plan {
@@ -120,7 +120,7 @@ export function makePlan(
       .map(each => pingVip(each, inner)),
   ]
   const unreachable = new Set(realServers.flatMap(each => (each.isUnreachable ? each.addresses : [])))
-  const unchecked: VirtualService[] = []
+  const unchecked: ConfiguredService[] = []
   const incomplete: Advice[] = []
   const notes: string[] = []
   for (const virtualService of virtualServices) {
@@ -151,7 +151,7 @@ export function makePlan(
   const serving = addLocalCalls(hosts, directors, { local, balanced }, site)
   const whole = files && planWhole(files, hosts, site)
   const failover = files && planFailover(files, hosts, site)
-  const isUdp = ({ service }: VirtualService) => service.kind === 'address' && service.protocol === 'UDP'
+  const isUdp = ({ service }: ConfiguredService) => service.kind === 'address' && service.protocol === 'UDP'
   return {
     cluster: site.cluster,
     hosts: serving,
@@ -179,7 +179,7 @@ export function makePlan(
   }
 }
 
-function planWhole(options: Call['options'], hosts: readonly PlanHost[], site: Site): PlanService {
+function planWhole(options: CheckCall['options'], hosts: readonly PlanHost[], site: Site): PlanService {
   const host = `${site.cluster}-cluster`
   if (hosts.some(({ name }) => name === host))
     throw new UserError(`the name ${host} is reserved for the whole cluster`, [
@@ -202,7 +202,7 @@ function completeService({ call, ...service }: PlanService, site: Site): PlanSer
     // The call of a service has chosen those that fit its mode, and that it has not switched off.
     ([name]) => call.check !== 'check_vip_service' || (!isDnsOrUdpCall(call) && name in call.options),
   )
-  const complete: Call = { ...call, options: { ...Object.fromEntries(general), ...call.options } }
+  const complete: CheckCall = { ...call, options: { ...Object.fromEntries(general), ...call.options } }
   return {
     ...service,
     groups,
@@ -283,12 +283,12 @@ function planAlarms(
  * Plans the services that notify about the whole cluster.
  * Those about clients always do, because the single checks depend on hosts and acknowledgements that may hide an outage.
  */
-function planQuestions(whole: PlanService, options: Call['options'], site: Site): PlanAlarmServices[] {
+function planQuestions(whole: PlanService, options: CheckCall['options'], site: Site): PlanAlarmServices[] {
   const asked = site.alarms === 'cluster' ? (['clients', 'redundancy'] as const) : (['clients'] as const)
   return asked.map(about => {
     const { contacts, period, check: pace } = site.notify[about] ?? {}
     const check = { ...site.check, ...pace }
-    const make = (name: string, own: Call['options']) => ({
+    const make = (name: string, own: CheckCall['options']) => ({
       ...whole,
       name,
       call: { check: 'check_lvs_cluster', options: { ...own, about } },
@@ -321,7 +321,7 @@ const slowdown = 10
  */
 function planCertificates(
   whole: PlanService,
-  options: Call['options'],
+  options: CheckCall['options'],
   { check, notify }: Site,
 ): PlanReminder {
   const { contacts, period } = notify.redundancy ?? {}
@@ -342,7 +342,7 @@ function planCertificates(
  * `files` are the options with which a check finds the cluster.
  */
 function planFailover(
-  files: Call['options'],
+  files: CheckCall['options'],
   hosts: readonly PlanHost[],
   { check, options }: Site,
 ): Omit<PlanService, 'host'> | undefined {

@@ -3,11 +3,11 @@ import { advise, plural, quote, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import {
-  type Director,
+  type ConfiguredDirector,
+  type ConfiguredService,
   listFloating,
   listMovingAddresses,
   serversOf,
-  type VirtualService,
   vipsOf,
 } from '../file/directors.ts'
 import { parseSiteKey } from '../file/service-key.ts'
@@ -22,9 +22,9 @@ import type { Mismatch, PlanHost, PlanService } from './plan.ts'
  * @param services those that the directors have
  */
 export function findMismatches(
-  directors: readonly Director[],
-  services: readonly VirtualService[],
-  lostServices: readonly VirtualService[],
+  directors: readonly ConfiguredDirector[],
+  services: readonly ConfiguredService[],
+  lostServices: readonly ConfiguredService[],
   hosts: readonly PlanHost[],
   site: Site,
 ): Mismatch[] {
@@ -68,7 +68,7 @@ export function findMismatches(
  * Throws if the site file names a real server that no director has.
  * Without a configuration file, a failed real server and a removed one look the same.
  */
-function refuseUnknownServers(named: readonly string[], blocks: readonly VirtualService['block'][]): void {
+function refuseUnknownServers(named: readonly string[], blocks: readonly ConfiguredService['block'][]): void {
   const known = new Set(blocks.flatMap(serversOf).map(({ address }) => address))
   const missing: string[] = named.filter(each => !known.has(each))
   if (missing.length > 0 && blocks.some(({ origin }) => origin === 'table'))
@@ -85,8 +85,8 @@ function refuseUnknownServers(named: readonly string[], blocks: readonly Virtual
 }
 
 function refuseUnknownServices(
-  known: readonly VirtualService[],
-  directors: readonly Director[],
+  known: readonly ConfiguredService[],
+  directors: readonly ConfiguredDirector[],
   site: Site,
 ): void {
   const { services } = site
@@ -106,7 +106,7 @@ function refuseUnknownServices(
 }
 
 /** Refuses a floating address that keepalived moves itself, or whose instance is not clear. */
-function refuseUnclearFloating(directors: readonly Director[], site: Site): void {
+function refuseUnclearFloating(directors: readonly ConfiguredDirector[], site: Site): void {
   const instances = directors.flatMap(({ model }) => model.instances)
   const names = namesOf(instances)
   for (const { address, instance } of listFloating(site)) {
@@ -127,7 +127,10 @@ function refuseUnclearFloating(directors: readonly Director[], site: Site): void
  * Suggests `floating: true` for an unknown address of the site file, if an instance has no VIPs.
  * Such an instance only exists to run a script that moves one.
  */
-function adviseFloating(address: string | undefined, directors: readonly Director[]): Hint | undefined {
+function adviseFloating(
+  address: string | undefined,
+  directors: readonly ConfiguredDirector[],
+): Hint | undefined {
   const isScripted = directors.some(({ model }) => model.instances.some(each => each.vips.length === 0))
   if (address === undefined || !isScripted) return undefined
   return [
@@ -136,13 +139,16 @@ function adviseFloating(address: string | undefined, directors: readonly Directo
 }
 
 /** Throws if --preference or --leader-script names a tracker that no director has. */
-export function refuseUnknownTrackers(directors: readonly Director[], options: ClusterOptions): void {
+export function refuseUnknownTrackers(
+  directors: readonly ConfiguredDirector[],
+  options: ClusterOptions,
+): void {
   refuseUnknownPreferences(directors, options.preference, '--preference')
   refuseUnknownScripts(directors, options['leader-script'], '--leader-script')
 }
 
 function refuseUnknownPreferences(
-  directors: readonly Director[],
+  directors: readonly ConfiguredDirector[],
   names: readonly string[],
   setting: string,
 ): void {
@@ -160,7 +166,7 @@ function refuseUnknownPreferences(
 }
 
 function refuseUnknownScripts(
-  directors: readonly Director[],
+  directors: readonly ConfiguredDirector[],
   scripts: readonly string[],
   setting: string,
 ): void {

@@ -21,7 +21,7 @@ import type {
 import { type DirectorSource, listFloating, listOwnVips } from '../file/directors.ts'
 import { parseSiteKey, toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
-import type { Call } from '../options/call.ts'
+import type { CheckCall } from '../options/call.ts'
 import { keyForClients } from './address-index.ts'
 import { listConfiguredInstances, listServices } from './layout.ts'
 import type { Plan, PlanHost } from './plan.ts'
@@ -96,7 +96,7 @@ function listPrograms(plan: Plan, balanced: readonly VirtualService[]): VirtualS
 }
 
 /** Returns the call that tests each service through its VIP, by the key that clients know. */
-export function indexCalls({ hosts, services }: Plan): Map<string, Call> {
+export function indexCalls({ hosts, services }: Plan): Map<string, CheckCall> {
   const addresses = new Map(hosts.map(({ name, address }) => [name, address]))
   return new Map(
     services.flatMap(({ host, call }) =>
@@ -162,13 +162,13 @@ function describeCheck(checker: DescribedChecker): HealthCheck {
   return { ...check, page, comparesPage }
 }
 
-function describeQuestion({ mode, options }: Call): VirtualService['question'] {
+function describeQuestion({ mode, options }: CheckCall): VirtualService['question'] {
   if (mode === 'dns') return 'dns'
   return options['no-reply-needed'] === undefined ? 'datagram' : 'one-way'
 }
 
 /** Describes the HTTP request of a call, without the query, which may contain a token. */
-function describeCall({ mode, options: { url = '/', hostname, ssl } }: Call): PageRequest | undefined {
+function describeCall({ mode, options: { url = '/', hostname, ssl } }: CheckCall): PageRequest | undefined {
   if (mode === 'tcp') return undefined
   const path = String(url).replace(/[?#;&\s\\].*/s, '')
   const host = typeof hostname === 'string' ? findHostName(hostname) : undefined

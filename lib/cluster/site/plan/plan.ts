@@ -1,7 +1,7 @@
 import type { NoRequestReason } from '#wire/layout.ts'
 import type { KeyParts } from '../file/service-key.ts'
 import type { SiteNotifySettings } from '../file/site.ts'
-import type { Call } from '../options/call.ts'
+import type { CheckCall } from '../options/call.ts'
 import type { UserError } from '../options/refusal.ts'
 import type { Sharing } from '../options/sharing.ts'
 
@@ -78,7 +78,7 @@ export interface PlanHost {
   /** The directors that forward packets to this host: at least one must be up. */
   readonly parents: readonly string[]
   /** The host check, which the monitoring host runs. */
-  readonly call: Call
+  readonly call: CheckCall
   /** True for a VIP that ignores ping, or an unreachable real server: its host check shows no more than other checks do. */
   readonly isRedundant?: boolean
   /** For a director: the command line that tells its agent which keepalived to describe. */
@@ -93,7 +93,7 @@ interface LocalServices {
   /** Each as `192.0.2.10:80` or `192.0.2.10:53/udp`. */
   readonly keys: readonly string[]
   /** The check that the agent runs. */
-  readonly call: Call
+  readonly call: CheckCall
   readonly requests: readonly DirectRequest[]
 }
 
@@ -103,9 +103,9 @@ export interface DirectRequest {
   readonly key: string
   readonly address: string
   readonly port: number
-  readonly call: Call
+  readonly call: CheckCall
   /** The same for its agent; undefined if the request needs something of the monitoring host, such as a secret. */
-  readonly agentCall: Call | undefined
+  readonly agentCall: CheckCall | undefined
 }
 
 export interface PlanGroup {
@@ -121,7 +121,7 @@ export interface PlanService {
   /** Names of service groups. */
   readonly groups: readonly string[]
   /** undefined for the service that checks the agent itself. */
-  readonly call?: Call
+  readonly call?: CheckCall
   /** The NRPE command, if the agent runs the check. Otherwise the monitoring host runs it. */
   readonly command?: string
   /** The other director of a comparison. */

@@ -17,13 +17,13 @@ import type { PublicQuestion } from '@lvs/checks/parsers'
 import { findPublicQuestion } from '#parsers/keepalived/public-question.ts'
 import type { KnownChecker } from '#parsers/keepalived/without-secrets.ts'
 import type { NoRequestReason } from '#wire/layout.ts'
-import { lacksQuestions, type VirtualService } from '../file/directors.ts'
+import { type ConfiguredService, lacksQuestions } from '../file/directors.ts'
 import { parseSiteKey } from '../file/service-key.ts'
 import type { Site, SiteOptions, SiteService } from '../file/site.ts'
-import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
 import { UserError } from '../options/refusal.ts'
 
-type Options = Call['options']
+type Options = CheckCall['options']
 
 export const whyUnasked: Readonly<Record<NoRequestReason, string>> = {
   'no question': 'no DNS_CHECK or UDP_CHECK shows what to ask',
@@ -37,11 +37,11 @@ export const whyUnasked: Readonly<Record<NoRequestReason, string>> = {
  * `general` holds the options of the site file for every call of this check.
  */
 export function makeDnsOrUdpCall(
-  virtual: VirtualService,
+  virtual: ConfiguredService,
   { vip, port }: { readonly vip: string; readonly port: number },
   given: SiteService,
   general: SiteOptions,
-): Call | undefined {
+): CheckCall | undefined {
   const { service } = virtual
   if (service.kind === 'address' && service.protocol === 'SCTP') return undefined
   const isUdp: boolean = service.kind === 'fwmark' ? usesUdp(given) : service.protocol === 'UDP'
@@ -93,7 +93,7 @@ function needsTcp(name: string): boolean {
  * Lists the requests of the DNS and UDP health checks.
  * With `port`, that of the VIP, only health checks at the port of the service count.
  */
-function listQuestions({ block }: VirtualService, port?: number): PublicQuestion[] {
+function listQuestions({ block }: ConfiguredService, port?: number): PublicQuestion[] {
   return block.realServers.flatMap(server =>
     server.checkers.flatMap((checker: KnownChecker) => {
       const isElsewhere = port !== undefined && checker.port && checker.port !== (server.port || port)
@@ -145,20 +145,20 @@ export function usesUdp({ check, options }: SiteService): boolean {
   return check === 'udp' || (check === 'dns' && options?.transport !== 'tcp')
 }
 
-export function isDnsOrUdpCall({ check, mode }: Call): boolean {
+export function isDnsOrUdpCall({ check, mode }: CheckCall): boolean {
   return check === 'check_vip_service' && (mode === 'dns' || mode === 'udp')
 }
 
-export function protocolOf(call: Call): 'TCP' | 'UDP' {
+export function protocolOf(call: CheckCall): 'TCP' | 'UDP' {
   return isDnsOrUdpCall(call) && call.options.transport !== 'tcp' ? 'UDP' : 'TCP'
 }
 
 /** Returns the key of the service that a call tests, as formatService() writes it. */
-export function keyOfCall(vip: string, call: Call): string {
+export function keyOfCall(vip: string, call: CheckCall): string {
   return `${protocolOf(call)} ${formatEndpoint(vip, Number(call.options.port))}`
 }
 
-export function findWhyUnasked(virtual: VirtualService): NoRequestReason {
+export function findWhyUnasked(virtual: ConfiguredService): NoRequestReason {
   if (lacksQuestions(virtual.block)) return 'older agent'
   return listQuestions(virtual).some(({ kind }) => kind === 'secret') ? 'secret' : 'no question'
 }

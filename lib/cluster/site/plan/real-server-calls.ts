@@ -4,20 +4,20 @@ import { targetsOfModel } from '@lvs/checks/facts'
 import type { DescribedModel } from '@lvs/checks/parsers'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import { findPrefix } from '#simulation/ipvs/gateways.ts'
-import { type Director, serversOf } from '../file/directors.ts'
-import type { Call } from '../options/call.ts'
+import { type ConfiguredDirector, serversOf } from '../file/directors.ts'
+import type { CheckCall } from '../options/call.ts'
 
 /** A call of check_lvs_realserver on a real server: for one VIP, or for everything that comes by NAT. */
 interface RealServerCall {
   /** `DR 192.0.2.10`, `NAT`: part of the name of the service. */
   readonly subject: string
   readonly vips: readonly string[]
-  readonly call: Call
+  readonly call: CheckCall
 }
 
 /** Returns a function that selects the virtual servers of a real server. A large cluster has thousands of both. */
 export function indexModels(
-  directors: readonly Director[],
+  directors: readonly ConfiguredDirector[],
 ): (addresses: readonly string[]) => DescribedModel[] {
   const indexes = directors.map(({ model }) => {
     const blocks = listAllServers(model)
@@ -51,7 +51,11 @@ export function callsOf(
     const method = own[0]?.method ?? 'DR'
     const port = unique(own.flatMap(({ service }) => (service === undefined ? [] : formatPort(service))))
     const vips = unique(own.flatMap(({ vip }) => vip ?? []))
-    const plan = (options: Call['options']): RealServerCall => ({ subject, vips, call: { check, options } })
+    const plan = (options: CheckCall['options']): RealServerCall => ({
+      subject,
+      vips,
+      call: { check, options },
+    })
     if (method !== 'NAT') return plan({ method, vip: vips, port })
     // With NAT, the VIPs are not on the real server.
     if (port.length === 0) return []

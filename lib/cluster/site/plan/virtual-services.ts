@@ -4,9 +4,9 @@ import { formatEndpoint, isLoopbackAddress, parseAddress, parseEndpoint } from '
 import { type DescribedRealServer, protocols } from '@lvs/checks/parsers'
 import { mayBePlainHttp } from '@lvs/checks/probe'
 import { hideInChecker, type KnownChecker } from '#parsers/keepalived/without-secrets.ts'
-import type { VirtualService } from '../file/directors.ts'
+import type { ConfiguredService } from '../file/directors.ts'
 import type { SiteOptions, SiteService } from '../file/site.ts'
-import { type Call, dropSwitchedOff } from '../options/call.ts'
+import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
 import { makeDnsOrUdpCall } from './questions.ts'
 
 /** The HTTP statuses to keep accepting if `expect` is set, which replaces the rule that each status below 400 is valid. */
@@ -18,7 +18,7 @@ export interface VipEndpoint {
 }
 
 /** Where clients connect to. undefined if only the directors know: for a firewall mark, or a VIP with every port. */
-export function endpointOf({ service }: VirtualService, given: SiteService = {}): VipEndpoint | undefined {
+export function endpointOf({ service }: ConfiguredService, given: SiteService = {}): VipEndpoint | undefined {
   const vip = service.kind === 'address' ? service.address : given.address
   const port = service.kind === 'address' && service.port > 0 ? service.port : given.port
   return vip === undefined || port === undefined ? undefined : { vip, port }
@@ -30,11 +30,11 @@ export function endpointOf({ service }: VirtualService, given: SiteService = {})
  * `general` holds the options of the site file for every call of this check.
  */
 export function callService(
-  service: VirtualService,
+  service: ConfiguredService,
   endpoint: VipEndpoint,
   given: SiteService = {},
   general: SiteOptions = {},
-): Call | undefined {
+): CheckCall | undefined {
   const context = makeDnsOrUdpCall(service, endpoint, given, general)
   if (context !== undefined)
     return { ...context, options: { ...chooseTargets(service, endpoint, given), ...context.options } }
@@ -44,10 +44,10 @@ export function callService(
 
 /** The options for the VIP and its real servers, whatever the protocol is. */
 function chooseTargets(
-  { block, isLocal }: VirtualService,
+  { block, isLocal }: ConfiguredService,
   { vip, port }: VipEndpoint,
   given: SiteService,
-): Call['options'] {
+): CheckCall['options'] {
   const { realServers, persistence } = block
   // Only a director reaches a real server on its own loopback. With a VIP there, this host is that director.
   const others = realServers.filter(({ address }) => isLoopbackAddress(vip) || !isLoopbackAddress(address))
@@ -65,11 +65,11 @@ function chooseTargets(
 
 /** Returns the call that requests a page, does a protocol handshake, or only connects. */
 export function callOverTcp(
-  service: VirtualService,
+  service: ConfiguredService,
   endpoint: VipEndpoint,
   given: SiteService = {},
   general: SiteOptions = {},
-): Call {
+): CheckCall {
   const { block } = service
   const { vip, port } = endpoint
   const { realServers } = block
@@ -122,13 +122,13 @@ export function callOverTcp(
  * Returns the options for /readyz of a Kubernetes API server.
  * It may refuse all anonymous requests, so without credentials its 401 is not a fault.
  */
-function askForReadiness(own: SiteOptions): Call['options'] {
+function askForReadiness(own: SiteOptions): CheckCall['options'] {
   const hasLogin: boolean = ['bearer-file', 'bearer-env', 'client-cert'].some(name => name in own)
   return { url: '/readyz', ...(!hasLogin && { expect: '200,401' }) }
 }
 
 /** Returns the option `expect` if the health check accepts an error status for the same page, which is then not an error. */
-function acceptErrors(block: VirtualService['block'], own: SiteOptions): Call['options'] {
+function acceptErrors(block: ConfiguredService['block'], own: SiteOptions): CheckCall['options'] {
   const checker: KnownChecker | undefined = findPageCheck(block)
   const errors: readonly number[] = (checker && hideInChecker(checker).acceptedErrors) ?? []
   if (errors.length === 0 || own.url !== undefined || own.onredirect !== undefined) return {}
@@ -136,18 +136,18 @@ function acceptErrors(block: VirtualService['block'], own: SiteOptions): Call['o
 }
 
 /** Whether a health check asks the port of the service for a page. A database may have its page on another port. */
-export function asksForPage({ block }: VirtualService, usual: number): boolean {
+export function asksForPage({ block }: ConfiguredService, usual: number): boolean {
   return block.realServers.some(({ port = usual, checkers }) =>
     checkers.some(each => /^(?:HTTP|SSL)_GET$/.test(each.type) && (each.port ?? port) === port),
   )
 }
 
 /** The first page that the health checks ask for. */
-export function findPath(block: VirtualService['block']): string | undefined {
+export function findPath(block: ConfiguredService['block']): string | undefined {
   return findPageCheck(block)?.subject
 }
 
-function findPageCheck({ realServers }: VirtualService['block']): KnownChecker | undefined {
+function findPageCheck({ realServers }: ConfiguredService['block']): KnownChecker | undefined {
   const checkers = realServers.flatMap(server => server.checkers)
   return checkers.find(({ type, subject }) => /^(?:HTTP|SSL)_GET$/.test(type) && subject?.startsWith('/'))
 }
@@ -163,7 +163,7 @@ export function findHostName(header: string | undefined): string | undefined {
  * Their issuers renew them a month before they expire, or when a third of their time is left.
  * Health checks accept every certificate: without a name, this check does so too.
  */
-function tlsOptions(isNamed: boolean): Call['options'] {
+function tlsOptions(isNamed: boolean): CheckCall['options'] {
   const watch = { ssl: true, certificate: '14,7', 'continue-after-certificate': true } as const
   return isNamed ? watch : { ...watch, 'no-verify': true }
 }

@@ -14,7 +14,7 @@ export interface SectionDifference extends SettingDifference {
 }
 
 /** A change of one setting. Times are milliseconds since the epoch, on the clock of the monitoring host. */
-export interface Change extends SectionDifference {
+export interface SettingChange extends SectionDifference {
   /** The times of the last snapshot with the old value, and of the first one with the new value. */
   readonly from: number
   readonly until: number
@@ -48,7 +48,7 @@ export function packSettings(settings: readonly Setting[]): string | undefined {
   return packRows(rows)
 }
 
-export function packChanges(changes: readonly Change[]): string | undefined {
+export function packChanges(changes: readonly SettingChange[]): string | undefined {
   const mark = (value: string | undefined): string => (value === undefined ? '' : `=${value}`)
   return packRows(
     changes.map(({ from, until, loaded, kind, section, name, before, after, place, within }) => [
@@ -92,7 +92,7 @@ export class Unpacker {
     })
   }
 
-  readChanges(packed: string): Change[] | undefined {
+  readChanges(packed: string): SettingChange[] | undefined {
     return this.#readRows(packed)?.map(toChange)
   }
 
@@ -153,7 +153,7 @@ function toChange([
   after,
   place,
   within,
-]: string[]): Change {
+]: string[]): SettingChange {
   const readTime = (text: string = ''): number => (/^\d{1,13}$/.test(text) ? Number(text) : 0)
   return {
     from: readTime(from),

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { parseAddress } from '../../../../lib/checks/core/address.ts'
-import { formatService, type Service } from '../../../../lib/checks/core/service.ts'
+import { formatService, type ServiceId } from '../../../../lib/checks/core/service.ts'
 import type { Forward, Table, TableServer, TableService } from '../../../../lib/checks/parsers/ipvs/table.ts'
 
 /** Generates any IPVS table that a kernel can contain. */
@@ -15,7 +15,7 @@ function canonical(text: string): string {
   return parseAddress(text)?.text ?? '2001:db8::1'
 }
 
-const service: fc.Arbitrary<Service> = fc.oneof(
+const service: fc.Arbitrary<ServiceId> = fc.oneof(
   fc
     .tuple(
       fc.constantFrom('TCP' as const, 'UDP' as const, 'SCTP' as const),

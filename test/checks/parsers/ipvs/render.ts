@@ -1,5 +1,5 @@
 import { formatEndpoint } from '../../../../lib/checks/core/endpoint.ts'
-import type { Service } from '../../../../lib/checks/core/service.ts'
+import type { ServiceId } from '../../../../lib/checks/core/service.ts'
 import type { Table, TableServer, TableService } from '../../../../lib/checks/parsers/ipvs/table.ts'
 
 /** Writes a table in the formats of the kernel and ipvsadm 1.31. Tests parse the result. */
@@ -95,7 +95,7 @@ function saveService(entry: TableService): string {
   return `${words.join(' ')}\n${servers.join('')}`
 }
 
-function saveTarget(service: Service): string {
+function saveTarget(service: ServiceId): string {
   // ipvsadm prints a mark with %d, so a large mark becomes negative.
   if (service.kind === 'fwmark') return `-f ${service.mark | 0}${service.family === 6 ? ' -6' : ''}`
   const option = { TCP: '-t', UDP: '-u', SCTP: '--sctp-service' }[service.protocol]
@@ -126,7 +126,7 @@ export function renderList(table: Table, tunnels = false): string {
   return `${version}  -> RemoteAddress:Port           ${title} ActiveConn InActConn\n${rows.join('')}`
 }
 
-function listHead(service: Service): string {
+function listHead(service: ServiceId): string {
   if (service.kind === 'fwmark') return `FWM  ${service.mark | 0}${service.family === 6 ? ' IPv6' : ''}`
   return `${service.protocol.padEnd(4)} ${formatEndpoint(service.address, service.port)}`
 }

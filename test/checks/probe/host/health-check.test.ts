@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { readFiles } from '../../../../lib/checks/parsers/keepalived/read-config.ts'
 import { newestVersion } from '../../../../lib/checks/parsers/keepalived/version.ts'
 import { repeatCheck } from '../../../../lib/checks/probe/host/health/repeat.ts'
-import type { Verdict } from '../../../../lib/checks/probe/host/health/verdict.ts'
+import type { HealthCheckResult } from '../../../../lib/checks/probe/host/health/verdict.ts'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { keepBusy } from '../../../support/busy.ts'
 import { makeIdentity } from '../../../support/certificate.ts'
@@ -14,7 +14,7 @@ import { type Behaviour, behaviours, findRefusingPort, say, startTcp } from '../
 import { answer, digest, page } from './health-page.ts'
 
 /** Repeats a check that is written as in keepalived.conf. */
-async function repeat(port: number, lines: string, seconds = 2): Promise<Verdict> {
+async function repeat(port: number, lines: string, seconds = 2): Promise<HealthCheckResult> {
   const config = `virtual_server 192.0.2.10 80 {\nreal_server 127.0.0.1 ${port} {\n${lines}\n}\n}`
   const files = { sources: sourcesOf(config), configId: 'd1', version: newestVersion, diagnostics: [] }
   const [checker] = readFiles(files).read.model.virtualServers[0]?.realServers[0]?.checkers ?? []
@@ -22,7 +22,7 @@ async function repeat(port: number, lines: string, seconds = 2): Promise<Verdict
   return within(10, deadline => repeatCheck(checker, seconds, realProbes, deadline))
 }
 
-async function repeatAt(behaviour: Behaviour, lines: string, seconds?: number): Promise<Verdict> {
+async function repeatAt(behaviour: Behaviour, lines: string, seconds?: number): Promise<HealthCheckResult> {
   await using server = await startTcp(behaviour)
   return await repeat(server.port, lines, seconds)
 }
@@ -141,7 +141,7 @@ describe('datagrams', () => {
   async function repeatOver(
     answers: (question: Buffer) => Buffer | undefined,
     lines: string,
-  ): Promise<Verdict> {
+  ): Promise<HealthCheckResult> {
     const socket = createSocket('udp4')
     socket.on('message', (question, { port, address }) => {
       const reply = answers(question)

@@ -1,9 +1,9 @@
 /** Small clusters from the text of their files. */
 import { readConfig } from '../../../../lib/checks/parsers/keepalived/read.ts'
 import type {
-  Director,
   Event,
   SimulatedCluster,
+  SimulatedDirector,
   TrackerRef,
 } from '../../../../lib/checks/simulation/situation.ts'
 import type { VipFailoverResult } from '../../../../lib/checks/simulation/vrrp/course.ts'
@@ -15,7 +15,7 @@ export const vip = '192.0.2.10'
 export const check: TrackerRef = { kind: 'script', name: 'check' }
 
 /** `;` ends a line. */
-export function read(text: string, version = '2.2.7'): Director['model'] {
+export function read(text: string, version = '2.2.7'): SimulatedDirector['model'] {
   const lines = text
     .replaceAll(/ *([{}]) */g, (_, brace) => (brace === '{' ? ' {\n' : '\n}\n'))
     .replaceAll(/; */g, '\n')
@@ -44,7 +44,7 @@ export function start(texts: readonly string[], version?: string): SimulatedClus
 export function alter(
   { directors }: SimulatedCluster,
   name: string,
-  change: Partial<Director>,
+  change: Partial<SimulatedDirector>,
 ): SimulatedCluster {
   return { directors: directors.map(each => (each.name === name ? { ...each, ...change } : each)) }
 }

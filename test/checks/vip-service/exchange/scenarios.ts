@@ -1,14 +1,19 @@
 import type { DatabaseHealth } from '../../../../lib/checks/parsers/exchange/condition.ts'
-import type { HandshakeResult, Protocol } from '../../../../lib/checks/parsers/exchange/standing.ts'
+import type { HandshakeProtocol, HandshakeResult } from '../../../../lib/checks/parsers/exchange/standing.ts'
 import type { TcpAttempt } from '../../../../lib/checks/vip-service/facts.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { greeting, status, vip } from '../attempts.ts'
 
-const ports: Readonly<Record<Protocol, number>> = { postgresql: 5432, mysql: 3306, redis: 6379, smtp: 25 }
+const ports: Readonly<Record<HandshakeProtocol, number>> = {
+  postgresql: 5432,
+  mysql: 3306,
+  redis: 6379,
+  smtp: 25,
+}
 
 /** @param direct the answers of real servers */
 function ask(
-  protocol: Protocol,
+  protocol: HandshakeProtocol,
   through: readonly HandshakeResult[],
   argv: readonly string[] = [],
   direct: readonly HandshakeResult[] = [],
@@ -35,7 +40,7 @@ const withCondition = (standing: HandshakeResult, condition: DatabaseHealth): Ha
 })
 const stopped: DatabaseHealth = { replication: { state: 'stopped', reason: 'error', code: 1062 } }
 
-function reject(protocol: Protocol, words: string, hint: string): Scenario {
+function reject(protocol: HandshakeProtocol, words: string, hint: string): Scenario {
   const call = ask(protocol, [{ kind: 'rejects clients', words }])
   return { ...call, state: 'CRITICAL', rules: ['clients-rejected'], names: [words], hints: [hint] }
 }

@@ -1,5 +1,5 @@
 import type { FirstHop } from '../../../../lib/checks/probe/host/first-hop.ts'
-import type { OwnVip } from '../../../../lib/checks/vip-service/facts.ts'
+import type { LocallyBoundVip } from '../../../../lib/checks/vip-service/facts.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { firstHops } from '../../vip-ping/first-hops.ts'
 import { page, refused, trouble, vip } from '../attempts.ts'
@@ -62,8 +62,14 @@ const connections: Scenarios = {
 }
 
 /** This host has the VIP itself. */
-function onHolder(scenario: Scenario, own: Partial<OwnVip>): Scenario {
-  const master: OwnVip = { address: vip, interface: 'eth0', quiet: false, ordinary: false, ipvs: 'nothing' }
+function onHolder(scenario: Scenario, own: Partial<LocallyBoundVip>): Scenario {
+  const master: LocallyBoundVip = {
+    address: vip,
+    interface: 'eth0',
+    quiet: false,
+    ordinary: false,
+    ipvs: 'nothing',
+  }
   return { ...scenario, facts: { ...(scenario.facts as object), own: { ...master, ...own } } }
 }
 

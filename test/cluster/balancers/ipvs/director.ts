@@ -1,8 +1,8 @@
 /** A director with random clients, under a fake clock. It writes its list of connections as the kernel does. */
 import { vi } from 'vitest'
 import {
-  type Connection,
   defaultStateTimeouts,
+  type IpvsConnection,
   parseConnections,
 } from '../../../../lib/checks/parsers/ipvs/connections.ts'
 import type { TableServer, TableService } from '../../../../lib/checks/parsers/ipvs/table.ts'
@@ -39,7 +39,7 @@ const hex = (number: number, length: number): string =>
 /** What an agent sends about the first virtual server, and the verdict. It needs fake timers. */
 export async function lookAt(
   services: readonly TableService[],
-  read: () => Connection[],
+  read: () => IpvsConnection[],
   files: Map<string, string>,
   oneIn?: number,
 ): Promise<{ readonly sent: ServerTraffic[]; readonly verdict: TrafficVerdict | undefined }> {
@@ -112,7 +112,7 @@ export class Director {
     return verdict
   }
 
-  #read(): Connection[] {
+  #read(): IpvsConnection[] {
     this.#catchUp()
     const lines = this.#visits.flatMap(({ server, client, seconds, state: last, isBusy, time }, at) => {
       const age: number = (Date.now() - time) / 1000

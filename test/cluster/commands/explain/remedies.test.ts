@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { listSystems } from '../../../../lib/checks/core/systems.ts'
 import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/order-of-work.ts'
-import type { Step } from '../../../../lib/cluster/commands/explain/remedy.ts'
+import type { RemedyStep } from '../../../../lib/cluster/commands/explain/remedy.ts'
 import { readCall, variants } from '../../../support/contract.ts'
 import { hidesImpact } from '../../../support/hint.ts'
 import { commandsOf, explainedRules, fillIn, unknownPlaceholders } from './steps.ts'
@@ -9,8 +9,11 @@ import { commandsOf, explainedRules, fillIn, unknownPlaceholders } from './steps
 const orders = Object.values(troubleshootingGuides).flatMap(({ stages }) =>
   stages.flatMap(({ steps }) => steps),
 )
-const confirming: readonly Step[] = [...explainedRules.flatMap(({ remedy }) => remedy.confirm), ...orders]
-const fixing: readonly Step[] = explainedRules.flatMap(({ remedy }) => remedy.fix)
+const confirming: readonly RemedyStep[] = [
+  ...explainedRules.flatMap(({ remedy }) => remedy.confirm),
+  ...orders,
+]
+const fixing: readonly RemedyStep[] = explainedRules.flatMap(({ remedy }) => remedy.fix)
 const commands = commandsOf([...confirming, ...fixing])
 const ourCommands = commands.filter(command => command.startsWith('check_'))
 

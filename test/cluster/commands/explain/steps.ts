@@ -3,7 +3,7 @@ import {
   PageError,
   parseRemedy,
   type Remedy,
-  type Step,
+  type RemedyStep,
 } from '../../../../lib/cluster/commands/explain/remedy.ts'
 import { checks } from '../../../support/contract.ts'
 
@@ -37,7 +37,7 @@ export function remediesOf(name: string): Map<string, Remedy> {
 }
 
 /** The commands of these steps, without duplicates. */
-export function commandsOf(steps: readonly Step[]): string[] {
+export function commandsOf(steps: readonly RemedyStep[]): string[] {
   return [...new Set(steps.flatMap(({ run }) => run ?? []))]
 }
 

@@ -3,7 +3,7 @@ import { version } from '../../../../lib/checks/version.ts'
 import {
   choosePackage,
   explainUnsigned,
-  type HostFacts,
+  type InstallationFacts,
   readPackage,
 } from '../../../../lib/cluster/commands/setup/package.ts'
 import { makeFolder } from '../../../support/temporary.ts'
@@ -13,7 +13,7 @@ const files = (['x_amd64.deb', 'x_arm64.deb', 'x.x86_64.rpm'] as const).map(path
   format: path.endsWith('deb') ? ('deb' as const) : ('rpm' as const),
   content: Buffer.alloc(0),
 }))
-const choose = (facts: Partial<HostFacts>) =>
+const choose = (facts: Partial<InstallationFacts>) =>
   choosePackage(
     'lvs1',
     { version: undefined, format: 'deb', processor: 'x86_64', table: '', ...facts },

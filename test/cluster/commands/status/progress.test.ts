@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { type Terminal, withProgress } from '../../../../lib/cluster/commands/status/progress.ts'
+import { type ProgressTerminal, withProgress } from '../../../../lib/cluster/commands/status/progress.ts'
 
 beforeEach(() => {
   vi.useFakeTimers({ now: 0 })
@@ -14,7 +14,7 @@ afterEach(() => {
 async function watch(
   waits: [string, number][],
   output = 'text',
-  terminal: Partial<Terminal> = { isTTY: true },
+  terminal: Partial<ProgressTerminal> = { isTTY: true },
 ) {
   let written = ''
   const write = (text: string) => {

@@ -3,7 +3,7 @@ import type {
   ConnectionListStatistics,
   SimulatedIpvsState,
 } from '../../../../lib/checks/simulation/kernel.ts'
-import type { Director, TableRow } from '../../../../lib/checks/simulation/situation.ts'
+import type { SimulatedDirector, TableRow } from '../../../../lib/checks/simulation/situation.ts'
 import { type Cluster, makeCluster } from '../../../../lib/cluster/model/cluster.ts'
 import { Observation } from '../../../../lib/cluster/model/parts.ts'
 import type { Concern } from '../../../../lib/cluster/model/problem.ts'
@@ -45,7 +45,7 @@ export interface Side {
   readonly prints?: { readonly idle?: string; readonly busy?: string; readonly closed?: string }
   readonly settings?: SimulatedIpvsState['settings']
   readonly sample?: Partial<ConnectionListStatistics>
-  readonly also?: Partial<Director>
+  readonly also?: Partial<SimulatedDirector>
 }
 
 /** lvs1 is MASTER of all instances, and lvs2 is BACKUP. */
@@ -70,7 +70,7 @@ export function makePair(
   }
 }
 
-function makeDirector(name: string, config: string, side: Side): Director {
+function makeDirector(name: string, config: string, side: Side): SimulatedDirector {
   const own = side.config ?? config
   const { model } = sourceOf(own.includes('vrrp_instance') ? own : instance('VI_1', 1, '192.0.2.10') + own)
   const table = makeTable(model, side)

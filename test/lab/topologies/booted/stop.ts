@@ -1,6 +1,6 @@
 /** Follows the steps that `what-if --stop` prints, as a user would. */
 
-import type { Step } from '../../../../lib/cluster/predict/prediction.ts'
+import type { WorkStep } from '../../../../lib/cluster/predict/prediction.ts'
 import { formatAction } from '../../../../lib/plugin/result/action.ts'
 import { until } from '../../../support/until.ts'
 import { findHosts, type Names } from '../../runner/follow.ts'
@@ -19,7 +19,7 @@ export async function followStop(cluster: Monitored, host: string): Promise<void
 
 async function followSteps(cluster: Cluster, clients: Clients, host: string): Promise<Stop> {
   const names: Names = { all: Object.keys(cluster.shape.hosts), directors: cluster.directors, monitor }
-  const isStillOpen = async ({ action }: Step): Promise<boolean> => {
+  const isStillOpen = async ({ action }: WorkStep): Promise<boolean> => {
     const { steps = [] } = await askAboutStop(cluster, host)
     return steps.some(each => each.action.text === action.text && each.status !== 'done')
   }

@@ -7,7 +7,7 @@ import {
   type LogLineLayout,
   variableName,
 } from './layout.ts'
-import { readLast, splitRun, type Values } from './readings.ts'
+import { type LogValues, readLast, splitRun } from './readings.ts'
 import { type Field, fields, mayBreakLine } from './variables.ts'
 
 export interface FormatProblem {
@@ -73,7 +73,7 @@ function selectClear(
   const unclear: LogFormatPart[] = requests.flatMap(format => {
     const written: string[] = parts.map(format)
     let next: number = 0
-    const values: Values = pattern.exec(text.replace(variableName, () => written[next++] ?? '')) ?? []
+    const values: LogValues = pattern.exec(text.replace(variableName, () => written[next++] ?? '')) ?? []
     for (const run of runs) splitRun(run, values)
     const lost: LogFormatPart[] = parts.filter(
       (part, at) => !isReadBack(part, written[at] ?? '', values[part.group]),

@@ -3,7 +3,7 @@
  * A status, a time or a server only counts if no text of a client can take its place.
  */
 import type { AdjacentVariables } from './layout.ts'
-import { prepareRun, readLast, type Values } from './readings.ts'
+import { type LogValues, prepareRun, readLast } from './readings.ts'
 import type { Field } from './variables.ts'
 
 /** One parsed line of an access log. A field is undefined if the format lacks it. */
@@ -50,7 +50,7 @@ export function* readLines(
 ): Generator<AccessLine> {
   let clock = { text: '', time: Number.NaN }
   const splitters = runs.map(prepareRun)
-  let found: Values | null = null
+  let found: LogValues | null = null
   let linesSinceMatch: number = height
   const read = (group: number | undefined): string | undefined => (group ? found?.[group] : undefined)
   for (let end = text.lastIndexOf('\n'), next = end; end > 0; end = next, linesSinceMatch++) {

@@ -5,7 +5,7 @@
 import type { AdjacentVariables, LogFormatPart } from './layout.ts'
 
 /** The value of each group. undefined if the line does not prove it. */
-export type Values = (string | undefined)[]
+export type LogValues = (string | undefined)[]
 
 /** The places that a value may have: one start for each end. A text of a client only has its earliest start. */
 interface Spans {
@@ -19,7 +19,7 @@ const extraSteps: number = 1_000
 const maxKnown: number = 1_000
 
 /** Replaces the text of a run with the values of its parts. */
-export function splitRun(run: AdjacentVariables, values: Values): void {
+export function splitRun(run: AdjacentVariables, values: LogValues): void {
   const text: string = values[run[0]?.group ?? 0] ?? ''
   for (const { group } of run) values[group] = undefined
   const all: Spans[] = listSpans(run, text)
@@ -34,11 +34,11 @@ export function splitRun(run: AdjacentVariables, values: Values): void {
 }
 
 /** Returns splitRun() for the lines of one log. Most of them repeat a few texts, such as a host and its server. */
-export function prepareRun(run: AdjacentVariables): (values: Values) => void {
-  const known = new Map<string | undefined, Values>()
+export function prepareRun(run: AdjacentVariables): (values: LogValues) => void {
+  const known = new Map<string | undefined, LogValues>()
   return values => {
     const text: string | undefined = values[run[0]?.group ?? 0]
-    const earlier: Values | undefined = known.get(text)
+    const earlier: LogValues | undefined = known.get(text)
     if (earlier === undefined) {
       splitRun(run, values)
       if (known.size < maxKnown) known.set(text, values)

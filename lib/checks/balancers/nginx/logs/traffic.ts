@@ -8,8 +8,8 @@ import { noteGap } from '#probe/gaps.ts'
 import type { Probes } from '#probe/probes.ts'
 import { joinPortGroups, type PortGroup } from '../../proxy/port-groups.ts'
 import {
+  type ConfiguredBackend,
   type ConfiguredPool,
-  type ListedServer,
   measureConfig,
   nameProxyStateFile,
   type PortsRequest,
@@ -54,7 +54,7 @@ function matchSites(entrances: readonly ProxyListener[]): (site: NginxSite) => b
   return ({ listens }) => listens.some(each => reached.has(format(each)))
 }
 
-function formatUpstream({ address }: ListedServer): string {
+function formatUpstream({ address }: ConfiguredBackend): string {
   return address.startsWith('/') ? `unix:${address}` : address
 }
 
@@ -79,14 +79,14 @@ function noteAmbiguous(logs: readonly UsableLog[], probes: Probes): void {
  */
 export async function addTraffic(
   { proxy, services, config, pools, entrances = [], noteSource = () => {} }: ProxyObservationRequest,
-  inLog: (server: ListedServer) => string,
+  inLog: (server: ConfiguredBackend) => string,
   errors: readonly ErrorLine[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<ProxyObservation, 'pools' | 'traffic' | 'findTraffic'>> {
   const { sites = [] }: NginxConfig = config
   const own = new Set<NginxSite>(sites.filter(matchSites(entrances)))
-  const format = (server: ListedServer): string => formatUpstream({ ...server, address: inLog(server) })
+  const format = (server: ConfiguredBackend): string => formatUpstream({ ...server, address: inLog(server) })
   const servers = new Map<string | undefined, ReadonlyMap<string, string>>(
     pools.map(pool => [
       pool.name,

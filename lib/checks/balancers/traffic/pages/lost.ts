@@ -12,15 +12,15 @@ import {
   collectClients,
   findFirstSuccess,
   findLastSuccess,
+  type LoggedPage,
   minClients,
   minRequestsOfBusyPage,
-  type Page,
   scopeOf,
 } from './page.ts'
 
 /** A request that a page has rejected since its last success. */
 interface LostPageRequest {
-  readonly page: Page
+  readonly page: LoggedPage
   readonly request: LoggedRequest
 }
 
@@ -43,7 +43,7 @@ const logDisorderMs: number = 2_000
 /** The paths that browsers and bots request from each website. Their success on one website means nothing for another. */
 const universalPaths: RegExp = /^\/(?:favicon\.|apple-touch-icon|robots\.txt|sitemap|\.well-known\/)|^$/
 
-function findDenials(pages: readonly Page[], served: readonly LoggedRequest[], now: number): Denial[] {
+function findDenials(pages: readonly LoggedPage[], served: readonly LoggedRequest[], now: number): Denial[] {
   const looping: ReadonlySet<LoggedRequest> = findLooping(pages, served)
   const regulars = collectClients([...served, ...looping])
   return pages.flatMap(page => {
@@ -81,7 +81,7 @@ function placeOf({ keys }: LoggedRequest): string | undefined {
  * Returns the requests that are in a redirect loop.
  * Many clients behind one address repeat a redirect too, but then they also repeat the page to which it leads.
  */
-function findLooping(pages: readonly Page[], served: readonly LoggedRequest[]): Set<LoggedRequest> {
+function findLooping(pages: readonly LoggedPage[], served: readonly LoggedRequest[]): Set<LoggedRequest> {
   const listRepeated = (some: readonly LoggedRequest[]): LoggedRequest[] => {
     const bursts = groupAlike(some, each => `${each.client} ${each.path} ${Math.floor(each.time / loop.ms)}`)
     return bursts.filter(({ length }) => length >= loop.requests).flat()
@@ -99,7 +99,7 @@ function findLooping(pages: readonly Page[], served: readonly LoggedRequest[]): 
  * @param rejected the rejected requests of one place
  */
 function listDenials(
-  page: Page,
+  page: LoggedPage,
   rejected: readonly LoggedRequest[],
   regulars: ReadonlySet<string | undefined>,
   now: number,
@@ -147,7 +147,7 @@ function beganAfter(rejected: readonly LoggedRequest[], success: number): boolea
  * True if a page was busy enough that it should have been served again by now.
  * @param served its successful requests in one place
  */
-function isSuccessOverdue({ known }: Page, served: readonly LoggedRequest[], now: number): boolean {
+function isSuccessOverdue({ known }: LoggedPage, served: readonly LoggedRequest[], now: number): boolean {
   const [first, last] = [served[0]?.time ?? 0, served.at(-1)?.time ?? 0]
   const begin: number = last - (now - logDisorderMs - last)
   const wasBusy: boolean = now - (known?.busy ?? 0) < maxRunIntervalSeconds * 1000
@@ -167,7 +167,7 @@ const script: RegExp = /\.(?:m?js|css)$/
 const asset: RegExp = /\.(?:m?js|css|png|jpe?g|gif|svg|webp|avif|woff2?|ttf)$/
 
 /** Returns the rejected requests that count as failures, because their page is lost or a rate limit is too tight. */
-export function findLostPageRequests(pages: readonly Page[], now: number): LostPageRequest[] {
+export function findLostPageRequests(pages: readonly LoggedPage[], now: number): LostPageRequest[] {
   const served: LoggedRequest[] = pages.flatMap(page => page.served)
   const denials: Denial[] = findDenials(pages, served, now)
   const byHome = Map.groupBy(
@@ -208,7 +208,7 @@ function describeLoss({ status, isOfProxy }: LoggedRequest): RequestFailure {
  * Removes the 404s of assets that were replaced.
  * A deployment gives the assets new names, and cached pages still request the old ones.
  */
-function withoutRenamed(all: readonly Denial[], pages: readonly Page[]): readonly Denial[] {
+function withoutRenamed(all: readonly Denial[], pages: readonly LoggedPage[]): readonly Denial[] {
   const { missing = [], others = [] } = Object.groupBy(all, each =>
     each.request.status === 404 &&
     asset.test(each.page.name) &&
@@ -223,7 +223,7 @@ function withoutRenamed(all: readonly Denial[], pages: readonly Page[]): readonl
         (min, { page }) => Math.min(min, findLastSuccess(page)),
         Number.POSITIVE_INFINITY,
       )
-      const successors: Page[] = pages.filter(
+      const successors: LoggedPage[] = pages.filter(
         page => findFirstSuccess(page) > end && asset.test(page.name) && script.test(page.name) === isScript,
       )
       const first: number = findFirst(own)
@@ -335,7 +335,7 @@ function findFirst(some: readonly LostPageRequest[]): number {
  * Returns the 429s of a rate limit that is too tight: it hits most of the clients that get pages, or hardly anybody else
  * gets one.
  */
-function listThrottled(pages: readonly Page[], served: readonly LoggedRequest[]): LostPageRequest[] {
+function listThrottled(pages: readonly LoggedPage[], served: readonly LoggedRequest[]): LostPageRequest[] {
   const throttled: LostPageRequest[] = pages.flatMap(page =>
     page.unserved.flatMap(request => (request.status === 429 ? { page, request } : [])),
   )

@@ -32,7 +32,7 @@ export interface LoadedConfig {
   readonly size: { readonly websites: number; readonly pools: number }
 }
 
-export interface Page {
+export interface LoggedPage {
   readonly name: string
   /** The successful requests and the others, each the oldest first. Neither has a request that has failed for another reason. */
   readonly served: readonly LoggedRequest[]
@@ -60,7 +60,7 @@ export function listPages(
   requests: readonly LoggedRequest[],
   known: readonly SavedPage[],
   config?: LoadedConfig,
-): Page[] {
+): LoggedPage[] {
   const byChecksum = new Map(known.map(each => [each.checksum, each]))
   const hasFewer = (part: keyof LoadedConfig['size'], page: SavedPage | undefined): boolean =>
     Number(config?.size[part]) < Number(page?.size?.[part])
@@ -98,11 +98,11 @@ export function collectClients(requests: readonly LoggedRequest[]): Set<string |
   return new Set(requests.map(({ client }) => client))
 }
 
-export function findFirstSuccess({ known, served }: Page): number {
+export function findFirstSuccess({ known, served }: LoggedPage): number {
   return (known ? known.first : served[0]?.time) ?? 0
 }
 
-export function findLastSuccess({ known, served }: Page): number {
+export function findLastSuccess({ known, served }: LoggedPage): number {
   return served.at(-1)?.time ?? known?.time ?? 0
 }
 
@@ -111,14 +111,14 @@ export function findLastSuccess({ known, served }: Page): number {
  * The pages with the most requests follow.
  */
 export function selectPagesToSave(
-  pages: readonly Page[],
-  affected: ReadonlySet<Page>,
-  isQuick: ReadonlyMap<Page, boolean>,
+  pages: readonly LoggedPage[],
+  affected: ReadonlySet<LoggedPage>,
+  isQuick: ReadonlyMap<LoggedPage, boolean>,
   known: readonly SavedPage[],
   now: number,
   config?: LoadedConfig,
 ): SavedPage[] {
-  const describe = (page: Page): SavedPage => {
+  const describe = (page: LoggedPage): SavedPage => {
     const { name, served, known: earlier } = page
     const present: number = served.filter(({ time }) => now - time < presentSeconds * 1000).length
     const isLost: boolean = affected.has(page) && Number(page.unserved.at(-1)?.time) > findLastSuccess(page)
@@ -134,11 +134,13 @@ export function selectPagesToSave(
       isSlowByDesign: isQuick.get(page) === false || undefined,
     }
   }
-  const works = ({ name, scopes, served, unserved, known: earlier }: Page): boolean => {
+  const works = ({ name, scopes, served, unserved, known: earlier }: LoggedPage): boolean => {
     const rejected: number = earlier?.isLost ? 0 : unserved.filter(({ status = 0 }) => status >= 400).length
     return name !== '' && scopes.length > 0 && served.length > 10 * rejected
   }
-  const working: Page[] = pages.filter(works).sort((one, other) => other.served.length - one.served.length)
+  const working: LoggedPage[] = pages
+    .filter(works)
+    .sort((one, other) => other.served.length - one.served.length)
   const all: SavedPage[] = [...[...affected, ...working].slice(0, max.pages / 2).map(describe), ...known]
   return groupAlike(all, each => each.checksum)
     .map(([first]) => first)

@@ -5,19 +5,19 @@
 
 import type { LoggedRequest } from '../logged-request.ts'
 import { slowMs } from '../traffic.ts'
-import { collectClients, minRequestsOfBusyPage, type Page } from './page.ts'
+import { collectClients, type LoggedPage, minRequestsOfBusyPage } from './page.ts'
 
 export interface SlowResponses {
   readonly slow: ReadonlySet<LoggedRequest>
   /** The requests of `slow` whose page was fast before. */
   readonly slowed: ReadonlySet<LoggedRequest>
   /** Whether each page is usually fast, for the next run. A page is absent while nothing shows its usual time. */
-  readonly isQuick: ReadonlyMap<Page, boolean>
+  readonly isQuick: ReadonlyMap<LoggedPage, boolean>
 }
 
 /** The responses of one server for one page, the oldest first. */
 interface Series {
-  readonly page: Page
+  readonly page: LoggedPage
   readonly place: string | undefined
   readonly answers: readonly LoggedRequest[]
   readonly late: readonly LoggedRequest[]
@@ -40,7 +40,7 @@ const maxWorkerPause: number = 1_500
  * Returns the responses that are slow, and not by design.
  * @param hasQuickPast other pages of this log were fast in earlier runs
  */
-export function findSlowResponses(pages: readonly Page[], hasQuickPast: boolean): SlowResponses {
+export function findSlowResponses(pages: readonly LoggedPage[], hasQuickPast: boolean): SlowResponses {
   if (!pages.some(({ served, unserved }) => served.some(isLate) || unserved.some(isLate)))
     return rateQuick(pages)
   const all: Series[] = pages.flatMap(listSeries)
@@ -51,7 +51,7 @@ export function findSlowResponses(pages: readonly Page[], hasQuickPast: boolean)
   const workers = findWorkers(hasQuickPage && all.some(({ late }) => late.length > 0) ? pages : [])
   const slow = new Set<LoggedRequest>()
   const slowed = new Set<LoggedRequest>()
-  const isQuick = new Map<Page, boolean>()
+  const isQuick = new Map<LoggedPage, boolean>()
   for (const [page, own] of Map.groupBy(all, each => each.page)) {
     const wasQuick: boolean | undefined = wasPageFast(page, own)
     const before: number = slow.size
@@ -72,8 +72,8 @@ export function findSlowResponses(pages: readonly Page[], hasQuickPast: boolean)
 }
 
 /** The fast path for a log without slow responses. Most logs have none, and a busy one must stay cheap. */
-function rateQuick(pages: readonly Page[]): SlowResponses {
-  const timed: Page[] = pages.filter(({ served }) => served.some(({ ms }) => ms !== undefined))
+function rateQuick(pages: readonly LoggedPage[]): SlowResponses {
+  const timed: LoggedPage[] = pages.filter(({ served }) => served.some(({ ms }) => ms !== undefined))
   const isQuick = new Map(
     timed.map(page => [page, !page.known?.isSlowByDesign || page.served.length >= minRequestsOfBusyPage]),
   )
@@ -93,7 +93,7 @@ function isLate({ ms = 0 }: LoggedRequest): boolean {
   return ms >= slowMs
 }
 
-function listSeries(page: Page): Series[] {
+function listSeries(page: LoggedPage): Series[] {
   if (download.test(page.name) || poll.test(page.name)) return []
   const timed: LoggedRequest[] = [...page.served, ...page.unserved]
     .filter(
@@ -129,7 +129,7 @@ function selectLate(answers: readonly LoggedRequest[]): LoggedRequest[] {
  * True if a page was fast before its slow responses, or is fast on another server. undefined if that is unclear: a long poll
  * has fast responses between slow ones.
  */
-function wasPageFast({ known }: Page, own: readonly Series[]): boolean | undefined {
+function wasPageFast({ known }: LoggedPage, own: readonly Series[]): boolean | undefined {
   const earlier: LoggedRequest[] = own.flatMap(({ answers, late: [first] }) =>
     first ? answers.slice(0, answers.indexOf(first)) : answers,
   )
@@ -159,7 +159,7 @@ function countKinds(own: readonly Series[]): { readonly late: number; readonly q
 }
 
 /** Returns the clients that only request one page. */
-function findWorkers(pages: readonly Page[]): Set<string | undefined> {
+function findWorkers(pages: readonly LoggedPage[]): Set<string | undefined> {
   const counts = new Map<string | undefined, number>()
   for (const { served } of pages)
     for (const client of collectClients(served)) counts.set(client, (counts.get(client) ?? 0) + 1)
@@ -170,7 +170,7 @@ function findWorkers(pages: readonly Page[]): Set<string | undefined> {
  * True if workers use the page for long polling. Such a poll is fast until the queue is empty.
  * But the worker sends its next request as soon as it has a response.
  */
-function isPolled({ served }: Page, workers: ReadonlySet<string | undefined>): boolean {
+function isPolled({ served }: LoggedPage, workers: ReadonlySet<string | undefined>): boolean {
   const lastEnds = new Map<string | undefined, number>()
   let balance: number = 0
   for (const { client, time, ms = 0 } of workers.size > 0 ? served : []) {

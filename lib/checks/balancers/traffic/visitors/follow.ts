@@ -7,7 +7,7 @@ import { checksum } from '#core/checksum.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { keyOfAll, poolOf } from '../memory.ts'
 import { type AffectedPage, countImpacts, findLastBreak, matchBroken } from '../pages/broken.ts'
-import { namePage, type Page, type SavedPage } from '../pages/page.ts'
+import { type LoggedPage, namePage, type SavedPage } from '../pages/page.ts'
 import { memoizeByItems } from '../share-results.ts'
 import {
   bucketBorders,
@@ -45,7 +45,7 @@ export interface RatedLog {
   readonly earlier: EarlierVisits
   /** The requests, in which those for lost pages are marked as failed. */
   readonly requests: readonly LoggedRequest[]
-  readonly pages: readonly Page[]
+  readonly pages: readonly LoggedPage[]
   readonly known: readonly SavedPage[]
   readonly slow: ReadonlySet<LoggedRequest>
   readonly since: ReadonlyMap<string, number>

@@ -3,7 +3,7 @@ import { count, formatNumber, listSome, type Phrase, say } from '@lvs/plugin/tex
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import type { Finding } from '#findings.ts'
 import { countUp, type ServerInService, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
-import type { Difference } from '../../compare/differences.ts'
+import type { TableDifference } from '../../compare/differences.ts'
 import { adviseDown } from '../../health/judge/actions.ts'
 import { blameCheck } from '../../health/judge/blame.ts'
 import { describeReason, findCommonReason, isPassing, valuesOf } from '../../health/judge/reasons.ts'
@@ -13,7 +13,7 @@ import { report } from '../../rules.ts'
 import { adviseUndo, restoreServer } from '../../undo.ts'
 
 interface DifferingServer extends ServerInService {
-  readonly difference: Difference
+  readonly difference: TableDifference
 }
 
 /**

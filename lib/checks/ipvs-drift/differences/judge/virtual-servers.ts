@@ -3,13 +3,13 @@ import { daemon, fix, type Hint, inspect, runAfter, splitWarning } from '#core/a
 import { addressesOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt } from '#core/phrase.ts'
-import { formatService, type Service } from '#core/service.ts'
+import { formatService, type ServiceId } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import type { OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
 import { editService, removeServer, removeService } from '#shared/ipvs-commands.ts'
 import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
-import type { Difference } from '../../compare/differences.ts'
+import type { TableDifference } from '../../compare/differences.ts'
 import { aboutServices, nameService, nameServices, placeOf, serversWithVerb } from '../../names.ts'
 import { report } from '../../rules.ts'
 import { adviseReload, adviseReloadOrUndo, adviseUndo, commandLimit, restoreSorry } from '../../undo.ts'
@@ -28,7 +28,7 @@ export function judgeSettings(services: readonly ServiceDrift[], canRepair: bool
   })
 }
 
-function describeSetting({ setting, found, expected }: Difference): string {
+function describeSetting({ setting, found, expected }: TableDifference): string {
   if (setting === 'one-packet scheduling')
     return `${setting} is ${found === 'on' ? 'on but not configured' : 'configured but off'}`
   return `${setting} ${setting === 'scheduler flags' ? 'are' : 'is'} ${found}, expected ${expected}`
@@ -110,7 +110,7 @@ export function judgeStrays(
 }
 
 /** Judges persistence timeouts of which at least one is wrong, but it is unknown which. */
-export function judgeTimeouts(services: readonly Service[], config: string): Finding[] {
+export function judgeTimeouts(services: readonly ServiceId[], config: string): Finding[] {
   if (services.length === 0) return []
   const text = `${joinWords(services.map(nameService))}: at least one persistence timeout differs from ${config}`
   const actions = [inspect('Show the timeouts in seconds', 'sudo ipvsadm -Ln')]
@@ -145,7 +145,7 @@ const excluding: Readonly<Record<string, string>> = {
 export function blameOwner(
   finding: Finding,
   owner: OtherIpvsOwner | undefined,
-  all: readonly Service[],
+  all: readonly ServiceId[],
 ): Finding {
   const option = excluding[owner?.program ?? '']
   if (finding.rule !== 'virtual-server-missing' || owner === undefined || option === undefined) return finding

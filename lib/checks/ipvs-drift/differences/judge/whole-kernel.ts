@@ -3,7 +3,7 @@ import type { Finding } from '#findings.ts'
 import { type RunningDaemon, timeoutNames } from '#parsers/ipvs/limits.ts'
 import type { SyncDaemon } from '#parsers/keepalived/model.ts'
 import { setTimeouts, startDaemon } from '#shared/ipvs-commands.ts'
-import type { ExpectedFacts, TableFacts } from '../../facts.ts'
+import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
 import { report } from '../../rules.ts'
 import { adviseUndo } from '../../undo.ts'
 
@@ -11,13 +11,16 @@ import { adviseUndo } from '../../undo.ts'
  * Judges the global IPVS settings that keepalived sets: timeouts and sync daemon options. check_lvs_director judges the role
  * of the sync daemon.
  */
-export function judgeGlobals(expected: ExpectedFacts, table: TableFacts): Finding[] {
+export function judgeGlobals(expected: ExpectedTableFacts, table: TableFacts): Finding[] {
   const { syncDaemon } = expected
   const daemons = syncDaemon && table.daemons?.flatMap(each => judgeDaemon(syncDaemon, each))
   return [...judgeTimeouts(expected, table), ...(daemons ?? [])]
 }
 
-function judgeTimeouts({ timeouts: expected }: ExpectedFacts, { timeouts: found }: TableFacts): Finding[] {
+function judgeTimeouts(
+  { timeouts: expected }: ExpectedTableFacts,
+  { timeouts: found }: TableFacts,
+): Finding[] {
   if (expected === undefined || found === undefined) return []
   const names = timeoutNames.filter(name => (expected[name] ?? found[name]) !== found[name])
   if (names.length === 0) return []

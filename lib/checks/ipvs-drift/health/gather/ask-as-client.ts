@@ -4,7 +4,7 @@
  */
 
 import { type Deadline, remaining } from '@lvs/plugin'
-import type { Checker, Page } from '#parsers/keepalived/model.ts'
+import type { Checker, CheckerUrl } from '#parsers/keepalived/model.ts'
 import type { FailedVerdict } from '#probe/host/health/verdict.ts'
 import type { Probes } from '#probe/probes.ts'
 import { type CheckDifference, type ClientFact, hasOtherRole } from '../../facts.ts'
@@ -97,7 +97,7 @@ function listTrials({ candidate: { checker, served }, verdict }: RepeatedCheckRe
 
 function listRequestChanges(
   { question }: Checker,
-  { path, host }: Page,
+  { path, host }: CheckerUrl,
   { status = 0, isOtherPage }: FailedVerdict,
 ): CheckChange[] {
   const isOld = question?.kind === 'http' && question.protocol !== '1.1'
@@ -127,7 +127,7 @@ function listPlaceChanges(
   return changes.filter(each => each !== false)
 }
 
-function changePage(change: Partial<Page>): CheckChange[1] {
+function changePage(change: Partial<CheckerUrl>): CheckChange[1] {
   return ({ question, ...checker }) => ({
     ...checker,
     question:

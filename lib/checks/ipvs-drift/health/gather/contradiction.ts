@@ -1,12 +1,12 @@
 /** Decides whether the result of a repeated health check contradicts the IPVS table, and how long keepalived may need to react. */
 
-import type { FailedVerdict, Verdict } from '#probe/host/health/verdict.ts'
+import type { FailedVerdict, HealthCheckResult } from '#probe/host/health/verdict.ts'
 import type { CheckCandidate } from './choose-checks.ts'
 
 /** A repeated health check with its result. */
 export interface RepeatedCheckResult {
   readonly candidate: CheckCandidate
-  readonly verdict: Verdict
+  readonly verdict: HealthCheckResult
 }
 
 /** Seconds that keepalived may be late. */

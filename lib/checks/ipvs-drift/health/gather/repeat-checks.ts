@@ -5,7 +5,7 @@ import { familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { formatService } from '#core/service.ts'
 import type { Neighbour } from '#parsers/host/neighbour.ts'
-import type { Verdict } from '#probe/host/health/verdict.ts'
+import type { HealthCheckResult } from '#probe/host/health/verdict.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import { compareNetworkNamespace } from '#probe/host/processes.ts'
 import { pause } from '#probe/pause.ts'
@@ -118,7 +118,8 @@ export async function repeatChecks(
 function keepWorst(answers: readonly RepeatedCheckResult[]): RepeatedCheckResult[] {
   const alike = groupAlike(answers, ({ candidate }) => `${candidate.service} ${candidate.server}`)
   return alike.map(same => {
-    const having = (result: Verdict['result']) => same.find(({ verdict }) => verdict.result === result)
+    const having = (result: HealthCheckResult['result']) =>
+      same.find(({ verdict }) => verdict.result === result)
     return having('failed') ?? having('unknown') ?? same[0]
   })
 }
@@ -150,7 +151,7 @@ async function runHealthChecks(
       ? repeatCheck(checker, timeout, probes, deadline)
       : verdict
   }
-  const verdicts = new Map<string, Promise<Verdict>>()
+  const verdicts = new Map<string, Promise<HealthCheckResult>>()
   return Promise.all(
     candidates.map(async candidate => {
       const seconds = Math.min(healthCheckTimeoutOf(candidate), left)
@@ -271,7 +272,11 @@ function mayBeAbsent(answer: RepeatedCheckResult): boolean {
 }
 
 /** Replaces the cause of a failure if not exactly one host has the address. */
-function reportOwners(verdict: Verdict, address: string, { macs, isMisdelivered }: AddressOwner): Verdict {
+function reportOwners(
+  verdict: HealthCheckResult,
+  address: string,
+  { macs, isMisdelivered }: AddressOwner,
+): HealthCheckResult {
   if (verdict.result !== 'failed') return verdict
   if (isMisdelivered) {
     const text = `only broadcasts reach ${macs[0]}: another host or switch port may have this MAC address`

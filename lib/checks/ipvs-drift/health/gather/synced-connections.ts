@@ -4,7 +4,7 @@
  */
 
 import { type Deadline, remaining } from '@lvs/plugin'
-import { type Connection, formatHexEndpoint, keyOf } from '#parsers/ipvs/connections.ts'
+import { formatHexEndpoint, type IpvsConnection, keyOf } from '#parsers/ipvs/connections.ts'
 import { readConnections } from '#probe/host/ipvs.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -21,7 +21,7 @@ export async function readSyncedConnections(
   candidates: readonly CheckCandidate[],
   pid: number | undefined,
   probes: Pick<Probes, 'readFileStart'>,
-): Promise<readonly Connection[]> {
+): Promise<readonly IpvsConnection[]> {
   if (candidates.every(({ isUp }) => isUp)) return []
   const copies = await readConnections(pid, probes, 'SYNC')
   return copies.ok ? copies.value : []
@@ -31,7 +31,10 @@ export async function readSyncedConnections(
  * Returns the hosts that serve clients of the other director: clients have opened connections to them between the two
  * readings. IPVS copies a connection only after the client has acknowledged the reply of the real server.
  */
-function findAnswering(before: readonly Connection[], after: readonly Connection[]): ReadonlySet<string> {
+function findAnswering(
+  before: readonly IpvsConnection[],
+  after: readonly IpvsConnection[],
+): ReadonlySet<string> {
   const known = new Set(before.map(keyOf))
   // The end of a long list may be cut at another place than before: entries there are not new.
   const certain = after.length < whole ? after : after.slice(0, after.length * 0.9)
@@ -45,8 +48,8 @@ const waitingForClients = 4
 /** Returns the real servers that are silent here, but serve clients of the other director. */
 export async function findReached(
   answers: readonly RepeatedCheckResult[],
-  before: readonly Connection[],
-  read: () => Promise<readonly Connection[]>,
+  before: readonly IpvsConnection[],
+  read: () => Promise<readonly IpvsConnection[]>,
   deadline: Deadline,
 ): Promise<ReadonlySet<string>> {
   if (!answers.some(isUnreached)) return new Set()

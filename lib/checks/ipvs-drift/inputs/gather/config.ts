@@ -5,14 +5,14 @@ import type { VirtualServer } from '#parsers/keepalived/model.ts'
 import { type Config, linesOf } from '#parsers/keepalived/read-config.ts'
 import { syncDaemonOf } from '#parsers/keepalived/services.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
-import type { KeepalivedProcessRole, Statement, Tree } from '#parsers/keepalived/tree.ts'
-import type { ExpectedFacts } from '../../facts.ts'
+import type { KeepalivedProcessRole, Statement, SyntaxTree } from '#parsers/keepalived/tree.ts'
+import type { ExpectedTableFacts } from '../../facts.ts'
 
 /**
  * Returns what keepalived should put into the table, from its parsed files. concealChecks() removes what users should not
  * send to others.
  */
-export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Config): ExpectedFacts {
+export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Config): ExpectedTableFacts {
   const { sources, configId } = configFiles
   const { nftablesIpvsStart, netNamespace, ipvsNamespace, instance } = read.model.global
   const lines = linesOf([{ files: configFiles, read }], diagnostics)
@@ -92,7 +92,7 @@ const errorsHidingInVirtualServers: ReadonlySet<string> = new Set([
  */
 function selectHidingErrors(
   diagnostics: readonly Diagnostic[],
-  trees: Readonly<Record<KeepalivedProcessRole, Tree>>,
+  trees: Readonly<Record<KeepalivedProcessRole, SyntaxTree>>,
 ): Diagnostic[] {
   // The health checker only counts the braces of these blocks.
   const foreign = [trees.parent, trees.vrrp, trees.bfd]

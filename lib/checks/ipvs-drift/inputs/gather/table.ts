@@ -21,7 +21,7 @@ import { netDirectory } from '#probe/host/sources.ts'
 import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { nameOf } from '../../compare/compare.ts'
-import type { ExpectedFacts, TableFacts } from '../../facts.ts'
+import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
 import type { DriftOptions } from '../../options.ts'
 import { hiddenSettings } from './unchecked.ts'
 
@@ -37,7 +37,7 @@ export async function readTableFile(path: string, probes: Probes): Promise<Outco
 export async function readLiveTable(
   options: DriftOptions,
   location: ConfigLocation | undefined,
-  expected: ExpectedFacts,
+  expected: ExpectedTableFacts,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<TableFacts>> {
@@ -115,7 +115,7 @@ async function findPlace(
   options: DriftOptions,
   mayAsk: boolean,
   location: ConfigLocation,
-  global: ExpectedFacts['global'],
+  global: ExpectedTableFacts['global'],
   probes: Probes,
 ): Promise<Outcome<TablePlace>> {
   const pidFile = options['pid-file']
@@ -206,7 +206,7 @@ function addSaved(table: TableFacts, { services: saved }: Table): TableFacts {
  */
 async function addLimits(
   table: TableFacts,
-  { timeouts, syncDaemon }: ExpectedFacts,
+  { timeouts, syncDaemon }: ExpectedTableFacts,
   enter: readonly string[],
   probes: Probes,
   deadline: Deadline,

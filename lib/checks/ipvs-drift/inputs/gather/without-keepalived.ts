@@ -19,9 +19,9 @@ import { nameTarget } from '#shared/ipvs-commands.ts'
 import { type DirectorSetup, selectUnowned } from '#shared/other-servers/find.ts'
 import { type SavedIpvsEntry, trackIpvsEntries } from '#shared/other-servers/history.ts'
 import { compare } from '../../compare/compare.ts'
-import type { ExpectedFacts, TableFacts } from '../../facts.ts'
+import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
 
-export function expectServers(virtualServers: readonly VirtualServer[], origin: Origin): ExpectedFacts {
+export function expectServers(virtualServers: readonly VirtualServer[], origin: Origin): ExpectedTableFacts {
   const { global } = toModel([])
   return { configId: '', conditional: false, files: [], global, virtualServers, errors: [], origin }
 }
@@ -33,7 +33,7 @@ export function expectServers(virtualServers: readonly VirtualServer[], origin: 
 export function expectRules(
   { virtualServers, ...file }: RulesFile,
   others: readonly VirtualServer[] = [],
-): ExpectedFacts {
+): ExpectedTableFacts {
   const declared = new Set(virtualServers.flatMap(block => [...servicesOf(block)].map(formatService)))
   const rest = others.filter(block => !servicesOf(block).some(each => declared.has(formatService(each))))
   const faultyRules = file.problems.length > 0 ? success(file) : undefined
@@ -41,7 +41,7 @@ export function expectRules(
 }
 
 /** Expects each entry as it is. Each still needs a usable real server. */
-function expectEntries(entries: readonly TableService[], { from }: TableFacts): ExpectedFacts {
+function expectEntries(entries: readonly TableService[], { from }: TableFacts): ExpectedTableFacts {
   return expectServers(
     entries.map(each => toVirtualServer(each, 'table', from)),
     'table',
@@ -53,7 +53,7 @@ export async function expectTable(
   table: TableFacts,
   probes: Probes,
   deadline: Deadline,
-): Promise<ExpectedFacts> {
+): Promise<ExpectedTableFacts> {
   const owned = new Set((await findOtherOwner(table.services, probes, deadline))?.services)
   return expectEntries(
     table.services.filter(({ service }) => !owned.has(formatService(service))),
@@ -67,7 +67,7 @@ export async function expectWithoutKeepalived(
   director: DirectorSetup,
   probes: Probes,
   deadline: Deadline,
-): Promise<ExpectedFacts> {
+): Promise<ExpectedTableFacts> {
   const rules: Outcome<RulesFile> | undefined = await readBootRules(table.services, probes, deadline)
   const file: RulesFile | undefined = rules?.ok ? rules.value : undefined
   if (file?.isComplete && file.virtualServers.length > 0) return expectRules(file)
@@ -75,7 +75,7 @@ export async function expectWithoutKeepalived(
   const now: number = deadline.today()
   const known: SavedIpvsEntry[] = await trackIpvsEntries(present, { now }, probes)
   const entries = table.services.length === 0 ? await selectLost(known, probes) : selectPresent(known, now)
-  const expected: ExpectedFacts = expectEntries(entries, table)
+  const expected: ExpectedTableFacts = expectEntries(entries, table)
   if (file?.problems.length) return expectRules(file, expected.virtualServers)
   if (rules?.ok !== false) return expected
   const hint = [...(rules.hint ?? []).slice(0, 1), orElse(fix('Use --table-only'))]
@@ -110,10 +110,10 @@ async function selectLost(known: readonly SavedIpvsEntry[], probes: Probes): Pro
 
 /** Adds the entries of the table for which a script of keepalived.conf runs ipvsadm. They are there on purpose. */
 export function expectScripted(
-  expected: ExpectedFacts,
+  expected: ExpectedTableFacts,
   table: TableFacts,
   { scripts }: Model,
-): ExpectedFacts {
+): ExpectedTableFacts {
   const calls = scripts.filter(({ words }) => words.some(word => /\bipvsadm\b/.test(word)))
   if (calls.length === 0) return expected
   const lines: string[] = calls.map(({ words }) => ` ${words.join(' ')} `)

@@ -1,7 +1,7 @@
 import { count, listSome } from '@lvs/plugin/text'
 import { keepModules } from '#advice/lasting.ts'
 import { type Action, daemon, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
-import type { Service } from '#core/service.ts'
+import type { ServiceId } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import type { ServiceDrift } from '../../compare/compare.ts'
@@ -44,7 +44,7 @@ export function judgeForeign(
   })
 }
 
-function targetOf(service: Service): string {
+function targetOf(service: ServiceId): string {
   return service.kind === 'fwmark' ? nameService(service) : service.address
 }
 

@@ -7,11 +7,11 @@ import type {
   DescribedVirtualServer,
 } from '#parsers/keepalived/configuration.ts'
 import { type InstancePair, matchInstances } from '#parsers/keepalived/match-instances.ts'
-import type { SyncGroup, Target } from '#parsers/keepalived/model.ts'
+import type { SyncGroup, VirtualServerTarget } from '#parsers/keepalived/model.ts'
 import { listOwnServers } from '#parsers/keepalived/own-servers.ts'
 import { findTwinMarks } from '#parsers/keepalived/twin-marks.ts'
 import { directors, opposite, type Side } from '../directors.ts'
-import { contrast, type Difference, difference, missing, pairUp, useSame } from './difference.ts'
+import { contrast, difference, missing, type PeerDifference, pairUp, useSame } from './difference.ts'
 import { compareInstances } from './instances.ts'
 
 type Global = DescribedModel['global']
@@ -25,7 +25,7 @@ export function compareModels(
   own: DescribedModel,
   peer: DescribedModel,
   addresses: Addresses = {},
-): Difference[] {
+): PeerDifference[] {
   const { pairs, ownOnly, peerOnly } = matchInstances(own.instances, peer.instances)
   return [
     ...compareRouterIds(own.global, peer.global),
@@ -38,12 +38,12 @@ export function compareModels(
   ]
 }
 
-function reportMissing({ name, routerId, mark }: DescribedInstance, has: Side): Difference {
+function reportMissing({ name, routerId, mark }: DescribedInstance, has: Side): PeerDifference {
   const subject = routerId === undefined ? name : `${name} (virtual_router_id ${routerId.value})`
   return missing('pair-instance', subject, { has, mark }, ': nobody takes over its VIPs')
 }
 
-function compareRouterIds({ routerId: own }: Global, { routerId: peer }: Global): Difference[] {
+function compareRouterIds({ routerId: own }: Global, { routerId: peer }: Global): PeerDifference[] {
   if (own === undefined || own.value !== peer?.value) return []
   const text = say`router_id is ${own.value} on ${directors.both}`
   const hint = 'Write the name of its host on each director'
@@ -54,7 +54,7 @@ function compareSyncDaemons(
   { syncDaemon: own }: Global,
   { syncDaemon: peer }: Global,
   pairs: readonly InstancePair[],
-): Difference[] {
+): PeerDifference[] {
   const rule = 'pair-sync-daemon'
   if (own === undefined || peer === undefined) {
     if (own === peer) return []
@@ -95,7 +95,7 @@ function compareGroups(
   own: DescribedModel,
   peer: DescribedModel,
   pairs: readonly InstancePair[],
-): Difference[] {
+): PeerDifference[] {
   const here = listGroups(own, new Map(pairs.map(([a]) => [a.name, a.name])))
   const there = listGroups(peer, new Map(pairs.map(([a, b]) => [b.name, a.name])))
   const [ownKeys, peerKeys] = [new Set(here.map(keyOf)), new Set(there.map(keyOf))]
@@ -139,7 +139,7 @@ function reportGroups(
   text: Phrase,
   own: MatchedGroup | undefined,
   peer: MatchedGroup | undefined,
-): Difference {
+): PeerDifference {
   const hint = 'Give both directors the same vrrp_sync_group'
   const values = { own: own?.name, peer: peer?.name }
   return difference('pair-sync-group', text, hint, [own?.mark, peer?.mark], values)
@@ -152,11 +152,11 @@ type Addresses = Readonly<Partial<Record<Side, readonly string[]>>>
 interface NamedTarget {
   readonly name: string
   readonly server: DescribedVirtualServer
-  readonly target: Target
+  readonly target: VirtualServerTarget
 }
 
 /** Compares virtual servers service by service: one director may have them in a group, the other one by one. */
-function compareServers(own: DescribedModel, peer: DescribedModel, addresses: Addresses): Difference[] {
+function compareServers(own: DescribedModel, peer: DescribedModel, addresses: Addresses): PeerDifference[] {
   const twins = new Map(
     findTwinMarks(own, peer).map(each => [nameMark(each.peer, each.family), nameMark(each.own, each.family)]),
   )
@@ -214,7 +214,7 @@ function listServices({ virtualServers }: DescribedModel): NamedTarget[] {
   )
 }
 
-function nameOf({ protocol }: DescribedVirtualServer, target: Target): string {
+function nameOf({ protocol }: DescribedVirtualServer, target: VirtualServerTarget): string {
   if (target.kind === 'fwmark') return nameMark(target.fwmark, target.family)
   const { first, last, port } = target
   return `${protocol} ${formatEndpoint(first, port)}${first === last ? '' : ` to ${last}`}`
@@ -224,7 +224,7 @@ function compareSettings(
   name: string,
   own: DescribedVirtualServer,
   peer: DescribedVirtualServer,
-): Difference[] {
+): PeerDifference[] {
   const [here, there] = [settingsOf(own), settingsOf(peer)]
   return Object.entries(here).flatMap(([setting, value]) => {
     const other = there[setting] ?? ''
@@ -262,7 +262,7 @@ function compareRealServers(
   service: string,
   own: DescribedVirtualServer,
   peer: DescribedVirtualServer,
-): Difference[] {
+): PeerDifference[] {
   const { both, surplus } = pairUp(own.realServers, peer.realServers, endpointOf)
   const describe = (server: DescribedRealServer) => `real server ${endpointOf(server)} of ${service}`
   return [

@@ -8,7 +8,7 @@ import { directors, opposite, type Side } from '../directors.ts'
 import type { differenceRules } from '../rules.ts'
 
 export type DifferenceRule = keyof typeof differenceRules
-export type Difference = Diagnostic<DifferenceRule, Phrase> & {
+export type PeerDifference = Diagnostic<DifferenceRule, Phrase> & {
   /** The texts of its hint, for a caller that knows the names of both directors. */
   readonly fixes: readonly Phrase[]
 }
@@ -40,7 +40,7 @@ export function difference(
   fixes: Phrase | readonly Phrase[],
   [own, peer]: readonly (LineMark | undefined)[],
   values: Values = {},
-): Difference {
+): PeerDifference {
   return {
     rule,
     text,
@@ -62,7 +62,12 @@ interface Surplus {
 }
 
 /** Builds a difference such as `VIP 192.0.2.10 of VI_1 is missing from the other director`. */
-export function missing(rule: DifferenceRule, subject: Phrase, surplus: Surplus, effect = ''): Difference {
+export function missing(
+  rule: DifferenceRule,
+  subject: Phrase,
+  surplus: Surplus,
+  effect = '',
+): PeerDifference {
   const { has, mark, within, values } = surplus
   const lacks = opposite(has)
   const place = within?.[lacks].mark

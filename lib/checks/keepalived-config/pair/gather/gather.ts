@@ -14,7 +14,7 @@ import type { ConfigGiven } from '../../options.ts'
 import { stateOf } from '../../rules.ts'
 import { directors } from '../directors.ts'
 import { compareModels } from './compare.ts'
-import { type Difference, type DifferenceRule, difference } from './difference.ts'
+import { type DifferenceRule, difference, type PeerDifference } from './difference.ts'
 import {
   explainTrial,
   type Models,
@@ -61,7 +61,7 @@ function comparePair(
   peer: CheckedConfig,
   preferences: readonly string[],
   probes: Probes,
-): Difference[] {
+): PeerDifference[] {
   const models = { own: own.read.model, peer: peer.read.model }
   const differences = compareModels(models.own, models.peer)
   const played = simulateSingleFailures(models)
@@ -124,7 +124,7 @@ interface FailoverFlaw {
  * Reports failures that leave the VIPs with both directors, with none, or too long with the wrong one.
  * Each kind is reported once.
  */
-export function compareFailovers(trials: readonly SimulatedFailure[], models: Models): Difference[] {
+export function compareFailovers(trials: readonly SimulatedFailure[], models: Models): PeerDifference[] {
   const flawed = trials.flatMap(trial => {
     const flaw = findFlaw(trial)
     return flaw === undefined ? [] : { ...trial, ...flaw }
@@ -167,14 +167,14 @@ function findFlaw(trial: SimulatedFailure): FailoverFlaw | undefined {
 }
 
 /** Reports the trackers whose failure on the MASTER cannot move the VIPs to the other director, each once. */
-export function compareWeights(trials: readonly SimulatedFailure[], models: Models): Difference[] {
+export function compareWeights(trials: readonly SimulatedFailure[], models: Models): PeerDifference[] {
   return groupAlike(trials, ({ failure }) => failure?.tracker?.name).flatMap(same => {
     const differences = same.values().map(each => report(each, models))
     return differences.find(Boolean) ?? []
   })
 }
 
-function report(trial: SimulatedFailure, models: Models): Difference | undefined {
+function report(trial: SimulatedFailure, models: Models): PeerDifference | undefined {
   const { failure, course } = trial
   const obstacle = course.obstacles.find(each => 'holder' in each)
   const name = failure?.tracker?.name

@@ -4,17 +4,17 @@ import type { DescribedHmac, DescribedInstance, DescribedVip } from '#parsers/ke
 import { directors } from '../directors.ts'
 import {
   contrast,
-  type Difference,
   type DifferenceRule,
   difference,
   missing,
   nameOf,
+  type PeerDifference,
   pairUp,
   useSame,
 } from './difference.ts'
 
 /** Compares one VRRP instance as the two directors configure it. */
-export function compareInstances(own: DescribedInstance, peer: DescribedInstance): Difference[] {
+export function compareInstances(own: DescribedInstance, peer: DescribedInstance): PeerDifference[] {
   const advertRule =
     own.version.value === 3 && peer.version.value === 3 ? 'pair-advert-interval-v3' : 'pair-advert-interval'
   const compare = (rule: DifferenceRule, keyword: string, key: 'routerId' | 'version' | 'advertInterval') => {
@@ -37,7 +37,7 @@ export function compareInstances(own: DescribedInstance, peer: DescribedInstance
   ]
 }
 
-function compareVips(own: DescribedInstance, peer: DescribedInstance): Difference[] {
+function compareVips(own: DescribedInstance, peer: DescribedInstance): PeerDifference[] {
   const { both, surplus } = pairUp(own.vips, peer.vips, ({ address }) => address)
   const nameVip = ({ address }: DescribedVip) => say`VIP ${address} of ${nameOf(own, peer)}`
   return [
@@ -67,7 +67,7 @@ function nameList({ excluded }: DescribedVip): string {
   return excluded ? 'virtual_ipaddress_excluded' : 'virtual_ipaddress'
 }
 
-function compareUnicast(own: DescribedInstance, peer: DescribedInstance): Difference[] {
+function compareUnicast(own: DescribedInstance, peer: DescribedInstance): PeerDifference[] {
   const [here = '', there = ''] = [own, peer].map(({ unicastPeers, multicastGroup }) =>
     unicastPeers.length > 0 ? 'unicast peers' : `the multicast group ${multicastGroup}`,
   )
@@ -83,7 +83,11 @@ function placeOfPeers({ unicastPeers: [first], mark }: DescribedInstance): LineM
 }
 
 /** Reports a source address of one director that is not a unicast peer of the other. */
-function findUnlistedSource(from: DescribedInstance, to: DescribedInstance, isOwn: boolean): Difference[] {
+function findUnlistedSource(
+  from: DescribedInstance,
+  to: DescribedInstance,
+  isOwn: boolean,
+): PeerDifference[] {
   const source = from.unicastSource
   const isKnown = to.unicastPeers.some(({ value }) => value === source?.value)
   if (source === undefined || to.unicastPeers.length === 0 || isKnown) return []
@@ -96,8 +100,8 @@ function findUnlistedSource(from: DescribedInstance, to: DescribedInstance, isOw
   ]
 }
 
-function compareRoles(own: DescribedInstance, peer: DescribedInstance): Difference[] {
-  const found: Difference[] = []
+function compareRoles(own: DescribedInstance, peer: DescribedInstance): PeerDifference[] {
+  const found: PeerDifference[] = []
   const name = nameOf(own, peer)
   if (own.priority.value === peer.priority.value) {
     const text = say`${name} has priority ${own.priority.value} on ${directors.both}`
@@ -117,7 +121,7 @@ function compareRoles(own: DescribedInstance, peer: DescribedInstance): Differen
 /** An advert contains this many characters of auth_pass. */
 const passwordLength = 8
 
-function compareAuthentication(own: DescribedInstance, peer: DescribedInstance): Difference[] {
+function compareAuthentication(own: DescribedInstance, peer: DescribedInstance): PeerDifference[] {
   // Another rule reports an auth_hmac block that keepalived ignores.
   if ([own, peer].some(({ hmac, hmacSecrets }) => hmac === undefined && hmacSecrets !== undefined)) return []
   const name = nameOf(own, peer)
@@ -156,14 +160,14 @@ function nameKind({ hmac, authentication }: DescribedInstance): string {
  * them. A rollout (receive-only, permissive, enforce) and the rotation of a key are fine as long as each director accepts the
  * adverts of the other.
  */
-function compareHmac(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
+function compareHmac(name: Phrase, here: DescribedHmac, there: DescribedHmac): PeerDifference[] {
   return [compareModes, compareSigners, compareKeys, compareReplay].flatMap(compare =>
     compare(name, here, there),
   )
 }
 
 /** Reports mode enforce against mode receive-only. A director with enforce refuses unsigned adverts. */
-function compareModes(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
+function compareModes(name: Phrase, here: DescribedHmac, there: DescribedHmac): PeerDifference[] {
   const modes = [here.mode, there.mode]
   if (!modes.includes('receive-only') || !modes.includes('enforce')) return []
   const text = contrast(say`${name} has mode`, here.mode, there.mode)
@@ -173,7 +177,7 @@ function compareModes(name: Phrase, here: DescribedHmac, there: DescribedHmac): 
 }
 
 /** Reports a signing key that the other director lacks. */
-function compareSigners(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
+function compareSigners(name: Phrase, here: DescribedHmac, there: DescribedHmac): PeerDifference[] {
   const [isUnknownThere, isUnknownHere] = [isUnknown(here, there), isUnknown(there, here)]
   if (!isUnknownThere && !isUnknownHere) return []
   if (isUnknownThere && isUnknownHere) {
@@ -196,7 +200,7 @@ function isUnknown({ mode, activeKey }: DescribedHmac, { keys }: DescribedHmac):
 }
 
 /** Reports keys with the same id but different content. A key in a separate file is skipped, because it may be the same. */
-function compareKeys(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
+function compareKeys(name: Phrase, here: DescribedHmac, there: DescribedHmac): PeerDifference[] {
   const { both } = pairUp(here.keys, there.keys, ({ id }) => `${id}`)
   const signing = [here, there].flatMap(({ mode, activeKey }) => (mode === 'receive-only' ? [] : [activeKey]))
   return both.flatMap(([one, other]) => {
@@ -213,7 +217,7 @@ function compareKeys(name: Phrase, here: DescribedHmac, there: DescribedHmac): D
  * Reports different anti_replay modes. When a clock is corrected, a director with `time` starts again from the new time, but
  * one with `monotonic` never goes back. Each then refuses the adverts of the other.
  */
-function compareReplay(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
+function compareReplay(name: Phrase, here: DescribedHmac, there: DescribedHmac): PeerDifference[] {
   if (here.antiReplay === there.antiReplay) return []
   const text = contrast(say`${name} has anti_replay`, here.antiReplay, there.antiReplay)
   const hint = useSame('anti_replay')

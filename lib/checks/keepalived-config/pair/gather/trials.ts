@@ -1,6 +1,6 @@
 /** Simulates each single failure of two directors, from their configuration files alone. */
 import type { Phrase } from '@lvs/plugin/text'
-import { type Explanation, explainObstacle } from '#advice/explain-obstacle.ts'
+import { explainObstacle, type ObstacleExplanation } from '#advice/explain-obstacle.ts'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { Event, SimulatedCluster, TrackerRef } from '#simulation/situation.ts'
 import type { FailoverObstacle, VipFailoverResult } from '#simulation/vrrp/course.ts'
@@ -28,7 +28,7 @@ export const maxWork = 20_000
 export function explainTrial(
   obstacle: Exclude<FailoverObstacle, { kind: 'deaf' }>,
   { failure, course }: SimulatedFailure,
-): Explanation {
+): ObstacleExplanation {
   const nameOf = (side: string): Phrase => (side === 'own' ? directors.own : directors.peer)
   return explainObstacle(obstacle, { ...course, trackers: failure?.tracker ? [failure.tracker] : [] }, nameOf)
 }

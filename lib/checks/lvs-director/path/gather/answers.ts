@@ -7,8 +7,13 @@ import { addressesOf, familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { sumOf } from '#core/lists.ts'
 import { parseRouteGet } from '#parsers/host/route.ts'
-import { makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
-import { type Connection, findGuessedTimeouts, formatHexEndpoint, keyOf } from '#parsers/ipvs/connections.ts'
+import { type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
+import {
+  findGuessedTimeouts,
+  formatHexEndpoint,
+  type IpvsConnection,
+  keyOf,
+} from '#parsers/ipvs/connections.ts'
 import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import type { Table } from '#parsers/ipvs/table.ts'
 import { noteGap, noteTimeoutGap } from '#probe/gaps.ts'
@@ -44,7 +49,7 @@ export async function gatherAnswers(
   const { table, pid, takeovers = [] } = request
   // A time in the future shows that the clock was set back.
   const takeover = Math.max(0, ...takeovers.filter(time => time <= deadline.today()))
-  const read = async (): Promise<Outcome<readonly Connection[]>> => {
+  const read = async (): Promise<Outcome<readonly IpvsConnection[]>> => {
     const all = await readConnections(pid, probes)
     return all.ok ? success(withoutQueued(all.value, (deadline.today() - takeover) / 1000)) : all
   }
@@ -74,7 +79,7 @@ export async function gatherAnswers(
 
 /** True if more clients would count as unanswered, were the connections with a guessed time idle. */
 function mayIdleOnesHide(
-  connections: readonly Connection[],
+  connections: readonly IpvsConnection[],
   twoWay: ReadonlySet<string>,
   counted: readonly VirtualAnswers[],
 ): boolean {
@@ -195,7 +200,7 @@ function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAn
  */
 export async function findReturnPath(
   answers: readonly VirtualAnswers[],
-  findRoute: (address: string) => RouteEntry | undefined,
+  findRoute: (address: string) => MatchedRoute | undefined,
   probes: Pick<Probes, 'command' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<AnswerLoss | undefined> {
@@ -231,7 +236,7 @@ export async function findReturnPath(
  */
 async function findTwoWayServers(
   { table, pid, localServers = [] }: Pick<PathRequest, 'table' | 'pid' | 'localServers'>,
-  connections: readonly Connection[],
+  connections: readonly IpvsConnection[],
   probes: Probes,
 ): Promise<ReadonlySet<string>> {
   const servers = [...table.services.values()].flatMap(service => service.servers)

@@ -5,12 +5,12 @@
 
 import { groupAlike } from '#core/group-alike.ts'
 import {
-  type Connection,
   defaultStateTimeouts,
   estimateStateTimeouts,
   findGuessedTimeouts,
   formatHexEndpoint,
   hasHandshake,
+  type IpvsConnection,
   keyOf,
   recentConnectionSeconds,
 } from '#parsers/ipvs/connections.ts'
@@ -59,7 +59,10 @@ const settling = 5
  * A client that still waits repeats its SYN, so its connection counts again.
  * @param secondsAsMaster since this director has last become MASTER
  */
-export function withoutQueued(connections: readonly Connection[], secondsAsMaster: number): Connection[] {
+export function withoutQueued(
+  connections: readonly IpvsConnection[],
+  secondsAsMaster: number,
+): IpvsConnection[] {
   return connections.filter(
     ({ state, left }) =>
       state !== 'SYN_RECV' || (defaultStateTimeouts[state] ?? left) - left < secondsAsMaster - settling,
@@ -70,7 +73,10 @@ export function withoutQueued(connections: readonly Connection[], secondsAsMaste
  * Returns the states whose youngest connection only looks young: its time is a guess, and no packet has renewed it between
  * two readings.
  */
-export function findIdleStates(first: readonly Connection[], second: readonly Connection[]): Set<string> {
+export function findIdleStates(
+  first: readonly IpvsConnection[],
+  second: readonly IpvsConnection[],
+): Set<string> {
   const earlier = findGuessedTimeouts(first)
   const idle = [...findGuessedTimeouts(second)].filter(
     ([state, time]) => time <= (earlier.get(state) ?? 0) - betweenReadings,
@@ -88,7 +94,7 @@ export function findIdleStates(first: readonly Connection[], second: readonly Co
  * @param idle the states whose connections do not prove that their real server still answers
  */
 export function countAnswers(
-  connections: readonly Connection[],
+  connections: readonly IpvsConnection[],
   twoWay: ReadonlySet<string> = new Set(),
   waiting?: ReadonlyMap<string, number>,
   idle: ReadonlySet<string> = new Set(),
@@ -96,9 +102,9 @@ export function countAnswers(
   const times = estimateStateTimeouts(connections)
   const places = new Map<string, string>()
   const nameOf = (place: string) => places.getOrInsertComputed(place, formatHexEndpoint)
-  const wasCut = ({ state, server }: Connection): boolean =>
+  const wasCut = ({ state, server }: IpvsConnection): boolean =>
     state === 'TIME_WAIT' && !twoWay.has(nameOf(server))
-  const readAttempt = (connection: Connection): Attempt => {
+  const readAttempt = (connection: IpvsConnection): Attempt => {
     const { client, state, left } = connection
     const server = nameOf(connection.server)
     const age = Math.max(0, (times.get(state) ?? left) - left)
@@ -120,7 +126,7 @@ export function countAnswers(
     doubtful.add(virtual)
     waits.add(client)
   }
-  const concerned: Connection[] = []
+  const concerned: IpvsConnection[] = []
   const elsewhere = new Map<string, number>()
   const proven = new Set<string>()
   for (const connection of connections) {

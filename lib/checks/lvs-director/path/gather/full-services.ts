@@ -7,7 +7,7 @@
 import type { Deadline } from '@lvs/plugin'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { formatService } from '#core/service.ts'
-import { findLowerThreshold, type TableThresholds, type Thresholds } from '#parsers/ipvs/limits.ts'
+import { type ConnectionLimits, findLowerThreshold, type TableThresholds } from '#parsers/ipvs/limits.ts'
 import { findScheduler } from '#parsers/ipvs/schedulers.ts'
 import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
 import type { RealServer, VirtualServer } from '#parsers/keepalived/model.ts'
@@ -40,7 +40,7 @@ export async function findFullServices(
     const block: VirtualServer | undefined = configured.get(key)
     const used: TableServer[] = service.servers.filter(({ weight }) => weight > 0)
     const servers: FullServer[] = used.flatMap(server => {
-      const limits: Thresholds | undefined = ofKernel
+      const limits: ConnectionLimits | undefined = ofKernel
         ? ofKernel.get(key)?.get(formatEndpoint(server.address, server.port))
         : block?.realServers.find(each => isSame(each, server))
       if (!limits?.upper) return []
@@ -78,7 +78,7 @@ function isSame({ address, method, port }: RealServer, server: TableServer): boo
 /** Rates whether a real server is full. Returns nothing if it certainly is not. */
 function rateServer(
   { address, port, active = 0, inactive = 0 }: TableServer,
-  limits: Thresholds,
+  limits: ConnectionLimits,
   isOfKernel: boolean,
   { persistence }: TableService,
 ): FullServer | [] {

@@ -2,7 +2,7 @@ import type { Deadline } from '@lvs/plugin'
 import { addressesOf } from '#core/address.ts'
 import { networkOf } from '#core/subnet.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import { isPartOf, makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
+import { isPartOf, type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
 import { readRoute } from '#probe/host/iproute.ts'
 import { readRoutesFor } from '#probe/host/routes.ts'
 import { singlePing } from '#probe/net/single-ping.ts'
@@ -45,7 +45,7 @@ export async function findOffLink(
 const max = 1_000
 
 /** Finds real servers that are in a network of this host, but have a route of their own through a router. */
-function findDetours(servers: readonly ListedServer[], routes: readonly RouteEntry[]): ListedServer[] {
+function findDetours(servers: readonly ListedServer[], routes: readonly MatchedRoute[]): ListedServer[] {
   const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
   // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
   if (routes.length > max) return []

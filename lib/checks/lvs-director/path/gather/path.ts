@@ -11,7 +11,7 @@ import { readRoutesFor } from '#probe/host/routes.ts'
 import type { Probes } from '#probe/probes.ts'
 import { findSlowLinks } from '#shared/kernel/gather.ts'
 import type { HeldVip } from '../../facts.ts'
-import type { PathFacts } from '../facts.ts'
+import type { DirectorPathFacts } from '../facts.ts'
 import { findReturnPath, gatherAnswers } from './answers.ts'
 import { findFullServices } from './full-services.ts'
 import { findPingLosses, pingServers } from './pings.ts'
@@ -41,7 +41,7 @@ export async function gatherPath(
   request: PathRequest,
   probes: Probes,
   deadline: Deadline,
-): Promise<PathFacts> {
+): Promise<DirectorPathFacts> {
   const asked = { ...request, table: await selectOwnServices(request, probes, deadline) }
   const { expected, vips, table, pid, localServers = [] } = asked
   // On a standby, the other director has the connections, and this one only synced copies.
@@ -126,7 +126,10 @@ export async function selectOwnServices(
   return { ...table, services: new Map(services) }
 }
 
-async function selectRejections({ rejections, table }: PathRequest): Promise<PathFacts['rejections']> {
+async function selectRejections({
+  rejections,
+  table,
+}: PathRequest): Promise<DirectorPathFacts['rejections']> {
   const own = ((await rejections) ?? [])
     .map(each => ({ ...each, services: each.services.filter(key => table.services.has(key)) }))
     .filter(({ services }) => services.length > 0)

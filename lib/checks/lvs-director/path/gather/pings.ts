@@ -1,6 +1,6 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { addressesOf, familyOf } from '#core/address.ts'
-import type { RouteEntry } from '#parsers/host/route-table.ts'
+import type { MatchedRoute } from '#parsers/host/route-table.ts'
 import { readLink } from '#probe/host/link.ts'
 import type { PingReply } from '#probe/net/ping.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -38,7 +38,7 @@ const needed = { forSize: 4_000, forLoss: 5_000 }
  */
 export async function pingServers(
   servers: readonly ListedServer[],
-  findRoute: (address: string) => RouteEntry | undefined,
+  findRoute: (address: string) => MatchedRoute | undefined,
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<PingedServer[]> {

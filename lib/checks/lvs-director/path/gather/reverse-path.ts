@@ -6,7 +6,7 @@ import { firewallGap } from '#core/firewall-gap.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import { isPartOf, makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
+import { isPartOf, type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
 import { formatHexEndpoint, isRecent } from '#parsers/ipvs/connections.ts'
 import type { Table } from '#parsers/ipvs/table.ts'
 import { noteTimeoutGap } from '#probe/gaps.ts'
@@ -36,7 +36,7 @@ const interval = 1_000
  */
 export async function findReversePathLoss(
   { vips, table }: Pick<PathRequest, 'vips' | 'table'>,
-  routes: readonly RouteEntry[],
+  routes: readonly MatchedRoute[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<ReversePathLoss | undefined> {
@@ -80,7 +80,7 @@ const maxSeconds = 7
  */
 async function findLossOfOtherNetworks(
   name: string,
-  routes: readonly RouteEntry[],
+  routes: readonly MatchedRoute[],
   table: Table,
   probes: Probes,
   deadline: Deadline,
@@ -156,7 +156,7 @@ async function watchDrops(
   return { all, here }
 }
 
-function hasDefault(name: string, routes: readonly RouteEntry[]): boolean {
+function hasDefault(name: string, routes: readonly MatchedRoute[]): boolean {
   return routes.some(({ prefix, device }) => prefix === 0 && device === name)
 }
 
@@ -175,7 +175,7 @@ async function lacksClients(vips: readonly string[], table: Table, probes: Probe
 }
 
 /** Finds a route through another interface that leads into the network of this interface, or else is the only default route. */
-function findDetour(name: string, routes: readonly RouteEntry[]): RouteEntry | undefined {
+function findDetour(name: string, routes: readonly MatchedRoute[]): MatchedRoute | undefined {
   const own = routes.filter(({ device, hasGateway, prefix }) => device === name && !hasGateway && prefix < 32)
   const others = routes.filter(({ device }) => device !== undefined && device !== name)
   const inside = others.find(route => own.some(each => isPartOf(route, each)))

@@ -6,7 +6,7 @@ import { isInSubnet } from '#core/subnet.ts'
 import { macsOf } from '#parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
 import { isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
-import { makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
+import { type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { probeNeighbourMacs } from '#probe/host/first-hop.ts'
@@ -17,7 +17,7 @@ import { valueIfOk } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { locateVips, roleOf } from '../../roles/vip-locations.ts'
-import type { PathFacts, ServerPathFacts, VirtualAnswers } from '../facts.ts'
+import type { DirectorPathFacts, ServerPathFacts, VirtualAnswers } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 import type { PathRequest } from './request.ts'
 
@@ -28,7 +28,7 @@ const maxExaminedServers = 8
 export async function findServerPaths(
   { expected, table }: PathRequest,
   answers: readonly VirtualAnswers[],
-  routes: readonly RouteEntry[],
+  routes: readonly MatchedRoute[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<ServerPathFacts[]> {
@@ -41,7 +41,7 @@ export async function findServerPaths(
     ),
   )
   const findEntry = makeRouter(routes)
-  const isDropped = (entry: RouteEntry | undefined) => entry !== undefined && entry.device === undefined
+  const isDropped = (entry: MatchedRoute | undefined) => entry !== undefined && entry.device === undefined
   // Most hosts have no route that drops packets. That saves a route lookup for thousands of real servers.
   const dropped = routes.some(isDropped) ? servers.filter(address => isDropped(findEntry(address))) : []
   const idle = servers.filter(address => silent.has(address) || !used.has(address))
@@ -76,7 +76,7 @@ export function listUsedServerAddresses(services: Iterable<TableService>): strin
 async function readServerPath(
   address: string,
   isUsed: boolean,
-  entry: RouteEntry | undefined,
+  entry: MatchedRoute | undefined,
   about: { readonly neighbours: readonly Neighbour[]; readonly interfaces: readonly Interface[] },
   probes: Probes,
   deadline: Deadline,
@@ -193,7 +193,7 @@ export async function findDuplicateAddress(
   paths: readonly ServerPathFacts[],
   probes: Probes,
   deadline: Deadline,
-): Promise<PathFacts['twin']> {
+): Promise<DirectorPathFacts['twin']> {
   const vips = new Set(vipsOf(expected.instances))
   const [own] = paths.flatMap(({ route }) => {
     const { source, device, type } = route.ok ? route.value : {}

@@ -3,7 +3,7 @@
 import { familyOf } from '#core/address.ts'
 import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import { formats } from '#parsers/host/formats.ts'
-import type { RouteEntry } from '#parsers/host/route-table.ts'
+import type { MatchedRoute } from '#parsers/host/route-table.ts'
 import { readKernelFile } from '#probe/host/sources.ts'
 import { readSetting, readSysctl } from '#probe/host/sysctl.ts'
 import { valueIfOk } from '#probe/outcome.ts'
@@ -13,7 +13,7 @@ import type { PathSettings, VmacSettings } from '../facts.ts'
 
 export async function readPathSettings(
   { instances, realServers = [] }: Pick<ExpectedFacts, 'instances' | 'realServers'>,
-  findRoute: (address: string) => RouteEntry | undefined,
+  findRoute: (address: string) => MatchedRoute | undefined,
   probes: Pick<Probes, 'readFile'>,
 ): Promise<PathSettings> {
   const ask = async (...words: readonly string[]) => {

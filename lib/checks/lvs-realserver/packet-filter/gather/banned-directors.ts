@@ -7,7 +7,7 @@ import type { Interface } from '#parsers/host/interface.ts'
 import { findArping, probeArp } from '#probe/host/arp.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { ForwardedService, LocalFacts } from '../../facts.ts'
+import type { ForwardedService, LocalServerFacts } from '../../facts.ts'
 import { hasAddress } from '../../interfaces/director-links.ts'
 
 /** Maximum number of banned neighbours. A longer list probably blocks unrelated hosts. */
@@ -20,7 +20,7 @@ const maxBannedNeighbours = 20
 export async function findBannedDirectors(
   ruleset: Ruleset,
   targets: readonly ForwardedService[],
-  facing: LocalFacts['facing'],
+  facing: LocalServerFacts['facing'],
   interfaces: readonly Interface[],
   probes: Probes,
   deadline: Deadline,

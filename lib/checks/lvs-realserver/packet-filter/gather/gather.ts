@@ -5,7 +5,7 @@ import { success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
 import { fewClients, trimFirewall } from '#shared/packet-filter/gather.ts'
-import { type ForwardedService, interfacesOf, type LocalFacts } from '../../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../../facts.ts'
 import { tryPorts } from '../../service/gather.ts'
 
 /** Maximum number of redirects to test. A few are enough to show what is wrong. */
@@ -18,10 +18,10 @@ const maxTestedRedirects = 5
 export async function selectFirewall(
   read: FirewallFacts,
   targets: readonly ForwardedService[],
-  about: Required<Pick<LocalFacts, 'facing' | 'interfaces' | 'directors'>>,
+  about: Required<Pick<LocalServerFacts, 'facing' | 'interfaces' | 'directors'>>,
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<LocalFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
+): Promise<Pick<LocalServerFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
   if (read === 'not asked' || !read.ok) return { firewall: read }
   const { followOwnConnection, followRedirect, listJourneys, parseRedirectEndpoint } = await import(
     '../packets-to-follow.ts'
@@ -63,7 +63,7 @@ export async function selectFirewall(
   }
 }
 
-async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalFacts['clients']> {
+async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalServerFacts['clients']> {
   const others = (await readClients(probes, deadline)).filter(({ address, served }) => address !== served)
   const known = [...Map.groupBy(others, ({ served }) => served)].map(
     ([served, own]) => [served, [...new Set(addressesOf(own))]] as const,

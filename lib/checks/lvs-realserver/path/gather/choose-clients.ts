@@ -2,7 +2,7 @@
 
 import type { Client } from '#parsers/host/clients.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import type { RouteEntry } from '#parsers/host/route-table.ts'
+import type { MatchedRoute } from '#parsers/host/route-table.ts'
 import { isInNetwork } from '../../interfaces/director-links.ts'
 import type { ClientPath } from '../facts.ts'
 
@@ -29,7 +29,7 @@ const maxClientPaths = 8
 export function chooseClients(
   clients: readonly Client[],
   served: readonly ServedAddress[],
-  findRoute: (address: string) => RouteEntry | undefined,
+  findRoute: (address: string) => MatchedRoute | undefined,
 ): readonly ChosenClient[] {
   const places = new Map(served.map(each => [each.address, each]))
   const groups = new Map<string, ChosenClient & { readonly members: Set<string> }>()

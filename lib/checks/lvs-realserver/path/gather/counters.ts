@@ -6,7 +6,7 @@ import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { countRefused, type LostAnswers } from '../facts.ts'
 
-export type Counters = ReadonlyMap<string, number>
+export type DropCounters = ReadonlyMap<string, number>
 
 /** The counters of packets that the kernel drops between the interface and the service, or on the return path. */
 const dropCounterNames = [
@@ -25,13 +25,13 @@ const dropCounterNames = [
 export async function readCounters(
   probes: Pick<Probes, 'readFile'>,
   names: readonly string[] = dropCounterNames,
-): Promise<Counters> {
+): Promise<DropCounters> {
   const all = await readKernelCounters(['snmp', 'netstat', 'snmp6', 'stat/nf_conntrack'], probes)
   return new Map([...all].filter(([name]) => names.includes(name)))
 }
 
 /** Returns the increase of each counter that has risen. Absolute values say nothing: they count since the boot. */
-export function compareCounters(first: Counters, second: Counters): Record<string, number> {
+export function compareCounters(first: DropCounters, second: DropCounters): Record<string, number> {
   const rises = [...second].map(([name, value]) => [name, value - (first.get(name) ?? value)] as const)
   return Object.fromEntries(rises.filter(([, rise]) => rise > 0))
 }
@@ -53,7 +53,7 @@ const [interval, reserve] = [1_000, 1_500]
  */
 export async function findLostAnswers(
   links: readonly string[],
-  first: Counters,
+  first: DropCounters,
   probes: Pick<Probes, 'command' | 'readFile' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<LostAnswers | undefined> {

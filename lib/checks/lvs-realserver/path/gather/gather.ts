@@ -12,7 +12,7 @@ import { formats } from '#parsers/host/formats.ts'
 import { findAddressAssignments, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
 import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
 import { parseRouteGet, type Route } from '#parsers/host/route.ts'
-import { makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
+import { type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
 import { readClients } from '#probe/host/clients.ts'
 import { queryIp } from '#probe/host/iproute.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
@@ -28,9 +28,9 @@ import { findSlowLinks, readConntrack, readDisableIpv6 } from '#shared/kernel/ga
 import { fewClients } from '#shared/packet-filter/gather.ts'
 import type { ForwardedService, SocketFacts } from '../../facts.ts'
 import { hasAddress } from '../../interfaces/director-links.ts'
-import type { ClientPath, DefaultRouteMismatch, Ipv6Facts, PathFacts } from '../facts.ts'
+import type { ClientPath, ClientPathFacts, DefaultRouteMismatch, Ipv6Facts } from '../facts.ts'
 import { type ChosenClient, chooseClients, type ServedAddress } from './choose-clients.ts'
-import { type Counters, compareCounters, findLostAnswers, readCounters } from './counters.ts'
+import { compareCounters, type DropCounters, findLostAnswers, readCounters } from './counters.ts'
 import { findProcessesNearFileLimit } from './open-files.ts'
 
 interface PathRequest {
@@ -51,7 +51,11 @@ interface PathRequest {
 }
 
 /** Follows packets from the interface to the socket, and the responses back to clients. */
-export async function gatherPath(request: PathRequest, probes: Probes, whole: Deadline): Promise<PathFacts> {
+export async function gatherPath(
+  request: PathRequest,
+  probes: Probes,
+  whole: Deadline,
+): Promise<ClientPathFacts> {
   // If these probes time out, the check still reports everything else.
   const deadline = withinSeconds(Math.max(5, whole.seconds / 2), whole)
   const { targets, interfaces, facing, isLocal } = request
@@ -132,7 +136,7 @@ function unlessEmpty<T>(list: readonly T[]): readonly T[] | undefined {
 const counterIntervalMs = 1000
 
 /** True if a second snapshot is worthwhile: the setting may drop packets, and such packets have been dropped since the boot. */
-function mayDrop({ family, leaves }: DefaultRouteMismatch, counters: Counters): boolean {
+function mayDrop({ family, leaves }: DefaultRouteMismatch, counters: DropCounters): boolean {
   const names =
     leaves !== undefined
       ? ['IPReversePathFilter']
@@ -192,7 +196,7 @@ async function findDefaultRouteMismatches(
  * Returns the usage of the connection tracking table; undefined if it is at most half full, or if this host does not track
  * connections.
  */
-async function findCrowdedConntrack(probes: Probes): Promise<PathFacts['conntrack']> {
+async function findCrowdedConntrack(probes: Probes): Promise<ClientPathFacts['conntrack']> {
   const { count, max } = (await readConntrack(probes)) ?? {}
   if (!count?.ok || !max?.ok || max.value <= 0 || count.value * 2 <= max.value) return undefined
   return { count: count.value, max: max.value }
@@ -332,7 +336,7 @@ function listClientsNearVips(behindNat: readonly BehindNat[], routing: Routing):
 /** The main routing tables, read from /proc. They serve most lookups without a process for each address. */
 interface Routing {
   /** The most specific route; undefined without one, or if the table cannot be read. */
-  readonly find: (address: string) => RouteEntry | undefined
+  readonly find: (address: string) => MatchedRoute | undefined
   /** There are other tables, so a policy rule may decide instead. */
   readonly hasPolicies: boolean
   /** Families with routes of the types blackhole, unreachable or prohibit. */

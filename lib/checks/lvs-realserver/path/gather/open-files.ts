@@ -4,7 +4,7 @@ import { listListeners, processLimit } from '#probe/host/listeners.ts'
 import { readKernelFile } from '#probe/host/sources.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ForwardedService } from '../../facts.ts'
-import type { ListeningProcess, OpenFiles, PathFacts } from '../facts.ts'
+import type { ClientPathFacts, ListeningProcess, OpenFiles } from '../facts.ts'
 
 /** Maximum number of open files to count. */
 const countLimit: number = 200_000
@@ -19,7 +19,7 @@ export async function findProcessesNearFileLimit(
   suspects: Promise<readonly number[] | undefined> | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<PathFacts, 'files' | 'listeners'>> {
+): Promise<Pick<ClientPathFacts, 'files' | 'listeners'>> {
   if (!(await probes.listDirectory('/proc/1/fd', countLimit)).ok) return {}
   const known: readonly number[] | undefined = await suspects
   if (known !== undefined && known.length <= processLimit) {

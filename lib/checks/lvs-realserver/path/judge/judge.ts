@@ -10,13 +10,19 @@ import { conntrackLimits, smallestIpv6Mtu } from '#shared/kernel/facts.ts'
 import { judgeSlowLink } from '#shared/kernel/judge.ts'
 import type { ForwardedService } from '../../facts.ts'
 import { impactOf } from '../../words.ts'
-import { countRefused, type Ipv6Facts, type LostAnswers, type OpenFiles, type PathFacts } from '../facts.ts'
+import {
+  type ClientPathFacts,
+  countRefused,
+  type Ipv6Facts,
+  type LostAnswers,
+  type OpenFiles,
+} from '../facts.ts'
 import { report } from '../rules.ts'
 import { findGateway, judgeClientPaths } from './client-paths.ts'
 
 /** Reports where packets stop on this host, grouped by the stage of their path. */
 export function judgePath(
-  path: PathFacts = { ways: [], beyond: [] },
+  path: ClientPathFacts = { ways: [], beyond: [] },
   targets: readonly ForwardedService[],
 ): Record<'arriving' | 'serving' | 'leaving', readonly Finding[]> {
   const found = [...judgeClientPaths(path.ways), ...judgeDefaultRouteMismatches(path)]
@@ -35,7 +41,7 @@ export function judgePath(
 }
 
 /** Reports a default TTL that is too low. Each router on the path subtracts one. */
-function judgeTtl({ ttl }: PathFacts): Finding[] {
+function judgeTtl({ ttl }: ClientPathFacts): Finding[] {
   if (ttl === undefined) return []
   const text = `net.ipv4.ip_default_ttl is ${ttl}: answers get lost after ${count(ttl, 'router')}, and a director with NAT is one too`
   const actions = [setSysctls([['net.ipv4.ip_default_ttl', 64]])]
@@ -105,7 +111,7 @@ function judgeIpv6(
   )
 }
 
-function judgeConntrack({ conntrack, rises }: PathFacts): Finding[] {
+function judgeConntrack({ conntrack, rises }: ClientPathFacts): Finding[] {
   if (conntrack === undefined) return []
   const { count: used, max } = conntrack
   const share = (used / max) * 100
@@ -140,7 +146,7 @@ function judgeLost({ neighbour, link, connections }: LostAnswers): Finding {
 }
 
 /** Reports dropped packets of clients in other networks. None of them has ever had a response, so only the counters show them. */
-function judgeDefaultRouteMismatches({ beyond, rises, ways: paths }: PathFacts): Finding[] {
+function judgeDefaultRouteMismatches({ beyond, rises, ways: paths }: ClientPathFacts): Finding[] {
   if (rises === undefined) return []
   return beyond.flatMap(({ family, link, leaves, rpFilter }) => {
     // Known clients have shown it already.

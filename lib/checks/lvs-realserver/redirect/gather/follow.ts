@@ -11,13 +11,13 @@ import { nameChain, nameRule } from '#shared/packet-filter/words.ts'
 import {
   type ForwardedService,
   interfacesOf,
-  type LocalFacts,
+  type LocalServerFacts,
   type Redirect,
   servedAddress,
 } from '../../facts.ts'
 import { hasAddress, isTunnel, listGlobalAddresses } from '../../interfaces/director-links.ts'
 
-type Links = Pick<LocalFacts, 'interfaces' | 'facing'>
+type Links = Pick<LocalServerFacts, 'interfaces' | 'facing'>
 
 /**
  * Returns where the rules send the clients of a service.

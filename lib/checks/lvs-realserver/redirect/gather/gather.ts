@@ -8,7 +8,7 @@ import { explainUnread, firewallIfRead, isFullyRead } from '#shared/packet-filte
 import { isArpQuiet } from '../../arp/exposure.ts'
 import {
   type ForwardedService,
-  type LocalFacts,
+  type LocalServerFacts,
   type Redirect,
   type RedirectDoubt,
   servedAddress,
@@ -22,7 +22,7 @@ import {
   selectLocallyRoutedVips,
 } from './signs.ts'
 
-type HostFacts = Pick<LocalFacts, 'interfaces' | 'facing' | 'routes' | 'arp' | 'firewall'>
+type HostFacts = Pick<LocalServerFacts, 'interfaces' | 'facing' | 'routes' | 'arp' | 'firewall'>
 
 interface Redirects {
   /** The same targets, each with its redirect if it needs one. */

@@ -10,7 +10,7 @@ export interface ScriptDefect {
  * What starts a script. `kernel`: systemd runs it. `caller`: a shell runs it, and reads it itself if it lacks `#!`.
  * `shell`: as in `sh SCRIPT`.
  */
-export type Runner = 'kernel' | 'caller' | 'shell'
+export type ScriptStarter = 'kernel' | 'caller' | 'shell'
 
 /** Returns the program in the `#!` line. With env: the name that env searches. */
 export function readInterpreter(text: string): string | undefined {
@@ -19,7 +19,7 @@ export function readInterpreter(text: string): string | undefined {
 }
 
 /** Finds why a script cannot run, as far as its content and mode show. `text` is in latin1. */
-export function findTextFlaw(text: string, mode: number, runner: Runner): ScriptDefect | undefined {
+export function findTextFlaw(text: string, mode: number, runner: ScriptStarter): ScriptDefect | undefined {
   const interpreter = readInterpreter(text)
   // Python and Perl accept CR LF, but the kernel does not in the first line.
   const isShell: boolean = runner === 'shell' || interpreter === undefined || /sh$/.test(interpreter)

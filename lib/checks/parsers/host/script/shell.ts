@@ -2,7 +2,7 @@
 
 /** A node of the syntax tree. Words keep their quotes and variables. */
 export type Statement =
-  | Command
+  | ShellCommand
   /** `&&` and `||` make a statement depend on the one before. */
   | { readonly is: 'list'; readonly items: readonly (readonly [operator: string, Statement])[] }
   /** `other`: a loop with a condition, a subshell, a job in the background, or a negation. */
@@ -12,7 +12,7 @@ export type Statement =
   | { readonly is: 'for'; readonly name: string; readonly words: readonly string[]; readonly body: Statement }
   | { readonly is: 'function'; readonly name: string; readonly body: Statement }
 
-export interface Command {
+export interface ShellCommand {
   readonly is: 'command'
   readonly words: readonly string[]
   readonly input?: string

@@ -3,7 +3,7 @@ import { globalKeywords } from '../keywords/global.ts'
 import type { GlobalModel, Script } from '../model.ts'
 import { readLines } from '../reader.ts'
 import { createDiagnosticCollector } from '../report.ts'
-import type { Tree } from '../tree.ts'
+import type { SyntaxTree } from '../tree.ts'
 import type { GlobalDraft } from './draft.ts'
 
 export interface Globals {
@@ -17,7 +17,7 @@ export interface Globals {
  * Reads global_defs and the keywords outside of all blocks. At a start, only keepalived's parent process reads
  * them (init_global_keywords() of global_parser.c). Its children inherit the result.
  */
-export function readGlobals(tree: Tree, version: string): Globals {
+export function readGlobals(tree: SyntaxTree, version: string): Globals {
   const rules = {
     value: 'global-value',
     misread: 'global-value',
@@ -31,7 +31,7 @@ export function readGlobals(tree: Tree, version: string): Globals {
   return { global: toModel(draft, version), scripts: draft.scripts, diagnostics }
 }
 
-function checkGlobals(tree: Tree, { routerId, report }: GlobalDraft): void {
+function checkGlobals(tree: SyntaxTree, { routerId, report }: GlobalDraft): void {
   const block = tree.statements.find(({ keyword }) => keyword === 'global_defs')
   if (routerId === undefined && block !== undefined) {
     const text = 'global_defs has no router_id: keepalived uses the name of the host'

@@ -5,7 +5,7 @@ import { countBytes } from '#core/bytes.ts'
 import { getOwn } from '#core/own-value.ts'
 import type { Value } from '../keyword.ts'
 import type { SyncDaemon } from '../model.ts'
-import { quoted, type Report, valueMark } from '../report.ts'
+import { quoted, type ReportDiagnostic, valueMark } from '../report.ts'
 import type { Word } from '../tree.ts'
 import { refuseLine } from '../value.ts'
 import { readUnsigned } from '../values/numbers.ts'
@@ -51,7 +51,7 @@ export const syncDaemon: Value<GlobalDraft> = {
 
 type Options = { -readonly [Name in keyof Omit<SyncDaemon, 'interface'>]: SyncDaemon[Name] }
 
-function readOptions(words: readonly Word[], report: Report): Options {
+function readOptions(words: readonly Word[], report: ReportDiagnostic): Options {
   const read: Options = { instance: undefined, id: undefined }
   for (let at = 0; at < words.length; at++) {
     const [word, value] = [words[at], words[at + 1]]
@@ -89,7 +89,7 @@ function readNumber(
   word: Word,
   [min, max]: readonly [number, number],
   read: Options,
-  report: Report,
+  report: ReportDiagnostic,
 ): void {
   const { value, problem } = readUnsigned(word, min, max)
   if (value !== undefined) Object.assign(read, { [name]: value })
@@ -98,7 +98,7 @@ function readNumber(
   report(rule, word.mark, text, `Write ${name} with a number from ${min} to ${max}`)
 }
 
-function readGroup(word: Word, read: Options, report: Report): void {
+function readGroup(word: Word, read: Options, report: ReportDiagnostic): void {
   const address = parseAddress(word.text)
   if (address !== undefined && multicastFamily(address.text) !== undefined) read.group = address.text
   if (multicastFamily(word.text) !== undefined) return
@@ -107,7 +107,7 @@ function readGroup(word: Word, read: Options, report: Report): void {
 }
 
 /** Reads the older forms without `inst` and `id`: `IF INSTANCE` and `IF INSTANCE ID`. */
-function readOldForm(at: number, word: Word, read: Options, report: Report): void {
+function readOldForm(at: number, word: Word, read: Options, report: ReportDiagnostic): void {
   if (at === 0) {
     read.instance = word.text
     return

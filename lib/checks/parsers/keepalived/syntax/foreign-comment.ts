@@ -2,7 +2,7 @@
 
 import { fix } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
-import type { Report } from '../report.ts'
+import type { ReportDiagnostic } from '../report.ts'
 import type { Word } from '../tree.ts'
 
 /** True if a word begins a comment in the style of another language (`//`, `--`, `;`), or a note in a non-Latin script. */
@@ -21,7 +21,7 @@ export function describeForeignComment({ mark }: Word): Diagnostic {
 }
 
 /** Reports a comment that lacks `#` and follows a value. */
-export function reportForeignComment(report: Report, word: Word): void {
+export function reportForeignComment(report: ReportDiagnostic, word: Word): void {
   const { rule, mark, text, hint } = describeForeignComment(word)
   report(rule, mark, text, hint)
 }

@@ -7,7 +7,7 @@ import type { LineMark } from '#core/mark.ts'
 import type { Protocol } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import type { BlockDraft, Written } from '../keyword.ts'
-import type { Method, Page, Script } from '../model.ts'
+import type { CheckerUrl, Method, Script } from '../model.ts'
 import type { Statement } from '../tree.ts'
 
 /** A line of a virtual_server_group. */
@@ -153,7 +153,7 @@ export interface CheckerKind {
 }
 
 /** A url block of HTTP_GET or SSL_GET, with only its own host name and status codes. */
-export type PageDraft = Omit<Page, 'tlsName'>
+export type PageDraft = Omit<CheckerUrl, 'tlsName'>
 
 /** A checker while its block is read. It inherits the settings that it does not have. */
 export interface CheckerDraft extends TimingDraft {

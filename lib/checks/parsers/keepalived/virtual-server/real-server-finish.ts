@@ -2,7 +2,7 @@
 
 import type { Written } from '../keyword.ts'
 import { keepFirst } from '../merge.ts'
-import type { Checker, CheckerSource, HealthCheckRequest, Method, Page, RealServer } from '../model.ts'
+import type { Checker, CheckerSource, CheckerUrl, HealthCheckRequest, Method, RealServer } from '../model.ts'
 import { noteFirst } from '../report.ts'
 import type {
   CheckerDraft,
@@ -169,7 +169,7 @@ function finishPage(
   { virtualHost, sni, sniName }: CheckerDraft,
   server: RealServerDraft,
   outer: VirtualServerDraft,
-): Page {
+): CheckerUrl {
   const own = host ?? virtualHost?.value
   const tlsName = sni?.value === true ? (sniName?.value ?? own ?? outer.virtualHost?.value) : undefined
   return {

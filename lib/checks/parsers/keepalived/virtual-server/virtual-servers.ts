@@ -8,10 +8,10 @@ import type { Diagnostic } from '../diagnostic.ts'
 import type { Keywords, Value } from '../keyword.ts'
 import { virtualServerKeywords } from '../keywords/virtual-server.ts'
 import { keepFirst } from '../merge.ts'
-import type { GlobalModel, RealServer, Script, Target, VirtualServer } from '../model.ts'
+import type { GlobalModel, RealServer, Script, VirtualServer, VirtualServerTarget } from '../model.ts'
 import { readLines } from '../reader.ts'
-import { createDiagnosticCollector, noteFirst, type Report } from '../report.ts'
-import type { Statement, Tree } from '../tree.ts'
+import { createDiagnosticCollector, noteFirst, type ReportDiagnostic } from '../report.ts'
+import type { Statement, SyntaxTree } from '../tree.ts'
 import { fromBits, toBits } from '../values/address.ts'
 import type { CheckerProcessDraft, Group, GroupEntry, VirtualServerDraft } from './draft.ts'
 import { finishVirtualServer } from './finish.ts'
@@ -56,7 +56,7 @@ const keywords: Keywords<CheckerProcessDraft> = {
 
 /** Reads the virtual servers from the tree of the checker process. The parser has already reported refused blocks. */
 export function readVirtualServers(
-  tree: Tree,
+  tree: SyntaxTree,
   { nftablesIpvsStart: next, version }: Pick<GlobalModel, 'nftablesIpvsStart' | 'version'>,
 ): VirtualServers {
   const rules = {
@@ -166,7 +166,7 @@ function identifyRealServer({ address, port }: RealServer): string {
  * Merges virtual servers with exactly the same services, and reports those that share only some. The kernel uses the
  * settings of the first one and the real servers of all.
  */
-function mergeDuplicates(all: readonly VirtualServer[], report: Report): readonly VirtualServer[] {
+function mergeDuplicates(all: readonly VirtualServer[], report: ReportDiagnostic): readonly VirtualServer[] {
   // The key of a large group is long, so it is made once.
   const keys = new Map<VirtualServer['targets'], Record<string, string>>()
   const alike = groupAlike(all, server => {
@@ -224,7 +224,7 @@ function reportDuplicate(
   { name, mark }: VirtualServer,
   first: VirtualServer,
   what: string,
-  report: Report,
+  report: ReportDiagnostic,
 ): void {
   const text = `virtual server ${name} ${what}: the kernel uses the settings of the first one and the real servers of both`
   const hint = 'Remove one of the two blocks, or change its address, port or protocol'
@@ -242,7 +242,7 @@ function findTargets(
   draft: VirtualServerDraft,
   pool: MarkPool | undefined,
   protocol: string,
-): readonly Target[] {
+): readonly VirtualServerTarget[] {
   const { front, mark, group } = draft
   const family = draft.family ?? 4
   if (front.kind === 'address') {
@@ -266,7 +266,7 @@ function findTargets(
  * Caches the expanded targets of each group.
  * Thousands of virtual servers may use a group with thousands of entries, so they share one list.
  */
-const unrolled = new WeakMap<Group, { [Family in 4 | 6]?: readonly Target[] }>()
+const unrolled = new WeakMap<Group, { [Family in 4 | 6]?: readonly VirtualServerTarget[] }>()
 
 /**
  * True if the group contains only addresses.
@@ -281,7 +281,7 @@ function isByMark(group: Group): boolean {
  * (IPv4) or the last group (IPv6) of an address, without a carry.
  * So an IPv4 range over several /24 never ends. An IPv6 range ends as soon as the last group matches that of its end.
  */
-function unrollEntry(entry: GroupEntry, family: 4 | 6, draft: VirtualServerDraft): Target[] {
+function unrollEntry(entry: GroupEntry, family: 4 | 6, draft: VirtualServerDraft): VirtualServerTarget[] {
   if (entry.kind === 'fwmark') {
     return [{ kind: 'fwmark', family: entry.family ?? family, fwmark: entry.fwmark, mark: entry.mark }]
   }
@@ -332,7 +332,7 @@ interface ServiceSpan {
   readonly last: bigint
 }
 
-function serviceSpanOf(target: Target, protocol: string): ServiceSpan {
+function serviceSpanOf(target: VirtualServerTarget, protocol: string): ServiceSpan {
   if (target.kind === 'fwmark') {
     const mark = BigInt(target.fwmark)
     return { line: `fwmark ${target.family}`, first: mark, last: mark }

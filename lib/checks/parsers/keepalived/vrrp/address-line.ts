@@ -4,7 +4,7 @@ import { familyOf } from '#core/address.ts'
 import { countBytes } from '#core/bytes.ts'
 import { getOwn } from '#core/own-value.ts'
 import type { Value, Written } from '../keyword.ts'
-import { quoted, type Report } from '../report.ts'
+import { quoted, type ReportDiagnostic } from '../report.ts'
 import { beginsComment, reportForeignComment } from '../syntax/foreign-comment.ts'
 import type { Statement, Word } from '../tree.ts'
 import { parseAddressWithoutZone } from '../values/address.ts'
@@ -13,7 +13,7 @@ import { type ChangeName, noteSince } from '../version.ts'
 import type { AddressLine, InstanceDraft } from './draft.ts'
 
 interface LineDraft {
-  readonly report: Report
+  readonly report: ReportDiagnostic
   /** The address as written, in quotes. */
   readonly title: string
   readonly family: 4 | 6
@@ -133,7 +133,7 @@ function fullPrefixLength(family: 4 | 6): number {
  */
 export function readAddressLine(
   { words: [word, ...rest] }: Statement,
-  report: Report,
+  report: ReportDiagnostic,
   groups?: ReadonlySet<string>,
 ): AddressLine | undefined {
   const family = familyOf(word.text)
@@ -159,7 +159,7 @@ export function readAddressLine(
   }
 }
 
-function readPrefix(word: Word, family: 4 | 6, report: Report): number {
+function readPrefix(word: Word, family: 4 | 6, report: ReportDiagnostic): number {
   const slash = word.text.indexOf('/')
   if (slash < 0) return fullPrefixLength(family)
   const reading = readUnsigned({ ...word, text: word.text.slice(slash + 1) }, 0, fullPrefixLength(family))

@@ -1,4 +1,4 @@
-import type { GlobalModel, Hmac, Vip, VrrpInstance } from '../model.ts'
+import type { ConfiguredVip, GlobalModel, Hmac, VrrpInstance } from '../model.ts'
 import { reportIgnored } from '../value.ts'
 import {
   addressOwnerPriority,
@@ -132,7 +132,12 @@ function checkUnicast(draft: InstanceDraft, isUnicast: boolean): void {
   }
 }
 
-function toVip(line: AddressLine, draft: InstanceDraft, vmac: string | undefined, excluded: boolean): Vip {
+function toVip(
+  line: AddressLine,
+  draft: InstanceDraft,
+  vmac: string | undefined,
+  excluded: boolean,
+): ConfiguredVip {
   const { family, address, prefix, label, mark } = line
   const main = draft.interface?.value
   const isOnVmac = draft.vmac !== undefined && (draft.family ?? 4) === family

@@ -5,7 +5,7 @@
 
 import { type DetailedTracker, type InstanceBehaviour, type Switch, switches } from '../candidate.ts'
 import type { VrrpInstance } from '../model.ts'
-import type { Statement, Tree } from '../tree.ts'
+import type { Statement, SyntaxTree } from '../tree.ts'
 import { readBoolean } from '../values/numbers.ts'
 import type { Changes } from '../version.ts'
 import type { GroupDraft, InstanceDraft } from './draft.ts'
@@ -20,7 +20,11 @@ export interface ElectionDefaults {
 /** Options that are on whatever word follows them, even `off`. */
 const bare: readonly string[] = ['check_unicast_src', 'unicast_fault_no_peer', 'promote_secondaries']
 
-export function readDefaults(vrrp: Tree, parent: Tree | undefined, changes: Changes): ElectionDefaults {
+export function readDefaults(
+  vrrp: SyntaxTree,
+  parent: SyntaxTree | undefined,
+  changes: Changes,
+): ElectionDefaults {
   const lines = listLines(parent?.statements ?? [], 'global_defs')
   const isOn = (name: Switch): boolean => {
     const keyword = name === 'v3_checksum_as_v2' ? name : `vrrp_${name}`

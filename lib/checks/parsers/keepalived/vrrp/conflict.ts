@@ -1,7 +1,7 @@
 /** Reports conflicts between VRRP settings: duplicate VRIDs, and trackers or weights that keepalived ignores. */
 
 import type { VrrpInstance } from '../model.ts'
-import { nameOf, type Report } from '../report.ts'
+import { nameOf, type ReportDiagnostic } from '../report.ts'
 import { reportIgnored } from '../value.ts'
 import type { InstanceDraft, StateDraft, TrackKind } from './draft.ts'
 import { mayDropScripts } from './dropped-scripts.ts'
@@ -14,7 +14,7 @@ import type { LinkedGroup } from './group.ts'
 export function checkRouterIds(
   instances: readonly VrrpInstance[],
   drafts: readonly InstanceDraft[],
-  report: Report,
+  report: ReportDiagnostic,
 ): void {
   const owners = new Map<string, VrrpInstance>()
   for (const [at, instance] of instances.entries()) {
@@ -40,7 +40,7 @@ function keysOf({ routerId, interface: device, ...instance }: VrrpInstance, fami
 function reportConflict(
   { name, mark, routerId, interface: device }: VrrpInstance,
   other: VrrpInstance,
-  report: Report,
+  report: ReportDiagnostic,
 ) {
   const where = device === undefined ? '' : ` on ${nameOf(device.value)}`
   const names = `${nameOf(name)} and ${nameOf(other.name)}`

@@ -1,7 +1,7 @@
 /** Parses vrrp_sync_group blocks and links them to their instances. */
 
 import type { Value } from '../keyword.ts'
-import { endOf, quoted, type Report } from '../report.ts'
+import { endOf, quoted, type ReportDiagnostic } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
 import { type GroupDraft, type InstanceDraft, newStateDraft, type VrrpProcessDraft } from './draft.ts'
 
@@ -63,7 +63,7 @@ export function linkGroups({ groups, instances, report }: VrrpProcessDraft): Lin
 }
 
 /** Reports a group in which only some members have priority 255. It finds the same cases as keepalived's vrrp_sync.c. */
-export function checkOwners({ group, members }: LinkedGroup, report: Report): void {
+export function checkOwners({ group, members }: LinkedGroup, report: ReportDiagnostic): void {
   let state: 'MASTER' | 'BACKUP' | undefined
   for (const { word, instance } of members) {
     const given = instance.state?.value

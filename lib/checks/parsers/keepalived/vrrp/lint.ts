@@ -1,5 +1,5 @@
-import type { GlobalModel, Vip, VrrpInstance } from '../model.ts'
-import { nameOf, type Report } from '../report.ts'
+import type { ConfiguredVip, GlobalModel, VrrpInstance } from '../model.ts'
+import { nameOf, type ReportDiagnostic } from '../report.ts'
 import { isLinkLocal } from '../values/address.ts'
 import { noteSince } from '../version.ts'
 import type { AddressLine, InstanceDraft, VrrpProcessDraft } from './draft.ts'
@@ -45,7 +45,10 @@ export function lintInstance(draft: InstanceDraft, isStrict: boolean): void {
   }
 }
 
-function lintPrefix({ family, address, prefix, deprecated, mark }: AddressLine, report: Report): void {
+function lintPrefix(
+  { family, address, prefix, deprecated, mark }: AddressLine,
+  report: ReportDiagnostic,
+): void {
   if (family === 4 || prefix === 128 || deprecated || isLinkLocal(address)) return
   const text = `the director may use VIP ${address}/${prefix} as source address for its own connections, health checks included`
   report('vip-prefix', mark, text, `Write: ${address}/128, or preferred_lft 0 after it`)
@@ -55,7 +58,7 @@ function lintPrefix({ family, address, prefix, deprecated, mark }: AddressLine, 
 export function lintSignature(
   instances: readonly VrrpInstance[],
   { version }: GlobalModel,
-  report: Report,
+  report: ReportDiagnostic,
 ): void {
   const signing = instances.filter(({ hmac }) => hmac !== undefined)
   const [first] = signing
@@ -69,8 +72,8 @@ export function lintSignature(
 }
 
 /** Reports VIPs that are configured twice: only one instance can bind the address. */
-export function lintDoubleVips(instances: readonly VrrpInstance[], report: Report): void {
-  const known = new Map<string, { vip: Vip; instance: string }>()
+export function lintDoubleVips(instances: readonly VrrpInstance[], report: ReportDiagnostic): void {
+  const known = new Map<string, { vip: ConfiguredVip; instance: string }>()
   for (const { name, vips } of instances) {
     const instance = nameOf(name)
     for (const vip of vips) {

@@ -3,7 +3,7 @@
 import { familyOf } from '#core/address.ts'
 import { getOwn } from '#core/own-value.ts'
 import type { Value } from '../keyword.ts'
-import { quoted, type Report } from '../report.ts'
+import { quoted, type ReportDiagnostic } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
 import { joinChoices } from '../value.ts'
 import { parseAddressWithoutZone } from '../values/address.ts'
@@ -33,7 +33,7 @@ const beforeInterface = ['dev', 'oif', 'iif']
  */
 function lines(
   kind: Kind,
-  check: (line: Statement, read: ParsedRouteLine, report: Report) => void,
+  check: (line: Statement, read: ParsedRouteLine, report: ReportDiagnostic) => void,
 ): Value<NamingDraft> {
   return {
     expected: `lines as ip ${kind} takes them`,
@@ -94,7 +94,7 @@ function numberOf({ words }: Statement, names: readonly string[]): number {
 }
 
 /** Parses the words of a route or rule. If keepalived ignores the line, reports it and returns undefined. */
-function readWords({ words }: Statement, kind: Kind, report: Report): ParsedRouteLine | undefined {
+function readWords({ words }: Statement, kind: Kind, report: ReportDiagnostic): ParsedRouteLine | undefined {
   const known = kind === 'route' ? routeWords : ruleWords
   const found = new Set<string>()
   const families = new Set<4 | 6>()

@@ -5,7 +5,7 @@ import { vrrpKeywords } from '../keywords/vrrp.ts'
 import type { GlobalModel, NamedInterface, Script, SyncGroup, VrrpInstance } from '../model.ts'
 import { readLines } from '../reader.ts'
 import { createDiagnosticCollector } from '../report.ts'
-import type { Tree } from '../tree.ts'
+import type { SyntaxTree } from '../tree.ts'
 import { readInt } from '../values/numbers.ts'
 import { addCandidates } from './candidate.ts'
 import { completeInstance } from './complete.ts'
@@ -60,7 +60,7 @@ const keywords: Keywords<VrrpProcessDraft> = {
  * keepalived stops at the first incomplete instance, but this function checks all instances.
  * @param parent the tree with global_defs, which has defaults for instances
  */
-export function readVrrp(tree: Tree, global: GlobalModel, parent?: Tree): Vrrp {
+export function readVrrp(tree: SyntaxTree, global: GlobalModel, parent?: SyntaxTree): Vrrp {
   const rules = {
     value: 'vrrp-value',
     misread: 'vrrp-value',

@@ -5,7 +5,7 @@ import type { HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import { matchesReply, usualUdpPayload } from '#parsers/keepalived/udp-check.ts'
 import type { UdpRequest } from '../../net/udp.ts'
 import type { Probes } from '../../probes.ts'
-import { failedWith, passed, type Verdict, wrongAnswer } from './verdict.ts'
+import { failedWith, type HealthCheckResult, passed, wrongAnswer } from './verdict.ts'
 
 type UdpTarget = Pick<UdpRequest, 'address' | 'port' | 'source'>
 
@@ -24,7 +24,7 @@ export async function runDnsCheck(
   target: UdpTarget,
   probes: Pick<Probes, 'udp'>,
   deadline: Deadline,
-): Promise<Verdict> {
+): Promise<HealthCheckResult> {
   const id = Buffer.alloc(2)
   id.writeUInt16BE(Math.floor(deadline.elapsed() * 1000) & 0xffff)
   const labels = name.split('.').filter(label => label !== '')
@@ -51,7 +51,7 @@ export async function runUdpCheck(
   target: UdpTarget,
   probes: Pick<Probes, 'udp'>,
   deadline: Deadline,
-): Promise<Verdict> {
+): Promise<HealthCheckResult> {
   const bytes = payload === undefined ? Buffer.from(usualUdpPayload) : Buffer.from(payload, 'hex')
   const answer = await probes.udp({ ...target, payload: bytes }, deadline)
   // Without require_reply, only an ICMP error is a failure.

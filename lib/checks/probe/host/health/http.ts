@@ -5,11 +5,18 @@ import { formatSize } from '@lvs/plugin/text'
 import { elsewhere, fix, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { maskSecrets } from '#parsers/keepalived/file/secrets.ts'
-import type { HealthCheckRequest, Page } from '#parsers/keepalived/model.ts'
+import type { CheckerUrl, HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import { maxHeadBytes, PageDigest } from '../../http/page-digest.ts'
 import type { Target } from '../../net/target.ts'
 import type { Probes } from '../../probes.ts'
-import { type FailedVerdict, failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
+import {
+  type FailedVerdict,
+  failedWith,
+  type HealthCheckResult,
+  passed,
+  unknown,
+  wrongAnswer,
+} from './verdict.ts'
 
 const maxResponseBytes = 4_000_000
 
@@ -18,12 +25,12 @@ const maxResponseBytes = 4_000_000
  * like http_handle_response(). An HTTP library would send HTTP/1.1, to which some servers respond differently.
  */
 export async function runHttpCheck(
-  page: Page,
+  page: CheckerUrl,
   protocol: Extract<HealthCheckRequest, { kind: 'http' }>['protocol'],
   target: Target,
   probes: Pick<Probes, 'tcp'>,
   deadline: Deadline,
-): Promise<Verdict> {
+): Promise<HealthCheckResult> {
   const host = page.host ?? formatEndpoint(target.host, target.port)
   const close = protocol === '1.0' ? '' : 'Connection: close\r\n'
   const version = protocol === '1.1' ? '1.1' : '1.0'
@@ -44,11 +51,11 @@ export async function runHttpCheck(
 }
 
 async function judgePage(
-  page: Page,
+  page: CheckerUrl,
   request: Parameters<Probes['tcp']>[0],
   probes: Pick<Probes, 'tcp'>,
   deadline: Deadline,
-): Promise<Verdict> {
+): Promise<HealthCheckResult> {
   const digest = new PageDigest()
   const halfTime = remaining(deadline) / 2
   let isArriving = false
@@ -127,11 +134,11 @@ function findHeadFlaw({ head, start }: PageDigest): string | undefined {
 }
 
 /** Formats status ranges, such as `200`, `200-299` or `200 or 301`. */
-function describeStatus(ranges: Page['status']): string {
+function describeStatus(ranges: CheckerUrl['status']): string {
   return ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' or ')
 }
 
 /** A path without its query, which often contains a token. */
-function showPath({ path }: Page): string {
+function showPath({ path }: CheckerUrl): string {
   return maskSecrets(path.replace(/[?#;].*/s, ''))
 }

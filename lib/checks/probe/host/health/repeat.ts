@@ -5,7 +5,7 @@ import type { Checker } from '#parsers/keepalived/model.ts'
 import { singlePing } from '../../net/single-ping.ts'
 import type { Target } from '../../net/target.ts'
 import type { Probes } from '../../probes.ts'
-import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
+import { failedWith, type HealthCheckResult, passed, unknown, wrongAnswer } from './verdict.ts'
 
 type RepeatableChecker = Pick<Checker, 'type' | 'question' | 'source'> &
   Partial<Pick<Checker, 'address' | 'port'>>
@@ -21,7 +21,7 @@ export async function repeatCheck(
   seconds: number,
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Verdict> {
+): Promise<HealthCheckResult> {
   const verdict = await runChecker(checker, seconds, probes, withinSeconds(seconds, deadline))
   // The address of bindto may be on the other director, as a VIP is.
   const isElsewhere =
@@ -34,7 +34,7 @@ async function runChecker(
   seconds: number,
   probes: NeededProbes,
   own: Deadline,
-): Promise<Verdict> {
+): Promise<HealthCheckResult> {
   const { type, address, port, question, source } = checker
   if (question?.kind === 'script') {
     const { runScript } = await import('./script.ts')
@@ -68,7 +68,7 @@ async function runChecker(
   }
 }
 
-async function connect(target: Target, probes: NeededProbes, deadline: Deadline): Promise<Verdict> {
+async function connect(target: Target, probes: NeededProbes, deadline: Deadline): Promise<HealthCheckResult> {
   const reply = await probes.tcp({ target }, deadline)
   return reply.ok ? passed : failedWith(reply)
 }
@@ -78,7 +78,7 @@ async function ping(
   seconds: number,
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Verdict> {
+): Promise<HealthCheckResult> {
   const { address = '', source } = checker
   const wait = Math.max(1, Math.floor(seconds))
   const request = { ...singlePing(address, wait), source: source?.address }
@@ -100,7 +100,7 @@ async function runSmtpCheck(
   target: Target,
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Verdict> {
+): Promise<HealthCheckResult> {
   const reply = await probes.tcp({ target, turns: [`HELO ${helo}\r\n`, 'QUIT\r\n'] }, deadline)
   if (!reply.ok) return failedWith(reply)
   const [banner = '', welcome, goodbye] = reply.value.answers ?? []
@@ -114,7 +114,7 @@ async function runSmtpCheck(
  * Builds the result for an unexpected SMTP reply.
  * keepalived also rejects the right status if no space follows it, as in a reply of several lines.
  */
-function wrongReply(lead: string, reply: string, status: string): Verdict {
+function wrongReply(lead: string, reply: string, status: string): HealthCheckResult {
   const word = /^[\x21-\x7e]{1,20}/.exec(reply)?.[0] ?? 'not SMTP'
   return wrongAnswer(`${lead} ${word}`, word.startsWith(status) ? `${status} and a space` : status)
 }

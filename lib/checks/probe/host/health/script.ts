@@ -1,7 +1,7 @@
 import type { Deadline } from '@lvs/plugin'
 import type { HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import type { Probes } from '../../probes.ts'
-import { passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
+import { type HealthCheckResult, passed, unknown, wrongAnswer } from './verdict.ts'
 
 /**
  * Runs the program of a MISC_CHECK with its arguments, without a shell. As root, it runs as the configured user, like
@@ -11,7 +11,7 @@ export async function runScript(
   { words, account, dynamic }: Extract<HealthCheckRequest, { kind: 'script' }>,
   probes: Pick<Probes, 'command' | 'door'>,
   deadline: Deadline,
-): Promise<Verdict> {
+): Promise<HealthCheckResult> {
   const [program = '', ...argv] = words
   const isRoot = process.getuid?.() === 0
   const user = account?.user

@@ -27,7 +27,7 @@ export function isNetworkCause(cause: string | undefined): boolean {
 }
 
 /** The result of a health check that was repeated. Plain JSON without secrets. */
-export type Verdict =
+export type HealthCheckResult =
   | { readonly result: 'passed' }
   | {
       readonly result: 'failed'
@@ -52,11 +52,11 @@ export type Verdict =
   /** The check was not repeated, or its result proves nothing. */
   | { readonly result: 'unknown'; readonly text: string }
 
-export type FailedVerdict = Extract<Verdict, { result: 'failed' }>
+export type FailedVerdict = Extract<HealthCheckResult, { result: 'failed' }>
 
-export const passed: Verdict = { result: 'passed' }
+export const passed: HealthCheckResult = { result: 'passed' }
 
-export function unknown(text: string): Verdict {
+export function unknown(text: string): HealthCheckResult {
   return { result: 'unknown', text }
 }
 
@@ -77,7 +77,7 @@ const localErrors: Readonly<Record<string, readonly [text: string, action: Actio
 }
 
 /** Converts the failure of a probe into the result of the health check. */
-export function failedWith({ kind, text, hint, cause, connection, code = '' }: Failure): Verdict {
+export function failedWith({ kind, text, hint, cause, connection, code = '' }: Failure): HealthCheckResult {
   const own = localErrors[code]
   if (own !== undefined) return { result: 'failed', kind, text: own[0], hint: [own[1]], code }
   const failed = { result: 'failed', kind, cause, text, hint } as const

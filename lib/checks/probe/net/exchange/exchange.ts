@@ -3,7 +3,7 @@
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
 import { readSmtpGreeting } from '#parsers/exchange/smtp.ts'
-import { type HandshakeResult, type Protocol, productNames } from '#parsers/exchange/standing.ts'
+import { type HandshakeProtocol, type HandshakeResult, productNames } from '#parsers/exchange/standing.ts'
 import { failure, type Outcome, success } from '../../outcome.ts'
 import { connect } from '../connection.ts'
 import type { ConnectionFacts, Timed } from '../connection-facts.ts'
@@ -16,7 +16,10 @@ import { runRedisHandshake } from './redis.ts'
 
 /** For each protocol, the shortest harmless dialogue that shows whether a server serves its clients. */
 const dialogues: Readonly<
-  Record<Protocol, (line: HandshakeConnection, exchange: HandshakeRequest) => Promise<HandshakeResult>>
+  Record<
+    HandshakeProtocol,
+    (line: HandshakeConnection, exchange: HandshakeRequest) => Promise<HandshakeResult>
+  >
 > = {
   postgresql: runPostgresqlHandshake,
   mysql: runMysqlHandshake,

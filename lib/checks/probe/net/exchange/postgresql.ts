@@ -13,7 +13,7 @@ import {
 import {
   accessQuery,
   conditionQuery,
-  type Row,
+  type QueryRow,
   readPostgresqlCondition,
   replicasQuery,
 } from '#parsers/exchange/postgresql-condition.ts'
@@ -90,7 +90,7 @@ async function logIn(
 }
 
 async function askCondition(client: Client): Promise<DatabaseHealth> {
-  const ask = async (text: string): Promise<Row[]> => (await client.query<Row>(text)).rows
+  const ask = async (text: string): Promise<QueryRow[]> => (await client.query<QueryRow>(text)).rows
   const [access] = await ask(accessQuery)
   if (access?.allowed !== 't')
     return { waiting: 'no privilege', stall: 'no privilege', replicas: 'no privilege' }

@@ -10,7 +10,7 @@ import { type Failure, overLimit } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type {
   HttpAttempt,
-  Redirect,
+  HttpRedirect,
   ResponseSearchResults,
   ServiceFacts,
   SoughtPattern,
@@ -82,7 +82,7 @@ async function followRedirects(
     maxHead: atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined,
   }
   const endpoint = formatEndpoint(target.host, target.port)
-  const hops: Redirect[] = []
+  const hops: HttpRedirect[] = []
   let step = firstStep(options, target, secrets.query)
   let firstConnection: ConnectionFacts | undefined
   let earlierFlaws: HttpAttempt['flaws']
@@ -148,7 +148,7 @@ function findFailedParts(body: Buffer): string | undefined {
   return parts === null ? undefined : listSome(parts, 2)
 }
 
-function explainFailure(failure: Failure, hops: readonly Redirect[]): Failure {
+function explainFailure(failure: Failure, hops: readonly HttpRedirect[]): Failure {
   const last = hops.at(-1)
   return last === undefined ? failure : { ...failure, text: `redirected to ${last.to}: ${failure.text}` }
 }

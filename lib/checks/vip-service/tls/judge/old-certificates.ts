@@ -21,7 +21,7 @@ import type { HttpGiven } from '../../http/options.ts'
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 import type { TcpGiven } from '../../tcp/options.ts'
-import { judgeShare, summarizeAttempts, type VirtualService } from '../../vip/judge/connections.ts'
+import { judgeShare, summarizeAttempts, type TestedService } from '../../vip/judge/connections.ts'
 import { countCertificates, describeEnd, hasBadCertificate, judgeCertificate } from './certificate.ts'
 
 /** Reports bad certificates under the rule of the first one. */
@@ -112,7 +112,7 @@ const findProcess = inspect(
  * `answered` is the result without them.
  */
 export function judgeSamples(
-  vip: VirtualService,
+  vip: TestedService,
   answered: Finding,
   asked: readonly AttemptVerdict[],
   samples: readonly AttemptVerdict[],

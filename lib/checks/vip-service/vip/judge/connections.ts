@@ -26,7 +26,7 @@ import { countCertificates } from '../../tls/judge/certificate.ts'
 import type { ConnectionValues } from '../rules.ts'
 
 /** The service behind a VIP. */
-export interface VirtualService {
+export interface TestedService {
   /** The name for output: `192.0.2.10:80`, `192.0.2.10:53/udp` */
   readonly name: string
   /** `192.0.2.10:53` */
@@ -40,7 +40,7 @@ export interface VirtualService {
  * `actions` are used for a problem that has none of its own.
  */
 export function judgeConnections(
-  vip: VirtualService,
+  vip: TestedService,
   verdicts: readonly AttemptVerdict[],
   options: ServiceOptions,
   actions?: readonly Action[],
@@ -115,7 +115,7 @@ export function summarizeAttempts(verdicts: readonly AttemptVerdict[]): {
 }
 
 export function judgeShare(
-  { name: vip, about }: VirtualService,
+  { name: vip, about }: TestedService,
   tried: readonly AttemptVerdict[],
   options: ServiceOptions,
   actions: readonly Action[] | undefined,

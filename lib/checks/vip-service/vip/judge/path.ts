@@ -16,7 +16,7 @@ import {
   suspectOwnHost,
 } from '#vip-ping/judge-own-host.ts'
 import { type AttemptVerdict, hostOf } from '../../connection/judge.ts'
-import type { OwnVip, ServiceAttempt } from '../../facts.ts'
+import type { LocallyBoundVip, ServiceAttempt } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 
@@ -121,7 +121,7 @@ export function adviseTracingPath(vip: string, { firstHop, isRefused }: PathToVi
  * So its response counts, but not its silence if there are real servers.
  */
 function isMisleading(
-  { quiet, ipvs }: OwnVip,
+  { quiet, ipvs }: LocallyBoundVip,
   vip: Finding,
   realServers: readonly AttemptVerdict[],
 ): boolean {
@@ -135,7 +135,7 @@ function isMisleading(
 
 /** Replaces the result for a VIP if this host has only probed itself. */
 export function judgeOwnVip(
-  own: OwnVip | undefined,
+  own: LocallyBoundVip | undefined,
   vip: Finding,
   realServers: readonly AttemptVerdict[],
   about: ProblemSubjects,

@@ -1,6 +1,6 @@
 import { groupAlike, unique } from '@lvs/checks/core'
 import type { Site } from '#site/file/site.ts'
-import { type Call, type Checks, checkOf, modeOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, checkOf, modeOf } from '#site/options/call.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { nagiosCommandName } from '../write/command-names.ts'
 import { nagiosArgument, nagiosText } from '../write/escape.ts'
@@ -26,16 +26,16 @@ export function renderClassicNagios(plan: Plan, site: Site, checks: Checks): str
   const { port, timeout } = site.nrpe
   const hosts = plan.hosts.filter(({ exists }) => !exists)
   const services: SharedService[] = shareServices(plan, site, checks)
-  const nameCommand = (call: Call): string => {
+  const nameCommand = (call: CheckCall): string => {
     const check = checkOf(call, checks)
     const name: string = nagiosCommandName(check, call.mode).replace(/^check_(?:lvs_)?/, '')
     return `${prefix}-${name.replaceAll('_', '-')}${modeOf(check, call.mode).hostCheckLimit ? '-alive' : ''}`
   }
-  const defineCommand = (call: Call): string => {
+  const defineCommand = (call: CheckCall): string => {
     const check = checkOf(call, checks)
     return renderCommand(check, modeOf(check, call.mode), () => nameCommand(call))
   }
-  const useCommand = (call: Call): string => renderCall(call, checks, [], nameCommand(call))
+  const useCommand = (call: CheckCall): string => renderCall(call, checks, [], nameCommand(call))
   const useNrpe = ({ command, port }: SharedService): string => {
     const words: string[] = [
       ...(command === undefined ? [] : ['-c', nagiosArgument(command)]),
@@ -55,7 +55,7 @@ export function renderClassicNagios(plan: Plan, site: Site, checks: Checks): str
     })
   }
   const byNrpe: SharedService[] = services.filter(({ command }) => command !== undefined)
-  const calls: Call[] = [
+  const calls: CheckCall[] = [
     ...hosts.flatMap(({ kind, call }) => (kind === 'VIP' ? [] : call)),
     ...services.flatMap(({ call, command }) => (command === undefined && call) || []),
   ]

@@ -1,9 +1,9 @@
 import { type DistributionFamily, fix } from '@lvs/checks/core'
 import {
+  type ConfiguredService,
   type DirectorSource,
   listVirtualServices,
   nameDirectors,
-  type VirtualService,
 } from '#site/file/directors.ts'
 import type { Site, SiteService } from '#site/file/site.ts'
 import { UserError } from '#site/options/refusal.ts'
@@ -31,7 +31,7 @@ export function toClassicCluster(
   if (allowedHosts(site).length === 0)
     throw new UserError('NRPE must know the monitoring host', [fix('Add --monitoring with its address')])
   const directors = nameDirectors(sources)
-  const balanced: VirtualService[] = listVirtualServices(directors)
+  const balanced: ConfiguredService[] = listVirtualServices(directors)
   const known: string[] = listVips(directors, balanced, site)
   const [services, vips, servers] = [{ ...site.services }, { ...site.vips }, { ...site['real-servers'] }]
   for (const each of balanced)
@@ -67,7 +67,11 @@ export function toClassicCluster(
  * only opens a connection if the VIP may not serve the page of the health check: that page is on another port, or needs a
  * query string, which may be secret.
  */
-function chooseRequest(service: VirtualService, port: number, given: SiteService | undefined): SiteService {
+function chooseRequest(
+  service: ConfiguredService,
+  port: number,
+  given: SiteService | undefined,
+): SiteService {
   const path: string | undefined = findPath(service.block)
   const isDoubtful: boolean = path !== undefined && (!asksForPage(service, port) || /[?#;]/.test(path))
   return { 'ask-real-servers': false, ...(given ?? (isDoubtful && { check: 'tcp' })) }

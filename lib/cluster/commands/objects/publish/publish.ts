@@ -24,10 +24,10 @@ import { inDirectoryOf } from './in-folder.ts'
 import { lockDirectory } from './lock.ts'
 import type { Publication, PublishReport, PublishSettings, Verification } from './publication.ts'
 import {
-  type Change,
   compareOutputDirectory,
-  type Destination,
   type DirectoryComparison,
+  type FileChange,
+  type OutputDestination,
   stampOf,
   statFile,
 } from './survey.ts'
@@ -166,7 +166,7 @@ const isRoot = process.getuid?.() === 0
  * very files.
  * @returns a function that removes them again, unless commit() has put them in their places
  */
-export function stage(changes: readonly Change[]): () => void {
+export function stage(changes: readonly FileChange[]): () => void {
   const directories: string[] = []
   const discard = () => {
     for (const { path } of changes) remove(besideOf(path, 'new'))
@@ -197,7 +197,7 @@ function makeDirectoryOf(path: string, made: string[]): void {
   })
 }
 
-function write({ path, text, mode, owner }: Change): void {
+function write({ path, text, mode, owner }: FileChange): void {
   inDirectoryOf(path, (place, directory) => {
     const descriptor = openSync(besideOf(place, 'new'), 'wx', 0o600)
     try {
@@ -211,13 +211,13 @@ function write({ path, text, mode, owner }: Change): void {
 }
 
 /** Sets the mode of a file and, as root, its owner. Only root can change the owner. */
-function give(descriptor: number, { uid, gid }: NonNullable<Change['owner']>, mode: number): void {
+function give(descriptor: number, { uid, gid }: NonNullable<FileChange['owner']>, mode: number): void {
   if (isRoot) fchownSync(descriptor, uid, gid)
   fchmodSync(descriptor, mode)
 }
 
 /** Renames the new files into their places and removes the obsolete ones. If one step fails, all are undone. */
-export function commit(changes: readonly Change[], removals: readonly Destination[]): void {
+export function commit(changes: readonly FileChange[], removals: readonly OutputDestination[]): void {
   const all = [...changes, ...removals]
   const changed = all.find(({ path, stamp }) => stampOf(statFile(path)) !== stamp)
   if (changed !== undefined)

@@ -12,14 +12,14 @@ import type { Publication, PublishSettings } from './publication.ts'
 import { isTemporary } from './temporary-files.ts'
 
 /** A file to write or to remove. */
-export interface Destination {
+export interface OutputDestination {
   /** Absolute. */
   readonly path: string
   /** stampOf() before the file was read. */
   readonly stamp: string
 }
 
-export interface Change extends Destination {
+export interface FileChange extends OutputDestination {
   readonly text: string
   readonly mode: number
   /** Owner of the file that is replaced. */
@@ -30,11 +30,11 @@ const sizeLimit = 64 * 1024 * 1024
 
 /** What a run has to do in the output directory. */
 export interface DirectoryComparison {
-  readonly changes: readonly Change[]
+  readonly changes: readonly FileChange[]
   /** The files that are up to date, relative to the directory. */
   readonly unchanged: readonly string[]
   /** Files of an earlier run that this one does not make. */
-  readonly removals: readonly Destination[]
+  readonly removals: readonly OutputDestination[]
   /** Generated files that were made for another path: somebody keeps them as copies, or a run for a subdirectory has made them. */
   readonly copies: readonly string[]
   /** Temporary files of a run that was killed. */
@@ -52,7 +52,7 @@ export function compareOutputDirectory(
   settings: PublishSettings,
   directory: string,
 ): DirectoryComparison {
-  const changes: Change[] = []
+  const changes: FileChange[] = []
   const unchanged: string[] = []
   const refused: UserError[] = []
   for (const file of publication.files) {
@@ -74,7 +74,7 @@ function compare(
   publication: Publication,
   settings: PublishSettings,
   path: string,
-): Change | undefined {
+): FileChange | undefined {
   const text = withHeader(file, publication)
   const stats = statFile(path)
   const stamp = stampOf(stats)
@@ -150,10 +150,10 @@ function findObsolete(
 } {
   const renamed: UserError[] = []
   const hosts = new Set(files.flatMap(({ text }) => listHosts(text, format)))
-  const removals: Destination[] = []
+  const removals: OutputDestination[] = []
   const remarks: string[] = []
   const copies: string[] = []
-  const shared: Destination[] = []
+  const shared: OutputDestination[] = []
   let hasOtherCluster: boolean = false
   const made = new Set(files.map(({ path }) => join(directory, path)))
   const found = listFiles(directory)

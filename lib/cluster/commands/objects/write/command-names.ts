@@ -2,16 +2,16 @@
 
 import type { Option } from '@lvs/plugin'
 import {
-  type Call,
   type CallableCheck,
   type CallOptionValue,
+  type CheckCall,
   modeOf,
   optionOf,
   writeOption,
 } from '#site/options/call.ts'
 
 /** Converts a call into custom variables for the CheckCommand that icinga2-commands.ts generates. */
-export function icingaVariables(call: Call, check: CallableCheck): Record<string, CallOptionValue> {
+export function icingaVariables(call: CheckCall, check: CallableCheck): Record<string, CallOptionValue> {
   const mode = modeOf(check, call.mode)
   return Object.fromEntries(
     Object.entries(call.options).map(([name, value]) => {

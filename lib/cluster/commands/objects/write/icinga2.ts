@@ -2,7 +2,7 @@ import { familyOf, groupAlike } from '@lvs/checks/core'
 import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
-import { type Call, type Checks, checkOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, checkOf } from '#site/options/call.ts'
 import { type Sharing, writeSharing } from '#site/options/sharing.ts'
 import type { Plan, PlanHost, PlanService } from '#site/plan/plan.ts'
 import { icingaCommandName, icingaVariable, icingaVariables, ownCommandName } from './command-names.ts'
@@ -213,18 +213,18 @@ export function renderNotes({ notes, notesUrl }: PlanService): string[] {
  * Renders check_command and the variables of a call.
  * @param nameOf changes the usual name of a command
  */
-export function renderCall(call: Call, checks: Checks, nameOf = ownCommandName): string[] {
+export function renderCall(call: CheckCall, checks: Checks, nameOf = ownCommandName): string[] {
   const name: string = nameOf(icingaCommandName(checkOf(call, checks), call.mode))
   return [assign('check_command', name), ...renderVariables(call, checks)]
 }
 
-function renderVariables(call: Call, checks: Checks): string[] {
+function renderVariables(call: CheckCall, checks: Checks): string[] {
   return Object.entries(icingaVariables(call, checkOf(call, checks))).map(([key, value]) =>
     variable(key, value),
   )
 }
 
-function renderSharing(call: Call, sharing: Sharing, checks: Checks): string {
+function renderSharing(call: CheckCall, sharing: Sharing, checks: Checks): string {
   const name: string = icingaVariable(checkOf(call, checks), call.mode, 'shared')
   return assign(`vars.${name}`, writeSharing(sharing, '$service.state_type$,$service.state$'))
 }

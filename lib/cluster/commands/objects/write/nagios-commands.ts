@@ -1,6 +1,6 @@
 import type { AnyMode, Check } from '@lvs/checks/runtime'
 import type { OptionTable } from '@lvs/plugin'
-import { type Call, modeOf, modeWordsOf } from '#site/options/call.ts'
+import { type CheckCall, modeOf, modeWordsOf } from '#site/options/call.ts'
 import { describeCommand } from './command-comment.ts'
 import { nagiosCommandName } from './command-names.ts'
 
@@ -31,7 +31,10 @@ export function addressOption(options: OptionTable): string | undefined {
 }
 
 /** The option of a call that has the address of its host, and the call without it. */
-export function splitAddress(call: Call, check: Check): { readonly address: string; readonly rest: Call } {
+export function splitAddress(
+  call: CheckCall,
+  check: Check,
+): { readonly address: string; readonly rest: CheckCall } {
   const address: string = addressOption(modeOf(check, call.mode).options) ?? ''
   const { [address]: _, ...options } = call.options
   return { address, rest: { ...call, options } }

@@ -2,7 +2,7 @@ import { renderLine } from '@lvs/plugin/runner'
 import { noFurtherAlarm } from '#report/pager/numbered.ts'
 import type { Site } from '#site/file/site.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
-import { type Call, type Checks, checkOf, optionWordsOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, checkOf, optionWordsOf } from '#site/options/call.ts'
 import { writeSharing } from '#site/options/sharing.ts'
 import { listAgentHosts } from '#site/plan/agent-system.ts'
 import type { Plan, PlanAlarmServices, PlanHost, PlanReminder, PlanService } from '#site/plan/plan.ts'
@@ -286,7 +286,7 @@ export function listNotes({ notes, notesUrl }: PlanService): Directives {
 
 /** Renders a call as `COMMAND!WORDS`. The address is not among the words, because the command takes that of the host. */
 export function renderCall(
-  call: Call,
+  call: CheckCall,
   checks: Checks,
   macros: readonly string[] = [],
   commandName?: string,

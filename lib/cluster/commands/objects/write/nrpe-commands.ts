@@ -1,12 +1,12 @@
 import type { Check } from '@lvs/checks/runtime'
-import { type Call, wordsOf } from '#site/options/call.ts'
+import { type CheckCall, wordsOf } from '#site/options/call.ts'
 import { loadLimit } from './command-comment.ts'
 import { aboutPluginDirectory, nrpeCall } from './nrpe-call.ts'
 
 const config = '/etc/keepalived/keepalived.conf'
 
 /** Calls that fit every host of a kind. */
-const agents: Readonly<Record<string, readonly Call[]>> = {
+const agents: Readonly<Record<string, readonly CheckCall[]>> = {
   'On a director.': [
     { check: 'check_lvs_director', options: {} },
     { check: 'check_ipvs_drift', options: {} },
@@ -35,7 +35,7 @@ command[lvs_readiness]=${nrpeCall([...status, '--readiness'])}
 
 /** NRPE commands without arguments, because Debian's NRPE accepts none. */
 export function renderNrpeCommands(checks: readonly Check[]): string {
-  const renderCall = (call: Call) =>
+  const renderCall = (call: CheckCall) =>
     checks
       .filter(({ name }) => name === call.check)
       .map(check => {

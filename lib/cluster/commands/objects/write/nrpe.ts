@@ -7,7 +7,7 @@ import {
   describeWords,
   readinessWords,
 } from '#site/options/agent-commands.ts'
-import { type Call, type Checks, checkOf, wordsOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, checkOf, wordsOf } from '#site/options/call.ts'
 import { UserError } from '#site/options/refusal.ts'
 import { systemOf } from '#site/plan/agent-system.ts'
 import { withoutFirewall } from '#site/plan/firewall.ts'
@@ -89,7 +89,7 @@ function renderClusterCommands(
 }
 
 /** The name of the check, and its options. */
-function writeCall(call: Call, checks: Checks): string[] {
+function writeCall(call: CheckCall, checks: Checks): string[] {
   return [call.check, ...wordsOf(call, checkOf(call, checks))]
 }
 
@@ -108,7 +108,7 @@ function renderLocal(
   checks: Checks,
 ): string {
   if (local === undefined) return ''
-  const render = (command: string, calls: readonly Call[]): string => {
+  const render = (command: string, calls: readonly CheckCall[]): string => {
     const words = calls.map(call => writeCall(call, checks))
     const line = renderLine(command, agentWords(words, secondsOf(site)), directory)
     return calls.length === 0 ? '' : omitIfTooLong(line)
@@ -137,7 +137,7 @@ function renderCommand(
   checks: Checks,
 ): string {
   if (call === undefined) return ''
-  const render = (each: Call, plugins: string | undefined) =>
+  const render = (each: CheckCall, plugins: string | undefined) =>
     `command[${command}]=${nrpeCall(writeCall(each, checks), plugins)}`
   // --firewall and finding the directory make the line longer.
   // A command that only fits without them stays as in earlier releases.

@@ -4,7 +4,7 @@ import { stringify } from 'yaml'
 import { savedDays } from '#model/certificates.ts'
 import type { Site } from '#site/file/site.ts'
 import { siteDirectory } from '#site/file/site-folder.ts'
-import { type Call, writeOption } from '#site/options/call.ts'
+import { type CheckCall, writeOption } from '#site/options/call.ts'
 import { type StatusOptions, statusOptions } from '#site/options/options.ts'
 import { type GeneratedFile, usualTextfileDirectory } from '../files.ts'
 import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-pace.ts'
@@ -17,7 +17,7 @@ const nameRules = (cluster: string): string => `lvs-${cluster}.rules.yml`
  */
 export function renderPrometheusFiles(
   site: Site,
-  options: Call['options'],
+  options: CheckCall['options'],
   directory = usualTextfileDirectory,
 ): GeneratedFile[] {
   const { cluster } = site
@@ -51,7 +51,7 @@ Add the rules to rule_files in prometheus.yml, and reload Prometheus:
 `
 }
 
-function writeWords(options: Call['options']): string[] {
+function writeWords(options: CheckCall['options']): string[] {
   return Object.entries(options).flatMap(([name, value]) =>
     writeOption(name, statusOptions[name as keyof StatusOptions], value),
   )

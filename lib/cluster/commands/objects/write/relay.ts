@@ -2,7 +2,7 @@ import { formatEndpoint } from '@lvs/checks/core'
 import { quoteWords } from '@lvs/plugin/text'
 import type { Site } from '#site/file/site.ts'
 import { findOwnPort, findSshPort } from '#site/file/ssh-login.ts'
-import { type Call, type Checks, checkOf, wordsOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, checkOf, wordsOf } from '#site/options/call.ts'
 import type { Plan, PlanService } from '#site/plan/plan.ts'
 
 /** Returns a function that finds the call of a service on the monitoring host. It returns undefined if check_nrpe makes the call. */
@@ -10,7 +10,7 @@ export function chooseCalls(
   plan: Plan,
   site: Site,
   checks: Checks,
-): (service: PlanService) => Call | undefined {
+): (service: PlanService) => CheckCall | undefined {
   const addresses = new Map<string, string>(plan.hosts.map(({ name, address }) => [name, address]))
   const {
     site: file,
@@ -30,7 +30,7 @@ export function chooseCalls(
     if (call !== undefined && command === undefined) return call
     if (!isSsh && (command === undefined || shared === undefined)) return undefined
     const words = call && [call.check, ...wordsOf(call, checkOf(call, checks))]
-    const options: Call['options'] = {
+    const options: CheckCall['options'] = {
       on: formatEndpoint(addresses.get(host) ?? host, findOwnPort(host, site) ?? usualPort),
       ...(file !== undefined && { site: file }),
       ...(isSsh && settings.length > 0 && { 'ssh-option': settings }),

@@ -9,7 +9,7 @@ import {
   messageEnd,
   parseJob,
 } from '#parsers/monitoring/nagios-job.ts'
-import type { Journal } from './open-jobs.ts'
+import type { OpenJobs } from './open-jobs.ts'
 
 /** Runs a job. Never throws. */
 export type RunJob = (job: Job, signal: Signal) => Promise<JobResult>
@@ -31,7 +31,7 @@ export class WorkerConnection {
   crossed = 0
   readonly closed: Promise<void>
   readonly #socket: Socket
-  readonly #journal: Journal
+  readonly #journal: OpenJobs
   readonly #runJob: RunJob
   readonly #starts = new StartQueue()
   /**
@@ -42,7 +42,7 @@ export class WorkerConnection {
   #rest = ''
   #answers = { ids: [] as number[], text: '' }
 
-  constructor(socket: Socket, journal: Journal, runJob: RunJob) {
+  constructor(socket: Socket, journal: OpenJobs, runJob: RunJob) {
     this.#socket = socket
     this.#journal = journal
     this.#runJob = runJob

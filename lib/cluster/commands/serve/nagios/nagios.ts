@@ -21,7 +21,7 @@ import { CommandLineCache } from '../recent.ts'
 import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath, selfCommand } from '../self.ts'
 import { type RunJob, WorkerConnection } from './link.ts'
-import { Journal } from './open-jobs.ts'
+import { OpenJobs } from './open-jobs.ts'
 import { confirmMs, endForgottenPause, pauseNagios } from './pause.ts'
 import { busyNagiosTimeoutMs, connectToNagios, findQuerySocket, queryNagios } from './query-socket.ts'
 
@@ -74,7 +74,7 @@ export function serveNagios(
       connections.push({
         plugin,
         socket,
-        journal: cleanUp.use(Journal.create(join(directory, randomUUID()))),
+        journal: cleanUp.use(OpenJobs.create(join(directory, randomUUID()))),
       })
     }
     const inherited = connections.flatMap(({ socket, journal }) => [socket, journal.descriptor])
@@ -132,7 +132,7 @@ export function serveNagios(
 interface NewConnection {
   readonly plugin: string
   readonly socket: Socket
-  readonly journal: Journal
+  readonly journal: OpenJobs
 }
 
 /**
@@ -161,7 +161,7 @@ export async function inheritJobs(
   runner: Runner,
   log: Log,
 ): Promise<void> {
-  const journals = Array.from({ length: Number(pairs) }, (_, at) => new Journal(4 + 2 * at))
+  const journals = Array.from({ length: Number(pairs) }, (_, at) => new OpenJobs(4 + 2 * at))
   const begun = journals.reduce((sum, { open }) => sum + open.size, 0)
   if (begun > 0) log.event(`lvs-checks serve has died: finishing ${count(begun, 'check')} that it had begun`)
   const { run } = new Jobs(runner, log)

@@ -8,7 +8,7 @@ const compactBytes = 256_000
  * The file contains their messages, `done=ID,ID` and `next=ID`.
  * It is unlinked, because a command line may contain a password.
  */
-export class Journal {
+export class OpenJobs {
   readonly descriptor: number
   /** The message of each open job. */
   readonly open = new Map<number, string>()
@@ -18,10 +18,10 @@ export class Journal {
   #bytes = 0
   #limit = compactBytes
 
-  static create(path: string): Journal {
+  static create(path: string): OpenJobs {
     const descriptor = openSync(path, 'ax+', 0o600)
     unlinkSync(path)
-    return new Journal(descriptor)
+    return new OpenJobs(descriptor)
   }
 
   /** Loads the jobs that the file already contains. */

@@ -7,7 +7,7 @@ import { UserError } from '#site/options/refusal.ts'
 import { adviseLog, icingaListener, type MonitoringInstallation, renderCallAs } from '../monitoring.ts'
 import { renderVerification } from '../objects.ts'
 import { giveUpServe, renderServeWait } from '../serve.ts'
-import type { SetupSession, Step } from '../session.ts'
+import type { SetupSession, SetupStep } from '../session.ts'
 import type { SiteFile } from '../site.ts'
 import type { AgentToVerify, VerificationRequest, VerificationResult } from './prove.ts'
 
@@ -21,7 +21,7 @@ export function planVerification(
   monitoring: MonitoringInstallation,
   { path, site }: SiteFile,
   listAgents: () => readonly AgentToVerify[],
-): Step {
+): SetupStep {
   const { format, title, unit, main } = monitoring
   const hint: Hint = [adviseLog(unit)]
   const ask = async (): Promise<VerificationResult> => {

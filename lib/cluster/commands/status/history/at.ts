@@ -15,16 +15,16 @@ import {
   describeGap,
   findEnd,
   findRecorded,
-  type History,
   type MonitoringHostContext,
   type RecordedCluster,
   readSnapshot,
+  type SnapshotHistory,
   writeCommandAt,
 } from './find.ts'
 
 /** A period of a history, with its neighbours. */
 interface PeriodWithNeighbours {
-  readonly history: History
+  readonly history: SnapshotHistory
   readonly period: HistoryPeriod
   readonly before: HistoryPeriod | undefined
   readonly after: HistoryPeriod | undefined
@@ -137,7 +137,7 @@ async function explainSnapshot(
   return { ...snapshot, layout: { ...snapshot.layout, name }, notes: [...notes, ...(snapshot.notes ?? [])] }
 }
 
-function isSetBack({ periods }: History, at: number): boolean {
+function isSetBack({ periods }: SnapshotHistory, at: number): boolean {
   const [before, period] = [periods[at - 1], periods[at]]
   return before !== undefined && period !== undefined && findGap(before, period) === 'clock'
 }

@@ -32,7 +32,7 @@ export interface MonitoringHostContext {
 }
 
 /** The snapshots of one cluster that one user has recorded with one recorder: the checks, or `lvs-checks status`. */
-export interface History {
+export interface SnapshotHistory {
   readonly recorder: Recorder
   readonly periods: readonly HistoryPeriod[]
   readonly store: StateDirectory
@@ -40,7 +40,7 @@ export interface History {
 
 export interface RecordedCluster {
   readonly name: string
-  readonly histories: readonly History[]
+  readonly histories: readonly SnapshotHistory[]
   /** The arguments that select this cluster in a command with `--at`. */
   readonly naming: readonly string[]
 }
@@ -74,7 +74,7 @@ export async function findRecorded(
       fix(`Run this on the monitoring host${process.getuid?.() === 0 ? '' : ', as root'}`),
       getHistory,
     ])
-  const all: { key: string; name: string; histories: History[] }[] = []
+  const all: { key: string; name: string; histories: SnapshotHistory[] }[] = []
   const own = namesCluster(options) ? nameHistory(options) : undefined
   for (const [key, histories] of byKey)
     if (own === undefined || key === own || !byKey.has(own))
@@ -113,7 +113,7 @@ export async function findRecorded(
   }
 }
 
-async function listHistories(store: StateDirectory): Promise<History[]> {
+async function listHistories(store: StateDirectory): Promise<SnapshotHistory[]> {
   const all: HistoryPeriod[] = listPeriods(await listKeys(clusterFiles.history, '', { store }))
   return groupAlike(all, each => `${each.key} ${each.recorder}`).map(periods => {
     // Two runs at once may exceed the limits for a moment.
@@ -127,7 +127,7 @@ async function listHistories(store: StateDirectory): Promise<History[]> {
   })
 }
 
-export function findEnd({ periods }: History): number {
+export function findEnd({ periods }: SnapshotHistory): number {
   return Math.max(0, ...periods.map(({ end }) => end))
 }
 
@@ -139,7 +139,7 @@ function nameAfterKey(key: string): string {
  * Reads the name of the cluster from its history.
  * It prefers a period that is not UNKNOWN, because a snapshot with an unreadable site file lacks that name.
  */
-async function readName([history]: readonly History[]): Promise<string | undefined> {
+async function readName([history]: readonly SnapshotHistory[]): Promise<string | undefined> {
   if (history === undefined) return undefined
   const newest = history.periods.toReversed()
   const period = newest.find(({ state }) => state !== 'UNKNOWN') ?? newest[0]
@@ -149,7 +149,7 @@ async function readName([history]: readonly History[]): Promise<string | undefin
 
 /** Returns the readable snapshot of a period that is nearest to this time, or else what is wrong with its file. */
 export async function readSnapshot(
-  { store }: History,
+  { store }: SnapshotHistory,
   { looks }: HistoryPeriod,
   time: number,
 ): Promise<Snapshot | string> {

@@ -17,22 +17,22 @@ import { summarizeCluster } from '#report/summary.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { ClusterOptions, StatusOptions } from '#site/options/options.ts'
 import { findGap, type HistoryGapReason, type HistoryPeriod, isOnSchedule } from '#wire/history.ts'
-import type { Change } from '#wire/settings/pack.ts'
+import type { SettingChange } from '#wire/settings/pack.ts'
 import type { TextStyle } from '../output/text.ts'
 import {
   describeGap,
   findRecorded,
-  type History,
   type MonitoringHostContext,
   type RecordedCluster,
   readSnapshot,
+  type SnapshotHistory,
   writeCommandAt,
 } from './find.ts'
 
 /** What `--history` lists for one history of a cluster. */
 interface HistoryListing {
   readonly cluster: RecordedCluster
-  readonly history: History
+  readonly history: SnapshotHistory
   /** The time that the list covers. */
   readonly start: number
   readonly end: number
@@ -203,14 +203,14 @@ interface ConfigChangeSet {
   /** The time of the snapshot before it. */
   readonly start: number
   readonly end: number
-  readonly changes: readonly OnHosts<Change>[]
+  readonly changes: readonly OnHosts<SettingChange>[]
 }
 
 /**
  * Lists the configuration changes since a time.
  * The newest readable snapshot is enough, because each one has the journal of earlier changes.
  */
-async function listEdits(history: History, since: number): Promise<ConfigChangeSet[]> {
+async function listEdits(history: SnapshotHistory, since: number): Promise<ConfigChangeSet[]> {
   const period: HistoryPeriod | undefined = history.periods.findLast(({ state }) => state !== 'UNKNOWN')
   for (const each of new Set([history.periods.at(-1), period])) {
     const snapshot = each && (await readSnapshot(history, each, each.end))
@@ -225,7 +225,7 @@ async function listEdits(history: History, since: number): Promise<ConfigChangeS
 }
 
 /** Follows each fault through the periods of a history. Returns the incidents and the gaps, in the order of their starts. */
-async function listEvents(history: History, now: number): Promise<(Incident | HistoryBlank)[]> {
+async function listEvents(history: SnapshotHistory, now: number): Promise<(Incident | HistoryBlank)[]> {
   const events: (Incident | HistoryBlank)[] = []
   /** The incidents of the last period, each with its index in `events`. */
   let open = new Map<string, { readonly at: number; readonly incident: Incident }>()
@@ -261,7 +261,7 @@ async function listEvents(history: History, now: number): Promise<(Incident | Hi
   return events
 }
 
-async function listOccurrences(history: History, period: HistoryPeriod): Promise<Occurrence[]> {
+async function listOccurrences(history: SnapshotHistory, period: HistoryPeriod): Promise<Occurrence[]> {
   if (period.state === 'OK') return []
   const snapshot = await readSnapshot(history, period, period.start)
   if (typeof snapshot === 'string') {

@@ -5,7 +5,7 @@ import type { Fault } from '#model/fault.ts'
 import { describeProblem } from '#model/names.ts'
 import { problemsOf } from '#model/problem.ts'
 import { type Summary, summarizeCluster } from '#report/summary.ts'
-import { type Line, listTexts, makeLines } from '#report/words/budget.ts'
+import { listTexts, makeLines, type OutputLine } from '#report/words/budget.ts'
 import { makeTimeline, type Timeline } from '#report/words/timeline.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -47,8 +47,8 @@ export function makeStatus(snapshot: Snapshot, since?: number): Status {
   }
 }
 
-function addNotes<Whole extends Summary>(summary: Whole, more: readonly Line[]): Whole {
-  const notes: Line[] = [...summary.notes, ...more]
+function addNotes<Whole extends Summary>(summary: Whole, more: readonly OutputLine[]): Whole {
+  const notes: OutputLine[] = [...summary.notes, ...more]
   return { ...summary, notes, remarks: listTexts(notes) }
 }
 

@@ -15,7 +15,7 @@ import {
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { describeProblem } from '#model/names.ts'
-import { fitLines, type Line, makeLines } from '#report/words/budget.ts'
+import { fitLines, makeLines, type OutputLine } from '#report/words/budget.ts'
 import { listRateLines } from '#report/words/rates.ts'
 import { listStepLines } from '#report/words/steps.ts'
 import { describeRecent, describeUnprovenImpact } from '#report/words/suspects.ts'
@@ -73,7 +73,7 @@ function listDismissed(cluster: Cluster): string[] {
 function renderTop(status: Status, style: TextStyle): string[] {
   const { causes, notes } = status
   const [first, ...others] = causes
-  const lines: Line[] = [...listLines(first, status), ...notes]
+  const lines: OutputLine[] = [...listLines(first, status), ...notes]
   const headline: string = renderHeadline(first, status, style)
   const fit = (maxLines: number): string[] =>
     renderFitting(lines, maxLines, findExplainCommand(first, status))
@@ -105,11 +105,11 @@ function renderFurther(status: Status, style: TextStyle): string[][] {
 }
 
 /** Renders at most `maxLines` lines. If some are left out, the last one says so. */
-function renderFitting(lines: readonly Line[], maxLines: number, manual: string | undefined): string[] {
-  const all: Line[] = fitLines(lines, lines.length)
+function renderFitting(lines: readonly OutputLine[], maxLines: number, manual: string | undefined): string[] {
+  const all: OutputLine[] = fitLines(lines, lines.length)
   const end: string[] = manual === undefined ? [] : [`more: ${manual}`]
   if (all.length + end.length <= maxLines) return [...all.map(renderLine), ...end]
-  const kept: Line[] = fitLines(all, maxLines - 1)
+  const kept: OutputLine[] = fitLines(all, maxLines - 1)
   const gaps: number = all.filter(each => each.kind === 'gap' && !kept.includes(each)).length
   const without: string = gaps === 0 ? 'more: use -v' : `not checked: ${count(gaps, 'more thing')}: use -v`
   return [...kept.map(renderLine), manual === undefined ? without : `more: use -v, or ${manual}`]
@@ -145,9 +145,9 @@ function renderHeadline(fault: Fault | undefined, status: Status, style: TextSty
 }
 
 /** Lists the lines below a headline. With `-v` they omit the effects, which are listed in full elsewhere. */
-function listLines(fault: Fault | undefined, status: Status, isVerbose = false): Line[] {
+function listLines(fault: Fault | undefined, status: Status, isVerbose = false): OutputLine[] {
   const { cluster, causes, basis, explain } = status
-  const traffic: Line[] =
+  const traffic: OutputLine[] =
     fault === causes[0]
       ? [
           ...makeLines(
@@ -180,7 +180,7 @@ function indent(text: string): string {
 }
 
 /** Sanitizes a line. A command keeps its pipes, because only a monitoring system takes a pipe for the start of perfdata. */
-function renderLine({ text, command }: Line): string {
+function renderLine({ text, command }: OutputLine): string {
   return cleanStep(text, command)
 }
 

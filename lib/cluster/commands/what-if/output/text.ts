@@ -9,8 +9,8 @@ import {
   listPastFailovers,
   listUnseen,
   type Prediction,
-  type Step,
   stateOf,
+  type WorkStep,
 } from '#predict/prediction.ts'
 import { describeBroken, lowerFirst } from '#predict/words.ts'
 import type { UserError } from '#site/options/refusal.ts'
@@ -130,7 +130,7 @@ function renderChanges({ changes = [], question }: Prediction, style: WhatIfStyl
   return [...alignColumns([clean(`on ${question.host}`), ''], rows), ...rest]
 }
 
-function renderSteps(steps: readonly Step[]): string[] {
+function renderSteps(steps: readonly WorkStep[]): string[] {
   const rows = steps.flatMap(({ status, action, detail }, at) => [
     [`${at + 1}.`, status, cleanStep(formatAction(action), action.command)],
     ...(detail === undefined ? [] : [['', '', clean(`(${detail})`)]]),

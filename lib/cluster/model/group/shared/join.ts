@@ -11,7 +11,7 @@ import {
 } from '@lvs/checks/core'
 import { contains, parseAddressRange } from '@lvs/checks/parsers'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
-import type { Change } from '#wire/settings/pack.ts'
+import type { SettingChange } from '#wire/settings/pack.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
 import { sumChanges } from '../../settings/changes.ts'
 import { findChangeSeverity } from '../../settings/effect.ts'
@@ -30,7 +30,7 @@ import { mergeFaults } from './merge.ts'
 interface Group {
   readonly losses: NonEmpty<ServerLoss>
   readonly part: SharedPart
-  readonly cut: Change | undefined
+  readonly cut: SettingChange | undefined
 }
 
 /** The maximum number of faults that are examined. A broken agent must not keep the judge busy, so further faults stay apart. */
@@ -134,12 +134,12 @@ const ofNetwork: readonly SettingKind[] = ['filter', 'link', 'address', 'route']
 const maxCuts: number = 50
 
 /** Finds a change that may block all these servers, and that each of their directors has had just before. */
-type FindBlockingChange = (losses: NonEmpty<ServerLoss>) => Change | undefined
+type FindBlockingChange = (losses: NonEmpty<ServerLoss>) => SettingChange | undefined
 
 function indexCuts(context: FaultContext): FindBlockingChange {
   const { settings } = context
-  const known = new Map<string, Change[]>()
-  const listCuts = (host: string): Change[] =>
+  const known = new Map<string, SettingChange[]>()
+  const listCuts = (host: string): SettingChange[] =>
     sumChanges(settings.readChanges(host))
       .filter(each => ofNetwork.includes(each.kind) && findChangeSeverity(each) === 'drastic')
       .slice(-maxCuts)
@@ -156,12 +156,12 @@ function indexCuts(context: FaultContext): FindBlockingChange {
 }
 
 /** Returns the text of a changed setting: a line of another program, such as a rule of iptables. */
-function readSetting({ kind, within, name, before, after = before }: Change): string {
+function readSetting({ kind, within, name, before, after = before }: SettingChange): string {
   return kind === 'route' ? name : `${within} ${name} ${after}`
 }
 
 function mayCause(
-  change: Change,
+  change: SettingChange,
   { location, servers, directors }: ServerLoss,
   context: FaultContext,
 ): boolean {
@@ -194,7 +194,12 @@ function readTargets(setting: string): Record<'networks' | 'ports', string[]> {
 }
 
 /** True if a fault follows from the change that cuts off the servers. That change may also block clients, adverts and ping. */
-function isSideEffect(fault: Fault, cut: Change, { directors }: ServerLoss, context: FaultContext): boolean {
+function isSideEffect(
+  fault: Fault,
+  cut: SettingChange,
+  { directors }: ServerLoss,
+  context: FaultContext,
+): boolean {
   const setting: string = readSetting(cut)
   const [address = ''] = context.findDirector(directors[0])?.addresses ?? []
   const isGeneral: boolean = concerns(setting, { host: address })

@@ -4,7 +4,7 @@ import { groupAlike, unique } from '@lvs/checks/core'
 import { healthCheckedSettings } from '#balancers/ipvs/settings.ts'
 import { namesOf } from '#core/lists.ts'
 import { findRule } from '#rules/rule-index.ts'
-import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import { joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
 import type { FaultContext } from '../context.ts'
@@ -29,7 +29,7 @@ export function listChanges(
   hosts: readonly string[],
   since: number,
   context: FaultContext,
-): (OnHosts<Change> & { found: 'changed' })[] {
+): (OnHosts<SettingChange> & { found: 'changed' })[] {
   const all = hosts.flatMap(host => {
     const changes = context.settings.readChanges(host).filter(({ until }) => until > since)
     return withoutKeepalivedIpvsChanges(sumChanges(changes), host, context)
@@ -38,7 +38,7 @@ export function listChanges(
 }
 
 /** Returns all changes after a time, including those that were undone: one list for each snapshot that found some, oldest first. */
-export function listAllChanges(since: number, context: FaultContext): OnHosts<Change>[][] {
+export function listAllChanges(since: number, context: FaultContext): OnHosts<SettingChange>[][] {
   const { settings, directors } = context
   const all = unique([...namesOf(directors), ...settings.listHosts()]).flatMap(host => {
     const changes = settings.readChanges(host).filter(({ until }) => until > since)

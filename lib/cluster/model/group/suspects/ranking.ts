@@ -5,7 +5,7 @@
 
 import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Change, SectionDifference } from '#wire/settings/pack.ts'
+import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
@@ -25,7 +25,7 @@ import { findWorkingSibling, hasWorkedWithSameSettings } from './weak.ts'
 
 export type Suspect =
   /** `earlier` means that the change was made before the last good snapshot. */
-  | (OnHosts<Change> & { readonly found: 'changed' | 'earlier' })
+  | (OnHosts<SettingChange> & { readonly found: 'changed' | 'earlier' })
   | (OnHosts<SectionDifference> & { readonly found: 'not loaded' })
   | (OnHosts<SectionDifference> & { readonly found: 'differs'; readonly other: string })
 
@@ -40,7 +40,7 @@ export interface SuspectRanking {
   /** True if no rule names a setting to fix. */
   readonly lacksFix: boolean
   /** All changes since the last good snapshot. */
-  readonly changes: readonly OnHosts<Change>[]
+  readonly changes: readonly OnHosts<SettingChange>[]
   /** The suspects, likeliest first. */
   readonly rated: readonly RatedSuspect[]
 }
@@ -108,7 +108,7 @@ export function isOnPath({ hosts }: Pick<Suspect, 'hosts'>, path: FaultPath): bo
  * True if a change from before the last good snapshot can still explain the fault.
  * The cluster has worked with it, so it must have just come into effect, or its impact must be delayed.
  */
-function hasLateEffect(change: OnHosts<Change>, good: GoodSnapshot, own: FaultAnalysis): boolean {
+function hasLateEffect(change: OnHosts<SettingChange>, good: GoodSnapshot, own: FaultAnalysis): boolean {
   const { fault, way: path, context, isOpen } = own
   const { hosts, kind, until } = change
   if (hosts.every(host => hasTakenOver(host, good, context))) return true
@@ -155,7 +155,7 @@ function listEarlier(
   hosts: readonly string[],
   good: GoodSnapshot,
   context: FaultContext,
-): (OnHosts<Change> & { found: 'earlier' })[] {
+): (OnHosts<SettingChange> & { found: 'earlier' })[] {
   const all = hosts.flatMap(host => {
     // Over the whole journal, the repair of an older change is not a change.
     const changes = sumChanges(context.settings.readChanges(host))

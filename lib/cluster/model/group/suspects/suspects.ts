@@ -1,7 +1,7 @@
 /** Chooses the suspects (changed or differing settings) that the alert for a fault shows. */
 
 import { findRule, hasTrait } from '#rules/rule-index.ts'
-import type { Change } from '#wire/settings/pack.ts'
+import type { SettingChange } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import { hostsOf } from '../../problem.ts'
 import { identifySetting, type OnHosts } from '../../settings/changes.ts'
@@ -42,7 +42,7 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
   const rated: RatedSuspect[] = choose(ranking)
   const suspects: Suspect[] = rated.map(({ suspect }) => suspect)
   const isLead: boolean = hasLead(rated, ranking)
-  const onPath: OnHosts<Change>[] = changes.filter(each => isOnPath(each, path))
+  const onPath: OnHosts<SettingChange>[] = changes.filter(each => isOnPath(each, path))
   const isCalm: boolean = lacksFix && seesWholePath(own) && suspects.length + onPath.length === 0
   const hasMore: boolean =
     lacksFix && (isLead || path.defect !== 'port') && onPath.some(each => each !== suspects[0])

@@ -5,7 +5,7 @@
 import { defaultFailureThreshold, sumPresent, type Traffic } from '@lvs/checks/balancers'
 import { parseAddress } from '@lvs/checks/core'
 import { wordOfSetting } from '#core/setting-values.ts'
-import type { Change } from '#wire/settings/pack.ts'
+import type { SettingChange } from '#wire/settings/pack.ts'
 import { isFailing, measureSilence } from '../../evidence/clients.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import { findChangeSeverity, findSettingArea, type SettingArea } from '../../settings/effect.ts'
@@ -16,7 +16,7 @@ import { listChanges } from './past.ts'
 /** A sign in the traffic that raises no alert, with a new change that can explain it. */
 export interface UnprovenImpact {
   readonly sign: 'silence' | 'failures' | 'rejections'
-  readonly change: OnHosts<Change>
+  readonly change: OnHosts<SettingChange>
 }
 
 /** The maximum age of the change. The traffic only shows the last minute, so an older change would be a coincidence. */
@@ -31,7 +31,7 @@ export function findUnprovenImpact(context: FaultContext): UnprovenImpact | unde
       each.hosts.some(host => findDirector(host)?.isActive !== false) && canExplain(each, sign, context),
   )
   const likelyArea: SettingArea = sign === 'silence' ? 'packets' : 'requests'
-  const rate = (each: Change): number =>
+  const rate = (each: SettingChange): number =>
     2 * Number(findSettingArea(each) === likelyArea) + Number(findChangeSeverity(each) === 'drastic')
   const [change] = changes.sort((one, other) => rate(other) - rate(one))
   return change && { sign, change }
@@ -50,7 +50,11 @@ function findSign(context: FaultContext): UnprovenImpact['sign'] | undefined {
     : undefined
 }
 
-function canExplain(change: OnHosts<Change>, sign: UnprovenImpact['sign'], context: FaultContext): boolean {
+function canExplain(
+  change: OnHosts<SettingChange>,
+  sign: UnprovenImpact['sign'],
+  context: FaultContext,
+): boolean {
   const [area, severity] = [findSettingArea(change), findChangeSeverity(change)]
   if (area === 'requests') return severity === 'drastic'
   if (area !== 'packets' || sign === 'rejections' || severity === 'mild') return false
@@ -62,7 +66,7 @@ function canExplain(change: OnHosts<Change>, sign: UnprovenImpact['sign'], conte
  * Only such a setting fits, because test requests still pass.
  */
 function canHitOnlyClients(
-  { kind, name, before, after }: Change,
+  { kind, name, before, after }: SettingChange,
   { directors, realServers }: FaultContext,
 ): boolean {
   if (kind === 'sysctl' || kind === 'link') return /rp_filter|default_ttl/.test(name)

@@ -6,7 +6,7 @@ import { count, joinWords, plural } from '@lvs/plugin/text'
 import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { lacksFallback } from '#simulation/ipvs/outcome.ts'
 import { isDown, isServing } from '#simulation/ipvs/pool.ts'
-import type { Step } from '../../prediction.ts'
+import type { WorkStep } from '../../prediction.ts'
 import { formatSeconds, lowerFirst, nameServices } from '../../words.ts'
 import { adviseOnHash } from '../outcomes.ts'
 import {
@@ -31,7 +31,7 @@ interface Findings {
  * Lists the steps in the order in which no client notices: the leader, the standby, the active director, the connections,
  * the service, the VIP, the files.
  */
-export function listSteps(progress: DrainProgress, findings: Findings): Step[] {
+export function listSteps(progress: DrainProgress, findings: Findings): WorkStep[] {
   return toSteps([...draftSteps(progress, findings)])
 }
 
@@ -39,16 +39,16 @@ export function listSteps(progress: DrainProgress, findings: Findings): Step[] {
  * Lists only the steps before the service on a director stops.
  * Its VIPs move in the meantime, so each other director may have clients.
  */
-export function listDrainSteps(progress: DrainProgress, isSeen: boolean): Step[] {
+export function listDrainSteps(progress: DrainProgress, isSeen: boolean): WorkStep[] {
   return toSteps([...draftLeader(progress), ...draftDrain(progress, isSeen, () => true)])
 }
 
 /** Lists the steps that undo a drain. */
-export function listReturnSteps({ host, uses }: DrainProgress): Step[] {
+export function listReturnSteps({ host, uses }: DrainProgress): WorkStep[] {
   return switchAll(uses, 'ready', host.name).map(action => ({ status: 'later', action: elsewhere(action) }))
 }
 
-function toSteps(drafts: readonly Draft[]): Step[] {
+function toSteps(drafts: readonly Draft[]): WorkStep[] {
   const next = drafts.findIndex(([isDone]) => isDone !== true)
   return drafts.map(([isDone, action, detail], at) => ({
     action: elsewhere(action),
