@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
-import { Semaphore } from '../lib/checks/probe/turns.ts'
+import { Semaphore } from '../lib/checks/probe/semaphore.ts'
 import { packPages, pagesAsset, readPages } from '../lib/cluster/commands/explain/pages.ts'
 import { registry } from '../lib/cluster/registry.ts'
 import { alignCaches, padCache } from './build/align-caches.ts'
@@ -122,7 +122,7 @@ async function bundleParts(names: readonly string[]): Promise<Parts> {
   scripts.set('agent', agent.text)
   const forward: string = await bundleForward()
   scripts.set('ssh-command', forward)
-  scripts.set('keeper', await bundleSupervisor())
+  scripts.set('supervisor', await bundleSupervisor())
   for (const [name, allowed] of Object.entries(quickScripts))
     scripts.set(name, await bundleQuick(name, allowed))
   const ranges: Parts['ranges'] = { agent: agent.ranges, 'ssh-command': [[0, forward.length]] }

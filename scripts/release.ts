@@ -4,8 +4,8 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from './build/bundle.ts'
 import { readOptions } from './options.ts'
+import { findReleaseBlockers } from './release/blockers.ts'
 import { readFirstSection } from './release/changelog.ts'
-import { findReleaseBlockers } from './release/obstacles.ts'
 
 readOptions('npm run release', {})
 process.exitCode = main()

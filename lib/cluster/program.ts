@@ -5,7 +5,7 @@ import { type Check, ownProcess, parts, realProbes } from '@lvs/checks/runtime'
 import { mayColour, type Result } from '@lvs/plugin/runner'
 import { unknownCheck } from './core/command.ts'
 import { registry, runCheck } from './registry.ts'
-import { siteDirectory } from './site/file/site-folder.ts'
+import { siteDirectory } from './site/file/site-directory.ts'
 
 /** What the program can do besides running checks. */
 const commands: Readonly<Record<string, (words: readonly string[], signal: AbortSignal) => Promise<Result>>> =

@@ -4,7 +4,7 @@
  */
 
 import { openStored, type Probes } from '@lvs/checks/probe'
-import { type ClusterKey, makeKey } from './collect/last-known.ts'
+import { type ClusterKey, makeKey } from './collect/cluster-keys.ts'
 import { clusterLimits } from './core/limits.ts'
 import { buildAndCacheCluster, type Cluster } from './model/cluster.ts'
 import { listStops } from './model/settings/stops.ts'

@@ -1,5 +1,5 @@
 import type { Probes } from '@lvs/checks/probe'
-import { openOfCluster } from './collect/last-known.ts'
+import { openOfCluster } from './collect/cluster-keys.ts'
 import { listCertificates } from './model/certificates.ts'
 import { clusterFiles } from './probe/stored-files.ts'
 import type { ClusterOptions } from './site/options/options.ts'

@@ -12,7 +12,7 @@ import {
 } from './collect/shared.ts'
 import { buildAndCacheCluster } from './model/cluster.ts'
 import { type ClusterOptions, collectionOptions, isService } from './site/options/options.ts'
-import { expandWords } from './site/options/typed-words.ts'
+import { expandWords } from './site/options/positional-arguments.ts'
 import { hasTakenOver } from './wire/handover.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
@@ -107,7 +107,7 @@ async function takeAndStoreSnapshot(
   options: ClusterOptions,
   context: Context,
 ): Promise<Snapshot> {
-  const { watchStateDirectory } = await import('./collect/unstored.ts')
+  const { watchStateDirectory } = await import('./collect/watch-state-directory.ts')
   return watchStateDirectory(context.probes, isService(options), probes =>
     retakeSnapshot(place, options, { ...context, probes }),
   )
@@ -115,7 +115,7 @@ async function takeAndStoreSnapshot(
 
 async function addPast(snapshot: Snapshot, options: ClusterOptions, { probes }: Context): Promise<Snapshot> {
   if (options.standby || snapshot.problem !== undefined || snapshot.isOnlyConfiguration) return snapshot
-  const { savePast } = await import('./save-past.ts')
+  const { savePast } = await import('./save-occurrences.ts')
   return savePast(snapshot, buildAndCacheCluster(addDowntimes(snapshot, options)), options, probes)
 }
 

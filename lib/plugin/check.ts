@@ -5,7 +5,7 @@
 
 import type { Given } from './options/common.ts'
 import type { IniFiles } from './options/extra-opts/files.ts'
-import type { IneffectiveOptions } from './options/idle.ts'
+import type { IneffectiveOptions } from './options/ineffective-options.ts'
 import type { OptionTable } from './options/option.ts'
 import type { Synonyms } from './options/synonyms.ts'
 import type { Result } from './output/print.ts'

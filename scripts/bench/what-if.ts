@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { largeConfig } from '../../test/support/large-cluster.ts'
-import { makeFolder } from '../../test/support/temporary.ts'
+import { makeDirectory } from '../../test/support/temporary.ts'
 import { median } from './statistics.ts'
 
 const program: string = fileURLToPath(new URL('../../dist/lvs-checks', import.meta.url))
@@ -24,7 +24,7 @@ vrrp_instance VI_${id} {\n interface eth0\n virtual_router_id ${id}\n priority $
 
 export function benchWhatIf(): string {
   const rows = Object.entries(designs).map(([design, write]) => {
-    using directory = makeFolder()
+    using directory = makeDirectory()
     for (const name of names) directory.write(`${name}.conf`, write(name))
     const runs = Array.from({ length: rounds }, () => [
       measure(directory.path, []),

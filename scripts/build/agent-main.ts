@@ -22,6 +22,6 @@ delegateCommands(new Starter().run)
 void main(async signal => {
   if (command === 'ssh-command')
     return runSshCommand(words, signal, ownProcess(), checks, globalThis.unansweredByHelper)
-  const { runHelperWorker } = await import('../../lib/cluster/commands/door/reader.ts')
+  const { runHelperWorker } = await import('../../lib/cluster/commands/door/worker.ts')
   return runHelperWorker(words[1] ?? '', signal, ownProcess(), checks)
 })

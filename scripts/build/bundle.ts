@@ -95,8 +95,8 @@ export function bundleProgram(): Promise<string> {
 
 /** The checks that ask from outside never use the door, and seldom read keepalived.conf. */
 const forOutsideChecks: Readonly<Record<string, Substitute>> = {
-  'lib/checks/runtime/door/call.ts': 'gap',
-  'lib/checks/runtime/door/result.ts': 'gap',
+  'lib/checks/runtime/privileged-helper/call.ts': 'gap',
+  'lib/checks/runtime/privileged-helper/result.ts': 'gap',
   'lib/checks/parsers/keepalived/read.ts': 'config-reader',
   'lib/checks/probe/files/config-files.ts': 'config-reader',
   'lib/checks/probe/host/ipvs-rules.ts': 'config-reader',
@@ -142,13 +142,13 @@ export function bundleForward(): Promise<string> {
 }
 
 export function bundleSupervisor(): Promise<string> {
-  return bundle({ ...asFunction, entryPoints: ['scripts/build/keeper-main.ts'] })
+  return bundle({ ...asFunction, entryPoints: ['scripts/build/supervisor-main.ts'] })
 }
 
 const reading: readonly string[] = [
   'lib/cluster/gather.ts',
   'lib/checks/probe/files/file.ts',
-  'lib/checks/probe/files/store.ts',
+  'lib/checks/probe/files/state-directory.ts',
 ]
 
 /**
@@ -157,7 +157,7 @@ const reading: readonly string[] = [
  */
 export const quickScripts = {
   'quick-result': [...reading, 'lib/cluster/relay/gather.ts'],
-  'quick-look': [...reading, 'lib/cluster/take-snapshot.ts', 'lib/cluster/collect/generated.ts'],
+  'quick-snapshot': [...reading, 'lib/cluster/take-snapshot.ts', 'lib/cluster/collect/generated.ts'],
 } as const satisfies Record<string, readonly string[]>
 
 export function bundleQuick(name: string, allowed: readonly string[]): Promise<string> {

@@ -1,8 +1,8 @@
 /** `lvs-checks ssh-command` begins with this small script. It only loads that of the agent if the door does not answer the call. */
 
 import { programService } from '../../lib/checks/core/program.ts'
-import type { FailedHelperCall } from '../../lib/checks/runtime/door/ask.ts'
-import { forwardCalls } from '../../lib/cluster/commands/ssh/stay.ts'
+import type { FailedHelperCall } from '../../lib/checks/runtime/privileged-helper/helper-client.ts'
+import { forwardCalls } from '../../lib/cluster/commands/ssh/persistent-session.ts'
 import { printResult } from '../../lib/plugin/output/print.ts'
 import { AbortableSignal } from '../../lib/plugin/run/signal.ts'
 

@@ -9,5 +9,5 @@ export const optimizing = {
   late: '--invocation-count-for-maglev=10000 --no-sparkplug --regexp-tier-up-ticks=200 --no-regexp-peephole-optimization --no-minor-gc-task',
   /** With hundreds of services, the last compiler would take a tenth of all CPU time, and save almost none. */
   ofStatus: '--no-turbofan',
-  scripts: ['check_lvs_cluster', 'agent', 'keeper'],
+  scripts: ['check_lvs_cluster', 'agent', 'supervisor'],
 } as const

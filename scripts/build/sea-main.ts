@@ -27,13 +27,13 @@ function chooseQuick(): string | undefined {
   if (words.includes('--alarm')) return 'quick-result'
   const at: number = words.indexOf('--shared')
   if (at < 0 || words[at + 1]?.endsWith(',new')) return undefined
-  return words.includes('--relay') ? 'quick-result' : 'quick-look'
+  return words.includes('--relay') ? 'quick-result' : 'quick-snapshot'
 }
 
 /** The forced command of ssh, and the keeper and the reader of the door have scripts of their own. */
 function chooseCommand(): string {
   const start: string = process.argv.slice(2, 4).join(' ')
-  if (start === 'door --keep') return 'keeper'
+  if (start === 'door --keep') return 'supervisor'
   if (start === 'door --read') return 'agent'
   return process.argv[2] === 'ssh-command' ? 'ssh-command' : 'lvs-checks'
 }

@@ -58,7 +58,7 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
     '--relay --site SITE --on 127.0.0.1 --nrpe lvs_director --shared 0 -t 1',
     `check_lvs_failover: ${site} --shared 600`,
   ],
-  'quick-look': [
+  'quick-snapshot': [
     `check_lvs_cluster: ${site} --about clients --shared 600,new`,
     `${site} --about redundancy --shared 600,HARD,OK --generated nagios:0a1b ${previous}`,
     `${site} --shared 600 --downtimes '0 lvs1'`,
@@ -112,19 +112,19 @@ export const unreachedByWarmCalls: readonly string[] = [
   'lib/checks/lvs-realserver/proxy/',
   'lib/checks/vip-conflict/requests/',
   'lib/cluster/agent/settings/',
-  'lib/cluster/agent/standing.ts',
+  'lib/cluster/agent/election-state.ts',
   'lib/cluster/balancers/proxy/',
   'lib/cluster/commands/door/',
   'lib/checks/parsers/arp/',
   'lib/checks/parsers/log/parse-journal.ts',
-  'lib/checks/probe/distrust.ts',
-  'lib/checks/probe/host/glance.ts',
+  'lib/checks/probe/untrusted-source.ts',
+  'lib/checks/probe/host/quick-neighbour-probe.ts',
   'lib/checks/probe/host/journal.ts',
   'lib/checks/probe/host/keepalived',
-  'lib/checks/probe/host/log-memory.ts',
+  'lib/checks/probe/host/saved-log-lines.ts',
   'lib/checks/probe/host/keepalived-log.ts',
   'lib/checks/probe/host/log-silence.ts',
-  'lib/checks/probe/net/statistics.ts',
+  'lib/checks/probe/net/haproxy-statistics.ts',
 ]
 
 /** A cache for the help of these large scripts would make the .deb too large. Their help uses the usual cache. */
@@ -139,7 +139,7 @@ export function listCaches(names: readonly string[]): Map<string, readonly strin
   }
   for (const [key, calls] of Object.entries(warmCalls)) {
     if (
-      [...names, 'lvs-checks', 'agent', 'ssh-command', 'quick-look', 'quick-result'].includes(
+      [...names, 'lvs-checks', 'agent', 'ssh-command', 'quick-snapshot', 'quick-result'].includes(
         key.split(' ', 1)[0] ?? '',
       )
     )

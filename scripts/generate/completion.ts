@@ -1,7 +1,7 @@
 import type { Check } from '../../lib/checks/runtime/check.ts'
 import { diffOptions } from '../../lib/cluster/commands/diff/options.ts'
 import { doorOptions } from '../../lib/cluster/commands/door/options.ts'
-import { troubleshootingGuides } from '../../lib/cluster/commands/explain/order-of-work.ts'
+import { troubleshootingGuides } from '../../lib/cluster/commands/explain/troubleshooting-guides.ts'
 import { initOptions } from '../../lib/cluster/commands/init/options.ts'
 import { formatSummaries, objectsOptions } from '../../lib/cluster/commands/objects/options.ts'
 import { permissionsOptions } from '../../lib/cluster/commands/permissions/options.ts'

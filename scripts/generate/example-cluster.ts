@@ -12,7 +12,7 @@ import { readSiteFile } from '../../lib/cluster/site/file/read-cluster.ts'
 import { readCopy } from '../../lib/cluster/site/file/read-copy.ts'
 import { refuseSkipped } from '../../lib/cluster/site/file/read-site.ts'
 import { emptySite, type Site, type SiteDirector } from '../../lib/cluster/site/file/site.ts'
-import { siteDirectory } from '../../lib/cluster/site/file/site-folder.ts'
+import { siteDirectory } from '../../lib/cluster/site/file/site-directory.ts'
 import type { Checks } from '../../lib/cluster/site/options/call.ts'
 import { startDeadline } from '../../lib/plugin/run/clock.ts'
 

@@ -1,9 +1,5 @@
 import type { Rule } from '../../lib/checks/core/rule.ts'
 import type { Check } from '../../lib/checks/runtime/check.ts'
-import {
-  type TroubleshootingGuide,
-  troubleshootingGuides,
-} from '../../lib/cluster/commands/explain/order-of-work.ts'
 import type { Pages } from '../../lib/cluster/commands/explain/pages.ts'
 import {
   escapeText,
@@ -15,6 +11,10 @@ import {
   type RemedyStep,
 } from '../../lib/cluster/commands/explain/remedy.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/cluster/commands/explain/render.ts'
+import {
+  type TroubleshootingGuide,
+  troubleshootingGuides,
+} from '../../lib/cluster/commands/explain/troubleshooting-guides.ts'
 
 /** A rule of one check. Several checks may have a rule with the same id. */
 interface Entry {

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Content, compress, docs, listContent, type Places, readText } from './content.ts'
-import { type PackageOptions, pack } from './order.ts'
+import { type PackageOptions, pack } from './options.ts'
 import { maintainer, packageName, type Release } from './release.ts'
 import { stage } from './stage.ts'
 

@@ -4,7 +4,7 @@ import { systems } from '../../lib/checks/core/systems.ts'
 import { root } from '../build/bundle.ts'
 import { machines } from '../build/node-runtime.ts'
 import { type Content, docs, listContent, type Places, readText } from './content.ts'
-import { type PackageOptions, pack } from './order.ts'
+import { type PackageOptions, pack } from './options.ts'
 import { maintainer, packageName } from './release.ts'
 import { stage } from './stage.ts'
 

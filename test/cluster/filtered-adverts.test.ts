@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { listSenders } from '../../lib/checks/lvs-director/firewall/gather/senders.ts'
 import type { DirectorOptions } from '../../lib/checks/lvs-director/options.ts'
-import { listSenders } from '../../lib/checks/lvs-director/packet-filter/gather/senders.ts'
 import { describeAdvertFilter } from '../../lib/cluster/agent/advert-filter.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
-import type { TableRow } from '../../lib/checks/simulation/situation.ts'
+import type { TableRow } from '../../lib/checks/simulation/cluster-state.ts'
 import { emptyLayout, listServices } from '../../lib/cluster/site/plan/layout.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { startDaemon } from '../integration/monitoring-systems/daemon.ts'
@@ -11,7 +11,7 @@ import type { Host } from '../support/hosts/host.ts'
 import { hosts, makeLan } from '../support/lan.ts'
 import { largeConfig } from '../support/large-cluster.ts'
 import { type Measured, measure } from '../support/measure.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
 /**
  * 500 virtual servers with 2,000 real servers, half of them with HTTP. One host answers for all their addresses. The kernel of
@@ -33,7 +33,7 @@ const webServer =
 export async function makeLargeSite(): Promise<LargeSite> {
   await using stack = new AsyncDisposableStack()
   const lan = stack.use(await makeLan())
-  const folder = stack.use(makeFolder())
+  const folder = stack.use(makeDirectory())
   for (const network of networks) {
     await lan.x.shell(`ip route add local ${network} dev lo`)
     await lan.m.shell(`ip route add ${network} via ${hosts.x[4]}`)

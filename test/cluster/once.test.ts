@@ -18,7 +18,7 @@ import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { makeStateDirectory, probesThatAnswer } from '../support/probes.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { balancing, type Director, instance, pair, probesOf, siteFile } from './lvs-failover/cluster.ts'
 
 const missing = failure('missing', 'it does not exist')
@@ -35,7 +35,7 @@ describe('the agent', () => {
   const ageFiles = () => vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 60_000 })
 
   test('reads and parses keepalived.conf once, and lists the processes once', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const config = folder.write('keepalived.conf', balancing()(150))
     ageFiles()
     const [models, folders] = [[] as unknown[], [] as string[]]
@@ -63,7 +63,7 @@ describe('the agent', () => {
   })
 
   test('sees a new include and a new process in a second look', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const config = folder.write('keepalived.conf', 'include *.part\n')
     ageFiles()
     let elapsed = 0

@@ -15,14 +15,14 @@ import { answerBoot } from '../../lib/cluster/agent/boot/answer.ts'
 import { explainBootLoss } from '../../lib/cluster/predict/reboot/judge.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
-import { UserError } from '../../lib/cluster/site/options/refusal.ts'
+import { UserError } from '../../lib/cluster/site/options/user-error.ts'
 import { readBootAnswer } from '../../lib/cluster/wire/boot.ts'
 import { makeManualDeadline, within } from '../support/deadline.ts'
 import { startTcp } from '../support/tcp-server.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { makeFileHost } from './boot/file-host.ts'
 
-const folder = makeFolder()
+const folder = makeDirectory()
 const page = 'HTTP/1.0 200 OK\r\n\r\nok 欢迎，请登录。It’s “new”'
 const server = await startTcp(socket => socket.resume().end(page))
 afterAll(async () => {

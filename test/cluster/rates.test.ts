@@ -5,7 +5,7 @@ import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { listForecasts } from '../../lib/cluster/predict/outlook/forecasts.ts'
+import { listForecasts } from '../../lib/cluster/predict/single-failures/forecasts.ts'
 import { measureTraffic } from '../../lib/cluster/report/rates.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'

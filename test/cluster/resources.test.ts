@@ -6,7 +6,7 @@ import { listNeeds, parseComplaints } from '../../lib/checks/balancers/nginx/nee
 import type { LocalServerFacts } from '../../lib/checks/lvs-realserver/facts.ts'
 import type { DiskSpace } from '../../lib/checks/probe/files/disk-space.ts'
 import type { FileFacts } from '../../lib/checks/probe/files/file-facts.ts'
-import type { StoredText } from '../../lib/checks/probe/files/store.ts'
+import type { StoredText } from '../../lib/checks/probe/files/state-directory.ts'
 import { findFrequentError } from '../../lib/checks/probe/host/unit-log.ts'
 import { failure, success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { readMemory, type SavedAlarmState, writeMemory } from '../../lib/cluster/wire/memory.ts'
+import { readMemory, type SavedAlarmState, writeMemory } from '../../lib/cluster/wire/alarm-state.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { showStatus } from '../lab/runner/answers.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'

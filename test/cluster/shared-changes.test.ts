@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { readMemory } from '../../lib/cluster/wire/memory.ts'
+import { readMemory } from '../../lib/cluster/wire/alarm-state.ts'
 import type { SettingChange } from '../../lib/cluster/wire/settings/pack.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'

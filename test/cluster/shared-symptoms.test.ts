@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { identifyProblem } from '../../lib/cluster/model/occurrences/troubles.ts'
+import { identifyProblem } from '../../lib/cluster/model/occurrences/incidents.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { compareFailovers, compareWeights } from '../../lib/checks/keepalived-config/pair/gather/gather.ts'
-import { simulateSingleFailures } from '../../lib/checks/keepalived-config/pair/gather/trials.ts'
+import { simulateSingleFailures } from '../../lib/checks/keepalived-config/pair/gather/simulate-failures.ts'
 import { readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
 import type { PingRequest } from '../../lib/checks/probe/net/ping.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'

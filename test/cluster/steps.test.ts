@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { keepVips } from '../../lib/checks/advice/lasting.ts'
+import { keepVips } from '../../lib/checks/advice/persistent-fixes.ts'
 import { addLastingSteps, fix, rollOut, runCommand } from '../../lib/checks/core/action.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { diagnose, explainAll } from './diagnose.ts'

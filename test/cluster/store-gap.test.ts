@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { judgeFailover } from '../../lib/cluster/report/failover-check.ts'
-import { describeUnchecked } from '../../lib/cluster/report/words/gaps.ts'
+import { describeUnchecked } from '../../lib/cluster/report/sentences/gaps.ts'
 import { renderText } from '../../lib/plugin/output/render.ts'
 import { state } from '../../lib/plugin/result/finding.ts'
 import { type Gap, stateDirectoryGap } from '../../lib/plugin/result/gap.ts'

@@ -13,7 +13,7 @@ import { handoverLine } from '../../lib/cluster/wire/handover.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { dead, follower, leader, makePool, paused } from '../checks/balancers/trees.ts'
 import { makeStateDirectory } from '../support/probes.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { ask, findHandover } from './pager/support.ts'
 
 const saved = JSON.parse(readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'))
@@ -51,7 +51,7 @@ function lookWith(onMaster: Tree, onStandby = onMaster, more = {}) {
 }
 
 async function run(command: typeof runStatus, look: object, ...words: string[]): Promise<string> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const file = folder.write('look.json', JSON.stringify({ ...saved, look }))
   const program = { checks: parts, probes: realProbes, siteDirectory: '/none', colour: false }
   return (await command(['--from', file, ...words], new AbortController().signal, program)).stdout

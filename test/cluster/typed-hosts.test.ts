@@ -7,12 +7,12 @@ import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { parseTypedHost } from '../../lib/cluster/core/typed-host.ts'
 import { registry, runCheck } from '../../lib/cluster/registry.ts'
 import { directorsOptions } from '../../lib/cluster/site/options/directors-options.ts'
-import { expandWords } from '../../lib/cluster/site/options/typed-words.ts'
+import { expandWords } from '../../lib/cluster/site/options/positional-arguments.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 import { makeStateDirectory } from '../support/probes.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
-const folder = makeFolder()
+const folder = makeDirectory()
 afterAll(() => folder[Symbol.dispose]())
 const keepalived =
   'vrrp_instance VI_1 {\ninterface eth0\nvirtual_router_id 51\nauthentication {\nauth_pass hunter2\n}\nvirtual_ipaddress {\n127.0.0.10\n}\n}\n'

@@ -2,14 +2,14 @@ import { execFile } from 'node:child_process'
 import { existsSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
 const root = join(import.meta.dirname, '../..')
 const read = (path: string) => readFileSync(join(root, path), 'utf8')
 
 test('the check of CONTRIBUTING.md compiles and runs', async () => {
   const [, example = ''] = /^## Adding a check$.*?^```ts\n(.*?)^```/ms.exec(read('CONTRIBUTING.md')) ?? []
-  using folder = makeFolder()
+  using folder = makeDirectory()
   folder.write('check.ts', example.replaceAll("'#", `'${root}/lib/checks/`))
   folder.write('main.ts', read('plugins/check_vip_ping.ts').replace('@lvs/checks/vip-ping', './check.ts'))
   folder.write('package.json', '{ "type": "module" }')

@@ -10,7 +10,7 @@ import { judgeAgain } from '../lab/runner/answers.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'
 import { readRecording } from '../lab/runner/recordings.ts'
 import { openSnapshot, readTexts } from '../lab/runner/snapshot-files.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
 // Each block without a language is the answer to a look at a real cluster. `vitest run test/docs/examples -u` renews them.
 
@@ -26,7 +26,7 @@ looks.set('handbook-service-stopped', readHandbook('service-stopped').looks.ssh 
 type Example = (firstLine: string) => string | Promise<string>
 
 async function answer(look: string, command: string): Promise<string> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   folder.write('look.json', looks.get(look) ?? '')
   const [, , verb, ...words] = command.replace(/ lvs1 lvs2 --ssh| sudo/g, '').split(' ')
   const program = { checks: parts, probes: realProbes, siteDirectory: '/none', colour: false }

@@ -129,8 +129,8 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['pages of health checks', 'checks/probe/host/health/http maxAnswer'],
   [
     'first exchanges',
-    'checks/probe/net/exchange/line maxBytes',
-    'checks/probe/net/exchange/line maxConditionBytes',
+    'checks/probe/net/handshake/line maxBytes',
+    'checks/probe/net/handshake/line maxConditionBytes',
   ],
   ['the journal', limits.journalLines, limits.journalLines * limits.journalCalls],
   ['log files', limits.logFiles],

@@ -2,7 +2,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { anchorsOf, relativeLinksOf } from '../support/markdown.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
 const root: string = join(import.meta.dirname, '../..')
 
@@ -29,7 +29,7 @@ test('every relative link in every page leads to a file, and to an anchor in it'
 })
 
 test('a missing file or anchor is found, but code is not a link or a heading', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   folder.write('a.md', '[1](b.md#a-b) [2](b.md#kept) [`3`](c.md) [4](b.md#comment) [5](#none) `[6](d.md)`\n')
   folder.write('b.md', '# A `b`?\n<a id="kept"></a>\n```sh\n# comment\n[7](e.md)\n```\n')
   expect(findDeadLinks(folder.path, ['a.md', 'b.md'])).toEqual([

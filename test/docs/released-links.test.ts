@@ -4,10 +4,10 @@ import { afterAll, expect, test } from 'vitest'
 import { showDocs } from '../../lib/cluster/commands/docs/docs.ts'
 import { listPages } from '../../scripts/package/content.ts'
 import { anchorsOf } from '../support/markdown.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
 /** The manual as a package installs it. */
-const installed = makeFolder()
+const installed = makeDirectory()
 afterAll(() => installed[Symbol.dispose]())
 const pages = new Map(listPages().map(([path, item]) => [path, 'text' in item ? String(item.text) : '']))
 for (const [path, text] of pages) {

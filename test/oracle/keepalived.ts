@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { type Host, spawnOn } from '../support/hosts/host.ts'
 import { makeHost } from '../support/hosts/namespaces.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
 /** A file of a configuration. Each character of the text is one byte. */
 export interface ConfigFile {
@@ -63,7 +63,7 @@ const maxWaitMs = 2_000
 /** @param program any keepalived */
 export async function startOracle(program = 'keepalived'): Promise<Oracle> {
   const namespace = await makeHost('oracle', { isolate: 'network' })
-  const root = makeFolder()
+  const root = makeDirectory()
   for (const [name, ...addresses] of interfaces) {
     namespace.ip('link', 'add', name, 'type', 'veth', 'peer', 'name', `${name}-peer`)
     for (const end of [name, `${name}-peer`]) namespace.ip('link', 'set', end, 'up')

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { isNewer } from '../../lib/checks/parsers/keepalived/version.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { probeCases, validCases } from './configurations.ts'
 import {
   type ConfigCase,
@@ -65,7 +65,7 @@ export async function recordJudgements(program: string, version: string): Promis
 /** Answers like the keepalived that was recorded. `using` removes its files. */
 export function replay(version: string): Recording {
   const recorded = unpack<readonly Recorded[]>(version, 'judgements')
-  const root = makeFolder()
+  const root = makeDirectory()
   const judgements = new Map<ConfigCase, Judgement>()
   for (const { name, main, files, judgement } of recorded) {
     const contents = files.map(([path, text, executable]) => [path, { text, executable }] as const)

@@ -6,13 +6,13 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { parseOutput } from '../support/output.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
 const root = join(import.meta.dirname, '../..')
 const readme = readFileSync(join(root, 'lib/plugin/README.md'), 'utf8')
 const [, example = ''] = /^```ts\n(.*?)^```/ms.exec(readme) ?? []
 
-const folder = makeFolder()
+const folder = makeDirectory()
 folder.write('check_page.ts', example)
 folder.write('package.json', '{ "type": "module" }')
 folder.write(

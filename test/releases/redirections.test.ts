@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { setSysctls } from '../../lib/checks/advice/lasting.ts'
+import { setSysctls } from '../../lib/checks/advice/persistent-fixes.ts'
 import { addLastingSteps, type Hint } from '../../lib/checks/core/action.ts'
 import { toOwnReport } from '../../lib/cluster/agent/summarize.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'

@@ -2,13 +2,16 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
+import {
+  chooseTransport,
+  describeRespelledHosts,
+} from '../../lib/cluster/commands/objects/ambiguous-settings.ts'
 import { formats } from '../../lib/cluster/commands/objects/files.ts'
 import { runObjects } from '../../lib/cluster/commands/objects/objects.ts'
-import { readEarlierOutput } from '../../lib/cluster/commands/objects/publish/earlier.ts'
-import { chooseTransport, describeRespelledHosts } from '../../lib/cluster/commands/objects/two-meanings.ts'
+import { readEarlierOutput } from '../../lib/cluster/commands/objects/publish/earlier-output.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
 import { checks, planOf, siteOf, sourceOf } from '../support/plan.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { fixtures } from './fixtures.ts'
 
 const sshOption = 'options: { check_lvs_cluster: { ssh: true } }'
@@ -16,7 +19,7 @@ const copy = join(fixtures, 'site-1/mail.conf')
 
 /** A configuration with the files of a release for the cluster mail, or an empty one. Each output replaces them. */
 function prepare(format: 'nagios' | 'icinga2' | 'nrpe', release?: string) {
-  const top = makeFolder()
+  const top = makeDirectory()
   const file = `lvs-mail${formats[format].extension}`
   top.write(file, release === undefined ? '' : readFileSync(join(fixtures, release, format, file)))
   const main = top.write('main', `cfg_file=${file}\n`)

@@ -2,14 +2,14 @@ import { cpSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { Format } from '../../lib/cluster/commands/objects/files.ts'
-import { readEarlierOutput } from '../../lib/cluster/commands/objects/publish/earlier.ts'
+import { readEarlierOutput } from '../../lib/cluster/commands/objects/publish/earlier-output.ts'
 import { previewPublication } from '../../lib/cluster/commands/objects/publish/publish.ts'
 import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { runBinary } from '../support/binary.ts'
 import { checks, pair, siteOf as parseSite, planOf, sourceOf } from '../support/plan.ts'
 import { takeSample } from '../support/sweep.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { clusters, compareVersions, fixtures, readFiles, releases, siteOf } from './fixtures.ts'
 import { generate } from './generate.ts'
 import { listNames } from './object-names.ts'
@@ -23,7 +23,7 @@ function listFormats(release: string): Format[] {
 
 /** A configuration whose folder conf.d has the files of a release, or none. */
 function prepare(format: Format, release?: string) {
-  const top = makeFolder()
+  const top = makeDirectory()
   const folder = join(top.path, 'conf.d')
   mkdirSync(folder)
   if (release !== undefined) cpSync(join(fixtures, release, format), folder, { recursive: true })
@@ -144,7 +144,7 @@ describe('directors that share a file with @ID lines', () => {
     '$&\n@mx2 unicast_src_ip 127.0.0.3\n@mx2 unicast_peer {\n@mx2 127.0.0.2\n@mx2 }',
   )
   const objects = async (directors: string) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     for (const name of ['both', 'mx1', 'mx2']) folder.write(`${name}.conf`, shared)
     const site = folder.write('site.yaml', `monitoring: [127.0.0.1]\ndirectors: [${directors}]`)
     return await runBinary('lvs-checks', [

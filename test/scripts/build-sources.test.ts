@@ -2,7 +2,7 @@ import { mkdirSync, renameSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { hashSources } from '../../scripts/build/sources.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
 test.each([
   ['lib/checks/core/deep/new.ts', true],
@@ -15,7 +15,7 @@ test.each([
   ['docs/guide.md', false],
   ['test/new.test.ts', false],
 ])('a change of %s needs a new build: %s', (name, isSource) => {
-  using project = makeFolder()
+  using project = makeDirectory()
   const path = join(project.path, name)
   mkdirSync(dirname(path), { recursive: true })
   const hashes: string[] = ['one', 'two'].map(text => {

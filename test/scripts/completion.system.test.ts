@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { renderZshCompletion } from '../../scripts/generate/completion-zsh.ts'
 import { checks } from '../support/contract.ts'
 import { need } from '../support/need.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { cases } from './completion-cases.ts'
 
 /**
@@ -27,14 +27,14 @@ const terminal = `
 
 need('zsh')('completion in zsh', () => {
   test('has no syntax errors', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const file = folder.write('_lvs-checks', renderZshCompletion(checks, 'Made by a test.'))
     const { status, stderr } = spawnSync('zsh', ['-n', file], { encoding: 'utf8' })
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
   })
 
   test('offers the same words in a terminal', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('one-table', '')
     folder.write('_lvs-checks', renderZshCompletion(checks, 'Made by a test.'))
     const lines = cases.filter(([, expected]) => expected.length > 0).map(([typed]) => typed)

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
 import { renderBashCompletion } from '../../scripts/generate/completion-bash.ts'
 import { checks } from '../support/contract.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { cases } from './completion-cases.ts'
 
 describe('completion in bash', () => {
@@ -17,7 +17,7 @@ describe('completion in bash', () => {
     done
     complete -p lvs-checks check_vip_ping`
   const offered = () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('one-table', '')
     const file = folder.write('lvs-checks.bash', renderBashCompletion(checks))
     const lines = cases.map(([typed]) => typed)

@@ -5,7 +5,7 @@ import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { runObjects } from '../../lib/cluster/commands/objects/objects.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
 import { checks } from '../support/contract.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { files } from './example-files.ts'
 
 const root: string = join(import.meta.dirname, '../..')
@@ -17,7 +17,7 @@ const objects = { nagios: 'example/nagios/lvs-shop.cfg', icinga2: 'example/icing
 test.each(Object.entries({ ...objects, nrpe: 'example/nrpe/lvs1.cfg' }))(
   'lvs-checks objects %s prints the file of the example',
   async (format, path) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const copy = `{ name: $1, config: ${root}/test/scenarios/shapes/dr-handbook/$1.conf,`
     const site = folder.write(
       'shop.yaml',

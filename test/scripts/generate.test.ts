@@ -1,7 +1,7 @@
 import { globSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { findStale, updateFiles } from '../../scripts/generate.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { files } from './example-files.ts'
 
 // `npm run check` also compares the public surface.
@@ -10,7 +10,7 @@ test('every file that is generated from the tables is up to date', () => {
 })
 
 test('the page of a deleted check is removed, but no page that a person has written', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const page = (name: string): [string, string] => [`docs/${name}.md`, name]
   updateFiles(
     new Map([page('checks/kept'), page('checks/deleted'), page('rules/written'), page('written')]),

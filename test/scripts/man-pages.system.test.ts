@@ -4,13 +4,13 @@ import { quoteWord } from '../../lib/plugin/text/shell-word.ts'
 import { renderManPages } from '../../scripts/generate/man-page.ts'
 import { checks } from '../support/contract.ts'
 import { need } from '../support/need.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
 const pages = renderManPages(checks)
 
 need('mandoc')('mandoc', () => {
   const show = (name: string, ...words: string[]) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write(`${name}.1`, pages.get(name) ?? '')
     const { stdout, stderr } = spawnSync('mandoc', [...words, path], { encoding: 'utf8' })
     return stdout + stderr

@@ -9,9 +9,9 @@ import { startDeadline } from '../../lib/plugin/run/clock.ts'
 import { AbortableSignal } from '../../lib/plugin/run/signal.ts'
 import { bundleQuick, quickScripts, root } from '../../scripts/build/bundle.ts'
 import { type Run, runBinary, runProgram } from '../support/binary.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
-const folder = makeFolder()
+const folder = makeDirectory()
 const env = { LVS_CHECKS_CACHE: folder.path }
 const site: string = join(root, 'scripts/build/warm-site.yaml')
 const cluster: string = `--site ${site} --check-nrpe /bin/false`
@@ -44,9 +44,9 @@ afterAll(() => folder[Symbol.dispose]())
 test.each([
   ['quick-result', `--alarm 2 --about clients ${previous}`, /^LVS CLUSTER OK - No further alarm/],
   ['quick-result', `${relay} --shared 600,HARD,OK`, /^LVS DIRECTOR OK - fine/],
-  ['quick-look', `${cluster} --shared 600,HARD,OK`, /share one snapshot/],
+  ['quick-snapshot', `${cluster} --shared 600,HARD,OK`, /share one snapshot/],
   [
-    'quick-look',
+    'quick-snapshot',
     `${cluster} --about redundancy --shared 600,HARD,OK ${previous}`,
     /^LVS CLUSTER [A-Z]+ - (?!internal)/,
   ],
@@ -57,7 +57,7 @@ test.each([
 test.each([
   ['quick-result', `${relay} --shared 600,SOFT,WARNING`],
   ['quick-result', `${cluster} --shared 600`],
-  ['quick-look', `${cluster} --shared 600,SOFT,WARNING`],
+  ['quick-snapshot', `${cluster} --shared 600,SOFT,WARNING`],
 ] as const)('%s prints nothing if a call needs the whole check (%#)', async (name, words) => {
   expect((await runQuick(name, words)).stdout).toBe('check_lvs_cluster\n')
 })

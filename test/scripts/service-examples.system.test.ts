@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { need } from '../support/need.ts'
-import { makeFolder } from '../support/temporary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 import { blocks, files, pages } from './example-files.ts'
 
 const nagios = pages.flatMap(({ page }) => blocks(page, 'nagios'))
@@ -11,7 +11,7 @@ const icinga = pages.flatMap(({ page }) => blocks(page, 'icinga2'))
 
 need('nagios4', 'root')('the services for Nagios', () => {
   test('are valid in Nagios, together with the committed commands', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const objects = folder.write('objects.cfg', [nagiosAround, ...nagios].join('\n'))
     const commands = folder.write('commands.cfg', files.get('nagios-cfg/nagios/commands.cfg') ?? '')
     const main = folder.write(
@@ -37,7 +37,7 @@ need('nagios4', 'root')('the services for Nagios', () => {
 
 need('icinga2', 'root')('the services for Icinga 2', () => {
   test('are valid in Icinga, together with the committed commands', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('commands.conf', files.get('nagios-cfg/icinga2/lvs-commands.conf') ?? '')
     // Services that run on an agent must be in a zone.
     mkdirSync(join(folder.path, 'zones.d', 'test'), { recursive: true })

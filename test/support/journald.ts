@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { chmodSync, cpSync } from 'node:fs'
 import { join } from 'node:path'
-import { makeFolder } from './temporary.ts'
+import { makeDirectory } from './temporary.ts'
 
 /** A line for a journal, and its sender. */
 export interface JournalLine {
@@ -18,7 +18,7 @@ export interface JournalLine {
  * `using` removes it.
  */
 export function writeJournal(lines: readonly JournalLine[]): { readonly path: string } & Disposable {
-  const directory = makeFolder()
+  const directory = makeDirectory()
   chmodSync(directory.path, 0o755)
   const path = join(directory.path, 'journal')
   const calls = lines.map(({ identifier, priority = 'daemon.info', text, times }) => {

@@ -1,4 +1,4 @@
-import type { StateDirectory, StoredText } from '../../lib/checks/probe/files/store.ts'
+import type { StateDirectory, StoredText } from '../../lib/checks/probe/files/state-directory.ts'
 import { type Outcome, success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 

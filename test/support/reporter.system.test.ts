@@ -2,7 +2,7 @@ import { symlinkSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { runProgram } from './binary.ts'
-import { makeFolder } from './temporary.ts'
+import { makeDirectory } from './temporary.ts'
 
 // If tests were skipped silently, a run would succeed on every machine. These tests verify that this cannot happen.
 
@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** Runs one test file with our reporter and an empty LAB_BUILD. */
 async function runTests(name: string, body: string) {
-  using directory = makeFolder()
+  using directory = makeDirectory()
   symlinkSync(`${root}node_modules`, `${directory.path}/node_modules`)
   directory.write(
     'vitest.config.mjs',

@@ -9,7 +9,7 @@ export interface TemporaryDirectory extends Disposable {
   write(name: string, content: string | Buffer, mode?: number): string
 }
 
-export function makeFolder(): TemporaryDirectory {
+export function makeDirectory(): TemporaryDirectory {
   const path = mkdtempSync(join(tmpdir(), 'lvs-test-'))
   return {
     path,

@@ -1,7 +1,7 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, fix, inspect, orElse } from '#core/action.ts'
 import type { Replication } from '#core/replication.ts'
-import type { CommitStall } from '#parsers/exchange/condition.ts'
+import type { CommitStall } from '#parsers/handshake/condition.ts'
 
 /** Returns the next step for the replica `name`, which has stopped replicating or is behind. */
 export function adviseOnReplication(

@@ -2,8 +2,8 @@
 
 import { joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { describeAge } from '#core/days.ts'
-import type { TrackerRef } from '#simulation/situation.ts'
-import type { FailoverObstacle } from '#simulation/vrrp/course.ts'
+import type { TrackerRef } from '#simulation/cluster-state.ts'
+import type { FailoverObstacle } from '#simulation/vrrp/failover-result.ts'
 
 export interface ExpectedFailover {
   readonly instance: string

@@ -14,7 +14,7 @@ import {
 } from '#core/action.ts'
 import type { FindingOf } from '#core/finding.ts'
 import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
-import { commandToStart } from './lasting.ts'
+import { commandToStart } from './persistent-fixes.ts'
 
 /** Rewrites the keepalived commands in a finding and its children for its container or unit. */
 export function fitHints<Id extends string, Values extends object>(

@@ -4,8 +4,8 @@ import { quoteWord } from '@lvs/plugin/text'
 import { type Action, type Command, disruptiveStep, fix, inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { sysctlName } from '#parsers/host/arp-settings.ts'
-import type { SysctlSetting } from './lasting.ts'
-import { commandToSet, keepSysctls } from './lasting.ts'
+import type { SysctlSetting } from './persistent-fixes.ts'
+import { commandToSet, keepSysctls } from './persistent-fixes.ts'
 
 export function largerConntrack(limit: number): SysctlSetting {
   return ['net.netfilter.nf_conntrack_max', limit * 2]

@@ -139,7 +139,7 @@ export const rollOut: Action = {
   isRollout: true,
 }
 
-/** Marks a fix as lost at the next reboot, unless `step` is done too. advice/lasting.ts has the usual steps. */
+/** Marks a fix as lost at the next reboot, unless `step` is done too. advice/persistent-fixes.ts has the usual steps. */
 export function untilReboot(action: Action, step: Action): Action {
   return { ...action, [lasting]: [...(action[lasting] ?? []), { ...step, isLasting: true }] }
 }

@@ -1,6 +1,16 @@
 /** `@lvs/checks/core` has addresses, services, lists, actions and findings. */
 
 export {
+  helperDirectory,
+  helperRefusal,
+  helperService,
+  helperSettings,
+  helperWorkerStateDirectory,
+  helperWorkerUser,
+  locateHelper,
+  progress,
+} from '#core/privileged-helper.ts'
+export {
   type Action,
   addLastingSteps,
   daemon,
@@ -22,16 +32,6 @@ export { addressesOf, familyOf, isLoopbackAddress, parseAddress, vipsOf } from '
 export { decodeBytes } from '../core/bytes.ts'
 export { checksum, checksumOfSecret } from '../core/checksum.ts'
 export { describeAge, describeDays } from '../core/days.ts'
-export {
-  helperDirectory,
-  helperRefusal,
-  helperService,
-  helperSettings,
-  helperWorkerStateDirectory,
-  helperWorkerUser,
-  locateHelper,
-  progress,
-} from '../core/door.ts'
 export {
   type Endpoint,
   explainLongName,

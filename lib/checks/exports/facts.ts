@@ -1,5 +1,9 @@
 /** `@lvs/checks/facts` has the facts that the checks gather, and the functions that derive more of them. */
 
+export { listSources } from '#lvs-director/firewall/adverts-to-follow.ts'
+export { aboutTargets } from '#lvs-realserver/sentences.ts'
+export { explainUnread, notAsked } from '#shared/firewall/facts.ts'
+export type { PacketToTrace } from '#shared/firewall/packet-to-follow.ts'
 export {
   type CheckedVip,
   type DatabaseResult,
@@ -16,7 +20,6 @@ export { findLoaded, findStartTime, listLoads } from '../lvs-director/daemon/con
 export { findNewest } from '../lvs-director/daemon/gather/expected.ts'
 export type { DirectorFacts, LocalFacts as LocalDirectorFacts } from '../lvs-director/facts.ts'
 export type { InstanceLog, LogFacts } from '../lvs-director/log/facts.ts'
-export { listSources } from '../lvs-director/packet-filter/adverts-to-follow.ts'
 export { withoutQueued } from '../lvs-director/path/gather/count-answers.ts'
 export { locateVips } from '../lvs-director/roles/vip-locations.ts'
 export { listExpected } from '../lvs-realserver/expected/gather.ts'
@@ -39,7 +42,6 @@ export { socketEndpointOf } from '../lvs-realserver/service/listening.ts'
 export { listTunnelDevices } from '../lvs-realserver/tunnel/devices.ts'
 export type { TunnelDevice, TunnelTraffic } from '../lvs-realserver/tunnel/unpacking.ts'
 export { readLocalRoutes } from '../lvs-realserver/vips/gather.ts'
-export { aboutTargets } from '../lvs-realserver/words.ts'
 export {
   type DirectorSetup,
   findOtherServers,
@@ -49,6 +51,4 @@ export {
   noKeepalived,
 } from '../shared/other-servers/find.ts'
 export { type SavedIpvsEntry, trackIpvsEntries } from '../shared/other-servers/history.ts'
-export { explainUnread, notAsked } from '../shared/packet-filter/facts.ts'
-export type { PacketToTrace } from '../shared/packet-filter/packet-to-follow.ts'
 export { failedToConnect, type ServiceAttempt, type ServiceFacts } from '../vip-service/facts.ts'

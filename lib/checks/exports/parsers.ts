@@ -1,14 +1,28 @@
 /** `@lvs/checks/parsers` has the parsers for keepalived.conf, logs, IPVS tables and firewalls, and their models. */
 
+export { type AddressRange, contains, parseAddressRange } from '#parsers/firewall/address-range.ts'
+export { findUndecidedRule, isDropped } from '#parsers/firewall/undecided-rule.ts'
 export {
   type HandshakeProtocol,
   type HandshakeResult,
   namesAddress,
   productNames,
   protocols,
-} from '../parsers/exchange/standing.ts'
+} from '#parsers/handshake/handshake-result.ts'
+export {
+  type DetailedTracker,
+  type ElectionSettings,
+  findScript,
+  listTrackers,
+  maxTrackers,
+  type NotifyScript,
+  plainProgram,
+  type Tracker,
+} from '#parsers/keepalived/election-settings.ts'
+export { nameError } from '#parsers/redaction/errors.ts'
+export { redactKeepalivedMessage } from '#parsers/redaction/keepalived.ts'
+export { redactHttpStatus, redactText, redactToolMessage } from '#parsers/redaction/redact.ts'
 export { describeRule } from '../parsers/firewall/describe-rule.ts'
-export { findUndecidedRule, isDropped } from '../parsers/firewall/doubt.ts'
 export { findTranslation, follow, followMark, mayStop } from '../parsers/firewall/follow.ts'
 export {
   answersThroughNat,
@@ -32,10 +46,6 @@ export {
   unknown as unknownCondition,
   type ValueRange,
 } from '../parsers/firewall/ruleset.ts'
-export { type AddressRange, contains, parseAddressRange } from '../parsers/firewall/span.ts'
-export { redactHttpStatus, redactText, redactToolMessage } from '../parsers/foreign/admit.ts'
-export { nameError } from '../parsers/foreign/errors.ts'
-export { redactKeepalivedMessage } from '../parsers/foreign/keepalived.ts'
 export { parseContainerName, parseStarter } from '../parsers/host/cgroup.ts'
 export { formats } from '../parsers/host/formats.ts'
 export { findAddressAssignments, type Interface, isLoopback, isRunning } from '../parsers/host/interface.ts'
@@ -76,16 +86,6 @@ export { findScheduler } from '../parsers/ipvs/schedulers.ts'
 export type { IpvsTrafficCounters } from '../parsers/ipvs/statistics.ts'
 export type { TableServer, TableService } from '../parsers/ipvs/table.ts'
 export { toModel, toVirtualServer } from '../parsers/ipvs/virtual-servers.ts'
-export {
-  type DetailedTracker,
-  type ElectionSettings,
-  findScript,
-  listTrackers,
-  maxTrackers,
-  type NotifyScript,
-  plainProgram,
-  type Tracker,
-} from '../parsers/keepalived/candidate.ts'
 export type { ConfigRule } from '../parsers/keepalived/config-rule.ts'
 export {
   address,

@@ -1,5 +1,7 @@
 /** `@lvs/checks/rules` has the rules of the checks, and the functions that apply one to facts. */
 
+export { judgeSenders } from '#lvs-director/firewall/judge/adverts.ts'
+export type { PoolContext } from '#lvs-realserver/proxy/judge/pool-context.ts'
 export type { ClusterComponent } from '../core/part.ts'
 export type { CausalLinks, EvidenceBasis, Impact, Rule, RuleIdOf, Rules, Trait } from '../core/rule.ts'
 export { declareValues, type Values, type ValuesOf } from '../core/values.ts'
@@ -17,10 +19,8 @@ export type { PeerDifference } from '../keepalived-config/pair/gather/difference
 export { joinDifferences } from '../keepalived-config/pair/judge.ts'
 export { checkRules, rules as configRules, stateOf } from '../keepalived-config/rules.ts'
 export { report as reportDirector } from '../lvs-director/from-outside/rules.ts'
-export { judgeSenders } from '../lvs-director/packet-filter/judge/adverts.ts'
 export { remoteRules } from '../lvs-realserver/from-outside/rules.ts'
 export { judgeUnprepared } from '../lvs-realserver/judge-unprepared.ts'
-export type { PoolContext } from '../lvs-realserver/proxy/judge/circumstances.ts'
 export { judgeLeaders, judgePools } from '../lvs-realserver/proxy/judge/pools.ts'
 export { report as reportService } from '../lvs-realserver/service/rules.ts'
 export { judgeUnpacking } from '../lvs-realserver/tunnel/unpacking.ts'

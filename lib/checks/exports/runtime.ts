@@ -1,8 +1,6 @@
 /** `@lvs/checks/runtime` has what runs a check: its definition, the real probes, and the client of the privileged helper. */
 
-export { parts } from '../registry.ts'
-export { endpoint } from '../runtime/address-kinds.ts'
-export { type AnyMode, type Call, type Check, type CheckEnvironment, defineMode } from '../runtime/check.ts'
+export { forwardCall } from '#runtime/privileged-helper/forward.ts'
 export {
   type FailedHelperCall,
   type HelperRequest,
@@ -10,11 +8,13 @@ export {
   requestHelperOnce,
   requestHelperWithRetries,
   spareSeconds,
-} from '../runtime/door/ask.ts'
-export { forwardCall } from '../runtime/door/forward.ts'
-export { listRiskyOptions } from '../runtime/door/options.ts'
-export { helperRules } from '../runtime/door/rules.ts'
-export { hasSystemd, nameHelper, readAllowed } from '../runtime/door/settings.ts'
+} from '#runtime/privileged-helper/helper-client.ts'
+export { listRiskyOptions } from '#runtime/privileged-helper/options.ts'
+export { helperRules } from '#runtime/privileged-helper/rules.ts'
+export { hasSystemd, nameHelper, readAllowed } from '#runtime/privileged-helper/settings.ts'
+export { parts } from '../registry.ts'
+export { endpoint } from '../runtime/address-kinds.ts'
+export { type AnyMode, type Call, type Check, type CheckEnvironment, defineMode } from '../runtime/check.ts'
 export { openIniFiles } from '../runtime/ini-files.ts'
 export { main, mainOf, ownProcess, runViaHelperIfAvailable } from '../runtime/main.ts'
 export { makePing, realProbes } from '../runtime/real-probes.ts'

@@ -1,11 +1,6 @@
 /** `@lvs/checks/simulation` has the simulation of VRRP. */
 
 export type {
-  ConnectionListStatistics,
-  SimulatedIpvsState,
-  VirtualServerConnections,
-} from '../simulation/kernel.ts'
-export type {
   Event,
   InstanceState,
   Link,
@@ -14,17 +9,22 @@ export type {
   SimulatedDirector,
   TableRow,
   TrackerRef,
-} from '../simulation/situation.ts'
+} from '#simulation/cluster-state.ts'
 export type {
   AdvertRefusalReason,
   Doubt,
   FailoverObstacle,
   FailoverResult,
   VipFailoverResult,
-} from '../simulation/vrrp/course.ts'
+} from '#simulation/vrrp/failover-result.ts'
+export { simulateEvent } from '#simulation/vrrp/simulate-event.ts'
+export type {
+  ConnectionListStatistics,
+  SimulatedIpvsState,
+  VirtualServerConnections,
+} from '../simulation/kernel.ts'
 export { findPreemptionBlocker, toObstacle } from '../simulation/vrrp/election.ts'
 export { identifyInstance } from '../simulation/vrrp/identity.ts'
-export { simulateEvent } from '../simulation/vrrp/play.ts'
 export { findPriority } from '../simulation/vrrp/priority.ts'
 export { simulateHealthyStart } from '../simulation/vrrp/settle.ts'
 export { findDevice, isSameTracker, keyOf, listTracked, listWatches } from '../simulation/vrrp/trackers.ts'

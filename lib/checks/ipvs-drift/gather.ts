@@ -1,6 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
-import { findScript } from '#parsers/keepalived/candidate.ts'
+import { findScript } from '#parsers/keepalived/election-settings.ts'
 import { readFiles } from '#parsers/keepalived/read-config.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { findOtherOwner, type OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'

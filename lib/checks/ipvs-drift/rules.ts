@@ -1,6 +1,6 @@
 import { makeReporter } from '#core/finding.ts'
 import type { Rules } from '#core/rule.ts'
-import { helperRules } from '#runtime/door/rules.ts'
+import { helperRules } from '#runtime/privileged-helper/rules.ts'
 import { differenceRules } from './differences/rules.ts'
 import { healthRules } from './health/rules.ts'
 import { inputRules } from './inputs/rules.ts'

@@ -1,7 +1,7 @@
 import type { Level } from '@lvs/plugin'
 import { makeReporter } from '#core/finding.ts'
 import { parserRules } from '#parsers/keepalived/rules.ts'
-import { helperRules } from '#runtime/door/rules.ts'
+import { helperRules } from '#runtime/privileged-helper/rules.ts'
 import { backupRules } from './backup/rules.ts'
 import { readingRules } from './file/rules.ts'
 import { hostRules } from './host/rules.ts'

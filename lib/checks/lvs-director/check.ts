@@ -4,7 +4,7 @@ import type { DirectorFacts } from './facts.ts'
 import { judgeDirector } from './judge.ts'
 import { type DirectorOptions, directorIdle, directorOptions, validateDirector } from './options.ts'
 import { directorRules, listDirectorRules } from './rules.ts'
-import { countServers } from './words.ts'
+import { countServers } from './sentences.ts'
 
 /** The perfdata labels of check_lvs_director. */
 function listDirectorLabels(options: DirectorOptions, facts?: DirectorFacts): string[] {

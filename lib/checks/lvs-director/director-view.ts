@@ -6,11 +6,12 @@ import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
 import type { Impact } from '#core/rule.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Values } from '#core/values.ts'
-import { findScript, type NotifyScript } from '#parsers/keepalived/candidate.ts'
+import { findScript, type NotifyScript } from '#parsers/keepalived/election-settings.ts'
 import type { LogError } from '#parsers/log/event.ts'
 import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { type ConfigLoadState, findLoaded, findStartTime } from './daemon/config-loaded.ts'
+import type { softerCases } from './downgrade-cases.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts, NetworkFacts } from './facts.ts'
 import type { InstanceLog, LogFacts } from './log/facts.ts'
 import { type DirectorOptions, directorDefaults } from './options.ts'
@@ -23,8 +24,7 @@ import {
   type VipLocation,
   type VipRole,
 } from './roles/vip-locations.ts'
-import type { softerCases } from './softer-cases.ts'
-import type { LastRole } from './words.ts'
+import type { LastRole } from './sentences.ts'
 
 /** The facts, and what several rules conclude from them. */
 export interface DirectorView {

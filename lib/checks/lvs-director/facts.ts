@@ -1,16 +1,16 @@
 import type { BondedLink } from '#parsers/host/interface.ts'
 import type { SyncRole } from '#parsers/host/sync-sockets.ts'
-import type { ElectionSettings } from '#parsers/keepalived/candidate.ts'
+import type { ElectionSettings } from '#parsers/keepalived/election-settings.ts'
 import type { GlobalModel, SyncDaemon } from '#parsers/keepalived/model.ts'
 import type { KeepalivedSearchResult } from '#probe/host/keepalived.ts'
 import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
 import type { KeepalivedLaunch } from '#probe/host/second-keepalived.ts'
 import type { Outcome } from '#probe/outcome.ts'
 import type { KernelLosses } from '#shared/kernel/facts.ts'
+import type { BalancedService, DirectorFirewallFacts } from './firewall/facts.ts'
 import type { RemoteDirectorFacts } from './from-outside/facts.ts'
 import type { IpvsFacts, SettingsFacts } from './ipvs/facts.ts'
 import type { LogFacts } from './log/facts.ts'
-import type { BalancedService, DirectorFirewallFacts } from './packet-filter/facts.ts'
 import type {
   DirectorPathFacts,
   Ipv6Loss,

@@ -17,10 +17,10 @@ import { readLastReload } from '#probe/host/systemd.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { readSettled } from '#probe/read-settled.ts'
+import type { FirewallFacts } from '#shared/firewall/facts.ts'
+import { mayReadFirewall, readFirewallState } from '#shared/firewall/gather.ts'
 import { findLosses } from '#shared/kernel/losses.ts'
 import { lacksKeepalived } from '#shared/other-servers/find.ts'
-import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
-import { mayReadFirewall, readFirewallState } from '#shared/packet-filter/gather.ts'
 import { findStartTime } from './daemon/config-loaded.ts'
 import {
   findOriginal,
@@ -31,12 +31,12 @@ import {
 import { findNamespace, findTable } from './daemon/gather/namespace.ts'
 import { findSecondKeepalived } from './daemon/gather/second-keepalived.ts'
 import type { LocalFacts } from './facts.ts'
+import { selectFirewall, usesIpv6 } from './firewall/gather/gather.ts'
 import { gatherSettings, gatherTable } from './ipvs/gather.ts'
 import type { LogFacts } from './log/facts.ts'
 import { describeLastRun, gatherLog, listSelfAddressed } from './log/gather.ts'
 import { addTrackedFiles } from './log/tracked-files.ts'
 import { type DirectorOptions, directorDefaults } from './options.ts'
-import { selectFirewall, usesIpv6 } from './packet-filter/gather/packet-filter.ts'
 import type { MtuRejections } from './path/facts.ts'
 import { gatherPath } from './path/gather/path.ts'
 import { watchRejections } from './path/gather/rejections.ts'
@@ -45,7 +45,7 @@ import { findStoppedPrograms, findStuckInstances, pingVipsElsewhere } from './ro
 import { gatherOwnVips, gatherRoles } from './roles/gather/roles.ts'
 import { probeAdvertSenders } from './roles/gather/senders.ts'
 import { addRunningFacts, renameVmacs } from './running/gather.ts'
-import { countServers } from './words.ts'
+import { countServers } from './sentences.ts'
 
 /** The milliseconds that keepalived needs to end. */
 const settling = 1_000

@@ -24,8 +24,8 @@ import {
   noKeepalivedOption,
   pidFile,
 } from '#shared/config-options.ts'
+import { firewallOption } from '#shared/firewall/option.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
-import { firewallOption } from '#shared/packet-filter/option.ts'
 
 export interface ExpectedRole {
   /** undefined for all instances. */

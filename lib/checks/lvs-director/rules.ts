@@ -1,10 +1,10 @@
 import type { Rules } from '#core/rule.ts'
-import { helperRules } from '#runtime/door/rules.ts'
+import { helperRules } from '#runtime/privileged-helper/rules.ts'
 import { daemonRules } from './daemon/rules.ts'
+import { filterRules } from './firewall/rules.ts'
 import { fromOutsideRules } from './from-outside/rules.ts'
 import { ipvsRules } from './ipvs/rules.ts'
 import { logRules } from './log/rules.ts'
-import { filterRules } from './packet-filter/rules.ts'
 import { pathRules } from './path/rules.ts'
 import { rolesRules } from './roles/rules.ts'
 

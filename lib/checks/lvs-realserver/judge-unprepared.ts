@@ -1,14 +1,14 @@
 import { plural, say } from '@lvs/plugin/text'
 import { quietArp } from '#advice/kernel.ts'
-import { commandToSet, keepSysctls, keepVips } from '#advice/lasting.ts'
+import { commandToSet, keepSysctls, keepVips } from '#advice/persistent-fixes.ts'
 import { fix, joinCommands } from '#core/action.ts'
 import { familyOf, hostPrefixLength } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
 import { namePorts, type ServicePort } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
+import { nameVips } from './sentences.ts'
 import { report as reportService } from './service/rules.ts'
 import { report as reportVip } from './vips/rules.ts'
-import { nameVips } from './words.ts'
 
 /** Returns the findings for a host that is to become a real server, but lacks these VIPs and listens on none of these ports. */
 export function judgeUnprepared(vips: readonly string[], ports: readonly ServicePort[]): Finding[] {

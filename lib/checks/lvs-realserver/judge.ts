@@ -12,9 +12,9 @@ import { type CheckedVip, maxChecked, type ObservedFacts } from '#core/observed.
 import { listPorts, namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
+import { isFullyRead } from '#shared/firewall/facts.ts'
+import { describeFirewall } from '#shared/firewall/sentences.ts'
 import { judgeLosses } from '#shared/kernel/judge.ts'
-import { isFullyRead } from '#shared/packet-filter/facts.ts'
-import { describeFirewall } from '#shared/packet-filter/words.ts'
 import {
   clearImpactOnStandby,
   isBalancedHere,
@@ -25,13 +25,13 @@ import { listUnfilteredExposures } from './arp/exposure.ts'
 import { judgeArp } from './arp/judge.ts'
 import { reportLimits, reportNoEntry, reportStandby, reportUnreadable } from './expected/judge.ts'
 import type { ForwardedService, LocalServerFacts, RealServerFacts } from './facts.ts'
+import { judgeFirewall } from './firewall/judge.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { type GatewayVerdict, judgeGateways } from './gateway/judge.ts'
 import { isLoopbackDown, judgeInterfaces, judgeUnreadableAddresses } from './interfaces/judge.ts'
 import { judgeLoad, loadMetrics } from './load/judge.ts'
 import { judgeOnDirector } from './on-director/judge.ts'
 import type { RealServerOptions } from './options.ts'
-import { judgeFirewall } from './packet-filter/judge.ts'
 import { judgeHalfOpen } from './path/judge/client-paths.ts'
 import { judgePath } from './path/judge/judge.ts'
 import {

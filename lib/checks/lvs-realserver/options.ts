@@ -20,7 +20,7 @@ import type { Protocol, ServicePort } from '#core/service.ts'
 import { configOptions } from '#keepalived-config/options.ts'
 import { address, host, interfaceName } from '#runtime/address-kinds.ts'
 import { checkConfigId, checkFamily, checkOrder, configOptionsFor } from '#shared/config-options.ts'
-import { firewallOption } from '#shared/packet-filter/option.ts'
+import { firewallOption } from '#shared/firewall/option.ts'
 import { path, statusTexts } from '#vip-service/option-types.ts'
 
 /** The protocols that -p accepts after a port. */

@@ -6,8 +6,8 @@ import { isAgentCheck, newerOptionsVariable, sshVariable } from '#core/ssh-call.
 import { waitForClosing } from '#probe/net/closing.ts'
 import { withGuard } from '#probe/programs/kill-children.ts'
 import type { Check, CheckEnvironment } from './check.ts'
-import type { FailedHelperCall } from './door/ask.ts'
-import { hasHelper } from './door/settings.ts'
+import type { FailedHelperCall } from './privileged-helper/helper-client.ts'
+import { hasHelper } from './privileged-helper/settings.ts'
 import { realProbes } from './real-probes.ts'
 
 /** Runs a command as a process: prints its result and exits with its code. */
@@ -43,9 +43,15 @@ export async function runViaHelperIfAvailable(
   unanswered?: FailedHelperCall,
 ): Promise<Result> {
   if (unanswered)
-    return (await import('./door/call.ts')).runWithoutHelper(check, words, signal, surroundings, unanswered)
+    return (await import('./privileged-helper/call.ts')).runWithoutHelper(
+      check,
+      words,
+      signal,
+      surroundings,
+      unanswered,
+    )
   if (!isAgentCheck(check.name) || !hasHelper()) return run(check, words, signal, surroundings)
-  return (await import('./door/call.ts')).runBehindHelper(check, words, signal, surroundings)
+  return (await import('./privileged-helper/call.ts')).runBehindHelper(check, words, signal, surroundings)
 }
 
 /** Returns the environment for a check that has this process to itself. */

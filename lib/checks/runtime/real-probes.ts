@@ -1,4 +1,4 @@
-import { diskStateDirectory } from '#probe/files/disk-store.ts'
+import { diskStateDirectory } from '#probe/files/state-on-disk.ts'
 import { failure, success } from '#probe/outcome.ts'
 import { overloadRules, probeWithOverloadCheck } from '#probe/overload.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -42,18 +42,19 @@ export const realProbes: Probes = {
   readFile: async (...asked) => (await import('#probe/files/file.ts')).readFile(...asked),
   readFileStart: async (...asked) => (await import('#probe/files/file.ts')).readFileStart(...asked),
   readFileEnd: async (...asked) => (await import('#probe/files/file-end.ts')).readFileEnd(...asked),
-  listDirectory: async (...asked) => (await import('#probe/files/folder.ts')).listDirectory(...asked),
+  listDirectory: async (...asked) => (await import('#probe/files/directory.ts')).listDirectory(...asked),
   readSysctls: async (...asked) =>
     (await import('#probe/files/network-sysctls.ts')).readNetworkSysctls(...asked),
   configFiles: async (...asked) => (await import('#probe/files/config-files.ts')).readConfigFiles(...asked),
   describeFile: async path => (await import('#probe/files/file-facts.ts')).describeFile(path),
   describeSpace: async (...asked) => (await import('#probe/files/disk-space.ts')).describeSpace(...asked),
   hasReader: async (...asked) => (await import('#probe/files/syslog-socket.ts')).hasReader(...asked),
-  statistics: async (...asked) => (await import('#probe/net/statistics.ts')).queryHaproxyStats(...asked),
+  statistics: async (...asked) =>
+    (await import('#probe/net/haproxy-statistics.ts')).queryHaproxyStats(...asked),
   match: async (...asked) => (await import('#probe/http/pattern.ts')).matchWithin(...asked),
   store: diskStateDirectory,
   monitoringStateDirectories: async () =>
-    (await import('#probe/files/store-users.ts')).listMonitoringStateDirectories(),
+    (await import('#probe/files/state-users.ts')).listMonitoringStateDirectories(),
   thisHost: async () => (await import('#probe/this-host.ts')).describeThisHost(),
   environment: name => {
     const value = process.env[name]

@@ -69,7 +69,7 @@ export function supervise({
       // The caller may give up at the time limit, so the result must be printed a second earlier.
       if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
       if (whyNoHelper === undefined) return examined
-      const { addHelperFailure } = await import('./door/result.ts')
+      const { addHelperFailure } = await import('./privileged-helper/result.ts')
       return { ...examined, ...(await addHelperFailure(call, examined.finding, whyNoHelper, probes)) }
     },
   }

@@ -3,7 +3,7 @@
 import { state } from '@lvs/plugin'
 import type { Finding } from '#findings.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import { findScript, type NotifyScript } from '#parsers/keepalived/candidate.ts'
+import { findScript, type NotifyScript } from '#parsers/keepalived/election-settings.ts'
 import type { VrrpInstance } from '#parsers/keepalived/model.ts'
 
 /**

@@ -15,11 +15,11 @@ import { allVipsOf, type ConflictFacts, type VipFacts } from './facts.ts'
 import type { RequestContext } from './gather-context.ts'
 import { type ConflictOptions, listVips, selectFamily } from './options.ts'
 import { mapVipsInParallel, planRound } from './plan.ts'
-import { probeVipOwners } from './requests/gather/ask.ts'
 import { readConfigFiles } from './requests/gather/config-files.ts'
-import { acceptKnownMissingProgram } from './requests/gather/excuse.ts'
+import { acceptKnownMissingProgram } from './requests/gather/missing-program.ts'
 import { searchLinks } from './requests/gather/other-subnet.ts'
 import { findPlace, findRouted, sortOwnVips } from './requests/gather/place.ts'
+import { probeVipOwners } from './requests/gather/probe-vip.ts'
 
 /** Finds out which hosts hold each VIP. */
 export async function gatherConflict(

@@ -6,7 +6,7 @@
 import { type Extras, metricsOf } from '@lvs/plugin'
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { ipFor, neighbourRemoval } from '#advice/kernel.ts'
-import { keepNetwork } from '#advice/lasting.ts'
+import { keepNetwork } from '#advice/persistent-fixes.ts'
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import type { ProblemSubjects } from '#core/finding.ts'

@@ -1,4 +1,4 @@
-import type { HandshakeResult } from '#parsers/exchange/standing.ts'
+import type { HandshakeResult } from '#parsers/handshake/handshake-result.ts'
 import type { HttpViolation } from '#parsers/http/flaws.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import type { FirstHop } from '#probe/host/first-hop.ts'

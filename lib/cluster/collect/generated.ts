@@ -2,11 +2,11 @@ import { resolve } from 'node:path'
 import { openStored, type Probes } from '@lvs/checks/probe'
 import { quoteWords } from '@lvs/plugin/text'
 import { clusterFiles } from '#probe/stored-files.ts'
-import { compareGenerated } from '#site/options/monitored.ts'
+import { compareGenerated } from '#site/options/generated-option.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import { nameInCache } from './last-known.ts'
+import { nameInCache } from './cluster-keys.ts'
 
 /**
  * Compares a snapshot with the generated monitoring objects of the service that reads it, and reports them if they are

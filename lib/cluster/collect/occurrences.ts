@@ -10,7 +10,7 @@ import { type Occurrence, type Occurrences, occurrenceSchema, occurrencesSchema 
 import { readOnsets, readOutage } from '#wire/older-occurrences.ts'
 import { goodSnapshotSchema, onsetsSchema } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import { type ClusterKey, openOfCluster } from './last-known.ts'
+import { type ClusterKey, openOfCluster } from './cluster-keys.ts'
 
 type Layout = Snapshot['layout']
 

@@ -39,6 +39,7 @@ import type { Layout, VirtualService } from '#wire/layout.ts'
 import { readAnswer } from '#wire/read-answer.ts'
 import type { DirectAnswer } from '#wire/snapshot.ts'
 import type { AgentContext, AgentResults } from './agents.ts'
+import { nameInCache } from './cluster-keys.ts'
 import {
   awaitFloating,
   matchInterrupted,
@@ -46,7 +47,6 @@ import {
   mayBeStarting,
   type RepeatChecks,
 } from './failover.ts'
-import { nameInCache } from './last-known.ts'
 import { type RunningChecks, watchNeighbours } from './neighbours.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
 import { callAgent } from './transport.ts'

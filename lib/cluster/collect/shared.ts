@@ -9,7 +9,7 @@ import { version } from '@lvs/checks/runtime'
 import type { Deadline } from '@lvs/plugin'
 import { clusterFiles } from '#probe/stored-files.ts'
 import type { Sharing } from '#site/options/sharing.ts'
-import { type ClusterKey, identifyCluster, nameInCache } from './last-known.ts'
+import { type ClusterKey, identifyCluster, nameInCache } from './cluster-keys.ts'
 
 /** A point in time by two clocks. The uptime never jumps, but it stands still in a paused virtual machine. */
 interface Clocks {

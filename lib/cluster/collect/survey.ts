@@ -23,7 +23,7 @@ import { selectOtherServers } from '#site/plan/other-servers.ts'
 import type { PlanHost } from '#site/plan/plan.ts'
 import type { Description } from '#wire/description/description.ts'
 import { type ModelCache, readDescription } from '#wire/description/read.ts'
-import { nameInCache } from './last-known.ts'
+import { nameInCache } from './cluster-keys.ts'
 import { callAgent, type TransportContext } from './transport.ts'
 
 export type SurveyContext = TransportContext & { readonly options: DirectorsOptions }

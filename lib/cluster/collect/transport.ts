@@ -27,8 +27,8 @@ import type { Site } from '#site/file/site.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
 import type { DirectorsOptions } from '#site/options/directors-options.ts'
 import { systemOf } from '#site/plan/agent-system.ts'
+import { type ClusterKey, makeKey } from './cluster-keys.ts'
 import { describeSilence, explainNrpe, explainSsh, unresolved } from './explain.ts'
-import { type ClusterKey, makeKey } from './last-known.ts'
 import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
 
 /** A host with an agent. */

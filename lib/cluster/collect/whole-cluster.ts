@@ -19,7 +19,7 @@ import type { Site } from '#site/file/site.ts'
 import { listStates } from '#site/file/site-options.ts'
 import { nameCluster } from '#site/options/command-line.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import { emptyLayout } from '#site/plan/layout.ts'
 import { addBoundServices, listBoundPorts, narrowToStandbys } from '#site/plan/local-calls.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
@@ -36,8 +36,8 @@ import type { SentProgram } from '#wire/program.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { ratePage } from '#wire/website-answers.ts'
 import type { AgentContext, AskedCluster } from './agents.ts'
+import { openOfCluster } from './cluster-keys.ts'
 import { checkConfiguration } from './configuration.ts'
-import { openOfCluster } from './last-known.ts'
 import { type LoadedOccurrences, loadOccurrences } from './occurrences.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { findOwnOutage } from './own-router.ts'
@@ -154,7 +154,7 @@ async function addWebsites(
     programs.some(({ websites }) => websites?.some(each => each.access))
   if (!hasAny || context.options.configuration) return gathered
   using _ = context.progress?.waitFor('the websites')
-  const websites = await (await import('./websites/ask-websites.ts')).askWebsites(gathered, plan, context)
+  const websites = await (await import('./websites/request-websites.ts')).askWebsites(gathered, plan, context)
   return websites === undefined ? gathered : { ...gathered, websites }
 }
 

@@ -1,7 +1,7 @@
 import type { SuspectSelection } from '#model/group/suspects/suspects.ts'
 import type { Service } from '#model/parts.ts'
 import type { InstanceElectionState } from '#wire/answer.ts'
-import type { NoFailoverReason } from './stay/reason.ts'
+import type { NoFailoverReason } from './missed-failover/reason.ts'
 
 /** Further explanations of a fault. They change no verdict. */
 export interface FaultDetails {

@@ -1,7 +1,7 @@
 import type { Cluster } from '#model/cluster.ts'
 import { listRootDisturbances } from '#model/evaluate/flapping.ts'
 import type { Fault } from '#model/fault.ts'
-import { isExplained, isTrace } from '#model/occurrences/troubles.ts'
+import { isExplained, isTrace } from '#model/occurrences/incidents.ts'
 import { type Problem, problemsOf } from '#model/problem.ts'
 
 /** The number of VRRP disturbances that the rule flapping accepts with its default threshold. Each changes the roles twice. */

@@ -7,9 +7,9 @@ import { severity } from '@lvs/plugin'
 import { withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import { translateKey } from '#simulation/ipvs/matching-marks.ts'
 import { moveServices } from '#simulation/ipvs/move.ts'
-import { translateKey } from '#simulation/ipvs/twins.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { judgeCables } from './cables.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'
@@ -39,9 +39,9 @@ import {
   stateOf,
   type WhatIfQuestion,
 } from './prediction.ts'
-import { judgePresent } from './present.ts'
+import { judgePresent } from './present-problems.ts'
 import { judgeStandbyData } from './replicas.ts'
-import { judgeCutConnections } from './services/losses.ts'
+import { judgeCutConnections } from './services/broken-connections.ts'
 
 /** Simulates events in VRRP and IPVS, and judges what clients get afterwards. */
 export function assess(

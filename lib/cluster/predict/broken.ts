@@ -10,7 +10,7 @@ import { describeProblem } from '#model/names.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { SimulatedServer } from '#simulation/ipvs/pool.ts'
-import { addHost } from './words.ts'
+import { addHost } from './sentences.ts'
 
 /** One use of a script on a director. */
 interface ScriptUse {

@@ -13,7 +13,7 @@ import type { Concern } from '#model/problem.ts'
 import type { OwnSubnet } from '#model/settings/settings.ts'
 import { type Move, simulateEvents } from './moves.ts'
 import type { WhatIfQuestion } from './prediction.ts'
-import { cannotPredict, makeGap } from './words.ts'
+import { cannotPredict, makeGap } from './sentences.ts'
 
 /** A tracked link on which no other host is known. */
 interface Cable extends OwnSubnet {

@@ -11,7 +11,7 @@ import type { Director } from '#model/parts.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
 import { adviseReload } from './gaps.ts'
-import { adviseUpgrade, cannotPredict, checkLogAccess, findCauseOn } from './words.ts'
+import { adviseUpgrade, cannotPredict, checkLogAccess, findCauseOn } from './sentences.ts'
 
 export type DoubtExplanation = Pick<Concern, 'actions' | 'location'> & { readonly because: string }
 

@@ -19,6 +19,7 @@ import { addDirectors, addServers, assess } from './assess.ts'
 import { explainByProblem, findBrokenScript, isCertain } from './broken.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, listVipAddresses, makeIdleEvent } from './moves.ts'
+import { explainStay } from './no-failover.ts'
 import {
   describeQuestion,
   type Prediction,
@@ -27,12 +28,11 @@ import {
   stateOf,
 } from './prediction.ts'
 import { listKnownPrograms, listSelfFinding, predictUntracked } from './programs.ts'
+import { cannotPredict, describeUnknownVipOwner, joinServices, unpredictable } from './sentences.ts'
 import { findServerOn, findUsedServer, listPrograms } from './services/places.ts'
 import { predictServerFailure } from './services/server.ts'
 import { listSubjects } from './services/subjects.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
-import { explainStay } from './stay.ts'
-import { cannotPredict, describeUnknownVipOwner, joinServices, unpredictable } from './words.ts'
 
 /** A failure to simulate: a director dies, or one of its trackers fails. */
 export interface FailureEvent {

@@ -10,7 +10,7 @@ import { describeProblem } from '#model/names.ts'
 import { hostsOf, type Problem } from '#model/problem.ts'
 import { listUnloggedTrackers } from '#model/situation.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { findCause, fitToHost, makeGap } from './words.ts'
+import { findCause, fitToHost, makeGap } from './sentences.ts'
 
 /** Caches the gaps, because each simulated failure needs them. */
 const known = new WeakMap<Cluster['problems'], readonly Gap[]>()

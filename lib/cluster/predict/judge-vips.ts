@@ -19,7 +19,7 @@ import type { Concern } from '#model/problem.ts'
 import { type DoubtExplanation, explainDoubt } from './doubts.ts'
 import { explainStandby } from './leaders.ts'
 import { findOutageSeconds, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
-import { explainStay } from './stay.ts'
+import { explainStay } from './no-failover.ts'
 import {
   describeUnknownVipOwner,
   findCause,
@@ -27,7 +27,7 @@ import {
   formatPlace,
   formatSeconds,
   unpredictable,
-} from './words.ts'
+} from './sentences.ts'
 
 /**
  * Thresholds for the seconds without a response.

@@ -11,7 +11,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { listFollowers } from '#model/leaderships.ts'
 import type { Concern } from '#model/problem.ts'
 import { findSimulated, hasMoved, listNames, type Move } from './moves.ts'
-import { serviceFails } from './words.ts'
+import { serviceFails } from './sentences.ts'
 
 function fails({ failing }: SimulatedDirector, script: string): boolean {
   return failing.some(({ kind, name }) => kind === 'script' && name === script)

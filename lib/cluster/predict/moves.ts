@@ -14,10 +14,10 @@ import {
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Vip } from '#model/parts.ts'
-import type { ServiceAnchors } from '#simulation/ipvs/holders.ts'
+import type { ServiceAnchors } from '#simulation/ipvs/vip-owners.ts'
 import { findInstance } from '#wire/floating.ts'
 import { findMax } from './prediction.ts'
-import { formatSeconds } from './words.ts'
+import { formatSeconds } from './sentences.ts'
 
 /** What happens to the VIPs of an instance in a series of events. */
 export interface Move extends VipFailoverResult {

@@ -8,8 +8,8 @@ import type { Gap } from '@lvs/plugin'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director, Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
+import { aboutServices, cannotPredict, makeGap, nameServices } from './sentences.ts'
 import type { ServerOrHost } from './services/subjects.ts'
-import { aboutServices, cannotPredict, makeGap, nameServices } from './words.ts'
 
 export function hasKeepalived(director: Director | undefined): boolean {
   return director?.description?.withoutKeepalived === undefined

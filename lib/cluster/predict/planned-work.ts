@@ -16,13 +16,13 @@ import {
   type WorkStep,
 } from './prediction.ts'
 import type { RebootOutcome } from './reboot/judge.ts'
+import { fitToHost } from './sentences.ts'
 import { findUsedServer } from './services/places.ts'
 import { judgeSchedulers } from './services/schedulers.ts'
 import { predictServerStop } from './services/server.ts'
 import { findDrainProgress } from './services/stop/progress.ts'
 import { listDrainSteps, listReturnSteps } from './services/stop/steps.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
-import { fitToHost } from './words.ts'
 
 /** Predicts a stop of keepalived on a director, and its next start. */
 export function predictStop(cluster: Cluster, host: string): Prediction {

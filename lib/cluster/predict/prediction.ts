@@ -2,7 +2,7 @@ import { type Action, sumOf, unique, uniqueBy } from '@lvs/checks/core'
 import type { SimulatedCluster, TrackerRef, VipFailoverResult } from '@lvs/checks/simulation'
 import { type Gap, type State, severity, worst } from '@lvs/plugin'
 import type { Concern } from '#model/problem.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 
 /** The answer to one question of `lvs-checks what-if`. */
 export interface Prediction {

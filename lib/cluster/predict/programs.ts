@@ -12,10 +12,10 @@ import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { findSimulated } from './moves.ts'
+import { explainStay } from './no-failover.ts'
 import { makePrediction, type Prediction } from './prediction.ts'
+import { findCause, joinServices, makeGap } from './sentences.ts'
 import { listPrograms } from './services/places.ts'
-import { explainStay } from './stay.ts'
-import { findCause, joinServices, makeGap } from './words.ts'
 
 /** Whether a tracker notices the death of a program. */
 type TrackerDetection = 'notices' | 'may notice' | 'blind'

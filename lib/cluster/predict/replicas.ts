@@ -13,12 +13,12 @@ import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { Move } from './moves.ts'
 import { groupArrivals } from './path/standby-faults.ts'
+import { aboutServices, cannotPredict } from './sentences.ts'
 import type { ServerOrHost } from './services/subjects.ts'
-import { aboutServices, cannotPredict } from './words.ts'
 
 /** The replicas of which one gets the writes of a service after an event. */
 interface ReplicaTakeover {

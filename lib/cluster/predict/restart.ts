@@ -22,8 +22,8 @@ import { reportFatal } from './reload/judge-file.ts'
 import { preventsStart } from './reload/pending.ts'
 import type { Readiness } from './reload/readiness.ts'
 import { addNewServers } from './reload/step.ts'
+import { aboutServices, fitToHost, formatSeconds, nameServices, unpredictable } from './sentences.ts'
 import { judgeSchedulers } from './services/schedulers.ts'
-import { aboutServices, fitToHost, formatSeconds, nameServices, unpredictable } from './words.ts'
 
 /** The approximate seconds that keepalived needs to stop and to start. */
 const restartSeconds = 2

@@ -7,7 +7,7 @@ import { emptySite, type Site } from '#site/file/site.ts'
 import { addSiteOptions } from '#site/file/site-options.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
 import { directorsOptions } from '#site/options/directors-options.ts'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import type { RelayFacts } from './judge.ts'
 import type { RelayOptions } from './options.ts'
 

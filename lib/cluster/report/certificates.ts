@@ -20,7 +20,7 @@ import { adviseReload } from '#model/group/renewals.ts'
 import { castToKnownValues, type Finding } from '#rules/findings.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Certificate, CertificateChain } from '#wire/certificate.ts'
-import { sanitizeForNotification } from './pager/mail.ts'
+import { sanitizeForNotification } from './notifications/format.ts'
 
 const maxListed: number = 20
 

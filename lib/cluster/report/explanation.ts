@@ -5,29 +5,29 @@ import { type Folded, maxFirstLineLength } from '@lvs/plugin/text'
 import { findCutOff } from '#diagnose/cut-off.ts'
 import type { FaultDetails } from '#diagnose/details.ts'
 import { findDisagreement } from '#diagnose/health-checks.ts'
-import { findMissedFailover } from '#diagnose/stay/stay.ts'
+import { findMissedFailover } from '#diagnose/missed-failover/missed-failover.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
 import { addStandbys } from '#model/group/suspects/standbys.ts'
 import { listCutOffHosts, type SuspectSelection, selectSuspects } from '#model/group/suspects/suspects.ts'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
-import { lowerFirst } from '#predict/words.ts'
+import { lowerFirst } from '#predict/sentences.ts'
 import { isMistakeInFile } from '#rules/rule-index.ts'
-import { listTexts, makeCauseLines, makeLines, type OutputLine } from './words/budget.ts'
-import { describeImpacts, isMeasured } from './words/clients.ts'
-import { type ConsequenceSummary, summarizeConsequences } from './words/consequences.ts'
-import { usualFreeLength, writeFirstLine } from './words/first-line.ts'
-import { adviseHealthCheck, describeDisagreement, isFirstStep } from './words/health-checks.ts'
+import { listTexts, makeCauseLines, makeLines, type OutputLine } from './sentences/budget.ts'
 import {
   describeCause,
   describeEvidence,
   describeFullDisks,
   describeMissingMaster,
-} from './words/sentence.ts'
-import { adviseOnShared, describeShared } from './words/shared.ts'
-import { adviseStay, describeStay } from './words/stay.ts'
-import { listSteps, listStepsForSymptoms, type NextStep } from './words/steps.ts'
+} from './sentences/cause-sentence.ts'
+import { describeImpacts, isMeasured } from './sentences/clients.ts'
+import { type ConsequenceSummary, summarizeConsequences } from './sentences/consequences.ts'
+import { usualFreeLength, writeFirstLine } from './sentences/first-line.ts'
+import { adviseHealthCheck, describeDisagreement, isFirstStep } from './sentences/health-checks.ts'
+import { adviseStay, describeStay } from './sentences/missed-failover.ts'
+import { adviseOnShared, describeShared } from './sentences/shared-cause.ts'
+import { listSteps, listStepsForSymptoms, type NextStep } from './sentences/steps.ts'
 import {
   adviseOnConsole,
   adviseOnLead,
@@ -36,7 +36,7 @@ import {
   describeSuspect,
   describeUnchanged,
   describeWeakSuspect,
-} from './words/suspects.ts'
+} from './sentences/suspects.ts'
 
 /** The text for one fault. */
 export interface FaultExplanation {

@@ -3,12 +3,16 @@
 import { group, type Level, type Metric, state } from '@lvs/plugin'
 import { count, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
-import { type FailoverOutlook, type FailoverRisk, simulateFailures } from '#predict/outlook/outlook.ts'
+import {
+  type FailoverOutlook,
+  type FailoverRisk,
+  simulateFailures,
+} from '#predict/single-failures/simulate.ts'
 import { report } from '#rules/failover.ts'
 import { castToKnownValues, type Finding } from '#rules/findings.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import { noteAge } from '#site/options/sharing.ts'
-import { adviseOnFailoverRisk, describeFailoverRisk } from './words/outlook.ts'
+import { adviseOnFailoverRisk, describeFailoverRisk } from './sentences/failover-risks.ts'
 
 export function judgeFailover(cluster: Cluster): Finding {
   const { name, failure, planned, naming } = cluster

@@ -10,14 +10,14 @@ import { type FailoverRisks, findFailoverRisks } from '#diagnose/failover-risks.
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
-import { isDoubt } from '#model/group/harms.ts'
+import { isDoubt } from '#model/group/impacts.ts'
 import type { Service } from '#model/parts.ts'
 import { listTestedServices } from '#model/services.ts'
 import { listVipOwners } from '#model/vips.ts'
 import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
 import { followClients } from '#predict/path/follow.ts'
 import { explainFault, type FaultExplanation, findDetails } from './explanation.ts'
-import { listTexts, makeLines, type OutputLine } from './words/budget.ts'
+import { listTexts, makeLines, type OutputLine } from './sentences/budget.ts'
 import {
   claimsOwnRequests,
   describePendingImpact,
@@ -25,18 +25,18 @@ import {
   describeUnconfirmed,
   listTargets,
   noLastingFault,
-} from './words/clients.ts'
+} from './sentences/clients.ts'
+import { describeFailoverRisks } from './sentences/failover-risks.ts'
 import {
   describeUnchecked,
   describeUnknownConfigurations,
   describeUnreadProxies,
   mentionUnchecked,
-} from './words/gaps.ts'
-import { describeUntested, mentionUntestedStandbys } from './words/local-services.ts'
-import { describeFailoverRisks } from './words/outlook.ts'
-import { describeTrafficEvidence } from './words/traffic.ts'
-import { adviseOnServices, mentionUncheckedServices } from './words/unchecked-services.ts'
-import { countAnswering, describeWebsites } from './words/websites.ts'
+} from './sentences/gaps.ts'
+import { describeUntested, mentionUntestedStandbys } from './sentences/local-services.ts'
+import { describeTrafficEvidence } from './sentences/traffic.ts'
+import { adviseOnServices, mentionUncheckedServices } from './sentences/unchecked-services.ts'
+import { countAnswering, describeWebsites } from './sentences/websites.ts'
 
 /** What is wrong with a cluster. */
 export interface Summary {

@@ -3,7 +3,7 @@
 import type { Doubt, FailoverObstacle } from '@lvs/checks/simulation'
 import type { State } from '@lvs/plugin'
 import type { Obstacle as BootObstacle } from '#probe/boot/effect.ts'
-import type { ConnectionLossReason, OutcomeReason, ServiceOutcome } from '#simulation/ipvs/course.ts'
+import type { ConnectionLossReason, OutcomeReason, ServiceOutcome } from '#simulation/ipvs/service-impact.ts'
 import type { RuleId } from './findings.ts'
 
 /** The concerns that only planned work has. Those of failures are the rules of check_lvs_failover. */

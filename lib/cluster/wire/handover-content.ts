@@ -6,8 +6,8 @@
 import { inflateSync } from 'node:zlib'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
+import { maxMemoryBytes } from './alarm-state.ts'
 import { names } from './fields.ts'
-import { maxMemoryBytes } from './memory.ts'
 import { occurrencesSchema } from './occurrences.ts'
 import { storedAnswersSchema } from './websites.ts'
 

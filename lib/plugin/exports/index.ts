@@ -2,7 +2,7 @@
 
 export { type Check, defineMode, type Mode } from '../check.ts'
 export { chosenFamily, type Given } from '../options/common.ts'
-export type { IneffectiveOptions } from '../options/idle.ts'
+export type { IneffectiveOptions } from '../options/ineffective-options.ts'
 export {
   flag,
   many,

@@ -12,7 +12,7 @@ export {
 export { readFileWords } from '../options/extra-opts/expand.ts'
 export type { IniFiles } from '../options/extra-opts/files.ts'
 export { columns, helpOf, renderSections, wrap } from '../options/help.ts'
-export { describeUnmatched, isGiven } from '../options/idle.ts'
+export { describeUnmatched, isGiven } from '../options/ineffective-options.ts'
 export { type Single, takesValue } from '../options/option.ts'
 export { whyRangeNeverTriggers } from '../options/option-types.ts'
 export {

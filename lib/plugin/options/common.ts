@@ -1,4 +1,4 @@
-import type { IneffectiveOptions } from './idle.ts'
+import type { IneffectiveOptions } from './ineffective-options.ts'
 import { counter, flag, many, maybe, type OptionTable, type OptionValues, withDefault } from './option.ts'
 import { choice, locator, ruleState, seconds, text } from './option-types.ts'
 

@@ -3,7 +3,7 @@
 import type { Call, Check, Mode } from '../check.ts'
 import { commonIdle, commonOptions, validateCommon } from '../options/common.ts'
 import { renderHelp } from '../options/help.ts'
-import type { IneffectiveOptions } from '../options/idle.ts'
+import type { IneffectiveOptions } from '../options/ineffective-options.ts'
 import type { OptionTable, OptionValues } from '../options/option.ts'
 import {
   containsFlag,

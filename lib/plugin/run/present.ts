@@ -1,5 +1,9 @@
 import type { Call, RunEnvironment, UnrenderedResult } from '../check.ts'
-import { describeIneffectiveOptions, describeNeverTriggering, describeUnmatched } from '../options/idle.ts'
+import {
+  describeIneffectiveOptions,
+  describeNeverTriggering,
+  describeUnmatched,
+} from '../options/ineffective-options.ts'
 import type { OptionTable } from '../options/option.ts'
 import type { Result } from '../output/print.ts'
 import { describeFamilies, listSamples, renderPrometheus } from '../output/prometheus.ts'

@@ -7,7 +7,7 @@ import { ProxyFiles } from '../../../lib/checks/balancers/proxy/files.ts'
 import type { RunningProxy } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { limits } from '../../../lib/checks/core/limits.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 async function read(main: string) {
   const files = new ProxyFiles(realProbes)
@@ -19,7 +19,7 @@ const site = (port: number, more = '') =>
   `server { listen ${port}; location / { ${more} proxy_pass http://192.0.2.21; } }`
 
 test('a snippet counts as one file, however often it is included', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   folder.write('snippet', 'proxy_set_header Host $host;')
   const config = await read(
     folder.write('nginx.conf', `http { ${site(80, 'include snippet;'.repeat(limits.proxyFiles + 1))} }`),
@@ -28,14 +28,14 @@ test('a snippet counts as one file, however often it is included', async () => {
 })
 
 test('files that include each other many times end at the limit', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   folder.write('9', '')
   for (let level = 0; level < 9; level++) folder.write(`${level}`, `include ${level + 1};`.repeat(20))
   expect((await read(`${folder.path}/0`)).problem).toMatch(/exceed the limit/)
 })
 
 test('the swap file of an editor is not a change of the configuration, but a new link is', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   mkdirSync(`${folder.path}/enabled`)
   folder.write('enabled/shop.conf', site(80))
   const blog: string = folder.write('blog.conf', site(81))

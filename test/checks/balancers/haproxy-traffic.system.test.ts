@@ -13,7 +13,7 @@ import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { need } from '../../support/need.ts'
 import { makeStateDirectory } from '../../support/probes.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 
 /** Both servers are the same program. A header tells it which one HAProxy has chosen. */
@@ -37,7 +37,7 @@ listen shop
 
 need('haproxy')('the real HAProxy', () => {
   test('shows which server answers 500, but not its own deliberate errors', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await using app = createServer(({ headers }, response) => {
       response.writeHead(headers['x-server'] === 'app2' ? 500 : 200).end()
     })

@@ -7,7 +7,7 @@ import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/n
 import { parseNginxErrors } from '../../../lib/checks/balancers/nginx/observe.ts'
 import type { ProxyListener } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { listChosen } from '../../../lib/checks/balancers/tree.ts'
-import { findConfigError, nameError } from '../../../lib/checks/parsers/foreign/errors.ts'
+import { findConfigError, nameError } from '../../../lib/checks/parsers/redaction/errors.ts'
 
 const pathOf = (name: string) => `${import.meta.dirname}/../../fixtures/proxy/${name}.txt`
 const read = (name: string) => readFileSync(pathOf(name), 'utf8')

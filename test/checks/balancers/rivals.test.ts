@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findDuplicateProxies } from '../../../lib/checks/balancers/proxy/rivals.ts'
+import { findDuplicateProxies } from '../../../lib/checks/balancers/proxy/duplicate-proxies.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 

@@ -14,7 +14,7 @@ import { deafProbes, probesThatAnswer } from '../../support/probes.ts'
 import { runScenario, savedFacts } from '../../support/scenario.ts'
 import { takeSample } from '../../support/sweep.ts'
 import { behaviours, findRefusingPort, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { server, tableOf } from '../ipvs-drift/load.ts'
 import { real, titles, virtual, web } from '../ipvs-drift/situations.ts'
 
@@ -192,7 +192,7 @@ describe('check_ipvs_drift', () => {
   })
 
   test('labels with :: come last, in the text and in JSON', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const services = ['[2001:db8::10]:80', '192.0.2.10:80', '[2001:db8::11]:80']
     const rules: string = folder.write('rules', services.map(each => `-A -t ${each} -s rr\n`).join(''))
     const line = `check_ipvs_drift --config ${rules} --table ${rules} --per-service`
@@ -204,7 +204,7 @@ describe('check_ipvs_drift', () => {
 })
 
 test('check_keepalived_config: a missing backup and a missing file keep the labels', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const files: string[] = ['backup', 'keepalived.conf'].map(name => folder.write(name, web))
   const line = `check_keepalived_config --backup ${files[0]} --config ${files[1]}`
   const { labels, values } = await measure(line, realProbes)

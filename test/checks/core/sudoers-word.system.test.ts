@@ -3,7 +3,7 @@ import { chmodSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { sudoersWord } from '../../../lib/checks/core/sudoers-word.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const words = [
   'a\\b',
@@ -36,7 +36,7 @@ need(
   'setpriv',
 )('a sudoers rule', () => {
   test('allows a user without privileges exactly these words', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     chmodSync(folder.path, 0o755)
     const program = folder.write('words', '#!/bin/sh\nprintf "<%s>" "$@"\n', 0o755)
     const lines = words.map(word => `nobody ALL=(root) NOPASSWD: ${program} ${sudoersWord(word)}`)

@@ -6,7 +6,7 @@ import { formatForDistribution, install } from '../../../lib/checks/core/systems
 import { findFamily } from '../../../lib/checks/probe/this-host.ts'
 import type { RemedyStep } from '../../../lib/cluster/commands/explain/remedy.ts'
 import { explainedRules } from '../../cluster/commands/explain/steps.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const root: string = fileURLToPath(new URL('../../..', import.meta.url))
 
@@ -52,7 +52,7 @@ test.each([
   [{ 'etc/os-release': 'ID=solus\nVARIANT_ID=debian\n#ID_LIKE=rhel\n' }, undefined],
   [{}, undefined],
 ])('a host with %j is %s', (files: Readonly<Record<string, string>>, expected) => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder.path, path)), { recursive: true })
     folder.write(path, text)

@@ -10,7 +10,7 @@ import type { SourceFile } from '../../../lib/checks/parsers/keepalived/sources.
 import type { Remedy } from '../../../lib/cluster/commands/explain/remedy.ts'
 import { remediesOf } from '../../cluster/commands/explain/steps.ts'
 import { configFiles, goodConfig } from '../../support/keepalived-config.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const configRemedies: Map<string, Remedy> = remediesOf('check_keepalived_config')
 const remedies = [...configRemedies]
@@ -60,7 +60,7 @@ const broken: Readonly<Partial<Record<keyof typeof fileRules, Buffer>>> = {
 
 describe('what is wrong with the bytes of a file', () => {
   test.each(Object.entries(broken))('%s: the commands show it and fix it', (rule, content) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const file = folder.write('keepalived.conf', content, rule === 'main-executable' ? 0o755 : 0o644)
     const run = (command: string) =>
       execFileSync('/bin/sh', ['-c', command.replaceAll('FILE', file)], { encoding: 'utf8' })

@@ -7,7 +7,7 @@ import { hostRules } from '../../../lib/checks/keepalived-config/host/rules.ts'
 import { testRules } from '../../../lib/checks/keepalived-config/keepalived-test/rules.ts'
 import { differenceRules, peerRules } from '../../../lib/checks/keepalived-config/pair/rules.ts'
 import { rules } from '../../../lib/checks/keepalived-config/rules.ts'
-import { helperRules } from '../../../lib/checks/runtime/door/rules.ts'
+import { helperRules } from '../../../lib/checks/runtime/privileged-helper/rules.ts'
 
 const folder = fileURLToPath(new URL('../../../lib/checks/parsers/keepalived/rules', import.meta.url))
 

@@ -5,7 +5,7 @@ import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { quoteMatch } from '../../security/secrets/plant.ts'
 import { goodConfig } from '../../support/keepalived-config.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 /** Ways to write a secret, most of them wrong. */
 const spellings = [
@@ -54,7 +54,7 @@ const probes: Probes = {
 }
 
 test.each(spellings)('the secret in %j is in no output, in any block', async spelling => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const leaks = new Set<string>()
   for (const secret of secrets) {
     for (const at of places) {

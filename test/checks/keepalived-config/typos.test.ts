@@ -3,9 +3,9 @@
 import { afterAll, expect, test } from 'vitest'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
-const folder = makeFolder()
+const folder = makeDirectory()
 afterAll(() => folder[Symbol.dispose]())
 const { signal } = new AbortController()
 

@@ -11,7 +11,7 @@ import type { SettingsFacts } from '../../../lib/checks/lvs-director/ipvs/facts.
 import type { LogFacts } from '../../../lib/checks/lvs-director/log/facts.ts'
 import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
 import type { OwnVips, VipElsewhere } from '../../../lib/checks/lvs-director/roles/facts.ts'
-import type { Tracker } from '../../../lib/checks/parsers/keepalived/candidate.ts'
+import type { Tracker } from '../../../lib/checks/parsers/keepalived/election-settings.ts'
 import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
 import type { LogError, VrrpState } from '../../../lib/checks/parsers/log/event.ts'
 import type { KeepalivedChild } from '../../../lib/checks/probe/host/keepalived-process.ts'

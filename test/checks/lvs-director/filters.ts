@@ -3,7 +3,7 @@ import type { ExpectedInstance } from '../../../lib/checks/lvs-director/facts.ts
 import type {
   BalancedService,
   DirectorFirewallFacts,
-} from '../../../lib/checks/lvs-director/packet-filter/facts.ts'
+} from '../../../lib/checks/lvs-director/firewall/facts.ts'
 import { parseIptablesSave } from '../../../lib/checks/parsers/firewall/parse-iptables.ts'
 import { parseNftRuleset } from '../../../lib/checks/parsers/firewall/parse-nft.ts'
 import type { Ruleset } from '../../../lib/checks/parsers/firewall/ruleset.ts'

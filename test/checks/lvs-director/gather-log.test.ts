@@ -5,7 +5,7 @@ import type { DirectorOptions } from '../../../lib/checks/lvs-director/options.t
 import type { LogLine, LogReadResult } from '../../../lib/checks/parsers/log/event.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const now = 1_700_000_000_000
 const minutes = 60_000
@@ -110,7 +110,7 @@ test.each([
   [5, ['the earlier log']],
   [20, []],
 ])('an empty file of --log that is %i min old: not checked is %j', async (age, expected) => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const options = { log: folder.write('log', '') } as DirectorOptions
   utimesSync(options.log ?? '', new Date(now), new Date(now - age * minutes))
   const subjects: string[] = []

@@ -5,7 +5,7 @@ import { type NamespaceHost, namespaces } from '../../support/hosts/namespaces.t
 import { Network } from '../../support/hosts/network.ts'
 import { goodConfig } from '../../support/keepalived-config.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { problemsOf } from '../../support/verdict.ts'
 
 need(
@@ -15,7 +15,7 @@ need(
   'ping',
   'binaries',
 )('behind a real router', () => {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const network = new Network(namespaces, {
     director: { links: [{ addresses: ['192.0.2.2/24'] }], ip: ['route add default via 192.0.2.254'] },
     router: {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ExpectedFacts } from '../../../lib/checks/lvs-director/facts.ts'
-import { usesIpv6 } from '../../../lib/checks/lvs-director/packet-filter/gather/packet-filter.ts'
+import { usesIpv6 } from '../../../lib/checks/lvs-director/firewall/gather/gather.ts'
 
 const instance = { vips: [{ address: '192.0.2.10' }], group: '224.0.0.18' }
 const service = { family: 4, servers: [{ address: '192.0.2.21' }] }

@@ -5,7 +5,7 @@ import { gatherScript } from '../../../lib/checks/lvs-realserver/vip-script/gath
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { writeVipScript } from '../../cluster/boot/vip-script.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const good: string = writeVipScript('192.0.2.10')
 const ofWindows: string = good.replaceAll('\n', '\r\n')
@@ -19,7 +19,7 @@ test.each([
   ['line ends', good.replace(' in\n', ' in\r\n'), 0o755],
   ['not executable', good, 0o644],
 ])('%s: the script does not run, but it does after the printed command', async (reason, text, mode) => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const path: string = folder.write("lvs' real", text, mode)
   const { script } = await gather(path)
   const flaw = script.ok ? script.value.flaw : undefined
@@ -34,15 +34,15 @@ test.each([
   ['env without its program', good.replace('/bin/bash', '/usr/bin/env no-such-shell'), 'no interpreter'],
   ['a missing shell', good.replace('/bin/bash', '/bin/no-such-shell'), 'no interpreter'],
 ])('%s', async (_, text, reason) => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const path: string = folder.write('lvs_real', text, 0o755)
   const { script } = await gather(path)
   expect([script.ok && script.value.flaw?.reason, runs(path)]).toEqual([reason, reason === undefined])
 })
 
 test('a backup is a file, or a file of the same name in a directory; the facts contain no text of the script', async () => {
-  using own = makeFolder()
-  using backups = makeFolder()
+  using own = makeDirectory()
+  using backups = makeDirectory()
   const path: string = own.write('lvs_real', good, 0o755)
   for (const backup of [backups.write('lvs_real', ofWindows), backups.path]) {
     const facts = await gather(path, backup)

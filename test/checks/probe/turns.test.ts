@@ -1,6 +1,6 @@
 import { setImmediate as nextLoop } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { Semaphore } from '../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../lib/checks/probe/semaphore.ts'
 
 test('only so many works run at once, in their order, and a failure gives its turn back', async () => {
   const turns = new Semaphore(2)

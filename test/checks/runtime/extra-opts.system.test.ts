@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { usualPaths } from '../../../lib/plugin/options/extra-opts/section.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const binary = new URL('../../../dist/check_vip_service', import.meta.url).pathname
 const withOwn = (folder: string) => `mkdir -p /run/own${folder}/upper /run/own${folder}/work
@@ -32,7 +32,7 @@ need(
   })
 
   test('a user cannot add options to a fixed rule of sudo', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await using host = await makeHost('ini')
     const file = folder.write('plugins.ini', '[a]\nport=1\n', 0o600)
     const words = [binary, '-I', '127.0.0.1', `--extra-opts=a@${file}`]

@@ -14,10 +14,10 @@ import { loadCall, readCall } from '../../../lib/plugin/run/call.ts'
 import { examples } from '../../support/contract.ts'
 import { startSite } from '../../support/http-server.ts'
 import { behaviours, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { startVipService } from '../../support/vip-service.ts'
 
-const folder = makeFolder()
+const folder = makeDirectory()
 afterAll(() => folder[Symbol.dispose]())
 
 function withVariables(variables: Readonly<Record<string, string>>): Probes {

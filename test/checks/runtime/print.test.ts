@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { type Run, runBinary, runProgram } from '../../support/binary.ts'
 import { findRefusingPort } from '../../support/tcp-server.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const program = fileURLToPath(new URL('../../../dist/lvs-checks', import.meta.url))
 const runScript = (script: string, ...words: string[]): Promise<Run> =>
@@ -27,7 +27,7 @@ test('a check reports a full disk although it hides the messages of Node', async
 })
 
 test('a short write leaves no half file, but earlier content stays', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const [fresh, log] = [folder.write('fresh', ''), folder.write('log', 'earlier\n')]
   const script = 'ulimit -f 1; "$0" docs site-file >$1; echo $?; "$0" docs site-file >>$2; echo $?'
   expect((await runScript(script, fresh, log)).stdout).toBe('3\n3\n')

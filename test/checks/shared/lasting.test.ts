@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { writeSettings } from '../../../lib/checks/advice/lasting.ts'
+import { writeSettings } from '../../../lib/checks/advice/persistent-fixes.ts'
 import { repeatFor } from '../../../lib/checks/core/action.ts'
 
 const listVips = (length: number) => Array.from({ length }, (_, at) => `192.0.2.${at + 1}/32`)

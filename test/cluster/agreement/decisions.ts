@@ -1,8 +1,8 @@
-import { makeOutlook } from '../../../lib/cluster/predict/outlook/outlook.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
-import { listRolePeriods } from '../../../lib/cluster/report/words/role-periods.ts'
+import { makeOutlook } from '../../../lib/cluster/predict/single-failures/simulate.ts'
+import { listRolePeriods } from '../../../lib/cluster/report/sentences/role-periods.ts'
 import type { Finding } from '../../../lib/cluster/rules/findings.ts'
-import { readMemory } from '../../../lib/cluster/wire/memory.ts'
+import { readMemory } from '../../../lib/cluster/wire/alarm-state.ts'
 import { listDecisions } from '../generated/distort.ts'
 import { questions, type Views } from './views.ts'
 

@@ -4,7 +4,7 @@ import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 export interface Contents {
   /** By their paths. A text that begins with `#!` is executable, `-> PATH` is a link, and `closed` is only for root. */
@@ -18,7 +18,7 @@ export function makeFileHost({
   files,
   programs = {},
 }: Contents): Disposable & { readonly root: string; readonly probes: Probes } {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const inside = (path: string): string => join(folder.path, path)
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(inside(path)), { recursive: true })

@@ -24,14 +24,14 @@ export function mostly<T>(pick: Pick, usual: T, ...others: readonly T[]): T {
   return pick(true, true, false) ? usual : pick(...others)
 }
 
-const makeFolder = (path: string): string => `[ -d ${path} ] || mkdir -p ${path}\n`
+const makeDirectory = (path: string): string => `[ -d ${path} ] || mkdir -p ${path}\n`
 
 /** Adds to a file. It starts few programs, because a host has a hundred files. */
 export const put = (path: string, text: string, mode = '644'): string =>
-  `${makeFolder(dirname(path))}echo '${text.replaceAll("'", "'\\''")}' >>${path}\n${mode === '644' ? '' : `chmod ${mode} ${path}\n`}`
+  `${makeDirectory(dirname(path))}echo '${text.replaceAll("'", "'\\''")}' >>${path}\n${mode === '644' ? '' : `chmod ${mode} ${path}\n`}`
 
 export const enable = (unit: string, target = 'multi-user.target', root = '/etc'): string =>
-  `${makeFolder(`${root}/systemd/system/${target}.wants`)}ln -sf /etc/systemd/system/${unit} ${root}/systemd/system/${target}.wants/\n`
+  `${makeDirectory(`${root}/systemd/system/${target}.wants`)}ln -sf /etc/systemd/system/${unit} ${root}/systemd/system/${target}.wants/\n`
 
 function writeCommand(vip: string, name: string, pick: Pick): string {
   return mostly(

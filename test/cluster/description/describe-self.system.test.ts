@@ -7,7 +7,7 @@ import type { Host } from '../../support/hosts/host.ts'
 import { hosts, makeLan } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { sceneNeeds } from '../../support/scene.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { logOf, startKeepalived } from '../../support/vrrp.ts'
 import { instance, irregularConfig } from './support.ts'
@@ -68,7 +68,7 @@ need(...sceneNeeds, 'nrpe')('a director describes itself', () => {
   test.concurrent('with 500 virtual and 2,000 real servers, through NRPE', async () => {
     await using lan = await makeLan()
     const { d1, m } = lan
-    using folder = makeFolder()
+    using folder = makeDirectory()
     writeFileSync(d1.path('/etc/keepalived/keepalived.conf'), irregularConfig())
     const files = { 'lvs.cfg': `command[lvs_describe]=${binaryOf('check_lvs_cluster')} ${words.join(' ')}\n` }
     await using _ = await startNrpe({

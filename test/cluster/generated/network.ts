@@ -1,7 +1,7 @@
 import { parseIptablesSave } from '../../../lib/checks/parsers/firewall/parse-iptables.ts'
 import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
 import { type Failure, failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
-import type { FirewallFacts } from '../../../lib/checks/shared/packet-filter/facts.ts'
+import type { FirewallFacts } from '../../../lib/checks/shared/firewall/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
 import { good, silent } from '../../checks/vip-ping/replies.ts'
 import { page, status } from '../../checks/vip-service/attempts.ts'

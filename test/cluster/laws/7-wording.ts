@@ -1,6 +1,6 @@
 /** No decision reads a sentence of an agent, so a later version can change each one. */
 
-import { readMemory } from '../../../lib/cluster/wire/memory.ts'
+import { readMemory } from '../../../lib/cluster/wire/alarm-state.ts'
 import { upgradeReport } from '../../../lib/cluster/wire/older-facts.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { compareDecisions } from './support/decisions.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { follows, isReplicationBroken, type Replication } from '../../../lib/checks/core/replication.ts'
-import type { StoredText } from '../../../lib/checks/probe/files/store.ts'
+import type { StoredText } from '../../../lib/checks/probe/files/state-directory.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'

@@ -1,7 +1,7 @@
 import { deflateSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { memoryLabel, readMemory } from '../../../lib/cluster/wire/memory.ts'
+import { memoryLabel, readMemory } from '../../../lib/cluster/wire/alarm-state.ts'
 import { renderText } from '../../../lib/plugin/output/render.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
 import { bySweep } from '../../support/sweep.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { fix } from '../../../lib/checks/core/action.ts'
-import { writeStep } from '../../../lib/cluster/report/pager/mail.ts'
+import { writeStep } from '../../../lib/cluster/report/notifications/format.ts'
 import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import { diagnose, explainAll } from '../diagnose.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'

@@ -4,7 +4,7 @@ import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { registry as checks } from '../../../lib/cluster/registry.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { instance, pair, probesOf, siteFile, vip } from '../lvs-failover/cluster.ts'
 import { reportOf } from '../support.ts'
 
@@ -94,7 +94,7 @@ test('a script that finds itself does not help beside another tracker', async ()
 })
 
 test('files whose hosts do not answer lead to --files-only', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const files: string[] = [folder.write('a.conf', instance(150)), folder.write('b.conf', instance(100))]
   const { configFiles, describeFile } = realProbes
   const probes = {

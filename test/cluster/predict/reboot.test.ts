@@ -22,7 +22,7 @@ import { cleanCommand } from '../../../lib/plugin/output/show-command.ts'
 import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { describeConfig, instance, repack, unpack } from '../description/support.ts'
 import { clusterOf } from '../model.ts'
 import { reportOf } from '../support.ts'
@@ -148,7 +148,7 @@ describe('a director', () => {
   })
 
   test('gets a command that writes a setting of IPVS, and loads the module before it', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const setting: BootFact = {
       kind: 'setting',
       name: 'net.ipv4.vs.sync_threshold',

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Starter } from '../../../lib/cluster/probe/starter.ts'
 import { startDeadline } from '../../../lib/plugin/run/clock.ts'
 import { readOrNothing } from '../../integration/monitoring-systems/daemon.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 
 /** Runs scripts. Each prints the pid of its parent first. */
@@ -51,7 +51,7 @@ test.each([
 )
 
 test('a program that hangs holds up no other, and is killed at its deadline', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const run = makeStarter()
   const hanging = run('echo $$ >"$1"; exec sleep 600', [`${folder.path}/pid`], 2)
   expect(await run('echo other')).toMatchObject({ stdout: 'other\n', isOwnChild: true })

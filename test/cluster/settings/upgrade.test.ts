@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
-import { listChanges } from '../../../lib/cluster/model/group/suspects/past.ts'
+import { listChanges } from '../../../lib/cluster/model/group/suspects/recent-changes.ts'
 import type { SettingsSection } from '../../../lib/cluster/wire/settings/schema.ts'
 import { Monitor, section } from './support.ts'
 

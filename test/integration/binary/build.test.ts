@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest'
 import { registry } from '../../../lib/cluster/registry.ts'
 import { runBinary, runProgram } from '../../support/binary.ts'
 import { behaviours, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const run = promisify(execFile)
@@ -31,7 +31,7 @@ describe('lvs-checks', () => {
     expect(exitCode).toBe(3)
   })
   test('install makes a working link for each check, and can run again', async () => {
-    using made = makeFolder()
+    using made = makeDirectory()
     const folder = made.path
     for (const _ of ['first', 'second']) {
       const { exitCode, stdout } = await runBinary('lvs-checks', ['install', folder])
@@ -46,7 +46,7 @@ describe('lvs-checks', () => {
     }
   })
   test('install changes nothing if another file has the name of a check', async () => {
-    using made = makeFolder()
+    using made = makeDirectory()
     const folder = made.path
     writeFileSync(join(folder, 'check_vip_service'), 'mine')
     symlinkSync('/bin/true', join(folder, 'other'))
@@ -56,7 +56,7 @@ describe('lvs-checks', () => {
     expect(existsSync(join(folder, 'check_vip_ping'))).toBe(false)
   })
   test('check_vip_service loads the reader of keepalived.conf for --config', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await using server = await startTcp(behaviours.silent)
     const { port } = server
     const config = `virtual_server 127.0.0.1 ${port} {\n protocol TCP\n real_server 127.0.0.2 ${port} {\n }\n}\n`

@@ -13,7 +13,7 @@ import { makeManualDeadline } from '../../support/deadline.ts'
 import { startSite } from '../../support/http-server.ts'
 import { parseOutput } from '../../support/output.ts'
 import { findRefusingPort } from '../../support/tcp-server.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { goodConfig } from './run-keepalived-config.ts'
 
 /** Runs a built check, and returns its state and its sentence. */
@@ -24,7 +24,7 @@ const canPing = spawnSync(findProgram('ping') ?? '/no/ping', ['-c', '1', '127.0.
 
 /** A site file with two directors on the loopback, and a check_nrpe that prints the answers of their agents. */
 async function makeCluster(standby: Partial<Director>) {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const addresses = ['127.0.0.11', '127.0.0.12']
   const directors = addresses.map(
     (address, at): Director => ({
@@ -64,7 +64,7 @@ const scenes: Record<string, (ask: Ask) => Promise<void>> = {
     expect(await compare('server-failed')).toMatch(/^WARNING .*10\.99\.0\.22/)
   },
   async check_keepalived_config(ask) {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     expect(await ask(folder.write('good.conf', goodConfig))).toMatch(/^OK .*1 VRRP instance/)
     expect(await ask(folder.write('bad.conf', goodConfig.replace('}\n', '')))).toMatch(
       /^CRITICAL .*global_defs/,

@@ -2,12 +2,12 @@ import { chmodSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { need } from '../../support/need.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { fixtures, look } from './run-ipvs-drift.ts'
 
 let folder: TemporaryDirectory
 beforeAll(() => {
-  folder = makeFolder()
+  folder = makeDirectory()
 })
 afterAll(() => folder[Symbol.dispose]())
 

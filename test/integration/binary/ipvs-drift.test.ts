@@ -3,12 +3,12 @@ import { mkdirSync, readFileSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { runBinary } from '../../support/binary.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { fixtures, look, name } from './run-ipvs-drift.ts'
 
 let folder: TemporaryDirectory
 beforeAll(() => {
-  folder = makeFolder()
+  folder = makeDirectory()
 })
 afterAll(() => folder[Symbol.dispose]())
 

@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, symlinkSync, truncateSync, utimesSync } from 'nod
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import * as configurations from '../../support/keepalived-config.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { anywhere, check, goodConfig } from './run-keepalived-config.ts'
 
 // Runs the check as a monitoring daemon does, on files that editors, transfers or accidents have damaged.
@@ -12,7 +12,7 @@ const peerConfig = anywhere(configurations.peerConfig)
 
 let folder: TemporaryDirectory
 beforeAll(() => {
-  folder = makeFolder()
+  folder = makeDirectory()
   chmodSync(folder.path, 0o755)
 })
 afterAll(() => folder[Symbol.dispose]())

@@ -3,12 +3,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { makeHost, type NamespaceHost } from '../../support/hosts/namespaces.ts'
 import * as configurations from '../../support/keepalived-config.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { check, goodConfig } from './run-keepalived-config.ts'
 
 let folder: TemporaryDirectory
 beforeAll(() => {
-  folder = makeFolder()
+  folder = makeDirectory()
   chmodSync(folder.path, 0o755)
 })
 afterAll(() => folder[Symbol.dispose]())

@@ -9,7 +9,7 @@ import { type NamespaceHost, namespaces } from '../../support/hosts/namespaces.t
 import { Network } from '../../support/hosts/network.ts'
 import { need } from '../../support/need.ts'
 import { parseOutput } from '../../support/output.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 // A real server runs in a namespace. Each test causes one fault, and runs the check as nobody, as NRPE does.
 // ARP requests from a neighbour show the real effect of the fault.
@@ -230,7 +230,7 @@ need(
   })
 
   test('ok: the virtual servers of this host in keepalived.conf; unknown: a host without any', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     chmodSync(folder.path, 0o755)
     const server = (address: string, port: number) => `real_server ${address} ${port} {\nweight 1\n}\n`
     const config = folder.write(

@@ -3,13 +3,13 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { directorConfig } from '../../lab/topologies/lvs/config.ts'
 import { runBinary } from '../../support/binary.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const objects = (...words: readonly string[]) => runBinary('lvs-checks', ['objects', ...words])
 
 /** A folder with keepalived.conf of both directors. */
 function makePair() {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   for (const name of ['d1', 'd2'] as const) folder.write(`${name}.conf`, directorConfig(name))
   // The command would ask a name server for the directors, so their names are addresses.
   const pair = [`192.0.2.2=${folder.path}/d1.conf`, `192.0.2.3=${folder.path}/d2.conf`]

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { runBinary } from '../../support/binary.ts'
 import { largeConfig } from '../../support/large-cluster.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { verifyIcinga } from '../monitoring-systems/icinga.ts'
 import { verifyNagios } from '../monitoring-systems/nagios.ts'
 
@@ -13,7 +13,7 @@ need(
   'nagios4',
   'icinga2',
 )('the objects of 2 directors, 500 virtual servers and 2,000 real servers', () => {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const pair = (['lvs1', 'lvs2'] as const).map(name => folder.write(`${name}.conf`, largeConfig(name, 500)))
   const render = async (format: string) => {
     const { stdout, exitCode } = await objects(format, ...pair)

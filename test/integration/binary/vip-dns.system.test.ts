@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
 import { spawnOn } from '../../support/hosts/host.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { makeWire, nft, type Wire } from '../../support/wire.ts'
 import { check } from './run-vip-service.ts'
@@ -49,13 +49,13 @@ need(
   'nsd',
 )('NSD over a wire', () => {
   let wire: Wire
-  let folder: ReturnType<typeof makeFolder>
+  let folder: ReturnType<typeof makeDirectory>
   let nsd: ChildProcess
   const from = (words: string) => check(words.split(' '), { inside: wire.here.enter })
 
   beforeAll(async () => {
     wire = await makeWire()
-    folder = makeFolder()
+    folder = makeDirectory()
     for (const each of [vip, vip6]) wire.there.ip('address', 'add', each, 'dev', 'lo')
     const listeners: string[] = [
       ...[53, 55, 56].flatMap(port => own.map(each => `${each}@${port}`)),

@@ -6,7 +6,7 @@ import { type Run, runBinary, runProgram } from '../../support/binary.ts'
 import { type Host, replaceFile } from '../../support/hosts/host.ts'
 import { need } from '../../support/need.ts'
 import { type Output, parseOutput } from '../../support/output.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import {
   blackhole,
   dropEvery,
@@ -47,7 +47,7 @@ need(
   })
 
   test('ok: all VIPs of a keepalived.conf; critical: no host has one of them', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const config = (vip: string, excluded: string) =>
       folder.write(
         'keepalived.conf',
@@ -199,7 +199,7 @@ need(
 
 /** Runs the check as nobody, and replaces ping by a copy, which has no file capabilities. */
 async function runWithoutCapability(network: RoutedNetwork): Promise<Run> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const ping = findProgram('ping') ?? ''
   copyFileSync(ping, `${folder.path}/ping`)
   const words = [`${root}dist/${name}`]

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
 import { spawnOn } from '../../support/hosts/host.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { makeWire, type Wire } from '../../support/wire.ts'
 import { check } from './run-vip-service.ts'
@@ -32,13 +32,13 @@ need(
   'nginx',
 )('nginx behind the PROXY protocol', () => {
   let wire: Wire
-  let folder: ReturnType<typeof makeFolder>
+  let folder: ReturnType<typeof makeDirectory>
   let nginx: ChildProcess
   const ask = async (words: string) => (await check(words.split(' '), { inside: wire.here.enter })).verdict
 
   beforeAll(async () => {
     wire = await makeWire()
-    folder = makeFolder()
+    folder = makeDirectory()
     const options = ['-p', folder.path, '-e', '/dev/null', '-c', folder.write('nginx.conf', config)]
     const program = findProgram('nginx') ?? 'nginx'
     nginx = spawnOn(wire.there, [program, ...options], { stdio: 'ignore' })

@@ -5,7 +5,7 @@ import { makeCertificates } from '../../support/certificates.ts'
 import { type Site, startSite } from '../../support/http-server.ts'
 import type { Output } from '../../support/output.ts'
 import { type Behaviour, behaviours, findRefusingPort, say, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { check } from './run-vip-service.ts'
 
 const on = ({ host, port }: { host: string; port: number }) => ['-H', host, '-p', String(port)]
@@ -15,7 +15,7 @@ const measured = (output: Output, label: string) => output.perfdata.find(each =>
 
 describe('on this host', () => {
   const certificates = makeCertificates()
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const { authority, client } = certificates
   const trust = ['-S', '--ca-cert', authority.certFile]
   let site: Site

@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { addBackends, backendLogs, findFailures, readLog, startBackends } from '../../support/back-ends.ts'
+import { addBackends, backendLogs, findFailures, readLog, startBackends } from '../../support/backends.ts'
 import type { Run } from '../../support/binary.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { type Host, hideLoad } from '../../support/hosts/host.ts'

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { macsOf } from '../../../lib/checks/parsers/arp/round.ts'
-import { probeArpQuickly, probeNdiscQuickly } from '../../../lib/checks/probe/host/glance.ts'
+import { probeArpQuickly, probeNdiscQuickly } from '../../../lib/checks/probe/host/quick-neighbour-probe.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'

@@ -8,7 +8,7 @@ import { makeHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
 import { prepareForSsh, sshNeeds } from '../../support/sshd.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { vrrpConfig } from '../../support/vrrp.ts'
 import { builtChecks, startNagios } from '../monitoring-systems/nagios.ts'
@@ -189,7 +189,7 @@ exec /usr/lib/nagios/plugins/check_nrpe "$@"\n`
 
 need('nagios4', 'binaries')('a worker of Nagios that is busy', () => {
   test('still gets a long output in full', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     // The pause is the subject: the worker does not read for half a second.
     const plugin: string = folder.write(
       'plugin',

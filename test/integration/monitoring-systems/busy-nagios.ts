@@ -1,6 +1,6 @@
 import { openSync, readSync } from 'node:fs'
 import type { Host } from '../../support/hosts/host.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { type Nagios, startNagios } from './nagios.ts'
 
 /** A result that Nagios has processed. */
@@ -34,7 +34,7 @@ export async function startBusyNagios({
   settings,
   host,
 }: BusyOptions): Promise<BusyNagios> {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const file = folder.write('results', '')
   const usual =
     'max_check_attempts 1\n check_period 24x7\n notification_period 24x7\n contact_groups admins\n notifications_enabled 0'

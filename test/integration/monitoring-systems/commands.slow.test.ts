@@ -22,7 +22,7 @@ import { type Site, startSite } from '../../support/http-server.ts'
 import { need } from '../../support/need.ts'
 import type { RunningServer } from '../../support/servers.ts'
 import { say, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { respondTo, startUdp, type UdpServer } from '../../support/udp-server.ts'
 import { startIcinga } from './icinga.ts'
 import { builtChecks, startNagios } from './nagios.ts'
@@ -73,7 +73,7 @@ let checks: Readonly<Record<string, Check>>
 let cases: readonly Case[]
 
 beforeAll(async () => {
-  folder = makeFolder()
+  folder = makeDirectory()
   const config = folder.write('keepalived.conf', keepalivedConf)
   const table = folder.write('ip_vs', savedTable)
   site = await startSite()
@@ -216,7 +216,7 @@ need(
   test('every command works in a real NRPE', async () => {
     const commands = read('nrpe/lvs.cfg')
     await using host = await makeHost('lvs1')
-    using plugins = makeFolder()
+    using plugins = makeDirectory()
     for (const name of Object.keys(registry)) symlinkSync(join(builtChecks, name), join(plugins.path, name))
     copyFileSync('/usr/lib/nagios/plugins/check_nrpe', join(plugins.path, 'check_nrpe'))
     await host.shell(`chmod 755 ${plugins.path}; mount --bind ${plugins.path} /usr/lib/nagios/plugins

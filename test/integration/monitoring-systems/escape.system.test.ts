@@ -10,7 +10,7 @@ import {
   nrpeLineBytes,
 } from '../../../lib/cluster/commands/objects/write/escape.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { startIcinga } from './icinga.ts'
 import { startNagios } from './nagios.ts'
 import { startNrpe } from './nrpe.ts'
@@ -82,7 +82,7 @@ const keyOf = (index: number) => `text-${String(index).padStart(3, '0')}`
 need('nagios4', 'root')('arguments in a check_command of Nagios', () => {
   test('reach the plugin unchanged', async () => {
     const expected = [...texts, long]
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program, read } = writeRecorder(folder)
     const services = expected.map((text, index) => nagiosService(keyOf(index), [keyOf(index), text, 'last']))
     await using nagios = await startNagios({
@@ -97,7 +97,7 @@ need('nagios4', 'root')('arguments in a check_command of Nagios', () => {
 need('icinga2', 'root')('custom variables of Icinga 2', () => {
   test('reach the plugin unchanged, even with newlines', async () => {
     const expected = [...texts, long, 'two\nlines\n', '\r\n']
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program, read } = writeRecorder(folder)
     const services = expected.map((text, index) => icingaService(keyOf(index), [text, `again ${text}`]))
     await using icinga = await startIcinga({
@@ -112,7 +112,7 @@ need('icinga2', 'root')('custom variables of Icinga 2', () => {
 
 need('nrpe', 'root')('words of an NRPE command', () => {
   test('reach the plugin unchanged', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program, read } = writeRecorder(folder)
     const line = (text: string, index: number) =>
       `command[${keyOf(index)}]=${nrpeLine([program, keyOf(index), text, 'last'])}\n`
@@ -123,7 +123,7 @@ need('nrpe', 'root')('words of an NRPE command', () => {
   })
 
   test('reach the plugin up to the maximum line length. NRPE drops the rest', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program, read } = writeRecorder(folder)
     const start = `command[long]=${nrpeLine([program, 'long', 'x'])}`
     const fill = 'x'.repeat(nrpeLineBytes - start.length)

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { verifyIcinga } from './icinga.ts'
 import { verifyNagios } from './nagios.ts'
 import { startNrpe } from './nrpe.ts'
@@ -53,7 +53,7 @@ need(
     'NRPE on %s starts the check of each service for the monitoring host',
     async ([name, checks]) => {
       await using host = await makeHost(name)
-      using plugins = makeFolder()
+      using plugins = makeDirectory()
       for (const check of checks) plugins.write(check, `#!/bin/sh\necho ${check}\n`, 0o755)
       await host.shell(`ip address add 192.0.2.100/32 dev lo
       chmod 755 ${plugins.path}; cp /usr/lib/nagios/plugins/check_nrpe ${plugins.path}

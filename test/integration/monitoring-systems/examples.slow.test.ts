@@ -5,7 +5,7 @@ import { hideLoad } from '../../support/hosts/host.ts'
 import { makeLan } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { checks } from '../../support/plan.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { startSteadyPair } from '../../support/vrrp.ts'
 import { startIcinga } from './icinga.ts'
 import { builtChecks, startNagios } from './nagios.ts'
@@ -81,7 +81,7 @@ need(
     await using lan = await makeLan()
     await startSteadyPair(lan)
     await hideLoad(lan.r1)
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const plugins = linkPlugins(folder)
     const commands = pages.flatMap(page => page.match(/^command\[.*$/gm) ?? []).join('\n')
     const files = { 'lvs.cfg': `${commands}\n`.replaceAll('/usr/lib/nagios/plugins', builtChecks) }

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
 import { isAlive } from '../../support/process.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { freePort } from './daemon.ts'
 import { startIcinga } from './icinga.ts'
@@ -81,7 +81,7 @@ apply Notification "alarm" to Service {
 
 need('nagios4', 'root')('a real Nagios', () => {
   test('shows its results, alarms, reloads and refusals', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program, say } = writePlugin(folder)
     // A host without a check stays UP. Otherwise its alarm may come instead of that of its service.
     const objects = nagiosObjects(program).replace(/ +check_command +plugin\n/, '')
@@ -113,7 +113,7 @@ need('nagios4', 'root')('a real Nagios', () => {
 
 need('icinga2', 'root')('a real Icinga 2', () => {
   test('shows its results, alarms, reloads and refusals', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program, say } = writePlugin(folder)
     await using icinga = await startIcinga({ files: { 'conf.d/one.conf': icingaObjects(program) } })
     expect(await icinga.force('director1', 'plugin')).toMatchObject({ state: 0, output: 'fine' })
@@ -147,7 +147,7 @@ object Zone "satellite" {
 
 need('icinga2', 'root')('a satellite of a real Icinga 2', () => {
   test('gets its zone from the master, runs its checks and returns the results', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program } = writePlugin(folder)
     const [masterPort, satellitePort] = [await freePort(), await freePort()]
     const shared = { zones: zones(masterPort, satellitePort), authority: makeAuthority() }
@@ -173,7 +173,7 @@ need('icinga2', 'root')('a satellite of a real Icinga 2', () => {
 
 need('nrpe', 'root')('a real NRPE', () => {
   test('runs its commands as the user nagios, and ends with all its children', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const file = join(folder.path, 'pid')
     const commands = `command[who]=/usr/bin/id -un\ncommand[hang]=/bin/sh -c 'echo $$$$ > ${file}; sleep 300'\n`
     chmodSync(folder.path, 0o777)
@@ -207,7 +207,7 @@ need(
   'root',
 )('a test that is killed', () => {
   test('ends its daemons too', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     chmodSync(folder.path, 0o755)
     const file = folder.write('starter.mts', starter)
     const env = { ...process.env, TMPDIR: folder.path }
@@ -242,7 +242,7 @@ need(
   'busybox',
 )('in a host of a test', () => {
   test('each daemon works as on this machine', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program } = writePlugin(folder)
     await using host = await makeHost('m')
     await using nagios = await startNagios({ files: { 'one.cfg': nagiosObjects(program) }, host })

@@ -5,7 +5,7 @@ import { validatePlan } from '../../../lib/cluster/commands/objects/validate-pla
 import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
 import { need } from '../../support/need.ts'
 import { checks, planOf, siteOf, sourceOf } from '../../support/plan.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { startIcinga } from './icinga.ts'
 import { startNagios } from './nagios.ts'
 
@@ -42,7 +42,7 @@ need(
     'reach the service unchanged through %s',
     async format => {
       await using shop = await startShop()
-      using folder = makeFolder()
+      using folder = makeDirectory()
       const file = folder.write('password', `${secret}\n`)
       const yaml = JSON.stringify({
         contacts: { groups: ['admins'] },

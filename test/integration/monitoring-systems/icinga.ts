@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { type Run, runProgram } from '../../support/binary.ts'
 import type { Identity } from '../../support/certificate.ts'
 import type { Host } from '../../support/hosts/host.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { type Alarm, openAlarmBook } from './alarms.ts'
 import { freePort, startDaemon } from './daemon.ts'
@@ -83,13 +83,13 @@ export interface IcingaVerified {
 
 /** Verifies a configuration without starting Icinga. */
 export async function verifyIcinga(options: IcingaOptions): Promise<IcingaVerified> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   return await verify(prepare(folder, options, 5665, makeAuthority()), options)
 }
 
 /** @throws an error with the output if Icinga rejects the configuration or does not start */
 export async function startIcinga(options: IcingaOptions): Promise<Icinga> {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const {
     address = '127.0.0.1',
     port = await freePort(),

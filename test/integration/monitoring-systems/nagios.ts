@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Run, runProgram } from '../../support/binary.ts'
 import type { Host } from '../../support/hosts/host.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { type Alarm, openAlarmBook } from './alarms.ts'
 import { startDaemon } from './daemon.ts'
@@ -120,7 +120,7 @@ function countStarts(log: string): number {
 }
 
 function writeConfig(options: NagiosOptions): TemporaryDirectory {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const user = options.user ?? 'root'
   for (const name of ['rw', 'checkresults', 'archives', 'tmp', 'objects']) mkdirSync(join(folder.path, name))
   folder.write('nagios.cfg', mainConfig(folder.path, user, options.settings))

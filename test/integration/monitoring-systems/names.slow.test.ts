@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Semaphore } from '../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../lib/checks/probe/semaphore.ts'
 import { icingaString } from '../../../lib/cluster/commands/objects/write/escape.ts'
 import { objectName } from '../../../lib/cluster/site/file/directors.ts'
 import { need } from '../../support/need.ts'

@@ -2,7 +2,7 @@ import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Run, type RunOptions, runProgram } from '../../support/binary.ts'
 import type { Host } from '../../support/hosts/host.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { freePort, startDaemon } from './daemon.ts'
 
 export interface NrpeOptions {
@@ -30,7 +30,7 @@ export interface Nrpe extends AsyncDisposable {
 export async function startNrpe(options: NrpeOptions): Promise<Nrpe> {
   const address = options.address ?? '127.0.0.1'
   const port = options.port ?? (await freePort())
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const file = writeConfig(folder, address, port, options)
   const log = () => (existsSync(join(folder.path, 'nrpe.log')) ? readLog(folder) : '')
   try {

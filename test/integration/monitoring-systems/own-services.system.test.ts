@@ -6,7 +6,7 @@ import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { need } from '../../support/need.ts'
 import { checks, pair, siteOf } from '../../support/plan.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { startIcinga } from './icinga.ts'
 
 const site = siteOf(`cluster: shop
@@ -16,7 +16,7 @@ host-check: { timeout: "7" }`)
 
 need('icinga2')('a service of the user on a generated host of Icinga 2', () => {
   test('gets no option of the host check, and the host check keeps them', async () => {
-    using plugins = makeFolder()
+    using plugins = makeDirectory()
     mkdirSync(join(plugins.path, 'bin'))
     for (const name of [...checks.keys(), 'check_nrpe'])
       plugins.write(`bin/${name}`, '#!/bin/sh\necho "${0##*/} $*"\n', 0o755)

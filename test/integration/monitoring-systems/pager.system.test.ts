@@ -4,7 +4,7 @@ import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { hosts, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { vrrpConfig } from '../../support/vrrp.ts'
 import type { Alarm } from './alarms.ts'
@@ -65,7 +65,7 @@ need(
 )('the services for the whole cluster', () => {
   test('wait for their hours, know a downtime, and notify behind directors that are down', async () => {
     await using lan = await makeLan()
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await lan.d1.shell(`ip address add ${vips[4]}/32 dev eth0`)
     await serve(lan.d1)
     // Nagios knows only whole minutes. The period includes the next day, because the test may run at midnight.

@@ -12,7 +12,7 @@ import { need } from '../../support/need.ts'
 import { parseOutput } from '../../support/output.ts'
 import type { RunningServer } from '../../support/servers.ts'
 import { findRefusingPort, say, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { startIcinga } from './icinga.ts'
 import { builtChecks, startNagios } from './nagios.ts'
 import { startNrpe } from './nrpe.ts'
@@ -80,7 +80,7 @@ need(
   'ping',
 )('what a check prints, in status.dat of Nagios', () => {
   test('is complete, but a semicolon in the first line becomes a colon', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program, read } = writeWitness(folder)
     const keys = Object.keys(cases)
     const services = keys.map(key => nagiosService(key, cases[key] ?? []))
@@ -100,7 +100,7 @@ need(
   'ping',
 )('what a check prints, in the API of Icinga 2', () => {
   test('is complete, with every item of perfdata', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program, read } = writeWitness(folder)
     const keys = Object.keys(cases)
     const services = keys.map(key => icingaService(key, [program, key, ...(cases[key] ?? [])]))
@@ -123,7 +123,7 @@ need(
   'ping',
 )('what a check prints, through NRPE', () => {
   test('is the same, and so is the exit code', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { program, read } = writeWitness(folder)
     const keys = Object.keys(cases)
     const lines = keys.map(key => `command[${key}]=${nrpeLine([program, key, ...(cases[key] ?? [])])}\n`)

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { hosts, makeLan } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { allowKey, makeRootKey, prepareForSsh, sshNeeds, startSshd, trustHost } from '../../support/sshd.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { startNagios } from './nagios.ts'
 import { startNrpe } from './nrpe.ts'
 import { linkPlugins } from './plugins.ts'
@@ -53,7 +53,7 @@ need(
   test('each runs its check on the host of the service, and none is OK if that host is unreachable', async () => {
     await using lan = await makeLan()
     const { m, d1 } = lan
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const plugins: string = linkPlugins(folder)
     symlinkSync('/usr/lib/nagios/plugins/check_by_ssh', join(plugins, 'check_by_ssh'))
     await Promise.all([m, d1].map(prepareForSsh))

@@ -6,7 +6,7 @@ import type { Plan } from '../../../lib/cluster/site/plan/plan.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { hosts, type Lan, makeLan, vips } from '../../support/lan.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { type Keepalived, startKeepalived, untilBound, vrrpConfig } from '../../support/vrrp.ts'
 import { builtChecks } from './nagios.ts'
 import { type Nrpe, startNrpe } from './nrpe.ts'
@@ -75,7 +75,7 @@ export async function makeScene(more = ''): Promise<Scene> {
       address: hosts[name][4],
       config: `${name}.conf`,
     }))
-    const folder = stack.use(makeFolder())
+    const folder = stack.use(makeDirectory())
     chmodSync(folder.path, 0o755)
     for (const each of directors) folder.write(each.config, config(each.name))
     const siteFile = folder.write('shop.yaml', `${yaml}directors: ${JSON.stringify(directors)}\n`)
@@ -106,7 +106,7 @@ export async function makeScene(more = ''): Promise<Scene> {
     const [d1, d2] = [await director('d1'), await director('d2')]
     await untilBound(true, Object.values(vips), lan.d1)
     await untilBound(false, Object.values(vips), lan.d2)
-    const plugins = linkPlugins(stack.use(makeFolder()))
+    const plugins = linkPlugins(stack.use(makeDirectory()))
     const agents = { d1: await agent('d1'), d2: await agent('d2'), r1: await agent('r1') }
     const render: Scene['render'] = format =>
       Object.fromEntries(renderFiles(format, plan, site, checks).map(({ path, text }) => [path, text]))

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Run, runBinary } from '../../support/binary.ts'
 import type { Host } from '../../support/hosts/host.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { type Daemon, startDaemon } from './daemon.ts'
 import { builtChecks, type Nagios } from './nagios.ts'
@@ -33,7 +33,7 @@ const unit: string = readFileSync(
 const unitEnvironment: string[] = unit.match(/(?<=^Environment=).*/gm) ?? []
 
 export async function startServe({ nagios, icinga, words = [], host }: ServeOptions): Promise<Serve> {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const none = join(folder.path, 'none')
   const call = [
     ...['env', ...unitEnvironment],

@@ -1,7 +1,7 @@
 import { chmodSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { makeLan } from '../../support/lan.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { type Cluster, startCluster } from './cluster.ts'
 import { compareMails, countMails, readMail } from './compare.ts'
@@ -30,7 +30,7 @@ export async function startNight(): Promise<Night> {
   await using stack = new AsyncDisposableStack()
   const lan = stack.use(await makeLan())
   const cluster = stack.use(await startCluster(lan))
-  const shared = stack.use(makeFolder()).path
+  const shared = stack.use(makeDirectory()).path
   chmodSync(shared, 0o777)
   const monitors = [
     stack.use(await startMonitor(lan.m, systems.nagios, shared)),

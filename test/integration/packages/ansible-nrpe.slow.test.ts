@@ -13,7 +13,7 @@ import { Network } from '../../support/hosts/network.ts'
 import { type BootedHost, bootNeeds, systemd } from '../../support/hosts/systemd.ts'
 import { need } from '../../support/need.ts'
 import { allowKey } from '../../support/sshd.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 
 type Variables = Readonly<Record<string, unknown>>
 
@@ -49,7 +49,7 @@ need(
   let monitor: BootedHost
 
   beforeAll(async () => {
-    folder = stack.use(makeFolder())
+    folder = stack.use(makeDirectory())
     network = stack.use(
       new Network(systemd, { monitor: '192.0.2.100', lvs1: '192.0.2.2', lvs2: '192.0.2.3' }),
     )

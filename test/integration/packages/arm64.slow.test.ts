@@ -7,7 +7,7 @@ import { runProgram } from '../../support/binary.ts'
 import { need } from '../../support/need.ts'
 import { makePackages } from '../../support/packages.ts'
 import { say, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 
 const run = promisify(execFile)
 
@@ -21,7 +21,7 @@ need(
   let folder: TemporaryDirectory
   let packages: string[] = []
   beforeAll(async () => {
-    folder = makeFolder()
+    folder = makeDirectory()
     packages = await makePackages(folder.path, '--arch', 'arm64', '--fast')
   })
   afterAll(() => folder[Symbol.dispose]())

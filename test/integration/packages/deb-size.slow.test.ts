@@ -5,7 +5,7 @@ import { root } from '../../../scripts/build/bundle.ts'
 import { largestDeb } from '../../../scripts/package/deb.ts'
 import { runProgram } from '../../support/binary.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const seconds = 1800
 
@@ -14,7 +14,7 @@ need('packagers')('the package for Debian, compressed as in a release', () => {
   test(
     'is small enough, and dpkg reads it',
     async () => {
-      using folder = makeFolder()
+      using folder = makeDirectory()
       const options = ['--to', folder.path, '--arch', process.arch, '--format', 'deb']
       const words = [process.execPath, join(root, 'scripts/package.ts'), ...options]
       const { exitCode, stderr } = await runProgram(words, { seconds })

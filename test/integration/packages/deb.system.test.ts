@@ -7,7 +7,7 @@ import { registry } from '../../../lib/cluster/registry.ts'
 import { type BareHost, makeBareHost } from '../../support/bare-host.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { expectWorks } from './calls.ts'
 import { expectStatus } from './printed.ts'
 
@@ -40,7 +40,7 @@ need(
   }
 
   beforeAll(async () => {
-    folder = makeFolder()
+    folder = makeDirectory()
     root = await makeBareHost()
     deb = (await makeHostPackage()).deb
     await run('sh', ['-ec', makeOlder, deb], { cwd: folder.path })

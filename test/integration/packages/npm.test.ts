@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { registry } from '../../../lib/cluster/registry.ts'
 import manifest from '../../../package.json' with { type: 'json' }
 import { runProgram } from '../../support/binary.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const names: string[] = [...Object.keys(registry), 'lvs-checks'].sort()
 
@@ -18,7 +18,7 @@ test.each([
   ['a library is missing', machine(), 'apt install libatomic1'],
   ['the processor differs', 'mips', `the program for mips, but this host is ${machine()}`],
 ])('the installation fails if %s', async (_, builtOn, text) => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   cpSync(new URL('../../../packaging/npm', import.meta.url), join(folder.path, 'packaging/npm'), {
     recursive: true,
   })

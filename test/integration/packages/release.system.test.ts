@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { findReleaseBlockers } from '../../../scripts/release/obstacles.ts'
+import { findReleaseBlockers } from '../../../scripts/release/blockers.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const changelog = '# Changelog\n\n## 1.2.0 (2026-12-24)\n\n- Faster.\n'
 
@@ -12,7 +12,7 @@ const changelog = '# Changelog\n\n## 1.2.0 (2026-12-24)\n\n- Faster.\n'
 function prepare(
   change: (write: (name: string, text: string) => void, git: (...words: string[]) => void) => void,
 ) {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const git = (...words: string[]) => {
     const author = ['-c', 'user.name=a', '-c', 'user.email=a@example.com']
     execFileSync('git', [...author, ...words], { cwd: folder.path })

@@ -6,7 +6,7 @@ import { Network } from '../../support/hosts/network.ts'
 import { type BootedHost, bootNeeds, systemd } from '../../support/hosts/systemd.ts'
 import { need } from '../../support/need.ts'
 import { makePackages } from '../../support/packages.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { copyPrograms } from './rpm-agent.ts'
 
@@ -61,7 +61,7 @@ need(...bootNeeds, 'packagers')('the scripts of the packages, on a booted host',
   })
 
   test('.rpm: an upgrade closes nothing, and a removal is final', { timeout: 900_000 }, async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await using network = new Network(systemd, { host: '192.0.2.2' })
     const host = await network.boot('host', { isStock: true })
     const [file = ''] = await makePackages(folder.path, '--arch', process.arch, '--format', 'rpm', '--fast')

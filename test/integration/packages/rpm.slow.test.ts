@@ -9,7 +9,7 @@ import type { Host } from '../../support/hosts/host.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
 import { makePackages } from '../../support/packages.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { expectWorks } from './calls.ts'
 import { copyLibraries, copyPrograms, keepalivedConf, layOutDirector, startAgent } from './rpm-agent.ts'
 import { commonSpec, foreignFolders } from './rpm-neighbours.ts'
@@ -45,7 +45,7 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
   const manage = (...words: string[]) => run('rpm', ['--root', root, '--nodeps', ...words])
 
   beforeAll(async () => {
-    folder = makeFolder()
+    folder = makeDirectory()
     root = join(folder.path, 'root')
     for (const name of ['dev', 'proc']) mkdirSync(join(root, name), { recursive: true })
     ;[rpm = ''] = await makePackages(folder.path, '--arch', process.arch, '--format', 'rpm', '--fast')

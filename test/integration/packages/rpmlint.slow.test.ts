@@ -4,7 +4,7 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { need } from '../../support/need.ts'
 import { makePackages } from '../../support/packages.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 
 const run = promisify(execFile)
 const makeRpm = (path: string) => makePackages(path, '--arch', process.arch, '--format', 'rpm', '--fast')
@@ -14,13 +14,13 @@ need('packagers')('the package for Red Hat', () => {
   let rpm = ''
 
   beforeAll(async () => {
-    folder = makeFolder()
+    folder = makeDirectory()
     ;[rpm = ''] = await makeRpm(folder.path)
   }, 300_000)
   afterAll(() => folder[Symbol.dispose]())
 
   test('the same program always gives the same package', async () => {
-    using again = makeFolder()
+    using again = makeDirectory()
     await makeRpm(again.path)
     await run('sha256sum', ['--check', join(folder.path, 'SHA256SUMS')], { cwd: again.path })
   }, 300_000)

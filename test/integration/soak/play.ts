@@ -8,7 +8,7 @@ import { keepOnLoopback, writeConfig, writeTable } from '../../../scripts/bench/
 import { median } from '../../../scripts/bench/statistics.ts'
 import { makeIdentity } from '../../support/certificate.ts'
 import { listen } from '../../support/servers.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { type BusyNagios, startBusyNagios } from '../monitoring-systems/busy-nagios.ts'
 import { freePort } from '../monitoring-systems/daemon.ts'
@@ -44,7 +44,7 @@ type Kind = readonly [line: string, expected: RegExp]
 
 /** Runs checks of all kinds under a real Nagios, while a server comes and goes, and `serve` is killed. */
 export async function soak({ checks, perSecond, interval, lifeSeconds, progress }: Soak): Promise<Soaked> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const hello: RequestListener = (_, response) => response.end('hello')
   const identity = makeIdentity({ name: 'localhost', from: -1, until: 100 })
   await using steady = await listen(createServer(hello), {})

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
 import { type Run, runProgram } from '../../support/binary.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 
 export const project: string = fileURLToPath(new URL('../../..', import.meta.url))
 export const scripts: string = join(project, 'nagios-cfg/without-binary')
@@ -32,7 +32,7 @@ export interface Director extends TemporaryDirectory {
 
 /** Edits the settings at the top of the script, as an administrator would. */
 export function makeDirector(files: Readonly<Record<string, string>>, settings: Settings = {}): Director {
-  const folder: TemporaryDirectory = makeFolder()
+  const folder: TemporaryDirectory = makeDirectory()
   const { config = join(folder.path, 'keepalived.conf'), table = savedTable, id = 'd1' } = settings
   const { version = '2.2.7', awk = awks[0] ?? 'awk' } = settings
   const bin: string = join(folder.path, 'bin')

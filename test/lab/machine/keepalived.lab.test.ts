@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { built } from './build.ts'
 import { examine } from './keepalived.ts'
 
@@ -10,7 +10,7 @@ need('lab')('LAB_KEEPALIVED', () => {
   const debian = () => readFileSync(join(built.root, 'usr/sbin/keepalived'))
 
   test('a keepalived of this machine replaces that of the guest', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const program = folder.write('keepalived', debian(), 0o755)
     const { version } = await examine()
     expect(version).toMatch(/^\d+\.\d+\.\d+$/)
@@ -32,7 +32,7 @@ need('lab')('LAB_KEEPALIVED', () => {
       reason: "cannot run in the guest: .*version `GLIBC_9.34' not found",
     },
   ])('$title is refused with the reason', async ({ make, name = 'keepalived', mode = 0o755, reason }) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const contents = make()
     if (contents !== undefined) folder.write(name, contents, mode)
     await expect(examine(join(folder.path, name))).rejects.toThrow(

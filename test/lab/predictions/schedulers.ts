@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { findScheduler, schedulers } from '../../../lib/checks/parsers/ipvs/schedulers.ts'
-import type { SimulatedDirector } from '../../../lib/checks/simulation/situation.ts'
+import type { SimulatedDirector } from '../../../lib/checks/simulation/cluster-state.ts'
 import { judgeSchedulers } from '../../../lib/cluster/predict/services/schedulers.ts'
 import { loseServer } from '../../../lib/cluster/simulation/ipvs/lose-server.ts'
 import { poolsOf } from '../../../lib/cluster/simulation/ipvs/pool.ts'

@@ -1,7 +1,7 @@
 /** Follows the steps that `lvs-checks status` prints, as a user would. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { NextStep } from '../../../lib/cluster/report/words/steps.ts'
+import type { NextStep } from '../../../lib/cluster/report/sentences/steps.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { cleanCommand } from '../../../lib/plugin/output/show-command.ts'
 import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'

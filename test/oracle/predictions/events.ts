@@ -1,5 +1,5 @@
 /** Chooses what happens next. */
-import type { Event, TrackerRef } from '../../../lib/checks/simulation/situation.ts'
+import type { Event, TrackerRef } from '../../../lib/checks/simulation/cluster-state.ts'
 import { keyOf, listTracked } from '../../../lib/checks/simulation/vrrp/trackers.ts'
 import type { Cluster, Setting } from './cluster.ts'
 import { edit } from './edits.ts'

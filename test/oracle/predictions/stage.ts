@@ -7,7 +7,7 @@ import type {
   SimulatedCluster,
   SimulatedDirector,
   TrackerRef,
-} from '../../../lib/checks/simulation/situation.ts'
+} from '../../../lib/checks/simulation/cluster-state.ts'
 import { findTrackers, keyOf } from '../../../lib/checks/simulation/vrrp/trackers.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import type { Cluster } from './cluster.ts'

@@ -8,7 +8,7 @@ import { makeIdentity } from '../../support/certificate.ts'
 import { type Host, hideLoad } from '../../support/hosts/host.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { connect, isBound } from '../../support/lan.ts'
-import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import type { Entry, Played } from './corpus.ts'
 
@@ -17,7 +17,7 @@ import type { Entry, Played } from './corpus.ts'
  * @param program the path of a built lvs-checks. Default: the sources of this version, all in one process
  */
 export async function playCorpus(entries: readonly Entry[], program?: string): Promise<Played[]> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   await using near = await makeHost('lvs1')
   await using far = await makeHost('far')
   writeFiles(folder)

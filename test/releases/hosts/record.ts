@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync } from 'node:fs'
 import { version } from '../../../lib/checks/version.ts'
 import { stayOffline } from '../../support/offline.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { locateStored } from '../stored/scene.ts'
 import { listGaps } from './kinds.ts'
 import { recordIpvs } from './record-ipvs.ts'
@@ -13,7 +13,7 @@ import { locateHosts } from './scene.ts'
 
 export async function recordHosts(): Promise<void> {
   if (existsSync(locateHosts(version))) throw new Error(`the hosts of ${version} are recorded already`)
-  using draft = makeFolder()
+  using draft = makeDirectory()
   for (const record of [recordIpvs, recordTimings, recordSetup]) await record(draft.path)
   const gaps: string[] = listGaps(draft.path, locateStored(version))
   if (gaps.length > 0)

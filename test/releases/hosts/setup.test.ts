@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import { readAllowed } from '../../../lib/checks/runtime/door/settings.ts'
+import { readAllowed } from '../../../lib/checks/runtime/privileged-helper/settings.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { locateRecords, readSetupRecord, sharedRecords } from '../../../lib/cluster/commands/setup/record.ts'
 import { planServeUndo } from '../../../lib/cluster/commands/setup/serve.ts'

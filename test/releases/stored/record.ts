@@ -6,7 +6,7 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { helperSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
+import { helperSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/privileged-helper.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { readOptions } from '../../../scripts/options.ts'
@@ -16,7 +16,7 @@ import { type Host, hideLoad } from '../../support/hosts/host.ts'
 import { hosts, type Lan, makeLan, vips } from '../../support/lan.ts'
 import { stayOffline } from '../../support/offline.ts'
 import { allowKey, makeRootKey, prepareForSsh, startSshd, trustHost } from '../../support/sshd.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { startKeepalived, untilBound, vrrpConfig } from '../../support/vrrp.ts'
 import { compareVersions } from '../fixtures.ts'
@@ -56,7 +56,7 @@ backend web
 export async function recordStored(release: string, program: string): Promise<void> {
   if (existsSync(locateStored(release)))
     throw new Error(`the stored files of ${release} are recorded already`)
-  using draft = makeFolder()
+  using draft = makeDirectory()
   await using lan = await makeLan()
   const { m, d1 } = lan
   const keep = (host: Host, path: string, name: string) =>

@@ -1,10 +1,10 @@
 import { chmodSync, cpSync, readdirSync, readFileSync, utimesSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { loadTraffic } from '../../../lib/checks/balancers/traffic/memory.ts'
+import { loadTraffic } from '../../../lib/checks/balancers/traffic/saved-traffic.ts'
 import { sumBuckets } from '../../../lib/checks/balancers/traffic/traffic.ts'
-import { findOwnId } from '../../../lib/checks/probe/files/store.ts'
-import { findRises } from '../../../lib/checks/probe/host/counter-memory.ts'
+import { findOwnId } from '../../../lib/checks/probe/files/state-directory.ts'
+import { findRises } from '../../../lib/checks/probe/host/counter-history.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../lib/checks/registry.ts'
@@ -24,10 +24,10 @@ import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { listEarlierOccurrences } from '../../../lib/cluster/model/occurrences/outages.ts'
 import { addOwnPast } from '../../../lib/cluster/record-settings.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
+import { loadAlarmState } from '../../../lib/cluster/saved-alarm-state.ts'
 import { addSavedCertificates } from '../../../lib/cluster/saved-certificates.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
-import { loadAlarmState } from '../../../lib/cluster/stored-memory.ts'
-import { readMemory } from '../../../lib/cluster/wire/memory.ts'
+import { readMemory } from '../../../lib/cluster/wire/alarm-state.ts'
 import { findOutput } from '../../../lib/cluster/wire/outputs.ts'
 import { Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
@@ -43,7 +43,7 @@ import { checks } from '../../support/plan.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { askKey } from '../../support/restricted-key.ts'
 import { takeSample } from '../../support/sweep.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { listReleasesSince, readFiles } from '../fixtures.ts'
 import { listNames } from '../object-names.ts'
 import {
@@ -66,7 +66,7 @@ function snapshotOf(release: string, stage: Stage): Snapshot {
 
 /** An upgraded host: it has the site file and a copy of the store of a release, and reaches no other host. */
 function upgrade(release: string, store = 'store') {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const own = join(folder.path, `user-${findOwnId()}`)
   const source = locateStored(release, store)
   // The user of this test takes the place of nagios, or of the agent.

@@ -1,13 +1,13 @@
-import { readMysqlGreeting } from '../../../lib/checks/parsers/exchange/mysql.ts'
-import { findReplication, readMember } from '../../../lib/checks/parsers/exchange/patroni.ts'
+import { readMysqlGreeting } from '../../../lib/checks/parsers/handshake/mysql.ts'
+import { findReplication, readMember } from '../../../lib/checks/parsers/handshake/patroni.ts'
 import {
   readLoginAnswer,
   readSession,
   readTlsOffer,
-} from '../../../lib/checks/parsers/exchange/postgresql.ts'
-import { readRedisRole, readRedisStatus } from '../../../lib/checks/parsers/exchange/redis.ts'
-import { readInfo, readRedisCondition } from '../../../lib/checks/parsers/exchange/redis-condition.ts'
-import { readSmtpGreeting } from '../../../lib/checks/parsers/exchange/smtp.ts'
+} from '../../../lib/checks/parsers/handshake/postgresql.ts'
+import { readRedisRole, readRedisStatus } from '../../../lib/checks/parsers/handshake/redis.ts'
+import { readInfo, readRedisCondition } from '../../../lib/checks/parsers/handshake/redis-condition.ts'
+import { readSmtpGreeting } from '../../../lib/checks/parsers/handshake/smtp.ts'
 import { databaseSchema, replicationSchema } from '../../../lib/cluster/wire/replication.ts'
 import { patroniAnswers, redisInfos, writeInfo } from '../../support/databases.ts'
 import { pgAnswers, redisAnswers } from '../../support/exchanges.ts'

@@ -7,31 +7,31 @@ import { readMessages } from '../../../lib/checks/balancers/haproxy/log.ts'
 import { compileFormats, parseRequestLine } from '../../../lib/checks/balancers/haproxy/log-format.ts'
 import { listNameFiles } from '../../../lib/checks/balancers/haproxy/websites.ts'
 import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
-import {
-  redactCommandLine,
-  redactForeignUrl,
-  redactHttpStatus,
-  redactToolMessage,
-} from '../../../lib/checks/parsers/foreign/admit.ts'
-import { nameError } from '../../../lib/checks/parsers/foreign/errors.ts'
-import { redactKeepalivedMessage } from '../../../lib/checks/parsers/foreign/keepalived.ts'
 import { findMismatch, formats } from '../../../lib/checks/parsers/host/formats.ts'
 import { findDroppingSetting, kernelCommandLine } from '../../../lib/checks/parsers/host/journald-config.ts'
 import { parseServices } from '../../../lib/checks/parsers/host/services.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../../lib/checks/parsers/ipvs/pasted.ts'
 import { isRulesFile, isScript, parseRulesFile } from '../../../lib/checks/parsers/ipvs/rules-file.ts'
+import { nameError } from '../../../lib/checks/parsers/redaction/errors.ts'
+import { redactKeepalivedMessage } from '../../../lib/checks/parsers/redaction/keepalived.ts'
+import {
+  redactCommandLine,
+  redactForeignUrl,
+  redactHttpStatus,
+  redactToolMessage,
+} from '../../../lib/checks/parsers/redaction/redact.ts'
 import { findSecret } from '../../../lib/checks/vip-service/http/gather/secret-line.ts'
 import { compareDirectors } from '../../../lib/cluster/collect/configuration.ts'
 import { findRights } from '../../../lib/cluster/commands/door/fixed-commands.ts'
-import { parseRequest } from '../../../lib/cluster/commands/door/reader.ts'
+import { parseRequest } from '../../../lib/cluster/commands/door/worker.ts'
 import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
 import { emptySite } from '../../../lib/cluster/site/file/site.ts'
 import { clusterOptions } from '../../../lib/cluster/site/options/options.ts'
-import { UserError } from '../../../lib/cluster/site/options/refusal.ts'
+import { UserError } from '../../../lib/cluster/site/options/user-error.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
+import { memoryLabel } from '../../../lib/cluster/wire/alarm-state.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
-import { memoryLabel } from '../../../lib/cluster/wire/memory.ts'
 import { filterOlderQuotations } from '../../../lib/cluster/wire/older-text.ts'
 import { listPastedLines } from '../../../lib/plugin/text/lookalike.ts'
 import { decodeSavedText } from '../../../lib/plugin/text/saved-text.ts'

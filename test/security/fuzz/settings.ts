@@ -4,7 +4,7 @@ import { parseNginxFile } from '../../../lib/checks/balancers/nginx/config.ts'
 import { listNginxSettings } from '../../../lib/checks/balancers/nginx/settings.ts'
 import { parseObjects } from '../../../lib/checks/parsers/host/json.ts'
 import { sumChanges } from '../../../lib/cluster/model/settings/changes.ts'
-import { describeChange, publishDifference } from '../../../lib/cluster/model/settings/words.ts'
+import { describeChange, publishDifference } from '../../../lib/cluster/model/settings/sentences.ts'
 import { compareSettings } from '../../../lib/cluster/parsers/settings/compare.ts'
 import { parseLimitSettings } from '../../../lib/cluster/parsers/settings/limits.ts'
 import {

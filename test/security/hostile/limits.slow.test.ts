@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runBinary } from '../../support/binary.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 const repeat = (count: number, make: (at: number) => string): string =>
   Array.from({ length: count }, (_, at) => make(at + 1)).join('\n')
@@ -20,7 +20,7 @@ test.each([
   'the memory is enough for %i %s, but not for twice as many',
   { timeout: 180_000 },
   async (max, _, make) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const isRefused = async (count: number) => {
       const argv = [folder.write('keepalived.conf', `${make(count)}\n`), '-t', '80']
       const { stdout, exitCode } = await runBinary('check_keepalived_config', argv, { seconds: 85 })

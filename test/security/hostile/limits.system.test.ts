@@ -4,7 +4,7 @@ import { runBinary } from '../../support/binary.ts'
 import { makeIdentity } from '../../support/certificate.ts'
 import { need } from '../../support/need.ts'
 import { startTcp } from '../../support/tcp-server.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 
 /** Runs a built check, and measures its highest use of memory. */
 async function measure(name: string, argv: readonly string[]) {
@@ -31,7 +31,7 @@ need('binaries', 'time')('hostile configurations', () => {
       'defined twice',
     ],
   ])('%s', { timeout: 90_000 }, async (_, text, expected) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { stdout, megabytes } = await measure('check_keepalived_config', [
       folder.write('keepalived.conf', text),
       ...['--output', 'json', ...longLimit],
@@ -42,7 +42,7 @@ need('binaries', 'time')('hostile configurations', () => {
   })
 
   test('the block in which the check stops reading is not broken', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const text = 'global_defs {\n  notification_email {\n    ~SEQ(i,1,400000) a${i}@example.com\n  }\n}\n'
     const { stdout } = await measure('check_keepalived_config', [
       folder.write('keepalived.conf', text),
@@ -52,7 +52,7 @@ need('binaries', 'time')('hostile configurations', () => {
   })
 
   test('ranges of 200 million addresses, on a real server', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const group = `virtual_server_group g {\n${repeat(3000, at => `2001:db8:${at}::1-ffff 80`)}\n}`
     const text = `${group}\nvirtual_server group g {\nlb_kind DR\nprotocol TCP\nreal_server 2001:db8::21 80 {\n}\n}\n`
     const { stdout } = await measure('check_lvs_realserver', [
@@ -71,7 +71,7 @@ need('binaries', 'time')('hostile configurations', () => {
     [`a: [${','.repeat(3_000_000)}]`, 'too many settings'],
     ['monitoring: &a [*a]', 'expected a text'],
   ])('site file %#', async (text, expected) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { stdout, stderr } = await runBinary('lvs-checks', [
       'objects',
       'nagios',

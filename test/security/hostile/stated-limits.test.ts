@@ -8,7 +8,7 @@ import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { describeConfig, repack, unpack } from '../../cluster/description/support.ts'
 import { within } from '../../support/deadline.ts'
 import { say, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { runVipService } from '../../support/vip-service.ts'
 
 /** The limits of docs/reference/limits.md. */
@@ -20,7 +20,7 @@ const model: string = unpack(description)
 const isDescription = (text: string): boolean => readDescription(repack(description, text))?.ok === true
 
 async function withFile(text: string, read: (path: string) => Promise<boolean>): Promise<boolean> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   return await read(folder.write('file', text))
 }
 

@@ -10,7 +10,7 @@ import { runCheck } from '../../../lib/cluster/registry.ts'
 import { instance, probesOf, siteFile, vip } from '../../cluster/lvs-failover/cluster.ts'
 import { makeStateDirectory } from '../../support/probes.ts'
 import { startTcp } from '../../support/tcp-server.ts'
-import { makeFolder } from '../../support/temporary.ts'
+import { makeDirectory } from '../../support/temporary.ts'
 import { probesOfDirector } from './director.ts'
 import { assertProperty, errors, expectNoLeak, keepalivedLines, plant, secrets } from './plant.ts'
 
@@ -52,7 +52,7 @@ async function watchCluster(
   answer: (command: string) => string | undefined,
   isServed = false,
 ): Promise<string[]> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const stored = new Map<string, string>()
   const site: string = `services: { "${vip}:80": { check: tcp }, "${vip}:8080": { check: tcp }, "${vip}:8081": { check: none } }`
   const usual: Probes = probesOf([{ config }, { config: instance(100) }], site)

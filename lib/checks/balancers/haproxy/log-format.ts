@@ -1,6 +1,6 @@
 /** Reads the lines that HAProxy logs for requests (configuration.txt of HAProxy, chapters 8.2 and 8.5). */
 
-import { getOwn } from '#core/own-value.ts'
+import { getOwn } from '#core/own-property.ts'
 import type { RequestLog } from '../proxy/proxy.ts'
 import type { RequestFailure } from '../traffic/traffic.ts'
 import { type HaproxyLine, type HaproxySection, inherit } from './sections.ts'

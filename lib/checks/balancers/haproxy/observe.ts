@@ -31,7 +31,6 @@ import { reportSource, type SourceReport } from '../source.ts'
 import { joinTraffic } from '../traffic/join.ts'
 import { listPoolNames } from '../tree.ts'
 import { applyStates, firstCheckSeconds, type Reported } from './apply-states.ts'
-import { testAsClient } from './ask-as-client.ts'
 import { logFiles } from './log.ts'
 import { parseRequestLine } from './log-format.ts'
 import {
@@ -41,6 +40,7 @@ import {
   type ServerState,
   type StateChange,
 } from './state.ts'
+import { testAsClient } from './test-as-client.ts'
 import { addTraffic, followLogAlone, followStatistics } from './traffic.ts'
 
 /** The pause before the second sample of the statistics. Each busy proxy has a queue for a moment. */

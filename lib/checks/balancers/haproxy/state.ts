@@ -1,6 +1,6 @@
 /** Reads what HAProxy reports about its servers: in its statistics (management.txt, chapter 9), or in its log. */
 import { shorten } from '@lvs/plugin/text'
-import { redactText, withheld } from '#parsers/foreign/admit.ts'
+import { redactText, withheld } from '#parsers/redaction/redact.ts'
 import type { Defect } from '../defect.ts'
 import type { ConnectionUsage } from '../proxy/proxy.ts'
 import type { Server } from '../tree.ts'

@@ -14,11 +14,11 @@ import {
 } from '../proxy/proxy.ts'
 import { reportSource } from '../source.ts'
 import { type CounterReading, countFailed, followCounters, type RequestCounts } from '../traffic/counters.ts'
-import { findImpact } from '../traffic/harm.ts'
+import { findImpact } from '../traffic/impact.ts'
 import type { LoggedRequest } from '../traffic/logged-request.ts'
-import { attachTraffic, keyOfAll, keyOfServer } from '../traffic/memory.ts'
 import { hasImpact, mayAlarm } from '../traffic/past.ts'
 import { followRequests } from '../traffic/requests.ts'
+import { attachTraffic, keyOfAll, keyOfServer } from '../traffic/saved-traffic.ts'
 import {
   bucketRangeSeconds,
   maxRunIntervalSeconds,

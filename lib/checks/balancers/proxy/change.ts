@@ -5,7 +5,7 @@
 
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { type Hint, inspect } from '#core/action.ts'
-import { findConfigError } from '#parsers/foreign/errors.ts'
+import { findConfigError } from '#parsers/redaction/errors.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { readLastReload } from '#probe/host/systemd.ts'
 import { findLastError, readUnitLog } from '#probe/host/unit-log.ts'

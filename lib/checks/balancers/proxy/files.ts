@@ -1,10 +1,10 @@
 import { explainLookalike, formatCount, formatSize, listPastedLines } from '@lvs/plugin/text'
 import { limits } from '#core/limits.ts'
-import { checkPathTrust, restrictProbes, type UntrustedSourceFailure } from '#probe/distrust.ts'
 import { matches } from '#probe/files/glob.ts'
 import { readTextFile } from '#probe/host/text-file.ts'
 import { type Failure, failure, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
+import { checkPathTrust, restrictProbes, type UntrustedSourceFailure } from '#probe/untrusted-source.ts'
 
 const code = /^[ \t]*(?:lua-load|\w{1,40}_by_lua|perl_|js_(?:import|include))/m
 

@@ -12,7 +12,7 @@ import {
   type NamedMember,
   type PatroniMember,
   readMember,
-} from '#parsers/exchange/patroni.ts'
+} from '#parsers/handshake/patroni.ts'
 import type { Probes } from '#probe/probes.ts'
 import { splitAddress } from '../tree.ts'
 import type { ConfiguredBackend, ConfiguredPool } from './proxy.ts'

@@ -7,17 +7,18 @@ import type { Deadline } from '@lvs/plugin'
 import { clean, formatCount, shorten } from '@lvs/plugin/text'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { limits } from '#core/limits.ts'
-import { restrictProbes } from '#probe/distrust.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { listListeners } from '#probe/host/listeners.ts'
 import { findFrequentError, readUnitLog, selectErrors } from '#probe/host/unit-log.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
+import { restrictProbes } from '#probe/untrusted-source.ts'
 import { type ProgramFacts, publishPool, withoutTree } from '../program.ts'
 import { limitSources, reportSource, type SourceReport } from '../source.ts'
 import { listPoolNames, markBackups, type Pool, type Website, type WebsiteAccess } from '../tree.ts'
 import { examineCertificates } from './certificates.ts'
 import { findEdit, hasEditedList, testChange } from './change.ts'
+import { findDuplicateProxies } from './duplicate-proxies.ts'
 import {
   type ConfiguredBackend,
   type ConfiguredPool,
@@ -29,7 +30,6 @@ import {
   recentMs,
 } from './proxy.ts'
 import { formatReload } from './reload.ts'
-import { findDuplicateProxies } from './rivals.ts'
 import { joinRoles } from './roles.ts'
 import type { FoundProxy } from './running.ts'
 

@@ -5,7 +5,6 @@ import { fix } from '#core/action.ts'
 import { limits } from '#core/limits.ts'
 import { parseContainerName, parseStarter } from '#parsers/host/cgroup.ts'
 import { isAlive, type Process } from '#parsers/host/processes.ts'
-import { denyPrivilegedAccess } from '#probe/distrust.ts'
 import { noteGap } from '#probe/gaps.ts'
 import {
   compareNetworkNamespace,
@@ -19,11 +18,12 @@ import { readTextFile } from '#probe/host/text-file.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { readShared } from '#probe/share.ts'
+import { denyPrivilegedAccess } from '#probe/untrusted-source.ts'
 import type { Balancer } from '../balancer.ts'
 import { balancers } from '../balancers.ts'
+import type { ProxyProcessGroup } from './duplicate-proxies.ts'
 import { ProxyFiles } from './files.ts'
 import type { LocatedConfig, ProxyConfig, ProxyReader, RunningProxy } from './proxy.ts'
-import type { ProxyProcessGroup } from './rivals.ts'
 
 export interface FoundProxy extends RunningProxy {
   readonly config: Outcome<LocatedConfig>

@@ -5,7 +5,7 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { continueTraffic, loadTraffic, type SavedTraffic } from './memory.ts'
+import { continueTraffic, loadTraffic, type SavedTraffic } from './saved-traffic.ts'
 import {
   failureKinds,
   maxRunIntervalSeconds,

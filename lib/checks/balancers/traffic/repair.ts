@@ -2,7 +2,7 @@
  * Decides whether the requests since a fault prove that it has ended. Often they prove nothing.
  * This is the second half of the sequential test that `findHarm` begins.
  */
-import { evidence, evidenceBelowShare } from './chance.ts'
+import { evidence, evidenceBelowShare } from './significance.ts'
 import {
   bucketRangeSeconds,
   maxImpactAge,

@@ -4,7 +4,6 @@ import type { Deadline } from '@lvs/plugin'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { LoggedRequest } from './logged-request.ts'
-import { continueTraffic, keyOfAll, loadTraffic } from './memory.ts'
 import { findLostPageRequests, type LostPageRequest, markFailed } from './pages/lost.ts'
 import {
   collectClients,
@@ -17,6 +16,7 @@ import {
   selectValidSavedPages,
 } from './pages/page.ts'
 import { findSlowResponses } from './pages/slow.ts'
+import { continueTraffic, keyOfAll, loadTraffic } from './saved-traffic.ts'
 import { summarizeSubjects } from './subjects.ts'
 import { bucketRangeSeconds, defaultFailureThreshold, slowMs, type Traffic } from './traffic.ts'
 import { followVisitors } from './visitors/follow.ts'

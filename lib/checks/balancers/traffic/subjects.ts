@@ -2,9 +2,9 @@
 
 import { groupAlike } from '#core/group-alike.ts'
 import type { LoggedRequest } from './logged-request.ts'
-import { keyOfAll } from './memory.ts'
+import { memoizeByItems } from './memoize-lists.ts'
 import { sumPast } from './past.ts'
-import { memoizeByItems } from './share-results.ts'
+import { keyOfAll } from './saved-traffic.ts'
 import {
   bucketBorders,
   bucketRangeSeconds,

@@ -1,7 +1,7 @@
 import { makeReporter } from '#core/finding.ts'
 import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
-import { softerCases } from '../softer-cases.ts'
+import { softerCases } from '../downgrade-cases.ts'
 
 /** The rules for a keepalived that is not running, runs twice, or runs with another file. */
 export const daemonRules = {

@@ -13,7 +13,7 @@ import type { Probes } from '#probe/probes.ts'
 import { readConntrack } from '#shared/kernel/gather.ts'
 import type { TableLocation } from '../daemon/gather/namespace.ts'
 import type { ExpectedFacts } from '../facts.ts'
-import { countServers } from '../words.ts'
+import { countServers } from '../sentences.ts'
 import type { IpvsFacts, SettingsFacts } from './facts.ts'
 
 const socketLimit = 64 * 1024 * 1024

@@ -1,7 +1,7 @@
 import { makeReporter } from '#core/finding.ts'
 import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
-import { softerCases } from '../softer-cases.ts'
+import { softerCases } from '../downgrade-cases.ts'
 
 /** The rules for the IPVS table, the sync daemon and the settings of the kernel. */
 export const ipvsRules = {

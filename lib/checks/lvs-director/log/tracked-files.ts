@@ -1,6 +1,6 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { daemon, fix, inspect } from '#core/action.ts'
-import type { Tracker } from '#parsers/keepalived/candidate.ts'
+import type { Tracker } from '#parsers/keepalived/election-settings.ts'
 import type { LogError, LoggedCause } from '#parsers/log/event.ts'
 import type { RoleChange } from '#parsers/log/role-history.ts'
 import type { Probes } from '#probe/probes.ts'

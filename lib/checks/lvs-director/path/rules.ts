@@ -2,7 +2,7 @@ import { makeReporter } from '#core/finding.ts'
 import type { Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
-import { softerCases } from '../softer-cases.ts'
+import { softerCases } from '../downgrade-cases.ts'
 
 /** The rules for packets that get lost between the interface of a director and a real server. */
 export const pathRules = {

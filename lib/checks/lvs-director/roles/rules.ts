@@ -2,7 +2,7 @@ import { makeReporter } from '#core/finding.ts'
 import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import type { VrrpState } from '#parsers/log/event.ts'
-import { softerCases } from '../softer-cases.ts'
+import { softerCases } from '../downgrade-cases.ts'
 
 interface ScriptValues {
   readonly seconds?: number

@@ -18,7 +18,7 @@ import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
 import { type ClientConnections, watchingTime } from '#shared/connected-clients.ts'
-import { firewallIfRead } from '#shared/packet-filter/facts.ts'
+import { firewallIfRead } from '#shared/firewall/facts.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts } from '../facts.ts'
 import type { RunningFacts } from './facts.ts'
 
@@ -104,7 +104,7 @@ async function seemsBlocked({
   if (signs.includes(true)) return true
   const reading = firewallIfRead(firewall)
   if (packetFilter === undefined || reading === undefined || !expected.ok) return false
-  const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
+  const { listJourneys } = await import('../firewall/packets-to-follow.ts')
   const { follow } = await import('#parsers/firewall/follow.ts')
   return listJourneys(packetFilter, expected.value.instances).some(
     ({ hooks, packet }) => follow(reading.ruleset, hooks, packet) !== undefined,

@@ -3,7 +3,7 @@ import type { Finding } from '#findings.ts'
 import { type Contradiction, contradictFilter, downgradeIfClientsConnect } from '#shared/connected-clients.ts'
 import type { DirectorView } from '../director-view.ts'
 import { directorRules } from '../rules.ts'
-import { nameRealServers } from '../words.ts'
+import { nameRealServers } from '../sentences.ts'
 
 /**
  * Softens findings that the live state of the kernel contradicts.

@@ -5,7 +5,7 @@
 
 import { count, joinWords, say } from '@lvs/plugin/text'
 import { withoutForecast } from '#advice/forecast.ts'
-import { keepFilterRule, setSysctls } from '#advice/lasting.ts'
+import { keepFilterRule, setSysctls } from '#advice/persistent-fixes.ts'
 import { type Action, fix, joinCommands } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { hostAt, placeholder } from '#core/phrase.ts'

@@ -1,12 +1,12 @@
 import type { Deadline } from '@lvs/plugin'
 import { type ArpRule, parseArptables } from '#parsers/firewall/arp-rules.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { runFirewallProgram } from '#probe/host/filter-program.ts'
+import { runFirewallProgram } from '#probe/host/firewall-program.ts'
 import { readModules } from '#probe/host/modules.ts'
 import { readTextFile } from '#probe/host/text-file.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { explainUnread, type FirewallFacts, firewallIfRead } from '#shared/packet-filter/facts.ts'
+import { explainUnread, type FirewallFacts, firewallIfRead } from '#shared/firewall/facts.ts'
 import type { ArpFilter } from '../facts.ts'
 
 /**

@@ -1,5 +1,11 @@
 import { plural } from '@lvs/plugin/text'
-import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting, setSysctls } from '#advice/lasting.ts'
+import {
+  commandToSet,
+  keepNetwork,
+  keepSysctls,
+  type SysctlSetting,
+  setSysctls,
+} from '#advice/persistent-fixes.ts'
 import { type Action, elsewhere, fix, inspect, joinCommands, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -12,13 +18,13 @@ import {
 } from '#parsers/host/arp-settings.ts'
 import { isLoopback } from '#parsers/host/interface.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { hintToRead } from '#shared/packet-filter/facts.ts'
+import { hintToRead } from '#shared/firewall/facts.ts'
 import { interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { listGlobalAddresses } from '../interfaces/director-links.ts'
+import { nameVips } from '../sentences.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { moveToLoopback } from '../vips/judge.ts'
 import { aboutVips, type ExpectedServerVip } from '../vips/vip-state.ts'
-import { nameVips } from '../words.ts'
 import { type ArpExposure, isArpQuiet, isHarmless, listUnfilteredExposures } from './exposure.ts'
 import { report } from './rules.ts'
 

@@ -9,16 +9,17 @@ import { thisHost } from '#core/phrase.ts'
 import { shortenKey } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
-import { firewallIfRead } from '#shared/packet-filter/facts.ts'
-import { describeFirewall } from '#shared/packet-filter/words.ts'
+import { firewallIfRead } from '#shared/firewall/facts.ts'
+import { describeFirewall } from '#shared/firewall/sentences.ts'
 import { report as reportConfig } from '../expected/rules.ts'
 import type { LocalServerFacts } from '../facts.ts'
+import { judgeFirewall } from '../firewall/judge.ts'
 import { judgeUnreadableAddresses } from '../interfaces/judge.ts'
 import type { RealServerOptions } from '../options.ts'
-import { judgeFirewall } from '../packet-filter/judge.ts'
 import type { ClientPathFacts } from '../path/facts.ts'
 import { judgePath } from '../path/judge/judge.ts'
 import { judgeProgram } from '../proxy/judge/program.ts'
+import { aboutTargets } from '../sentences.ts'
 import {
   joinServices,
   judgeBacklog,
@@ -27,7 +28,6 @@ import {
   judgeUnreadableSockets,
 } from '../service/judge.ts'
 import { report as reportSockets } from '../service/rules.ts'
-import { aboutTargets } from '../words.ts'
 import { isUntested, listOwnServices, type OwnService, type ServiceReadiness } from './readiness.ts'
 import { report } from './rules.ts'
 

@@ -6,10 +6,10 @@
 import { isLoopbackAddress } from '#core/address.ts'
 import { keyOfService } from '#core/service.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
-import { firewallIfRead } from '#shared/packet-filter/facts.ts'
-import { findBlockedPackets } from '#shared/packet-filter/packet-to-follow.ts'
+import { firewallIfRead } from '#shared/firewall/facts.ts'
+import { findBlockedPackets } from '#shared/firewall/packet-to-follow.ts'
 import type { ForwardedService, LocalServerFacts, OwnVip } from '../facts.ts'
-import { listJourneys } from '../packet-filter/packets-to-follow.ts'
+import { listJourneys } from '../firewall/packets-to-follow.ts'
 import { findListening, type ServicePortState } from '../service/listening.ts'
 
 /**

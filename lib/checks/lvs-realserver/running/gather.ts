@@ -7,7 +7,7 @@ import { valueIfOk } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { type ClientConnections, watchingTime } from '#shared/connected-clients.ts'
-import { firewallIfRead } from '#shared/packet-filter/facts.ts'
+import { firewallIfRead } from '#shared/firewall/facts.ts'
 import type { ForwardedService, LocalServerFacts } from '../facts.ts'
 import { groupByTunnel, listTunnelDevices } from '../tunnel/devices.ts'
 import { judgeUnpacking } from '../tunnel/unpacking.ts'
@@ -37,7 +37,7 @@ async function seemsBlocked(targets: readonly ForwardedService[], facts: LocalSe
     return true
   const reading = firewallIfRead(facts.firewall)
   if (reading === undefined) return false
-  const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
+  const { listJourneys } = await import('../firewall/packets-to-follow.ts')
   const { follow } = await import('#parsers/firewall/follow.ts')
   return listJourneys(targets, facts).some(
     ({ hooks, packet }) => follow(reading.ruleset, hooks, packet)?.how === 'dropped',

@@ -3,7 +3,7 @@ import { groupAlike } from '#core/group-alike.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
-import { aboutTargets } from '../words.ts'
+import { aboutTargets } from '../sentences.ts'
 import type { TunnelDevice, TunnelTraffic } from './unpacking.ts'
 
 /** Groups the TUN services by tunnel type, real server address and address families. */

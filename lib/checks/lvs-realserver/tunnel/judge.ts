@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { keepNetwork } from '#advice/lasting.ts'
+import { keepNetwork } from '#advice/persistent-fixes.ts'
 import { runCommand } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'

@@ -5,7 +5,7 @@
 
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { linkRaising, looseRpFilter } from '#advice/kernel.ts'
-import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting } from '#advice/lasting.ts'
+import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting } from '#advice/persistent-fixes.ts'
 import { type Action, elsewhere, fix, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import type { ProblemSubjects } from '#core/finding.ts'

@@ -7,7 +7,7 @@ import { thisHost } from '#core/phrase.ts'
 import { type AddressAssignment, findAddressAssignments, isRunning } from '#parsers/host/interface.ts'
 import { type LocalRoute, localRouteOf } from '#parsers/host/local-route.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
-import { aboutTargets } from '../words.ts'
+import { aboutTargets } from '../sentences.ts'
 
 /** A VIP of the expected services, and its state on this host. */
 export interface ExpectedServerVip {

@@ -1,8 +1,8 @@
 /** Parses the rules of arptables and nft that keep a real server from answering ARP for a VIP, or from announcing it. */
 
 import { type Fields, isObject, objectsIn, textIn } from '../host/json.ts'
+import { contains, parseAddressRange } from './address-range.ts'
 import { type FindNamed, listOf, readAddress, readValue } from './nft-condition.ts'
-import { contains, parseAddressRange } from './span.ts'
 
 /** A rule that drops or rewrites ARP packets about some addresses of this host. Plain JSON. */
 export interface ArpRule {

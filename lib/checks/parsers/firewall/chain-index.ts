@@ -1,7 +1,7 @@
 /** Indexes of firewall chains and rules, so that packets can be traced quickly through a large ruleset. */
 
+import { type AddressRange, parseAddressRange } from './address-range.ts'
 import { type Chain, listPorts, listValues, type Rule, type Ruleset } from './ruleset.ts'
-import { type AddressRange, parseAddressRange } from './span.ts'
 
 /** A rule with its position. `allows` is true if the chain has an accepting rule up to this position. */
 export interface IndexedRule {

@@ -1,8 +1,8 @@
 /** Evaluates the conditions of a firewall rule for a sample packet, with the result yes, no or maybe. */
 
+import { type AddressRange, contains, isWhole, parseAddressRange } from './address-range.ts'
 import type { Packet } from './packet.ts'
 import type { Condition, Hook, TextField } from './ruleset.ts'
-import { type AddressRange, contains, isWhole, parseAddressRange } from './span.ts'
 
 /** Whether a condition matches a packet. A field that is unknown may have any value. */
 export type Match = 'yes' | 'no' | 'maybe'

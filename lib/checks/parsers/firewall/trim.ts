@@ -1,9 +1,9 @@
 /** Reduces a firewall ruleset to the chains and rules that can matter for some sample packets, to keep the facts small. */
 
+import { type AddressRange, isWhole, parseAddressRange } from './address-range.ts'
 import { mapReached } from './chain-index.ts'
 import { meetsNat, type Packet } from './packet.ts'
 import { type Chain, type Condition, listAllowedSources, type Rule, type Ruleset } from './ruleset.ts'
-import { type AddressRange, isWhole, parseAddressRange } from './span.ts'
 
 /** Maximum length of a list of addresses. Longer ones, such as those of banned clients, are shortened. */
 const limit = 50

@@ -6,7 +6,7 @@
 import * as z from 'zod'
 import { parseAddress } from '#core/address.ts'
 import { list, type TypeOf } from '../schema.ts'
-import { plainProgram, switches } from './candidate.ts'
+import { plainProgram, switches } from './election-settings.ts'
 import { toBits } from './values/address.ts'
 
 /** The configuration that all code may rely on: a description, a saved snapshot and the parser's Model all have these keys. */

@@ -2,7 +2,7 @@ import type { LineMark } from '#core/mark.ts'
 import type { Protocol } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import type { Timeouts } from '../ipvs/limits.ts'
-import type { ElectionSettings } from './candidate.ts'
+import type { ElectionSettings } from './election-settings.ts'
 
 /**
  * The configuration in keepalived.conf, with keepalived's defaults and corrections. Only data, no functions.

@@ -1,7 +1,7 @@
 /** Applies the keyword tables to the parsed lines of keepalived.conf, and reports deprecated, repeated and ignored settings. */
 
 import { quote } from '@lvs/plugin/text'
-import { getOwn } from '#core/own-value.ts'
+import { getOwn } from '#core/own-property.ts'
 import type { BlockDraft, Keyword, Keywords, Value } from './keyword.ts'
 import { noteFirst, valueMark } from './report.ts'
 import type { ParserRule } from './rules.ts'

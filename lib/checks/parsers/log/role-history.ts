@@ -1,7 +1,7 @@
 /** Reconstructs from keepalived's log when each VRRP instance changed its role, and which logged event caused each change. */
 
 import type { LoggedCause, LogLine, Transition, VrrpState } from './event.ts'
-import { parseRoleEvent, type RoleEvent, type RoleEventKind, trackerFailureKinds } from './signs.ts'
+import { parseRoleEvent, type RoleEvent, type RoleEventKind, trackerFailureKinds } from './role-events.ts'
 import { followTransitions } from './transitions.ts'
 
 /** One change in the role history of an instance. Times are in milliseconds since the epoch. */

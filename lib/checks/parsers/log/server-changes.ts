@@ -1,7 +1,7 @@
 /** Finds in keepalived's log when real servers were added or removed, and which health check caused each removal. */
 
 import { clean, shorten } from '@lvs/plugin/text'
-import { getOwn } from '#core/own-value.ts'
+import { getOwn } from '#core/own-property.ts'
 import type { LoggedCause, LogLine, ServerChange } from './event.ts'
 
 /**

@@ -1,6 +1,6 @@
 /** Reads the current state of tracked scripts, tracked processes and effective priorities from keepalived's log. */
 
-import { redactCommandLine } from '../foreign/admit.ts'
+import { redactCommandLine } from '../redaction/redact.ts'
 import type { LogLine } from './event.ts'
 import { instanceLinePattern } from './instance-line.ts'
 import { reloadOf } from './reloads.ts'

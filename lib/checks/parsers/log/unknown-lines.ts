@@ -1,6 +1,6 @@
 /** Finds messages that keepalived logs again and again, but that no table of known errors contains. */
 
-import { redactKeepalivedMessage } from '../foreign/keepalived.ts'
+import { redactKeepalivedMessage } from '../redaction/keepalived.ts'
 import { isKnownLine } from './errors.ts'
 import type { LogLine } from './event.ts'
 

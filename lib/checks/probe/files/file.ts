@@ -4,8 +4,8 @@ import { fix, type Hint, inspect } from '#core/action.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import { describeThisHost } from '../this-host.ts'
-import { refuseUnsafeLink } from './closed-files.ts'
 import { grantAccess } from './grant-access.ts'
+import { refuseUnsafeLink } from './link-guard.ts'
 import { resolveForSyscall } from './process-root.ts'
 
 /**

@@ -2,7 +2,7 @@ import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
 import { type GapRecorder, noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
-import type { StateArea, StateDirectory } from './store.ts'
+import type { StateArea, StateDirectory } from './state-directory.ts'
 import type { Shape, StateFileDeclaration } from './stored-files.ts'
 
 /**

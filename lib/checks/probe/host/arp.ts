@@ -15,7 +15,7 @@ import {
 import { type ArpFailure, explainArpFailure, lacksPermission } from '#parsers/arp/failure.ts'
 import { joinRounds, ndiscArguments, parseNdisc } from '#parsers/arp/ndisc6.ts'
 import type { ArpRound } from '#parsers/arp/round.ts'
-import { redactToolMessage } from '#parsers/foreign/admit.ts'
+import { redactToolMessage } from '#parsers/redaction/redact.ts'
 import { type Failure, type FailureKind, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { CommandOutcome, CommandResult } from '../programs/command.ts'

@@ -2,7 +2,7 @@ import { fix } from '#core/action.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
 import { noteGap } from '../gaps.ts'
 import { failure, valueIfOk } from '../outcome.ts'
-import type { FirewallProbes } from './filter-program.ts'
+import type { FirewallProbes } from './firewall-program.ts'
 import { readTextFile } from './text-file.ts'
 
 /** True if this user can read the firewall rules, which needs CAP_NET_ADMIN: bit 12 of CapEff. */

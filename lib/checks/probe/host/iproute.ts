@@ -1,6 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
 import { inspect } from '#core/action.ts'
-import { redactToolMessage } from '#parsers/foreign/admit.ts'
 import { type FouPort, parseFouPorts } from '#parsers/host/fou-port.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import { parseInterfaces } from '#parsers/host/parse-interfaces.ts'
@@ -12,6 +11,7 @@ import {
   parseRouteMatch,
   type Route,
 } from '#parsers/host/route.ts'
+import { redactToolMessage } from '#parsers/redaction/redact.ts'
 import { noteGap } from '../gaps.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'

@@ -19,11 +19,11 @@ import { findKeepalived, type KeepalivedSearchResult } from './keepalived.ts'
 import { explainSeveral, explainTwoFiles, hidesOwnKeepalived, isOwnExpected } from './keepalived-choice.ts'
 import { findDefaultConfig, findFileOf } from './keepalived-file.ts'
 import { guessManager, type KeepalivedManager, readManager } from './keepalived-manager.ts'
-import { type ConfigRequest, loadKeepalivedState, saveKeepalivedState } from './keepalived-memory.ts'
 import { asContained, relateToConfig } from './keepalived-owner.ts'
 import type { KeepalivedNames } from './keepalived-pid-files.ts'
 import type { Keepalived } from './keepalived-process.ts'
 import { readServiceOptions, startsAtBoot, type UnitOptions } from './keepalived-service.ts'
+import { type ConfigRequest, loadKeepalivedState, saveKeepalivedState } from './keepalived-state.ts'
 import { isSameFile, isStartedByRoot, readCommandLine } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'describeFile'>

@@ -1,6 +1,6 @@
 import { formatSize } from '@lvs/plugin/text'
 import { findOutputLimit } from '#core/limits.ts'
-import { redactToolMessage } from '#parsers/foreign/admit.ts'
+import { redactToolMessage } from '#parsers/redaction/redact.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { CommandResult } from '../programs/command.ts'
 

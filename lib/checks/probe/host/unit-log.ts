@@ -1,9 +1,9 @@
 /** Reads the last journal lines of a systemd unit, and finds the last or the most frequent error in them. */
 
 import type { Deadline } from '@lvs/plugin'
-import { looksLikeError, nameError, unknownError } from '#parsers/foreign/errors.ts'
 import { readJournalValue } from '#parsers/log/formats/fields.ts'
 import { readFields } from '#parsers/log/parse-journal.ts'
+import { looksLikeError, nameError, unknownError } from '#parsers/redaction/errors.ts'
 import type { Probes } from '../probes.ts'
 
 /** One journal line of a unit. */

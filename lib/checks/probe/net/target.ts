@@ -1,4 +1,4 @@
-import type { HandshakeProtocol } from '#parsers/exchange/standing.ts'
+import type { HandshakeProtocol } from '#parsers/handshake/handshake-result.ts'
 import type { ProxyVersion } from './proxy-header.ts'
 
 /** Where to connect to, and with which TLS settings. */

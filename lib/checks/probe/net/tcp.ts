@@ -1,7 +1,7 @@
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { limitWaiting, type Timer } from '@lvs/plugin/runner'
 import { codeOf } from '@lvs/plugin/text'
-import type { HandshakeResult } from '#parsers/exchange/standing.ts'
+import type { HandshakeResult } from '#parsers/handshake/handshake-result.ts'
 import { countGarbage, releaseBuffer } from '../force-gc.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
 import { StreamSearch } from '../http/stream-search.ts'
@@ -74,7 +74,7 @@ const nothingReceived = { received: '', bytes: 0, found: [] } as const
  */
 export async function probeTcp(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
   if (request.exchange !== undefined) {
-    const { runProtocolHandshake } = await import('./exchange/exchange.ts')
+    const { runProtocolHandshake } = await import('./handshake/handshake.ts')
     const reply = await runProtocolHandshake(request.target, request.exchange, deadline)
     return reply.ok ? success({ ...nothingReceived, ended: 'found', ...reply.value }) : reply
   }

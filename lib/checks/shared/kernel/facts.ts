@@ -1,5 +1,5 @@
 import type { BondedLink } from '#parsers/host/interface.ts'
-import type { CounterRise } from '#probe/host/counter-memory.ts'
+import type { CounterRise } from '#probe/host/counter-history.ts'
 import type { Shaper } from '#probe/host/traffic-control.ts'
 
 /** An interface that loses or delays packets, through traffic control or half duplex. `halfDuplex` is its speed in Mbit/s. */

@@ -1,6 +1,6 @@
 import { count, quoteWord } from '@lvs/plugin/text'
 import { largerConntrack } from '#advice/kernel.ts'
-import { keepNetwork, setSysctls } from '#advice/lasting.ts'
+import { keepNetwork, setSysctls } from '#advice/persistent-fixes.ts'
 import { presentSeconds } from '#balancers/traffic/traffic.ts'
 import { fix, inspect } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'

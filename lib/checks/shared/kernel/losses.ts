@@ -5,7 +5,7 @@
 
 import type { Deadline } from '@lvs/plugin'
 import type { BondedLink } from '#parsers/host/interface.ts'
-import { findRises } from '#probe/host/counter-memory.ts'
+import { findRises } from '#probe/host/counter-history.ts'
 import { readKernelCounters } from '#probe/host/kernel-counters.ts'
 import type { Outcome } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'

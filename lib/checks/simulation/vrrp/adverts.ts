@@ -5,11 +5,11 @@
 
 import { familyOf as familyOfAddress } from '#core/address.ts'
 import type { LineMark } from '#core/mark.ts'
-import type { Switch } from '#parsers/keepalived/candidate.ts'
 import type { DescribedHmac, DescribedInstance } from '#parsers/keepalived/configuration.ts'
+import type { Switch } from '#parsers/keepalived/election-settings.ts'
 import { toBits } from '#parsers/keepalived/values/address.ts'
 import { unknownVersion } from '#parsers/keepalived/version.ts'
-import type { AdvertRefusalReason } from './course.ts'
+import type { AdvertRefusalReason } from './failover-result.ts'
 import { familyOf } from './identity.ts'
 import type { DirectorInstance } from './layout.ts'
 import { findDevice } from './trackers.ts'

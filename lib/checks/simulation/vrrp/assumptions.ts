@@ -6,14 +6,6 @@ import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import { unknownVersion } from '#parsers/keepalived/version.ts'
 import { findTraits, hasSwitch, listsPeer } from './adverts.ts'
 import { findAdvertTopology, maxInstancesPerRouterId } from './assemble.ts'
-import { findPreEventState, type PreEventState } from './before.ts'
-import type { Doubt } from './course.ts'
-import { familyOf } from './identity.ts'
-import type { DirectorInstance, VrrpElection } from './layout.ts'
-import { findEffect, startsAsMasterAtOnce, vrrpOwnerPriority } from './priority.ts'
-import type { SimulationEvent } from './steps.ts'
-import { keyOf, listWatches } from './trackers.ts'
-import { typicalVersions } from './traits.ts'
 import {
   type AssumedState,
   type Assumption,
@@ -22,7 +14,15 @@ import {
   readTrackerValue,
   reportOf,
   stateOf,
-} from './world.ts'
+} from './assumed-state.ts'
+import type { Doubt } from './failover-result.ts'
+import { familyOf } from './identity.ts'
+import type { DirectorInstance, VrrpElection } from './layout.ts'
+import { findPreEventState, type PreEventState } from './pre-event-state.ts'
+import { findEffect, startsAsMasterAtOnce, vrrpOwnerPriority } from './priority.ts'
+import type { SimulationEvent } from './steps.ts'
+import { keyOf, listWatches } from './trackers.ts'
+import { typicalVersions } from './traits.ts'
 
 /**
  * The maximum number of a director's trackers with unknown state that are each assumed to fail alone.

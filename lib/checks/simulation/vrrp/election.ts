@@ -1,7 +1,7 @@
 /** Decides whether a BACKUP takes the VIPs from a living MASTER, as vrrp_state_backup() of keepalived does. */
-import type { Tracker } from '#parsers/keepalived/candidate.ts'
-import type { TrackerRef } from '../situation.ts'
-import type { FailoverObstacle } from './course.ts'
+import type { Tracker } from '#parsers/keepalived/election-settings.ts'
+import type { TrackerRef } from '../cluster-state.ts'
+import type { FailoverObstacle } from './failover-result.ts'
 
 /** The priorities of one instance on the MASTER and on a BACKUP. */
 export interface PriorityComparison {

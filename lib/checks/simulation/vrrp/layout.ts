@@ -3,7 +3,7 @@
  * where it has an effect.
  */
 import type { DescribedInstance, DescribedModel } from '#parsers/keepalived/configuration.ts'
-import type { SimulatedDirector } from '../situation.ts'
+import type { SimulatedDirector } from '../cluster-state.ts'
 import { familyOf, identifyInstance } from './identity.ts'
 import { findDevice, keyOf, listUses } from './trackers.ts'
 

@@ -1,6 +1,7 @@
 /** Computes how trackers change the priority or the state of an instance, as in vrrp_track.c and track_file.c of keepalived. */
-import type { Tracker } from '#parsers/keepalived/candidate.ts'
+
 import type { DescribedInstance } from '#parsers/keepalived/configuration.ts'
+import type { Tracker } from '#parsers/keepalived/election-settings.ts'
 import { findTrackerValues, type TrackerValue } from './trackers.ts'
 
 /** The priority of the VRRP address owner. No weight changes it. */

@@ -2,10 +2,11 @@
 
 import { uniqueBy } from '#core/lists.ts'
 import type { LineMark } from '#core/mark.ts'
-import type { DetailedTracker } from '#parsers/keepalived/candidate.ts'
-import type { InstanceState, SecondsRange, TrackerRef } from '../situation.ts'
+import type { DetailedTracker } from '#parsers/keepalived/election-settings.ts'
+import type { InstanceState, SecondsRange, TrackerRef } from '../cluster-state.ts'
 import { findRefusal } from './adverts.ts'
 import { assembleMachine } from './assemble.ts'
+import { type AssumedState, stateOf } from './assumed-state.ts'
 import {
   findEarlyReturn,
   findReplay,
@@ -13,16 +14,15 @@ import {
   listPreEventStates,
   listPreLoadStates,
 } from './assumptions.ts'
-import { findPreEventState, type PreEventState, zeroTimerPhases } from './before.ts'
-import type { Doubt, FailoverObstacle, VipFailoverResult } from './course.ts'
 import { findPreemptionBlocker, type PriorityComparison, toObstacle } from './election.ts'
+import type { Doubt, FailoverObstacle, VipFailoverResult } from './failover-result.ts'
 import type { ClaimedVips, DirectorInstance, VrrpElection } from './layout.ts'
 import { isAccepted, isLive, type SimulatedInstance, type VrrpMachine } from './machine.ts'
+import { findPreEventState, type PreEventState, zeroTimerPhases } from './pre-event-state.ts'
 import { findEffect } from './priority.ts'
 import { type EventPlan, initialStateOf, makePlan, nodeOf, type SimulationEvent } from './steps.ts'
 import { findTrackers, isSameTracker, keyOf, listUses, listWatches } from './trackers.ts'
 import { findTrials, listVipOwners, type Trial, type VipTrialOutcome } from './trial.ts'
-import { type AssumedState, stateOf } from './world.ts'
 
 export interface ElectionResult {
   readonly vips: readonly VipFailoverResult[]

@@ -1,9 +1,9 @@
-import type { SimulatedDirector } from '../situation.ts'
-import type { FailoverResult } from './course.ts'
+import type { SimulatedDirector } from '../cluster-state.ts'
+import { findReports } from './assumed-state.ts'
+import type { FailoverResult } from './failover-result.ts'
 import { findLayout, type Host } from './layout.ts'
-import { addStates } from './play.ts'
 import { resolveElection } from './resolve.ts'
-import { findReports } from './world.ts'
+import { addStates } from './simulate-event.ts'
 
 /**
  * Computes the healthy state from the configuration files alone: all directors start at the same time, and all trackers

@@ -1,10 +1,10 @@
 /** Turns an event into timed steps that change the simulated instances. */
 import { unique } from '#core/lists.ts'
-import type { DetailedTracker } from '#parsers/keepalived/candidate.ts'
-import type { Event, SecondsRange } from '../situation.ts'
+import type { DetailedTracker } from '#parsers/keepalived/election-settings.ts'
+import type { Event, SecondsRange } from '../cluster-state.ts'
 import { findTraits } from './adverts.ts'
 import type { InitialInstanceState } from './assemble.ts'
-import type { PreEventState } from './before.ts'
+import { listActive, readTrackerValue, reportOf, runsScript, toCondition } from './assumed-state.ts'
 import { identifyInstance } from './identity.ts'
 import type { DirectorInstance } from './layout.ts'
 import {
@@ -16,9 +16,9 @@ import {
   stopInstance,
   type VrrpMachine,
 } from './machine.ts'
+import type { PreEventState } from './pre-event-state.ts'
 import { findEffect, type TrackerEffect } from './priority.ts'
 import { findTrackers, isSameTracker, keyOf, type TrackerValue } from './trackers.ts'
-import { listActive, readTrackerValue, reportOf, runsScript, toCondition } from './world.ts'
 
 /** An event, the start of all directors at once, or only the passing of time. */
 export type SimulationEvent =

@@ -5,9 +5,10 @@
  * A file changes from 0 to 1.
  * With only positive weights that would help, so it changes to -254, which causes the FAULT state.
  */
-import type { DetailedTracker, Tracker } from '#parsers/keepalived/candidate.ts'
+
 import type { DescribedInstance, DescribedModel, DescribedVip } from '#parsers/keepalived/configuration.ts'
-import type { SecondsRange, SimulatedDirector, TrackerRef } from '../situation.ts'
+import type { DetailedTracker, Tracker } from '#parsers/keepalived/election-settings.ts'
+import type { SecondsRange, SimulatedDirector, TrackerRef } from '../cluster-state.ts'
 
 /** The value of a tracker. For a file it is the content. For other trackers, 0 means success and 1 means an error. */
 export type TrackerValue = number

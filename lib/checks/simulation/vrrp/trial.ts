@@ -1,14 +1,14 @@
 /** Runs the plan of an event several times with different timer phases, and records who has the VIPs in each run. */
 import { unique } from '#core/lists.ts'
-import type { SecondsRange } from '../situation.ts'
+import type { SecondsRange } from '../cluster-state.ts'
 import { assembleMachine, type TimerPhases } from './assemble.ts'
-import { type PreEventState, zeroTimerPhases } from './before.ts'
+import { readTrackerValue, reportOf } from './assumed-state.ts'
 import { findEarliestRoleChange, runMachine } from './clock.ts'
 import type { ClaimedVips, DirectorInstance, VipClaim, VrrpElection } from './layout.ts'
 import { deliver, never, type VrrpMachine } from './machine.ts'
+import { type PreEventState, zeroTimerPhases } from './pre-event-state.ts'
 import { type EventPlan, initialStateOf, nodeOf } from './steps.ts'
 import { keyOf, type TrackerValue } from './trackers.ts'
-import { readTrackerValue, reportOf } from './world.ts'
 
 /** The seconds by which a timer of a real host can be late. If that changes the result, it is a race. */
 export const lateness = 0.03

@@ -7,7 +7,6 @@ import type { Finding } from '#findings.ts'
 import { type AdvertSender, sendAtOnce } from '#parsers/arp/advert.ts'
 import { compareFiles } from '#parsers/log/rejection-errors.ts'
 import { showAdverts } from '../actions.ts'
-import { nameVips } from '../asked-vip.ts'
 import {
   type AdvertFacts,
   allVipsOf,
@@ -18,6 +17,7 @@ import {
   type VipFacts,
 } from '../facts.ts'
 import { directorAt, findOwner } from '../mac-owner.ts'
+import { nameVips } from '../probed-vip.ts'
 import { rulesOfPrograms } from '../requests/judge.ts'
 import { report, reportFailure } from '../rules.ts'
 

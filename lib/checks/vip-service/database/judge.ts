@@ -15,8 +15,12 @@ import type { DatabaseResult } from '#core/observed.ts'
 import { hostAt } from '#core/phrase.ts'
 import { describePause, describeReplication, isReplicationBroken } from '#core/replication.ts'
 import type { Finding } from '#findings.ts'
-import { isNearLimit } from '#parsers/exchange/condition.ts'
-import { type HandshakeProtocol, type HandshakeResult, productNames } from '#parsers/exchange/standing.ts'
+import { isNearLimit } from '#parsers/handshake/condition.ts'
+import {
+  type HandshakeProtocol,
+  type HandshakeResult,
+  productNames,
+} from '#parsers/handshake/handshake-result.ts'
 import { hostOf } from '../connection/judge.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { report } from '../rules.ts'

@@ -4,7 +4,7 @@ import { fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
-import { redactForeignUrl, redactHttpStatus } from '#parsers/foreign/admit.ts'
+import { redactForeignUrl, redactHttpStatus } from '#parsers/redaction/redact.ts'
 import {
   type AttemptVerdict,
   describeServer,

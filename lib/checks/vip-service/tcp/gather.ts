@@ -35,7 +35,7 @@ export async function gatherTcp(
   }
   if (options.protocol === undefined)
     return probeService(options, vip, probes, deadline, neededProbes(conversation), neededProbes({}))
-  const { hidePassword, readHandshakeRequest } = await import('../exchange/gather.ts')
+  const { hidePassword, readHandshakeRequest } = await import('../handshake/gather.ts')
   const exchange = await readHandshakeRequest(options.protocol, options, probes)
   if (!exchange.ok) return factsWithoutRequests(exchange)
   const ask = neededProbes({ exchange: { ...exchange.value, asksCondition: true } })

@@ -2,7 +2,7 @@ import { quote, say } from '@lvs/plugin/text'
 import { fix, inspect } from '#core/action.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
-import { redactText } from '#parsers/foreign/admit.ts'
+import { redactText } from '#parsers/redaction/redact.ts'
 import {
   type AttemptVerdict,
   describeServer,
@@ -13,8 +13,8 @@ import {
   toSeconds,
 } from '../connection/judge.ts'
 import { adviseTls, judgeFailure } from '../connection/judge-failure.ts'
-import { describeHandshakeResult, judgeHandshakeResult } from '../exchange/judge.ts'
 import type { TcpAttempt } from '../facts.ts'
+import { describeHandshakeResult, judgeHandshakeResult } from '../handshake/judge.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
 import { chosenStates, type TcpGiven, tcpOptions } from './options.ts'
 

@@ -11,7 +11,7 @@ import {
   text,
   withDefault,
 } from '@lvs/plugin'
-import { protocols } from '#parsers/exchange/standing.ts'
+import { protocols } from '#parsers/handshake/handshake-result.ts'
 import { endpoint, host } from '#runtime/address-kinds.ts'
 import { expectedText, stateWord } from '../option-types.ts'
 import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'

@@ -5,7 +5,7 @@ import { allowForUnknownFiles, lintInterfaces, configRules as rules, stateOf } f
 import { severity } from '@lvs/plugin'
 import { formatPhrase, listSome, shorten } from '@lvs/plugin/text'
 import type { Mistake } from '#wire/description/description.ts'
-import { maxListed } from '#wire/description/max-listed.ts'
+import { maxListed } from '#wire/description/list-limits.ts'
 
 /**
  * Returns the errors of a configuration without secrets, the worst first.

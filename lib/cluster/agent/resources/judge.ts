@@ -13,7 +13,7 @@ import {
 } from '@lvs/checks/core'
 import { state } from '@lvs/plugin'
 import { count, formatCount, quoteWord, say, shorten } from '@lvs/plugin/text'
-import { describeWindow } from '#balancers/traffic/words.ts'
+import { describeWindow } from '#balancers/traffic/sentences.ts'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'

@@ -38,7 +38,7 @@ import type { SettingsSection } from '#wire/settings/schema.ts'
 import { readComplete } from '../describe/describe-self.ts'
 import { type CheckRun, factsOf, listRealServerFacts } from '../run-check.ts'
 import { gatherNetwork } from './network.ts'
-import type { ProbeRecorder } from './readings.ts'
+import type { ProbeRecorder } from './probe-recorder.ts'
 import { sumScripts } from './scripts.ts'
 import {
   addLoaded,

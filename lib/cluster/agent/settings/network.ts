@@ -26,7 +26,7 @@ import {
 } from '#parsers/settings/network.ts'
 import type { SettingsSection } from '#wire/settings/schema.ts'
 import type { Context } from '../run-check.ts'
-import type { ProbeRecorder } from './readings.ts'
+import type { ProbeRecorder } from './probe-recorder.ts'
 import { makeSection } from './section.ts'
 
 export async function gatherNetwork(

@@ -3,7 +3,7 @@ import { clusterFiles } from '#probe/stored-files.ts'
 import type { HostSettingsHistory, SettingsSection } from '#wire/settings/schema.ts'
 import { type CheckRun, type Context, secondsLeft } from '../run-check.ts'
 import { gatherSettings } from './gather.ts'
-import { ProbeRecorder } from './readings.ts'
+import { ProbeRecorder } from './probe-recorder.ts'
 
 /** Collects the settings of this host as soon as its checks have ended. The checks must run with `probes` and `onChecked`. */
 export interface SettingsWatch extends Required<Pick<Context, 'probes' | 'onChecked'>> {

@@ -22,16 +22,16 @@ import {
   describeSpan,
   formatSection,
   publishDifference,
-} from '#model/settings/words.ts'
-import { joinMoment } from '#site/options/moment.ts'
+} from '#model/settings/sentences.ts'
 import { type ClusterOptions, clusterOptions } from '#site/options/options.ts'
-import { UserError } from '#site/options/refusal.ts'
-import { expandWords } from '#site/options/typed-words.ts'
+import { expandWords } from '#site/options/positional-arguments.ts'
+import { joinMoment } from '#site/options/time-option.ts'
+import { UserError } from '#site/options/user-error.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
-import { type StatusContext, takeSnapshots } from '../status/answer.ts'
 import { formatRefusal, loadSnapshots } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { listSiteFiles } from '../status/site-files.ts'
+import { type StatusContext, takeSnapshots } from '../status/take-snapshots.ts'
 import { compareHosts, compareWithDisk, compareWithSnapshot, compareWithTime, type Diff } from './compare.ts'
 import { type DiffOptions, diffHelp, diffOptions } from './options.ts'
 

@@ -12,8 +12,8 @@ import {
 } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 import { directorsOptions } from '#site/options/directors-options.ts'
-import { moment } from '#site/options/moment.ts'
 import { statusOptions } from '#site/options/options.ts'
+import { moment } from '#site/options/time-option.ts'
 
 /** The value of --since: a time or an age. It parses to a function of the snapshot's time, to which the value is relative. */
 const start: OptionValueType<(now: number) => number> = {

@@ -4,10 +4,10 @@ import { findRuleId, type Result, wrap } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
 import { reportUnknown } from '#core/command.ts'
 import { namesOf } from '#core/lists.ts'
-import { troubleshootingGuides } from './order-of-work.ts'
 import { type Pages, readPages } from './pages.ts'
 import { parseRemedy } from './remedy.ts'
 import { indent, renderRemedy, renderTroubleshootingGuide, stateOf } from './render.ts'
+import { troubleshootingGuides } from './troubleshooting-guides.ts'
 
 /**
  * `lvs-checks explain`: lists the checks, lists the rules of a check, explains a rule, or shows where to look at a

@@ -1,7 +1,7 @@
 import type { Rule } from '@lvs/checks/rules'
 import { wrap } from '@lvs/plugin/runner'
-import type { TroubleshootingGuide } from './order-of-work.ts'
 import type { Remedy, RemedyStep } from './remedy.ts'
+import type { TroubleshootingGuide } from './troubleshooting-guides.ts'
 
 const width = 79
 

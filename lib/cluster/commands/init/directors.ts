@@ -12,7 +12,7 @@ import { nameTransport } from '#collect/transport.ts'
 import { type ConfiguredDirector, nameDirectors, objectName } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
 import { findOwnPort, findSshPort } from '#site/file/ssh-login.ts'
-import { quotePath, UserError } from '#site/options/refusal.ts'
+import { quotePath, UserError } from '#site/options/user-error.ts'
 import { readSshConfig } from './ssh-config.ts'
 
 /**

@@ -6,7 +6,7 @@ import { findPortConvention, type HttpRequest, type ProxyVersion, type Target } 
 import { version } from '@lvs/checks/runtime'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
-import { guessByGreeting, guessByPort, type HandshakeAttempt, tryProtocolHandshake } from './exchanges.ts'
+import { guessByGreeting, guessByPort, type HandshakeAttempt, tryProtocolHandshake } from './handshakes.ts'
 
 /** A port of a VIP, and the page that its check would request. */
 export interface ServiceEndpoint {

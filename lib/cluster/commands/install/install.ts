@@ -5,7 +5,7 @@ import { exitCodes } from '@lvs/plugin'
 import { type Result, renderLine } from '@lvs/plugin/runner'
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { reportUnknown } from '#core/command.ts'
-import { listBarriers } from '../permissions/barrier.ts'
+import { listBarriers } from '../permissions/access-barriers.ts'
 
 const help: string = `lvs-checks install DIR - Make a link to this program for each check
 

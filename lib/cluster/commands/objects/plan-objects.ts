@@ -1,7 +1,7 @@
 import type { DirectorSource } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
 import type { CheckCall, Checks } from '#site/options/call.ts'
-import { monitoringSystems, writeGenerated } from '#site/options/monitored.ts'
+import { monitoringSystems, writeGenerated } from '#site/options/generated-option.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
 import type { Plan, PlanService } from '#site/plan/plan.ts'
 import { describeCluster } from '#site/plan/plan-layout.ts'

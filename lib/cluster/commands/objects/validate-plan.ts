@@ -3,7 +3,7 @@ import { advise, quote } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import type { Site } from '#site/file/site.ts'
 import { type CheckCall, type Checks, checkOf, modeOf, optionWordsOf } from '#site/options/call.ts'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import { listAgentHosts } from '#site/plan/agent-system.ts'
 import type { Plan } from '#site/plan/plan.ts'
 

@@ -2,9 +2,9 @@
 
 import { type DistributionFamily, systems, type Tool } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
+import type { AccessBarrier } from './access-barriers.ts'
 import type { AgentAccount } from './account.ts'
-import type { AccessBarrier } from './barrier.ts'
-import type { MissingAccess } from './lacks.ts'
+import type { MissingAccess } from './missing-access.ts'
 
 /** The facts about this host that decide which commands grant a permission. Plain data. */
 export interface GrantHost {

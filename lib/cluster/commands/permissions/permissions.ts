@@ -25,7 +25,7 @@ import {
   neededPrograms,
   prepareAccessTest,
   testHelper,
-} from './lacks.ts'
+} from './missing-access.ts'
 import { permissionsHelp, permissionsOptions } from './options.ts'
 import { type AccessRecord, emptyAccessRecord, recordProbes } from './record.ts'
 

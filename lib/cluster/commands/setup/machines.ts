@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers'
 import { fix, type Hint, orElse } from '@lvs/checks/core'
 import { quoteWords } from '@lvs/plugin/text'
 import type { TypedHost } from '#core/typed-host.ts'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import { collectStdout, listLastLines, type Machine } from './root-shell.ts'
 
 export type AdminLogin = Pick<TypedHost, 'host' | 'user' | 'port'>

@@ -2,7 +2,7 @@
 
 import { fix, type Hint } from '@lvs/checks/core'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import { formats } from '../objects/files.ts'
 import { adviseLog, icingaListener, type MonitoringInstallation } from './monitoring.ts'
 import { locateRecords, type SetupRecord } from './record.ts'

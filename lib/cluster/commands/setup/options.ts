@@ -2,7 +2,7 @@ import { version } from '@lvs/checks/runtime'
 import { choice, file, flag, many, type OptionValues, type OptionValueType, single, text } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 import { clusterName, mailAddress } from '#site/file/site.ts'
-import { monitoringSystems } from '#site/options/monitored.ts'
+import { monitoringSystems } from '#site/options/generated-option.ts'
 import { sshSetupOptions } from '../ssh/options.ts'
 
 function matching(pattern: RegExp, about: Omit<OptionValueType<string>, 'parse'>): OptionValueType<string> {

@@ -6,9 +6,9 @@ import { fix, systems } from '@lvs/checks/core'
 import { findProgram } from '@lvs/checks/probe'
 import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
 import { readSite } from '#site/file/read-site.ts'
-import { siteDirectory } from '#site/file/site-folder.ts'
+import { siteDirectory } from '#site/file/site-directory.ts'
 import { locateHostKeys } from '#site/file/ssh-login.ts'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import type { SiteDraft } from '../init/draft.ts'
 import { examineCluster } from '../init/init.ts'
 import { describeDraft, renderSite } from '../init/render.ts'
@@ -28,8 +28,6 @@ import {
   readFacts,
   readPackage,
 } from './package.ts'
-import type { AgentToVerify } from './proof/prove.ts'
-import { planVerification } from './proof/step.ts'
 import { listServers, queryRealServerAddresses, readAddresses, type SetupServer } from './real-servers.ts'
 import { locateRecords, readSetupRecord, recordDirectory, type SetupRecord, sharedRecords } from './record.ts'
 import type { Machine } from './root-shell.ts'
@@ -43,6 +41,8 @@ import {
   type SiteFile,
 } from './site.ts'
 import { findCommonJump, findSshRoute, writeSshSection } from './ssh-settings.ts'
+import { planVerification } from './verify/step.ts'
+import type { AgentToVerify } from './verify/verify-agents.ts'
 
 export interface SetupPlan {
   readonly title: string

@@ -4,9 +4,9 @@
  */
 
 import * as z from 'zod'
-import { monitoringSystems } from '#site/options/monitored.ts'
-import { quotePath, UserError } from '#site/options/refusal.ts'
-import { listDirectory, readText } from '../objects/publish/survey.ts'
+import { monitoringSystems } from '#site/options/generated-option.ts'
+import { quotePath, UserError } from '#site/options/user-error.ts'
+import { listDirectory, readText } from '../objects/publish/compare-directory.ts'
 
 export const recordDirectory: string = '/var/lib/lvs-checks-monitoring'
 

@@ -5,7 +5,7 @@ import { addAbortListener, once } from 'node:events'
 import { fix, type Hint } from '@lvs/checks/core'
 import { BoundedBytes, type CommandResult } from '@lvs/checks/probe'
 import { quoteWords } from '@lvs/plugin/text'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import type { Passwords } from './passwords.ts'
 
 /** A host on which the setup runs commands: this one, or one to which the administrator logs in. */

@@ -1,7 +1,7 @@
 /** The shell script that sets up the agent on a director or a real server. */
 
 import { listSystems, missingProgramsFile } from '@lvs/checks/core'
-import { neededPrograms } from '../permissions/lacks.ts'
+import { neededPrograms } from '../permissions/missing-access.ts'
 import { entryFunction, keyFunctions } from './authorized-keys.ts'
 import { hostScriptPrelude } from './host-start.ts'
 

@@ -16,18 +16,17 @@ import {
 import { codeOf, quote } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import { ignoreExpiring } from '#model/certificates.ts'
-import { joinMoment } from '#site/options/moment.ts'
 import {
   type ClusterOptions,
   clusterOptions,
   type StatusOptions,
   statusOptions,
 } from '#site/options/options.ts'
-import { expandWords } from '#site/options/typed-words.ts'
+import { expandWords } from '#site/options/positional-arguments.ts'
+import { joinMoment } from '#site/options/time-option.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { renderUsage } from '../help/usage.ts'
 import { adviseSudo } from './advise-sudo.ts'
-import { type StatusContext, takeSnapshots } from './answer.ts'
 import { formatRefusal, loadSnapshots, mentionMoment } from './from.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
 import { makeStatusResult, type StatusResult } from './output/status.ts'
@@ -35,6 +34,7 @@ import { renderStatusText } from './output/text.ts'
 import { addRuns, type ChartSamples, makeClusterDashboard } from './page/board.ts'
 import { renderPage } from './page/page.ts'
 import { withProgress } from './progress.ts'
+import { type StatusContext, takeSnapshots } from './take-snapshots.ts'
 
 export interface CommandContext extends StatusContext {
   /** Whether stdout is a terminal with colours. */

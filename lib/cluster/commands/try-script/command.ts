@@ -31,11 +31,11 @@ import {
   withVerb,
 } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
+import { readInherited } from './inherited-environment.ts'
 import { planLaunch, type ScriptLaunch, searchPath } from './launch.ts'
 import { tryScriptHelp, tryScriptOptions } from './options.ts'
 import { runOnce, type ScriptRun } from './run.ts'
 import { type CheckingScript, listScripts } from './scripts.ts'
-import { readInherited } from './surroundings.ts'
 
 type Options = OptionValues<typeof tryScriptOptions>
 

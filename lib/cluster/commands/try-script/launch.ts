@@ -16,7 +16,7 @@ import {
 import { type HostDiagnostic, hostRules, lintFiles, type Rule } from '@lvs/checks/rules'
 import type { Deadline } from '@lvs/plugin'
 import { formatPhrase, quote, quoteWord } from '@lvs/plugin/text'
-import type { ScriptEnvironment } from './surroundings.ts'
+import type { ScriptEnvironment } from './inherited-environment.ts'
 
 export interface User {
   readonly name: string

@@ -8,8 +8,8 @@ import { clusterFiles } from '#probe/stored-files.ts'
 import type { Failover, HostSums } from '#wire/failovers.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { ClusterParts, Service } from '../parts.ts'
-import { checksumHosts } from '../settings/sums.ts'
-import { formatSection } from '../settings/words.ts'
+import { checksumHosts } from '../settings/checksums.ts'
+import { formatSection } from '../settings/sentences.ts'
 import type { Evidence, PastFailover, PossibleFailover } from './evidence.ts'
 
 const maxDays: number = 90

@@ -6,7 +6,7 @@ import type { Fault } from '../fault.ts'
 import { findRole } from '../hosts.ts'
 import type { ClusterParts, Director } from '../parts.ts'
 import { affectsClients, isOfWebsite, isOutage, type Problem, places, problemsOf } from '../problem.ts'
-import { listImpacts } from './harms.ts'
+import { listImpacts } from './impacts.ts'
 import { traceOrigins } from './trace.ts'
 
 /** A fault without its impacts, which depend on the consequences that remain in the end. */

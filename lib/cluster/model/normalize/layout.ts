@@ -1,7 +1,7 @@
 import { fix, groupAlike, unique } from '@lvs/checks/core'
 import { findOwnServers } from '@lvs/checks/parsers'
 import { describeFailure } from '#agent/summarize.ts'
-import { translateKey } from '#simulation/ipvs/twins.ts'
+import { translateKey } from '#simulation/ipvs/matching-marks.ts'
 import { emptyLayout, listServices } from '#site/plan/layout.ts'
 import type { Layout } from '#wire/layout.ts'
 import type { DirectorConfiguration, Snapshot } from '#wire/snapshot.ts'

@@ -15,9 +15,9 @@ import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'
 import { isBrief, type Problem } from '../problem.ts'
 import { listActiveTrees } from '../traffic.ts'
+import { findFamily, gracePeriods, identifyPage, identifyProblem, listIncidents } from './incidents.ts'
 import { isOutageOf, listEarlierOccurrences, listPresentOutages } from './outages.ts'
 import { continueSources } from './sources.ts'
-import { findFamily, gracePeriods, identifyPage, identifyProblem, listIncidents } from './troubles.ts'
 
 interface CurrentRun extends Facts {
   readonly problems: readonly Problem[]

@@ -9,7 +9,7 @@ import type { Cluster } from '../cluster.ts'
 import { isClockSetBack } from '../evidence/failovers.ts'
 import type { Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'
-import { checksumHosts, checksumSection } from '../settings/sums.ts'
+import { checksumHosts, checksumSection } from '../settings/checksums.ts'
 
 /** How long after a failover a response still counts. A later response may follow a manual repair. */
 const maxDelayMs: number = 3 * 60_000

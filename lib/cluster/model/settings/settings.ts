@@ -16,7 +16,7 @@ import { packSettings, type SectionDifference, type SettingChange, Unpacker } fr
 import type { GoodSnapshot, HostSettingsHistory, SettingsSection } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
-import { identifyProblem } from '../occurrences/troubles.ts'
+import { identifyProblem } from '../occurrences/incidents.ts'
 import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { isRuleOfDocker, withoutDerived } from './derived.ts'

@@ -11,7 +11,7 @@ import type { WebsiteRequest } from '#wire/websites.ts'
 import type { EvidenceEntry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { ClientTarget } from '../fault.ts'
-import { identifyPage, identifyProblem } from '../occurrences/troubles.ts'
+import { identifyPage, identifyProblem } from '../occurrences/incidents.ts'
 import type { ClusterParts, Director, Service, Vip } from '../parts.ts'
 import { findBasis, isOfWebsite, type Problem } from '../problem.ts'
 

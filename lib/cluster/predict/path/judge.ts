@@ -4,7 +4,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Concern } from '#model/problem.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
-import { serviceFails, unpredictable } from '../words.ts'
+import { serviceFails, unpredictable } from '../sentences.ts'
 import { findEnd, followClients, type StateAfterEvent } from './follow.ts'
 import type { HopReason } from './hop.ts'
 

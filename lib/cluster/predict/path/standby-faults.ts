@@ -12,7 +12,7 @@ import { type Concern, lacksPool, type Problem } from '#model/problem.ts'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import { explainByProblem, findBrokenScript } from '../broken.ts'
 import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
-import { addHost, joinServices, makeGap, serviceFails, unpredictable } from '../words.ts'
+import { addHost, joinServices, makeGap, serviceFails, unpredictable } from '../sentences.ts'
 import type { ProvenFailover } from './past-failovers.ts'
 
 /** The parts of a director that the packets of clients need. */

@@ -9,7 +9,7 @@ import type { BootAnswer } from '#wire/boot.ts'
 import type { Description, Mistake } from '#wire/description/description.ts'
 import type { PredictedChange } from '../prediction.ts'
 import { findTestFailure, preventsStart } from '../reload/pending.ts'
-import { aboutServices, nameServices } from '../words.ts'
+import { aboutServices, nameServices } from '../sentences.ts'
 
 interface Judged {
   readonly concerns: Concern[]

@@ -8,7 +8,7 @@ import type { Concern } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Edit } from '#simulation/reload/plan.ts'
 import { isReplacedBySorry } from '#simulation/reload/services.ts'
-import { adviseUpgrade, cannotPredict, checkLogAccess, makeGap, nameServices } from '../words.ts'
+import { adviseUpgrade, cannotPredict, checkLogAccess, makeGap, nameServices } from '../sentences.ts'
 import { hasKeyword, type PendingReload } from './pending.ts'
 
 const script =

@@ -6,7 +6,7 @@ import type { Gap } from '@lvs/plugin'
 import { formatPhrase, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { type KnownChecker, makeEdition } from '#parsers/keepalived/without-secrets.ts'
-import { makeGap } from '../words.ts'
+import { makeGap } from '../sentences.ts'
 import type { PendingReload } from './pending.ts'
 import type { Readiness } from './readiness.ts'
 

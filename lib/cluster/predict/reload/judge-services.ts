@@ -4,7 +4,6 @@ import { fix, groupAlike, type LineMark, sumOf } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
 import { ownConnections } from '#balancers/ipvs/counts.ts'
 import type { Concern } from '#model/problem.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { countEntries, failChecks, predictOutcome } from '#simulation/ipvs/outcome.ts'
 import {
   addressesOf,
@@ -16,11 +15,12 @@ import {
   type SimulatedPool,
   type SimulatedServer,
 } from '#simulation/ipvs/pool.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { timeToAdmit, timeToNotice } from '#simulation/ipvs/timing.ts'
 import type { ServerPlan } from '#simulation/reload/servers.ts'
 import type { ServicePlan } from '#simulation/reload/services.ts'
+import { aboutServices, checkDrift, formatSeconds, nameServices } from '../sentences.ts'
 import { adviseOnHash, describeQuorum, explainHash, impacts } from '../services/outcomes.ts'
-import { aboutServices, checkDrift, formatSeconds, nameServices } from '../words.ts'
 import type { PlannedReload } from './health.ts'
 import { placeOf } from './pending.ts'
 

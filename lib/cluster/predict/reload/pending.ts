@@ -12,7 +12,7 @@ import type { Description, Mistake } from '#wire/description/description.ts'
 import { unpackOutline } from '#wire/description/outline.ts'
 import { describeSilence } from '../doubts.ts'
 import { findSimulated } from '../moves.ts'
-import { cannotPredict, findCause } from '../words.ts'
+import { cannotPredict, findCause } from '../sentences.ts'
 
 export interface ReloadRequest {
   readonly host: string

@@ -9,7 +9,6 @@ import type { Concern } from '#model/problem.ts'
 import { assess } from '../assess.ts'
 import { predictFailures } from '../failures.ts'
 import { formatLongestOutage, hasMoved } from '../moves.ts'
-import { keyOf } from '../outlook/outlook.ts'
 import { scheduleDowntime } from '../planned-work.ts'
 import {
   isAllowed,
@@ -20,8 +19,9 @@ import {
   stateOf,
   type WorkStep,
 } from '../prediction.ts'
-import { fitToHost } from '../words.ts'
-import { confirmAlreadyLoaded } from './arrival.ts'
+import { fitToHost } from '../sentences.ts'
+import { keyOf } from '../single-failures/simulate.ts'
+import { confirmAlreadyLoaded } from './already-loaded.ts'
 import type { PlannedReload } from './health.ts'
 import { reportFatal } from './judge-file.ts'
 import { isStopped, listHeld, type PendingReload, type UnpredictableReload } from './pending.ts'

@@ -18,9 +18,9 @@ import {
   sortConcerns,
   type WhatIfQuestion,
 } from '../prediction.ts'
+import { joinServices, unpredictable } from '../sentences.ts'
 import { listPrograms } from '../services/places.ts'
 import { listUntriedSchedulers } from '../services/schedulers.ts'
-import { joinServices, unpredictable } from '../words.ts'
 import { listReloadChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { PlannedReload } from './health.ts'

@@ -4,11 +4,18 @@ import { joinWords, plural, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { findTableScript } from '#model/table-scripts.ts'
-import type { OutcomeReason, PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import type { OutcomeReason, PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { findSimulated } from '../moves.ts'
-import { aboutServices, checkDrift, formatPlace, formatSeconds, listWrong, nameServices } from '../words.ts'
+import {
+  aboutServices,
+  checkDrift,
+  formatPlace,
+  formatSeconds,
+  listWrong,
+  nameServices,
+} from '../sentences.ts'
+import { judgeLosses } from './broken-connections.ts'
 import { findTreePool } from './lose.ts'
-import { judgeLosses } from './losses.ts'
 import { aboutCourses, type CourseGroup, findLongestNotice, judgeGroups, judgeOutcomes } from './outcomes.ts'
 import { findPool, nameServers } from './places.ts'
 

@@ -17,7 +17,7 @@ import { joinWords, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
-import type { OutcomeReason, PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import type { OutcomeReason, PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import { explainByProblem, findBrokenCheck, findBrokenServer, isCertain } from '../broken.ts'
 import { findMax } from '../prediction.ts'
@@ -30,7 +30,7 @@ import {
   nameServices,
   serviceFails,
   unpredictable,
-} from '../words.ts'
+} from '../sentences.ts'
 import { findTreePool } from './lose.ts'
 import { findPool, nameServers } from './places.ts'
 import { isPartOf } from './subjects.ts'

@@ -11,7 +11,7 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
 import { findSimulated } from '../moves.ts'
-import { aboutServices, makeGap, nameServices, unpredictable } from '../words.ts'
+import { aboutServices, makeGap, nameServices, unpredictable } from '../sentences.ts'
 
 /** Returns the virtual servers of a file whose scheduler no row of the IPVS table uses, grouped by scheduler. */
 function findUnproven(

@@ -8,15 +8,22 @@ import type { Gap } from '@lvs/plugin'
 import { count, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
-import type { PlacedPool } from '#simulation/ipvs/holders.ts'
 import { isDnsServiceKey } from '#simulation/ipvs/pool.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
+import type { PlacedPool } from '#simulation/ipvs/vip-owners.ts'
 import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
 import { countBroken, makePrediction, type Prediction, type WhatIfQuestion } from '../prediction.ts'
 import { judgeSuccessors } from '../replicas.ts'
-import { aboutServices, checkDrift, formatSeconds, makeGap, nameServices, setOnDirectors } from '../words.ts'
+import {
+  aboutServices,
+  checkDrift,
+  formatSeconds,
+  makeGap,
+  nameServices,
+  setOnDirectors,
+} from '../sentences.ts'
+import { reportUncounted } from './broken-connections.ts'
 import { findTreePool, listActivePlaces, simulateServerLoss } from './lose.ts'
-import { reportUncounted } from './losses.ts'
 import { findLongestNotice, judgeGroups, judgeOutcomes } from './outcomes.ts'
 import {
   advisePersistence,

@@ -14,8 +14,8 @@ import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { ClusterRealServer, DirectorTree } from '#model/parts.ts'
 import { listProxyTrees } from '#model/trees.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
-import { indexVipOwners } from '#simulation/ipvs/holders.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
+import { indexVipOwners } from '#simulation/ipvs/vip-owners.ts'
 import { findLeaders } from '../moves.ts'
 
 /** A host with all servers on it, or one server by its name. Only a real server has addresses and an agent. */

@@ -1,5 +1,3 @@
-import type { PredictedServiceImpact } from './course.ts'
-import type { PlacedPool } from './holders.ts'
 import { failChecks, isOverloaded, predictOutcome } from './outcome.ts'
 import {
   addressesOf,
@@ -10,7 +8,9 @@ import {
   isServing,
   type SimulatedServer,
 } from './pool.ts'
+import type { PredictedServiceImpact } from './service-impact.ts'
 import { timeToNotice } from './timing.ts'
+import type { PlacedPool } from './vip-owners.ts'
 
 /**
  * Predicts what happens to a virtual server if the real server with these addresses stops responding.

@@ -14,9 +14,8 @@ import type {
   VipFailoverResult,
   VirtualServerConnections,
 } from '@lvs/checks/simulation'
-import type { PredictedServiceImpact } from './course.ts'
 import { gatewaysOf } from './gateways.ts'
-import type { ServiceAnchors } from './holders.ts'
+import { translateKey } from './matching-marks.ts'
 import { failChecks, isOverloaded, predictOutcome } from './outcome.ts'
 import {
   addressesOf,
@@ -30,8 +29,9 @@ import {
   type SimulatedPool,
   type SimulatedServer,
 } from './pool.ts'
+import type { PredictedServiceImpact } from './service-impact.ts'
 import { timeToAdmit, timeToNotice } from './timing.ts'
-import { translateKey } from './twins.ts'
+import type { ServiceAnchors } from './vip-owners.ts'
 
 /** A move of clients from one director to another. */
 interface Move {

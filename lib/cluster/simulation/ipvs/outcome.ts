@@ -2,8 +2,8 @@
 
 import { sumOf } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
-import type { PredictedServiceImpact } from './course.ts'
 import { addressesOf, countOpen, isServing, type SimulatedPool, type SimulatedServer } from './pool.ts'
+import type { PredictedServiceImpact } from './service-impact.ts'
 
 type ClientResult = Pick<PredictedServiceImpact, 'after' | 'outcome' | 'cause'>
 

@@ -24,7 +24,7 @@ import type { Failure } from '@lvs/checks/probe'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import type { Description } from '#wire/description/description.ts'
 import type { FloatingAddress } from '#wire/layout.ts'
-import { UserError } from '../options/refusal.ts'
+import { UserError } from '../options/user-error.ts'
 import { toSiteKey } from './service-key.ts'
 import type { Site, SiteDirector } from './site.ts'
 

@@ -7,13 +7,19 @@ import type { Deadline } from '@lvs/plugin'
 import { decodeSavedText, hidePassword, joinWords, quote, quoteWord } from '@lvs/plugin/text'
 import { parseTypedHost, type TypedHost } from '#core/typed-host.ts'
 import type { DirectorsOptions } from '../options/directors-options.ts'
-import { quotePath, UserError } from '../options/refusal.ts'
-import { isFile, isKeepalivedConfig, isSiteFile, locateCopy, siteEnding } from '../options/typed-words.ts'
+import {
+  isFile,
+  isKeepalivedConfig,
+  isSiteFile,
+  locateCopy,
+  siteEnding,
+} from '../options/positional-arguments.ts'
+import { quotePath, UserError } from '../options/user-error.ts'
 import { type DirectorSource, objectName, undescribed } from './directors.ts'
 import { readCopy } from './read-copy.ts'
 import { readSiteForChecks } from './read-site.ts'
 import { clusterName, emptySite, type Site, type SiteDirector } from './site.ts'
-import { siteDirectory } from './site-folder.ts'
+import { siteDirectory } from './site-directory.ts'
 import { addSiteOptions } from './site-options.ts'
 
 const siteLimit = 4_000_000

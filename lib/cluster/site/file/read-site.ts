@@ -12,7 +12,7 @@ import {
   visit,
 } from 'yaml'
 import * as z from 'zod'
-import { UserError } from '../options/refusal.ts'
+import { UserError } from '../options/user-error.ts'
 import { type Site, siteSchema } from './site.ts'
 import { coerceSiteValue } from './site-adapt.ts'
 import {

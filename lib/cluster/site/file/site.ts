@@ -1,7 +1,7 @@
 import { families, parseAddress } from '@lvs/checks/core'
 import { protocols } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import type { UserError } from '../options/refusal.ts'
+import type { UserError } from '../options/user-error.ts'
 import { normalizeSiteKey } from './service-key.ts'
 import { nrpe, ssh } from './site-agents.ts'
 import { type TrafficEntries, traffic } from './site-traffic.ts'

@@ -16,17 +16,17 @@ import {
   withDefault,
 } from '@lvs/plugin'
 import { commonOptions, families, idleOnMetrics } from '@lvs/plugin/runner'
+import { alarmCount, previousResults } from '#wire/alarm-state.ts'
 import { handoverLine } from '#wire/handover.ts'
-import { alarmCount, previousResults } from '#wire/memory.ts'
 import {
   type DirectorsOptions,
   directorsOptions,
   helpOption,
   validateSshOptions,
 } from './directors-options.ts'
-import { moment } from './moment.ts'
-import { type GeneratedFingerprint, readGenerated } from './monitored.ts'
+import { type GeneratedFingerprint, readGenerated } from './generated-option.ts'
 import { sharedOption } from './sharing.ts'
+import { moment } from './time-option.ts'
 
 /** The value of `--memory`. It may be empty, because Icinga 2 passes an empty text if a function returns nothing. */
 const memoryName: OptionValueType<string> = {

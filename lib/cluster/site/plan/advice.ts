@@ -10,10 +10,10 @@ import {
   nameDirectors,
 } from '../file/directors.ts'
 import type { Site, SiteService } from '../file/site.ts'
+import { findWhyUnasked, suggestQuestion, whyUnasked } from './dns-udp-calls.ts'
 import { guessAddresses } from './dual-stack.ts'
 import type { RealServerHost } from './hosts.ts'
 import type { Advice } from './plan.ts'
-import { findWhyUnasked, suggestQuestion, whyUnasked } from './questions.ts'
 
 /**
  * Suggests what the site file must say so that the monitoring host can check each service.

@@ -14,11 +14,11 @@ import {
 import type { Site, SiteService, SiteVip } from '../file/site.ts'
 import { findSshPort, narrowToHost } from '../file/ssh-login.ts'
 import { type CheckCall, dropSwitchedOff, valuesOf } from '../options/call.ts'
-import { UserError } from '../options/refusal.ts'
+import { UserError } from '../options/user-error.ts'
 import { callOfDescription } from './director-calls.ts'
+import { protocolOf } from './dns-udp-calls.ts'
 import { joinAddresses } from './dual-stack.ts'
 import type { PlanHost } from './plan.ts'
-import { protocolOf } from './questions.ts'
 import { callService, endpointOf } from './virtual-services.ts'
 
 /** A real server, which may have several addresses. */

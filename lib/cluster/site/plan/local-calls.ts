@@ -16,10 +16,10 @@ import { toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
 import { optionsOfFile } from './director-calls.ts'
+import { isDnsOrUdpCall, keyOfCall } from './dns-udp-calls.ts'
 import { withFirewall } from './firewall.ts'
 import { listBoundServices } from './listeners.ts'
 import type { DirectRequest, Plan, PlanHost, PlanService } from './plan.ts'
-import { isDnsOrUdpCall, keyOfCall } from './questions.ts'
 import { callService, endpointOf, type VipEndpoint } from './virtual-services.ts'
 
 /**

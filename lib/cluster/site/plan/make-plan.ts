@@ -6,7 +6,7 @@
 import { fix } from '@lvs/checks/core'
 import { findOwnServers } from '@lvs/checks/parsers'
 import { namesOf } from '#core/lists.ts'
-import { alarmCount } from '#wire/memory.ts'
+import { alarmCount } from '#wire/alarm-state.ts'
 import {
   type ConfiguredService,
   type DirectorSource,
@@ -17,8 +17,9 @@ import {
 import type { Site } from '../file/site.ts'
 import { describeSkippedOptions } from '../file/site-options.ts'
 import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
-import { refuseWithoutDirector, UserError } from '../options/refusal.ts'
+import { refuseWithoutDirector, UserError } from '../options/user-error.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
+import { findWhyUnasked, isDnsOrUdpCall, protocolOf, refuseOtherProtocol } from './dns-udp-calls.ts'
 import { withFirewall } from './firewall.ts'
 import {
   agentServices,
@@ -49,7 +50,6 @@ import type {
   PlanReminder,
   PlanService,
 } from './plan.ts'
-import { findWhyUnasked, isDnsOrUdpCall, protocolOf, refuseOtherProtocol } from './questions.ts'
 import { indexModels } from './real-server-calls.ts'
 import { callService, endpointOf, findPath } from './virtual-services.ts'
 

@@ -14,7 +14,7 @@ import { parseSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 import { dropSwitchedOff } from '../options/call.ts'
 import type { ClusterOptions } from '../options/options.ts'
-import { refuseUnknown, UserError } from '../options/refusal.ts'
+import { refuseUnknown, UserError } from '../options/user-error.ts'
 import type { Mismatch, PlanHost, PlanService } from './plan.ts'
 
 /**

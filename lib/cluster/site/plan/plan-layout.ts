@@ -23,9 +23,9 @@ import { parseSiteKey, toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 import type { CheckCall } from '../options/call.ts'
 import { keyForClients } from './address-index.ts'
+import { isDnsOrUdpCall, keyOfCall, usesUdp } from './dns-udp-calls.ts'
 import { listConfiguredInstances, listServices } from './layout.ts'
 import type { Plan, PlanHost } from './plan.ts'
-import { isDnsOrUdpCall, keyOfCall, usesUdp } from './questions.ts'
 import { findHostName } from './virtual-services.ts'
 
 /**

@@ -2,8 +2,8 @@ import type { NoRequestReason } from '#wire/layout.ts'
 import type { KeyParts } from '../file/service-key.ts'
 import type { SiteNotifySettings } from '../file/site.ts'
 import type { CheckCall } from '../options/call.ts'
-import type { UserError } from '../options/refusal.ts'
 import type { Sharing } from '../options/sharing.ts'
+import type { UserError } from '../options/user-error.ts'
 
 /** What to monitor in a cluster, as plain data. nagios.ts, icinga2.ts and nrpe.ts write it in their own formats. */
 export interface Plan {

@@ -7,7 +7,7 @@ import { hideInChecker, type KnownChecker } from '#parsers/keepalived/without-se
 import type { ConfiguredService } from '../file/directors.ts'
 import type { SiteOptions, SiteService } from '../file/site.ts'
 import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
-import { makeDnsOrUdpCall } from './questions.ts'
+import { makeDnsOrUdpCall } from './dns-udp-calls.ts'
 
 /** The HTTP statuses to keep accepting if `expect` is set, which replaces the rule that each status below 400 is valid. */
 const usualStatuses: readonly number[] = [200, 204, 301, 302, 303, 307, 308]

@@ -2,7 +2,7 @@ import { address, configurationSchema, list, path, port, type TypeOf, word } fro
 import * as z from 'zod'
 import type { Outline } from '#simulation/reload/outline.ts'
 import { actions, flag, lenient, managerSchema, text } from '../fields.ts'
-import { maxListed } from './max-listed.ts'
+import { maxListed } from './list-limits.ts'
 
 /** The format number of a description. A later agent may add keys. Any other change needs a new number. */
 export const descriptionFormat = 1

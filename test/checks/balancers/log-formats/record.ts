@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import type { LogFormat } from '../../../../lib/checks/balancers/nginx/logs/layout.ts'
 import { findProgram } from '../../../../lib/checks/probe/programs/command.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { until } from '../../../support/until.ts'
 
 export interface Recorded {
@@ -85,7 +85,7 @@ function formatConfig(formats: readonly LogFormat[], folder: string): string {
 }
 
 export async function record(formats: readonly LogFormat[]): Promise<Recorded[]> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const file: string = folder.write('nginx.conf', formatConfig(formats, folder.path))
   using _nginx = spawn(findProgram('nginx') ?? 'nginx', ['-c', file], { stdio: 'inherit' })
   await until('nginx starts', () => existsSync(`${folder.path}/pid`) || undefined)

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import type { Call } from '../../../../lib/checks/runtime/check.ts'
 import { writeOption } from '../../../../lib/cluster/site/options/call.ts'
-import { findIneffectiveOptions } from '../../../../lib/plugin/options/idle.ts'
+import { findIneffectiveOptions } from '../../../../lib/plugin/options/ineffective-options.ts'
 import type { Option } from '../../../../lib/plugin/options/option.ts'
 import { ineffectiveOptionsOf, readCall } from '../../../../lib/plugin/run/call.ts'
 import type { Variant } from '../../../support/contract.ts'

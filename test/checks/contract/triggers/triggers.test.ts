@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { formatOption } from '../../../../lib/plugin/options/idle.ts'
+import { formatOption } from '../../../../lib/plugin/options/ineffective-options.ts'
 import { statementsOf } from '../../../../lib/plugin/result/finding.ts'
 import { readCall } from '../../../../lib/plugin/run/call.ts'
 import { describeCall } from '../../../../lib/plugin/run/present.ts'

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { confirmStall, type DatabaseHealth } from '../../../../lib/checks/parsers/exchange/condition.ts'
-import { askMysqlCondition } from '../../../../lib/checks/parsers/exchange/mysql-condition.ts'
+import { confirmStall, type DatabaseHealth } from '../../../../lib/checks/parsers/handshake/condition.ts'
+import { askMysqlCondition } from '../../../../lib/checks/parsers/handshake/mysql-condition.ts'
 import {
   findReplication,
   type NamedMember,
   readMember,
-} from '../../../../lib/checks/parsers/exchange/patroni.ts'
-import { readPostgresqlCondition } from '../../../../lib/checks/parsers/exchange/postgresql-condition.ts'
-import { readInfo, readRedisCondition } from '../../../../lib/checks/parsers/exchange/redis-condition.ts'
+} from '../../../../lib/checks/parsers/handshake/patroni.ts'
+import { readPostgresqlCondition } from '../../../../lib/checks/parsers/handshake/postgresql-condition.ts'
+import { readInfo, readRedisCondition } from '../../../../lib/checks/parsers/handshake/redis-condition.ts'
 import {
   mariadbSource,
   patroniAnswers,

@@ -2,18 +2,18 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseNginxFile, readNginxConfig } from '../../../../lib/checks/balancers/nginx/config.ts'
 import { listDeclared } from '../../../../lib/checks/balancers/proxy/declared.ts'
+import { findLogErrors, redactLogLine } from '../../../../lib/checks/parsers/log/errors.ts'
+import { followTracking } from '../../../../lib/checks/parsers/log/tracking.ts'
+import { nameError } from '../../../../lib/checks/parsers/redaction/errors.ts'
+import { redactKeepalivedMessage } from '../../../../lib/checks/parsers/redaction/keepalived.ts'
+import { phrases, splitList } from '../../../../lib/checks/parsers/redaction/known.ts'
 import {
   redactCommandLine,
   redactForeignUrl,
   redactHttpStatus,
   redactText,
   redactToolMessage,
-} from '../../../../lib/checks/parsers/foreign/admit.ts'
-import { nameError } from '../../../../lib/checks/parsers/foreign/errors.ts'
-import { redactKeepalivedMessage } from '../../../../lib/checks/parsers/foreign/keepalived.ts'
-import { phrases, splitList } from '../../../../lib/checks/parsers/foreign/known.ts'
-import { findLogErrors, redactLogLine } from '../../../../lib/checks/parsers/log/errors.ts'
-import { followTracking } from '../../../../lib/checks/parsers/log/tracking.ts'
+} from '../../../../lib/checks/parsers/redaction/redact.ts'
 import { errors, expectNoLeak, keepalivedLines, plant, secrets } from '../../../security/secrets/plant.ts'
 
 test.each([

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { describeFile } from '../../../../lib/checks/probe/files/file-facts.ts'
 import { hintWith } from '../../../support/hint.ts'
 import { need } from '../../../support/need.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { read } from './read-config.ts'
 
 need('root')('a user without permission', () => {
@@ -17,7 +17,7 @@ need('root')('a user without permission', () => {
   }
 
   test('gets the command that grants it', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     chmodSync(folder.path, 0o755)
     const path = folder.write('keepalived.conf', 'auth_pass secret\n', 0o600)
     expect(asNobody(() => read(path))).toMatchObject({
@@ -29,7 +29,7 @@ need('root')('a user without permission', () => {
   })
 
   test('gets the command for a closed directory first', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     chmodSync(folder.path, 0o755)
     mkdirSync(`${folder.path}/closed/deep`, { recursive: true })
     const path = folder.write('closed/deep/keepalived.conf', '')
@@ -42,7 +42,7 @@ need('root')('a user without permission', () => {
   })
 
   test('sees included files as unreadable', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     chmodSync(folder.path, 0o755)
     mkdirSync(`${folder.path}/closed`)
     folder.write('closed/b.conf', '')
@@ -69,7 +69,7 @@ need('root')('files that other users can change', () => {
     [0o777, 0o755, ''],
     [0o1777, 0o755, undefined],
   ])('folder %o, file %o', (folderMode, mode, expected) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     chmodSync(folder.path, folderMode)
     const path = folder.write('check', '')
     chmodSync(path, mode)
@@ -80,7 +80,7 @@ need('root')('files that other users can change', () => {
   })
 
   test('the directories on the way to the target of a link count too', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     mkdirSync(`${folder.path}/app`)
     folder.write('app/check', '')
     symlinkSync('app/check', `${folder.path}/check`)
@@ -91,7 +91,7 @@ need('root')('files that other users can change', () => {
   })
 
   test('the group is named if only its members can change the file', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('check', '')
     chownSync(path, 0, 50)
     chmodSync(path, 0o775)
@@ -99,7 +99,7 @@ need('root')('files that other users can change', () => {
   })
 
   test('the path without links to directories', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     mkdirSync(`${folder.path}/app`)
     folder.write('app/check', '')
     symlinkSync('check', `${folder.path}/app/link`)
@@ -120,7 +120,7 @@ need('root')('files that other users can change', () => {
   })
 
   test('a file in a closed directory is denied, not missing', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('check', '')
     process.seteuid?.(65_534)
     try {

@@ -7,7 +7,7 @@ import { expand } from '../../../../lib/checks/parsers/keepalived/syntax/expand.
 import { fileLimit, readConfigFiles } from '../../../../lib/checks/probe/files/config-files.ts'
 import { describeFile } from '../../../../lib/checks/probe/files/file-facts.ts'
 import { hintWith } from '../../../support/hint.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { deadlineAt, read } from './read-config.ts'
 
 function filesOf(path: string, configId?: string): ConfigFiles {
@@ -24,7 +24,7 @@ function includedBy(folder: string, pattern: string): string[] {
 }
 
 describe('a copy with an absolute include', () => {
-  const write = (folder: ReturnType<typeof makeFolder>) => {
+  const write = (folder: ReturnType<typeof makeDirectory>) => {
     mkdirSync(`${folder.path}/conf.d`)
     folder.write('conf.d/web.conf', '')
     return folder.write('keepalived.conf', 'include /etc/keepalived/conf.d/*.conf\n')
@@ -34,7 +34,7 @@ describe('a copy with an absolute include', () => {
     ['another host', ['web.conf']],
     ['unknown', ['web.conf']],
   ] as const)('of %s', (owner, expected) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const outcome = readConfigFiles(write(folder), 'lvs1', deadlineAt(), '2.3.4', owner)
     const includes = outcome.ok ? [...outcome.value.sources.includes.values()].flat() : []
     expect(includes.map(({ path }) => path)).toEqual(expected.map(name => `${folder.path}/conf.d/${name}`))
@@ -43,7 +43,7 @@ describe('a copy with an absolute include', () => {
 
 describe('the main file', () => {
   test('alone', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('keepalived.conf', Buffer.from('global_defs {\n # \xe4\n}\n', 'latin1'))
     expect(read(path)).toEqual({
       ok: true,
@@ -68,13 +68,13 @@ describe('the main file', () => {
   })
 
   test('the default id is the name of this host up to its first dot', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const outcome = readConfigFiles(folder.write('keepalived.conf', ''), undefined, deadlineAt())
     expect(outcome).toMatchObject({ ok: true, value: { configId: hostname().split('.')[0] } })
   })
 
   test('may be a pattern, as for -f of keepalived', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('b.conf', 'b')
     folder.write('a.conf', 'a')
     expect(filesOf(`${folder.path}/*.conf`).sources.main.map(({ text }) => text)).toEqual(['a', 'b'])
@@ -82,7 +82,7 @@ describe('the main file', () => {
   })
 
   test('is empty for keepalived if it is executable', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('keepalived.conf', 'global_defs {\n}\n', 0o744)
     expect(filesOf(path).sources.main).toMatchObject([{ status: 'executable', text: '' }])
   })
@@ -103,14 +103,14 @@ describe('the main file', () => {
   })
 
   test('a FIFO without a writer does not hang the check', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = `${folder.path}/keepalived.conf`
     execFileSync('mkfifo', [path])
     expect(read(path)).toMatchObject({ ok: false, kind: 'malformed' })
   })
 
   test('a file of two gigabytes is not read', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('keepalived.conf', '')
     truncateSync(path, 2 ** 31)
     expect(read(path)).toMatchObject({
@@ -123,7 +123,7 @@ describe('the main file', () => {
 
 describe('includes', () => {
   test('are sorted by bytes, and a pattern skips names that begin with a dot', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('keepalived.conf', 'include conf.d/*.conf\n')
     mkdirSync(`${folder.path}/conf.d/sub.conf`, { recursive: true })
     for (const name of ['b', 'a', 'B', '.hidden']) folder.write(`conf.d/${name}.conf`, '')
@@ -145,7 +145,7 @@ describe('includes', () => {
   })
 
   test.each(['nosuch.conf', '"a.conf"', 'a.conf b.conf', 'lost.conf'])('%s finds no file', pattern => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('keepalived.conf', `include ${pattern}\n`)
     folder.write('a.conf', '')
     folder.write('b.conf', '')
@@ -154,7 +154,7 @@ describe('includes', () => {
   })
 
   test('are relative to the directory of the including file', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     mkdirSync(`${folder.path}/sub`)
     folder.write('keepalived.conf', 'include sub/a.conf\n')
     folder.write('sub/a.conf', 'include b.conf\ninclude ../c.conf\n')
@@ -169,7 +169,7 @@ describe('includes', () => {
   })
 
   test('of other ids are ignored', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('keepalived.conf', '@lvs1 include a.conf\n@lvs2 include b.conf\n')
     const patterns = (id: string) =>
       [...filesOf(`${folder.path}/keepalived.conf`, id).sources.includes.keys()].map(
@@ -180,7 +180,7 @@ describe('includes', () => {
   })
 
   test('may have a name in UTF-8', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('keepalived.conf', 'include köln.conf\n')
     folder.write('köln.conf', 'x')
     const [[files = []] = []] = [[...filesOf(`${folder.path}/keepalived.conf`).sources.includes.values()]]
@@ -188,7 +188,7 @@ describe('includes', () => {
   })
 
   test('files that include each other are read once', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('keepalived.conf', 'include a.conf\n')
     folder.write('a.conf', 'include b.conf\n')
     folder.write('b.conf', 'include a.conf\ninclude keepalived.conf\ninclude loop.conf\n')
@@ -200,7 +200,7 @@ describe('includes', () => {
   })
 
   test('a chain that is too deep is reported', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('keepalived.conf', 'include 0.conf\n')
     for (let at = 0; at < 100; at++) folder.write(`${at}.conf`, `include ${at + 1}.conf\n`)
     const { sources, configId } = filesOf(`${folder.path}/keepalived.conf`)
@@ -211,20 +211,20 @@ describe('includes', () => {
   })
 
   test('a file that includes a whole disk is reported', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('keepalived.conf', 'include /*/*/*/*/*/*/*\n')
     const { diagnostics } = filesOf(`${folder.path}/keepalived.conf`)
     expect(diagnostics).toMatchObject([{ rule: 'too-much', hint: hintWith('grep -rn') }])
   })
 
   test('reading stops at the deadline', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('keepalived.conf', 'include a.conf\n')
     expect(readConfigFiles(path, 'lvs1', deadlineAt(10_000))).toMatchObject({ ok: false, kind: 'timeout' })
   })
 
   test('a main file that always changes is read in the end', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('keepalived.conf', 'include a.conf\n')
     folder.write('a.conf', 'x\n')
     // Runs between two rounds.
@@ -242,7 +242,7 @@ describe('includes', () => {
 
 describe('the description of a file', () => {
   test('a script', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('check', '#!/bin/sh\r\nexit 0\r\n', 0o755)
     expect(describeFile(path)).toMatchObject({
       ok: true,

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, Dir, lstatSync, openSync } from 'node:fs'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { listDirectory } from '../../../../lib/checks/probe/files/directory.ts'
 import { readFile } from '../../../../lib/checks/probe/files/file.ts'
-import { listDirectory } from '../../../../lib/checks/probe/files/folder.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 test('a file of a process that has ended after the open() is missing', async () => {
   const child = spawn('sleep', ['600'])
@@ -20,7 +20,7 @@ test('a file of a process that has ended after the open() is missing', async () 
 
 // The kernel gives no type for the name of a process that ends within these microseconds. No test can time that.
 test('a name that vanishes before Node.js has found its type is skipped', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   for (const name of ['1', '2']) folder.write(name, '')
   const read = vi.spyOn(Dir.prototype, 'readSync')
   onTestFinished(() => read.mockRestore())

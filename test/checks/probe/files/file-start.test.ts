@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readFileStart } from '../../../../lib/checks/probe/files/file.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 const read = (path: string, bytes: number) => {
   const outcome = readFileStart(path, bytes)
@@ -8,7 +8,7 @@ const read = (path: string, bytes: number) => {
 }
 
 test('the first bytes of a file, also of one in /proc', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const path = folder.write('table', 'one\ntwo\n')
   expect(read(path, 5)).toBe('one\nt')
   expect(read(path, 50)).toBe('one\ntwo\n')

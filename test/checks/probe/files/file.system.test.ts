@@ -3,11 +3,11 @@ import { expect, test } from 'vitest'
 import { readFile } from '../../../../lib/checks/probe/files/file.ts'
 import { hintWith } from '../../../support/hint.ts'
 import { need } from '../../../support/need.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 need('root')('a user without permission', () => {
   test('gets the command that grants it', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     chmodSync(folder.path, 0o755)
     const path = folder.write('keepalived.conf', 'auth_pass secret\n', 0o600)
     process.seteuid?.(65_534)

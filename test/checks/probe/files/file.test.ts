@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { createServer } from 'node:net'
 import { expect, test } from 'vitest'
 import { readFile } from '../../../../lib/checks/probe/files/file.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 test.each([
   ['an empty file', ''],
@@ -10,7 +10,7 @@ test.each([
   ['bytes that are not text', Buffer.from([0xff, 0, 0xfe])],
   ['more than one read', 'x'.repeat(200_000)],
 ])('%s', (_, content) => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const path = folder.write('keepalived.conf', content)
   expect(readFile(path, 1_000_000)).toEqual({ ok: true, value: Buffer.from(content) })
 })
@@ -21,13 +21,13 @@ test('a file of /proc, which has the size 0', () => {
 })
 
 test('a file is read in pieces, and the last one may be shorter', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const path = folder.write('table', '1234567')
   expect(readFile(path, 100, 3)).toEqual({ ok: true, value: Buffer.from('1234567') })
 })
 
 test('a file of exactly the limit is read, but not with one byte more', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const path = folder.write('secret', '12345')
   expect(readFile(path, 5)).toMatchObject({ ok: true })
   expect(readFile(path, 4)).toMatchObject({
@@ -49,14 +49,14 @@ test.each([
 })
 
 test('a FIFO without a writer does not hang the check', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const path = `${folder.path}/fifo`
   execFileSync('mkfifo', [path])
   expect(readFile(path, 1000)).toMatchObject({ ok: false, kind: 'malformed' })
 })
 
 test('a socket is not a regular file', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const path = `${folder.path}/socket`
   const server = createServer()
   await new Promise<void>(resolve => server.listen(path, resolve))

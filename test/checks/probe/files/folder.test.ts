@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest'
-import { listDirectory } from '../../../../lib/checks/probe/files/folder.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { listDirectory } from '../../../../lib/checks/probe/files/directory.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 test('the names are sorted', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   for (const name of ['b', 'a', '.hidden']) folder.write(name, '')
   expect(listDirectory(folder.path, 3)).toEqual({ ok: true, value: ['.hidden', 'a', 'b'] })
 })
 
 test('more names than the limit are a failure, not a shorter list', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   for (const name of ['b', 'a', 'c']) folder.write(name, '')
   expect(listDirectory(folder.path, 2)).toEqual({
     ok: false,

@@ -1,9 +1,9 @@
 import { mkdirSync, symlinkSync } from 'node:fs'
-import { makeFolder, type TemporaryDirectory } from '../../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../../support/temporary.ts'
 
 /** A folder with all kinds of names and files. */
 export function makeTree(): TemporaryDirectory {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   for (const name of ['b', 'B', 'a', '10', '9', '.dot', 'a b', 'é', '[x]']) folder.write(`${name}.conf`, '')
   mkdirSync(`${folder.path}/sub.conf`)
   mkdirSync(`${folder.path}/deep/er`, { recursive: true })

@@ -1,15 +1,15 @@
 import { readdirSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
-import { diskStateDirectory } from '../../../../lib/checks/probe/files/disk-store.ts'
+import { diskStateDirectory } from '../../../../lib/checks/probe/files/state-on-disk.ts'
 import type { StateFileProbes } from '../../../../lib/checks/probe/files/stored-file.ts'
 import { clusterFiles, listKeys } from '../../../../lib/cluster/probe/stored-files.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 // No file mode stops root from listing a folder.
 vi.mock('node:fs', { spy: true })
 
 test('a directory that cannot be listed is a gap, but a missing one is not', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   process.env.LVS_CHECKS_CACHE = folder.path
   const gaps: string[] = []
   const probes: StateFileProbes = { store: diskStateDirectory, noteGap: gap => gaps.push(gap.reason) }

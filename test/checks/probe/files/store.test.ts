@@ -2,14 +2,14 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
-import { makeFolder, type TemporaryDirectory } from '../../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../../support/temporary.ts'
 
 const { store } = realProbes
 let folder: TemporaryDirectory
 let own: string
 
 beforeEach(() => {
-  folder = makeFolder()
+  folder = makeDirectory()
   process.env.LVS_CHECKS_CACHE = folder.path
   own = `${folder.path}/user-${process.getuid?.()}`
 })

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import type { StateDirectory } from '../../../../lib/checks/probe/files/store.ts'
+import type { StateDirectory } from '../../../../lib/checks/probe/files/state-directory.ts'
 import { makeReadOnly, openStored } from '../../../../lib/checks/probe/files/stored-file.ts'
 import { storedFiles } from '../../../../lib/checks/probe/files/stored-files.ts'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'

@@ -1,5 +1,8 @@
 import { expect, test, vi } from 'vitest'
-import { type FirewallProbes, runFirewallProgram } from '../../../../lib/checks/probe/host/filter-program.ts'
+import {
+  type FirewallProbes,
+  runFirewallProgram,
+} from '../../../../lib/checks/probe/host/firewall-program.ts'
 import { success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Deadline } from '../../../../lib/plugin/run/deadline.ts'
 

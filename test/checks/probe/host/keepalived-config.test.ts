@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { findConfigAtBoot, locateConfig } from '../../../../lib/checks/probe/host/keepalived-config.ts'
-import type { ConfigRequest } from '../../../../lib/checks/probe/host/keepalived-memory.ts'
+import type { ConfigRequest } from '../../../../lib/checks/probe/host/keepalived-state.ts'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { type Made, processProbes, type World } from '../../../support/processes.ts'

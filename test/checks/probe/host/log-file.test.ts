@@ -9,7 +9,7 @@ import { success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { minute, now, request } from './log-request.ts'
 
 const row = (minutesAgo: number, text: string, tag = 'Keepalived[30]') =>
@@ -26,7 +26,7 @@ type File = string | Buffer | readonly [string | Buffer, number]
 
 /** Reads the first of these files. */
 async function read(files: Readonly<Record<string, File>>, probes: Probes = realProbes) {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const [file] = Object.entries(files).map(([name, given]) => {
     const [content, age] = typeof given === 'string' || Buffer.isBuffer(given) ? [given, 1] : given
     const path = folder.write(name, content)
@@ -169,7 +169,7 @@ describe('after a rotation', () => {
   })
 
   test('olddir of logrotate names the directory of the rotated files', async () => {
-    using archive = makeFolder()
+    using archive = makeDirectory()
     utimesSync(archive.write('log.1', crashed), new Date(now), new Date(now))
     const config = Buffer.from(`/var/log/log {\n  # olddir x\n  olddir "${archive.path}"\n}\n`)
     const readFile = async () => success(config)
@@ -184,7 +184,7 @@ describe('after a rotation', () => {
   })
 
   test('a link leads to the directory of the rotated files', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('0.log.20261125-095900', crashed)
     const file = join(folder.path, 'link')
     symlinkSync(folder.write('0.log', ''), file)

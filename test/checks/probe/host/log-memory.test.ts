@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LogLine, LogReadResult } from '../../../../lib/checks/parsers/log/event.ts'
 import type { Keepalived } from '../../../../lib/checks/probe/host/keepalived-process.ts'
-import { addDeletedLines } from '../../../../lib/checks/probe/host/log-memory.ts'
+import { addDeletedLines } from '../../../../lib/checks/probe/host/saved-log-lines.ts'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import { makeStateDirectory } from '../../../support/probes.ts'
 import { line } from '../../parsers/log/support.ts'

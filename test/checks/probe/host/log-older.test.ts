@@ -4,7 +4,7 @@ import { readLog } from '../../../../lib/checks/probe/host/log.ts'
 import type { LastRun } from '../../../../lib/checks/probe/host/log-request.ts'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 const hour = 3_600_000
 const row = (hoursAgo: number, text: string): string =>
@@ -20,7 +20,7 @@ const vrrp = (hoursAgo: number, text: string): string => row(hoursAgo, `Keepaliv
 const requests = row(1, `haproxy[40]: ${'GET / '.repeat(30)}`).repeat(25_000)
 
 async function read(files: Readonly<Record<string, string | Buffer>>, run: Partial<LastRun> = {}) {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const [file] = Object.entries(files).map(([name, content]) => folder.write(name, content))
   const lastRun = { pids: [30, 31], since: 0, isSearched: true, ...run }
   const request = { since: Date.now() - hour / 4, kernel: false, file, lastRun }
@@ -36,7 +36,7 @@ test('finds the states of the running keepalived behind the lines of a proxy', a
 })
 
 test('ends the search in time on a slow disk', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const file = folder.write('syslog', start + vrrp(8, failed) + requests.repeat(3))
   const lastRun = { pids: [30, 31], since: 0, isSearched: true }
   const request = { since: Date.now() - hour / 4, kernel: false, file, lastRun }

@@ -7,7 +7,7 @@ import { type Outcome, success } from '../../../../lib/checks/probe/outcome.ts'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { probesThatAnswer } from '../../../support/probes.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { line } from '../../parsers/log/support.ts'
 
 const now = Date.now()
@@ -145,7 +145,7 @@ function withOwnLog(): Keepalived {
 }
 
 test('a directory has space, and a socket may be missing', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   expect(await realProbes.describeSpace(folder.path)).toMatchObject({
     ok: true,
     value: { total: expect.any(Number) },

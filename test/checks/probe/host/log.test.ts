@@ -12,7 +12,7 @@ import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import type { Deadline } from '../../../../lib/plugin/run/deadline.ts'
 import { within } from '../../../support/deadline.ts'
 import { hintWith } from '../../../support/hint.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { minute, now, request } from './log-request.ts'
 
 const deadline: Deadline = {
@@ -421,7 +421,7 @@ describe('no log', () => {
 })
 
 test('times without a zone are local time', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const at = new Date(Date.now() - minute)
   const stamp = at.toString().slice(4, 10).replace(/ 0/, '  ')
   const line = `${stamp} ${at.toTimeString().slice(0, 8)} d1 Keepalived_vrrp[31]: (VI_1) Entering MASTER STATE\n`

@@ -5,7 +5,7 @@ import { findProgram, runCommand } from '../../../../lib/checks/probe/programs/c
 import type { Deadline } from '../../../../lib/plugin/run/deadline.ts'
 import { hintWith } from '../../../support/hint.ts'
 import { countResources, isAlive, leftBehind } from '../../../support/process.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 /** A deadline that passes when the test aborts it. */
 function deadlineOf(controller = new AbortController()): Deadline & { signal: AbortSignal } {
@@ -62,7 +62,7 @@ test('the environment is clean and the locale is C, whatever ours is', async () 
 })
 
 test('the PATH of the caller is not trusted', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   folder.write('uname', '#!/bin/sh\necho evil\n', 0o755)
   const before = process.env.PATH
   process.env.PATH = `${folder.path}:${before}`
@@ -93,7 +93,7 @@ describe('a program that cannot run', () => {
     expect(outcome).toMatchObject({ ok: false, kind: program === '' ? 'denied' : 'missing' })
   })
   test('a file without execute permission is denied, and the hint shows its permissions', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('ping', '#!/bin/sh\n', 0o644)
     expect(await runCommand(path, [], deadlineOf())).toMatchObject({
       ok: false,
@@ -116,7 +116,7 @@ describe('a program that cannot run', () => {
 describe('at the deadline', () => {
   /** Runs a script that writes its process ids to a file. The deadline passes when the file is complete. */
   async function overrun(script: string): Promise<{ outcome: unknown; pids: number[] }> {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const controller = new AbortController()
     const file = `${folder.path}/pids`
     const running = runCommand('sh', ['-c', script, 'sh', file], deadlineOf(controller))
@@ -154,7 +154,7 @@ describe('at the deadline', () => {
   })
 
   test('that has already passed, no program is started', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const controller = new AbortController()
     controller.abort()
     const outcome = await runCommand('touch', [`${folder.path}/started`], deadlineOf(controller))

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { locateConfig } from '../../../../lib/checks/probe/host/keepalived-config.ts'
 import { installedPrograms, readVersion } from '../../../../lib/checks/probe/programs/keepalived-version.ts'
 import { processProbes } from '../../../support/processes.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 test('the first program that shows a version counts', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   folder.write('old', '\0Keepalived v2.1.5 (07/13,2020)\0')
   folder.write('new', '\0Keepalived v2.2.8 (04/04,2023)\0')
   folder.write('wrapper', '#!/bin/sh\n')

@@ -5,10 +5,10 @@ import type {
   SimulatedCluster,
   SimulatedDirector,
   TrackerRef,
-} from '../../../../lib/checks/simulation/situation.ts'
-import type { VipFailoverResult } from '../../../../lib/checks/simulation/vrrp/course.ts'
-import { simulateEvent } from '../../../../lib/checks/simulation/vrrp/play.ts'
+} from '../../../../lib/checks/simulation/cluster-state.ts'
+import type { VipFailoverResult } from '../../../../lib/checks/simulation/vrrp/failover-result.ts'
 import { simulateHealthyStart } from '../../../../lib/checks/simulation/vrrp/settle.ts'
+import { simulateEvent } from '../../../../lib/checks/simulation/vrrp/simulate-event.ts'
 import { sourcesOf } from '../../../support/config-sources.ts'
 
 export const vip = '192.0.2.10'

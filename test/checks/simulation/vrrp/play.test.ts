@@ -1,8 +1,8 @@
 /** test/oracle/predictions/ compares holders and times with the real keepalived. These tests add the reasons and the doubts. */
 import { describe, expect, test } from 'vitest'
-import type { Event, SimulatedCluster } from '../../../../lib/checks/simulation/situation.ts'
-import { simulateEvent } from '../../../../lib/checks/simulation/vrrp/play.ts'
+import type { Event, SimulatedCluster } from '../../../../lib/checks/simulation/cluster-state.ts'
 import { simulateHealthyStart } from '../../../../lib/checks/simulation/vrrp/settle.ts'
+import { simulateEvent } from '../../../../lib/checks/simulation/vrrp/simulate-event.ts'
 import { listTracked } from '../../../../lib/checks/simulation/vrrp/trackers.ts'
 import { alter, check, follow, instance, read, script, start, tracking } from './pairs.ts'
 

@@ -3,7 +3,7 @@ import { type Answer, decode, type Packet, TRUNCATED_RESPONSE } from 'dns-packet
 import { describe, expect, test } from 'vitest'
 import { harmful } from '../../../support/output.ts'
 import { behaviours, startTcp } from '../../../support/tcp-server.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { respondTo, startUdp, type UdpBehaviour, www } from '../../../support/udp-server.ts'
 import { runAt, type Seen, writeConfig } from '../udp/run.ts'
 
@@ -224,7 +224,7 @@ describe('the DNS_CHECK of keepalived.conf', () => {
     [checker, '--transport tcp', 'UNKNOWN cannot-ask', 'over TCP'],
   ])('%s %s', async (block, words, verdict, text) => {
     using server = await startUdp(answering())
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const file: string = folder.write('keepalived.conf', writeConfig(server.port, block))
     const seen: Seen = await runAt('127.0.0.1', server.port, `--dns --config ${file} ${words}`)
     expect(seen).toMatchObject({ verdict, text: expect.stringContaining(text) })

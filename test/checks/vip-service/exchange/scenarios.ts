@@ -1,5 +1,8 @@
-import type { DatabaseHealth } from '../../../../lib/checks/parsers/exchange/condition.ts'
-import type { HandshakeProtocol, HandshakeResult } from '../../../../lib/checks/parsers/exchange/standing.ts'
+import type { DatabaseHealth } from '../../../../lib/checks/parsers/handshake/condition.ts'
+import type {
+  HandshakeProtocol,
+  HandshakeResult,
+} from '../../../../lib/checks/parsers/handshake/handshake-result.ts'
 import type { TcpAttempt } from '../../../../lib/checks/vip-service/facts.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { greeting, status, vip } from '../attempts.ts'

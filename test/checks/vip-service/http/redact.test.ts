@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { startTcp } from '../../../support/tcp-server.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { startVipService } from '../../../support/vip-service.ts'
 
 const secret = 'Zqj4/xv<w+Kq9'
@@ -47,7 +47,7 @@ test.each([
 })
 
 test('--query-file is sent, and hiding does not change the result', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   await using server = await startTcp(socket =>
     socket.once('data', part => socket.end(`HTTP/1.1 200 ${part.toString().split(' ')[1]}\r\n\r\n`)),
   )

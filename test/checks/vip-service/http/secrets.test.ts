@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Site, startSite } from '../../../support/http-server.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { runVipService, startVipService } from '../../../support/vip-service.ts'
 
 let site: Site
@@ -9,7 +9,7 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-const folder = makeFolder()
+const folder = makeDirectory()
 afterAll(() => folder[Symbol.dispose]())
 const basicFile = folder.write('basic', 'monitor:s3cret\nignored\n', 0o600)
 const windowsFile = folder.write('windows', 'monitor:s3cret\r\n', 0o600)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { exchangeUdp } from '../../../../lib/checks/probe/net/udp-exchange.ts'
 import { within } from '../../../support/deadline.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { startUdp, type UdpBehaviour } from '../../../support/udp-server.ts'
 import { runAt, type Seen, writeConfig } from './run.ts'
 
@@ -136,7 +136,7 @@ describe.concurrent('the UDP_CHECK of keepalived.conf', () => {
     ['PING_CHECK {; }', '', 'UNKNOWN cannot-ask'],
   ])('%s %s', async (checker, words, verdict, behaviour = echo) => {
     using server = await startUdp(behaviour)
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const file: string = folder.write('keepalived.conf', writeConfig(server.port, checker))
     const seen: Seen = await runAt('127.0.0.1', server.port, `--udp --config ${file} ${words}`)
     expect(seen.verdict, seen.text).toBe(verdict)

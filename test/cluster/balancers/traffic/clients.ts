@@ -7,8 +7,8 @@ import {
   type RequestCounts,
 } from '../../../../lib/checks/balancers/traffic/counters.ts'
 import type { LoggedRequest } from '../../../../lib/checks/balancers/traffic/logged-request.ts'
-import { keyOfServer } from '../../../../lib/checks/balancers/traffic/memory.ts'
 import { followRequests } from '../../../../lib/checks/balancers/traffic/requests.ts'
+import { keyOfServer } from '../../../../lib/checks/balancers/traffic/saved-traffic.ts'
 import type { Traffic } from '../../../../lib/checks/balancers/traffic/traffic.ts'
 import { loadVisits } from '../../../../lib/checks/balancers/traffic/visitors/visits.ts'
 import type { Pool } from '../../../../lib/checks/balancers/tree.ts'

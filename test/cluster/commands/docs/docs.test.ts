@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { showDocs } from '../../../../lib/cluster/commands/docs/docs.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 const manual = join(import.meta.dirname, '../../../../docs')
 
@@ -28,7 +28,7 @@ test('a topic that is part of a page prints only its section', () => {
 })
 
 test('lists the pages of the first directory that contains the manual', () => {
-  using other = makeFolder()
+  using other = makeDirectory()
   other.write('setup.md', 'The page of another program.')
   const { stdout } = showDocs([], [other.path, manual])
   expect(stdout).toContain(`The manual is in ${manual}.`)

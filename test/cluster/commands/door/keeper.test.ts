@@ -9,15 +9,15 @@ import { arpingArguments } from '../../../../lib/checks/parsers/arp/arping.ts'
 import { ping } from '../../../../lib/checks/probe/net/ping.ts'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import { findRights } from '../../../../lib/cluster/commands/door/fixed-commands.ts'
-import { serveWorkerRequests } from '../../../../lib/cluster/commands/door/orders.ts'
-import { parseRequest } from '../../../../lib/cluster/commands/door/reader.ts'
+import { parseRequest } from '../../../../lib/cluster/commands/door/worker.ts'
+import { serveWorkerRequests } from '../../../../lib/cluster/commands/door/worker-requests.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
 import { root } from '../../../../scripts/build/bundle.ts'
 import { listBundled } from '../../../support/bundled.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 test('root runs five short files and its entry, and docs/security.md names them', async () => {
-  const files = (await listBundled(['scripts/build/keeper-main.ts'], 'all')).filter(
+  const files = (await listBundled(['scripts/build/supervisor-main.ts'], 'all')).filter(
     each => each.startsWith('lib/') || each.includes('node_modules'),
   )
   const read = (path: string) => readFileSync(join(root, path), 'utf8')
@@ -91,7 +91,7 @@ describe('the fixed commands', () => {
 describe('the orders of a reader', () => {
   /** Gives the orders, and returns the replies. The socket `stats` answers as HAProxy, and `link` leads there. */
   async function order(...lines: readonly string[]) {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const received: string[] = []
     const answer = (socket: Socket) =>
       socket.once('data', part => {
@@ -99,11 +99,11 @@ describe('the orders of a reader', () => {
         socket.end('Name: HAProxy\n')
       })
     await using haproxy = createServer(answer).listen(join(folder.path, 'stats'))
-    await using keeper = createServer(serveWorkerRequests).listen(join(folder.path, 'keeper'))
+    await using keeper = createServer(serveWorkerRequests).listen(join(folder.path, 'supervisor'))
     await Promise.all([once(haproxy, 'listening'), once(keeper, 'listening')])
     symlinkSync('stats', join(folder.path, 'link'))
     symlinkSync('.', join(folder.path, 'folder'))
-    const channel = connect(join(folder.path, 'keeper'))
+    const channel = connect(join(folder.path, 'supervisor'))
     channel.write(lines.map((line, at) => `${at} ${line.replace('HERE', folder.path)}\n`).join(''))
     const replies = []
     for await (const line of createInterface(channel))
@@ -120,9 +120,9 @@ describe('the orders of a reader', () => {
   })
 
   test('the first limit of a reader ends it, and no later one', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const killed = Promise.withResolvers<void>()
-    const path: string = join(folder.path, 'keeper')
+    const path: string = join(folder.path, 'supervisor')
     await using keeper = createServer(socket => serveWorkerRequests(socket, killed.resolve)).listen(path)
     await once(keeper, 'listening')
     const channel = connect(path)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { explain } from '../../../../lib/cluster/commands/explain/explain.ts'
-import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/order-of-work.ts'
+import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/troubleshooting-guides.ts'
 import { checks } from '../../../support/contract.ts'
 import { commandsOf, explainedRules, pages } from './steps.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { listSystems } from '../../../../lib/checks/core/systems.ts'
-import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/order-of-work.ts'
 import type { RemedyStep } from '../../../../lib/cluster/commands/explain/remedy.ts'
+import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/troubleshooting-guides.ts'
 import { readCall, variants } from '../../../support/contract.ts'
 import { hidesImpact } from '../../../support/hint.ts'
 import { commandsOf, explainedRules, fillIn, unknownPlaceholders } from './steps.ts'

@@ -12,7 +12,7 @@ import type { Result } from '../../../../lib/plugin/output/print.ts'
 import { runBinary } from '../../../support/binary.ts'
 import { startSite } from '../../../support/http-server.ts'
 import { makeStateDirectory } from '../../../support/probes.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 const stack = new AsyncDisposableStack()
 afterAll(() => stack.disposeAsync())
@@ -20,7 +20,7 @@ const { port } = stack.use(await startSite({ host: '127.0.0.10' }))
 // With NAT, nothing connects to the real servers.
 const servers: string = [21, 22, 23].map(end => `real_server 192.0.2.${end} 80 {\n}\n`).join('')
 const config: string = stack
-  .use(makeFolder())
+  .use(makeDirectory())
   .write('keepalived.conf', `virtual_server 127.0.0.10 ${port} {\nlb_kind NAT\nprotocol TCP\n${servers}}\n`)
 const call = `check_lvs_director --config ${config}`
 const description: string = (await runBinary('check_lvs_cluster', ['--agent', '--describe', '--call', call]))
@@ -56,7 +56,7 @@ const pair = ['127.0.0.2', '127.0.0.3', '--ssh']
 
 describe('lvs-checks init', () => {
   test('writes the site file of a cluster to a new directory, for everybody to read', async () => {
-    using parent = makeFolder()
+    using parent = makeDirectory()
     const folder = join(parent.path, 'etc/lvs-checks')
     const words = ['admin@127.0.0.2', '127.0.0.3', '--ssh', '--ssh-option', 'Port=2222', '--cluster', 'shop']
     const { exitCode, stdout } = await init(folder, ...words)
@@ -87,13 +87,13 @@ describe('lvs-checks init', () => {
       { user: 'CORP\\jane', ports: { '127.0.0.2': 2222 } },
     ],
   ])('carries the login of %j into the file', async (words, expected) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { stdout } = await init(folder.path, ...words)
     expect(read(join(folder.path, 'lvs.yaml')).ssh, stdout).toEqual({ ...emptySite.ssh, ...expected })
   })
 
   test('keeps an existing file, unless --replace is given; --nrpe names this host', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const path = folder.write('mail.yml', '# Mine.\n')
     expect((await init('/nowhere', ...pair, '-o', path)).stdout).toMatch(
       /UNKNOWN - .* exists already\n.*--replace/s,
@@ -117,7 +117,7 @@ describe('lvs-checks init', () => {
     [[...pair, '-o', '/dev/null', '--replace'], /not a regular file/],
     [['127.0.0.2', ...pair], /have the same name/],
   ])('refuses %j, and writes nothing', async (words, expected) => {
-    using parent = makeFolder()
+    using parent = makeDirectory()
     const folder = join(parent.path, 'sites')
     expect(await init(folder, ...words)).toEqual({ exitCode: 3, stdout: expect.stringMatching(expected) })
     expect(existsSync(folder)).toBe(false)

@@ -11,7 +11,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { installLinks } from '../../../../lib/cluster/commands/install/install.ts'
 import { parseOutput } from '../../../support/output.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 const names = ['check_vip_ping', 'check_vip_service']
 const target = '/opt/lvs/lvs-checks'
@@ -33,7 +33,7 @@ function contentOf(path: string): Record<string, string> {
 const linked = { check_vip_ping: `-> ${target}`, check_vip_service: `-> ${target}` }
 
 test('makes a link for each check', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   expect(install(folder.path)).toMatchObject({
     exitCode: 0,
     sentence: expect.stringContaining(`${folder.path}: check_vip_ping, check_vip_service`),
@@ -42,7 +42,7 @@ test('makes a link for each check', () => {
 })
 
 test('replaces the links of an older version, keeps other files, and can run again', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   symlinkSync('../gone/lvs-checks', join(folder.path, 'check_vip_ping'))
   folder.write('check_http', 'not ours')
   expect(install(folder.path).exitCode).toBe(0)
@@ -51,7 +51,7 @@ test('replaces the links of an older version, keeps other files, and can run aga
 })
 
 test('names a directory that keeps the user of Nagios from the program', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const run = () => installLinks([folder.path], names, join(folder.path, 'lvs-checks')).stdout
   const text = `'${folder.path}', which is closed to other users`
   chmodSync(folder.path, 0o700)
@@ -62,7 +62,7 @@ test('names a directory that keeps the user of Nagios from the program', () => {
 
 describe('changes nothing if', () => {
   test('a file has the name of a check', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('check_vip_service', 'somebody made this')
     expect(install(folder.path)).toMatchObject({
       exitCode: 3,
@@ -72,14 +72,14 @@ describe('changes nothing if', () => {
   })
 
   test('a link leads to another program', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     symlinkSync('/usr/bin/true', join(folder.path, 'check_vip_service'))
     expect(install(folder.path).exitCode).toBe(3)
     expect(contentOf(folder.path)).toEqual({ check_vip_service: '-> /usr/bin/true' })
   })
 
   test('a directory has the name of a check', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     mkdirSync(join(folder.path, 'check_vip_ping'))
     expect(install(folder.path).exitCode).toBe(3)
     expect(readdirSync(folder.path)).toEqual(['check_vip_ping'])
@@ -96,7 +96,7 @@ test.each([
 })
 
 test('makes no links to node itself', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   expect(installLinks([folder.path], names, '/usr/bin/node').exitCode).toBe(3)
   expect(readdirSync(folder.path)).toEqual([])
 })

@@ -3,10 +3,10 @@ import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { describeUnseenIncludes } from '../../../../lib/cluster/commands/objects/advice.ts'
 import { within } from '../../../support/deadline.ts'
 import { sourceOf } from '../../../support/plan.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 test('a copy without its directory: the patterns that match nothing', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   folder.write('web.inc', '')
   const path = folder.write('lvs1.conf', 'include conf.d/*.conf\ninclude *.inc\n')
   const source = { ...sourceOf(''), path }
@@ -16,7 +16,7 @@ test('a copy without its directory: the patterns that match nothing', async () =
 })
 
 test('a whole copy: nothing to say', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const source = { ...sourceOf(''), path: folder.write('lvs1.conf', 'vrrp_instance VI_1 {\n}\n') }
   expect(await within(5, deadline => describeUnseenIncludes([source], realProbes, deadline))).toBe('')
 })

@@ -10,7 +10,7 @@ import { renderText } from '../../../../lib/plugin/output/render.ts'
 import { exitCodes, type State } from '../../../../lib/plugin/result/state.ts'
 import { within } from '../../../support/deadline.ts'
 import { checks, pair, planOf } from '../../../support/plan.ts'
-import { makeFolder, type TemporaryDirectory } from '../../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../../support/temporary.ts'
 
 // The wording is that on a Debian without a monitoring system, whatever this host has.
 vi.mock(import('../../../../lib/cluster/commands/objects/publish/verification.ts'), async load => {
@@ -492,7 +492,7 @@ async function call(
 }
 
 async function callIn({ call: words, site, before, check }: Situation): Promise<string> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   mkdirSync(join(folder.path, 'out'))
   folder.write('lvs1.conf', director('lvs1'))
   await before?.(folder, each => call(each, folder))
@@ -502,7 +502,7 @@ async function callIn({ call: words, site, before, check }: Situation): Promise<
 }
 
 async function verify(format: Format, script: string, settings: PublishSettings = {}): Promise<string> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const out = join(folder.path, 'out')
   mkdirSync(out)
   const program = folder.write('program', `#!/bin/sh\n${script.replaceAll('DIR', folder.path)}\n`, 0o755)

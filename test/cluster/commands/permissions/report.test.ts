@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { GrantHost } from '../../../../lib/cluster/commands/permissions/grants.ts'
-import type { MissingAccess } from '../../../../lib/cluster/commands/permissions/lacks.ts'
+import type { MissingAccess } from '../../../../lib/cluster/commands/permissions/missing-access.ts'
 import { renderReport } from '../../../../lib/cluster/commands/permissions/permissions.ts'
 
 const nothing: MissingAccess = {

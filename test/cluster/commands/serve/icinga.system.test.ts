@@ -10,7 +10,7 @@ import { startServe } from '../../../integration/monitoring-systems/serve.ts'
 import { makeIdentity } from '../../../support/certificate.ts'
 import { need } from '../../../support/need.ts'
 import { behaviours, startTcp } from '../../../support/tcp-server.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { until } from '../../../support/until.ts'
 
 /** Icinga signs only with RSA. */
@@ -33,7 +33,7 @@ async function ask(port: number, password: string | undefined, command: string, 
 }
 
 async function startWithAuthority() {
-  using data = makeFolder()
+  using data = makeDirectory()
   mkdirSync(join(data.path, 'ca'))
   data.write('ca/ca.key', authority.key)
   data.write('ca/ca.crt', authority.cert)
@@ -84,7 +84,7 @@ need(
   })
 
   test('uses the certificate of the administrator, and answers a running check before it ends', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { key, cert } = makeIdentity({
       name: 'lvs-checks',
       names: ['lvs-checks'],

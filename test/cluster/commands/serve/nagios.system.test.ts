@@ -10,7 +10,7 @@ import { runBinary } from '../../../support/binary.ts'
 import { startSite } from '../../../support/http-server.ts'
 import { need } from '../../../support/need.ts'
 import { behaviours, startTcp } from '../../../support/tcp-server.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { until } from '../../../support/until.ts'
 import { ask, expectResults, socketOf } from './real-nagios.ts'
 
@@ -20,7 +20,7 @@ need(
   'ping',
 )('lvs-checks serve under a real Nagios', () => {
   test('gets all calls of our checks, also after a reload, and Nagios goes on without it', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await using site = await startSite()
     await using silent = await startTcp(behaviours.silent)
     const http = `$USER1$/check_vip_service -H 127.0.0.1 -p ${site.port}`

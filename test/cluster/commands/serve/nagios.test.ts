@@ -6,7 +6,7 @@ import { maxDisconnectMs } from '../../../../lib/cluster/commands/serve/nagios/p
 import { busyNagiosTimeoutMs } from '../../../../lib/cluster/commands/serve/nagios/query-socket.ts'
 import { startServe } from '../../../integration/monitoring-systems/serve.ts'
 import { runBinary } from '../../../support/binary.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { until } from '../../../support/until.ts'
 
 describe('lvs-checks serve', () => {
@@ -28,7 +28,7 @@ describe('lvs-checks serve', () => {
   })
 
   test('registers again after a reload that leaves its connections open, as that of Naemon may', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     mkdirSync(join(folder.path, 'rw'))
     const accept = (socket: Socket) =>
       socket

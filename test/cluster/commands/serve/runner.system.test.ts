@@ -4,7 +4,7 @@ import { Worker, type WorkerOptions } from 'node:worker_threads'
 import { expect, test } from 'vitest'
 import { Runner } from '../../../../lib/cluster/commands/serve/runner/runner.ts'
 import { keepBusy } from '../../../support/busy.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { until } from '../../../support/until.ts'
 import { registry } from './bad-checks.ts'
 
@@ -20,7 +20,7 @@ function makeRunner(max = 2, thread: WorkerOptions = {}) {
 }
 
 test.concurrent('a check that computes for ever is UNKNOWN at its deadline, its program dies, and others go on', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const { run, lines } = makeRunner()
   const pidFile = join(folder.path, 'pid')
   let hasEnded = false
@@ -126,7 +126,7 @@ test('a check that gets no turn on a starved host reports the overload, not the 
 })
 
 test.concurrent('each run reads the file of --extra-opts again, and finds it by the variables of its job', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const { runner } = makeRunner()
   const variables = { MP_CONFIG_FILE: folder.write('plugins.ini', '[bad]\nlight=\n') }
   const order = { name: 'bad', words: ['--extra-opts'], variables, signal: new AbortController().signal }

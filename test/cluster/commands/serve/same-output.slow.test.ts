@@ -11,7 +11,7 @@ import { examples } from '../../../support/contract.ts'
 import { hideLoad } from '../../../support/hosts/host.ts'
 import { makeLan } from '../../../support/lan.ts'
 import { need } from '../../../support/need.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { startSteadyPair } from '../../../support/vrrp.ts'
 
 const root = join(import.meta.dirname, '../../../..')
@@ -88,7 +88,7 @@ need(
     await lan.x.shell('ip address add 192.0.2.11/24 dev eth0; ip address add 192.0.2.12/24 dev eth0')
     // With the usual limit, chance would decide how many datagrams are refused.
     for (const host of [lan.d1, lan.x]) await host.shell('sysctl -qw net.ipv4.icmp_ratemask=0')
-    using folder = makeFolder()
+    using folder = makeDirectory()
     mkdirSync(join(folder.path, 'rw'))
     const { server, run } = makeQueryHandler()
     await once(server.listen(join(folder.path, 'rw/nagios.qh')).unref(), 'listening')

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { runProgram } from '../../../support/binary.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 test('a thread keeps its own limit for young objects, although the executable sets a larger one', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   folder.write(
     'program.mjs',
     `import { getHeapStatistics } from 'node:v8'

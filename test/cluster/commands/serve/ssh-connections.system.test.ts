@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { SshConnections } from '../../../../lib/cluster/commands/serve/runner/ssh-connections.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
 import { need } from '../../../support/need.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { until } from '../../../support/until.ts'
 
 /** A real sshd that allows one session on each connection. */
@@ -18,7 +18,7 @@ async function prepare({
   life?: number
   more?: string[]
 } = {}) {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   const path = (name: string) => join(folder.path, name)
   execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', path('key')])
   mkdirSync('/run/sshd', { recursive: true })

@@ -5,7 +5,7 @@ import { success } from '../../../../lib/checks/probe/outcome.ts'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { cacheFiles } from '../../../../lib/cluster/commands/serve/runner/unchanged-files.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
-import { makeFolder, type TemporaryDirectory } from '../../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../../support/temporary.ts'
 
 beforeEach(() => vi.useFakeTimers({ toFake: ['Date', 'performance'] }))
 afterEach(() => vi.useRealTimers())
@@ -27,7 +27,7 @@ const changes: Record<string, (folder: TemporaryDirectory) => unknown> = {
 }
 
 test.each(Object.entries(changes))('keepalived.conf is read once, and again when %s', async (_, change) => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const path = folder.write('main', 'include *.conf\n')
   folder.write('a.conf', '# a\n')
   const deadline = startDeadline(20, new AbortController().signal)
@@ -43,7 +43,7 @@ test.each(Object.entries(changes))('keepalived.conf is read once, and again when
 })
 
 test('other files are read once too, unless they have just changed or belong to the kernel', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const probes = cacheFiles(realProbes)
   const read = async (path: string) => Object(await probes.readFile(path, 1_000)).value
   const path = folder.write('password', 'old')

@@ -6,7 +6,7 @@ import {
   type InstallationFacts,
   readPackage,
 } from '../../../../lib/cluster/commands/setup/package.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 const files = (['x_amd64.deb', 'x_arm64.deb', 'x.x86_64.rpm'] as const).map(path => ({
   path,
@@ -36,7 +36,7 @@ test('only an older version is replaced', () => {
 })
 
 test('another file is refused before it is copied', () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   expect(() => readPackage(folder.write('x.deb', '<html>'))).toThrow('is neither a .deb nor an .rpm')
 })
 

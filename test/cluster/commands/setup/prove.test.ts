@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
-import type { LastResult } from '../../../../lib/cluster/commands/setup/proof/prove.ts'
+import type { LastResult } from '../../../../lib/cluster/commands/setup/verify/verify-agents.ts'
 import {
   type AgentToVerify,
   awaitResults,
   verifyAgents,
-} from '../../../../lib/cluster/commands/setup/proof/prove.ts'
+} from '../../../../lib/cluster/commands/setup/verify/verify-agents.ts'
 import { deafProbes, makeStateDirectory } from '../../../support/probes.ts'
 
 test('only a new OK proves an agent', async () => {

@@ -1,14 +1,17 @@
 import { expect, test } from 'vitest'
 import { planCommands } from '../../../../lib/cluster/commands/permissions/grants.ts'
-import { type MissingAccess, neededPrograms } from '../../../../lib/cluster/commands/permissions/lacks.ts'
+import {
+  type MissingAccess,
+  neededPrograms,
+} from '../../../../lib/cluster/commands/permissions/missing-access.ts'
 import { grantFunctions } from '../../../../lib/cluster/commands/ssh/host-steps.ts'
 import { quoteWord } from '../../../../lib/plugin/text/shell-word.ts'
 import { type Run, runProgram } from '../../../support/binary.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 /** Gives these lines to the script of ssh-setup, which only prints its changes here. */
 async function grant(lines: readonly string[], failing: string = ''): Promise<Run> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const script = `set -e; user=lvs-checks record=${folder.path}
 ${grantFunctions}
 run() { echo "$*"; }

@@ -7,7 +7,7 @@ import { parts } from '../../../../lib/checks/registry.ts'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../../../lib/cluster/commands/status/command.ts'
 import type { Result } from '../../../../lib/plugin/output/print.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { type Cluster, startCluster } from './loopback/cluster.ts'
 
 const stack = new AsyncDisposableStack()
@@ -17,7 +17,7 @@ broken.broken.add('127.0.0.12')
 
 /** The site file of a cluster, for any folder. */
 function siteOf({ folder }: Cluster, name: string, director = 'lvs1'): string {
-  const plugins = stack.use(makeFolder())
+  const plugins = stack.use(makeDirectory())
   const agent = join(import.meta.dirname, 'loopback/check_nrpe')
   plugins.write('check_nrpe', `#!/bin/sh\ncd '${folder}' && exec '${agent}' "$@"\n`, 0o755)
   return readFileSync(join(folder, 'shop.yaml'), 'utf8')
@@ -43,7 +43,7 @@ async function status(
   words: readonly string[] = [],
   probes: Probes = monitor,
 ): Promise<Result> {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   for (const [name, text] of Object.entries(files)) folder.write(name, text)
   const program = { checks: parts, probes, colour: false, siteDirectory: folder.path }
   return await runStatus(words, new AbortController().signal, program)
@@ -54,7 +54,7 @@ const unreadable = { 'b.yaml': 'directors: [', 'c.yml': 'clusters: mail' }
 
 describe('lvs-checks status on a monitoring host', () => {
   test('shows all clusters, the worst first, and a broken file hides none', async () => {
-    using output = makeFolder()
+    using output = makeDirectory()
     const page = join(output.path, 'lvs.html')
     const files = {
       'a.yaml': siteOf(healthy, 'mail', 'mx1'),

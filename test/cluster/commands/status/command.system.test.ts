@@ -8,7 +8,7 @@ import { makeScene, type Scene } from '../../../integration/monitoring-systems/s
 import type { Host } from '../../../support/hosts/host.ts'
 import { vips } from '../../../support/lan.ts'
 import { need } from '../../../support/need.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { until } from '../../../support/until.ts'
 import { untilBound } from '../../../support/vrrp.ts'
 
@@ -54,7 +54,7 @@ need(
   })
 
   test.concurrent('--every writes the page again and again, and ends cleanly', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const page = join(folder.path, 'lvs.html')
     const read = () => (existsSync(page) ? readFileSync(page, 'utf8') : undefined)
     await using daemon = await startDaemon(

@@ -10,10 +10,10 @@ import { type RecordOptions, recordSnapshot } from '../../../../lib/cluster/hist
 import { historyLimits } from '../../../../lib/cluster/wire/history.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { makeStateDirectory, probesThatAnswer } from '../../../support/probes.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { type Director, pair, probesOf, siteFile, stopped, tracking } from '../../lvs-failover/cluster.ts'
 
-const folder = makeFolder()
+const folder = makeDirectory()
 afterAll(() => folder[Symbol.dispose]())
 
 function run(command: typeof runStatus, probes: Probes, ...words: string[]) {

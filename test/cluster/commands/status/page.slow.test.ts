@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { renderPage } from '../../../../lib/cluster/commands/status/page/page.ts'
 import { readWallScene } from '../../../lab/wall/wall.ts'
 import { need } from '../../../support/need.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { explainAll } from '../../diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from '../../support.ts'
 import { boardOf, readTwoVips, renderClusters, renderRuns, setClock, startBrowser } from './pages.ts'
@@ -41,7 +41,7 @@ const phone = { width: 390, height: 844 }
 const screen = { width: 1920, height: 1080 }
 
 need('chromium')('the page of --html, in a browser', () => {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   let browser: Browser
   beforeAll(async () => {
     browser = await startBrowser()

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { addRuns, type ChartSamples, maxRuns } from '../../../../lib/cluster/commands/status/page/board.ts'
 import { toneOf } from '../../../../lib/cluster/commands/status/page/symbols.ts'
-import { listForecasts } from '../../../../lib/cluster/predict/outlook/forecasts.ts'
+import { listForecasts } from '../../../../lib/cluster/predict/single-failures/forecasts.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { readSnapshot } from '../../../lab/runner/recorded.ts'

@@ -4,12 +4,12 @@ import { makeStatus } from '../../../../lib/cluster/commands/status/output/statu
 import { freePort, startDaemon } from '../../../integration/monitoring-systems/daemon.ts'
 import { runBinary } from '../../../support/binary.ts'
 import { need } from '../../../support/need.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { recorded, reportOf, withReports } from '../../support.ts'
 
 need('exporter', 'binaries')('--output prometheus', () => {
   test('node_exporter reads the files of a cluster and of two calls of a check', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const port = await freePort()
     const collector = [
       '--collector.disable-defaults',

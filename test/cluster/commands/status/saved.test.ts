@@ -6,10 +6,10 @@ import { parts } from '../../../../lib/checks/registry.ts'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../../../lib/cluster/commands/what-if/command.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { pair, probesOf, siteFile, tracking } from '../../lvs-failover/cluster.ts'
 
-const folder = makeFolder()
+const folder = makeDirectory()
 afterAll(() => folder[Symbol.dispose]())
 const [file, page] = ['look.json', 'page.html'].map(name => join(folder.path, name)) as [string, string]
 

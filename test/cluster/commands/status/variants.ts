@@ -1,6 +1,6 @@
 /** Clusters that the lab does not have, made from its recordings. */
 
-import type { TableRow } from '../../../../lib/checks/simulation/situation.ts'
+import type { TableRow } from '../../../../lib/checks/simulation/cluster-state.ts'
 import type { NamedHost, VirtualService } from '../../../../lib/cluster/wire/layout.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { healthy } from '../../support.ts'

@@ -2,7 +2,7 @@ import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import { parts } from '../../../../lib/checks/registry.ts'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { runWhatIf } from '../../../../lib/cluster/commands/what-if/command.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 export const script = (name: string, lines = '') =>
   `vrrp_script ${name} {\n  script "/usr/bin/true"\n  ${lines}\n}\n`
@@ -42,7 +42,7 @@ const refuse = async () => failure('denied', 'the test allows no program and no 
 
 /** Runs the command in a folder with these files, which is also the folder of the site files. `@` stands for its path. */
 export async function whatIf(files: Record<string, string>, words: readonly string[]) {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   for (const [name, text] of Object.entries(files)) folder.write(name, text)
   const probes = { ...realProbes, command: refuse, tcp: refuse, http: refuse }
   const program = { checks: parts, probes, colour: false, siteDirectory: folder.path }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Link } from '../../../../lib/checks/simulation/situation.ts'
+import type { Link } from '../../../../lib/checks/simulation/cluster-state.ts'
 import { predictFailure } from '../../../../lib/cluster/predict/failures.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure } from '../../../../lib/cluster/predict/services/server.ts'

@@ -1,9 +1,9 @@
 import type { DescribedModel } from '../../../../lib/checks/parsers/keepalived/configuration.ts'
+import type { SimulatedDirector, TableRow } from '../../../../lib/checks/simulation/cluster-state.ts'
 import type {
   ConnectionListStatistics,
   SimulatedIpvsState,
 } from '../../../../lib/checks/simulation/kernel.ts'
-import type { SimulatedDirector, TableRow } from '../../../../lib/checks/simulation/situation.ts'
 import { type Cluster, makeCluster } from '../../../../lib/cluster/model/cluster.ts'
 import { Observation } from '../../../../lib/cluster/model/parts.ts'
 import type { Concern } from '../../../../lib/cluster/model/problem.ts'

@@ -10,7 +10,7 @@ import { type Identity, makeIdentity } from '../../../support/certificate.ts'
 import { type Lan, makeLan } from '../../../support/lan.ts'
 import { listen } from '../../../support/servers.ts'
 import { say, startTcp } from '../../../support/tcp-server.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 
 /** The host in the monitoring system. Each run replaces its addresses. */
 export const host = { name: 'www.example.com', address: '192.0.2.99', address6: '2001:db8::99' } as const
@@ -47,7 +47,7 @@ export async function openBench(): Promise<Bench> {
     until: 400,
     isAuthority: true,
   })
-  vi.stubEnv('SSL_CERT_FILE', stack.use(makeFolder()).write('ca.crt', authority.cert))
+  vi.stubEnv('SSL_CERT_FILE', stack.use(makeDirectory()).write('ca.crt', authority.cert))
   stack.defer(() => void vi.unstubAllEnvs())
   await startServices(stack, servers.healthy, authority)
   await startServices(stack, servers.broken, authority)

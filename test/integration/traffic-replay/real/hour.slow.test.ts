@@ -5,7 +5,7 @@ import { setTimeout } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { need } from '../../../support/need.ts'
 import { sshNeeds } from '../../../support/sshd.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { builtChecks } from '../../monitoring-systems/nagios.ts'
 import { crawl, faults, generate, inject, minute, type Request, sortRequests } from '../generate.ts'
 import { type Mail, Replay } from '../replay.ts'
@@ -95,7 +95,7 @@ need(
     setPriority(-10)
     await using stack = new AsyncDisposableStack()
     // A build during the hour must not change the checks.
-    const checks: string = stack.use(makeFolder()).path
+    const checks: string = stack.use(makeDirectory()).path
     cpSync(builtChecks, checks, { recursive: true, verbatimSymlinks: true })
     chmodSync(checks, 0o755)
     const requests: Request[] = makeRequests()

@@ -1,7 +1,7 @@
 /** The commands that `what-if` advises for a healthy cluster. `status` repeats the urgent ones. */
 
 import type { Action } from '../../../../lib/checks/core/action.ts'
-import { makeStep } from '../../../../lib/cluster/report/words/steps.ts'
+import { makeStep } from '../../../../lib/cluster/report/sentences/steps.ts'
 import { writeSavedSnapshot } from '../../../../lib/cluster/wire/saved-snapshot.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { askWhatIf } from '../answers.ts'

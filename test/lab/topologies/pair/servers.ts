@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { promisify } from 'node:util'
-import { backendDirectory } from '../../../support/back-end-files.ts'
+import { backendDirectory } from '../../../support/backend-files.ts'
 import type { BootedHost } from '../../../support/hosts/systemd.ts'
 import { type Director, shopText } from './configs.ts'
 import type { Pair } from './pair.ts'

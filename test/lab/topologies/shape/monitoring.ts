@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { helperWorkerUser } from '../../../../lib/checks/core/door.ts'
+import { helperWorkerUser } from '../../../../lib/checks/core/privileged-helper.ts'
 import { parseNrpeConfig } from '../../../../lib/cluster/parsers/host/nrpe-config.ts'
 import { splitWords } from '../../../../lib/plugin/text/shell-word.ts'
 import type { PublishedFinding } from '../../../support/published.ts'

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { namespaces } from '../../../support/hosts/namespaces.ts'
 import { makeHosts } from '../../../support/hosts/network.ts'
-import { makeFolder } from '../../../support/temporary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import {
   addresses,
   type Design,
@@ -31,7 +31,7 @@ const killServer = 'kill $(cat /run/web0/pid) || :'
 
 export async function makePair(design: Design): Promise<Pair> {
   await using stack = new AsyncDisposableStack()
-  const folder = stack.use(makeFolder())
+  const folder = stack.use(makeDirectory())
   const plan = {
     m: { links: [{ addresses: ['192.0.2.100/24', '198.51.100.100/24'] }] },
     d1: { links: [{}] },

@@ -1,4 +1,6 @@
 /** Decides which fields a `log_format` shows: it writes some ordinary requests in this format, and reads them back. */
+
+import { type LogValues, readLast, splitRun } from './ambiguous-fields.ts'
 import type { LineFormat } from './format.ts'
 import {
   compileLayout,
@@ -7,7 +9,6 @@ import {
   type LogLineLayout,
   variableName,
 } from './layout.ts'
-import { type LogValues, readLast, splitRun } from './readings.ts'
 import { type Field, fields, mayBreakLine } from './variables.ts'
 
 export interface FormatProblem {

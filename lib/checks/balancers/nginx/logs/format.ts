@@ -2,8 +2,9 @@
  * Parses the lines of an access log by their `log_format`.
  * A status, a time or a server only counts if no text of a client can take its place.
  */
+
+import { type LogValues, prepareRun, readLast } from './ambiguous-fields.ts'
 import type { AdjacentVariables } from './layout.ts'
-import { type LogValues, prepareRun, readLast } from './readings.ts'
 import type { Field } from './variables.ts'
 
 /** One parsed line of an access log. A field is undefined if the format lacks it. */

@@ -6,7 +6,7 @@
 
 import { groupAlike } from '#core/group-alike.ts'
 import type { LoggedRequest } from '../logged-request.ts'
-import { keyOfAll } from '../memory.ts'
+import { keyOfAll } from '../saved-traffic.ts'
 import { maxRunIntervalSeconds, type RequestFailure, tooLarge } from '../traffic.ts'
 import {
   collectClients,

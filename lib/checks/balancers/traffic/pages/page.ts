@@ -6,7 +6,7 @@
 import { checksum } from '#core/checksum.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { LoggedRequest } from '../logged-request.ts'
-import { poolOf } from '../memory.ts'
+import { poolOf } from '../saved-traffic.ts'
 import { presentSeconds } from '../traffic.ts'
 
 /** What a host saves about a page that has worked. Its times are milliseconds since the epoch. */

@@ -5,10 +5,10 @@
 
 import { checksum } from '#core/checksum.ts'
 import type { LoggedRequest } from '../logged-request.ts'
-import { keyOfAll, poolOf } from '../memory.ts'
+import { memoizeByItems } from '../memoize-lists.ts'
 import { type AffectedPage, countImpacts, findLastBreak, matchBroken } from '../pages/broken.ts'
 import { type LoggedPage, namePage, type SavedPage } from '../pages/page.ts'
-import { memoizeByItems } from '../share-results.ts'
+import { keyOfAll, poolOf } from '../saved-traffic.ts'
 import {
   bucketBorders,
   bucketRangeSeconds,
@@ -29,7 +29,7 @@ import {
   type MainAddressShares,
   minMainShare,
   type SuspectedCrawlers,
-} from './main.ts'
+} from './main-addresses.ts'
 import {
   countRequests,
   type EarlierVisits,

@@ -8,9 +8,9 @@ import { groupAlike } from '#core/group-alike.ts'
 import type { StoredFile } from '#probe/files/stored-file.ts'
 import { storedFiles } from '#probe/files/stored-files.ts'
 import type { Probes } from '#probe/probes.ts'
-import { openOfNamespace } from '../memory.ts'
 import type { AffectedPage } from '../pages/broken.ts'
 import { scopeOf } from '../pages/page.ts'
+import { openOfNamespace } from '../saved-traffic.ts'
 import { bucketRangeSeconds, maxPastSeconds, type RequestFailure } from '../traffic.ts'
 
 export type VisitOutcome =

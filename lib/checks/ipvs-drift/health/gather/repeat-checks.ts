@@ -13,7 +13,6 @@ import type { Probes } from '#probe/probes.ts'
 import { compareFacts, listServers } from '../../compare/compare.ts'
 import type { DriftFacts, HealthFact } from '../../facts.ts'
 import { type DriftOptions, isSelected } from '../../options.ts'
-import { examineStandby, keyOfClient, requestAsClient } from './ask-as-client.ts'
 import { type CheckCandidate, chooseChecks, keyOf } from './choose-checks.ts'
 import {
   contradictsTable,
@@ -27,6 +26,7 @@ import {
   type RepeatedCheckResult,
   reactionTime,
 } from './contradiction.ts'
+import { examineStandby, keyOfClient, requestAsClient } from './request-as-client.ts'
 import { findReached, readSyncedConnections } from './synced-connections.ts'
 
 /** Milliseconds that remain for everything after the health checks. */

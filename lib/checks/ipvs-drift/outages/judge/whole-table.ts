@@ -1,5 +1,5 @@
 import { count, listSome } from '@lvs/plugin/text'
-import { keepModules } from '#advice/lasting.ts'
+import { keepModules } from '#advice/persistent-fixes.ts'
 import { type Action, daemon, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
 import type { ServiceId } from '#core/service.ts'
 import type { Finding } from '#findings.ts'

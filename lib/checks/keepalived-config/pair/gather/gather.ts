@@ -21,7 +21,7 @@ import {
   maxWork,
   type SimulatedFailure,
   simulateSingleFailures,
-} from './trials.ts'
+} from './simulate-failures.ts'
 
 /** Reads the configuration of the other director, and compares it with that of this one. */
 export async function gatherPeer(

@@ -15,7 +15,7 @@ import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { listOtherServers, readWithoutKeepalived } from '#shared/other-servers/find.ts'
 import type { ExpectedFacts } from '../../facts.ts'
-import { listServices } from '../../packet-filter/gather/packet-filter.ts'
+import { listServices } from '../../firewall/gather/gather.ts'
 import { listRealServers } from '../../path/gather/real-servers.ts'
 
 /** Reads what the check needs from keepalived.conf, without passwords and arguments of scripts. */

@@ -1,6 +1,6 @@
 import { state } from '@lvs/plugin'
 import { count, joinWords, type Phrase, say } from '@lvs/plugin/text'
-import { keepModules } from '#advice/lasting.ts'
+import { keepModules } from '#advice/persistent-fixes.ts'
 import { type Action, daemon, fix, inspect, runAfter, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { thisHost } from '#core/phrase.ts'

@@ -1,7 +1,7 @@
 import type { Metric } from '@lvs/plugin'
 import { clean, count, say, withVerb } from '@lvs/plugin/text'
 import { largerConntrack, listConntrack } from '#advice/kernel.ts'
-import { setSysctls } from '#advice/lasting.ts'
+import { setSysctls } from '#advice/persistent-fixes.ts'
 import { elsewhere, fix, type Hint, orElse } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { joinAbout } from '#core/finding.ts'

@@ -1,13 +1,13 @@
 import { type Metric, state } from '@lvs/plugin'
 import { count, plural } from '@lvs/plugin/text'
-import { keepModules } from '#advice/lasting.ts'
+import { keepModules } from '#advice/persistent-fixes.ts'
 import { daemon, fix, inspect, runCommand } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { reportLeftToScript } from '#shared/standby-script.ts'
 import { report as reportDaemon } from '../../daemon/rules.ts'
 import { allowForChange, type DirectorView, findAwaitedScript, ifServing } from '../../director-view.ts'
-import { countServers } from '../../words.ts'
+import { countServers } from '../../sentences.ts'
 import { report } from '../rules.ts'
 
 export function judgeTable(view: DirectorView): Finding[] {

@@ -10,7 +10,7 @@ import { isPartOf, type MatchedRoute, makeRouter } from '#parsers/host/route-tab
 import { formatHexEndpoint, isRecent } from '#parsers/ipvs/connections.ts'
 import type { Table } from '#parsers/ipvs/table.ts'
 import { noteTimeoutGap } from '#probe/gaps.ts'
-import { mayBeRising } from '#probe/host/counter-memory.ts'
+import { mayBeRising } from '#probe/host/counter-history.ts'
 import { readDevices } from '#probe/host/devices.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { readConnections } from '#probe/host/ipvs.ts'

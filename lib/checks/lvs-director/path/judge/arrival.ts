@@ -4,7 +4,7 @@
  */
 
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
-import { keepNetwork, setSysctls } from '#advice/lasting.ts'
+import { keepNetwork, setSysctls } from '#advice/persistent-fixes.ts'
 import { elsewhere, fix, inspect, joinCommands, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { thisDirector, thisHost } from '#core/phrase.ts'
@@ -13,7 +13,7 @@ import { answersArp, sysctlName } from '#parsers/host/arp-settings.ts'
 import { type DirectorView, isInNetworkOf, isRealServer } from '../../director-view.ts'
 import { report as reportRole } from '../../roles/rules.ts'
 import { heldVipsOf } from '../../roles/vip-locations.ts'
-import { nameAddresses, removalCommand } from '../../words.ts'
+import { nameAddresses, removalCommand } from '../../sentences.ts'
 import { report } from '../rules.ts'
 
 export function judgeArrival(view: DirectorView): Finding[] {

@@ -1,6 +1,6 @@
 import { joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { mtuReset } from '#advice/kernel.ts'
-import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting } from '#advice/lasting.ts'
+import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting } from '#advice/persistent-fixes.ts'
 import { type Action, daemon, fix, runAfter, runCommand } from '#core/action.ts'
 import { placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'

@@ -2,7 +2,7 @@
 
 import { quoteWord, say } from '@lvs/plugin/text'
 import { mtuReset } from '#advice/kernel.ts'
-import { keepNetwork } from '#advice/lasting.ts'
+import { keepNetwork } from '#advice/persistent-fixes.ts'
 import { elsewhere, inspect, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -11,7 +11,7 @@ import { thisHost } from '#core/phrase.ts'
 import { networkOf } from '#core/subnet.ts'
 import type { Finding } from '#findings.ts'
 import { type DirectorView, ifServing } from '../../director-view.ts'
-import { listHosts } from '../../words.ts'
+import { listHosts } from '../../sentences.ts'
 import type { PingedServer } from '../facts.ts'
 import { report } from '../rules.ts'
 

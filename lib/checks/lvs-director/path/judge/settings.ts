@@ -1,6 +1,6 @@
 import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { cuttingRoute, looseRpFilter } from '#advice/kernel.ts'
-import { commandToSet, type SysctlSetting, setSysctls } from '#advice/lasting.ts'
+import { commandToSet, type SysctlSetting, setSysctls } from '#advice/persistent-fixes.ts'
 import { daemon, fix, inspect, runAfter, runCommand, untilReboot } from '#core/action.ts'
 import { aboutAll } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'

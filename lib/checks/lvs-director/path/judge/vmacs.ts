@@ -1,6 +1,6 @@
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { looseRpFilter } from '#advice/kernel.ts'
-import { commandToSet, keepSysctls, type SysctlSetting } from '#advice/lasting.ts'
+import { commandToSet, keepSysctls, type SysctlSetting } from '#advice/persistent-fixes.ts'
 import { type Action, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'

@@ -5,7 +5,7 @@
 
 import { joinWords, type Phrase, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
-import { keepNetwork } from '#advice/lasting.ts'
+import { keepNetwork } from '#advice/persistent-fixes.ts'
 import { type Action, daemon, inspect, joinCommands, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import type { ObservedFacts } from '#core/observed.ts'
@@ -23,7 +23,7 @@ import {
 } from '../../director-view.ts'
 import { judgeIpv6, judgeMisplacedVips } from '../../path/judge/ipv6.ts'
 import { canStopSafely, reviveWhileStopped } from '../../revive-link.ts'
-import { describeLastRole } from '../../words.ts'
+import { describeLastRole } from '../../sentences.ts'
 import { report } from '../rules.ts'
 
 /** True if the log shows the FAULT state, and no VIP contradicts it. */

@@ -17,7 +17,7 @@ import {
 } from '../../director-view.ts'
 import type { ExpectedRole } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
-import { describeLocation } from '../../words.ts'
+import { describeLocation } from '../../sentences.ts'
 import { report } from '../rules.ts'
 import { heldVipsOf, isSplit, type VipRole } from '../vip-locations.ts'
 import { isExplained, judgeFaults, judgeStuck } from './faults.ts'

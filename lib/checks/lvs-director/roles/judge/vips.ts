@@ -1,6 +1,6 @@
 import { state } from '@lvs/plugin'
 import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
-import { keepVips } from '#advice/lasting.ts'
+import { keepVips } from '#advice/persistent-fixes.ts'
 import { type Action, daemon, elsewhere, fix, inspect, orElse, runCommand } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -13,7 +13,7 @@ import {
   nameAddresses,
   removalCommand,
   repeatForVips,
-} from '../../words.ts'
+} from '../../sentences.ts'
 import type { MissingVip, OwnVips } from '../facts.ts'
 import { report } from '../rules.ts'
 import { heldVipsOf } from '../vip-locations.ts'

@@ -1,6 +1,6 @@
 import { count, formatPhrase, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { cuttingRoute, ipFor, looseRpFilter, neighbourRemoval } from '#advice/kernel.ts'
-import { keepNetwork, setSysctls } from '#advice/lasting.ts'
+import { keepNetwork, setSysctls } from '#advice/persistent-fixes.ts'
 import { type Action, disruptiveStep, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'

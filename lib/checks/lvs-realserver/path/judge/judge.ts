@@ -1,6 +1,6 @@
 import { count, joinWords, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { largerConntrack, listConntrack, looseRpFilter, mtuReset } from '#advice/kernel.ts'
-import { keepNetwork, raiseFileLimit, setSysctls } from '#advice/lasting.ts'
+import { keepNetwork, raiseFileLimit, setSysctls } from '#advice/persistent-fixes.ts'
 import { type Action, fix, inspect, runCommand, untilReboot } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -9,7 +9,7 @@ import { effectiveSetting, sysctlName } from '#parsers/host/arp-settings.ts'
 import { conntrackLimits, smallestIpv6Mtu } from '#shared/kernel/facts.ts'
 import { judgeSlowLink } from '#shared/kernel/judge.ts'
 import type { ForwardedService } from '../../facts.ts'
-import { impactOf } from '../../words.ts'
+import { impactOf } from '../../sentences.ts'
 import {
   type ClientPathFacts,
   countRefused,

@@ -25,7 +25,7 @@ import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { report } from '../rules.ts'
-import { isHeld, type PoolContext } from './circumstances.ts'
+import { isHeld, type PoolContext } from './pool-context.ts'
 import {
   adviseOnDefect,
   askDatabase,
@@ -34,7 +34,7 @@ import {
   describeReason,
   listNames,
   nameServices,
-} from './words.ts'
+} from './sentences.ts'
 
 /** Returns the findings about the pools of a proxy. `empty` has those about pools without a usable server. */
 export function judgePools(

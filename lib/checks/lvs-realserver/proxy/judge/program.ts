@@ -11,9 +11,9 @@ import { thisHost } from '#core/phrase.ts'
 import type { Values } from '#core/values.ts'
 import type { Finding } from '#findings.ts'
 import { report } from '../rules.ts'
-import type { PoolContext } from './circumstances.ts'
+import type { PoolContext } from './pool-context.ts'
 import { judgePools } from './pools.ts'
-import { describeAbout, listNames, nameServices } from './words.ts'
+import { describeAbout, listNames, nameServices } from './sentences.ts'
 
 export function judgeProgram(program: ProgramFacts, circumstances: PoolContext): Finding[] {
   const { empty, others } = judgePools(program, findBalancer(program.name), circumstances)

@@ -1,13 +1,13 @@
 /** Traces the request of a client through the firewall rules of a real server, to find out whether and where they redirect it. */
 
 import { familyOf, isLoopbackAddress, parseAddress } from '#core/address.ts'
-import { findUndecidedRule } from '#parsers/firewall/doubt.ts'
 import { findTranslation, follow, followMark, type PacketStop } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
+import { findUndecidedRule } from '#parsers/firewall/undecided-rule.ts'
 import { type GapRecorder, noteGap } from '#probe/gaps.ts'
 import { failure } from '#probe/outcome.ts'
-import { nameChain, nameRule } from '#shared/packet-filter/words.ts'
+import { nameChain, nameRule } from '#shared/firewall/sentences.ts'
 import {
   type ForwardedService,
   interfacesOf,

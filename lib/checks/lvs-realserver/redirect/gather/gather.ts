@@ -4,7 +4,7 @@ import { type Socket, servesAddress } from '#parsers/host/socket.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { type Outcome, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { explainUnread, firewallIfRead, isFullyRead } from '#shared/packet-filter/facts.ts'
+import { explainUnread, firewallIfRead, isFullyRead } from '#shared/firewall/facts.ts'
 import { isArpQuiet } from '../../arp/exposure.ts'
 import {
   type ForwardedService,

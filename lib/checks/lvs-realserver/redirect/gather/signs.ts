@@ -12,8 +12,8 @@ import { readSysctl } from '#probe/host/sysctl.ts'
 import { failure } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
+import type { UnreadRules } from '#shared/firewall/facts.ts'
 import { readConntrack } from '#shared/kernel/gather.ts'
-import type { UnreadRules } from '#shared/packet-filter/facts.ts'
 import { compareCounters, readCounters } from '../../path/gather/counters.ts'
 
 /**

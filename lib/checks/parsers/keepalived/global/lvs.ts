@@ -2,7 +2,7 @@
 
 import { parseAddress } from '#core/address.ts'
 import { countBytes } from '#core/bytes.ts'
-import { getOwn } from '#core/own-value.ts'
+import { getOwn } from '#core/own-property.ts'
 import type { Value } from '../keyword.ts'
 import type { SyncDaemon } from '../model.ts'
 import { quoted, type ReportDiagnostic, valueMark } from '../report.ts'

@@ -6,14 +6,14 @@
 import { count, quote } from '@lvs/plugin/text'
 import { type Action, fix, inspect } from '#core/action.ts'
 import type { LineMark } from '#core/mark.ts'
-import { getOwn } from '#core/own-value.ts'
+import { getOwn } from '#core/own-property.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { KeywordBlocks, Keywords, RootKeywords } from '../keyword.ts'
 import { textOf } from '../tree.ts'
 import { type SyntaxMistake, titleOf, titleOfStatement } from './cause.ts'
 import { splitWords } from './lex.ts'
 import { collectUnknownKeywords, extraBrace } from './misplaced-keywords.ts'
-import type { ProcessParseResult } from './reading.ts'
+import type { ProcessParseResult } from './parse-as-process.ts'
 import { columnOf, markOf, type TextLine } from './text-line.ts'
 
 export function findUnopenedBlocks({ braces }: ProcessParseResult): SyntaxMistake[] {

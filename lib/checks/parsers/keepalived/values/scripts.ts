@@ -1,7 +1,7 @@
 /** Parses the lines of keepalived.conf that name a script: the program, its arguments, and the user that runs it. */
 
 import { decodeBytes } from '#core/bytes.ts'
-import { getOwn } from '#core/own-value.ts'
+import { getOwn } from '#core/own-property.ts'
 import type { BlockDraft, Value } from '../keyword.ts'
 import type { Account, Script } from '../model.ts'
 import { valueMark } from '../report.ts'

@@ -2,7 +2,7 @@
 
 import { familyOf } from '#core/address.ts'
 import { countBytes } from '#core/bytes.ts'
-import { getOwn } from '#core/own-value.ts'
+import { getOwn } from '#core/own-property.ts'
 import type { Value, Written } from '../keyword.ts'
 import { quoted, type ReportDiagnostic } from '../report.ts'
 import { beginsComment, reportForeignComment } from '../syntax/foreign-comment.ts'

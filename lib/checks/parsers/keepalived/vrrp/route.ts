@@ -1,7 +1,7 @@
 /** Validates the lines of virtual_routes, static_routes, virtual_rules and static_rules. */
 
 import { familyOf } from '#core/address.ts'
-import { getOwn } from '#core/own-value.ts'
+import { getOwn } from '#core/own-property.ts'
 import type { Value } from '../keyword.ts'
 import { quoted, type ReportDiagnostic } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'

@@ -7,9 +7,8 @@ import { readLines } from '../reader.ts'
 import { createDiagnosticCollector } from '../report.ts'
 import type { SyntaxTree } from '../tree.ts'
 import { readInt } from '../values/numbers.ts'
-import { addCandidates } from './candidate.ts'
+import { addCandidates } from './add-election-settings.ts'
 import { completeInstance } from './complete.ts'
-import { readDefaults } from './conduct.ts'
 import {
   checkDoubleTracks,
   checkGroupProcesses,
@@ -19,6 +18,7 @@ import {
   checkWeights,
 } from './conflict.ts'
 import type { VrrpProcessDraft } from './draft.ts'
+import { readDefaults } from './election-settings.ts'
 import { checkOwners, type LinkedGroup, linkGroups } from './group.ts'
 import { lintDoubleVips, lintInstance, lintSignature, lintSyncDaemon, lintUnusedScripts } from './lint.ts'
 import { toTrackedInterface, toTrackedScript } from './track.ts'

@@ -76,7 +76,7 @@ async function judgePage(
     if (reply.connection === undefined) return failedWith(reply)
     // The connection was open: the page is at fault, not the host.
     if (reply.kind === 'timeout') return fail('does not answer', 'timeout')
-    // With a virtualhost, ask-as-client.ts tries SNI itself.
+    // With a virtualhost, request-as-client.ts tries SNI itself.
     const mayNeedName = tls !== undefined && reply.kind !== 'malformed' && page.host === undefined
     const test =
       'Test the handshake. If it only works with -servername NAME, add virtualhost NAME and enable_sni'

@@ -1,13 +1,12 @@
 import { clean, count, type Phrase, plural, say } from '@lvs/plugin/text'
 import { neighbourRemoval, quietArp } from '#advice/kernel.ts'
-import { setSysctls } from '#advice/lasting.ts'
+import { setSysctls } from '#advice/persistent-fixes.ts'
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { sumOf } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { macsOf, mayHaveMoved } from '#parsers/arp/round.ts'
 import { checkRealServer, findByMac, showAdverts } from '../../actions.ts'
-import type { ProbedVip } from '../../asked-vip.ts'
 import { instanceOf, type VipFacts } from '../../facts.ts'
 import {
   aboutRealServers,
@@ -21,6 +20,7 @@ import {
   type MacOwner,
   mergeRouters,
 } from '../../mac-owner.ts'
+import type { ProbedVip } from '../../probed-vip.ts'
 import { report } from '../../rules.ts'
 import { judgeDirectors, judgeHeldHere } from './directors.ts'
 

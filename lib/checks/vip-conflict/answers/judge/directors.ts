@@ -4,7 +4,6 @@ import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { isAnsweredTwice } from '#parsers/arp/round.ts'
 import { adviseSplitBrain, checkRealServer, findByMac, showAdverts } from '../../actions.ts'
-import type { ProbedVip } from '../../asked-vip.ts'
 import type { ConflictFacts } from '../../facts.ts'
 import {
   aboutRealServers,
@@ -17,6 +16,7 @@ import {
   mergeRouters,
 } from '../../mac-owner.ts'
 import type { ConflictOptions } from '../../options.ts'
+import type { ProbedVip } from '../../probed-vip.ts'
 import { report } from '../../rules.ts'
 
 /** Checks that exactly one director responds, and that it is the one of --owner. */

@@ -11,8 +11,8 @@ import { valueIfOk } from '#probe/outcome.ts'
 import { instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 import { mapVipsInParallel, planRound } from '../../plan.ts'
-import { sendRequests } from './ask.ts'
 import { choosePlace } from './place.ts'
+import { sendRequests } from './probe-vip.ts'
 
 interface LinkedVip {
   readonly vip: string

@@ -1,7 +1,7 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatSize, listSome, quote, shorten } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
-import { redactForeignUrl } from '#parsers/foreign/admit.ts'
+import { redactForeignUrl } from '#parsers/redaction/redact.ts'
 import type { HttpReply } from '#probe/http/http.ts'
 import type { HttpRequest } from '#probe/http/request.ts'
 import type { ConnectionFacts } from '#probe/net/connection-facts.ts'

@@ -6,7 +6,7 @@ import {
   nameDirectors,
 } from '#site/file/directors.ts'
 import type { Site, SiteService } from '#site/file/site.ts'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import { listVips } from '#site/plan/hosts.ts'
 import { asksForPage, findPath } from '#site/plan/virtual-services.ts'
 import type { ObjectsOptions } from '../options.ts'

@@ -4,7 +4,7 @@ import { fix } from '@lvs/checks/core'
 import { pause } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { codeOf } from '@lvs/plugin/text'
-import { quotePath, UserError } from '#site/options/refusal.ts'
+import { quotePath, UserError } from '#site/options/user-error.ts'
 
 /** Returns a name that no other directory of this machine has. */
 export function keyOf(directory: string): string {

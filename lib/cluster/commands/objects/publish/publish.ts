@@ -19,10 +19,7 @@ import { dirname, relative } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import type { Deadline } from '@lvs/plugin'
 import { codeOf, quoteWord, quoteWords } from '@lvs/plugin/text'
-import { quotePath, refuseAfter, UserError } from '#site/options/refusal.ts'
-import { inDirectoryOf } from './in-folder.ts'
-import { lockDirectory } from './lock.ts'
-import type { Publication, PublishReport, PublishSettings, Verification } from './publication.ts'
+import { quotePath, refuseAfter, UserError } from '#site/options/user-error.ts'
 import {
   compareOutputDirectory,
   type DirectoryComparison,
@@ -30,7 +27,10 @@ import {
   type OutputDestination,
   stampOf,
   statFile,
-} from './survey.ts'
+} from './compare-directory.ts'
+import { inDirectoryOf } from './in-directory.ts'
+import { lockDirectory } from './lock.ts'
+import type { Publication, PublishReport, PublishSettings, Verification } from './publication.ts'
 import { besideOf, removeScratch } from './temporary-files.ts'
 import type { StagedPublication } from './verification.ts'
 

@@ -2,9 +2,9 @@ import { fix } from '@lvs/checks/core'
 import { type CommandResult, findProgram, runCommand } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWords, shorten } from '@lvs/plugin/text'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
+import type { DirectoryComparison } from './compare-directory.ts'
 import type { Publication, PublishSettings } from './publication.ts'
-import type { DirectoryComparison } from './survey.ts'
 import { besideOf, nameFinalPaths } from './temporary-files.ts'
 
 /** The new files, written under temporary names and ready to be verified. */

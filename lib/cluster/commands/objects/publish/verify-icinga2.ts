@@ -14,9 +14,9 @@ import { inspect } from '@lvs/checks/core'
 import { readFile } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
-import { refuseAfter, UserError } from '#site/options/refusal.ts'
+import { refuseAfter, UserError } from '#site/options/user-error.ts'
+import { listDirectory } from './compare-directory.ts'
 import type { Verification } from './publication.ts'
-import { listDirectory } from './survey.ts'
 import { isTemporary, makeScratch } from './temporary-files.ts'
 import {
   commandLine,

@@ -2,11 +2,11 @@ import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fix, type Hint, listSystems, orElse, systems } from '@lvs/checks/core'
 import { findFamily, readFile } from '@lvs/checks/probe'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import { findRealPath } from '../../real-path.ts'
+import { readText } from './compare-directory.ts'
 import { listIncluded, readVariable, swapFiles } from './nagios-main.ts'
 import type { Publication, Verification } from './publication.ts'
-import { readText } from './survey.ts'
 import { makeScratch, nameFinalPaths } from './temporary-files.ts'
 import {
   commandLine,

@@ -1,4 +1,4 @@
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import type { Verification } from './publication.ts'
 import { besideOf } from './temporary-files.ts'
 import { commandLine, isInstalled, linesFrom, runVerifier, type StagedPublication } from './verification.ts'

@@ -15,7 +15,7 @@ import {
   tile,
   timeline,
 } from './grafana-panels.ts'
-import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-pace.ts'
+import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-timing.ts'
 
 const states: Meanings = {
   0: ['OK', 'green'],

@@ -5,8 +5,8 @@
 
 import type { Site } from '#site/file/site.ts'
 import type { PlanService } from '#site/plan/plan.ts'
+import { memoryLabel } from '#wire/alarm-state.ts'
 import { handoverLabel } from '#wire/handover.ts'
-import { memoryLabel } from '#wire/memory.ts'
 import { literal } from './icinga2-syntax.ts'
 
 const hasTwoNodes: string =

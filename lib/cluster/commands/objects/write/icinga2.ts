@@ -13,7 +13,7 @@ import {
   renderNotifications,
   renderPrevious,
   renderRepeat,
-} from './icinga2-pager.ts'
+} from './icinga2-notifications.ts'
 import { assign, literal, object, variable } from './icinga2-syntax.ts'
 import { renderHandover, renderMemory } from './icinga2-zone.ts'
 import { listMailContacts } from './mail-contacts.ts'

@@ -1,5 +1,5 @@
 import { renderLine } from '@lvs/plugin/runner'
-import { noFurtherAlarm } from '#report/pager/numbered.ts'
+import { noFurtherAlarm } from '#report/notifications/numbered.ts'
 import type { Site } from '#site/file/site.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
 import { type CheckCall, type Checks, checkOf, optionWordsOf } from '#site/options/call.ts'

@@ -8,7 +8,7 @@ import {
   readinessWords,
 } from '#site/options/agent-commands.ts'
 import { type CheckCall, type Checks, checkOf, wordsOf } from '#site/options/call.ts'
-import { UserError } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/user-error.ts'
 import { systemOf } from '#site/plan/agent-system.ts'
 import { withoutFirewall } from '#site/plan/firewall.ts'
 import type { Plan, PlanHost, PlanService } from '#site/plan/plan.ts'

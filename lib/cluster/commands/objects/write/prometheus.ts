@@ -3,11 +3,11 @@ import { quote, quoteWord, quoteWords } from '@lvs/plugin/text'
 import { stringify } from 'yaml'
 import { savedDays } from '#model/certificates.ts'
 import type { Site } from '#site/file/site.ts'
-import { siteDirectory } from '#site/file/site-folder.ts'
+import { siteDirectory } from '#site/file/site-directory.ts'
 import { type CheckCall, writeOption } from '#site/options/call.ts'
 import { type StatusOptions, statusOptions } from '#site/options/options.ts'
 import { type GeneratedFile, usualTextfileDirectory } from '../files.ts'
-import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-pace.ts'
+import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-timing.ts'
 
 const nameRules = (cluster: string): string => `lvs-${cluster}.rules.yml`
 

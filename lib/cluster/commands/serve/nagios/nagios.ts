@@ -15,15 +15,15 @@ import { type Signal, state } from '@lvs/plugin'
 import { codeOf, count, quote } from '@lvs/plugin/text'
 import { type Job, type JobResult, parseEnvironment } from '#parsers/monitoring/nagios-job.ts'
 import { parsePlainCall } from '#parsers/monitoring/plain-call.ts'
+import { CommandLineCache } from '../command-line-cache.ts'
 import type { Log } from '../log.ts'
 import { type CheckReceiver, shutdownGraceMs } from '../receiver.ts'
-import { CommandLineCache } from '../recent.ts'
 import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath, selfCommand } from '../self.ts'
-import { type RunJob, WorkerConnection } from './link.ts'
 import { OpenJobs } from './open-jobs.ts'
 import { confirmMs, endForgottenPause, pauseNagios } from './pause.ts'
 import { busyNagiosTimeoutMs, connectToNagios, findQuerySocket, queryNagios } from './query-socket.ts'
+import { type RunJob, WorkerConnection } from './worker-connection.ts'
 
 /**
  * The request that registers a worker. Nagios sends SIGKILL to the pid of a worker at each reload, and Naemon hangs without

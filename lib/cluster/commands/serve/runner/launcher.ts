@@ -11,7 +11,7 @@ import { type CommandOutcome, runChild } from '@lvs/checks/probe'
 import { type Deadline, remaining, type Signal } from '@lvs/plugin'
 import type { Log } from '../log.ts'
 import { type Channel, openChannel } from './channel.ts'
-import { type SerializedDeadline, serializeDeadline, toDeadline } from './limit.ts'
+import { type SerializedDeadline, serializeDeadline, toDeadline } from './serialized-deadline.ts'
 
 /** The functions that the launcher runs for its parent. */
 const launcherFunctions = {

@@ -10,9 +10,9 @@ import { namesOf } from '#core/lists.ts'
 import { nameHistory } from '#history.ts'
 import { clusterFiles, listKeys } from '#probe/stored-files.ts'
 import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
-import { writeMoment } from '#site/options/moment.ts'
 import { type ClusterOptions, namesCluster } from '#site/options/options.ts'
-import { UserError } from '#site/options/refusal.ts'
+import { writeMoment } from '#site/options/time-option.ts'
+import { UserError } from '#site/options/user-error.ts'
 import {
   type HistoryGapReason,
   type HistoryPeriod,

@@ -1,7 +1,7 @@
 /** Icons and small charts for the HTML status page. Each state has its own shape, so the page is readable without colour. */
 
 import type { State } from '@lvs/plugin'
-import type { Verdict } from '#report/pager/verdicts.ts'
+import type { Verdict } from '#report/notifications/verdicts.ts'
 import { maxRuns } from './board.ts'
 import { html, type Markup } from './markup.ts'
 

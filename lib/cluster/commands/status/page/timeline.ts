@@ -1,8 +1,8 @@
 import { describeAge, uniqueBy } from '@lvs/checks/core'
 import { count } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
-import { listRolePeriods } from '#report/words/role-periods.ts'
-import { listEvents, makeTimeline, type TimelineEntry } from '#report/words/timeline.ts'
+import { listRolePeriods } from '#report/sentences/role-periods.ts'
+import { listEvents, makeTimeline, type TimelineEntry } from '#report/sentences/timeline.ts'
 import type { ChartSample, ClusterDashboard } from './board.ts'
 import { html, type Markup } from './markup.ts'
 

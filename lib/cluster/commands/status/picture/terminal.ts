@@ -1,7 +1,7 @@
 import { paint } from '@lvs/plugin/runner'
 import { clean, count, shorten } from '@lvs/plugin/text'
 import type { Rates } from '#report/rates.ts'
-import { abbreviateRates } from '#report/words/rates.ts'
+import { abbreviateRates } from '#report/sentences/rates.ts'
 import { describeMark, describeRoute, type FoldedService, type FoldedWebsite, foldPicture } from './fold.ts'
 import type { FaultMark } from './marks.ts'
 import type { DirectorBox, Picture, VipGroup } from './picture.ts'

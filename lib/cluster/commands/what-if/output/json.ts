@@ -4,7 +4,7 @@ import { exitCodes, type State } from '@lvs/plugin'
 import { renderFacts } from '@lvs/plugin/runner'
 import { findOutageSeconds, hasMoved, listRivals, nameVipOwners } from '#predict/moves.ts'
 import { listPastFailovers, listUnseen, type Prediction, stateOf } from '#predict/prediction.ts'
-import type { UserError } from '#site/options/refusal.ts'
+import type { UserError } from '#site/options/user-error.ts'
 import type { WhatIfResult } from '#what-if.ts'
 import { describeLimit, findVerdict, verdicts, type WhatIfStyle } from './verdict.ts'
 

@@ -10,8 +10,8 @@ import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import { findOutageSeconds, hasMoved, listNames, nameVipOwners } from '#predict/moves.ts'
 import { findMax, listPastFailovers, type Prediction, stateOf } from '#predict/prediction.ts'
-import { formatSeconds } from '#predict/words.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import { formatSeconds } from '#predict/sentences.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { verdicts, type WhatIfStyle } from './verdict.ts'
 
 const max = { failures: 20, rows: 10, names: 3 }

@@ -12,8 +12,8 @@ import {
   stateOf,
   type WorkStep,
 } from '#predict/prediction.ts'
-import { describeBroken, lowerFirst } from '#predict/words.ts'
-import type { UserError } from '#site/options/refusal.ts'
+import { describeBroken, lowerFirst } from '#predict/sentences.ts'
+import type { UserError } from '#site/options/user-error.ts'
 import type { WhatIfResult } from '#what-if.ts'
 import { alignColumns, cutList, renderFailures, renderServices, renderVips } from './tables.ts'
 import { describeLimit, findVerdict, verdicts, type WhatIfStyle } from './verdict.ts'

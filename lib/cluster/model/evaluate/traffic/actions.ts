@@ -10,8 +10,8 @@ import { canDrain } from '#simulation/ipvs/drain.ts'
 import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
 import { findProgramOfTree } from '../../hosts.ts'
 import type { ClusterParts } from '../../parts.ts'
+import { lacksServers, listSuspects } from './sentences.ts'
 import type { TrafficFinding } from './subject.ts'
-import { lacksServers, listSuspects } from './words.ts'
 
 /** The maximum factor by which a drain may raise the load of the other servers. Nothing shows whether they can take more. */
 const maxLoad: number = 2.5

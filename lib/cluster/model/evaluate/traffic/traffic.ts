@@ -24,6 +24,7 @@ import { listVipsOf, type Problem } from '../../problem.ts'
 import { findOutliers, listActiveTrees } from '../../traffic.ts'
 import { listUnseenServices } from '../lost-sources.ts'
 import { adviseOnTraffic } from './actions.ts'
+import { describeCause, describeImpact, describeNumbers } from './sentences.ts'
 import {
   type EarlierRuns,
   findOpenAlarm,
@@ -34,7 +35,6 @@ import {
   type TrafficFinding,
   type TrafficSubject,
 } from './subject.ts'
-import { describeCause, describeImpact, describeNumbers } from './words.ts'
 
 /**
  * The maximum number of findings, so that a broken agent cannot keep the judge busy.

@@ -4,7 +4,7 @@ import { isPaused, locateDefect, type Pool, type Server } from '@lvs/checks/bala
 import { unique } from '@lvs/checks/core'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { FailureLocation, Fault } from '../../fault.ts'
-import { identifyProblem } from '../../occurrences/troubles.ts'
+import { identifyProblem } from '../../occurrences/incidents.ts'
 import { hostsOf, type Problem } from '../../problem.ts'
 import type { FaultContext } from '../context.ts'
 

@@ -16,7 +16,7 @@ import type { Fault } from '../../fault.ts'
 import type { Service } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
 import type { FaultContext } from '../context.ts'
-import { hasTakenOver } from './past.ts'
+import { hasTakenOver } from './recent-changes.ts'
 
 /** The path of the clients that a fault affects, or would affect. */
 export interface FaultPath {

@@ -12,16 +12,16 @@ import type { Problem } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
 import { findChangeSeverity } from '../../settings/effect.ts'
 import type { FaultContext } from '../context.ts'
+import { findWorkingSibling, hasWorkedWithSameSettings } from './doubtful-causes.ts'
 import { type FaultPath, findFaultPath, listSettingWords, mentionsFailingPart } from './fault-path.ts'
+import { type FaultAnalysis, isBlamed, isReadAtStart, outranksCause, rateSuspect } from './rate.ts'
 import {
   hasTakenOver,
   isCoveredByJournal,
   listChanges,
   maxImpactDelayMs,
   withoutKeepalivedIpvsChanges,
-} from './past.ts'
-import { type FaultAnalysis, isBlamed, isReadAtStart, outranksCause, rateSuspect } from './rate.ts'
-import { findWorkingSibling, hasWorkedWithSameSettings } from './weak.ts'
+} from './recent-changes.ts'
 
 export type Suspect =
   /** `earlier` means that the change was made before the last good snapshot. */

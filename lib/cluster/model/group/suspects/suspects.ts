@@ -7,11 +7,11 @@ import { hostsOf } from '../../problem.ts'
 import { identifySetting, type OnHosts } from '../../settings/changes.ts'
 import { findChangeSeverity } from '../../settings/effect.ts'
 import type { FaultContext } from '../context.ts'
-import { isCoveredByJournal } from './past.ts'
 import { isOnPath, type RatedSuspect, rankSuspects, type Suspect, type SuspectRanking } from './ranking.ts'
 import { type FaultAnalysis, isBlamed, severityPoints } from './rate.ts'
+import { isCoveredByJournal } from './recent-changes.ts'
+import { findUnprovenImpact } from './suspected-impact.ts'
 import { listTriggers } from './triggers.ts'
-import { findUnprovenImpact } from './unproven.ts'
 
 export interface SuspectSelection extends Pick<SuspectRanking, 'good' | 'workingHost' | 'isProxyLikelier'> {
   /** The chosen suspects, likeliest first. */

@@ -5,10 +5,10 @@ import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Problem } from '../../problem.ts'
 import { findChangeSeverity, findSettingArea } from '../../settings/effect.ts'
 import { findOnset, listServerLosses } from '../shared/losses.ts'
+import { canCompare } from './doubtful-causes.ts'
 import { mentionsFailingPart } from './fault-path.ts'
 import type { RatedSuspect, SuspectRanking } from './ranking.ts'
 import { type FaultAnalysis, isBlamed, severityPoints } from './rate.ts'
-import { canCompare } from './weak.ts'
 
 /** The lowest rating of a trigger. A drastic sysctl on a standby that has taken over just reaches it. */
 const minRating: number = severityPoints.drastic - 1.5

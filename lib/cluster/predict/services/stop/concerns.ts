@@ -9,12 +9,18 @@ import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { predictOutcome } from '#simulation/ipvs/outcome.ts'
 import { hasHealthCheck, isDown, isServing, type SimulatedServer } from '#simulation/ipvs/pool.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { findMax } from '../../prediction.ts'
-import { aboutServices, expireTemplates, formatSeconds, nameServices, setOnDirectors } from '../../words.ts'
-import { reportUncounted } from '../losses.ts'
+import {
+  aboutServices,
+  expireTemplates,
+  formatSeconds,
+  nameServices,
+  setOnDirectors,
+} from '../../sentences.ts'
+import { reportUncounted } from '../broken-connections.ts'
 import { adviseOnHash, impacts } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
 import {

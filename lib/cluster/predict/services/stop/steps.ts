@@ -3,11 +3,11 @@
 import { ipvs, isPaused, type ServerAdminState, type SwitchRequest } from '@lvs/checks/balancers'
 import { type Action, elsewhere, familyOf, fix, groupAlike, unique } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
-import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { lacksFallback } from '#simulation/ipvs/outcome.ts'
 import { isDown, isServing } from '#simulation/ipvs/pool.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import type { WorkStep } from '../../prediction.ts'
-import { formatSeconds, lowerFirst, nameServices } from '../../words.ts'
+import { formatSeconds, lowerFirst, nameServices } from '../../sentences.ts'
 import { adviseOnHash } from '../outcomes.ts'
 import {
   type DrainProgress,

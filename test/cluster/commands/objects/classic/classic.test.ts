@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { failure, success } from '../../../../../lib/checks/probe/outcome.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { classic, copiesOf, objects, readFiles, root } from './support.ts'
 
 // The names of the directors have addresses, and no test asks a name server.
@@ -64,7 +64,7 @@ test('a real server with two VIPs, or of a named cluster, has a command for each
   }
   expect(await listCommands(...pair)).toEqual(['check_lvs_realserver'])
   expect(await listCommands(...pair, '--cluster', 'shop')).toEqual(['check_lvs_realserver_DR_192.0.2.10'])
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const config: string = readFileSync(handbook[0] ?? '', 'utf8')
   const second: string = config.slice(config.indexOf('virtual_server')).replace('192.0.2.10', '192.0.2.11')
   expect(await listCommands(folder.write('lvs1.conf', config + second))).toEqual([
@@ -75,7 +75,7 @@ test('a real server with two VIPs, or of a named cluster, has a command for each
 
 /** The output for one director, whose keepalived.conf is that of the handbook after a change. */
 async function classicAfter(change: (config: string) => string, ...words: string[]) {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const config: string = change(readFileSync(handbook[0] ?? '', 'utf8'))
   const { files, stdout } = await classic('nagios', [folder.write('a.conf', config), ...words])
   return { files, stdout, objects: files['nagios/lvs-checks.cfg'] }
@@ -129,7 +129,7 @@ test('the service of a VIP only asks the real servers if the site file demands i
 })
 
 test('a second run removes the file of a real server that is gone, but keeps all files if one was edited', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const config: string = readFileSync(handbook[0] ?? '', 'utf8')
   const out: string = join(folder.path, 'lvs')
   const run = (text: string, ...more: string[]) =>
@@ -165,7 +165,7 @@ test.each([
   ['nagios --monitoring 192.0.2.100 -o DIR --verify', 'excludes'],
   ['grafana -o DIR', 'is for nagios, icinga2 and nrpe'],
 ])('%s is refused, and creates nothing', async (call, reason) => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const out: string = join(folder.path, 'lvs')
   const { exitCode, stdout } = await objects(...call.replace('DIR', out).split(' '), '--classic', ...pair)
   expect({ exitCode, stdout }).toEqual({ exitCode: 3, stdout: expect.stringContaining(reason) })

@@ -4,7 +4,7 @@ import { realProbes } from '../../../../../lib/checks/runtime/real-probes.ts'
 import { runObjects } from '../../../../../lib/cluster/commands/objects/objects.ts'
 import { runCheck } from '../../../../../lib/cluster/registry.ts'
 import { checks } from '../../../../support/contract.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 
 export const root: string = join(import.meta.dirname, '../../../../..')
 
@@ -33,7 +33,7 @@ export function objects(...words: string[]) {
 
 /** The output and the files of `lvs-checks objects FORMAT --classic`. */
 export async function classic(format: string, words: readonly string[], site?: string) {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const out: string = join(folder.path, 'lvs')
   const more: string[] = site === undefined ? [] : ['--site', folder.write('site.yaml', site)]
   const run = await objects(format, '--classic', ...words, ...more, '--monitoring', '192.0.2.100', '-o', out)

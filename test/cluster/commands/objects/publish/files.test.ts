@@ -15,14 +15,14 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { previewPublication } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
 import { formatHint } from '../../../../../lib/plugin/result/action.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { contentOf, publicationOf, run } from './support.ts'
 
 const files = { 'a.cfg': 'command[a]=/bin/true\n', 'sub/b.cfg': 'command[b]=/bin/true\n' }
 
 describe('the first run', () => {
   test('writes the files below their headers', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('mine.cfg', 'command[mine]=/bin/true\n')
     const report = await run(publicationOf(folder.path, files))
     expect(report).toMatchObject({ written: ['a.cfg', 'sub/b.cfg'], unchanged: [], removed: [], refused: [] })
@@ -38,7 +38,7 @@ describe('the first run', () => {
   })
 
   test('can be inspected before, which writes nothing', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     expect(previewPublication(publicationOf(folder.path, files)).written).toEqual(['a.cfg', 'sub/b.cfg'])
     expect(contentOf(folder.path)).toEqual({})
   })
@@ -51,7 +51,7 @@ describe('the first run', () => {
 
 describe('a second run', () => {
   test('writes nothing if nothing has changed', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await run(publicationOf(folder.path, files))
     const before = statSync(join(folder.path, 'a.cfg'), { bigint: true })
     const report = await run(publicationOf(folder.path, files))
@@ -61,7 +61,7 @@ describe('a second run', () => {
   })
 
   test('replaces changed files and removes obsolete ones', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await run(publicationOf(folder.path, files))
     const publication = publicationOf(folder.path, { 'a.cfg': 'command[a]=/bin/false\n' })
     const expected = { written: ['a.cfg'], unchanged: [], removed: ['sub/b.cfg'] }
@@ -74,7 +74,7 @@ describe('a second run', () => {
   })
 
   test('keeps the files of other clusters and formats', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await run(publicationOf(folder.path, { 'a.cfg': '' }))
     await run(publicationOf(folder.path, { 'mail.cfg': '' }, { cluster: 'mail' }))
     await run(publicationOf(folder.path, { 'sudo/web': '' }, { format: 'sudoers' }))
@@ -83,7 +83,7 @@ describe('a second run', () => {
   })
 
   test('keeps copies under other names, and obsolete files that were changed by hand', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await run(publicationOf(folder.path, { 'a.cfg': '', 'b.cfg': '' }))
     for (const name of ['a.cfg.before', 'copy.cfg'])
       copyFileSync(join(folder.path, 'a.cfg'), join(folder.path, name))
@@ -96,7 +96,7 @@ describe('a second run', () => {
 })
 
 test('any cluster may write a shared file, and none removes it', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const shared = (cluster: string, text: string) =>
     run(publicationOf(folder.path, {}, { cluster, files: [{ path: 'commands.cfg', text, isShared: true }] }))
   expect(await shared('web', '# 1\n')).toMatchObject({ written: ['commands.cfg'] })
@@ -138,7 +138,7 @@ describe('no file changes if', () => {
     },
   }
   test.each(Object.entries(cases))('%s', async (title, spoil) => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await run(publicationOf(folder.path, files))
     spoil(join(folder.path, 'a.cfg'), folder.path)
     const before = contentOf(folder.path)
@@ -152,7 +152,7 @@ describe('no file changes if', () => {
   })
 
   test('it belongs to another cluster, even with --replace', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await run(publicationOf(folder.path, files))
     const before = contentOf(folder.path)
     const { refused } = await run(publicationOf(folder.path, files, { cluster: 'mail' }), { replace: true })
@@ -165,7 +165,7 @@ describe('no file changes if', () => {
 })
 
 test('--replace replaces files that were changed by hand, but not those of somebody else', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   await run(publicationOf(folder.path, files))
   appendFileSync(join(folder.path, 'a.cfg'), '# mine\n')
   expect(await run(publicationOf(folder.path, files), { replace: true })).toMatchObject({
@@ -183,7 +183,7 @@ describe('the mode of a file', () => {
   const secret = { path: 's.cfg', text: '# 1\n', mode: 0o640 }
 
   test('is 0644, the requested one, or that of the old file', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const first = publicationOf(folder.path, { 'a.cfg': '# 1\n' })
     await run({ ...first, files: [...first.files, secret] })
     expect([modeOf(folder.path, 'a.cfg'), modeOf(folder.path, 's.cfg')]).toEqual(['644', '640'])
@@ -193,7 +193,7 @@ describe('the mode of a file', () => {
   })
 
   test('is restored if somebody has changed it', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const publication = publicationOf(folder.path, {}, { files: [secret] })
     await run(publication)
     chmodSync(join(folder.path, 's.cfg'), 0o666)

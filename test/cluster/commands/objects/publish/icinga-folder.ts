@@ -1,12 +1,12 @@
 import { chmodSync, mkdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Publication } from '../../../../../lib/cluster/commands/objects/publish/publication.ts'
-import { makeFolder, type TemporaryDirectory } from '../../../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../../../support/temporary.ts'
 import { publicationOf } from './support.ts'
 
 /** A valid configuration of Icinga 2 that its own user can read. */
 export function makeIcinga(): TemporaryDirectory {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   chmodSync(folder.path, 0o755)
   for (const name of ['conf.d', 'zones.d', 'features-available', 'features-enabled'])
     mkdirSync(join(folder.path, name))

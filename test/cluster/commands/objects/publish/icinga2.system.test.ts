@@ -9,7 +9,7 @@ import {
 import { runProgram } from '../../../../support/binary.ts'
 import { hintWith } from '../../../../support/hint.ts'
 import { need } from '../../../../support/need.ts'
-import { makeFolder, type TemporaryDirectory } from '../../../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../../../support/temporary.ts'
 import { host, icingaFiles, main, makeIcinga } from './icinga-folder.ts'
 import { contentOf, ownTemporary, publicationOf, run } from './support.ts'
 
@@ -147,7 +147,7 @@ need('icinga2', 'root')('Icinga 2 verifies the new files', () => {
   })
 
   test('a node with an API keeps its certificates where they are', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const words = writeNode(
       folder,
       {
@@ -188,7 +188,7 @@ need('icinga2', 'root')('links in the configuration directory', () => {
 
   test('do not change if they are broken or lead to another directory', async () => {
     using icinga = makeIcinga()
-    using other = makeFolder()
+    using other = makeDirectory()
     chmodSync(other.path, 0o755)
     other.write('other.conf', host('other'))
     symlinkSync(join(other.path, 'other.conf'), join(icinga.path, 'conf.d/other.conf'))

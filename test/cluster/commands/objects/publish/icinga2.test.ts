@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { icingaFiles, makeIcinga } from './icinga-folder.ts'
 import { run } from './support.ts'
 
 describe('if Icinga 2 does not read the directory', () => {
   test('the files are written, with the command to verify them', async () => {
     using icinga = makeIcinga()
-    using other = makeFolder()
+    using other = makeDirectory()
     const publication = { ...icingaFiles(icinga, { 'web.conf': 'nonsense' }), folder: other.path }
     expect(await run(publication, { program: '/bin/true' })).toMatchObject({
       written: ['web.conf'],

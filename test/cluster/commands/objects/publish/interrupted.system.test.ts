@@ -8,7 +8,7 @@ import { runProgram } from '../../../../support/binary.ts'
 import { within } from '../../../../support/deadline.ts'
 import { need } from '../../../../support/need.ts'
 import { isAlive } from '../../../../support/process.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { wordsFor } from './publish-words.ts'
 import {
   contentOf,
@@ -111,7 +111,7 @@ need('nagios4', 'root')('a run that is stopped while Nagios verifies', () => {
 
 need('root', 'netns')('a file system that is full', () => {
   test('keeps the old files and nothing else', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const publication = publicationOf(folder.path, { 'a.cfg': '# one\n' })
     const large = publicationOf(folder.path, { 'b.cfg': '# two\n', 'a.cfg': `# ${'x'.repeat(100_000)}\n` })
     const script = `mount -t tmpfs -o size=64k none "$1" && shift && "$1" "$2" "$3" && "$1" "$2" "$4" && find "$5"`

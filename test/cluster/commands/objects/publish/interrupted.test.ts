@@ -1,19 +1,19 @@
 import { readdirSync, unlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { compareOutputDirectory } from '../../../../../lib/cluster/commands/objects/publish/compare-directory.ts'
 import { lockDirectory } from '../../../../../lib/cluster/commands/objects/publish/lock.ts'
 import { commit, publish, stage } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
-import { compareOutputDirectory } from '../../../../../lib/cluster/commands/objects/publish/survey.ts'
 import { besideOf } from '../../../../../lib/cluster/commands/objects/publish/temporary-files.ts'
 import { runProgram } from '../../../../support/binary.ts'
 import { within } from '../../../../support/deadline.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { wordsFor } from './publish-words.ts'
 import { contentOf, publicationOf, run } from './support.ts'
 
 describe('two runs at once', () => {
   test('write one after the other, and both write all their files', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const texts = Array.from({ length: 8 }, (_, at) => `# ${at}\n`)
     const reports = await Promise.all(
       texts.map(text => run(publicationOf(folder.path, { 'a.cfg': text, 'b.cfg': text }))),
@@ -26,7 +26,7 @@ describe('two runs at once', () => {
   })
 
   test('as processes wait for each other', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const runs = ['web', 'mail', 'dns'].map(cluster =>
       runProgram(wordsFor(publicationOf(folder.path, { [`${cluster}.cfg`]: '' }, { cluster }))),
     )
@@ -36,7 +36,7 @@ describe('two runs at once', () => {
 })
 
 test('a run waits for another one until its deadline', async () => {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const unlock = await within(10, deadline => lockDirectory(folder.path, deadline))
   const report = await within(0.3, deadline => publish(publicationOf(folder.path, { 'a.cfg': '' }), deadline))
   unlock()
@@ -47,7 +47,7 @@ test('a run waits for another one until its deadline', async () => {
 
 describe('a file that cannot be put in its place', () => {
   test('restores the old files', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await run(publicationOf(folder.path, { 'a.cfg': '# old\n', 'gone.cfg': '' }))
     const before = contentOf(folder.path)
     const publication = publicationOf(folder.path, { 'a.cfg': '# new\n', 'b.cfg': '', 'c.cfg': '' })
@@ -59,7 +59,7 @@ describe('a file that cannot be put in its place', () => {
   })
 
   test('because somebody has written it during the run, does not change', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const { changes } = compareOutputDirectory(
       publicationOf(folder.path, { 'a.cfg': '# new\n' }),
       {},

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Publication } from '../../../../../lib/cluster/commands/objects/publish/publication.ts'
 import { need } from '../../../../support/need.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { contentOf, publicationOf, run } from './support.ts'
 
 function sudoersFiles(folder: string, files: Readonly<Record<string, string>>): Publication {
@@ -15,7 +15,7 @@ const valid = 'nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -Sn\n'
 
 need('sudo', 'root')('visudo verifies the new files', () => {
   test('a valid one belongs to root and has the mode 0440', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     expect(await run(sudoersFiles(folder.path, { 'lvs-web': valid }))).toMatchObject({
       written: ['lvs-web'],
       verification: { kind: 'verified', command: `visudo -cf ${folder.path}/lvs-web` },
@@ -25,7 +25,7 @@ need('sudo', 'root')('visudo verifies the new files', () => {
   })
 
   test('a mistake in one of them refuses all', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     await run(sudoersFiles(folder.path, { 'lvs-web': valid }))
     const before = contentOf(folder.path)
     const report = await run(

@@ -8,7 +8,7 @@ import type {
 } from '../../../../../lib/cluster/commands/objects/publish/publication.ts'
 import { publish } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
 import { within } from '../../../../support/deadline.ts'
-import { makeFolder, type TemporaryDirectory } from '../../../../support/temporary.ts'
+import { makeDirectory, type TemporaryDirectory } from '../../../../support/temporary.ts'
 
 export function run(publication: Publication, settings?: PublishSettings): Promise<PublishReport> {
   return within(25, deadline => publish(publication, deadline, settings))
@@ -38,7 +38,7 @@ export function contentOf(path: string): Record<string, string> {
 
 /** Moves temporary files to a folder of the test, to see what a run leaves there. */
 export function ownTemporary(): Disposable & { list(): string[] } {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   chmodSync(folder.path, 0o711)
   const before = process.env.TMPDIR
   process.env.TMPDIR = folder.path
@@ -91,7 +91,7 @@ export interface LiveNagios extends TemporaryDirectory {
 }
 
 export function makeNagios(): LiveNagios {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   chmodSync(folder.path, 0o755)
   mkdirSync(join(folder.path, 'conf.d'))
   folder.write('base.cfg', base)

@@ -9,11 +9,11 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { inDirectoryOf } from '../../../../../lib/cluster/commands/objects/publish/in-folder.ts'
+import { inDirectoryOf } from '../../../../../lib/cluster/commands/objects/publish/in-directory.ts'
 import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 import { runProgram } from '../../../../support/binary.ts'
 import { need } from '../../../../support/need.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { icingaFiles, makeIcinga } from './icinga-folder.ts'
 import { wordsFor } from './publish-words.ts'
 import { contentOf, host, makeNagios, nagiosFilesOf, publicationOf, run, service } from './support.ts'
@@ -112,7 +112,7 @@ need('root')('root, in a directory of another user', () => {
   const owner = 65_534
 
   test('gives that user the new files and directories', async () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     chownSync(folder.path, owner, owner)
     await run(publicationOf(folder.path, { 'sub/a.cfg': '' }))
     for (const name of ['sub', 'sub/a.cfg']) {
@@ -122,7 +122,7 @@ need('root')('root, in a directory of another user', () => {
   })
 
   test('does not leave the directory if that user puts a link in its place', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const [ours, moved, elsewhere] = ['ours', 'moved', 'elsewhere'].map(name => join(folder.path, name))
     for (const path of [ours, elsewhere]) mkdirSync(path ?? '')
     inDirectoryOf(`${ours}/a.cfg`, place => {

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest'
 import { renderSudoers } from '../../../../../lib/cluster/commands/objects/write/sudoers.ts'
 import { checks } from '../../../../support/contract.ts'
 import { need } from '../../../../support/need.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 
 need('sudo')('visudo', () => {
   test('accepts the file, and its examples', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     const text = renderSudoers(checks)
     for (const [name, content] of [
       ['as-it-is', text],

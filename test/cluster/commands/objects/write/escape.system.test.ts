@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { icingaString, nagiosText } from '../../../../../lib/cluster/commands/objects/write/escape.ts'
 import { need } from '../../../../support/need.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { some } from './hostile-texts.ts'
 
 need('nagios4', 'root')('directives of Nagios', () => {
@@ -54,7 +54,7 @@ define contact {
 
 /** Gives each text to Nagios as the notes of a host, and returns what Nagios has read. */
 function readByNagios(notes: readonly string[]): string[] {
-  using folder = makeFolder()
+  using folder = makeDirectory()
   const hosts = notes.map(
     (text, at) =>
       `define host {\n host_name h${String(at).padStart(4, '0')}\n max_check_attempts 1\n notes ${text}\n}\n`,

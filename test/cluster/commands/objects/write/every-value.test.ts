@@ -7,7 +7,7 @@ import type { DirectorSource } from '../../../../../lib/cluster/site/file/direct
 import { readSite } from '../../../../../lib/cluster/site/file/read-site.ts'
 import { siteSchema } from '../../../../../lib/cluster/site/file/site.ts'
 import type { SiteSchemaNode } from '../../../../../lib/cluster/site/file/site-shape.ts'
-import { UserError } from '../../../../../lib/cluster/site/options/refusal.ts'
+import { UserError } from '../../../../../lib/cluster/site/options/user-error.ts'
 import { makePlan } from '../../../../../lib/cluster/site/plan/make-plan.ts'
 import { readDescription } from '../../../../../lib/cluster/wire/description/read.ts'
 import { checks, planOf, siteOf, sourceOf } from '../../../../support/plan.ts'

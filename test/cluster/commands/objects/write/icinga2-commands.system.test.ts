@@ -3,13 +3,13 @@ import { expect, test } from 'vitest'
 import { renderIcingaCommands } from '../../../../../lib/cluster/commands/objects/write/icinga2-commands.ts'
 import { checks } from '../../../../support/contract.ts'
 import { need } from '../../../../support/need.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 
 const text = renderIcingaCommands(checks)
 
 need('icinga2', 'root')('the real Icinga 2', () => {
   test('reads the file without a warning', () => {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('commands.conf', text)
     const main = folder.write(
       'icinga2.conf',

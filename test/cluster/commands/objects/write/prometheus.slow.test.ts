@@ -14,7 +14,7 @@ import { openSnapshot } from '../../../../lab/runner/snapshot-files.ts'
 import { runBinary, runProgram } from '../../../../support/binary.ts'
 import { need } from '../../../../support/need.ts'
 import { siteOf } from '../../../../support/plan.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { until } from '../../../../support/until.ts'
 import { withCertificates } from '../../../certificates.ts'
 import { measured, planned, renderMetrics, unreadable, weak } from '../../../metrics/scenes.ts'
@@ -93,7 +93,7 @@ need('prometheus', 'exporter')('a Prometheus that scrapes node_exporter', () => 
     alerts.filter(({ labels, state }) => labels.cluster === cluster && state === 'firing')
 
   beforeAll(async () => {
-    const [files, server] = [stack.use(makeFolder()), stack.use(makeFolder())]
+    const [files, server] = [stack.use(makeDirectory()), stack.use(makeDirectory())]
     for (const [name, [facts]] of Object.entries(scenes)) {
       texts.set(name, renderMetrics(facts, name, Date.now() - (name === 'stale' ? 3_600_000 : 0)))
       files.write(`lvs-${name}.prom`, texts.get(name) ?? '')
@@ -245,7 +245,7 @@ need('prometheus')('the default rules over time', () => {
     expected: Readonly<Record<number, readonly string[]>>,
     labels = 'cluster="shop"',
   ) {
-    using folder = makeFolder()
+    using folder = makeDirectory()
     folder.write('rules.yml', renderRules('cluster: shop'))
     const tests = {
       interval: '10s',
@@ -314,7 +314,7 @@ need(
   'analyze',
   'binaries',
 )('lvs-checks objects prometheus', () => {
-  const folder = makeFolder()
+  const folder = makeDirectory()
   afterAll(() => folder[Symbol.dispose]())
   const site = folder.write(
     `it's 100% "$a" {{ b }}.yaml`,

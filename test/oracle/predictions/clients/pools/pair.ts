@@ -1,7 +1,7 @@
 /** A pair with the real HAProxy or nginx, and two more hosts for its servers. */
 import { namespaces } from '../../../../support/hosts/namespaces.ts'
 import { makeHosts } from '../../../../support/hosts/network.ts'
-import { makeFolder } from '../../../../support/temporary.ts'
+import { makeDirectory } from '../../../../support/temporary.ts'
 import { directors, type Name } from '../design.ts'
 import {
   act,
@@ -36,7 +36,7 @@ const hide = {
 export async function makeProxyPair(design: PoolsDesign): Promise<Pair> {
   await using stack = new AsyncDisposableStack()
   const { servers, blindSpot, event } = design
-  const folder = stack.use(makeFolder())
+  const folder = stack.use(makeDirectory())
   const hosts = stack.use(await makeHosts(namespaces, { m: '192.0.2.100', ...hostAddresses }))
   await openDoors(hosts)
   await Promise.all(servers.map(each => act(hosts[each.host], startServer(design, each))))

@@ -1,0 +1,187 @@
+import type { Deadline } from '@lvs/plugin'
+import { formatCount } from '@lvs/plugin/text'
+import { addressesOf, vipsOf } from '#core/address.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
+import { firewallGap } from '#core/firewall-gap.ts'
+import { limits } from '#core/limits.ts'
+import { sumOf } from '#core/lists.ts'
+import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
+import { makeRouter } from '#parsers/host/route-table.ts'
+import { formatHexEndpoint } from '#parsers/ipvs/connections.ts'
+import type { VirtualServer } from '#parsers/keepalived/model.ts'
+import { servicesOf } from '#parsers/keepalived/services.ts'
+import { noteGap } from '#probe/gaps.ts'
+import { readConnections } from '#probe/host/ipvs.ts'
+import { readLocalAddresses } from '#probe/host/local-addresses.ts'
+import { readRoutesFor } from '#probe/host/routes.ts'
+import { readSysctl } from '#probe/host/sysctl.ts'
+import { failure, success, valueIfOk } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { FirewallFacts } from '#shared/firewall/facts.ts'
+import { addDoubt, fewClients, trimFirewall } from '#shared/firewall/gather.ts'
+import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
+import type { BalancedService, DirectorFirewallFacts } from '../facts.ts'
+
+const maxMarked = 8
+
+const overTcp = ['TCP_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK']
+
+/** Lists the services of all virtual servers, and where IPVS forwards them. One more than the limit shows that some are missing. */
+export function listServices(virtualServers: readonly VirtualServer[]): BalancedService[] {
+  const found: BalancedService[] = []
+  for (const block of virtualServers) {
+    const { protocol, realServers } = block
+    for (const service of servicesOf(block)) {
+      if (found.length > limits.followedServices) return found
+      const port = service.kind === 'address' ? service.port : 0
+      const servers = realServers.map(({ address, method, port: own, checkers }) => {
+        const checked = checkers.find(({ type }) => overTcp.includes(type))?.port
+        return { address, method, port: own ?? port, checked }
+      })
+      const { family } = service
+      const about = service.kind === 'fwmark' ? { mark: service.mark } : { address: service.address, port }
+      found.push({ family, protocol, ...about, servers })
+    }
+  }
+  return found
+}
+
+/** Gathers the firewall facts, and keeps only the rules that matter for this configuration. */
+export async function selectFirewall(
+  read: FirewallFacts,
+  { services = [], instances, syncDaemon }: Pick<ExpectedFacts, 'services' | 'instances' | 'syncDaemon'>,
+  addresses: LocalFacts['network'],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<DirectorFirewallFacts> {
+  if (read === 'not asked' || !read.ok) return { firewall: read, services: [], links: {} }
+  const { ruleset } = read.value
+  const isEmpty = ruleset.every(({ base, rules }) => !base?.drops && rules.length === 0)
+  if (services.length > limits.followedServices && !isEmpty) {
+    const text = `keepalived.conf has more than the limit of ${formatCount(limits.followedServices)} services`
+    noteGap(firewallGap('the firewall for some services'), failure('malformed', text), probes)
+  }
+  const [conntrack, loose, own] = await Promise.all([
+    readSysctl(['net', 'ipv4', 'vs', 'conntrack'], probes),
+    readSysctl(['net', 'netfilter', 'nf_conntrack_tcp_loose'], probes),
+    findOwnSources(ruleset, probes),
+  ])
+  const placed = await placeMarks(services, instances, ruleset)
+  const namesClients = ruleset.some(({ rules }) =>
+    rules.some(({ conditions }) => conditions.some(({ on }) => on === 'source')),
+  )
+  const network = valueIfOk(addresses)
+  const senders =
+    namesClients && network !== undefined ? (await import('./senders.ts')).listSenders(ruleset, network) : []
+  const facts: DirectorFirewallFacts = {
+    firewall: read,
+    ...(conntrack.ok ? { conntrack: conntrack.value !== 0 } : {}),
+    ...(loose.ok ? { loose: loose.value !== 0 } : {}),
+    services: namesClients && placed.length > 0 ? await addClients(placed, probes) : placed,
+    ...(own.length === 0 ? {} : { own }),
+    ...(senders.length === 0 ? {} : { senders }),
+    links: await findLinks(services, network?.localServers ?? [], probes),
+  }
+  const hasMarks = services.some(({ mark }) => mark !== undefined)
+  const marks = hasMarks
+    ? await (await import('./marks.ts')).findMarks(services, instances, ruleset, probes, deadline)
+    : undefined
+  if (isEmpty) return { ...facts, marks }
+  const { listSyncDaemonPackets, listJourneys } = await import('../packets-to-follow.ts')
+  const { listAdverts, listAdvertsFrom } = await import('../adverts-to-follow.ts')
+  const journeys = [
+    ...listJourneys(facts, instances),
+    ...instances.flatMap(each => [
+      ...listAdverts(each, 'in', network),
+      ...listAdverts(each, 'out', network),
+      ...listAdvertsFrom(senders, each),
+    ]),
+    ...listSyncDaemonPackets(syncDaemon),
+  ]
+  // So few rules are smaller than the services in the facts, and faster to follow than to select.
+  const isSmall = sumOf(ruleset, chain => chain.rules.length) < 2 * services.length
+  const reading = await (isSmall ? addDoubt : trimFirewall)(read.value, journeys, probes)
+  return { ...facts, marks, firewall: success(reading) }
+}
+
+/** Adds the VIP and the port to each service with a firewall mark. Only the rules that set the mark show them. */
+async function placeMarks(
+  services: readonly BalancedService[],
+  instances: ExpectedFacts['instances'],
+  ruleset: Ruleset,
+): Promise<BalancedService[]> {
+  const { findMarkedPackets, findMarkedPorts, findMarkedValues } = await import('#parsers/firewall/marks.ts')
+  const vips = new Set(vipsOf(instances))
+  return services.map(configured => {
+    const { family, mark } = configured
+    if (mark === undefined) return configured
+    const addresses = [...new Set(findMarkedValues(ruleset, family, mark, 'address'))]
+    const ports = findMarkedPorts(ruleset, family, mark)
+    // A hint repeats them in a command, and iptables has no short form for a range of addresses.
+    const isNamed =
+      addresses.length > 0 &&
+      addresses.length <= maxMarked &&
+      addresses.every(each => /^[\da-f.:/]+$/.test(each))
+    const service = isNamed
+      ? { ...configured, marked: { addresses, ports: ports === 'any' ? [] : ports } }
+      : configured
+    const found = findMarkedPackets(ruleset, family, mark).find(
+      ({ address = '', protocol }) => vips.has(address) && protocol === 'tcp',
+    )
+    return found?.port === undefined
+      ? service
+      : { ...service, protocol: 'TCP', address: found.address, port: found.port }
+  })
+}
+
+async function addClients(services: readonly BalancedService[], probes: Probes): Promise<BalancedService[]> {
+  const connections = await readConnections(undefined, probes)
+  const answered = connections.ok ? connections.value.filter(({ state }) => state !== 'SYN_RECV') : []
+  const groups = [...Map.groupBy(answered, ({ virtual }) => virtual)]
+  const known = new Map(
+    groups.map(([virtual, own]) => [formatHexEndpoint(virtual), new Set(own.map(({ client }) => client))]),
+  )
+  return services.map(service => {
+    const clients = known.get(formatEndpoint(service.address ?? '', service.port))
+    if (clients === undefined || clients.size > fewClients || service.protocol !== 'TCP') return service
+    return { ...service, clients: [...clients].map(formatHexEndpoint) }
+  })
+}
+
+/**
+ * Returns the addresses of this host that a rule excludes, as in `! -s 192.0.2.2 -j DROP`: such a rule is about all clients.
+ * Others do not matter, and a director may have hundreds.
+ */
+async function findOwnSources(ruleset: Ruleset, probes: Pick<Probes, 'readFile'>): Promise<string[]> {
+  const values = listSources(ruleset, (_, isNegated) => isNegated)
+  const excluded = new Set(values.map(value => value.replace(/\/(?:32|128)$/, '')))
+  if (excluded.size === 0) return []
+  const own = await readLocalAddresses('/proc/net', probes)
+  return own.ok ? own.value.filter(address => excluded.has(address)) : []
+}
+
+async function findLinks(
+  services: readonly BalancedService[],
+  localServers: readonly string[],
+  probes: Pick<Probes, 'readFileStart'>,
+): Promise<DirectorFirewallFacts['links']> {
+  const servers = [...new Set(services.flatMap(each => addressesOf(each.servers)))]
+  if (servers.length === 0) return {}
+  const findEntry = makeRouter(await readRoutesFor(servers, probes))
+  return Object.fromEntries(
+    servers.flatMap(server => {
+      const device = localServers.includes(server) ? 'lo' : findEntry(server)?.device
+      return device === undefined ? [] : [[server, device] as const]
+    }),
+  )
+}
+
+export function usesIpv6({ services = [], instances, syncDaemon }: ExpectedFacts): boolean {
+  const addresses: readonly (string | undefined)[] = [
+    ...instances.flatMap(({ group, source, peers = [] }) => [group, source, ...peers]),
+    ...vipsOf(instances),
+    ...services.flatMap(({ servers }) => addressesOf(servers)),
+    syncDaemon?.group,
+  ]
+  return services.some(({ family }) => family === 6) || addresses.some(each => each?.includes(':'))
+}

@@ -1,0 +1,63 @@
+import { makeReporter } from '#core/finding.ts'
+import type { Rules } from '#core/rule.ts'
+import { firewallRules } from '#shared/firewall/rules.ts'
+
+const blocking = {
+  cases: {
+    'on a standby': 'WARNING',
+    'if clients connect': 'WARNING',
+    'for ICMP errors': 'WARNING',
+    'for the sync daemon': 'WARNING',
+    'for adverts that may not be needed yet': 'WARNING',
+  },
+  breaks: ['arrival'],
+  variants: {
+    adverts: { breaks: ['adverts'] },
+    'sync-daemon': { breaks: [], explains: ['sync-would-not-help'] },
+  },
+} as const
+
+const reads = ['firewall', 'keepalived.conf'] as const
+
+/** The rules for what the firewall of a director does to clients, health checks and adverts. */
+export const filterRules = {
+  ...firewallRules,
+  'firewall-refuses': { ...firewallRules['firewall-refuses'], ...blocking },
+  firewall: { ...firewallRules.firewall, ...blocking },
+  'firewall-limit': { ...firewallRules['firewall-limit'], breaks: ['arrival'] },
+  'firewall-drops-fin': {
+    state: 'WARNING',
+    basis: 'risk',
+    breaks: [],
+    blames: ['filter'],
+    when: 'the firewall drops the FIN of each client as invalid, so connections through IPVS stay open',
+    reads,
+  },
+  'adverts-only-as-answers': {
+    state: 'advice',
+    basis: 'lint',
+    breaks: [],
+    when: 'the firewall lets in unicast adverts only after this director has sent one itself',
+    reads,
+  },
+  'mark-missing': {
+    state: 'CRITICAL',
+    basis: 'inferred',
+    cases: { 'on a standby': 'WARNING', 'if clients connect': 'advice' },
+    clients: 'all fail',
+    breaks: ['forwarding'],
+    blames: ['filter'],
+    when: 'no rule of the firewall sets the firewall mark of a virtual server, or only for a wrong interface, address or port',
+    reads,
+  },
+  'real-server-filtered': {
+    state: 'WARNING',
+    basis: 'risk',
+    breaks: ['health check'],
+    blames: ['filter'],
+    when: 'the firewall drops the health checks of a real server',
+    reads,
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(filterRules)

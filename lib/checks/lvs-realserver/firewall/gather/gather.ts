@@ -1,0 +1,72 @@
+import type { Deadline } from '@lvs/plugin'
+import { addressesOf } from '#core/address.ts'
+import { readClients } from '#probe/host/clients.ts'
+import { success } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { FirewallFacts } from '#shared/firewall/facts.ts'
+import { fewClients, trimFirewall } from '#shared/firewall/gather.ts'
+import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../../facts.ts'
+import { tryPorts } from '../../service/gather.ts'
+
+/** Maximum number of redirects to test. A few are enough to show what is wrong. */
+const maxTestedRedirects = 5
+
+/**
+ * Keeps the firewall rules that matter for the service.
+ * If they send clients elsewhere, one test connection shows whether that endpoint responds.
+ */
+export async function selectFirewall(
+  read: FirewallFacts,
+  targets: readonly ForwardedService[],
+  about: Required<Pick<LocalServerFacts, 'facing' | 'interfaces' | 'directors'>>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Pick<LocalServerFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
+  if (read === 'not asked' || !read.ok) return { firewall: read }
+  const { followOwnConnection, followRedirect, listJourneys, parseRedirectEndpoint } = await import(
+    '../packets-to-follow.ts'
+  )
+  const { findBlockedPackets } = await import('#shared/firewall/packet-to-follow.ts')
+  const all = interfacesOf(about)
+  const { findBannedDirectors } = await import('./banned-directors.ts')
+  const { ruleset } = read.value
+  const banned = await findBannedDirectors(ruleset, targets, about.facing, all, probes, deadline)
+  const directors = [...new Set([...about.directors, ...banned])]
+  const clients = await findFewClients(probes, deadline)
+  const journeys = listJourneys(targets, { ...about, directors, clients })
+  const trimmed = await trimFirewall(read.value, journeys, probes)
+  const firewall = success(trimmed)
+  const found = findBlockedPackets(trimmed.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
+  const redirected = found.flatMap(({ stop, journeys: own }) =>
+    stop.how === 'redirected'
+      ? own.map(each => ({ place: parseRedirectEndpoint(stop.to, each), rest: followRedirect(stop, each) }))
+      : [],
+  )
+  if (redirected.length === 0) return { firewall, directors, clients, redirects: {} }
+  // The connection of the check comes from this host, so it meets other rules than those of clients.
+  const { noteAnyLoss } = await import('#shared/firewall/undecidable-rules.ts')
+  noteAnyLoss(ruleset, redirected.flatMap(({ rest }) => rest ?? []).slice(0, maxTestedRedirects), probes)
+  const byName = new Map(
+    redirected.flatMap(({ place, rest }) => (place ? [[place.name, { ...place, rest }]] : [])),
+  )
+  const places = [...byName.values()]
+    .slice(0, maxTestedRedirects)
+    .filter(
+      ({ host, port, rest }) =>
+        !rest || noteAnyLoss(ruleset, followOwnConnection(host, port), probes) === undefined,
+    )
+  return {
+    firewall,
+    directors,
+    clients,
+    redirects: await tryPorts(places, maxTestedRedirects, probes, deadline),
+  }
+}
+
+async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalServerFacts['clients']> {
+  const others = (await readClients(probes, deadline)).filter(({ address, served }) => address !== served)
+  const known = [...Map.groupBy(others, ({ served }) => served)].map(
+    ([served, own]) => [served, [...new Set(addressesOf(own))]] as const,
+  )
+  return Object.fromEntries(known.filter(([, clients]) => clients.length <= fewClients))
+}

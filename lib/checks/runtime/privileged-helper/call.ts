@@ -1,0 +1,105 @@
+/** Runs a check through the privileged helper, and falls back to the rights of the user if that fails (ADR 0008). */
+
+import { exitCodes, type Signal } from '@lvs/plugin'
+import {
+  listGiven,
+  loadCall,
+  present,
+  type Result,
+  readCall,
+  renderLine,
+  run,
+  runCall,
+  withoutReason,
+} from '@lvs/plugin/runner'
+import { quote } from '@lvs/plugin/text'
+import { helperService } from '#core/privileged-helper.ts'
+import { type Failure, failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { explainChangeable } from '#probe/untrusted-source.ts'
+import type { Check, CheckEnvironment } from '../check.ts'
+import { callHelper, type FailedHelperCall } from './helper-client.ts'
+import { listUnallowed } from './options.ts'
+import { reportHelper } from './result.ts'
+
+/** The timeout for a call with --extra-opts, because the options file may contain any -t. */
+const maxSeconds: number = 3_600
+
+/**
+ * Lets the privileged helper run a check of this host.
+ * If the helper does not run it, the check runs with the rights of this user.
+ */
+export async function runBehindHelper(
+  check: Check,
+  argv: readonly string[],
+  signal: Signal,
+  surroundings: CheckEnvironment,
+): Promise<Result> {
+  const { probes, colour, isTerminal } = surroundings
+  const call = readCall(check, argv)
+  if ('exitCode' in call || (check.name === 'check_lvs_cluster' && !argv.includes('--agent')))
+    return run(check, argv, signal, surroundings)
+  // The helper also allows the file of the running keepalived, which this user may not see.
+  const refused: string | undefined = listUnallowed(check.name, listGiven(call)).find(
+    option => !option.startsWith('config='),
+  )
+  if (refused !== undefined) {
+    const problem: Failure = failure(
+      'denied',
+      `the privileged helper does not allow the option ${quote(refused.replace(/=.*/s, ''))}`,
+    )
+    return runWithoutHelper(check, argv, signal, surroundings, { problem, seconds: 0 })
+  }
+  const seconds: number = call.values['extra-opts'].length > 0 ? maxSeconds : call.values.timeout
+  const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
+  const answer = await callHelper(
+    { words: [check.name, ...argv], colour, isTerminal, isNrpe },
+    seconds,
+    signal,
+  )
+  return 'problem' in answer ? runWithoutHelper(check, argv, signal, surroundings, answer) : answer
+}
+
+/** Runs a check with the rights of this user, in the time that remains after the call to the privileged helper. */
+export async function runWithoutHelper(
+  check: Check,
+  argv: readonly string[],
+  signal: Signal,
+  surroundings: CheckEnvironment,
+  { problem, seconds, hasStayed }: FailedHelperCall,
+): Promise<Result> {
+  const call = await loadCall(check, argv, surroundings.probes, surroundings.isTerminal)
+  if ('exitCode' in call) return withoutReason(call)
+  const whyNoHelper: Failure =
+    (problem.kind === 'closed' && (await findDistrustedProgram(surroundings.probes, problem))) || problem
+  const probes: Probes = { ...surroundings.probes, whyNoHelper }
+  const timeout: number = call.values.timeout - (problem.kind === 'denied' ? 0 : Math.floor(seconds))
+  // With less time, a healthy server might seem to be dead.
+  if (timeout >= call.values.timeout / 2) {
+    // The wait must not count as a slow start.
+    const isOwnProcess = seconds < 1 && !hasStayed && surroundings.isOwnProcess
+    return runCall({ ...call, values: { ...call.values, timeout } }, signal, {
+      ...surroundings,
+      probes,
+      isOwnProcess,
+    })
+  }
+  // If an agent returns no data, the monitoring host shows only one line of its output.
+  if (check.name === 'check_lvs_cluster')
+    return {
+      exitCode: exitCodes.UNKNOWN,
+      stdout: renderLine(helperService, 'UNKNOWN', `the privileged helper fails: ${whyNoHelper.text}`),
+    }
+  return present(call, { finding: reportHelper(whyNoHelper) }, surroundings)
+}
+
+/**
+ * Returns a failure if the privileged helper distrusts the binary because its path is changeable.
+ * The supervisor exits for this reason, so it cannot report it itself.
+ */
+async function findDistrustedProgram(probes: Probes, { hint = [] }: Failure): Promise<Failure | undefined> {
+  const about = await probes.describeFile(process.execPath)
+  const [changeable] = about.ok ? about.value.changeable : []
+  const distrust = changeable && explainChangeable(changeable.path)
+  return distrust && { ...distrust, hint: [...(distrust.hint ?? []), ...hint.slice(0, 1)] }
+}

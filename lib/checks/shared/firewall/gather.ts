@@ -1,0 +1,88 @@
+import type { Deadline } from '@lvs/plugin'
+import { formatCount } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { firewallGap } from '#core/firewall-gap.ts'
+import { limits } from '#core/limits.ts'
+import { type GapRecorder, noteGap } from '#probe/gaps.ts'
+import { hasNetAdmin } from '#probe/host/capabilities.ts'
+import type { FirewallSnapshot } from '#probe/host/firewall-reading.ts'
+import { failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import { type FirewallFacts, notAsked } from './facts.ts'
+import { isTooLong, listPackets, type PacketToTrace } from './packet-to-follow.ts'
+
+/** The maximum number of clients whose packets are traced one by one. With more, the clients are not just a few proxies. */
+export const fewClients = 10
+
+/**
+ * True if the check should try to read the firewall; otherwise it records a gap.
+ * Without the permission, sudo would log a complaint at every run.
+ */
+export async function mayReadFirewall(isWanted: boolean, probes: Probes): Promise<boolean> {
+  if (isWanted || (await hasNetAdmin(probes))) return true
+  // If the privileged helper has failed, the right advice is to repair it.
+  const isLost: boolean = probes.whyNoHelper !== undefined && probes.whyNoHelper.kind !== 'denied'
+  noteGap(firewallGap('the firewall'), isLost ? { ...notAsked, hint: [] } : notAsked, probes)
+  return false
+}
+
+/** Reads the firewall, and records what could not be read. `usesIpv6` says whether the check may trace an IPv6 packet. */
+export async function readFirewallState(
+  isWanted: boolean,
+  usesIpv6: boolean,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<FirewallFacts> {
+  const { readFirewall } = await import('#probe/host/firewall.ts')
+  const firewall = await readFirewall(probes, deadline, usesIpv6)
+  probes.noteFirewall?.(firewall)
+  const problem = firewall.ok ? firewall.value.gap : firewall
+  // With --firewall, a rule reports it.
+  if (problem !== undefined && !isWanted)
+    noteGap(firewallGap(`${firewall.ok ? 'a part of ' : ''}the firewall`), problem, probes)
+  return firewall
+}
+
+export async function gatherFirewall(
+  isWanted: boolean,
+  probes: Probes,
+  deadline: Deadline,
+  usesIpv6 = true,
+): Promise<FirewallFacts> {
+  return (await mayReadFirewall(isWanted, probes))
+    ? readFirewallState(isWanted, usesIpv6, probes, deadline)
+    : 'not asked'
+}
+
+/** Keeps only the rules that may matter for these packets, because a firewall may have thousands. */
+export async function trimFirewall(
+  reading: FirewallSnapshot,
+  journeys: readonly PacketToTrace[],
+  probes: GapRecorder,
+): Promise<FirewallSnapshot> {
+  const { trimRuleset } = await import('#parsers/firewall/trim.ts')
+  const ruleset = trimRuleset(reading.ruleset, listPackets(journeys))
+  if (isTooLong(ruleset, journeys)) {
+    const text = `a packet meets more than the limit of ${formatCount(limits.metRules)} rules`
+    const hint = [fix('Replace long lists of rules with sets')]
+    noteGap(firewallGap('a part of the firewall'), failure('malformed', text, hint), probes)
+  }
+  return addDoubt({ ...reading, ruleset }, journeys, probes)
+}
+
+/**
+ * Adds the reason if the check cannot decide whether a packet passes.
+ * A rule that the check does not understand must not result in a plain OK.
+ */
+export async function addDoubt(
+  reading: FirewallSnapshot,
+  journeys: readonly PacketToTrace[],
+  probes: GapRecorder,
+): Promise<FirewallSnapshot> {
+  const doubt = (await import('./undecidable-rules.ts')).noteUndecidableRule(
+    reading.ruleset,
+    journeys,
+    probes,
+  )
+  return doubt === undefined ? reading : { ...reading, doubt }
+}

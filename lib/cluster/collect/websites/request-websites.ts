@@ -1,0 +1,311 @@
+/**
+ * Sends the test requests to the websites that are due, and saves all responses for the next run.
+ * So the cost of a run hardly depends on the number of websites.
+ */
+
+import { formatEndpoint, orderBy } from '@lvs/checks/core'
+import {
+  type ConnectionFacts,
+  type Failure,
+  failure,
+  findEarliestExpiry,
+  type HttpReply,
+  type Outcome,
+  success,
+  type Target,
+  type TlsFacts,
+} from '@lvs/checks/probe'
+import { withinSeconds } from '@lvs/plugin'
+import { AbortableSignal, limitWaiting } from '@lvs/plugin/runner'
+import { clean, shorten } from '@lvs/plugin/text'
+import { type Context, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
+import { clusterLimits } from '#core/limits.ts'
+import { runInTurns } from '#probe/concurrency.ts'
+import { clusterFiles } from '#probe/stored-files.ts'
+import { isService } from '#site/options/options.ts'
+import type { Plan } from '#site/plan/plan.ts'
+import { unpackHandover } from '#wire/handover-content.ts'
+import {
+  findCertificateLoss,
+  identifyVisit,
+  indexCertificates,
+  intervals,
+  isExpiring,
+  makeBadTest,
+  ratePage,
+} from '#wire/website-answers.ts'
+import {
+  storedAnswersSchema,
+  type Unreached,
+  type WebsiteAnswer,
+  type WebsiteRequest,
+  type Websites,
+} from '#wire/websites.ts'
+import type { AgentContext } from '../agents.ts'
+import { openOfCluster } from '../cluster-keys.ts'
+import { type PlannedVisit, planVisits } from './plan-requests.ts'
+import { listWebPorts } from './ports.ts'
+
+const hourMs: number = 3_600_000
+/** The maximum number of requests in one run: to one port of a VIP or a standby, and to all of them. */
+const budget = { ofPort: 16, ofAll: 48 }
+
+type Answers = Map<string, WebsiteAnswer>
+
+export async function askWebsites(
+  gathered: UntimedSnapshot,
+  plan: Plan,
+  context: AgentContext,
+): Promise<Websites | undefined> {
+  const { site, options, probes, deadline } = context
+  const { planned: offered, missing, ...rest } = planVisits(listWebPorts(gathered, plan, site), site)
+  if (offered.length + missing.length === 0)
+    return rest.skipped.length === 0 ? undefined : { ...rest, visits: [] }
+  const file = openOfCluster(
+    clusterFiles.websites,
+    [options, gathered.layout.vips.toSorted()[0]],
+    probes,
+    storedAnswersSchema,
+  )
+  // Another node may have seen a failure since the last good response on this one.
+  const known = [...((await file.load()) ?? []), ...unpackHandover(options.handover?.packed).answers]
+  const answers: Answers = new Map(known.filter(([, { time }]) => file.isFresh(time, deadline.today())))
+  // A website that has worked is still tested while any director has it.
+  const lost: PlannedVisit[] = missing.filter(({ visit }) => answers.get(identifyVisit(visit))?.isProven)
+  const planned: PlannedVisit[] = [...offered, ...lost].slice(0, clusterLimits.visits)
+  const began: number = deadline.today()
+  const failed: Unreached[] = await sendDue(planned, answers, context)
+  if (answers.values().some(({ time }) => time >= began))
+    await file.save([...answers].slice(-2 * clusterLimits.visits))
+  return {
+    ...rest,
+    visits: planned.map(each => addAnswer(each, answers).visit),
+    unreached: [...rest.unreached, ...failed],
+  }
+}
+
+function addAnswer(planned: PlannedVisit, answers: Answers): PlannedVisit {
+  return { ...planned, visit: { ...planned.visit, answer: answers.get(identifyVisit(planned.visit)) } }
+}
+
+/**
+ * Sends the requests that are due, and adds their responses to `answers`.
+ * Each port has a budget of its own, so that a closed one does not use up that of the others.
+ */
+async function sendDue(
+  planned: readonly PlannedVisit[],
+  answers: Answers,
+  context: AgentContext,
+): Promise<Unreached[]> {
+  const now: number = context.deadline.today()
+  const all: PlannedVisit[] = planned
+    .filter(({ visit }) => !visit.isPaused)
+    .map(each => addAnswer(each, answers))
+  const isBadVisit = makeBadTest(
+    all.map(({ visit }) => visit),
+    now,
+  )
+  const isBad = ({ visit }: PlannedVisit): boolean => isBadVisit(visit)
+  const due: PlannedVisit[] = all
+    .filter(each => isBad(each) || isDue(each.visit, now, isService(context.options)))
+    .flatMap(each => spareRefused(each, now))
+    .toSorted(orderBy(({ visit }) => visit.answer?.time ?? 0))
+  const byPort = Map.groupBy(due, ({ address, visit }) => `${address} ${visit.port}`)
+  const size: number = Math.min(budget.ofPort, Math.ceil(budget.ofAll / byPort.size))
+  const unreached = new Map<string, Unreached>()
+  const send = async (each: PlannedVisit): Promise<boolean> => {
+    const { service, standby } = each.visit
+    const sent = await sendVisit(each, context)
+    if (sent.ok) answers.set(identifyVisit(each.visit), joinAnswers(each, sent.value))
+    else unreached.set(`${service} ${standby}`, { service, standby, reason: sent.text })
+    // The website has answered, so an earlier failure no longer holds.
+    if (!sent.ok && sent.kind === 'over-limit') answers.delete(identifyVisit(each.visit))
+    return sent.ok && !isBad(addAnswer(each, answers))
+  }
+  await runInTurns([...byPort.values()], async own => {
+    const { bad = [], good = [] } = Object.groupBy(own, each => (isBad(each) ? 'bad' : 'good'))
+    const first: PlannedVisit[] = bad.splice(0, size)
+    const others: PlannedVisit[] = good.slice(0, Math.max(size - first.length, size / 2))
+    let areGood: boolean[] = (await runInTurns([...first, ...others], send)).slice(0, first.length)
+    // The alarm about many websites must end when their fault does.
+    while (bad.length > 0 && areGood.every(Boolean)) areGood = await runInTurns(bad.splice(0, size), send)
+  })
+  const reachable: PlannedVisit[] = all
+    .filter(({ visit }) => !unreached.has(`${visit.service} ${visit.standby}`))
+    .map(each => addAnswer(each, answers))
+  await runInTurns(selectStandbysToRecheck(reachable, now).slice(0, budget.ofPort), send)
+  return [...unreached.values()]
+}
+
+/**
+ * Selects the requests to standbys that must be repeated because a certificate expires at the VIP.
+ * The next step depends on the certificate that each standby has at present.
+ */
+function selectStandbysToRecheck(all: readonly PlannedVisit[], now: number): PlannedVisit[] {
+  const findAtVip = indexCertificates(all.map(({ visit }) => visit))
+  return all.filter(
+    ({ visit }) =>
+      visit.standby !== undefined &&
+      visit.answer?.certificate !== undefined &&
+      visit.answer.time < now &&
+      !isExpiring(visit.answer, now) &&
+      isExpiring({ certificate: findAtVip(visit) }, now),
+  )
+}
+
+function isDue(visit: WebsiteRequest, now: number, isRepeated: boolean): boolean {
+  const { answer, kind, path, generation } = visit
+  if (answer === undefined || kind === 'listed' || !isRepeated || answer.generation !== generation)
+    return true
+  const interval: number = intervals[path === undefined ? 'certificate' : 'page']
+  return now - answer.time >= interval || now - (answer.page ?? answer).time >= hourMs
+}
+
+/**
+ * Suspends a refused request for an hour, because it may get the monitoring host banned.
+ * Only a TLS handshake that has worked is repeated.
+ */
+function spareRefused(planned: PlannedVisit, now: number): PlannedVisit | [] {
+  const { visit, usesTls } = planned
+  const { answer, kind } = visit
+  if (kind === 'listed' || answer === undefined) return planned
+  const refused = ratePage(visit) === 'unproven' ? (answer.page ?? answer).time : answer.rejected
+  if (refused === undefined || now - refused >= hourMs) return planned
+  // Without a status, the server may have refused the handshake itself.
+  const isNeeded: boolean =
+    answer.status !== undefined || isExpiring(answer, now) || findCertificateLoss(visit) !== undefined
+  return usesTls && isNeeded ? { ...planned, url: undefined } : []
+}
+
+function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): WebsiteAnswer {
+  const { path, generation, answer: earlier } = visit
+  const { status = 0, time, certificate } = sent
+  const common = {
+    generation,
+    named: certificate && !certificate.isForeign ? time : earlier?.named,
+    trusted: certificate && !certificate.problem ? time : earlier?.trusted,
+  }
+  if (url === undefined && path !== undefined && earlier !== undefined) {
+    const page = earlier.page ?? { time: earlier.rejected ?? earlier.time, generation: earlier.generation }
+    const { failure } = earlier.rejected === undefined ? earlier : sent
+    return { ...earlier, ...common, time, certificate, failure, page }
+  }
+  return {
+    ...sent,
+    ...common,
+    isProven: ratePage({ ...visit, answer: sent }) !== 'unproven' || earlier?.isProven,
+    hasWorked:
+      earlier?.hasWorked ||
+      [sent, earlier].some(each => !each?.failure && Number(each?.status) < 400) ||
+      undefined,
+    rejected: status >= 400 && status < 500 ? time : undefined,
+  }
+}
+
+/**
+ * The timeout for a response in seconds, as in check_vip_service.
+ * The name of a website only goes into SNI and the Host header. The request goes to the address of a VIP or a director.
+ */
+const maxWait: number = 10
+/** Seconds that the rest of the run needs. */
+const redundancy: number = 4
+/** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
+const connectMs: number = 1_300
+/** How often a failing request is sent. A pool with one broken server fails now and then, so only an error that repeats counts. */
+const tries: number = 3
+
+/** Bytes of a page. */
+const maxBody: number = 1_000_000
+
+type Head = Partial<Pick<HttpReply, 'status' | 'headers'>>
+
+const noTime: Failure = failure('timeout', 'no time was left')
+
+/**
+ * Sends the test request for a website.
+ * Returns a failure if nothing was learnt about the website, for example without a connection.
+ */
+async function sendVisit(planned: PlannedVisit, context: Context): Promise<Outcome<WebsiteAnswer>> {
+  const [{ visit }, { deadline }] = [planned, context]
+  const began: number = deadline.elapsed()
+  for (let tried = 1; ; tried++) {
+    const sent: Outcome<WebsiteAnswer> = await sendOnce(planned, context)
+    if (!sent.ok || tried === tries || deadline.elapsed() - began > connectMs) return sent
+    const answer: WebsiteAnswer = { ...sent.value, isProven: visit.answer?.isProven }
+    if (ratePage({ ...visit, answer }) !== 'bad' || (answer.status ?? 500) < 500) return sent
+  }
+}
+
+async function sendOnce(
+  planned: PlannedVisit,
+  { probes, deadline }: Context,
+): Promise<Outcome<WebsiteAnswer>> {
+  const { visit, address, url, usesTls, usesProxyHeader } = planned
+  const seconds: number = Math.min(maxWait, secondsLeft(deadline) - redundancy)
+  if (seconds < 1) return noTime
+  const signal: AbortableSignal = AbortableSignal.within(seconds * 1000 + 100, deadline.signal)
+  const timer = limitWaiting(connectMs, () => signal.abort())
+  const target: Target = {
+    host: address,
+    port: visit.port,
+    tls: usesTls ? { serverName: visit.name, verify: false, usesAllRoots: true } : undefined,
+    proxyProtocol: usesProxyHeader ? 1 : undefined,
+    isHttp: url !== undefined || undefined,
+    onOpen: timer.stop,
+  }
+  const own = withinSeconds(seconds, { ...deadline, signal })
+  const headers = [
+    ['Host', formatEndpoint(visit.name, undefined)],
+    ['User-Agent', 'check_lvs_cluster (nagios-plugins-lvs)'],
+  ] as const
+  // A proxy logs a client that leaves early. But another path may lead to an endless stream.
+  const readBody: boolean = url === '/'
+  const reply: Outcome<{ connection: ConnectionFacts } & Head> =
+    url === undefined
+      ? await probes.tcp({ target }, own)
+      : await probes.http({ target, method: 'GET', path: url, headers, readBody, maxBody }, own)
+  timer.stop()
+  signal.abort()
+  const { connection } = reply.ok ? reply.value : reply
+  const common = {
+    time: deadline.today(),
+    certificate: connection?.tls && describeCertificate(connection.tls, visit.name),
+  }
+  if (reply.ok && isLoop(planned, reply.value))
+    return success({ ...common, status: reply.value.status, failure: 'it redirects to itself' })
+  if (reply.ok) return success({ ...common, status: reply.value.status })
+  if (reply.kind === 'over-limit') return { ...reply, text: `${visit.name}: ${reply.text}` }
+  if (connection === undefined) return reply.kind === 'timeout' ? failure('timeout', 'no connection') : reply
+  if (reply.kind === 'timeout' && seconds < maxWait) return noTime
+  return success({ ...common, failure: shorten(clean(reply.text), 200) })
+}
+
+/**
+ * True if the response redirects to the same URL.
+ * One that sets a cookie does not count: with the cookie, the URL may get another response.
+ */
+function isLoop({ visit, url, usesTls }: PlannedVisit, { status = 0, headers = [] }: Head): boolean {
+  const location: string | undefined = headers.find(([name]) => name === 'location')?.[1]
+  if (status < 300 || status >= 400 || location === undefined) return false
+  const own: URL | null = URL.parse(`${usesTls ? 'https' : 'http'}://${visit.name}:${visit.port}${url}`)
+  const hasCookie: boolean = headers.some(([name]) => name === 'set-cookie')
+  return !hasCookie && own !== null && URL.parse(location, own.href)?.href === own.href
+}
+
+function describeCertificate(tls: TlsFacts, name: string): WebsiteAnswer['certificate'] {
+  const { subject, validTo } = findEarliestExpiry(tls)
+  const [start, end] = [Date.parse(tls.validFrom), Date.parse(validTo)]
+  if (!Number.isFinite(start + end)) return undefined
+  const names: string[] = (tls.names.length > 0 ? tls.names : [tls.subject]).map(each => each.toLowerCase())
+  // The list ends after 50 names.
+  const isOwn: boolean =
+    names.length >= 50 || names.includes(name) || names.includes(name.replace(/^[^.]*/, '*'))
+  return {
+    subject: shorten(clean(subject), 64),
+    start,
+    end,
+    issuer: tls.expiringIssuer?.kind,
+    isForeign: !isOwn || undefined,
+    problem: tls.problem && shorten(clean(tls.problem), 200),
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * The supervisor is the only part of the privileged helper that runs as root.
+ * It reads nothing from a caller: it hands each connection to a new worker.
+ * It has a script of its own, with only the files that it imports here.
+ */
+import { execFile, spawn, spawnSync } from 'node:child_process'
+import { chownSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
+import { createServer, type Socket } from 'node:net'
+import {
+  helperDirectory,
+  helperRefusal,
+  helperWorkerStateDirectory,
+  locateHelper,
+  progress,
+} from '@lvs/checks/core'
+import { findChangeable } from './ownership.ts'
+import { environment, listSetprivArguments, serveWorkerRequests } from './worker-requests.ts'
+
+const maxWorkerProcesses: number = 16
+const maxWaiting: number = 256
+/** The maximum lifetime of a worker. It is longer than the longest -t. */
+const workerTimeoutMs: number = 3_700_000
+const upgradeMs: number = 10_000
+/** The interval of the watchdog messages. systemd restarts a supervisor that has sent none for twice as long. */
+const watchdogMs: number = 30_000
+
+/** Runs the supervisor: `lvs-checks door --keep USER`. It exits with 3 if no restart would help. */
+export function runSupervisor(user: string): void {
+  const program: string = process.execPath
+  const inode: number | undefined = inspectProgram(program)
+  const uid: number = findUid(user) ?? end(`This host has no user ${user}.`, 1)
+  const socket: string = locateHelper(uid)
+  const waiting: Socket[] = []
+  let readers: number = 0
+  const serve = async (caller: Socket): Promise<void> => {
+    if (inspectProgram(program) === undefined) return void caller.destroy()
+    // The next user with this uid would own the socket.
+    if (findUid(user) === uid) return startWorker(program, user, caller)
+    const close: string = `lvs-checks door --close --user ${user}`
+    refuse(caller, `its user ${user} is gone, or has another number`, 'Disable it as root', close)
+  }
+  const serveAll = async (first: Socket): Promise<void> => {
+    readers++
+    for (let next: Socket | undefined = first; next; next = waiting.shift())
+      await serve(next).catch(() => next?.destroy())
+    readers--
+  }
+  const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, caller => {
+    caller.on('error', () => undefined)
+    if (readers < maxWorkerProcesses) return void serveAll(caller)
+    if (waiting.length >= maxWaiting)
+      return refuse(caller, `${maxWaiting} calls are waiting already`, 'Run fewer checks at the same time')
+    waiting.push(caller)
+    caller.write(progress.queued)
+  })
+  server.maxConnections = 2 * maxWaiting
+  if (process.env.NOTIFY_SOCKET !== undefined) feedWatchdog()
+  process.umask(0o022)
+  mkdirSync(helperDirectory, { recursive: true })
+  process.umask(0o077)
+  // No caller finds a socket that still belongs to root.
+  const draft: string = `${socket}.new`
+  rmSync(draft, { force: true })
+  server.listen(draft, () => {
+    chownSync(draft, uid, 0)
+    renameSync(draft, socket)
+    setInterval(() => {
+      if (readers > 0) return
+      if (!existsSync(socket)) process.exit(0)
+      const isReplaced: boolean = statSync(program, { throwIfNoEntry: false })?.ino !== inode
+      if (isReplaced && inspectProgram(program) !== undefined)
+        process.execve?.(program, [program, ...process.argv.slice(2)], process.env)
+    }, upgradeMs)
+  })
+}
+
+/**
+ * Returns the inode of the binary, which an upgrade changes, or undefined if it is missing, as it may be during an upgrade.
+ * Exits if another user than root may change the binary.
+ */
+function inspectProgram(program: string): number | undefined {
+  if (!existsSync(program)) return undefined
+  const changeable: string | undefined = findChangeable(program)
+  if (changeable === undefined) return statSync(program).ino
+  return end(
+    `The privileged helper does not start, because another user than root may change ${changeable}.`,
+    3,
+  )
+}
+
+function end(reason: string, exitCode: number): never {
+  console.error(reason)
+  process.exit(exitCode)
+}
+
+function findUid(user: string): number | undefined {
+  const { status, stdout } = spawnSync('id', ['-u', '--', user], { env: environment })
+  return status === 0 ? Number(stdout) : undefined
+}
+
+/**
+ * Sends a watchdog message to systemd at intervals.
+ * The first one starts the watchdog: with WatchdogSec in the unit, systemd would kill a supervisor that cannot send one.
+ */
+function feedWatchdog(): void {
+  const env = { ...environment, NOTIFY_SOCKET: process.env.NOTIFY_SOCKET }
+  execFile(
+    'systemd-notify',
+    [`WATCHDOG_USEC=${2 * watchdogMs * 1000}`, 'WATCHDOG=1'],
+    { env },
+    () => undefined,
+  )
+  setTimeout(feedWatchdog, watchdogMs)
+}
+
+/**
+ * Sends a refusal and closes the connection. The caller gets a second to send its request.
+ * Otherwise it would see a broken pipe instead of these lines.
+ */
+function refuse(caller: Socket, ...lines: readonly string[]): void {
+  caller.end(`${helperRefusal}${lines.join('\n')}\n\x003`)
+  setTimeout(() => caller.destroy(), 1_000)
+}
+
+/** Starts a worker for one connection. The worker prints its result to the caller. Its exit code follows, after a zero byte. */
+async function startWorker(program: string, user: string, caller: Socket): Promise<void> {
+  const rights: string[] = listSetprivArguments('dac_read_search', findProcessGroup())
+  const reader = spawn('setpriv', [...rights, program, 'door', '--read', user], {
+    cwd: '/',
+    env: { ...environment, LVS_CHECKS_CACHE: helperWorkerStateDirectory },
+    stdio: [caller, caller, 'inherit', 'pipe'],
+    timeout: workerTimeoutMs,
+    killSignal: 'SIGKILL',
+  })
+  const ended = new Promise(resolve => reader.once('exit', resolve).once('error', () => resolve(null)))
+  serveWorkerRequests(reader.stdio[3] as Socket, () => reader.kill('SIGKILL'))
+  caller.end(`\0${await ended}`, () => caller.destroy())
+}
+
+/**
+ * Returns the group that sees all processes if /proc is mounted with hidepid.
+ * It never returns the group root, which could also change files.
+ */
+function findProcessGroup(): string | undefined {
+  return /^\S+ \/proc proc \S*\bgid=([1-9]\d*)/m.exec(readFileSync('/proc/mounts', 'latin1'))?.[1]
+}

@@ -1,0 +1,289 @@
+/** The worker of the privileged helper runs one check for a caller. It allows the same calls as the restricted key for ssh. */
+import { readSync, writeSync } from 'node:fs'
+import { Socket } from 'node:net'
+import {
+  type Action,
+  findOutputLimit,
+  fix,
+  helperRefusal,
+  helperSettings,
+  limits,
+  progress,
+} from '@lvs/checks/core'
+import type { ConfigFiles } from '@lvs/checks/parsers'
+import {
+  type CommandOutcome,
+  type ConfigFileOrigin,
+  describeFile,
+  enableLinkGuard,
+  explainChangeable,
+  explainForeignLink,
+  explainSystemError,
+  explainTimeout,
+  type Failure,
+  failure,
+  followLinksOfRoot,
+  limitTime,
+  locateProgram,
+  type Outcome,
+  type Probes,
+  success,
+} from '@lvs/checks/probe'
+import {
+  type CheckEnvironment,
+  type HelperRequest,
+  identifyNetwork,
+  makePing,
+  readAllowed,
+  spareSeconds,
+} from '@lvs/checks/runtime'
+import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
+import { type Result, run } from '@lvs/plugin/runner'
+import { clean, formatSize, quote, quoteWord, shorten } from '@lvs/plugin/text'
+import { type AllowedChecks, authorizeCall } from '../ssh/allowed.ts'
+import { findRights } from './fixed-commands.ts'
+import type { SupervisorReply } from './worker-requests.ts'
+
+/** The maximum size of a request in bytes. Linux allows an argument of 128 KiB. */
+const maxRequestLength: number = 1_000_000
+
+/** Runs the worker: `lvs-checks door --read USER`. The supervisor starts it, with the connection as stdin and stdout. */
+export async function runHelperWorker(
+  user: string,
+  signal: Signal,
+  surroundings: CheckEnvironment,
+  checks: AllowedChecks,
+): Promise<Result> {
+  enableLinkGuard()
+  const decline = ({ text, hint }: Failure): never =>
+    (surroundings.exit ?? (() => process.exit(3)))(refuse(text, hint?.[0]))
+  const probes: Probes = makeWorkerProbes(surroundings.probes, decline)
+  try {
+    const { words, colour, isTerminal, isNrpe, network, keyAllows, readsProgress } = readRequest()
+    if (readsProgress) greetCaller()
+    if (network !== undefined && network !== identifyNetwork())
+      return refuse('the privileged helper is in another network namespace')
+    const byRoot: string[] = readAllowed(user) ?? []
+    if (byRoot.length > 0) probes.door?.demandRoot(`${helperSettings}/${user}`)
+    const allowed: string[] = byRoot.filter(option => keyAllows?.includes(option) ?? true)
+    const { check, argv } = await authorizeCall(words, allowed, 'the privileged helper', checks, probes)
+    if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
+    return await run(check, argv, signal, { ...surroundings, probes, colour, isTerminal })
+  } catch (error) {
+    if (error instanceof RangeError) return refuse(error.message)
+    throw error
+  }
+}
+
+/** Informs the caller that its check begins. Ends this process if the caller has left the queue. */
+function greetCaller(): void {
+  try {
+    writeSync(1, progress.begun)
+  } catch {
+    process.exit(exitCodes.UNKNOWN)
+  }
+}
+
+/**
+ * Reads the request from stdin.
+ * @throws RangeError if it is invalid
+ */
+function readRequest(): HelperRequest {
+  const bytes: Buffer = Buffer.allocUnsafe(maxRequestLength)
+  let size: number = 0
+  for (let read = 1; read > 0 && size < maxRequestLength; size += read)
+    read = readSync(0, bytes, size, maxRequestLength - size, null)
+  return parseRequest(bytes.toString('utf8', 0, size))
+}
+
+/** @throws RangeError if it is invalid */
+export function parseRequest(text: string): HelperRequest {
+  try {
+    const { words, colour, isTerminal, isNrpe, network, keyAllows, readsProgress } = JSON.parse(text)
+    if (isWords(words) && (keyAllows === undefined || isWords(keyAllows)))
+      return {
+        words,
+        colour: colour === true,
+        isTerminal: isTerminal === true,
+        isNrpe: isNrpe === true,
+        network,
+        keyAllows,
+        readsProgress: readsProgress === true,
+      }
+  } catch {
+    // The message would quote the request.
+  }
+  throw new RangeError('the request is invalid, or longer than the limit of 1 MB')
+}
+
+function isWords(value: unknown): value is string[] {
+  return Array.isArray(value) && value.every(word => typeof word === 'string')
+}
+
+/**
+ * Builds the result for a refused call.
+ * @param action the fix, if the helper itself is at fault
+ */
+function refuse(text: string, action?: Action): Result {
+  const lines: string[] = [shorten(text, 1_000), action?.text ?? [], action?.command ?? []].flat()
+  return { exitCode: exitCodes.UNKNOWN, stdout: `${helperRefusal}${lines.map(clean).join('\n')}\n` }
+}
+
+/** Sends an order to the supervisor. The signal ends the order, and the reply has its output until then. */
+type SendToSupervisor = (order: string, signal?: Signal) => Promise<SupervisorReply>
+
+/**
+ * Returns the probes of the worker. It reads files itself, and asks the supervisor for all that needs more privileges.
+ * @param decline ends this process, so that the caller runs the check with its own rights
+ */
+function makeWorkerProbes(own: Probes, decline: (problem: Failure) => never): Probes {
+  const ask: SendToSupervisor = connectToSupervisor(() => process.exit(3))
+  const command: Probes['command'] = async (program, argv, deadline) => {
+    if (program === 'sudo') return failure('denied', 'the privileged helper does not use sudo')
+    const words: string[] = [program, ...argv]
+    const isFixed: boolean = words.every(isWord) && findRights(words.join(' ')) !== undefined
+    return isFixed ? runFixed(words, ask, demandRoot, deadline) : own.command(program, argv, deadline)
+  }
+  // Only root can give such a file away, and several checks read the same one.
+  const ofRoot = new Set<string>()
+  const demandRoot = (path: string): void => {
+    if (ofRoot.has(path)) return
+    const about = describeFile(path)
+    const [changeable] = about.ok
+      ? about.value.changeable
+      : decline(
+          failure('refused', `the owner of ${path} is unknown`, [
+            fix('Check that it belongs to root', `namei -l ${quoteWord(path)}`),
+          ]),
+        )
+    if (changeable !== undefined) decline(explainChangeable(changeable.path))
+    ofRoot.add(path)
+  }
+  return {
+    ...own,
+    door: {
+      demandRoot,
+      async runThrice(words, { signal }) {
+        const { stdout = '' } = words.every(isWord) ? await ask(`thrice ${words.join(' ')}`, signal) : {}
+        return stdout.split('\0').slice(0, -1)
+      },
+      killAfter: seconds => void ask(`limit ${seconds + 2 * spareSeconds}`),
+      async isSetUserId(pid) {
+        const { code, stdout } = await ask(`mode ${pid}`)
+        return code !== 0 || (Number(stdout) & 0o4000) !== 0
+      },
+    },
+    command,
+    ping: makePing(command),
+    statistics: (place, deadline) =>
+      place.address.startsWith('/')
+        ? askStatistics(place.address, ask, deadline)
+        : own.statistics(place, deadline),
+    async configFiles(path, id, deadline, reader, owner, kept) {
+      const files = await own.configFiles(path, id, deadline, reader, owner, kept)
+      if (files.ok) listFilesThatRootMustOwn(files.value, owner).forEach(demandRoot)
+      return files
+    },
+  }
+}
+
+/** True if the text has no white space. A space or a line break would change the order. */
+function isWord(word: string): boolean {
+  return /^\S+$/.test(word)
+}
+
+/**
+ * Returns the configuration files that must belong to root, because they name other files to read.
+ * A copy from another host only does that by its includes.
+ */
+function listFilesThatRootMustOwn(
+  { sources: { main, includes } }: ConfigFiles,
+  owner: ConfigFileOrigin | undefined,
+): string[] {
+  if (owner === 'another host' && includes.size === 0) return []
+  return [
+    ...new Set(
+      [...main, ...[...includes.values()].flat()].flatMap(({ path, status }) =>
+        status === 'read' ? path : [],
+      ),
+    ),
+  ]
+}
+
+function connectToSupervisor(onEnd: () => void): SendToSupervisor {
+  const channel = new Socket({ fd: 3 }).on('error', () => undefined).once('close', onEnd)
+  const waiting = new Map<string, (reply: SupervisorReply) => void>()
+  // To load node:readline would cost more than all orders.
+  let rest: string = ''
+  channel.setEncoding('utf8').on('data', (part: string) => {
+    const lines: string[] = part.split('\n')
+    lines[0] = rest + lines[0]
+    rest = lines.pop() ?? ''
+    for (const reply of lines.map((line): SupervisorReply => JSON.parse(line))) waiting.get(reply.id)?.(reply)
+  })
+  let orders: number = 0
+  return async (order, signal) => {
+    const id: string = `${++orders}`
+    const end = (): void => void channel.write(`${id} end\n`)
+    channel.write(`${id} ${order}\n`)
+    signal?.addEventListener('abort', end)
+    if (signal?.aborted) end()
+    const reply: SupervisorReply = await new Promise(resolve => waiting.set(id, resolve))
+    signal?.removeEventListener('abort', end)
+    waiting.delete(id)
+    return reply
+  }
+}
+
+async function runFixed(
+  words: readonly string[],
+  ask: SendToSupervisor,
+  demandRoot: (path: string) => void,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const [program = ''] = words
+  const path = locateProgram(program)
+  if (!path.ok) return path
+  const own: Deadline = limitTime(program, deadline)
+  const { code, signal, stdout = '', stderr = '' } = await ask(`run ${words.join(' ')}`, own.signal)
+  if (code === 'ABORT_ERR')
+    return { ...explainTimeout(program, own), said: { stdout, stderr }, seconds: own.seconds }
+  // The supervisor runs no program that another user may change.
+  if (code === 'EPERM') demandRoot(path.value)
+  if (typeof code === 'string' && stdout === '')
+    return explainSystemError(`cannot run ${program}`, toError(code))
+  const limit: number = findOutputLimit(words.join(' '))
+  return success({
+    // An error together with some output means that the output was too long.
+    exitCode: typeof code === 'string' ? 0 : (code ?? undefined),
+    signal: signal ?? undefined,
+    stdout: stdout.slice(0, limit),
+    stderr,
+    cut: stdout.length > limit || typeof code === 'string',
+  })
+}
+
+async function askStatistics(
+  socket: string,
+  ask: SendToSupervisor,
+  deadline: Deadline,
+): Promise<Outcome<string>> {
+  const action: string = `cannot connect to ${quote(socket)}`
+  try {
+    const real: string | undefined = followLinksOfRoot(socket)?.real
+    if (real === undefined || real.includes('\n')) return explainForeignLink(socket)
+    const { code, stdout = '' } = await ask(`statistics ${real}`, deadline.signal)
+    if (code === 'ABORT_ERR')
+      return failure('timeout', `${quote(socket)} did not answer within ${deadline.seconds} s`)
+    if (code !== 0) return explainSystemError(action, toError(code))
+    return stdout.length > limits.statistics
+      ? failure('malformed', `its statistics exceed the limit of ${formatSize(limits.statistics)}`)
+      : success(stdout)
+  } catch (error) {
+    return explainSystemError(action, error)
+  }
+}
+
+function toError(code: SupervisorReply['code']): Error {
+  return Object.assign(new Error(`${code}`), { code })
+}

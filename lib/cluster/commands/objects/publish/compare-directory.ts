@@ -1,0 +1,224 @@
+/** Compares the output directory with the generated files, to find what must be written, removed or refused. */
+
+import { type BigIntStats, type Dirent, existsSync, lstatSync, readdirSync } from 'node:fs'
+import { dirname, extname, join, relative } from 'node:path'
+import { fix, unique } from '@lvs/checks/core'
+import { readFile } from '@lvs/checks/probe'
+import { quotePath, UserError } from '#site/options/user-error.ts'
+import { type Format, formats, type GeneratedFile } from '../files.ts'
+import { ownerOf, readHeader, withHeader } from './header.ts'
+import { inDirectoryOf } from './in-directory.ts'
+import type { Publication, PublishSettings } from './publication.ts'
+import { isTemporary } from './temporary-files.ts'
+
+/** A file to write or to remove. */
+export interface OutputDestination {
+  /** Absolute. */
+  readonly path: string
+  /** stampOf() before the file was read. */
+  readonly stamp: string
+}
+
+export interface FileChange extends OutputDestination {
+  readonly text: string
+  readonly mode: number
+  /** Owner of the file that is replaced. */
+  readonly owner?: { readonly uid: number; readonly gid: number }
+}
+
+const sizeLimit = 64 * 1024 * 1024
+
+/** What a run has to do in the output directory. */
+export interface DirectoryComparison {
+  readonly changes: readonly FileChange[]
+  /** The files that are up to date, relative to the directory. */
+  readonly unchanged: readonly string[]
+  /** Files of an earlier run that this one does not make. */
+  readonly removals: readonly OutputDestination[]
+  /** Generated files that were made for another path: somebody keeps them as copies, or a run for a subdirectory has made them. */
+  readonly copies: readonly string[]
+  /** Temporary files of a run that was killed. */
+  readonly leftovers: readonly string[]
+  readonly refused: readonly UserError[]
+  readonly remarks: readonly string[]
+}
+
+/**
+ * Compares a directory with the files that belong in it.
+ * @param folder absolute, without symbolic links
+ */
+export function compareOutputDirectory(
+  publication: Publication,
+  settings: PublishSettings,
+  directory: string,
+): DirectoryComparison {
+  const changes: FileChange[] = []
+  const unchanged: string[] = []
+  const refused: UserError[] = []
+  for (const file of publication.files) {
+    try {
+      const change = compare(file, publication, settings, join(directory, file.path))
+      if (change === undefined) unchanged.push(file.path)
+      else changes.push(change)
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error
+      refused.push(error)
+    }
+  }
+  const { renamed, ...others } = findObsolete(publication, directory)
+  return { changes, unchanged, refused: [...refused, ...renamed], ...others }
+}
+
+function compare(
+  file: GeneratedFile,
+  publication: Publication,
+  settings: PublishSettings,
+  path: string,
+): FileChange | undefined {
+  const text = withHeader(file, publication)
+  const stats = statFile(path)
+  const stamp = stampOf(stats)
+  if (stats === undefined) return { path, stamp, text, mode: file.mode ?? 0o644 }
+  if (!stats.isFile())
+    throw new UserError(`${quotePath(path)} is not a regular file`, [
+      fix('Move it away, or use another directory'),
+    ])
+  const content = readFile(path, sizeLimit)
+  if (!content.ok) throw new UserError(content.text, content.hint)
+  const old = content.value.toString()
+  refuseForeign(old, file, publication, settings, path)
+  const oldMode = Number(stats.mode) & 0o7777
+  const mode = file.mode ?? oldMode
+  if (old === text && mode === oldMode) return undefined
+  return { path, stamp, text, mode, owner: { uid: Number(stats.uid), gid: Number(stats.gid) } }
+}
+
+/**
+ * Throws a Refusal unless lvs-checks objects has made the file at this path, for the same cluster and format.
+ * A run replaces no other file.
+ */
+function refuseForeign(
+  old: string,
+  file: GeneratedFile,
+  { cluster, format: usual }: Publication,
+  { replace = false }: PublishSettings,
+  place: string,
+): void {
+  const { path, isShared, format = usual } = file
+  const name = quotePath(place)
+  const header = readHeader(old)
+  if (header === undefined)
+    throw new UserError(`${name} was not made by lvs-checks objects`, [
+      fix('Move this file away, or use another directory'),
+    ])
+  const [was, is] = [ownerOf(header.cluster, header.format), ownerOf(isShared ? undefined : cluster, format)]
+  if (header.format === format && header.cluster !== undefined && header.cluster !== cluster)
+    throw refuseRenamed(name, header.cluster, cluster)
+  if (was !== is)
+    throw new UserError(`${name} was made for ${was}, not for ${is}`, [fix('Use another directory')])
+  if (replace || (header.isIntact && header.path === path)) return
+  if (header.isIntact)
+    throw new UserError(`${name} is a copy of ${header.path}`, [fix('Replace it: use --replace')])
+  throw new UserError(`${name} was changed by hand`, [
+    fix(
+      header.isEditable
+        ? 'Use another directory and compare the files, or use --replace'
+        : 'Copy your changes to the site file, then use --replace',
+    ),
+  ])
+}
+
+/**
+ * Builds the refusal for a file of another cluster with the same hosts.
+ * Often, a first run without a site file has made it for the cluster `lvs`.
+ */
+function refuseRenamed(name: string, old: string, cluster: string): UserError {
+  return new UserError(`${name} was made for the cluster ${old}, which has the same hosts as ${cluster}`, [
+    fix(`Remove this file, or use the same name: cluster: ${old}`),
+  ])
+}
+
+/**
+ * Finds files that an earlier run for the same cluster and format has made, and that are not made any more. `renamed` are
+ * those of other clusters with the same hosts.
+ */
+function findObsolete(
+  { files, cluster, format, removesShared }: Publication,
+  directory: string,
+): Pick<DirectoryComparison, 'removals' | 'copies' | 'leftovers' | 'remarks'> & {
+  readonly renamed: UserError[]
+} {
+  const renamed: UserError[] = []
+  const hosts = new Set(files.flatMap(({ text }) => listHosts(text, format)))
+  const removals: OutputDestination[] = []
+  const remarks: string[] = []
+  const copies: string[] = []
+  const shared: OutputDestination[] = []
+  let hasOtherCluster: boolean = false
+  const made = new Set(files.map(({ path }) => join(directory, path)))
+  const found = listFiles(directory)
+  const ownFormats: Format[] = unique([format, ...files.flatMap(each => each.format ?? [])])
+  for (const path of found) {
+    const fitting: string[] = ownFormats.filter(each => formats[each].extension === extname(path))
+    if (made.has(path) || fitting.length === 0) continue
+    const stamp = stampOf(statFile(path))
+    const text = readText(path)
+    const header = readHeader(text)
+    if (header === undefined || !fitting.includes(header.format)) continue
+    if (header.cluster !== undefined && header.cluster !== cluster) {
+      hasOtherCluster = true
+      if (listHosts(text, format).some(host => hosts.has(host)))
+        renamed.push(refuseRenamed(quotePath(path), header.cluster, cluster))
+      continue
+    }
+    if (header.path !== relative(directory, path)) copies.push(path)
+    else if (header.isIntact) (header.cluster === undefined ? shared : removals).push({ path, stamp })
+    else if (header.cluster !== undefined)
+      remarks.push(`${quotePath(path)} is obsolete, but was changed by hand: remove it yourself`)
+  }
+  if (removesShared && !hasOtherCluster) removals.push(...shared)
+  return { removals, remarks, copies, renamed, leftovers: found.filter(isTemporary) }
+}
+
+/** The hosts that a generated file defines, by name, and its VIPs, which belong to one cluster whatever their names are. */
+export function listHosts(text: string, format: Format): string[] {
+  const name =
+    format === 'icinga2'
+      ? /(?<=^object Host ").+(?=" \{$)/gm
+      : /(?<=^define host \{\n(?: .*\n)? +host_name +)\S.*$/gm
+  return [name, /VIP \S+(?= of )/g].flatMap(pattern => [...text.matchAll(pattern)].map(([match]) => match))
+}
+
+/** Lists the files in a directory. By default it goes two levels deep, as generated files do: `zones.d/ZONE/FILE`. */
+export function listFiles(directory: string, depth = 2): string[] {
+  return listDirectory(directory).flatMap(entry => {
+    const path = join(directory, entry.name)
+    if (entry.isFile()) return [path]
+    return entry.isDirectory() && depth > 0 && !entry.name.startsWith('.') ? listFiles(path, depth - 1) : []
+  })
+}
+
+/** Lists a directory, or nothing if this user cannot read it. Then this user has written no files there either. */
+export function listDirectory(directory: string): Dirent[] {
+  try {
+    return readdirSync(directory, { withFileTypes: true })
+  } catch {
+    return []
+  }
+}
+
+/** Reads a file, or returns an empty string if this user cannot. */
+export function readText(path: string, limit = sizeLimit): string {
+  const content = readFile(path, limit)
+  return content.ok ? content.value.toString() : ''
+}
+
+export function statFile(path: string): BigIntStats | undefined {
+  if (!existsSync(dirname(path))) return undefined
+  return inDirectoryOf(path, place => lstatSync(place, { bigint: true, throwIfNoEntry: false }))
+}
+
+/** A text that differs as soon as somebody changes, replaces or removes the file. */
+export function stampOf(stats: BigIntStats | undefined): string {
+  return stats === undefined ? 'none' : `${stats.ino} ${stats.size} ${stats.mtimeNs} ${stats.ctimeNs}`
+}

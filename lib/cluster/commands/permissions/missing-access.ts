@@ -1,0 +1,141 @@
+/**
+ * Detects what the user of the monitoring agent lacks on this host: programs, readable files, ping, the log and the
+ * privileged helper.
+ */
+
+import { findProxies } from '@lvs/checks/balancers'
+import type { Tool } from '@lvs/checks/core'
+import { locateConfig, type Probes, readLog, readTextFile } from '@lvs/checks/probe'
+import { nameHelper, readAllowed, requestHelperWithRetries } from '@lvs/checks/runtime'
+import type { Deadline } from '@lvs/plugin'
+import { findChangeable } from '../door/ownership.ts'
+import { findRefusal, isUnitCurrent, tryHelper } from '../door/state.ts'
+import type { AgentCall } from '../ssh/allowed.ts'
+import { type AccessBarrier, hasAccess, listBarriers, requiredPermission } from './access-barriers.ts'
+import type { AgentAccount } from './account.ts'
+import type { AccessRecord } from './record.ts'
+
+/** What the user of the agent lacks on this host. Plain data. */
+export interface MissingAccess {
+  /** Programs that are not installed. */
+  readonly programs: readonly Tool[]
+  /** How to set up the privileged helper. Absent if it responds and allows all calls. */
+  readonly door?: { readonly program: string; readonly allow: readonly string[] } | undefined
+  /** The reasons why the privileged helper withholds data. No generated command should override them. */
+  readonly refusals: readonly string[]
+  /** The files that the user cannot read without the privileged helper. */
+  readonly unseen: readonly string[]
+  /** The files that the user cannot read, for checks that do not run through the privileged helper. */
+  readonly closed: readonly InaccessiblePath[]
+  /** The path of ping, if a check outside the privileged helper needs it and only root may run it. */
+  readonly ping?: string | undefined
+  /** This host has no log of keepalived, for any user. */
+  readonly noLog: boolean
+  /** /proc hides processes, and has no group that sees them all. */
+  readonly processes: boolean
+}
+
+/** A file or directory that the user cannot access, and the modes that deny it. */
+export interface InaccessiblePath {
+  readonly path: string
+  readonly barriers: readonly AccessBarrier[]
+}
+
+/** The programs that must be installed. The checks work without all others. */
+export const neededPrograms: readonly Tool[] = ['arping', 'ip', 'ipvsadm', 'ndisc6', 'ping', 'tcpdump']
+
+const hour: number = 3_600_000
+
+/**
+ * Records the barriers of the paths while the process is root.
+ * Call the returned function after the process has become the user: it lists the paths that the user cannot access.
+ */
+export function prepareAccessTest({ paths }: AccessRecord): () => InaccessiblePath[] {
+  const all = [...paths].map(([path, use]) => ({ path, use, barriers: listBarriers(path, use) }))
+  return () =>
+    all.flatMap(({ path, use, barriers }) =>
+      hasAccess(path, requiredPermission[use])
+        ? []
+        : { path, barriers: barriers.filter(each => !hasAccess(each.path, each.lacks)) },
+    )
+}
+
+/** Sends each call through the privileged helper. Returns the setup that is missing, or the reasons why the helper refuses. */
+export async function testHelper(
+  calls: readonly AgentCall[],
+  account: AgentAccount,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Pick<MissingAccess, 'door' | 'refusals'>> {
+  if (calls.length === 0 || account.uid === 0) return { refusals: [] }
+  const program: string = process.execPath
+  const isOpen: boolean = (await tryHelper(account, deadline)).ok
+  const refusal: string | undefined = isOpen ? undefined : findRefusal(program)
+  if (refusal !== undefined) return { refusals: [refusal] }
+  const allowed: string[] = readAllowed(nameHelper(account)) ?? []
+  const allow: string[] = [...new Set(calls.flatMap(({ risky }) => risky))].filter(
+    each => !allowed.includes(each),
+  )
+  if (!isOpen || allow.length > 0 || !isUnitCurrent(program))
+    return { door: { program, allow }, refusals: [] }
+  const answers = await Promise.all(
+    calls.map(({ check, argv }) =>
+      requestHelperWithRetries(
+        account,
+        { words: [check.name, ...argv], colour: false, isNrpe: false },
+        deadline,
+      ),
+    ),
+  )
+  const reasons: string[] = [
+    ...answers.flatMap(each => (each.ok ? [] : `the privileged helper is not used, because ${each.text}`)),
+    ...(await findProxies(probes, deadline)).flatMap(({ name, config, isGenuine }) => {
+      if (!isGenuine)
+        return `the privileged helper is not used for a process of ${name} that is neither root nor the main process of its unit`
+      const changeable = config.ok ? config.value.files.map(findChangeable).find(Boolean) : undefined
+      return changeable
+        ? `the privileged helper is not used for ${name}, because another user than root may change ${changeable}`
+        : []
+    }),
+  ]
+  return { refusals: [...new Set(reasons)] }
+}
+
+/** Returns the path of ping if a check needs it and this process may not run it. */
+export async function findRefusedPing(
+  { programs }: AccessRecord,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string | undefined> {
+  if (!programs.get('ping')) return undefined
+  const answer = await probes.ping(
+    { target: '127.0.0.1', packets: 1, interval: 1, seconds: 1, size: 56 },
+    deadline,
+  )
+  const path = await probes.findProgram('ping')
+  return !answer.ok && answer.kind === 'denied' && path.ok ? path.value : undefined
+}
+
+/**
+ * True if a check reads the log of keepalived and this host has none.
+ * False for keepalived in a container, which may have a log of its own.
+ */
+export async function lacksLog(
+  { programs }: AccessRecord,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<boolean> {
+  if (!programs.has('journalctl')) return false
+  const located = await locateConfig({}, probes)
+  if (located.ok && located.value.manager?.isContainer) return false
+  const log = await readLog({ since: deadline.today() - hour, kernel: true }, probes, deadline)
+  return !log.ok && log.kind === 'missing'
+}
+
+/** True if /proc is mounted with hidepid and without a group that sees all processes. */
+export async function hidesProcesses(probes: Probes): Promise<boolean> {
+  const mounts = await readTextFile('/proc/mounts', 16_000_000, probes)
+  const options: string =
+    [...(mounts.ok ? mounts.value : '').matchAll(/^\S+ \/proc proc (\S+)/gm)].at(-1)?.[1] ?? ''
+  return options.includes('hidepid=') && !/\bgid=[1-9]/.test(options)
+}

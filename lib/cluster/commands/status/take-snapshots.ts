@@ -1,0 +1,167 @@
+/** Chooses what `lvs-checks status` checks (this host, one cluster or all site files), and takes the snapshots. */
+
+import { basename } from 'node:path'
+import { fix } from '@lvs/checks/core'
+import type { Failure, Probes } from '@lvs/checks/probe'
+import { startDeadline, validateCommon } from '@lvs/plugin/runner'
+import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import type { CheckLoaders, Progress } from '#agent/run-check.ts'
+import { describeFailure } from '#agent/summarize.ts'
+import { gatherCluster } from '#gather.ts'
+import { makeFailedSnapshot } from '#model/normalize/layout.ts'
+import { type ClusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
+import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
+import { describeUnknownPlannedHost } from './from.ts'
+import type { MonitoringHostContext } from './history/find.ts'
+import { chooseSiteFiles, listSiteFiles, nameAfterFile } from './site-files.ts'
+
+export interface StatusContext extends MonitoringHostContext {
+  readonly checks: CheckLoaders
+  readonly progress?: Progress | undefined
+  readonly isForPage?: boolean | undefined
+  /** Set if the run repeats, so that each snapshot goes into the history. Without an interval, a timer starts each run. */
+  readonly recording?: { readonly interval: number | undefined } | undefined
+}
+
+/**
+ * Takes snapshots of what the options name.
+ * If they name nothing: of this host if it is a director or a real server, otherwise of the clusters of all site files.
+ * Returns an error message if the options are wrong.
+ */
+export async function takeSnapshots(
+  options: ClusterOptions,
+  signal: AbortSignal,
+  context: StatusContext,
+): Promise<SavedSnapshot | string> {
+  const isNamed = namesCluster(options) || options.call.length > 0
+  const found = isNamed ? undefined : await listSiteFiles(context.siteDirectory, context.probes)
+  if (found === undefined || (found.ok && found.value.length === 0))
+    return takeSingleSnapshot(options, [], signal, context)
+  // These options have no meaning for a single host.
+  const isForSites = options.ssh || options.cluster !== undefined
+  if (!isForSites && (await hasOwnChecks(options, signal, context)))
+    return takeSingleSnapshot(options, found.ok ? [mentionSiteFiles(found.value)] : [], signal, context)
+  if (!found.ok) return { look: describeUnreadable(found), others: [] }
+  const paths =
+    options.cluster === undefined
+      ? found.value
+      : await chooseSiteFiles(options.cluster, found.value, context.probes)
+  return typeof paths === 'string' ? paths : takeSiteSnapshots(paths, options, signal, context)
+}
+
+async function takeSingleSnapshot(
+  options: ClusterOptions,
+  remarks: readonly string[],
+  signal: AbortSignal,
+  context: StatusContext,
+): Promise<SavedSnapshot | string> {
+  const problem = validateCommon(options) ?? validateCluster(options)
+  if (problem !== undefined) return problem
+  return { look: await gather(options, signal, context), remarks }
+}
+
+async function takeSiteSnapshots(
+  paths: readonly string[],
+  options: ClusterOptions,
+  signal: AbortSignal,
+  context: StatusContext,
+): Promise<SavedSnapshot | string> {
+  const problem = validateCommon(options) ?? validateCluster({ ...options, site: paths[0] })
+  if (problem !== undefined) return problem
+  // Each cluster takes its own hosts from a list of downtimes, but would refuse the others in --planned.
+  const shared = { ...options, cluster: undefined, planned: [], downtimes: options.planned }
+  const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, context)))
+  const stranger = describeUnknownPlannedHost(options, all)
+  if (stranger !== undefined) return stranger
+  const [snapshot, ...others] = nameClusters(all, paths)
+  return snapshot === undefined ? 'no site file is given' : { look: snapshot, others }
+}
+
+/** Gives each cluster a distinct name. It is named after its file if it was not checked, or if another one has the same name. */
+function nameClusters(all: readonly Snapshot[], paths: readonly string[]): Snapshot[] {
+  const names = all.map(({ problem, layout }, at) =>
+    problem === undefined ? layout.name : nameAfterFile(paths[at] ?? ''),
+  )
+  return all.map((facts, at) => {
+    const usual = names[at] ?? ''
+    const name = names.indexOf(usual) === names.lastIndexOf(usual) ? usual : basename(paths[at] ?? '')
+    return { ...facts, layout: { ...facts.layout, name } }
+  })
+}
+
+async function hasOwnChecks(
+  { timeout }: ClusterOptions,
+  signal: AbortSignal,
+  { checks, probes }: StatusContext,
+): Promise<boolean> {
+  const { findOwnCalls } = await import('#agent/own-calls.ts')
+  const deadline = startDeadline(timeout, signal)
+  try {
+    return (await findOwnCalls({ checks, probes, deadline })).length > 0
+  } finally {
+    deadline.stop()
+  }
+}
+
+function mentionSiteFiles(paths: readonly string[]): string {
+  const files = `${plural(paths.length, 'the site file', 'the site files')} ${joinWords(paths)}`
+  return `this host also has ${files}; for a whole cluster: lvs-checks status --site ${quoteWord(paths[0])}`
+}
+
+function describeUnreadable({ text, kind, hint }: Failure): Snapshot {
+  const actions = kind === 'denied' ? [fix('Run this as root'), ...(hint ?? [])] : hint
+  return makeFailedSnapshot('lvs', describeFailure(text, actions), Date.now())
+}
+
+async function gather(
+  options: ClusterOptions,
+  signal: AbortSignal,
+  context: StatusContext,
+): Promise<Snapshot> {
+  const snapshot = await gatherInTime(options, signal, context)
+  const { recording, probes } = context
+  if (recording === undefined || signal.aborted || !namesCluster(options)) return snapshot
+  const { recordSnapshot } = await import('#history.ts')
+  const pause = recording.interval ?? (await findTimerInterval(options, probes))
+  const { watchStateDirectory } = await import('#collect/watch-state-directory.ts')
+  return watchStateDirectory(probes, false, async watched => {
+    await recordSnapshot(snapshot, options, watched, {
+      recorder: 'status',
+      interval: Math.max(pause, options.timeout),
+    })
+    return snapshot
+  })
+}
+
+/** Returns the seconds between two runs of the timer for the metrics. */
+async function findTimerInterval({ site }: ClusterOptions, probes: Probes): Promise<number> {
+  const usual = 60
+  if (site === undefined) return usual
+  const { readSiteFile } = await import('#site/file/read-cluster.ts')
+  return readSiteFile(site, probes).then(
+    ({ check }) => Math.max(usual, check.interval),
+    () => usual,
+  )
+}
+
+async function gatherInTime(
+  options: ClusterOptions,
+  signal: AbortSignal,
+  { checks, probes, progress, isForPage }: StatusContext,
+): Promise<Snapshot> {
+  const deadline = startDeadline(options.timeout, signal)
+  const began = deadline.today()
+  try {
+    const facts = await Promise.race([
+      gatherCluster(checks, options, probes, deadline, { progress, isForPage }),
+      deadline.overdue,
+    ])
+    const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [
+      fix('Use a larger -t'),
+    ])
+    return facts ?? makeFailedSnapshot(options.cluster ?? 'lvs', problem, began, deadline.today())
+  } finally {
+    deadline.stop()
+  }
+}

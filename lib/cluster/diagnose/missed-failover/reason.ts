@@ -1,0 +1,263 @@
+/**
+ * Finds out why a VIP has not moved although its service fails: from the trackers of its owner and the VRRP priorities of
+ * the standbys.
+ */
+
+import { groupAlike } from '@lvs/checks/core'
+import {
+  type FailoverObstacle,
+  findPreemptionBlocker,
+  findPriority,
+  toObstacle,
+} from '@lvs/checks/simulation'
+import type { Cluster } from '#model/cluster.ts'
+import type { Director } from '#model/parts.ts'
+import type { Problem } from '#model/problem.ts'
+import type { Trackers, UnnoticedReason } from '#predict/no-failover.ts'
+import { findConfigRule } from '#rules/rule-index.ts'
+import type { Instance, InstanceElectionState, TrackerState } from '#wire/answer.ts'
+import { findInstance } from '#wire/floating.ts'
+
+/**
+ * Why a VIP stays on its director.
+ * With `isForeseen`, the trackers are not known to fail, and the priorities are those that a failure would cause.
+ */
+export type NoFailoverReason =
+  | UnnoticedReason
+  | (FailoverObstacle & { readonly trackers: Trackers; readonly isForeseen?: true })
+
+type InstanceWithElectionState = Instance & { readonly standing: InstanceElectionState }
+
+/** The director that has a VIP. */
+export interface VipOwner {
+  readonly name: string
+  readonly instance: InstanceWithElectionState
+  /** The instance, then the others of its sync group. */
+  readonly members: readonly InstanceWithElectionState[]
+  readonly instances: readonly Instance[]
+  /** The problems in its keepalived.conf. */
+  readonly mistakes: readonly Problem[]
+}
+
+function isKnown(instance: Instance | undefined): instance is InstanceWithElectionState {
+  return instance?.standing !== undefined
+}
+
+/** Returns the instance of this director that has a VIP, or that a floating address follows. */
+export function findInstanceOfVip(
+  vip: string,
+  director: string | undefined,
+  { findDirector, findVip }: Cluster,
+): Instance | undefined {
+  const instances = findDirector(director)?.instances.or([]) ?? []
+  const { floating } = findVip(vip)
+  return floating === undefined
+    ? instances.find(({ held }) => held.includes(vip))
+    : findInstance(floating, instances)
+}
+
+/** Returns the one director that has a VIP. Returns undefined unless its instance is MASTER, and has not just taken over. */
+export function findVipOwner(vip: string, cluster: Cluster): VipOwner | undefined {
+  const { findVip, findDirector, problems } = cluster
+  const [name, ...others] = findVip(vip).holders
+  const instances = findDirector(name)?.instances.or([]) ?? []
+  const instance = findInstanceOfVip(vip, name, cluster)
+  if (name === undefined || others.length > 0 || !isKnown(instance)) return undefined
+  if (instance.role !== 'MASTER' || instance.isJustTaken) return undefined
+  const { group } = instance.standing
+  const together = instances
+    .filter(isKnown)
+    .filter(each => each !== instance && group !== undefined && each.standing.group === group)
+  const mistakes = problems.filter(({ host, check }) => host === name && check === 'check_keepalived_config')
+  return { name, instance, members: [instance, ...together], instances, mistakes }
+}
+
+/** Finds why the VIP stays, by following a failure from the trackers of its owner to the election. */
+export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFailoverReason | undefined {
+  const listed = vipOwner.members.flatMap(({ standing }) => standing.trackers)
+  const all = groupAlike(listed, ({ kind, name }) => `${kind} ${name}`).map(([each]) =>
+    addMistake(each, vipOwner),
+  )
+  const watching = all.filter(mayTestService)
+  const having = (state: TrackerState['state']) => some(watching.filter(each => each.state === state))
+  const failing = having('fails')
+  // Without a weight, the instance is just entering the FAULT state.
+  if (failing?.some(({ weight }) => weight === 0)) return undefined
+  // The other directors, except those that are known not to have the instance.
+  const standbys = cluster.directors.filter(
+    each =>
+      each.name !== vipOwner.name && (!each.instances.or(undefined) || findRival(vipOwner.instance, each)),
+  )
+  if (failing !== undefined)
+    return combineStandbyReasons(standbys.map(each => explainStandby(vipOwner, each, failing)))
+  const stoppers = cluster.findDirector(vipOwner.name)?.stoppers
+  const mayStop: boolean = watching.some(({ name }) => (stoppers?.get(name) ?? 'no') !== 'no')
+  const foreseen = mayStop
+    ? undefined
+    : combineStandbyReasons(standbys.map(each => predictStandbyObstacle(vipOwner, each, watching)))
+  const beginning = having('begins to fail')
+  if (beginning !== undefined) return foreseen ?? { kind: 'not-yet', trackers: beginning }
+  const hanging = having('hangs')
+  if (hanging !== undefined) return foreseen ?? { kind: 'hangs', trackers: hanging }
+  const notRun = having('not run')
+  if (notRun !== undefined) return { kind: 'not-run', trackers: notRun }
+  const ignored = some(all.filter(({ ignoredFor }) => ignoredFor !== undefined))
+  const reason = ignored?.[0].ignoredFor
+  if (ignored && reason)
+    return { kind: 'tracker ignored', director: vipOwner.name, reason, trackers: ignored }
+  const left = findMissingSyncGroup(vipOwner, cluster)
+  if (left !== undefined) return left
+  if (watching.length === 0) return explainUntracked(vipOwner)
+  const trackers = some(watching.filter(({ isReversed }) => !isReversed))
+  if (trackers === undefined) return undefined
+  if (trackers.every(({ state }) => state === 'succeeds')) return { kind: 'succeeds', trackers }
+  // After a failure without weight, the instance would not be MASTER.
+  return trackers.every(({ state, weight }) => state === 'succeeds' || weight === 0)
+    ? { kind: 'no-failure', trackers }
+    : foreseen
+}
+
+function some(trackers: readonly TrackerState[]): Trackers | undefined {
+  const [first, ...others] = trackers
+  return first && [first, ...others]
+}
+
+/** True if a tracker may test a service: it is a script, process or file that keepalived does not ignore. */
+function mayTestService({ kind, ignoredFor }: TrackerState): boolean {
+  return (kind === 'script' || kind === 'process' || kind === 'file') && ignoredFor === undefined
+}
+
+function findRival({ name, held: [vip] }: Instance, { instances }: Director): Instance | undefined {
+  return instances.or([]).find(each => (vip === undefined ? each.name === name : each.notHeld.includes(vip)))
+}
+
+/** Returns what keeps a standby from taking over while these trackers fail on the VIP owner. */
+function explainStandby(
+  vipOwner: VipOwner,
+  standby: Director,
+  trackers: Trackers,
+): NoFailoverReason | undefined {
+  const about = { director: standby.name, trackers }
+  const rival = findRival(vipOwner.instance, standby)
+  if (rival === undefined) return standby.isUp.or(true) ? undefined : { kind: 'host down', ...about }
+  if (rival.role === 'stopped') return { kind: 'stopped', ...about }
+  const fails = ({ state, ignoredFor }: TrackerState) => state === 'fails' && ignoredFor === undefined
+  const failing = rival.standing?.trackers.filter(each => fails(each) && each.weight === 0) ?? []
+  // If a script has failed since the start, the log does not mention the FAULT state.
+  if (rival.role === 'FAULT' || failing.length > 0) return { kind: 'FAULT', failing, ...about }
+  const findCurrent = (each: InstanceElectionState) => each.effectivePriority ?? findPriority(each, fails)
+  return elect(vipOwner, standby, trackers, [findCurrent, findCurrent], fails)
+}
+
+/**
+ * Returns what would keep a healthy standby from taking over if all trackers failed.
+ * If one of them can move the VIP, a small weight is only a preference.
+ */
+function predictStandbyObstacle(
+  vipOwner: VipOwner,
+  standby: Director,
+  watching: readonly TrackerState[],
+): NoFailoverReason | undefined {
+  const trackers = some(watching)
+  // The content of a file can cause the FAULT state.
+  const mayFault = (each: TrackerState) => mayTestService(each) && (each.weight === 0 || each.kind === 'file')
+  if (!trackers || vipOwner.members.some(({ standing }) => standing.trackers.some(mayFault))) return undefined
+  const reason = elect(vipOwner, standby, trackers, [
+    each => findPriority(each, mayTestService),
+    findPriority,
+  ])
+  return reason && 'holder' in reason ? { ...reason, isForeseen: true } : undefined
+}
+
+/**
+ * Evaluates the election from the observed priorities, and returns why the standby does not take over.
+ * Unlike the simulation, it needs no description of the directors.
+ */
+function elect(
+  { name: vipOwner, members }: VipOwner,
+  standby: Director,
+  trackers: Trackers,
+  [ofHolder, ofStandby]: readonly [
+    (each: InstanceElectionState) => number,
+    (each: InstanceElectionState) => number,
+  ],
+  failsThere: (tracker: TrackerState) => boolean = () => false,
+): NoFailoverReason | undefined {
+  const contests = members.flatMap(member => {
+    const { name: instance, standing: own } = member
+    const rival = findRival(member, standby)?.standing
+    if (rival === undefined) return []
+    return {
+      instance,
+      master: ofHolder(own),
+      backup: ofStandby(rival),
+      nopreempt: rival.nopreempt,
+      own,
+      rival,
+    }
+  })
+  if (contests.length < members.length) return undefined
+  const director = standby.name
+  const defeat = findPreemptionBlocker(contests)
+  if (defeat === undefined) {
+    const seconds = Math.max(...contests.map(({ rival }) => rival.preemptDelay ?? 0))
+    return seconds > 0 ? { kind: 'preempt delay', director, seconds, trackers } : undefined
+  }
+  const own = some(
+    defeat.own.trackers.filter(
+      each => mayTestService(each) && trackers.some(({ name }) => name === each.name),
+    ),
+  )
+  const failing = defeat.rival.trackers.filter(failsThere)
+  return {
+    ...toObstacle(defeat, { director, holder: vipOwner }, own?.[0], failing),
+    trackers: own ?? trackers,
+  }
+}
+
+/**
+ * Marks a tracked script as not run if check_keepalived_config shows that it cannot run.
+ * Without a log, nothing else shows that.
+ */
+function addMistake(tracker: TrackerState, { mistakes }: VipOwner): TrackerState {
+  if (tracker.state !== 'unknown' || tracker.program === undefined) return tracker
+  const [refusal] = mistakes.flatMap(({ rule, values }) =>
+    values.script === tracker.program ? (findConfigRule(rule)?.refusal ?? []) : [],
+  )
+  return refusal === undefined ? tracker : { ...tracker, state: 'not run', refusal }
+}
+
+function explainUntracked({ instance, mistakes }: VipOwner): NoFailoverReason {
+  if (
+    mistakes.some(({ rule, about }) => rule === 'track-unknown' && about?.instances?.includes(instance.name))
+  )
+    return { kind: 'track-unknown' }
+  const [script] = mistakes.find(({ rule }) => rule === 'script-unused')?.about?.trackers ?? []
+  return script === undefined ? { kind: 'untracked' } : { kind: 'script-unused', script }
+}
+
+/**
+ * Combines the reasons of all standbys. There is none if one standby can take over.
+ * Otherwise the reason of one that runs is the most useful.
+ */
+function combineStandbyReasons(
+  reasons: readonly (NoFailoverReason | undefined)[],
+): NoFailoverReason | undefined {
+  if (reasons.includes(undefined)) return undefined
+  return reasons.find(each => each && !['FAULT', 'stopped', 'host down'].includes(each.kind)) ?? reasons[0]
+}
+
+/** Finds another instance that has left the VIP owner because of a failure there. No sync group has moved this VIP along. */
+function findMissingSyncGroup(
+  { name, members, instances }: VipOwner,
+  { findVip }: Cluster,
+): NoFailoverReason | undefined {
+  for (const other of instances) {
+    const hasFailed =
+      other.role === 'FAULT' || other.standing?.trackers.some(({ state }) => state === 'fails')
+    const [director] = findVip(other.notHeld[0]).holders
+    if (hasFailed && director !== undefined && director !== name && !members.some(each => each === other))
+      return { kind: 'no-sync-group', other: other.name, director }
+  }
+  return undefined
+}

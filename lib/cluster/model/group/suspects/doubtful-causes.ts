@@ -1,0 +1,73 @@
+/** Detects that a rule blames a setting with which the cluster has worked. The fix of that rule would change healthy hosts. */
+
+import { findRule } from '#rules/rule-index.ts'
+import type { SectionDifference } from '#wire/settings/pack.ts'
+import type { GoodSnapshot } from '#wire/settings/schema.ts'
+import type { Fault } from '../../fault.ts'
+import type { Problem } from '../../problem.ts'
+import type { OnHosts } from '../../settings/changes.ts'
+import type { FaultContext } from '../context.ts'
+import { type FaultPath, isUnrelatedSetting, mentionsFailingPart } from './fault-path.ts'
+import { hasTakenOver, isCoveredByJournal, maxImpactDelayMs } from './recent-changes.ts'
+
+/** The keywords of keepalived.conf from which the checks derive what the other settings must be. */
+const requirementKeywords: RegExp =
+  /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
+
+/**
+ * True if comparing settings can confirm or refute the cause.
+ * An IPVS table, a certificate and the limit of a program can fail although no setting has changed.
+ */
+export function canCompare({ blamed }: FaultPath): boolean {
+  return (
+    blamed.length > 0 && !blamed.some(kind => kind === 'ipvs' || kind === 'certificate' || kind === 'program')
+  )
+}
+
+/** Returns a real server that has the same problem, but serves its clients. */
+export function findWorkingSibling(
+  { alike, consequences, isUnproven }: Fault,
+  path: FaultPath,
+): string | undefined {
+  const failing = new Set(consequences.flatMap(({ servers = [] }) => [...servers]))
+  if (!isUnproven || failing.size === 0 || !canCompare(path)) return undefined
+  return alike.find(({ place, host }) => place === 'real server' && !failing.has(host))?.host
+}
+
+/**
+ * True if the last good snapshot had the same settings.
+ * For a proven cause, that only counts if keepalived.conf has changed what they must be.
+ */
+export function hasWorkedWithSameSettings(
+  fault: Fault,
+  path: FaultPath,
+  good: GoodSnapshot | undefined,
+  changes: readonly OnHosts<SectionDifference>[],
+  context: FaultContext,
+): boolean {
+  const { alike } = fault
+  if (good === undefined || !canCompare(path)) return false
+  // A failover brings other settings into play.
+  if (context.directors.some(({ name }) => hasTakenOver(name, good, context))) return false
+  const isSame = ({ host, check, rule }: Problem): boolean => {
+    const isBlamed = ({ kind, name }: SectionDifference): boolean =>
+      path.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(findRule(check, rule)?.sysctl ?? ''))
+    return (
+      isCoveredByJournal(host, good, context) &&
+      !context.settings.listUncovered(host, good.time).some(({ kind }) => path.blamed.includes(kind)) &&
+      !changes.some(each => each.hosts.includes(host) && isBlamed(each))
+    )
+  }
+  const hasNewDemand: boolean = changes.some(
+    each =>
+      each.kind === 'keepalived' &&
+      requirementKeywords.test(each.name) &&
+      // A new server has never worked.
+      (each.before !== undefined || !each.name.endsWith('_server')) &&
+      (mentionsFailingPart(each, path) || path.words.size === 0) &&
+      !isUnrelatedSetting(each, path),
+  )
+  const isOlder: boolean =
+    (context.settings.findGoodSnapshot(alike)?.time ?? 0) < good.time - maxImpactDelayMs
+  return (hasNewDemand || (fault.isUnproven && isOlder)) && alike.every(isSame)
+}

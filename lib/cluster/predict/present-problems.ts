@@ -1,0 +1,188 @@
+/**
+ * Judges whether the problems that already affect clients last after a simulated event.
+ * The verdict "safe" would be false if they do.
+ */
+
+import { elsewhere, joinAbout, orderBy, unique } from '@lvs/checks/core'
+import { severity } from '@lvs/plugin'
+import { joinWords, withVerb } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { describeProblem, nameService } from '#model/names.ts'
+import { type Concern, doClientsNotice, isOfWebsite, type Problem } from '#model/problem.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { Move } from './moves.ts'
+import { findCause, unpredictable } from './sentences.ts'
+
+/** What an event does to a problem that already affects clients. */
+type ProblemOutcome = 'cured' | 'lasts' | 'unknown'
+
+/** The rules that a director reports, but that a server causes. */
+const ofServer: readonly Problem['rule'][] = ['server-outlier', 'real-server-restless']
+
+/** Caches the result of `listClientProblems`, because each simulated failure needs it. */
+const known = new WeakMap<Cluster['problems'], readonly Problem[]>()
+/** Caches a judge for each list of moves. The failures of all real servers have the same moves. */
+const judgesAfter = new WeakMap<readonly Move[], Map<readonly Problem[], Judge>>()
+
+type Judge = (leaving: string | undefined) => readonly Concern[]
+
+/** Returns the problems that affect clients at present. Those that a connection has shown come first. */
+export function listClientProblems({ problems, faults }: Cluster): readonly Problem[] {
+  return known.getOrInsertComputed(problems, () => {
+    const felt = new Set(
+      faults.flatMap(({ hurting: affecting, harms }) => [
+        ...affecting,
+        ...harms.map(({ problem }) => problem),
+      ]),
+    )
+    return problems
+      .filter(each => felt.has(each))
+      .toSorted(
+        orderBy(
+          each => each.place !== 'service',
+          each => severity(each.state),
+        ),
+      )
+  })
+}
+
+/**
+ * Returns a concern if present problems last after the event.
+ * `moves` says where each VIP is afterwards, and `leaving` is the real server that the event takes out.
+ */
+export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?: string): readonly Concern[] {
+  const affecting = listClientProblems(cluster)
+  if (affecting.length === 0) return []
+  const judges = judgesAfter.getOrInsertComputed(moves, () => new Map())
+  return judges.getOrInsertComputed(affecting, () => makeJudge(affecting, moves, cluster))(leaving)
+}
+
+/** Builds the function that judges the loss of one real server. All servers that cause no problem share one result. */
+function makeJudge(affecting: readonly Problem[], moves: readonly Move[], cluster: Cluster): Judge {
+  const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
+  const outcomes = new Map(affecting.map(each => [each, findProblemOutcome(each, next, cluster)]))
+  const byCulprit = Map.groupBy(affecting, each => findCulprit(each, cluster))
+  const judgeWithout = (cured: readonly Problem[]): Concern[] => {
+    const { lasts = [], unknown = [] } = Object.groupBy(affecting, each =>
+      cured.includes(each) ? 'cured' : (outcomes.get(each) ?? 'lasts'),
+    )
+    return describeRest(lasts, unknown, cluster)
+  }
+  const usual: Concern[] = judgeWithout([])
+  return leaving => {
+    const cured: Problem[] | undefined = leaving === undefined ? undefined : byCulprit.get(leaving)
+    return cured === undefined ? usual : judgeWithout(cured)
+  }
+}
+
+function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cluster: Cluster): Concern[] {
+  const [first] = [...lasts, ...unknown]
+  if (first === undefined) return []
+  // A proxy without a back end still accepts connections, so no request may have failed.
+  const shown = (lasts.length > 0 ? lasts : unknown).filter(
+    ({ place, rule, clients }) => place === 'service' || (rule === 'no-back-end' && clients === 'all fail'),
+  )
+  const services = unique(shown.flatMap(each => [...(each.services ?? [])]))
+  const { websites = [], pools = [] } = joinAbout(lasts.map(({ about }) => about))
+  const names =
+    websites.length + pools.length === 0
+      ? services.map(nameService)
+      : websites.length > 0
+        ? websites
+        : pools.map(each => `the pool ${each}`)
+  const common = {
+    because: describeProblem(first, cluster, 'short'),
+    actions: [elsewhere(findCause)],
+    about: { services: services.map(({ key }) => key) },
+    values: { reason: first.rule, isPresent: true },
+  }
+  if (lasts.length === 0) {
+    const text = `it is unknown whether that ends the problem of ${joinWords(names, 3) || 'clients'}`
+    return [{ ...unpredictable, text, ...common }]
+  }
+  const state = lasts.some(each => each.state === 'CRITICAL') ? 'CRITICAL' : 'WARNING'
+  const [one, several] =
+    state === 'CRITICAL' ? ['still fails', 'still fail'] : ['still has a problem', 'still have a problem']
+  const text = `${names.length === 0 ? 'clients are still at risk' : withVerb(names, one, several, 3)}, as now`
+  return [{ rule: 'service-would-fail', state, text, ...common }]
+}
+
+/** Returns the one real server behind a problem. When it is gone, health checks keep clients away from it. */
+function findCulprit(problem: Problem, cluster: Cluster): string | undefined {
+  const { place, servers, clients } = problem
+  // A proxy has done what it can about a dead server, so nothing gets better if that is gone.
+  if ((place === 'service' && clients === 'all fail') || hasTrait(problem.rule, 'of backend'))
+    return undefined
+  const reasons = place === 'service' && servers === undefined ? listRelated(problem, cluster) : [problem]
+  const names = new Set(reasons.flatMap(each => [...(each.servers ?? [undefined])]))
+  return names.size === 1 ? [...names][0] : undefined
+}
+
+function findProblemOutcome(
+  problem: Problem,
+  next: ReadonlyMap<string, readonly string[]>,
+  cluster: Cluster,
+): ProblemOutcome {
+  const { rule, place, host, shows, services, servers, values } = problem
+  const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
+  // The same setting on the standby has no alarm of its own, but a failover does not end the doubt.
+  const others: readonly Problem[] = problem.isDoubted ? cluster.weighed : cluster.problems
+  const outcomes = vips.map(({ address, holders, isCertain }): ProblemOutcome => {
+    const after = next.get(address)
+    // The next director sends clients to the same server.
+    if (ofServer.includes(rule)) return 'lasts'
+    if (after === undefined || (place === 'director' && after.includes(host))) return 'lasts'
+    // The next director has the same tunnels, but it may have other routes.
+    if (rule === 'large-packets-rejected') return values.setBy === 'tunnel' ? 'lasts' : 'unknown'
+    const [holder, second] = after
+    const isSameThere = (each: Problem) =>
+      each.host === holder &&
+      (each.rule === rule || (problem.isDoubted && each.values.reason === rule)) &&
+      !(services?.size && each.services?.isDisjointFrom(services))
+    // A director whose clients get no answers need not be the reason.
+    if (place === 'director' && shows !== 'answers') return others.some(isSameThere) ? 'lasts' : 'cured'
+    if (place === 'real server' || place === 'monitoring host' || (place === 'service' && servers?.size))
+      return 'lasts'
+    // judgeVips() reports a VIP without exactly one holder.
+    if (holder === undefined || second !== undefined) return 'cured'
+    if (holders.length === 1 && holders[0] === holder) return 'lasts'
+    if (isOfWebsite(problem) && rule === 'certificate-expires')
+      return problem.values.witnesses?.split(' ').includes(holder) ? 'cured' : 'lasts'
+    if (holders.length === 0) return isCertain ? 'cured' : 'unknown'
+    return holders.length > 1 && shows === 'sole owner'
+      ? 'cured'
+      : judgeMove(problem, holders, holder, cluster)
+  })
+  return (['lasts', 'unknown', 'cured'] as const).find(each => outcomes.includes(each)) ?? 'lasts'
+}
+
+/**
+ * Decides whether a problem ends when its VIP moves.
+ * That needs evidence: a request that only the new director answers, or a fault of the one that the VIP leaves.
+ */
+function judgeMove(problem: Problem, from: readonly string[], to: string, cluster: Cluster): ProblemOutcome {
+  const [service] = problem.services ?? []
+  const answers = from.includes(to) ? undefined : service?.answersOn(to).or(undefined)
+  if (answers === false) return 'lasts'
+  if (answers && service?.direct.some(({ host, problem }) => from.includes(host) && problem)) return 'cured'
+  const related = listRelated(problem, cluster)
+  const isThere = ({ rule, place, host }: Problem) =>
+    place === 'real server' || ofServer.includes(rule) || host === to
+  if (problem.breaks?.includes('address') || related.some(isThere)) return 'lasts'
+  return related.some(({ host, place }) => from.includes(host) && place === 'director') ? 'cured' : 'unknown'
+}
+
+/** Returns the problems that may be the reason for a failed request. A program on the directors needs no IPVS. */
+function listRelated({ services: [service] = new Set() }: Problem, cluster: Cluster): Problem[] {
+  const isOnThePath = ({ services, vips, servers, breaks = [] }: Problem) =>
+    service === undefined ||
+    (services?.has(service) ??
+      (servers && service.servers.some(({ address }) => servers.has(cluster.index.nameOf(address)))) ??
+      vips?.has(service.vip ?? '') ??
+      (service.scheduler !== undefined || breaks.includes('arrival')))
+  const isFelt = (each: Problem) =>
+    each.place === 'real server' ? listClientProblems(cluster).includes(each) : doClientsNotice(each)
+  return cluster.problems.filter(
+    each => each.place !== 'service' && each.shows !== 'answers' && isOnThePath(each) && isFelt(each),
+  )
+}

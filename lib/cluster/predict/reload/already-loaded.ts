@@ -1,0 +1,111 @@
+/**
+ * Handles a reload that would change nothing, because keepalived has already loaded the file.
+ * Checks that the IPVS table in the kernel matches it too.
+ */
+
+import { inspect, unique } from '@lvs/checks/core'
+import type { TableRow } from '@lvs/checks/simulation'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
+import type { SimulatedPool } from '#simulation/ipvs/pool.ts'
+import type { Outline } from '#simulation/reload/outline.ts'
+import { judgeIdle } from '../assess.ts'
+import { listGeneralGaps } from '../gaps.ts'
+import { findSimulated } from '../moves.ts'
+import { makePrediction, type Prediction, type WhatIfQuestion } from '../prediction.ts'
+import { judgePresent } from '../present-problems.ts'
+import { aboutServices, checkDrift, makeGap, nameServices } from '../sentences.ts'
+import { listDoubts, listGaps } from './gaps.ts'
+import { isStopped, type PendingReload } from './pending.ts'
+
+/** True if keepalived has already loaded the new file. */
+export function isAlreadyLoaded(
+  { plan, mistakes, loaded, source, host }: PendingReload,
+  cluster: Cluster,
+): boolean {
+  const hasNewMistake =
+    loaded.mistakes !== undefined && mistakes.some(({ rule }) => rule !== 'include-not-seen')
+  return (
+    plan.edits.length === 0 &&
+    plan.result === 'loaded' &&
+    !hasNewMistake &&
+    !isStopped(cluster, host) &&
+    source.description?.loaded !== 'stopped'
+  )
+}
+
+export function confirmAlreadyLoaded(pending: PendingReload, cluster: Cluster): Prediction {
+  const { host, file, plan, source, loaded, waiting } = pending
+  const { table } = findSimulated(cluster.situation, host) ?? {}
+  const isLive = !cluster.isFilesOnly
+  const what = file ?? 'its files'
+  const hasServices = plan.services.length > 0
+  const outcome =
+    source.description === undefined
+      ? `${what} has the same settings as the loaded file`
+      : source.next !== undefined
+        ? `keepalived uses the same settings as ${what}`
+        : `keepalived has loaded ${what}${table && hasServices ? ', and the kernel has all virtual and real servers' : ''}`
+  const unseen = [...listGaps(pending)]
+  const check = inspect(`On ${host}, run`, 'check_ipvs_drift')
+  if (table === undefined && hasServices && isLive)
+    unseen.push(makeGap(`the IPVS table of ${host}`, 'its agent has not read it', check))
+  if (source.description !== undefined && file !== undefined && hasChecksum(loaded.outline?.entries ?? []))
+    unseen.push(makeGap('passwords and arguments of scripts', 'only short checksums of them are compared'))
+  const question: WhatIfQuestion = { kind: 'reload', host }
+  return makePrediction(question, {
+    condition: `you reload ${host}${isLive ? ' again' : ''}`,
+    outcome: `nothing changes: ${outcome}`,
+    concerns: [
+      ...listDoubts(pending),
+      ...(table ? judgeTable(pending, table) : []),
+      ...judgeIdle(cluster).concerns.filter(
+        ({ values }) => values?.reason !== 'load unseen' || values.director !== host,
+      ),
+      ...judgePresent([], cluster),
+    ],
+    changes: [],
+    notes: source.next && !waiting ? [`the files on ${host} differ from ${what}, and are not loaded`] : [],
+    unseen: [...unseen, ...listGeneralGaps(cluster)],
+  })
+}
+
+function hasChecksum(entries: Outline): boolean {
+  return entries.some(([, , checksum, block = []]) => checksum !== '' || hasChecksum(block))
+}
+
+function* judgeTable({ host, plan, loaded }: PendingReload, table: readonly TableRow[]): Generator<Concern> {
+  const pools = plan.services.flatMap(({ before }) => before ?? [])
+  const configured = new Set(pools.map(({ key }) => key))
+  // With nftables_ipvs, keepalived makes services of its own.
+  const left =
+    loaded.model.global.nftablesIpvsStart === undefined ? table.filter(({ key }) => !configured.has(key)) : []
+  const different = pools.flatMap(pool => {
+    const reason = findDifference(pool)
+    return reason === undefined ? [] : { ...pool, reason }
+  })
+  const all = [...different, ...left.map(({ key }) => ({ key, reason: 'the file lacks the virtual server' }))]
+  if (all.length === 0) return
+  yield {
+    rule: 'kernel-differs',
+    state: 'WARNING',
+    text: `nothing changes: keepalived has loaded the file, but the kernel differs in ${nameServices(all)}`,
+    because: joinWords(unique(all.map(({ reason }) => reason)), 3),
+    actions: [checkDrift(host)],
+    about: aboutServices(all, host),
+  }
+}
+
+function findDifference({ block, isMissing, scheduler, members }: SimulatedPool): string | undefined {
+  if (isMissing) return block.haSuspend ? undefined : 'the kernel lacks the virtual server'
+  if (scheduler !== block.scheduler) return `the scheduler is ${scheduler} instead of ${block.scheduler}`
+  for (const { address, real, weight, isSorry } of members) {
+    if (real === undefined && !isSorry) return `the file lacks ${address}`
+    if (real === undefined) continue
+    if (weight === undefined) return `${address} is missing`
+    if (weight !== real.weight && real.dynamicWeight === false)
+      return `${address} has weight ${weight} instead of ${real.weight}`
+  }
+  return undefined
+}

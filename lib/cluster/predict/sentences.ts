@@ -1,0 +1,134 @@
+/** The wording and the advice that several concerns share. */
+
+import { fitToDirectors, type SysctlSetting, setSysctls } from '@lvs/checks/advice'
+import {
+  type Action,
+  addLastingSteps,
+  describeAge,
+  elsewhere,
+  fix,
+  inspect,
+  type LineMark,
+  type ProblemSubjects,
+  shortenKey,
+  unique,
+} from '@lvs/checks/core'
+import type { Gap } from '@lvs/plugin'
+import { count, joinWords, plural } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import { nameService } from '#model/names.ts'
+import type { Service } from '#model/parts.ts'
+import type { Concern } from '#model/problem.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
+
+/** Formats seconds as `0.6 s`, `45 s` or `5 min`. */
+export function formatSeconds(seconds: number): string {
+  return seconds < 10 ? `${Number(Math.max(0.1, seconds).toFixed(1))} s` : describeAge(seconds)
+}
+
+/** Formats a place as `lvs1:/etc/keepalived/keepalived.conf:14`. A copy is on this host, so it needs no host name. */
+export function formatPlace(
+  { findDirector, ownFiles }: Cluster,
+  director: string,
+  { file, line }: LineMark,
+): string {
+  const isThere = findDirector(director)?.description !== undefined && !ownFiles?.has(`${director}:${file}`)
+  return `${isThere ? `${director}:` : ''}${file}:${line}`
+}
+
+/** Names services as `192.0.2.10:80, 192.0.2.10:53/udp and fwmark 1`, or by their websites. */
+export function nameServices(services: readonly Pick<PredictedServiceImpact, 'key' | 'websites'>[]): string {
+  const names = services.flatMap(
+    ({ key, websites }) => websites ?? shortenKey(key).replace(/^FWM /, 'fwmark '),
+  )
+  return joinWords(unique(names), 3)
+}
+
+export function aboutServices(
+  services: readonly Pick<PredictedServiceImpact, 'key' | 'vip'>[],
+  host?: string,
+  realServers: readonly string[] = [],
+): ProblemSubjects {
+  return {
+    host,
+    vips: unique(services.flatMap(({ vip }) => vip ?? [])),
+    services: unique(services.map(({ key }) => key)),
+    realServers: realServers.length > 0 ? realServers : undefined,
+  }
+}
+
+export const findCause: Action = inspect('Find the cause', 'lvs-checks status')
+
+/**
+ * Returns the steps that set sysctls on all directors, including the one that makes them permanent.
+ * A prediction is not a finding, so no reporter adds that step.
+ */
+export function setOnDirectors(settings: readonly SysctlSetting[], text = 'Run on all directors'): Action[] {
+  return addLastingSteps([setSysctls(settings, text)]).map(elsewhere)
+}
+
+export const expireTemplates: Action[] = setOnDirectors([['net.ipv4.vs.expire_quiescent_template', 1]])
+
+export function checkDrift(director: string): Action {
+  return elsewhere(inspect(`On ${director}, run`, 'check_ipvs_drift'))
+}
+
+/** Adapts a command to the container or the unit of keepalived on this director. */
+export function fitToHost({ findDirector }: Cluster, host: string, action: Action): Action {
+  return fitToDirectors([{ host, manager: findDirector(host)?.manager }], () => action)[0] ?? action
+}
+
+export function makeGap(subject: string, reason: string, action?: Action): Gap {
+  return { subject, reason, actions: action === undefined ? [] : [action] }
+}
+
+export function cannotPredict(because: string, actions: readonly Action[], more: Partial<Concern>): Concern {
+  const text: string = 'the result is unknown'
+  return { ...unpredictable, text, because, actions: actions.map(elsewhere), about: {}, ...more }
+}
+
+export function lowerFirst(text: string): string {
+  return text.charAt(0).toLowerCase() + text.slice(1)
+}
+
+export function addHost(action: Action, host: string): Action {
+  if (action.isElsewhere) return action
+  const text = `On ${host}, ${lowerFirst(action.text)}`
+  return elsewhere({ ...action, isSelfEvident: undefined, text })
+}
+
+/** The rule and the state of a concern whose result is unknown. */
+export const unpredictable = { rule: 'cannot-predict', state: 'UNKNOWN' } as const
+
+/** The rule and the state of a concern whose clients are certain to fail. */
+export const serviceFails = { rule: 'service-would-fail', state: 'CRITICAL' } as const
+
+export function adviseUpgrade(hosts: string): Action {
+  return fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${hosts}`)
+}
+
+export function findCauseOn(director: string): Action {
+  return inspect(`Find the cause on ${director}`, 'lvs-checks status')
+}
+
+export function checkLogAccess(director: string): Action {
+  return inspect(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions')
+}
+
+export function describeUnknownVipOwner(names: string): string {
+  return `the next owner of ${names} is unknown`
+}
+
+/** Returns a sentence such as `1 open connection breaks`. */
+export function describeBroken(connections: number): string {
+  return `${count(connections, 'open connection')} ${plural(connections, 'breaks', 'break')}`
+}
+
+/** Names services of the model. `nameServices` names those of the simulation. */
+export function joinServices(services: readonly Service[]): string {
+  return joinWords(services.map(nameService), 3)
+}
+
+export function listWrong(group: readonly PredictedServiceImpact[]): string[] {
+  return unique(group.flatMap(({ wrong = [] }) => wrong))
+}

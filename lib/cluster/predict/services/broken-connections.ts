@@ -1,0 +1,238 @@
+/** Judges the open connections that break in a failover. */
+
+import { type Action, elsewhere, fix, inspect, type ProblemSubjects, sumOf } from '@lvs/checks/core'
+import { count, plural } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Service } from '#model/parts.ts'
+import type { Concern } from '#model/problem.ts'
+import type { ConnectionLossReason, PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
+import { explainByProblem, findBrokenSync } from '../broken.ts'
+import { findSimulated, type Move } from '../moves.ts'
+import { countBroken, type Prediction } from '../prediction.ts'
+import { aboutServices, cannotPredict, describeBroken, joinServices, setOnDirectors } from '../sentences.ts'
+import { judgeGroups } from './outcomes.ts'
+import { listPrograms } from './places.ts'
+
+/**
+ * Reports the IPVS connections that break. In a failure, they are only a concern if a configured sync does not work.
+ * Planned work can wait, so there they always are.
+ */
+export function judgeLosses(
+  cluster: Cluster,
+  courses: readonly PredictedServiceImpact[],
+  isPlanned: boolean,
+): Concern[] {
+  const stopped = new Set(
+    cluster.directors.flatMap(({ name, lacksSyncDaemon }) => (lacksSyncDaemon ? name : [])),
+  )
+  const explain = (course: PredictedServiceImpact): PredictedServiceImpact => {
+    const { director, from = '', loss, broken, young = 0 } = course
+    const isFailing =
+      (stopped.has(director) ||
+        stopped.has(from) ||
+        findBrokenSync(cluster, [director, from]) !== undefined) &&
+      (loss === undefined || loss === 'not copied')
+    return isFailing && from !== ''
+      ? { ...course, loss: 'sync fails', broken: broken && broken + young }
+      : course
+  }
+  const moved = courses.filter(({ outcome }) => outcome !== 'missing').map(explain)
+  const keyOf = ({ loss, from }: PredictedServiceImpact) => loss && `${loss} ${from}`
+  const concerns = judgeGroups(moved, keyOf, group => {
+    const [{ director, from = '', loss = 'no sync' }] = group
+    const broken = sumOf(group, each => each.broken ?? 0)
+    if (loss !== 'sync fails' && !(isPlanned && broken > 0)) return undefined
+    const problem = loss === 'sync fails' ? findBrokenSync(cluster, [director, from]) : undefined
+    const [because, ...actions] = describeLoss(loss, from, director, cluster)
+    return {
+      rule: loss === 'sync fails' ? 'sync-would-not-help' : 'connections-would-break',
+      state: 'WARNING',
+      text: broken === 0 ? 'open connections break' : describeBroken(broken),
+      because,
+      actions: actions.map(elsewhere),
+      ...(problem && explainByProblem(problem, cluster)),
+      about: aboutServices(group, director),
+      values: { broken, loss },
+    }
+  })
+  return isPlanned ? [...concerns, ...judgeUncounted(cluster, moved), ...adviseYoung(moved)] : concerns
+}
+
+function describeLoss(
+  loss: ConnectionLossReason,
+  from: string,
+  to: string,
+  cluster: Cluster,
+): [because: string, ...Action[]] {
+  const addSync = fix('Add lvs_sync_daemon to global_defs on all directors, or wait for a quiet hour')
+  const period = findSimulated(cluster.situation, from)?.kernel?.settings.sync_refresh_period
+  const refresh = setOnDirectors(
+    [
+      ['net.ipv4.vs.sync_threshold', '0 0'],
+      ['net.ipv4.vs.sync_refresh_period', 60],
+    ],
+    'To copy future connections sooner and more often, run on all directors',
+  )
+  switch (loss) {
+    case 'own server':
+      return [
+        `${from} serves them itself, and ${to} does not forward to ${from}`,
+        fix('Wait for a quiet hour'),
+      ]
+    case 'no sync':
+      return [`no lvs_sync_daemon copies them from ${from} to ${to}`, addSync]
+    case 'other hash':
+      return [
+        `${to} has sloppy_tcp, but its real servers differ from those of ${from} in order or weight`,
+        addSync,
+      ]
+    case 'sync fails':
+      return [
+        `lvs_sync_daemon is configured, but ${to} gets no copies from ${from}`,
+        inspect(`On ${from} and ${to}, run`, 'ipvsadm -L --daemon'),
+        inspect(`Check that the firewall of ${to} accepts the copies, by default on UDP port 8848`),
+      ]
+    case 'start':
+      return [
+        `${to} takes the VIP back after its start, and IPVS does not copy existing connections at once`,
+        fix(`Use state BACKUP and nopreempt on ${to}, so that the VIP stays on ${from}`),
+      ]
+    case 'not copied':
+      return [
+        `${to} has no copy of them: IPVS copies a connection at its third packet, and then only at every 50th`,
+        fix('Wait until they have ended'),
+        ...(period === 0 ? refresh : []),
+      ]
+  }
+}
+
+/** Returns a doubt if the open connections are unknown. Before planned work, "safe" means that they were counted. */
+function judgeUncounted(
+  { isFilesOnly, situation }: Cluster,
+  courses: readonly PredictedServiceImpact[],
+): Concern[] {
+  const uncounted = courses.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
+  const [first] = uncounted
+  if (first === undefined || isFilesOnly) return []
+  const { from = '', director } = first
+  const host = findSimulated(situation, from)?.kernel?.services ? director : from
+  const check = inspect(`On ${host}, check that the version is 0.10.0 or later`, 'lvs-checks --version')
+  const because = `the agent of ${host} does not report the connections of IPVS`
+  return [reportUncounted(because, aboutServices(uncounted, host), check)]
+}
+
+export function reportUncounted(
+  because: string,
+  about: ProblemSubjects,
+  ...actions: readonly Action[]
+): Concern {
+  const text = 'open connections may break'
+  return cannotPredict(because, actions, { rule: 'connections-unknown', text, about })
+}
+
+/**
+ * Mentions the connections that are too new to have a copy.
+ * That is only advice: a busy cluster always has some, so waiting would not help.
+ */
+function adviseYoung(courses: readonly PredictedServiceImpact[]): Concern[] {
+  const own = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
+  const young = sumOf(own, each => each.young ?? 0)
+  return own.slice(0, 1).map(({ director }) => ({
+    rule: 'connections-may-break',
+    state: 'OK',
+    text: `${count(young, 'open connection')} may break`,
+    because: `${director} has no copy of ${plural(young, 'it', 'them')} yet. The copy of a new connection needs up to 3 s`,
+    actions: [],
+    about: aboutServices(own, director),
+    values: { young },
+  }))
+}
+
+type CutConnections = Pick<Prediction, 'broken' | 'notes' | 'concerns'>
+
+/** The VIPs that leave each director. */
+type Leaving = readonly (readonly [host: string, vips: ReadonlySet<string>])[]
+
+/** Judges the connections that the simulation of keepalived does not cover. */
+export function judgeCutConnections(
+  moves: readonly Move[],
+  cluster: Cluster,
+  isPlanned: boolean,
+): CutConnections {
+  const left = moves.flatMap(({ before, after, vips }) =>
+    before.flatMap(host => (after.includes(host) ? [] : vips.map(vip => ({ host, vip })))),
+  )
+  if (left.length > 0 && cluster.services.length === 0) return { concerns: [], notes: [] }
+  const leaving: Leaving = [...Map.groupBy(left, ({ host }) => host)].map(([host, own]) => [
+    host,
+    new Set(own.map(({ vip }) => vip)),
+  ])
+  const cuts: CutConnections[] = [judgePrograms, judgeOtherTables].map(judge =>
+    judge(leaving, cluster, isPlanned),
+  )
+  return {
+    broken: countBroken(cuts),
+    concerns: cuts.flatMap(({ concerns }) => concerns),
+    notes: cuts.flatMap(({ notes }) => notes),
+  }
+}
+
+/**
+ * Judges the connections to a program on a director, such as HAProxy.
+ * They end when their VIP leaves, because nothing copies them.
+ */
+function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): CutConnections {
+  const cut = leaving.flatMap(([host, vips]) => {
+    const { sockets = [] } = cluster.findDirector(host) ?? {}
+    return listPrograms(cluster, vips).map(service => {
+      const seen = sockets.find(({ key }) => key === service.key)
+      // The director has only got the VIP earlier in this prediction.
+      return { ...service, host, connections: seen?.isHeld === false ? 0 : seen?.connections }
+    })
+  })
+  const uncounted = cut.filter(({ connections }) => connections === undefined)
+  if (uncounted.length > 0)
+    return { concerns: [], notes: [`all open connections to ${joinServices(uncounted)} break`] }
+  const used = cut.filter(({ connections }) => connections !== 0)
+  const broken = sumOf(used, ({ connections = 0 }) => connections)
+  if (!isPlanned || broken === 0) return { broken, concerns: [], notes: [] }
+  const because: string = `a program on ${used[0]?.host} serves ${joinServices(used)}, and no other director can continue its connections`
+  const concern: Concern = { ...reportCut(used, describeBroken(broken), because), values: { broken } }
+  return { broken, concerns: [concern], notes: [] }
+}
+
+/**
+ * Judges the connections of virtual servers that keepalived does not provide.
+ * Its file does not show whether they have a sync daemon.
+ */
+function judgeOtherTables(
+  leaving: Leaving,
+  { services, situation }: Cluster,
+  isPlanned: boolean,
+): CutConnections {
+  const others: Service[] = services.filter(({ origin, isUnused }) => origin !== undefined && !isUnused)
+  const used = leaving.flatMap(([host, vips]) => {
+    const loads = findSimulated(situation, host)?.kernel?.services
+    const busy = new Set(loads?.flatMap(({ key, open }) => (open.some(each => each > 0) ? key : [])))
+    const isIdle = (key: string): boolean => loads !== undefined && !busy.has(key)
+    // A firewall mark may stand for any VIP.
+    const mayLeave = ({ vip }: Service): boolean => vip === undefined || vips.has(vip)
+    return others.flatMap(each => (mayLeave(each) && !isIdle(each.key) ? { ...each, host } : []))
+  })
+  if (used[0] === undefined) return { broken: 0, concerns: [], notes: [] }
+  const text: string = `open connections to ${joinServices(used)} may break`
+  if (!isPlanned) return { concerns: [], notes: [text] }
+  const because: string = `keepalived does not fill the table of ${used[0].host}, so the checks do not know whether a sync daemon copies them`
+  return { concerns: [reportCut(used, text, because)], notes: [] }
+}
+
+function reportCut(services: readonly Service[], text: string, because: string): Concern {
+  return {
+    rule: 'connections-would-break',
+    state: 'WARNING',
+    text,
+    because,
+    actions: [elsewhere(fix('Choose a quiet time'))],
+    about: { services: services.map(({ key }) => key) },
+  }
+}

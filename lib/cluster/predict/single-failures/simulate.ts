@@ -1,0 +1,199 @@
+/** Simulates every single failure, and turns the predictions into a short list of failover risks. */
+
+import { isPaused } from '@lvs/checks/balancers'
+import { groupAlike, joinAbout, type NonEmpty, orderBy, unique } from '@lvs/checks/core'
+import { simulateHealthyStart } from '@lvs/checks/simulation'
+import { type Gap, severity } from '@lvs/plugin'
+import { gapLimit } from '@lvs/plugin/runner'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
+import type { ReasonId } from '#rules/concerns.ts'
+import type { FailoverRule } from '#rules/failover.ts'
+import { predictFailures } from '../failures.ts'
+import { findOutageSeconds } from '../moves.ts'
+import { listUnseen, type Prediction } from '../prediction.ts'
+import { findCause, unpredictable } from '../sentences.ts'
+
+const maxConditions = 10
+
+/** The reasons that lie in how one tracker is used. Each is the same failover risk on every director. */
+const ofTracker: readonly (ReasonId | undefined)[] = [
+  'weight',
+  'nopreempt',
+  'preempt delay',
+  'tracker ignored',
+  'not run',
+  'finds itself',
+]
+
+interface PredictedConcern {
+  readonly concern: Concern
+  readonly prediction: Prediction
+  readonly isPlanned: boolean
+}
+
+/** Summarizes predictions as failover risks. `isPlanned` returns true for a concern that only exists because of maintenance. */
+export function makeOutlook(
+  predictions: readonly Prediction[],
+  isPlanned: (concern: Concern) => boolean = () => false,
+): FailoverOutlook {
+  const occurrences = predictions.flatMap(prediction =>
+    prediction.concerns.map(concern => ({ concern, prediction, isPlanned: isPlanned(concern) })),
+  )
+  // The present state is not a failure.
+  const played = predictions.filter(({ question }) => question.host !== '')
+  const countFailures = (states: readonly string[]) =>
+    played.filter(each =>
+      each.concerns.some(one => states.includes(one.state) && !one.isByDesign && !isPlanned(one)),
+    ).length
+  const gaps = predictions.flatMap(({ vips }) =>
+    vips.flatMap(each => (each.doubt ? [] : (findOutageSeconds(each)?.most ?? []))),
+  )
+  const worstFirst = occurrences.toSorted(orderBy(each => severity(each.concern.state)))
+  return {
+    failures: played.length,
+    unsafe: countFailures(['WARNING', 'CRITICAL']),
+    unknown: countFailures(['UNKNOWN']),
+    longestGap: gaps.length === 0 ? undefined : gaps.reduce((max, each) => Math.max(max, each)),
+    weaknesses: groupAlike(worstFirst, identify).map(join),
+    unseen: listUnseen(predictions).slice(0, gapLimit),
+  }
+}
+
+/** Returns the key of a concern, without the hosts and numbers that change with the roles. */
+export function keyOf({ rule, about, values = {} }: Concern): string {
+  const trackers = ofTracker.includes(values.reason) ? (about.trackers ?? []) : []
+  return [rule, values.reason ?? values.cause ?? [], trackers].flat().join(' ')
+}
+
+/**
+ * Returns the key by which concerns merge into one failover risk.
+ * A dead standby makes several failures unsafe, each in another way.
+ */
+function identify({ concern, isPlanned }: PredictedConcern): string {
+  const { state, isByDesign, values: { director, reason, outcome, quorum } = {} } = concern
+  const kind = state === 'OK' || isByDesign ? 'advice' : state === 'UNKNOWN' ? 'doubt' : 'problem'
+  const isOfDirector = director !== undefined && !ofTracker.includes(reason)
+  return JSON.stringify([
+    kind,
+    isPlanned,
+    isOfDirector ? [director, reason] : [keyOf(concern), outcome, quorum !== undefined],
+  ])
+}
+
+function join(occurrences: NonEmpty<PredictedConcern>): FailoverRisk {
+  const [first] = occurrences
+  const conditions = unique(occurrences.map(({ prediction }) => prediction.condition))
+  const about = joinAbout(unique(occurrences.map(({ concern }) => concern.about)))
+  return {
+    ...first.concern,
+    // A test compares the ids of all concerns with the rules.
+    rule: first.concern.rule as FailoverRule,
+    conditions: conditions.slice(0, maxConditions),
+    failures: conditions.length,
+    about: { ...about, host: about.host ?? first.prediction.question.host },
+    keys: unique(occurrences.map(({ concern }) => keyOf(concern))),
+    isPlanned: first.isPlanned || undefined,
+  }
+}
+
+/** What all single failures would do to a cluster. */
+export interface FailoverOutlook {
+  /** The number of simulated failures. */
+  readonly failures: number
+  /** The number of failures that have a problem. `unknown` counts those whose result is unknown. */
+  readonly unsafe: number
+  readonly unknown: number
+  /** The longest time in seconds for which no director has a VIP, among the failures after which one has it again. */
+  readonly longestGap?: number
+  /** The failover risks, worst first. */
+  readonly weaknesses: readonly FailoverRisk[]
+  readonly unseen: readonly Gap[]
+}
+
+/** A failover risk: one reason why some single failures are not safe. Its text is that of the first failure. */
+export interface FailoverRisk extends Concern {
+  readonly rule: FailoverRule
+  /** The first few failures that show the risk, such as `chk_haproxy fails on lvs1`. */
+  readonly conditions: readonly string[]
+  readonly failures: number
+  /** The keys of its concerns, which stay the same if the roles or the numbers change. */
+  readonly keys: readonly string[]
+  /** True if the risk only exists while a host is in maintenance. */
+  readonly isPlanned?: true
+}
+
+/** The result if all directors are down. No failure is left to simulate, but that is not safe. */
+const allDown: FailoverRisk = {
+  ...unpredictable,
+  conditions: [],
+  failures: 0,
+  text: 'no director answers, so the check cannot simulate a failure',
+  actions: [findCause],
+  about: {},
+  values: { reason: 'host down' },
+  keys: ['cannot-predict'],
+}
+
+/**
+ * Simulates every single failure from the present state.
+ * During maintenance, the configuration decides what is a problem: a failover risk neither begins nor ends with a downtime.
+ */
+export function simulateFailures(cluster: Cluster): FailoverOutlook {
+  if (cluster.situation.directors.every(({ keepalived }) => keepalived === 'host down'))
+    return { ...makeOutlook([]), weaknesses: [allDown] }
+  const present = predictFailures(cluster)
+  const isAffected = matchPlanned(cluster)
+  if (isAffected === undefined) return makeOutlook(present)
+  const excused = makeOutlook(present, concern => isProblem(concern) && isAffected(concern))
+  const shown = new Set(excused.weaknesses.flatMap(({ keys, isPlanned }) => (isPlanned ? [] : keys)))
+  // The state that the loaded configurations lead to.
+  const healthy: Cluster = {
+    ...cluster,
+    situation: simulateHealthyStart(cluster.situation.directors).after,
+    problems: [],
+    trees: [],
+    services: cluster.services.map(each => ({ ...each, branches: [] })),
+  }
+  const lasting = makeOutlook(
+    predictFailures(healthy).map(each => ({
+      ...each,
+      concerns: each.concerns.filter(
+        concern => isProblem(concern) && concern.state !== 'UNKNOWN' && !shown.has(keyOf(concern)),
+      ),
+    })),
+  )
+  const known = new Set(lasting.weaknesses.flatMap(({ keys }) => keys))
+  return {
+    ...excused,
+    unsafe: Math.min(excused.failures, excused.unsafe + lasting.unsafe),
+    weaknesses: [
+      ...lasting.weaknesses,
+      ...excused.weaknesses.filter(({ keys }) => !keys.every(key => known.has(key))),
+    ],
+  }
+}
+
+function isProblem({ state, isByDesign }: Concern): boolean {
+  return state !== 'OK' && !isByDesign
+}
+
+/** Returns the test for concerns in which a host in maintenance takes part. undefined without maintenance. */
+function matchPlanned(cluster: Cluster): ((concern: Concern) => boolean) | undefined {
+  const { planned, directors, realServers, services, trees } = cluster
+  const paused = new Set(planned)
+  for (const { servers } of trees.flatMap(({ pools }) => pools))
+    for (const { name } of servers.filter(isPaused)) paused.add(name)
+  if (paused.size === 0) return undefined
+  if (directors.some(({ isPlanned }) => isPlanned)) return () => true
+  const addresses = new Set(realServers.flatMap(each => (each.isPlanned ? each.addresses : [])))
+  const keys = new Set(
+    services.flatMap(({ key, servers, branches }) =>
+      servers.some(({ address }) => addresses.has(address)) ||
+      branches.some(({ pools }) => pools.some(pool => pool.servers.some(({ name }) => paused.has(name))))
+        ? key
+        : [],
+    ),
+  )
+  return ({ about: { services: own = [] } }) => own.length > 0 && own.every(each => keys.has(each))
+}

@@ -1,0 +1,237 @@
+/**
+ * Assigns new alarms to the main service and the numbered services (`--alarm`), so that each new problem causes one
+ * notification. A key identifies one alarm across runs.
+ */
+
+import { unique } from '@lvs/checks/core'
+import type { State } from '@lvs/plugin'
+import type { Fault } from '#model/fault.ts'
+import { findFailureLocation } from '#model/group/shared/losses.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import { alarmCount, type LostKey, type PreviousResults, type SavedAlarmState } from '#wire/alarm-state.ts'
+import { type AlarmLevels, joinLevels, rankLevel } from '#wire/levels.ts'
+import { isFault, type LevelsByCause } from './causes.ts'
+
+/** The alarms that the current run has found. */
+export interface CurrentAlarms {
+  readonly alarms: LevelsByCause
+  readonly levels: AlarmLevels
+  /** Returns the service state that results from a subset of the levels. */
+  stateOf(levels: AlarmLevels): State
+  /** True if the run cannot tell whether the alarm with this key has ended. */
+  isHidden(key: string): boolean
+}
+
+/**
+ * What a numbered service must report.
+ * `moved`: the service is needed for a new alarm, so the main service takes over its present one.
+ */
+export type NumberedServiceAction = 'idle' | 'alarm' | 'ended' | 'moved'
+
+/** Which service reports which alarm, with the state to save for the next run. */
+export interface AlarmAssignment extends Omit<SavedAlarmState, 'notices'> {
+  /** The action of each numbered service. */
+  readonly turns: readonly NumberedServiceAction[]
+  /** The keys whose end the numbered services report. */
+  readonly over: readonly string[]
+}
+
+/**
+ * Decides which service notifies.
+ * A monitoring system only notifies if a state changes, and an acknowledgement stops even that.
+ * So each new alarm gets a service that is OK. A change counts once two runs in a row have seen it.
+ */
+export function assignAlarms(
+  { alarms, levels, stateOf, isHidden }: CurrentAlarms,
+  previous: PreviousResults,
+  time: number,
+): AlarmAssignment {
+  const { memory, states } = previous
+  const seenState = stateOf(levels)
+  const known = listNotified(previous)
+  const followed = followSharedCauses(alarms, known, memory?.lost ?? [], time)
+  const now = { stamp: previous.stamp || (memory?.stamp ?? ''), seen: levels, seenState, lost: followed.lost }
+  const turns = Array<NumberedServiceAction>(alarmCount).fill('idle')
+  if (!previous.isHard || states[0] === 'OK')
+    return { ...now, state: seenState, told: [], ended: [], turns: turns.slice(1), over: [] }
+
+  const before = memory?.seen ?? new Map<string, State>()
+  const lasting = joinLevels([before, levels])
+  const notified = keepWorse(followed.told.map(each => lowerImprovedAlarms(each, lasting, isHidden)))
+  const all = joinLevels(notified)
+  const left = [...joinLevels(known).keys()].filter(key => !all.has(key))
+  const ended = unique([...(memory?.ended ?? []), ...left]).filter(key => !levels.has(key))
+
+  const numbered = [...notified.keys()].slice(1)
+  const isBusy = (at: number) => notified[at]?.size !== 0
+  const hasNotified = (at: number) => states[at] !== 'OK'
+  const release = (at: number, turn: NumberedServiceAction) => {
+    notified[0] = joinLevels([notified[0], notified[at]])
+    notified[at] = new Map()
+    turns[at] = turn
+  }
+  for (const at of numbered) turns[at] = isBusy(at) ? 'alarm' : known[at]?.size ? 'ended' : 'idle'
+  // The main service stays in alarm while anything fails, so a numbered one reports the end of the first outage.
+  const successor = numbered.findLast(at => isBusy(at) && hasNotified(at))
+  if (!isBusy(0) && ended.length > 0 && successor !== undefined) release(successor, 'ended')
+
+  // Each change between two non-OK states notifies again.
+  const isCertain = seenState === 'CRITICAL' || seenState === memory?.seenState
+  const state = isCertain ? seenState : (memory?.state ?? seenState)
+  // If the state changes, the next run knows whether the main service has notified about the new alarms with it.
+  const isNew = (key: string, level: State | undefined) =>
+    state === memory?.state && rankLevel(level) > rankLevel(all.get(key))
+  const news = new Map([...levels].filter(([key, level]) => isNew(key, level) && isNew(key, before.get(key))))
+  const free = numbered.find(at => turns[at] === 'idle' && !hasNotified(at))
+  if (news.size > 0 && free !== undefined) {
+    notified[free] = news
+    turns[free] = 'alarm'
+  } else if (news.size > 0 && numbered.every(at => isBusy(at) && hasNotified(at))) release(1, 'moved')
+
+  // The notification about a remaining fault is enough: it does not name the faults that have ended.
+  const [over, open] = turns.includes('ended') ? [ended, []] : [[], followed.hasLeftover ? [] : ended]
+  const isChanging =
+    levels.size !== before.size || [...levels].some(([key, level]) => before.get(key) !== level)
+  return {
+    ...now,
+    ...(isChanging && { isChanging }),
+    state,
+    told: notified,
+    ended: open,
+    turns: turns.slice(1),
+    over,
+  }
+}
+
+/** Returns the alarms that each service has notified about. Without saved state, every alarm is new. */
+export function listNotified({ memory, stamp, isHard, states }: PreviousResults): AlarmLevels[] {
+  const notified = Array.from({ length: alarmCount }, (_, at): AlarmLevels => memory?.told[at] ?? new Map())
+  if (memory === undefined || !isHard || states[0] === 'OK') return notified
+  const [[change], [earlier, ...repeats]] = [stamp.split('/'), memory.stamp.split('/')]
+  const hasReachedAll = change !== '' && change !== earlier && !repeats.includes(`${states[0]}`)
+  if (memory.told.length > 0 && !hasReachedAll) return notified
+  const others = joinLevels(notified.slice(1))
+  const own = [...memory.seen].filter(([key, state]) => rankLevel(state) > rankLevel(others.get(key)))
+  return notified.with(0, joinLevels([notified[0], own]))
+}
+
+/** Removes a key from a numbered service once the main service has notified about it at the same or a worse level. */
+function keepWorse(notified: readonly AlarmLevels[]): AlarmLevels[] {
+  const isWorse = ([key, level]: readonly [string, State]) =>
+    rankLevel(level) > rankLevel(notified[0]?.get(key))
+  return notified.map((each, at) => (at === 0 ? each : new Map([...each].filter(isWorse))))
+}
+
+/** Lowers or removes the notified alarms that have improved, so that they notify again if they come back. */
+function lowerImprovedAlarms(
+  notified: AlarmLevels,
+  lasting: AlarmLevels,
+  isHidden: CurrentAlarms['isHidden'],
+): AlarmLevels {
+  return new Map(
+    [...notified].flatMap(([key, state]): [string, State][] => {
+      const now = lasting.get(key)
+      if (isHidden(key) || now === 'UNKNOWN' || rankLevel(now) >= rankLevel(state)) return [[key, state]]
+      return now === undefined ? [] : [[key, now]]
+    }),
+  )
+}
+
+/**
+ * The maximum time by which the slowest pool of a shared cause follows the first one, down or up.
+ * Pools that fall and recover one by one send no notification, but a fault that stays after the repair does.
+ */
+const maxLagMs: number = 120_000
+
+interface SharedCauseTracking {
+  /** What each service counts as notified. */
+  readonly told: AlarmLevels[]
+  readonly lost: readonly LostKey[]
+  /** True if a fault remains after the repair of a shared cause. Its keys are removed from `told`, so they notify again. */
+  readonly hasLeftover: boolean
+}
+
+/**
+ * Tracks the pools of a shared cause, which fail and recover one by one.
+ * That sends no notification, but a fault that remains after the repair does. `before` is the result of the last run.
+ */
+function followSharedCauses(
+  alarms: LevelsByCause,
+  notified: readonly AlarmLevels[],
+  before: readonly LostKey[],
+  now: number,
+): SharedCauseTracking {
+  const faults = [...alarms].flatMap(([fault, levels]) => (isFault(fault) ? { fault, levels } : []))
+  const owners = Map.groupBy(
+    faults.flatMap(({ fault, levels }) => [...levels.keys()].map(key => ({ key, fault }))),
+    ({ key }) => key,
+  )
+  const known = new Map(before.map(each => [each.key, each]))
+  const repaired = new Set(before.flatMap(({ key, part }) => (owners.has(key) ? [] : (part ?? []))))
+  const all: AlarmLevels = joinLevels(notified)
+  const lost = new Map<string, LostKey>()
+  for (const [key, own] of owners) {
+    const parts: string[] = own.flatMap(({ fault }) => identifyPart(fault) ?? [])
+    const old: LostKey | undefined = known.get(key)
+    if (
+      old === undefined &&
+      !own.some(({ fault }) => findFailureLocation(fault.cause) === 'way' || fault.shared)
+    )
+      continue
+    const { began, part, left }: Partial<LostKey> = old ?? { began: all.has(key) ? undefined : now }
+    const hasLeft: boolean =
+      part !== undefined && !parts.includes(part) && (left !== undefined || repaired.has(part))
+    lost.set(key, hasLeft ? { key, began, part, left: left ?? now } : { key, began, part: parts[0] ?? part })
+  }
+
+  let told: AlarmLevels[] = [...notified]
+  let hasLeftover: boolean = false
+  for (const { fault, levels } of faults) {
+    // The websites of a service share its key.
+    const keys: string[] = [...levels.keys()].filter(key => owners.get(key)?.length === 1)
+    const traces = keys.map(key => (lost.get(key)?.left === undefined ? undefined : known.get(key)))
+    if (isLeftover(fault, traces, now)) {
+      told = told.map(each => new Map([...each].filter(([key]) => !keys.includes(key))))
+      for (const key of keys) lost.delete(key)
+      hasLeftover = true
+    } else if (fault.shared !== undefined) {
+      const fresh: string[] = keys.filter(key => now - (lost.get(key)?.began ?? 0) <= maxLagMs)
+      told = addFollowers(told, levels, fresh)
+    }
+  }
+  return { told, lost: [...lost.values()], hasLeftover }
+}
+
+function identifyPart({ shared }: Fault): string | undefined {
+  return shared && `${shared.kind} ${shared.name}`
+}
+
+/**
+ * True if the fault remains after the repair of its shared cause.
+ * A server that responds with an error has a fault of its own.
+ * Any other failure counts after `maxLagMs`, because its recovery may only be late.
+ */
+function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], now: number): boolean {
+  if (hasTrait(cause.rule, 'of traffic') || !traces.some(each => each?.began !== undefined)) return false
+  const location = findFailureLocation(cause)
+  const answers: boolean =
+    (location === 'port' || location === 'program' || cause.rule === 'service-down') &&
+    cause.values.defect !== 'recovering'
+  return traces.every(each => each?.left !== undefined && (answers || now - each.left >= maxLagMs))
+}
+
+/**
+ * Adds the other alarms of a shared cause to the service that has just notified about one of the `fresh` keys, unless they
+ * are worse.
+ */
+function addFollowers(
+  notified: readonly AlarmLevels[],
+  levels: AlarmLevels,
+  fresh: readonly string[],
+): AlarmLevels[] {
+  const all: AlarmLevels = joinLevels(notified)
+  const first: AlarmLevels | undefined = notified.find(each => fresh.some(key => each.has(key)))
+  const max: number = fresh.reduce((worst, key) => Math.max(worst, rankLevel(first?.get(key))), 0)
+  const followers = [...levels].filter(([key, level]) => !all.has(key) && rankLevel(level) <= max)
+  return notified.map(each => (each === first ? joinLevels([each, followers]) : each))
+}

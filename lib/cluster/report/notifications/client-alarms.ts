@@ -1,0 +1,205 @@
+/**
+ * Computes the alarms of the service Clients (`--about`) from the faults of a cluster.
+ * Also defines the result type that the redundancy service shares.
+ */
+
+import { type NonEmpty, unique } from '@lvs/checks/core'
+import { joinWords, mentionGaps } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { ClientImpact, ClientTarget, Fault } from '#model/fault.ts'
+import { isDoubt } from '#model/group/impacts.ts'
+import { hostsOf, isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
+import { listTestedServices } from '#model/services.ts'
+import { findClaim } from '#model/weigh/claim.ts'
+import { findEnd, followClients, type ServicePath } from '#predict/path/follow.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import { type AlarmLevels, findWorst, joinLevels, toLevels } from '#wire/levels.ts'
+import {
+  type ClientSentence,
+  describeImpacts,
+  describeServed,
+  describeTestResults,
+  listTargets,
+} from '../sentences/clients.ts'
+import { beginSentence } from '../sentences/first-line.ts'
+import { listHiddenTraffic } from '../sentences/gaps.ts'
+import type { Summary } from '../summary.ts'
+import type { CurrentAlarms } from './assign-alarms.ts'
+import { type Cause, dropEmpty, isFault, type LevelsByCause, rankByLevel, selectKeys } from './causes.ts'
+
+/** The result for one value of `--about`, before it is compared with what has been notified. */
+export interface AlarmReport extends CurrentAlarms {
+  /** A sentence for each fault that needs no notification yet. */
+  readonly held?: readonly string[]
+  /** A sentence for each fault that is over. */
+  readonly traces?: readonly string[]
+  /** Describes which clients these alarms affect. The first sentence begins the notification. */
+  describeWho(alarms: LevelsByCause, notified?: AlarmLevels): NonEmpty<ClientSentence>
+  /** True if clients are affected, but not by this cause. */
+  isUnrelated?(cause: Cause): boolean
+  /** The second sentence if nothing is wrong. */
+  readonly allClear: string
+  /** Returns the beginning of the notification that these alarms have ended while another one lasts. */
+  describeEnd(keys: readonly string[], who: string): string
+}
+
+const wholeCluster = 'cluster'
+/**
+ * The suffix of a second alarm key of a service.
+ * Failures of many clients are CRITICAL already, but it notifies again if all of them fail.
+ */
+const forAll = ' for all'
+/** The infix of a further alarm key for each website or pool that fails. */
+const forPart = ' for part '
+const maxParts: number = 20
+const keyOfService = (key: string): string => key.split(' for ', 1)[0] ?? key
+const keyOfTarget = (target: ClientTarget): string => (typeof target === 'string' ? target : target.key)
+
+/** Computes the alarms about whether clients get their service. */
+export function reportClientAlarms(summary: Summary): AlarmReport {
+  const { cluster } = summary
+  const alarms = listClientAlarms(summary)
+  // The saved state lists all client impacts before the UNKNOWN alarms.
+  const levels = joinLevels([...listImpacts(alarms).map(levelsOfImpact), ...alarms.values()])
+  const unproven = alarms.size === 0 ? listUnproven(cluster) : []
+  const unseen: string[] = listUncheckedHosts(cluster)
+  const targets = Map.groupBy(
+    [...cluster.vips.map(({ address }) => address), ...cluster.services],
+    keyOfTarget,
+  )
+  return {
+    alarms,
+    levels,
+    stateOf: some => findWorst(some.values()),
+    isHidden: key => levels.has(wholeCluster) || levels.get(keyOfService(key)) === 'UNKNOWN',
+    describeWho: (some, notified) => describeAffectedClients(some, cluster, notified),
+    allClear:
+      describeTestResults(cluster) +
+      mentionGaps([
+        ...(unproven.length === 0 ? [] : [`the way to ${listTargets(unproven)}`]),
+        ...(unseen.length === 0 ? [] : [`the state of ${joinWords(unseen, 3)}`]),
+        ...findClaim(cluster).uncheckedWebsites,
+        ...listHiddenTraffic(cluster).map(({ subject }) => subject),
+      ]),
+    describeEnd(keys, who) {
+      const parts = unique(keys.flatMap(key => key.split(forPart)[1] ?? []))
+      const back = keys.flatMap(key => targets.get(key.replace(forAll, '')) ?? [])
+      const names: string = parts.length > 0 ? joinWords(parts, 2) : back.length > 0 ? listTargets(back) : ''
+      return names === '' ? describeMove(who) : `Clients get answers from ${names} again. Still open: ${who}`
+    },
+  }
+}
+
+/**
+ * Lists the hosts with an UNKNOWN check, which may have missed an impact on clients.
+ * A director that is down has no clients, and is left out.
+ */
+function listUncheckedHosts(cluster: Cluster): string[] {
+  const isUnseen = ({ rule, state, place, host }: Problem): boolean =>
+    state === 'UNKNOWN' &&
+    rule !== 'source-lost' &&
+    (place === 'real server' || cluster.findDirector(host)?.isUp.or(true) === true)
+  return hostsOf(cluster.problems.filter(isUnseen))
+}
+
+/**
+ * Lists the impacts on clients, and the faults that leave the state of clients unknown.
+ * The client and the redundancy service both use it.
+ */
+export function listClientAlarms({ cluster, causes, planned, explain }: Summary): LevelsByCause {
+  const alarms: LevelsByCause = dropEmpty(
+    [...causes, ...planned].map(fault => {
+      const impacts: readonly ClientImpact[] = fault.isPlanned ? [] : fault.harms
+      return [fault, joinLevels([...impacts.map(levelsOfImpact), toLevels(listDoubtKeys(fault), 'UNKNOWN')])]
+    }),
+  )
+  if (alarms.size > 0) return alarms
+  const fault = causes.find(({ state }) => state === 'UNKNOWN')
+  const doubt: AlarmLevels = toLevels([wholeCluster], 'UNKNOWN')
+  const { ways: paths } = followClients(cluster)
+  if (paths.some(({ service, vip }) => !service && !vip))
+    return new Map([[reportUndescribed(fault, explain), doubt]])
+  return new Map(hasClientEvidence(paths, cluster) ? [] : [[fault, doubt]])
+}
+
+function levelsOfImpact({ target, state, part, problem, isSeen }: ClientImpact): AlarmLevels {
+  const key: string = keyOfTarget(target)
+  const { clients, values } = problem
+  // Some clients accept any certificate.
+  const isTotal: boolean =
+    isSeen && clients === 'all fail' && !hasTrait(values.reason, 'certificate') && !isOfWebsite(problem)
+  const parts = part?.websites ?? part?.pools?.map(name => `the pool ${name}`) ?? []
+  const ofParts: string[] = parts.slice(0, maxParts).map(each => key + forPart + each)
+  return toLevels([key, ...(isTotal ? [key + forAll] : []), ...ofParts], state)
+}
+
+function listDoubtKeys(fault: Fault): string[] {
+  return problemsOf(fault)
+    .filter(isDoubt)
+    .flatMap(({ services }) => (services?.size ? [...services].map(({ key }) => key) : wholeCluster))
+}
+
+/** Lists the client impacts that have a key of these alarms. With `notified`, those of each fault are ranked. */
+export function listImpacts(
+  alarms: Iterable<readonly [Cause | undefined, AlarmLevels]>,
+  notified?: AlarmLevels,
+): ClientImpact[] {
+  return [...alarms].flatMap(([cause, levels]) => {
+    if (!isFault(cause) || cause.isPlanned) return []
+    const own = selectKeys(new Map(cause.harms.map(impact => [impact, levelsOfImpact(impact)])), levels)
+    return [...(notified ? rankByLevel(own, notified) : own).keys()]
+  })
+}
+
+function reportUndescribed(fault: Fault | undefined, explain: Summary['explain']): Cause {
+  const text: string = 'no director has reported its configuration, so VIPs and services may be missing'
+  const concern: Cause = { rule: 'description-missing', state: 'UNKNOWN', about: {}, text, actions: [] }
+  if (fault === undefined) return concern
+  const { rule, values } = fault.cause
+  const { reason, steps } = explain(fault)
+  const actions = steps.map(({ action }) => action)
+  return { ...concern, rule, values, text: `${text}. ${beginSentence(reason[0])}`, actions }
+}
+
+/** True if a service got a test request, or evidence covers each hop of one service (of one VIP if no service is known). */
+function hasClientEvidence(
+  paths: readonly ServicePath[],
+  { isOneHost, directors, services }: Cluster,
+): boolean {
+  if (listTestedServices({ services }).length > 0) return true
+  if (isOneHost) return false
+  if (paths.length === 0) return directors.some(({ isActive }) => isActive)
+  return paths.some(
+    path => (path.service !== undefined || services.length === 0) && findEnd(path) === undefined,
+  )
+}
+
+/** Lists the services and VIPs with a hop that lacks evidence. They cause no notification, but an OK result does not cover them. */
+export function listUnproven(cluster: Cluster): ClientTarget[] {
+  const { ways: paths } = followClients(cluster)
+  return paths.flatMap(path => (findEnd(path) === undefined ? [] : (path.service ?? path.vip ?? [])))
+}
+
+export function describeMove(who: string): string {
+  return `Still open, the main service keeps this alarm: ${who}`
+}
+
+export function listLevels(alarms: LevelsByCause): AlarmLevels {
+  return joinLevels([...alarms.values()])
+}
+
+/** Describes which clients these alarms affect, in at least one sentence. */
+export function describeAffectedClients(
+  alarms: LevelsByCause,
+  cluster: Cluster,
+  notified?: AlarmLevels,
+): NonEmpty<ClientSentence> {
+  const doubt = { state: 'UNKNOWN', text: 'The check cannot tell whether clients are served' } as const
+  const impacts: ClientSentence[] = describeImpacts(listImpacts(alarms, notified))
+  const hasDoubt: boolean = [...alarms].some(
+    ([cause, own]) =>
+      own.has(wholeCluster) || (isFault(cause) && listDoubtKeys(cause).some(key => own.has(key))),
+  )
+  const [first, ...others] = hasDoubt ? [...impacts, doubt] : impacts
+  return [first ?? { state: 'OK', text: describeServed(cluster) }, ...others]
+}

@@ -1,0 +1,60 @@
+/**
+ * Builds the results that must not change the state of a service.
+ * A monitoring host that can check nothing reports that once, through the service Clients.
+ */
+
+import { type Action, inspect } from '@lvs/checks/core'
+import { state } from '@lvs/plugin'
+import { formatPhrase } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
+import type { ClusterOptions } from '#site/options/options.ts'
+import { type PreviousResults, writeMemory } from '#wire/alarm-state.ts'
+import { addHandover } from '#wire/handover.ts'
+import { beginSentence } from '../sentences/first-line.ts'
+import { sanitizeForNotification } from './format.ts'
+
+function repeatMemory({ receipt, memory }: PreviousResults): string | undefined {
+  return receipt ?? (memory && writeMemory(memory))
+}
+
+/** Returns a result with which the main service keeps the state about which it has notified. */
+export function holdState(previous: PreviousResults, reason: string): Finding {
+  const [last = 'OK'] = previous.isHard ? previous.states : []
+  const finding: Finding = state(
+    last,
+    `Not checked, so the last state stays: ${reason}. See the service Clients`,
+  )
+  return last === 'OK' ? finding : { ...finding, memory: repeatMemory(previous) }
+}
+
+/**
+ * Keeps the alarm if clients are affected by a failure that is too new for a PROBLEM. That still forbids a RECOVERY.
+ * `status` is the command that shows it.
+ */
+export function holdAlarm(
+  previous: PreviousResults,
+  { brief = [] }: Cluster,
+  status: string,
+): Finding | undefined {
+  const [last] = previous.states
+  const impact = brief.find(({ place }) => place === 'service')
+  if (impact === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL'))
+    return undefined
+  const text: string = `${beginSentence(formatPhrase(impact.text))}, so the alarm stays`
+  const actions: Action[] = [inspect('Next step on the monitoring host', status)]
+  return { ...state(last, sanitizeForNotification(text), { actions }), memory: repeatMemory(previous) }
+}
+
+/** Returns the result for an overloaded monitoring host. `finding` reports that the overload has left no result. */
+export function judgeOverload(
+  finding: Finding,
+  { previous, about, alarm, handover }: ClusterOptions,
+): Finding {
+  if (previous === undefined) return finding
+  const reason: string = formatPhrase(finding.text)
+  if (alarm !== undefined) return state(previous.states[alarm - 1] ?? 'OK', `No further alarm: ${reason}`)
+  const held: Finding =
+    about === 'clients' ? { ...finding, memory: repeatMemory(previous) } : holdState(previous, reason)
+  return addHandover(held, handover)
+}

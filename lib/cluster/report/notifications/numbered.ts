@@ -1,0 +1,44 @@
+/**
+ * Computes the result of a numbered service (`--alarm`), which notifies about a further problem while the main service is
+ * already in alarm.
+ */
+
+import { fix, inspect } from '@lvs/checks/core'
+import { state } from '@lvs/plugin'
+import type { Finding } from '#rules/findings.ts'
+import type { PreviousResults } from '#wire/alarm-state.ts'
+import { sanitizeForNotification } from './format.ts'
+
+/**
+ * The output while a numbered service and its main service are OK.
+ * It promises nothing, because a service is also OK before its first check.
+ */
+export const noFurtherAlarm: string = 'No further alarm: the main service has no alarm'
+/** The output when the alarm has ended. A numbered service has no evidence of its own, so it claims nothing about clients. */
+const recovery: string = 'This alarm has ended, and the main service has none'
+
+/** Returns the result that the main service has saved for the service with this number. It needs no model of the cluster. */
+export function judgeNumbered(number: number, { states, memory, receipt }: PreviousResults): Finding {
+  const notice = memory?.notices[number - 2]
+  if (notice !== undefined)
+    return state(notice.state, sanitizeForNotification(notice.text), {
+      explanation: notice.lines?.map(sanitizeForNotification),
+    })
+  const isOk: boolean = states[number - 1] === 'OK'
+  if (states[0] === 'OK') return state('OK', isOk ? noFurtherAlarm : recovery)
+  if (memory === undefined && receipt !== undefined)
+    return state(
+      'UNKNOWN',
+      'The check cannot tell whether more has failed: it does not find the stored result of the main service',
+      {
+        actions: [
+          fix(
+            'If several hosts or users run the checks, write notify: { memory: output } in the site file, and generate the objects again',
+          ),
+        ],
+      },
+    )
+  if (memory !== undefined || isOk) return state('OK', 'No further alarm: the main service has the alarm')
+  const text = 'The check cannot tell whether this problem has ended: the main service has no result'
+  return state('UNKNOWN', text, { actions: [inspect('Read the output of the main service')] })
+}

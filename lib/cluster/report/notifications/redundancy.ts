@@ -1,0 +1,288 @@
+/** Computes the alarms of the redundancy service: the faults that do not affect clients yet, and the failover risks. */
+
+import { type Action, describeAge, inspect, unique } from '@lvs/checks/core'
+import { overload } from '@lvs/plugin/runner'
+import { joinWords, withVerb } from '@lvs/plugin/text'
+import { belongsToEarlierIncident } from '#diagnose/earlier-incident.ts'
+import type { FailoverRisks } from '#diagnose/failover-risks.ts'
+import type { Cluster } from '#model/cluster.ts'
+import type { Fault } from '#model/fault.ts'
+import { isDoubt } from '#model/group/impacts.ts'
+import { isInGrace, listLostServers, listPausedReplicas } from '#model/occurrences/incidents.ts'
+import { isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
+import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
+import { writeCommandLine } from '#site/options/command-line.ts'
+import { type AlarmLevels, findWorst, joinLevels, toLevels } from '#wire/levels.ts'
+import { describePendingImpact, noLastingFault } from '../sentences/clients.ts'
+import { adviseOnFailoverRisk, describeFailoverRisk } from '../sentences/failover-risks.ts'
+import { mentionUnchecked } from '../sentences/gaps.ts'
+import { mentionUntestedStandbys } from '../sentences/local-services.ts'
+import type { Summary } from '../summary.ts'
+import { type Cause, dropEmpty, type LevelsByCause } from './causes.ts'
+import { type AlarmReport, describeAffectedClients, listClientAlarms, listLevels } from './client-alarms.ts'
+
+/**
+ * Computes the alarms about faults that do not affect clients yet.
+ * `notified` holds the open alarms, which do not end when clients begin to be affected.
+ */
+export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels): AlarmReport {
+  const { cluster, causes, outlook, explain } = summary
+  const { planned, failure, findDirector } = cluster
+  const ofClients = listClientAlarms(summary)
+  const named = new Set<Cause>(causes.filter(({ harms }) => harms.length > 0))
+  const lacksTakeover = causes.some(
+    each => named.has(each) && each.alike.some(({ rule }) => rule === 'no-takeover'),
+  )
+  const isFelt = (fault: Fault) => {
+    const { cause } = fault
+    // A cause that is only suspected may be a fault of its own, but a tracked script watches the service.
+    if (named.has(fault)) return !fault.isUnproven || cause.shows === 'tracker'
+    if (isDoubt(cause)) return failure === undefined
+    if (isBehindOutage(fault, causes)) return true
+    // This is why the VIP stays with a dead service.
+    const director = cause.place === 'director' ? findDirector(cause.host) : undefined
+    const isAbsent = director !== undefined && !(director.isUp.or(true) && director.keepalived.or(true))
+    return lacksTakeover && isAbsent && hasTrait(cause.rule, 'absence')
+  }
+  const felt = new Set(causes.filter(isFelt))
+  const traces = new Set(
+    causes.filter(each => cluster.isForNotification && belongsToEarlierIncident(each, cluster)),
+  )
+  const waiting = new Set(
+    causes.filter(each => cluster.isForNotification && !felt.has(each) && mayWait(each, cluster, notified)),
+  )
+  const levelsOf = (fault: Fault): AlarmLevels =>
+    joinLevels(
+      listFaults(fault).map(each =>
+        listFaultKeys(findOriginalProblem(each, cluster, notified), notified).flatMap(key => {
+          const level = felt.has(fault) ? notified.get(key) : each.state
+          return level === undefined ? [] : [[key, level] as const]
+        }),
+      ),
+    )
+  const due: Fault[] = causes.filter(each => !traces.has(each) && !waiting.has(each))
+  const alarms: LevelsByCause = dropEmpty([
+    ...due.map(each => [each, levelsOf(each)] as const),
+    ...listFailoverRisks(summary, notified),
+  ])
+  const unchecked = mentionUnchecked(cluster, outlook?.unseen)
+  const silent = [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, isPlanned }) =>
+    agent.or(true) || isPlanned ? [] : name,
+  )
+  const withoutHelper = cluster.problems.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
+  const [who] = describeAffectedClients(ofClients, cluster)
+  const isWell = ofClients.size === 0
+  const isPending: boolean = describePendingImpact(cluster) !== undefined
+  const isServed: boolean = isWell && !isPending
+  const describeClear = (): string => {
+    const lost = new Set([...waiting].flatMap(listFaults).flatMap(listLostServers))
+    const start: string = isServed ? '' : 'No alarm yet. '
+    if (lost.size > 0)
+      return `${start}The loss of ${joinWords([...lost], 3)} only notifies after ${describeAge(cluster.grace)}`
+    if (waiting.size > 0) return `${start}A paused replica only notifies after ${describeAge(cluster.grace)}`
+    if (!isWell) return 'Nothing is broken beyond what the service Clients reports'
+    if (planned.length > 0)
+      return `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken`
+    return (isPending ? noLastingFault : 'Nothing is broken') + mentionUntestedStandbys(cluster)
+  }
+  return {
+    alarms,
+    held: [
+      ...(outlook?.weaknesses ?? [])
+        .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
+        .map(each => `no alarm yet: ${describeFailoverRisk(each)}`),
+      ...[...waiting].map(each => `no alarm yet: ${explain(each).reason[0]}`),
+    ],
+    traces: [...traces].map(each => `part of an earlier incident: ${explain(each).reason[0]}`),
+    levels: listLevels(alarms),
+    stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
+    isHidden: key => failure !== undefined || [...silent, ...withoutHelper].includes(hostOfFault(key)),
+    describeWho(some) {
+      // "A possible cause" must follow the impact that it may explain.
+      const own: LevelsByCause = new Map([...ofClients].filter(([cause]) => some.has(cause)))
+      return [own.size > 0 ? describeAffectedClients(own, cluster)[0] : who]
+    },
+    isUnrelated: cause => named.size > 0 && !named.has(cause),
+    allClear: describeClear() + unchecked,
+    describeEnd(keys, who) {
+      const hosts = unique(keys.map(hostOfFault).filter(Boolean))
+      const excused = hosts.filter(host => planned.includes(host))
+      const start: string = isServed ? `${who}. ` : ''
+      if (excused.length > 0)
+        return `${start}${withVerb(excused, 'is', 'are', 3)} in maintenance, but more is broken`
+      return `${start}A fault${hosts.length === 0 ? '' : ` of ${joinWords(hosts, 3)}`} has ended, but more is broken`
+    },
+  }
+}
+
+/** Returns why the snapshot shows nothing about redundancy, if the service Clients already reports that reason. */
+export function explainUnknownRedundancy(summary: Summary): string | undefined {
+  const { failure, directors, isStarved } = summary.cluster
+  if (failure?.isCutOff) return 'the monitoring host is cut off'
+  const isSilent: boolean =
+    directors.length > 0 && directors.every(({ agent, isUp }) => !agent.or(false) && !isUp.or(false))
+  if (isSilent && listClientAlarms(summary).size > 0) return 'no director answers'
+  const isInDoubt = (alarms: LevelsByCause): boolean => findWorst(listLevels(alarms).values()) === 'UNKNOWN'
+  return isStarved && isInDoubt(listClientAlarms(summary)) && summary.state === 'UNKNOWN'
+    ? overload.text
+    : undefined
+}
+
+function emptiesPool({ rule, shows }: Problem): boolean {
+  return shows === 'pool' || rule === 'no-back-end'
+}
+
+/**
+ * True if the fault empties the pool of a service that is already down for all clients.
+ * The other outage hides the empty pool from the clients, which does not make the pool a new fault.
+ */
+function isBehindOutage(fault: Fault, all: readonly Fault[]): boolean {
+  const { cause } = fault
+  if (!emptiesPool(cause) && listLostServers(cause).length === 0) return false
+  const impacts = all.flatMap(each => each.harms)
+  const dead = new Set(
+    impacts.flatMap(({ problem, part, target }) => (problem.clients === 'all fail' && !part ? target : [])),
+  )
+  return problemsOf(fault).some(
+    each => emptiesPool(each) && each.services?.size && each.services.isSubsetOf(dead),
+  )
+}
+
+/**
+ * True if the fault is a lost server or a paused replica within the grace period, because a deploy stops one server after
+ * the other. The last server of a pool never waits, and an alarm never goes back to waiting.
+ */
+function mayWait(fault: Fault, cluster: Cluster, notified: AlarmLevels): boolean {
+  const isNewLoss = (problem: Problem): boolean => {
+    const servers: string[] = listLostServers(problem)
+    return (
+      servers.length > 0 &&
+      servers.every(name => !notified.has(keyOfLoss(name, problem, notified)) && isInGrace(name, cluster))
+    )
+  }
+  return (
+    !problemsOf(fault).some(emptiesPool) &&
+    listFaults(fault).every(each => isNewLoss(each) || isNewPause(each, cluster, notified))
+  )
+}
+
+/**
+ * True if a replica is paused, within the grace period and not yet notified.
+ * A lag can show that the pause began before its first occurrence.
+ */
+function isNewPause(problem: Problem, cluster: Cluster, notified: AlarmLevels): boolean {
+  return (
+    listPausedReplicas(problem).some(name => isInGrace(name, cluster)) &&
+    Number(problem.values.lag ?? 0) < cluster.grace &&
+    !listFaultKeys(problem, notified).some(key => notified.has(key))
+  )
+}
+
+/** The key prefix of a failover risk. It names no host, because the risk stays the same if the roles change. */
+const ofFailoverRisk = '\tweakness '
+
+/**
+ * Lists the alarms for failover risks. An open alarm (a key in `notified`) does not end while a fault may hide the risk:
+ * each fault would cause two more notifications.
+ */
+function listFailoverRisks({ outlook, cluster }: Summary, notified: AlarmLevels): [Cause, AlarmLevels][] {
+  const command = writeCommandLine('what-if', cluster.naming)
+  const { weaknesses: risks, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
+  const found = risks
+    .filter(({ keys }) => keys.some(key => isDue(key, outlook, notified)))
+    .map((each): [Cause, AlarmLevels] => {
+      const keys: string[] = each.keys
+        .filter(key => isDue(key, outlook, notified))
+        .map(key => ofFailoverRisk + key)
+      const actions: Action[] = adviseOnFailoverRisk(each, command)
+      return [
+        { ...each, state: 'WARNING', text: describeFailoverRisk(each), actions },
+        toLevels(keys, 'WARNING'),
+      ]
+    })
+  const isUndecided = (key: string) =>
+    undecided === 'all'
+      ? key.startsWith(ofFailoverRisk)
+      : undecided.some(each => ofFailoverRisk + each === key)
+  const kept = [...notified.keys()].filter(key => isUndecided(key) && !found.some(([, own]) => own.has(key)))
+  const unknown: Cause = {
+    rule: 'cannot-predict',
+    state: 'WARNING',
+    about: {},
+    text: 'the next failover had a failover risk, and the check cannot tell yet whether it has ended',
+    actions: [inspect('See each failure on the monitoring host', command)],
+  }
+  return [...found, [unknown, toLevels(kept, 'WARNING')]]
+}
+
+/** True if a failover risk should alarm. A new risk waits while somebody works on a director. */
+function isDue(key: string, outlook: FailoverRisks | undefined, notified: AlarmLevels): boolean {
+  return !outlook?.isChanging || notified.has(ofFailoverRisk + key)
+}
+
+/**
+ * Returns the alarm key of a lost server. Before 0.12.0, a drained server had the key of its rule.
+ * An open alarm keeps that key, so that an upgrade sends no notification.
+ */
+function keyOfLoss(server: string, { host, rule }: Problem, notified: AlarmLevels): string {
+  const former: string = `${host}\t${rule} ${server}`
+  return notified.has(former) ? former : keyOfAbsence(server)
+}
+
+function keyOfAbsence(host: string): string {
+  return `${host}\taway`
+}
+
+/**
+ * Lists the problems of a fault that get their own alarm keys.
+ * Each dead service of a director counts, although one tracked script may stand for all of them.
+ * A lost source and an absorbed fault keep their keys, so that their alarms do not end.
+ */
+function listFaults({ alike, consequences, absorbed = [] }: Fault): Problem[] {
+  const own: Problem[] = consequences.filter(each => isDeadOnDirector(each) || each.rule === 'source-lost')
+  return [...alike, ...own, ...absorbed.flatMap(listFaults)]
+}
+
+function isDeadOnDirector({ rule, place, values }: Problem): boolean {
+  return hasTrait(values.reason ?? rule, 'no socket') && place === 'director'
+}
+
+const maxWebsites: number = 20
+
+/**
+ * Returns the keys that identify a problem as long as it lasts: its host, its kind and its service.
+ * A new key sends a notification.
+ */
+function listFaultKeys(problem: Problem, notified: AlarmLevels): string[] {
+  const { rule, host, place, shows, servers, services = new Set() } = problem
+  if (isOfWebsite(problem))
+    return (problem.about.websites ?? []).slice(0, maxWebsites).map(name => `${host}\t${rule} ${name}`)
+  const lost: string[] = listLostServers(problem)
+  if (lost.length > 0) return lost.map(name => keyOfLoss(name, problem, notified))
+  // A dead program and the tracked script that notices it later are one fault.
+  if (isDeadOnDirector(problem))
+    return [`${host}\ttracker`, ...[...services].map(({ key }) => `${host}\tdead ${key}`)]
+  // The steps of a shutdown and a start are one fault.
+  if (hasTrait(rule, 'absence') && place !== 'service') return [keyOfAbsence(host)]
+  const kind = shows === 'tracker' ? shows : rule
+  const subjects = place === 'service' ? [...services].map(({ key }) => key) : [...(servers ?? [])]
+  return subjects.length === 0 ? [`${host}\t${kind}`] : subjects.map(each => `${host}\t${kind} ${each}`)
+}
+
+function hostOfFault(key: string): string {
+  return key.split('\t', 1)[0] ?? ''
+}
+
+/**
+ * Replaces a missing reload by the notified configuration mistake that precedes it.
+ * The mistake notifies at once, and the missing reload minutes later, but both are one edit. An open alarm keeps its key.
+ */
+function findOriginalProblem(problem: Problem, { problems }: Cluster, notified: AlarmLevels): Problem {
+  if (problem.rule !== 'config-not-loaded' || listFaultKeys(problem, notified).some(key => notified.has(key)))
+    return problem
+  const isNotifiedMistake = (each: Problem): boolean =>
+    [each.host, each.peer].includes(problem.host) &&
+    isMistakeInFile(each.check, each.rule) &&
+    listFaultKeys(each, notified).some(key => notified.has(key))
+  return problems.find(isNotifiedMistake) ?? problem
+}

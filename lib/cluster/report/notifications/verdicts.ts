@@ -1,0 +1,170 @@
+/** Summarizes the state of clients and of redundancy, each in words that are short enough for a wall screen. */
+
+import { hasServer } from '@lvs/checks/balancers'
+import { joinAbout, sumOf, unique } from '@lvs/checks/core'
+import type { State } from '@lvs/plugin'
+import { count, withVerb } from '@lvs/plugin/text'
+import { type Cluster, hasConfiguration } from '#model/cluster.ts'
+import type { ClientImpact } from '#model/fault.ts'
+import { findRole } from '#model/hosts.ts'
+import type { Service, ServiceBranch } from '#model/parts.ts'
+import { lacksPool } from '#model/problem.ts'
+import { listTestedServices } from '#model/services.ts'
+import { listMissingWebsites } from '#model/trees.ts'
+import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
+import type { Forecast } from '#predict/single-failures/forecasts.ts'
+import { hasTrait } from '#rules/rule-index.ts'
+import { isMeasured } from '../sentences/clients.ts'
+import { mentionUnchecked } from '../sentences/gaps.ts'
+import { listUntestedStandbys } from '../sentences/local-services.ts'
+import type { Summary } from '../summary.ts'
+import { type Cause, explainCause } from './causes.ts'
+import { type AlarmReport, listImpacts, listUnproven, reportClientAlarms } from './client-alarms.ts'
+import { reportRedundancyAlarms } from './redundancy.ts'
+
+/** The short result for clients or for redundancy. */
+export interface Verdict {
+  /** The state that `check_lvs_cluster --about` reports. */
+  readonly state: State
+  /** True if the state is OK, but this run cannot promise that all is well. */
+  readonly isQualified: boolean
+  readonly title: string
+  readonly text: string
+}
+
+export interface Verdicts {
+  readonly clients: Verdict
+  readonly reserve: Verdict
+  /** The faults, then the failover risks. */
+  readonly causes: readonly Cause[]
+}
+
+const titles: Readonly<Record<HealthClaim['strength'], string>> = {
+  'not tested': 'Clients are not tested',
+  connections: 'Connections are accepted',
+  'own requests': 'Test requests succeed',
+  served: 'Clients are served',
+}
+
+export function findVerdicts(summary: Summary, forecasts: readonly Forecast[] = []): Verdicts {
+  const aboutClients = reportClientAlarms(summary)
+  const aboutRedundancy = reportRedundancyAlarms(summary, new Map())
+  const clients = judgeClients(aboutClients, summary)
+  const risks = [...aboutRedundancy.alarms.keys()].flatMap(cause => cause ?? [])
+  return {
+    clients,
+    reserve: judgeRedundancy(aboutRedundancy, clients, summary, forecasts),
+    causes: unique([...summary.causes, ...risks]),
+  }
+}
+
+function judgeClients(answer: AlarmReport, summary: Summary): Verdict {
+  const { cluster } = summary
+  const { alarms } = answer
+  const state = answer.stateOf(answer.levels)
+  const asked = listTestedServices(cluster)
+  const text = answer.describeWho(alarms)[0].text
+  if (state === 'OK') {
+    const untested = listUnproven(cluster)
+    const { strength, isQualified } = findClaim(cluster, untested)
+    const title: string =
+      untested.length > 0 && strength !== 'not tested' ? 'Some clients are not tested' : titles[strength]
+    return { state, isQualified, title, text: answer.allClear }
+  }
+  if (state === 'UNKNOWN') {
+    const reason = alarms.has(undefined) ? explainCause(undefined, summary).reason[0] : text
+    return { state, isQualified: false, title: 'Clients: unknown', text: reason }
+  }
+  return { state, isQualified: false, title: nameImpact(listImpacts(alarms), asked), text }
+}
+
+function nameImpact(impacts: readonly ClientImpact[], asked: readonly ClientImpact['target'][]): string {
+  const { websites = [], pools = [] } = joinAbout(impacts.map(({ part }) => part))
+  const down: number = websites.length || pools.length
+  if (impacts.every(({ part, problem }) => part !== undefined && !isMeasured(problem)) && down > 0)
+    return down === 1 ? 'A website is down' : 'Websites are down'
+  const seen = impacts.filter(({ isSeen }) => isSeen)
+  if (seen.length === 0) return 'Clients are at risk'
+  if (seen.every(({ problem }) => problem.clients === 'slow')) return 'Clients wait too long'
+  const lost = new Set(
+    seen.flatMap(({ problem, target }) => (problem.clients === 'all fail' ? [target] : [])),
+  )
+  return asked.every(each => lost.has(each)) ? 'Clients are not served' : 'Some requests fail'
+}
+
+function judgeRedundancy(
+  answer: AlarmReport,
+  clients: Verdict,
+  summary: Summary,
+  forecasts: readonly Forecast[],
+): Verdict {
+  const { cluster, outlook } = summary
+  const { directors, isOneHost, planned } = cluster
+  const state = answer.stateOf(answer.levels)
+  const say = (title: string, text: string, isQualified = state === 'OK'): Verdict => ({
+    state,
+    isQualified,
+    title,
+    text,
+  })
+  const faults = count(summary.causes.length, 'fault')
+  if (state === 'UNKNOWN') return say('Redundancy: unknown', 'A part of the cluster was not checked')
+  if (isOneHost || directors.length === 0)
+    return state === 'OK'
+      ? say('Redundancy is not tested', 'This run has not seen all directors')
+      : say('Redundancy is reduced', `This run has found ${faults}`)
+  const standbys = listStandbys(cluster)
+  const standing = `${withVerb(standbys, 'stands', 'stand', 3)} by`
+  const isPair = directors.length > 1
+  const noStandby: Verdict = say('No redundancy', 'No other director is ready to take over')
+  if (state !== 'OK') {
+    if (summary.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
+    if (standbys.length === 0 && isPair) return noStandby
+    const text = isPair ? `${standing}, but the cluster has ${faults}` : `The cluster has ${faults}`
+    return say('Redundancy is reduced', text)
+  }
+  if (!isPair) return say('No standby', `${directors[0]?.name} is the only known director`)
+  if (planned.length > 0) return say('In maintenance', answer.allClear)
+  if (standbys.length === 0) return noStandby
+  if (clients.state !== 'OK')
+    return say(
+      'Standby is running',
+      `${standing}. Nothing else is broken${mentionUnchecked(cluster, outlook?.unseen)}`,
+    )
+  if (listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
+    return say('Redundancy is not tested', answer.allClear)
+  if ((outlook === undefined || outlook.isChanging) && hasConfiguration(cluster))
+    return say('Redundancy is not tested', `${answer.allClear}, but a director is changing`)
+  const harmful = sumOf(forecasts, each => (each.state === 'CRITICAL' ? each.failures : 0))
+  const rest =
+    harmful === 0
+      ? answer.allClear
+      : `${answer.allClear}, but ${count(harmful, 'single failure')} would affect clients`
+  return say('Standby is ready', `${standing}. ${rest}`, false)
+}
+
+/** Lists the directors that are BACKUP of an instance, and that would serve what the MASTER serves. */
+function listStandbys({ directors, problems, services }: Cluster): string[] {
+  return directors.flatMap(({ name, instances, isPlanned }) => {
+    const roles = instances.or([]).map(findRole)
+    const isUnready = problems.some(
+      each =>
+        each.host === name &&
+        (hasTrait(each.rule, 'cannot take over') || lacksPool(each) || each.values.isHarmful),
+    )
+    const fails = services.some(
+      each =>
+        (each.direct.length > 0 && !each.answersOn(name).or(true) && !failsAlike(each, name)) ||
+        listMissingWebsites(each, name, directors).length > 0,
+    )
+    return roles.includes('BACKUP') && !roles.includes('FAULT') && !isPlanned && !isUnready && !fails
+      ? name
+      : []
+  })
+}
+
+/** True if the request fails on the MASTER too, because it lacks the same pool as the standby. */
+function failsAlike({ answers, branches }: Service, standby: string): boolean {
+  const hasEmptyPool = ({ pools }: ServiceBranch): boolean => pools.some(each => hasServer(each) === 'no')
+  return !answers.or(true) && branches.some(each => each.director === standby && hasEmptyPool(each))
+}

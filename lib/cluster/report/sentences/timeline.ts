@@ -1,0 +1,155 @@
+/** Builds the timeline of `--since` from the keepalived logs of all directors and the changes of settings. */
+
+import { describeAge } from '@lvs/checks/core'
+import { count, joinWords } from '@lvs/plugin/text'
+import { formatTime } from '#core/time.ts'
+import type { Cluster } from '#model/cluster.ts'
+import { listAllChanges } from '#model/group/suspects/recent-changes.ts'
+import type { Director } from '#model/parts.ts'
+import { describeEdit } from '#model/settings/sentences.ts'
+import type { LogEvent } from '#wire/answer.ts'
+import { logNotes } from '#wire/write-answer.ts'
+
+/** What has happened, oldest first. Times are those of this host's clock. */
+export interface Timeline {
+  readonly moments: readonly TimelineEntry[]
+  /** What is missing or uncertain, each a sentence. */
+  readonly remarks: readonly string[]
+}
+
+export interface TimelineEntry {
+  /** Milliseconds since the epoch. */
+  readonly time: number
+  readonly text: string
+}
+
+/** Events of the same kind at the same time. */
+interface Burst {
+  readonly time: number
+  readonly kind: LogEvent['kind']
+  readonly hosts: Set<string>
+  readonly subjects: Set<string>
+}
+
+/**
+ * How many milliseconds may lie between the events of one burst.
+ * Both directors notice a failed real server within one round of health checks.
+ */
+const maxBurstMs = { note: 2_000, role: 2_000, server: 10_000 }
+
+/** Puts the events of all directors within the last `seconds` in order. */
+export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
+  const { directors, index, began } = cluster
+  const since = began - seconds * 1000
+
+  const bursts: Burst[] = []
+  const open = new Map<string, Burst>()
+  for (const { time, kind, host, subject } of listEvents(directors)) {
+    const isServer = kind === 'removed' || kind === 'added'
+    const key = kind === 'note' ? `note ${subject}` : isServer ? 'server' : `role ${host}`
+    const known = open.get(key)
+    const fits =
+      known?.kind === kind &&
+      time - known.time <= maxBurstMs[isServer ? 'server' : kind === 'note' ? kind : 'role']
+    const burst = fits ? known : { time, kind, hosts: new Set<string>(), subjects: new Set<string>() }
+    if (!fits) bursts.push(burst)
+    open.set(key, burst)
+    burst.hosts.add(host)
+    burst.subjects.add(isServer ? index.nameOf(subject) : subject)
+  }
+  const masters = new Map<string, string>()
+  const moments = bursts.map(burst => ({
+    time: burst.time,
+    text: describeBurst(burst, bursts, masters, directors),
+  }))
+  const remarks = directors.flatMap(each => remarkOn(each, since, began))
+  if (directors.length === 0) return { moments: [], remarks: ['--since only reads the logs of directors'] }
+  const all: TimelineEntry[] = [...moments.filter(({ time }) => time >= since), ...listEdits(since, cluster)]
+  return { moments: all.sort((one, other) => one.time - other.time), remarks }
+}
+
+const maxPerSnapshot: number = 3
+
+/**
+ * Lists the changes of settings as timeline entries.
+ * A change has the time of its reload, or else that of the snapshot that found it.
+ */
+function listEdits(since: number, cluster: Cluster): TimelineEntry[] {
+  return listAllChanges(since, cluster).flatMap(all =>
+    all.slice(0, maxPerSnapshot).map((each, at) => {
+      const { hosts, loaded, until } = each
+      const rest: number = at === maxPerSnapshot - 1 ? all.length - maxPerSnapshot : 0
+      const edit: string = describeEdit({ ...each, loaded: undefined }, cluster.ended)
+      const more: string = rest > 0 ? `, and ${count(rest, 'more change')}` : ''
+      return {
+        time: loaded ?? until,
+        text: `${joinWords(hosts)}: ${loaded ? 'loaded' : 'found'} a change: ${edit}${more}`,
+      }
+    }),
+  )
+}
+
+/** The events of all directors on the clock of this host, oldest first. */
+export function listEvents(directors: readonly Director[]): (LogEvent & { readonly host: string })[] {
+  return directors
+    .flatMap(({ name: host, history, clock }) =>
+      (history.or(undefined)?.events ?? []).map(each => ({ ...each, host, time: each.time - clock.ahead })),
+    )
+    .toSorted((one, other) => one.time - other.time)
+}
+
+/** Describes a burst of events. `masters` holds the latest MASTER of each instance, and is updated. */
+function describeBurst(
+  burst: Burst,
+  all: readonly Burst[],
+  masters: Map<string, string>,
+  directors: readonly Director[],
+): string {
+  const { kind, time } = burst
+  const [host = ''] = burst.hosts
+  const [hosts, subjects] = [joinWords([...burst.hosts]), joinWords([...burst.subjects], 3)]
+  if (kind === 'note') return `${hosts}: ${subjects}`
+  if (kind === 'removed') return `${hosts}: keepalived removed ${subjects} from the table`
+  if (kind === 'added') return `${hosts}: keepalived added ${subjects} to the table`
+  const instances = directors.find(({ name }) => name === host)?.instances.or([]) ?? []
+  const isAll = instances.length > 0 && instances.every(({ name }) => burst.subjects.has(name))
+  if (kind !== 'MASTER') {
+    for (const instance of burst.subjects) if (masters.get(instance) === host) masters.delete(instance)
+    return `${host}: ${isAll && instances.length > 1 ? 'all instances' : subjects} became ${kind}`
+  }
+  const before = [...burst.subjects].map(instance => masters.get(instance))
+  for (const instance of burst.subjects) masters.set(instance, host)
+  const hasLeft = all.some(
+    other =>
+      !other.hosts.has(host) &&
+      Math.abs(other.time - time) < maxBurstMs.server &&
+      (other.kind === 'BACKUP' || other.kind === 'FAULT' || other.subjects.has(logNotes.stop)),
+  )
+  const vips = isAll ? 'the VIPs' : `the VIPs of ${subjects}`
+  // Both may be MASTER: only the other director can show that the VIPs have left it.
+  return hasLeft && !before.includes(host) ? `${vips} moved to ${host}` : `${host} took ${vips}`
+}
+
+function remarkOn({ name, history: log, clock }: Director, since: number, now: number): string[] {
+  const history = log.or(undefined)
+  if (history === undefined) return [`the log of ${name} is missing here: its agent has not sent it`]
+  const offset = clock.ahead
+  const begins = history.begins === undefined ? since : history.begins - offset
+  const error = clock.error > 1_000 ? describeAge(clock.error / 1000) : undefined
+  return [
+    ...(history.problem === undefined ? [] : [`the log of ${name} is missing here: ${history.problem}`]),
+    ...(begins > since + 60_000
+      ? [`the log of ${name} is only known from ${formatTime(begins, now)} on`]
+      : []),
+    ...(offset === 0
+      ? []
+      : [
+          `the clock of ${name} is ${describeAge(Math.abs(offset) / 1000)} ${offset > 0 ? 'ahead' : 'behind'}: its times are corrected here`,
+        ]),
+    ...(error === undefined ? [] : [`${name} answered slowly, so its times may be wrong by ${error}`]),
+  ]
+}
+
+export function formatMoment({ time, text }: TimelineEntry, now: number): string {
+  return `${formatTime(time, now)} ${text}`
+}

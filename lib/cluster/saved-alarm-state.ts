@@ -1,0 +1,51 @@
+/**
+ * With --memory, the notification state that one run passes to the next is saved in the state directory.
+ * The output then contains only its timestamp (the receipt).
+ */
+
+import { openStored, type Probes } from '@lvs/checks/probe'
+import { clusterFiles, listKeys } from './probe/stored-files.ts'
+import type { Finding } from './rules/findings.ts'
+import type { ClusterOptions } from './site/options/options.ts'
+import { memoryLabel, writeReceipt } from './wire/alarm-state.ts'
+
+/** How many states are kept. The monitoring system may pass on an older result: it drops some results, and starts checks late. */
+const maxFiles: number = 20
+
+function writePrefix({ memory = '', about }: ClusterOptions): string {
+  return `${memory.replace(/[^\w.-]/g, '_').slice(0, 100)}.${about}.`
+}
+
+function makeKey(receipt: string, options: ClusterOptions): string {
+  return writePrefix(options) + receipt.replace(/\D/g, '')
+}
+
+/** Loads the state line that the previous run has saved instead of printing it. */
+export async function loadAlarmState(options: ClusterOptions, probes: Probes): Promise<string | undefined> {
+  const receipt: string | undefined = options.previous?.receipt
+  if (receipt === undefined) return undefined
+  return openStored(clusterFiles.pager, makeKey(receipt, options), probes).load()
+}
+
+/**
+ * Saves the state line of a finding and replaces it with a receipt.
+ * If saving fails, the output keeps the line: an ugly notification is better than a lost one.
+ */
+export async function saveAlarmState(
+  finding: Finding,
+  options: ClusterOptions,
+  probes: Probes,
+  now: number,
+): Promise<Finding> {
+  if (!options.memory || !finding.memory?.startsWith(memoryLabel)) return finding
+  const receipt: string = writeReceipt(now)
+  const older = await listKeys(clusterFiles.pager, writePrefix(options), probes)
+  // After a jump of the clock, the last file is not the newest.
+  const last: string = makeKey(options.previous?.receipt ?? '', options)
+  for (const { name } of older.slice(0, 1 - maxFiles))
+    if (name !== last) await openStored(clusterFiles.pager, name, probes).remove()
+  const isSaved: boolean = await openStored(clusterFiles.pager, makeKey(receipt, options), probes).save(
+    finding.memory,
+  )
+  return isSaved ? { ...finding, memory: receipt } : finding
+}

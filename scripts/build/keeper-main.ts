@@ -1,4 +1,0 @@
-/** `lvs-checks door --keep USER` runs as root. This script has only its code, so root loads no parser. */
-import { runSupervisor } from '../../lib/cluster/commands/door/keeper.ts'
-
-runSupervisor(process.argv[4] ?? '')
