@@ -131,11 +131,11 @@ interface FootprintOptions {
 }
 
 async function benchFootprint({ only, minutes = '10', release }: FootprintOptions): Promise<void> {
-  const unknown: string | undefined = only?.find(name => !allVariants.some(each => each === name))
+  const unknown: string | undefined = only?.find(name => !allVariants.some(variant => variant === name))
   if (unknown !== undefined) throw new Error(`--only ${unknown}: use one of ${allVariants.join(', ')}`)
   if (!/^[1-9]\d{0,2}$/.test(minutes))
     throw new Error(`--minutes ${minutes}: use a whole number from 1 to 999`)
-  const variants: Variant[] = allVariants.filter(each => only?.includes(each) ?? true)
+  const variants: Variant[] = allVariants.filter(variant => only?.includes(variant) ?? true)
   const head: string = `Measured for ${minutes} min (many clusters: at most 2) on ${describeMachine()}`
   const measured: Footprints = await measureFootprint({ variants, minutes: Number(minutes), release })
   const lacksClusters: boolean = variants.includes('clusters') && measured.loaded.clusters === undefined

@@ -81,7 +81,7 @@ async function main(): Promise<number> {
 
 function chooseOptions(): Options {
   const { values } = readOptions(help, { separate: 'flag', quiet: 'flag', arch: 'string' })
-  const chosen = architectures.find(each => each === (values.arch ?? process.arch))
+  const chosen = architectures.find(architecture => architecture === (values.arch ?? process.arch))
   if (chosen === undefined) throw new BuildProblem(`--arch ${values.arch}: use x64 or arm64`)
   return { separate: values.separate, quiet: values.quiet, arch: chosen }
 }

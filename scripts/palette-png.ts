@@ -7,7 +7,7 @@ const shifts = [24, 16, 8]
 export function encodePalettePng(rgba: Buffer, width: number, height: number): Buffer {
   const pixels = Array.from({ length: width * height }, (_, at) => rgba.readUInt32BE(4 * at))
   const counts = new Map<number, number>()
-  for (const each of pixels) counts.set(each, (counts.get(each) ?? 0) + 1)
+  for (const pixel of pixels) counts.set(pixel, (counts.get(pixel) ?? 0) + 1)
   const palette: number[][] = []
   for (const [colour] of [...counts].toSorted((one, other) => other[1] - one[1])) {
     // Nearly equal shades of a frequent text would leave no room for a rare one.
@@ -22,7 +22,7 @@ export function encodePalettePng(rgba: Buffer, width: number, height: number): B
   )
   // Each row begins with its filter: none.
   const rows = Array.from({ length: height }, (_, y) =>
-    Buffer.from([0, ...pixels.slice(y * width, (y + 1) * width).map(each => indexes.get(each) ?? 0)]),
+    Buffer.from([0, ...pixels.slice(y * width, (y + 1) * width).map(pixel => indexes.get(pixel) ?? 0)]),
   )
   return Buffer.concat([
     signature,

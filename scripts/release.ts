@@ -14,7 +14,7 @@ function main(): number {
   const obstacles = findReleaseBlockers(root)
   if (obstacles.length > 0) {
     process.stderr.write(
-      `release: this commit is not ready\n${obstacles.map(each => `  ${each}\n`).join('')}`,
+      `release: this commit is not ready\n${obstacles.map(obstacle => `  ${obstacle}\n`).join('')}`,
     )
     return 2
   }

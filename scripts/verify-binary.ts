@@ -78,11 +78,11 @@ async function verifyEnvironment(
 ): Promise<{ calls: number; complaints: string[] }> {
   const isThorough: boolean = environment === bare && !values.sample
   const cases: BinaryCase[] = chooseCases(environment, checks)
-  const calls = [...cases, ...(isThorough ? checks.flatMap(listMoreCalls) : [])].flatMap(each => {
-    const argv = each.argv.map(word => (word === 'PORT' ? port : word))
-    const direct = { each, file: join(dist, each.check), argv }
-    const viaProgram = { each, file: join(dist, program), argv: [each.check, ...argv] }
-    return isThorough && cases.includes(each) ? [direct, viaProgram] : [direct]
+  const calls = [...cases, ...(isThorough ? checks.flatMap(listMoreCalls) : [])].flatMap(binaryCase => {
+    const argv = binaryCase.argv.map(word => (word === 'PORT' ? port : word))
+    const direct = { each: binaryCase, file: join(dist, binaryCase.check), argv }
+    const viaProgram = { each: binaryCase, file: join(dist, program), argv: [binaryCase.check, ...argv] }
+    return isThorough && cases.includes(binaryCase) ? [direct, viaProgram] : [direct]
   })
   const complaints: string[] = []
   for (const { each, file, argv } of calls) {
@@ -102,7 +102,7 @@ function chooseCases(environment: Environment, checks: readonly string[]): Binar
   if (!values.sample || environment.affectsProbes) return cases
   // Only check_vip_service loads TLS, which reads more variables. The other calls take turns.
   const isAlways = ({ check }: BinaryCase): boolean => check === 'check_vip_service'
-  const others: BinaryCase[] = cases.filter(each => !isAlways(each))
+  const others: BinaryCase[] = cases.filter(binaryCase => !isAlways(binaryCase))
   const turn: number = hostile.indexOf(environment) % others.length
   return [...cases.filter(isAlways), ...others.slice(turn, turn + 1)]
 }
@@ -145,20 +145,20 @@ function streams(redirect: string): string {
   return redirect.startsWith(';') ? '' : redirect
 }
 
-function findProblem(each: BinaryCase, environment: Environment, ended: Ended): string | undefined {
+function findProblem(binaryCase: BinaryCase, environment: Environment, ended: Ended): string | undefined {
   const { exitCode, signal, stdout, stderr, files } = ended
   if (signal !== null) return `ended by ${signal}`
   if (exitCode === null || ![0, 1, 2, 3].includes(exitCode))
     return `exit code ${exitCode}: ${stderr.slice(0, 200)}`
   const { failedWrite } = environment
-  const expected = each.exitCodes.map(code => (code === 0 && failedWrite !== undefined ? 3 : code))
+  const expected = binaryCase.exitCodes.map(code => (code === 0 && failedWrite !== undefined ? 3 : code))
   if (!expected.includes(exitCode)) return `exit code ${exitCode}: ${stdout.trim()}`
   if (!(failedWrite ?? /^$/).test(stderr)) return `stderr: ${JSON.stringify(stderr.slice(0, 200))}`
   if (files.length > 0) return `left files: ${files.join(' ')}`
   if (environment.deafReader || environment.redirect?.includes('>')) return undefined
   const lines = stdout.trimEnd().split('\n')
-  if (each.prose) return stdout === '' ? 'no text' : undefined
+  if (binaryCase.prose) return stdout === '' ? 'no text' : undefined
   if (!verdict.test(lines[0] ?? '')) return `first line ${JSON.stringify(lines[0])}`
-  if (each.oneLine && lines.length > 1) return `${lines.length} lines`
+  if (binaryCase.oneLine && lines.length > 1) return `${lines.length} lines`
   return undefined
 }

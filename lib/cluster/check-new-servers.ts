@@ -121,13 +121,13 @@ async function gatherEvidence(
   const useSnapshot = (silence: string): NewServerEvidence => ({
     ...host,
     results: listResults(name, look),
-    tunnelEnds: look?.views.find(each => each.host === name)?.tunnelEnds,
+    tunnelEnds: look?.views.find(view => view.host === name)?.tunnelEnds,
     silence,
   })
   if (context === undefined) return useSnapshot('the saved snapshot does not contain such a check')
   if (isUnreachable) return useSnapshot('the site file lists it under unreachable-hosts')
   if (isTooMany) return useSnapshot('there are more new servers than --max-hosts allows')
-  const calls = listServerCalls(servers).map(each => ({ ...each }))
+  const calls = listServerCalls(servers).map(call => ({ ...call }))
   if (calls.length === 0) return useSnapshot('its ports are unknown')
   const answer = await askNewServer({ name, address: addresses[0] ?? name }, calls, context)
   if (!answer.ok)
@@ -137,7 +137,7 @@ async function gatherEvidence(
   const states = listStates(context.site, 'check_lvs_realserver')
   const results: CheckResult[] = reports.map(({ observed, problems }) => ({
     observed,
-    problems: problems.map(each => ({ ...each, state: states.get(each.rule) ?? each.state })),
+    problems: problems.map(problem => ({ ...problem, state: states.get(problem.rule) ?? problem.state })),
   }))
   return { ...host, ...rest, results }
 }

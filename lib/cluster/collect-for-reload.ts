@@ -54,7 +54,7 @@ export async function askReload(
   requests: readonly ReloadRequest[],
   context: FileReadContext & EvidenceSources,
 ): Promise<Prediction[]> {
-  const read = await Promise.all(requests.map(each => readPending(each, cluster, context)))
+  const read = await Promise.all(requests.map(request => readPending(request, cluster, context)))
   const { arrived = [], open = [] } = Object.groupBy(
     read.filter(each => 'plan' in each),
     each => (isAlreadyLoaded(each, cluster) ? 'arrived' : 'open'),
@@ -121,8 +121,8 @@ async function readSide(
  * @throws Refusal
  */
 function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
-  const text: string = sources.main.map(each => each.text).join('\n')
-  const { name, proxy } = balancers.find(each => each.proxy?.typicalLine.test(text)) ?? {}
+  const text: string = sources.main.map(file => file.text).join('\n')
+  const { name, proxy } = balancers.find(balancer => balancer.proxy?.typicalLine.test(text)) ?? {}
   if (proxy === undefined || hasKeepalivedBlock(text)) return
   throw new UserError(`--reload: ${quotePath(path)} is a file of ${name}, expected a keepalived.conf`, [
     fix(
@@ -146,13 +146,13 @@ async function runHealthChecks(
   const work = async (): Promise<void> => {
     for (const same of queue) {
       const result = await tryCheck(same[0].checker, pending, cluster, context)
-      for (const each of same) results.set(each, result)
+      for (const trial of same) results.set(trial, result)
     }
   }
   await Promise.all(Array.from({ length: limits.atOnce }, work))
   const tooMany: TrialResult = { kind: 'unknown', text: `at most ${limits.checks} checks are run` }
   return summarizeTrials(
-    trials.map(each => ({ ...each, result: results.get(each) ?? tooMany })),
+    trials.map(trial => ({ ...trial, result: results.get(trial) ?? tooMany })),
     pending,
   )
 }

@@ -25,7 +25,7 @@ export async function collectOwnHost(options: ClusterOptions, context: Context):
   }
   if (!settings?.length) return snapshot
   const { addOwnPast } = await import('./record-settings.ts')
-  return addOwnPast({ ...snapshot, views: snapshot.views.map(each => ({ ...each, settings })) }, sent)
+  return addOwnPast({ ...snapshot, views: snapshot.views.map(view => ({ ...view, settings })) }, sent)
 }
 
 /**
@@ -35,5 +35,5 @@ export async function collectOwnHost(options: ClusterOptions, context: Context):
 async function readLastSent(probes: Probes): Promise<string[]> {
   const stores = [probes.store, ...(await probes.monitoringStateDirectories())]
   const files = stores.flatMap(store => openSentSettings({ ...probes, store }))
-  return (await Promise.all(files.map(each => each.load()))).filter(each => each !== undefined)
+  return (await Promise.all(files.map(file => file.load()))).filter(each => each !== undefined)
 }

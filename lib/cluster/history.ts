@@ -106,21 +106,21 @@ function summarize(snapshot: Snapshot): Pick<PeriodHeader, 'state' | 'verdict'> 
 /** Returns the names of the snapshots to delete: those in the middle of a period, and those beyond the size limits. */
 function listNeedless(periods: readonly HistoryPeriod[]): string[] {
   const needless = periods.flatMap(({ looks }) => looks.slice(1, -1))
-  let kept: HistoryPeriod[] = periods.map(each => ({
-    ...each,
-    looks: each.looks.toSpliced(1, each.looks.length - 2),
+  let kept: HistoryPeriod[] = periods.map(period => ({
+    ...period,
+    looks: period.looks.toSpliced(1, period.looks.length - 2),
   }))
   while (kept.length > 2 && isTooLarge(kept)) {
     const chosen = listRepeats(kept, 'verdict')[0] ?? listRepeats(kept, 'state')[0] ?? kept[0]
     needless.push(...(chosen?.looks ?? []))
-    kept = kept.filter(each => each !== chosen)
+    kept = kept.filter(period => period !== chosen)
   }
   return needless.map(({ name }) => name)
 }
 
 function isTooLarge(periods: readonly HistoryPeriod[]): boolean {
-  const looks = periods.flatMap(each => each.looks)
-  const bytes = looks.reduce((sum, each) => sum + each.bytes, 0)
+  const looks = periods.flatMap(period => period.looks)
+  const bytes = looks.reduce((sum, look) => sum + look.bytes, 0)
   return looks.length > historyLimits.looks || bytes > historyLimits.bytes
 }
 
@@ -138,7 +138,9 @@ function listRepeats(periods: readonly HistoryPeriod[], likeness: 'verdict' | 's
     examples.set(kind, start)
     return true
   })
-  const faults = new Set(periods.flatMap((each, at) => (isNew[at] && hasFault(each) ? each.number : [])))
+  const faults = new Set(
+    periods.flatMap((period, at) => (isNew[at] && hasFault(period) ? period.number : [])),
+  )
   const repeats = periods
     .slice(0, -2)
     .filter(({ number }, at) => !isNew[at] && !faults.has(number - 1) && !faults.has(number + 1))

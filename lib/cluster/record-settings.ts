@@ -30,9 +30,9 @@ export async function recordSettings(
   const { directors, realServers, began } = cluster
   const last = snapshot.sightings?.run
   const named = new Map(
-    [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(each => [
-      each.name,
-      each,
+    [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(server => [
+      server.name,
+      server,
     ]),
   )
   const hosts: HostSettingsHistory[] = []
@@ -79,7 +79,7 @@ export function addOwnPast(snapshot: Snapshot, sent: readonly string[]): Snapsho
 }
 
 function markSeen(past: HostSettingsHistory, seen: number): HostSettingsHistory {
-  return { ...past, sections: past.sections?.map(each => ({ seen: Math.floor(seen), ...each })) }
+  return { ...past, sections: past.sections?.map(section => ({ seen: Math.floor(seen), ...section })) }
 }
 
 /** Compares the current settings of a host with the saved ones, and appends the differences to its journal. */
@@ -100,12 +100,13 @@ function updateSettingsJournal(
   const readEarlier = (): readonly SettingChange[] | undefined =>
     known?.journal === undefined ? [] : new Unpacker().readChanges(known.journal)
   const stops = listStops(old, present, differences, () => readEarlier() ?? [])
-  const changes = [...differences, ...stops].map((each): SettingChange => {
-    const from: number = find(old, each.section)?.seen ?? until
-    const loaded: number = (find(present, each.section)?.loaded ?? 0) - (findDirector(host)?.clock.ahead ?? 0)
+  const changes = [...differences, ...stops].map((difference): SettingChange => {
+    const from: number = find(old, difference.section)?.seen ?? until
+    const loaded: number =
+      (find(present, difference.section)?.loaded ?? 0) - (findDirector(host)?.clock.ahead ?? 0)
     // A log only shows whole seconds.
     return {
-      ...each,
+      ...difference,
       from,
       until,
       loaded: loaded > from - 1_000 && loaded <= until ? Math.round(loaded) : undefined,

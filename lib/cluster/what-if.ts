@@ -123,9 +123,9 @@ async function predict(
   const isWork = (questions.stop ?? questions.reboot ?? questions.restart) !== undefined
   // A backend needs no downtime: the maintenance mode of its proxy suppresses the alarm.
   if (!isWork || findWithoutAgent(questions.stop ?? '', cluster) !== undefined) return predictions
-  return predictions.map(each => ({
-    ...each,
-    steps: [scheduleDowntime([each.question.host], cluster), ...(each.steps ?? [])],
+  return predictions.map(prediction => ({
+    ...prediction,
+    steps: [scheduleDowntime([prediction.question.host], cluster), ...(prediction.steps ?? [])],
   }))
 }
 
@@ -167,7 +167,7 @@ async function answer(
     const host = findHost('--reboot', reboot, cluster)
     if (cluster.isFilesOnly) throw new UserError('--reboot must ask the host: use --stop with --files-only')
     const planned = found?.plan.hosts.find(
-      each => each.kind !== 'VIP' && each.addresses[0] === host.addresses[0],
+      planHost => planHost.kind !== 'VIP' && planHost.addresses[0] === host.addresses[0],
     )
     const heard =
       found && planned
@@ -177,13 +177,15 @@ async function answer(
           ])
     const restored = judgeRebootOutcome(cluster, host.name, heard)
     if (isDirector(host)) return [predictReboot(cluster, host.name, restored)]
-    return addDirectors([predictServerStop(cluster, host)], cluster).map(each => addReturn(each, restored))
+    return addDirectors([predictServerStop(cluster, host)], cluster).map(prediction =>
+      addReturn(prediction, restored),
+    )
   }
   if (fail.length > 0) return predictNamed(fail, cluster)
   const unproven = new Map(cluster.directors.map(({ name }) => [name, listUnprovenTrackers(name, cluster)]))
-  return predictFailures(cluster).map(each => ({
-    ...each,
-    unseen: [...each.unseen, ...(unproven.get(each.question.host) ?? [])],
+  return predictFailures(cluster).map(prediction => ({
+    ...prediction,
+    unseen: [...prediction.unseen, ...(unproven.get(prediction.question.host) ?? [])],
   }))
 }
 
@@ -195,7 +197,7 @@ function findKeepalived(option: string, word: string, cluster: Cluster): string 
 }
 
 function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] {
-  const named = words.map(each => readFailure(each, cluster))
+  const named = words.map(word => readFailure(word, cluster))
   const [first, ...others] = named.flatMap(each => ('addresses' in each ? [] : each))
   const [server] = named.flatMap(each => ('addresses' in each ? each : []))
   if (server !== undefined && named.length === 1)
@@ -220,11 +222,11 @@ function readFailure(word: string, cluster: Cluster): FailureEvent | ClusterReal
   if (!isDirector(host) || director === undefined)
     throw new UserError(`--fail: ${host.name} is a real server, so it has no trackers`)
   const tracked = listTracked(director)
-  const tracker = tracked.find(each => each.name === name)
+  const tracker = tracked.find(ref => ref.name === name)
   if (tracker !== undefined) return { host: host.name, tracker }
   if (tracked.length === 0)
     throw new UserError(`--fail: the trackers of ${host.name} are unknown`, host.silence?.hint)
-  const known = tracked.map(each => each.name)
+  const known = tracked.map(ref => ref.name)
   const advice = advise(name, known, 'lvs-checks what-if lists all failures')
   throw new UserError(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
 }
@@ -250,7 +252,7 @@ function findHost(option: string, name: string, cluster: Cluster, mustBeDirector
   const found = listNames(cluster).get(name)
   if (found !== undefined && (isDirector(found) || !mustBeDirector)) return found
   const hosts = [...cluster.directors, ...(mustBeDirector ? [] : listSubjects(cluster))]
-  const names = hosts.map(each => each.name)
+  const names = hosts.map(host => host.name)
   const advice = advise(name, names, 'lvs-checks status shows their names')
   throw new UserError(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
 }

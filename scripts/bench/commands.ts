@@ -161,6 +161,6 @@ function isInstalled(peer: string): boolean {
 
 /** All commands, in the order of a round. */
 export function commandsOf(plan: BenchPlan): BenchCommand[] {
-  const checks = plan.checks.flatMap(each => [each.ours, ...each.peers, each.source])
+  const checks = plan.checks.flatMap(check => [check.ours, ...check.peers, check.source])
   return [plan.launcher, plan.floor, ...plan.starts, ...checks]
 }

@@ -31,8 +31,8 @@ export async function measureLarge(given: string | undefined): Promise<Timing[]>
       today.push(await run(builtChecks))
     }
     const old: Timing = summarize({ title: `${each.title}, ${release.version}`, answer: each.answer }, before)
-    const own: Timing = summarize(each, today)
-    return [old, { ...own, share: own.cpuSeconds / old.cpuSeconds }]
+    const timing: Timing = summarize(each, today)
+    return [old, { ...timing, share: timing.cpuSeconds / old.cpuSeconds }]
   }
   // The first run saves the descriptions of the directors.
   for (const directory of [released, builtChecks]) await run(directory)

@@ -29,16 +29,16 @@ function middle(costs: Costs, command: BenchCommand, what: keyof Cost): string {
 
 /** Compares the start-up of our checks with an idle Node. */
 export function renderStart(plan: BenchPlan, costs: Costs): string[] {
-  const ours = [...plan.starts, ...plan.checks.map(each => each.ours)]
+  const ours = [...plan.starts, ...plan.checks.map(check => check.ours)]
   const rows = ours.map(command => [
     command.title,
     showRatio(ratio(costs, command, plan.floor, 'wallMs')),
     showRatio(ratio(costs, command, plan.floor, 'cpuMs')),
   ])
-  const source = plan.checks.map(each => [
-    `${each.source.title}, from source`,
-    showRatio(ratio(costs, each.source, plan.floor, 'wallMs')),
-    showRatio(ratio(costs, each.source, plan.floor, 'cpuMs')),
+  const source = plan.checks.map(check => [
+    `${check.source.title}, from source`,
+    showRatio(ratio(costs, check.source, plan.floor, 'wallMs')),
+    showRatio(ratio(costs, check.source, plan.floor, 'cpuMs')),
   ])
   return renderTable(['call', 'wall / floor', 'CPU / floor'], [...rows, ...source])
 }
@@ -69,7 +69,7 @@ export function renderFigures(plan: BenchPlan, costs: Costs): string[] {
     [
       rows(plan.launcher.title, plan.launcher),
       rows(plan.floor.title, plan.floor),
-      ...plan.starts.map(each => rows(each.title, each)),
+      ...plan.starts.map(start => rows(start.title, start)),
       ...plan.checks.flatMap(({ ours, source, peers }) => [
         rows(`${ours.title}, ours`, ours),
         rows(`${ours.title}, ours from source`, source),
@@ -106,7 +106,7 @@ export function renderTargets(
   costs: Costs,
   served: readonly ServeMeasurement[] = [],
 ): string[] {
-  const commands = [...plan.starts, ...plan.checks.map(each => each.ours)]
+  const commands = [...plan.starts, ...plan.checks.map(check => check.ours)]
   const judgeStarts = (what: 'cpuMs' | 'wallMs', label: string): string[][] =>
     commands.flatMap(command => {
       const limit = findTarget(command.title, what)
@@ -141,8 +141,8 @@ function compareWithPeer(
   { title, interval, cpuMs }: ServeMeasurement,
   rows: readonly ServeMeasurement[],
 ): number | undefined {
-  const peers: ServeMeasurement[] = rows.filter(each => each.title === title && each.way.startsWith('check_'))
-  const peer: ServeMeasurement | undefined = peers.find(each => each.interval === interval) ?? peers.at(-1)
+  const peers: ServeMeasurement[] = rows.filter(row => row.title === title && row.way.startsWith('check_'))
+  const peer: ServeMeasurement | undefined = peers.find(peer => peer.interval === interval) ?? peers.at(-1)
   return peer === undefined ? undefined : cpuMs / peer.cpuMs
 }
 

@@ -86,11 +86,11 @@ export async function measureStatus(): Promise<Timing[]> {
 
   // The tables are files, and the MASTER answers for the real server. So both must follow its death.
   await drop(r1, '')
-  for (const each of [d1, d2]) await each.shell("sed -i.whole '/Route/d' /run/ip_vs")
+  for (const host of [d1, d2]) await host.shell("sed -i.whole '/Route/d' /run/ip_vs")
   await stopServing(d1)
   await time({ title: 'dead real server', target, answer: /^shop is CRITICAL: .*\. r1 / })
   await r1.shell('nft delete table inet silence')
-  for (const each of [d1, d2]) await each.shell('mv /run/ip_vs.whole /run/ip_vs')
+  for (const host of [d1, d2]) await host.shell('mv /run/ip_vs.whole /run/ip_vs')
   await serve(d1)
 
   await dropVrrp(d1, d2)

@@ -30,7 +30,7 @@ export function benchWhatIf(): string {
       measure(directory.path, []),
       measure(directory.path, ['--fail', 'lvs2:eth0']),
     ])
-    const [all, one] = [0, 1].map(at => median(runs.map(each => each[at]?.seconds ?? 0)).toFixed(2))
+    const [all, one] = [0, 1].map(at => median(runs.map(run => run[at]?.seconds ?? 0)).toFixed(2))
     return `| ${design} | ${/\d+(?= single failures)/.exec(runs[0]?.[0]?.stdout ?? '')} | ${all} s | ${one} s |`
   })
   return `2 directors with 500 virtual and 2,000 real servers, by --files-only. Medians of ${rounds} runs of the whole program.

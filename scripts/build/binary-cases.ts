@@ -56,7 +56,7 @@ const good: Readonly<Record<string, readonly Omit<BinaryCase, 'check'>[]>> = {
 /** The calls for every environment. A check that is not in the table is called without arguments. */
 export function listCalls(check: string): BinaryCase[] {
   const cases = good[check] ?? [{ argv: [], exitCodes: anything, oneLine: false }]
-  return cases.map(each => ({ check, ...each }))
+  return cases.map(binaryCase => ({ check, ...binaryCase }))
 }
 
 /** More calls, only for the plain environment. */

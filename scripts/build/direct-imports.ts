@@ -54,7 +54,7 @@ function readOrigins(entry: string): Map<string, Origin> {
 function splitNames(list: string): (readonly [string, string])[] {
   return list
     .split(',')
-    .map(each => each.trim())
+    .map(part => part.trim())
     .filter(each => each !== '' && !each.startsWith('type '))
     .map(each => {
       const [name = '', alias = name] = each.split(' as ')

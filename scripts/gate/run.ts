@@ -26,7 +26,8 @@ export async function runStages(
   around: GateEnvironment,
 ): Promise<StepResult[]> {
   const results: StepResult[] = []
-  const hasPassed = (name: string) => results.some(each => each.name === name && each.outcome === 'passed')
+  const hasPassed = (name: string) =>
+    results.some(result => result.name === name && result.outcome === 'passed')
   for (const stage of stages) {
     // Only the first step prints at once, so that the lines of the steps do not mix.
     const kept: (string | Buffer)[][] = stage.map(() => [])
@@ -74,7 +75,7 @@ async function runStep(
 
 function findFailures(output: string): string {
   const reports: string[] = output.split(/^(?= FAIL )/m).slice(1, 4)
-  return reports.map(each => each.split('\n', 15).join('\n').slice(0, 1_500)).join('\n')
+  return reports.map(report => report.split('\n', 15).join('\n').slice(0, 1_500)).join('\n')
 }
 
 export function formatTime(seconds: number): string {

@@ -16,11 +16,11 @@ export function renderCheckPage(check: Check): string {
     '',
     `${check.summary}.`,
     '',
-    ...examples.flatMap(each => [
-      `${each.about}`,
+    ...examples.flatMap(example => [
+      `${example.about}`,
       '',
       '```sh',
-      [check.name, ...each.argv.map(quoteWord)].join(' '),
+      [check.name, ...example.argv.map(quoteWord)].join(' '),
       '```',
       '',
     ]),

@@ -24,7 +24,7 @@ const example = 'nagios-cfg/example'
  * The command itself would also read the Nagios and Icinga 2 of this machine.
  */
 export async function renderExampleCluster(all: readonly Check[]): Promise<[path: string, text: string][]> {
-  const checks: Checks = new Map(all.map(each => [each.name, each]))
+  const checks: Checks = new Map(all.map(check => [check.name, check]))
   const site: Site = refuseSkipped(await readSiteFile(join(root, example, 'shop.yaml'), realProbes))
   const sources: DirectorSource[] = await Promise.all((site.directors ?? []).map(readDirector))
   return (['nagios', 'icinga2', 'nrpe'] as const).flatMap(format => {
@@ -41,7 +41,7 @@ export async function renderExampleCluster(all: readonly Check[]): Promise<[path
 /** The copies of keepalived.conf in nagios-cfg/classic/, and the files that `lvs-checks objects --classic` writes for them. */
 export async function renderClassicCluster(all: readonly Check[]): Promise<[path: string, text: string][]> {
   const directory = 'nagios-cfg/classic'
-  const checks: Checks = new Map(all.map(each => [each.name, each]))
+  const checks: Checks = new Map(all.map(check => [check.name, check]))
   const names: string[] = ['lvs1', 'lvs2']
   const copied: DirectorSource[] = await Promise.all(names.map(name => readDirector({ name })))
   const given = { site: { ...emptySite, monitoring: ['192.0.2.100'] }, sources: copied }

@@ -49,7 +49,7 @@ function listValues(): string[] {
 /** docs/reference/keepalived.md: where check_keepalived_config and `keepalived -t` say different things, and why. */
 export function renderKeepalivedPage(): string {
   const of = (by: Difference['by']) =>
-    differences.filter(each => each.by === by).map(({ reason }) => `- ${reason}`)
+    differences.filter(difference => difference.by === by).map(({ reason }) => `- ${reason}`)
   const lines = [
     '# What keepalived -t reports, and what we report',
     '',

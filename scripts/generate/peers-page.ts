@@ -55,7 +55,7 @@ const otherDifferences = `## Other differences
 export function renderPeersPage(): string {
   const calls = cases.flatMap(each => each.peers).length
   const differing = differences
-    .flatMap(each => each.cases)
+    .flatMap(difference => difference.cases)
     .flatMap(([, theirs]) => Object.keys(theirs)).length
   const lines = [
     '# Replacing check_http, check_tcp and check_ping',
@@ -78,7 +78,7 @@ export function renderPeersPage(): string {
     ...sections.flatMap(([title, ...peers]) => [
       `## ${title}`,
       '',
-      ...differences.filter(each => isAbout(each, peers)).flatMap(renderDifference),
+      ...differences.filter(difference => isAbout(difference, peers)).flatMap(renderDifference),
     ]),
     otherDifferences,
     '## Options of later versions',

@@ -30,15 +30,15 @@ export function renderServiceExamples(check: Check): string[] {
   const isOfVip = check.name.startsWith('check_vip_')
   const calls = check.modes.map(mode => {
     const all = mode.examples.map(({ argv }) => readCall(check, argv))
-    const call = all.find(each => Object.keys(withoutAddress(each, mode).options).length > 0)
+    const call = all.find(call => Object.keys(withoutAddress(call, mode).options).length > 0)
     return { mode, call: call ?? readCall(check, []) }
   })
   return [
     '## Define a service',
     '',
     ...(isOfVip
-      ? calls.flatMap(each => renderOfVip(check, each.mode, each.call))
-      : calls.flatMap(each => renderOfAgent(check, each.call))),
+      ? calls.flatMap(call => renderOfVip(check, call.mode, call.call))
+      : calls.flatMap(call => renderOfAgent(check, call.call))),
   ]
 }
 

@@ -21,5 +21,5 @@ export function findReleaseBlockers(directory: string): string[] {
     !git('tag', '--points-at', 'HEAD').split('\n').includes(tag) &&
       `Tag this commit, after everything else is done: git tag ${tag}`,
   ]
-  return obstacles.filter(each => each !== false)
+  return obstacles.filter(obstacle => obstacle !== false)
 }

@@ -83,7 +83,7 @@ function alternativeName(name: string): Buffer {
 /** The four or sixteen bytes of an address. IPv6 addresses must not end with an IPv4 address. */
 function addressBytes(address: string): Buffer {
   if (isIP(address) === 4) return Buffer.from(address.split('.').map(Number))
-  const [head = [], tail = []] = address.split('::').map(half => half.split(':').filter(each => each !== ''))
+  const [head = [], tail = []] = address.split('::').map(half => half.split(':').filter(part => part !== ''))
   const groups = [...head, ...Array<string>(8 - head.length - tail.length).fill('0'), ...tail]
   return Buffer.from(groups.map(group => group.padStart(4, '0')).join(''), 'hex')
 }

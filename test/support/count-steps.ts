@@ -21,7 +21,7 @@ export async function countSteps(work: () => Promise<unknown>): Promise<number> 
     await work()
     const { result } = await session.post('Profiler.takePreciseCoverage')
     const ranges = result.filter(({ url }) => url.includes('/lib/')).flatMap(({ functions }) => functions)
-    return ranges.flatMap(each => each.ranges).reduce((sum, { count }) => sum + count, steps)
+    return ranges.flatMap(range => range.ranges).reduce((sum, { count }) => sum + count, steps)
   } finally {
     Object.assign(Array.prototype, { includes, indexOf })
     session.disconnect()

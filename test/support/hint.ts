@@ -58,7 +58,7 @@ export function hidesImpact(rule: string, command: string, words: string): boole
 
 /** Why the commands of a problem would not work as printed, not last, or cut off clients without a warning. */
 export function listFlaws({ rule = '', actions = [] }: { rule?: string; actions?: Hint }): string[] {
-  const isLasting: boolean = restoredAtStart.includes(rule) || actions.some(each => each.isLasting)
+  const isLasting: boolean = restoredAtStart.includes(rule) || actions.some(action => action.isLasting)
   return actions.flatMap(({ text, command = '', isAlternative }) => {
     const flaws = {
       'has a placeholder': placeholder.test(command.replace(unknowable, '')),

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 const offline: string = join(import.meta.dirname, '../../scripts/offline')
 
 export function hasNetwork(): boolean {
-  return Object.values(networkInterfaces()).some(addresses => addresses?.some(each => !each.internal))
+  return Object.values(networkInterfaces()).some(addresses => addresses?.some(address => !address.internal))
 }
 
 /**

@@ -21,7 +21,7 @@ export class TallyReporter implements Reporter {
     const [passed, failed, skipped] = [count('passed'), count('failed') + broken, count('skipped')]
     // With -t every other test is skipped on purpose. After a failed hook the tests of its suite count as skipped.
     if (this.#vitest?.config.testNamePattern === undefined && failed === 0) {
-      for (const test of tests.filter(each => each.result().state === 'skipped'))
+      for (const test of tests.filter(test => test.result().state === 'skipped'))
         this.#fail(`a test was skipped: ${relative(process.cwd(), test.module.moduleId)} > ${test.fullName}`)
     }
     if (passed + failed === 0) this.#fail('no test ran')

@@ -112,7 +112,9 @@ export function testScenarios(check: Check, directory: string, scenarios: Scenar
 
     test('hints quote the names of interfaces, files and scripts for the shell', async () => {
       const unquoted = new Set<string>()
-      for (const { argv, facts } of Object.values(scenarios).filter(each => each.facts !== undefined)) {
+      for (const { argv, facts } of Object.values(scenarios).filter(
+        scenario => scenario.facts !== undefined,
+      )) {
         // Some facts contain a finished command.
         function rename(this: { readonly kind?: unknown }, key: string, value: unknown): unknown {
           const isFinished =
@@ -123,7 +125,7 @@ export function testScenarios(check: Check, directory: string, scenarios: Scenar
           argv,
           facts: JSON.parse(JSON.stringify(facts, rename).replace(/"(eth\d|tunl0)":/g, '"$1$(id)":')),
         })
-        for (const hint of remarksOf(finding).flatMap(each => hintsOf(each)))
+        for (const hint of remarksOf(finding).flatMap(finding => hintsOf(finding)))
           if (hint.replace(/'[^']*'/g, '').includes('$(id)')) unquoted.add(hint)
       }
       expect([...unquoted]).toEqual([])
@@ -147,7 +149,7 @@ export function testScenarios(check: Check, directory: string, scenarios: Scenar
       await expect(describeLabels(check.name, findings.flatMap(metricsOf))).toMatchFileSnapshot(
         `${directory}/perfdata.txt`,
       )
-      const actions = findings.flatMap(remarksOf).flatMap(each => each.actions ?? [])
+      const actions = findings.flatMap(remarksOf).flatMap(finding => finding.actions ?? [])
       await expect(describeKinds(actions)).toMatchFileSnapshot(`${directory}/fixes.txt`)
       expect([...silent], 'rules without a scenario').toEqual([])
     })
@@ -207,7 +209,7 @@ function listRules({ rule, children }: PublishedFinding): string[] {
 }
 
 function remarksOf(finding: PublishedFinding): PublishedFinding[] {
-  return worstFirst(statementsOf(finding)).filter(each => levelOf(each) !== 'OK') as PublishedFinding[]
+  return worstFirst(statementsOf(finding)).filter(finding => levelOf(finding) !== 'OK') as PublishedFinding[]
 }
 
 /** The findings of rules whose state is OK: they are not problems. */

@@ -43,7 +43,9 @@ export function expectProblem(
   rule: string,
   ...names: readonly string[]
 ): PublishedFinding {
-  const found = problems.find(each => each.rule === rule && names.every(name => each.text.includes(name)))
+  const found = problems.find(
+    problem => problem.rule === rule && names.every(name => problem.text.includes(name)),
+  )
   expect(found, `no problem ${rule} that names ${names.join(', ')}\n${stdout}`).toBeDefined()
   return found as PublishedFinding
 }

@@ -119,7 +119,7 @@ describe('http servers', () => {
     const request = (extra = '') => `GET /empty HTTP/1.1\r\nHost: vip.example.com\r\n${extra}\r\n`
     await Promise.all([1, 2].map(() => exchange(site.port, request() + request('Connection: close\r\n'))))
     expect(site.connections).toBe(2)
-    expect(site.seen.map(each => each.connection).sort()).toEqual([1, 1, 2, 2])
+    expect(site.seen.map(seen => seen.connection).sort()).toEqual([1, 1, 2, 2])
   })
 })
 

@@ -36,7 +36,7 @@ export function explainObstacle(
       const { holderPriority, priority, weight, neededWeight, failing } = obstacle
       const [first, second] = trackers
       if (failing.length > 0) {
-        const isSame = failing.every(({ name }) => trackers.some(each => each.name === name))
+        const isSame = failing.every(({ name }) => trackers.some(tracker => tracker.name === name))
         const end = isSame ? ' too' : `, which lowers its priority to ${priority}`
         return [say`${nameTrackers(failing)} ${plural(failing.length, 'fails', 'fail')} on ${standby}${end}`]
       }

@@ -14,7 +14,7 @@ export function countCauses<T extends LoggedCause>(
   causes: readonly T[],
   keyOf: (cause: T) => string = ({ text }) => text,
 ): Counted<T>[] {
-  return groupAlike(causes.toReversed(), each => keyOf(each))
+  return groupAlike(causes.toReversed(), cause => keyOf(cause))
     .map(same => ({ ...same[0], times: same.length }))
     .toSorted((one, other) => other.times - one.times)
 }

@@ -12,7 +12,7 @@ export const balancers: readonly Balancer[] = [ipvs, haproxy, nginx]
 /** Returns the balancer with this name, or a generic one, because a later agent may know more balancers. */
 export function findBalancer(name: string): Balancer {
   return (
-    balancers.find(each => each.name === name) ?? {
+    balancers.find(balancer => balancer.name === name) ?? {
       name,
       noun: 'backend',
       switchServers: ({ to, directors, subject }) =>

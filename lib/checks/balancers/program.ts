@@ -86,10 +86,10 @@ export interface FailedChange {
 }
 
 export function publishPool(pool: Pool): PublishedPool {
-  const servers = pool.servers.map(each => ({
-    ...each,
-    state: summarizeServer(each),
-    reason: each.defect && describeDefect(each.defect),
+  const servers = pool.servers.map(server => ({
+    ...server,
+    state: summarizeServer(server),
+    reason: server.defect && describeDefect(server.defect),
   }))
   return { ...pool, servers, choosesRole: pool.needs === 'any' ? undefined : true }
 }
@@ -97,7 +97,7 @@ export function publishPool(pool: Pool): PublishedPool {
 /** Returns sentences about the pools that are not checked, if there are any. */
 export function describeSkipped(programs: readonly OwnProgram[]): string[] {
   const describe = (key: 'skippedPools' | 'foreignPools', one: string, several: string): string | [] => {
-    const names: string[] = [...new Set(programs.flatMap(each => each[key] ?? []))]
+    const names: string[] = [...new Set(programs.flatMap(program => program[key] ?? []))]
     const subject: string = `the ${plural(names.length, 'pool', 'pools')} ${joinWords(names, 5)}`
     return names.length === 0 ? [] : `skipped: ${subject}, which ${plural(names.length, one, several)}`
   }

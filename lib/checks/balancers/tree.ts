@@ -196,7 +196,7 @@ export function listChosen(
   isGone: (server: Server) => boolean = () => false,
 ): Server[] {
   const able: Server[] = servers.filter(
-    each => (isEligible(each) || each.inUse === 'unknown') && (each.isUnchecked || !isGone(each)),
+    server => (isEligible(server) || server.inUse === 'unknown') && (server.isUnchecked || !isGone(server)),
   )
   const usual: Server[] = able.filter(({ isBackup }) => !isBackup)
   return usual.length > 0 ? usual : usesAllBackups ? able : able.slice(0, 1)
@@ -204,7 +204,7 @@ export function listChosen(
 
 /** Lists those of the chosen servers that respond, or may. */
 export function listServing(pool: Pool, isGone: (server: Server) => boolean = () => false): Server[] {
-  return listChosen(pool, isGone).filter(each => each.alive !== 'no' && !isGone(each))
+  return listChosen(pool, isGone).filter(server => server.alive !== 'no' && !isGone(server))
 }
 
 /** Whether the pool has a server for its clients. What is unknown never counts as serving. */
@@ -213,10 +213,10 @@ export function hasServer(pool: Pool, isGone: (server: Server) => boolean = () =
   if (serving.length === 0) return pool.isPartial ? 'unknown' : 'no'
   // A backup takes the place of unknown servers, unless these may be dead without anybody noticing.
   const isBackupReached: boolean = listChosen(pool, isGone).every(
-    each => !each.isUnchecked || (each.alive === 'yes' && !isGone(each)),
+    server => !server.isUnchecked || (server.alive === 'yes' && !isGone(server)),
   )
   const candidates: readonly Server[] = isBackupReached ? pool.servers : serving
-  return candidates.some(each => isUsable(each) && !isGone(each)) ? 'yes' : 'unknown'
+  return candidates.some(candidate => isUsable(candidate) && !isGone(candidate)) ? 'yes' : 'unknown'
 }
 
 /** Whether a pool that stands in for this one may serve. */
@@ -226,24 +226,26 @@ export function hasDetour(
   isGone?: (server: Server) => boolean,
 ): boolean {
   return (
-    detours.length > 0 && pools.some(each => detours.includes(each.name) && hasServer(each, isGone) !== 'no')
+    detours.length > 0 && pools.some(pool => detours.includes(pool.name) && hasServer(pool, isGone) !== 'no')
   )
 }
 
 /** Marks the backups that wait as not in use. The reader of a balancer calls this last. */
 export function markBackups<Own extends Pool>(pool: Own): Own {
   const chosen = new Set<Server>(listChosen(pool))
-  const servers = pool.servers.map(each =>
-    each.isBackup && each.inUse === 'yes' && !chosen.has(each)
-      ? { ...each, inUse: 'no' as const, whyUnused: 'backup' as const }
-      : each,
+  const servers = pool.servers.map(server =>
+    server.isBackup && server.inUse === 'yes' && !chosen.has(server)
+      ? { ...server, inUse: 'no' as const, whyUnused: 'backup' as const }
+      : server,
   )
   return { ...pool, servers }
 }
 
 /** The leaders that get clients, or wait for them as a backup. */
 export function listLeaders(pool: Pool): Server[] {
-  return pool.needs === 'leader' ? pool.servers.filter(each => isUsable(each) && each.role === 'leader') : []
+  return pool.needs === 'leader'
+    ? pool.servers.filter(server => isUsable(server) && server.role === 'leader')
+    : []
 }
 
 /**

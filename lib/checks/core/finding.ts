@@ -114,7 +114,10 @@ export function joinAlike<F extends FindingOf>(
   keyOf: (finding: F) => string | undefined,
   more: (number: number) => string,
 ): F[] {
-  const groups = Map.groupBy(findings, each => (each.state === 'OK' ? undefined : keyOf(each)) ?? each)
+  const groups = Map.groupBy(
+    findings,
+    finding => (finding.state === 'OK' ? undefined : keyOf(finding)) ?? finding,
+  )
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first === undefined || others.length === 0) return first ?? []
     const text = say`${first.text} (and ${more(others.length)})`
@@ -140,8 +143,8 @@ export function joinAbout(all: readonly (ProblemSubjects | undefined)[]): Proble
 export function prefixLabels<F extends FindingOf>(finding: F, prefix: string): F {
   return {
     ...finding,
-    metrics: finding.metrics.map(each => ({ ...each, label: prefix + each.label })),
-    children: finding.children.map(each => prefixLabels(each, prefix)),
+    metrics: finding.metrics.map(metric => ({ ...metric, label: prefix + metric.label })),
+    children: finding.children.map(child => prefixLabels(child, prefix)),
   }
 }
 

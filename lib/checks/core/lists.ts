@@ -5,11 +5,11 @@ export function unique<Item>(items: Iterable<Item> | undefined): Item[] {
 
 /** Keeps one item for each key: the last one, at the position of the first. */
 export function uniqueBy<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Item[] {
-  return [...new Map(items.map(each => [keyOf(each), each])).values()]
+  return [...new Map(items.map(item => [keyOf(item), item])).values()]
 }
 
 export function sumOf<Item>(items: readonly Item[], read: (item: Item) => number): number {
-  return items.reduce((sum, each) => sum + read(each), 0)
+  return items.reduce((sum, item) => sum + read(item), 0)
 }
 
 /** Makes a comparator for `sort`. Lower keys come first, and false before true. A later key only decides a tie. */

@@ -206,7 +206,7 @@ export const factSources = {
     who: 'Only root. Without --firewall, the check skips it.',
     sudo: [
       '/usr/sbin/nft -j list ruleset',
-      ...nftShortcuts.map(each => `/usr/sbin/nft ${each}`),
+      ...nftShortcuts.map(shortcut => `/usr/sbin/nft ${shortcut}`),
       '/usr/sbin/iptables-save',
       '/usr/sbin/ip6tables-save',
       '/usr/sbin/iptables-legacy-save',

@@ -17,7 +17,7 @@ const agentChecks = [
 export type AgentCheck = (typeof agentChecks)[number]
 
 export function isAgentCheck(name: string): name is AgentCheck {
-  return agentChecks.some(each => each === name)
+  return agentChecks.some(check => check === name)
 }
 
 /**

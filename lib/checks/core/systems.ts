@@ -136,5 +136,5 @@ export function formatForDistribution(family: DistributionFamily | undefined, wr
 /** The command that installs these programs. */
 export function install(...programs: readonly Tool[]): BySystem {
   return ({ installer, packages }) =>
-    `${installer} install ${[...new Set(programs.map(each => packages[each]))].join(' ')}`
+    `${installer} install ${[...new Set(programs.map(program => packages[program]))].join(' ')}`
 }

@@ -9,7 +9,7 @@ export {
   writeFiles,
   writeModules,
   writeSettings,
-} from '#advice/persistent-fixes.ts'
+} from '../advice/persistent-fixes.ts'
 export { adviseGrant, adviseOnReplication, describeLeaderHint } from '../advice/database.ts'
 export {
   type ExpectedFailover,

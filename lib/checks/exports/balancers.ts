@@ -6,9 +6,9 @@ export {
   findPeak,
   hasReached,
   type TrafficImpact,
-} from '#balancers/traffic/impact.ts'
-export { continueTraffic, keyOfServer, loadTraffic } from '#balancers/traffic/saved-traffic.ts'
-export { evidence, evidenceBelowShare, klDivergence } from '#balancers/traffic/significance.ts'
+} from '../balancers/traffic/impact.ts'
+export { continueTraffic, keyOfServer, loadTraffic } from '../balancers/traffic/saved-traffic.ts'
+export { evidence, evidenceBelowShare, klDivergence } from '../balancers/traffic/significance.ts'
 export type { Balancer, ServerAdminState, SwitchRequest } from '../balancers/balancer.ts'
 export { balancers, findBalancer, formatLogCommand } from '../balancers/balancers.ts'
 export {

@@ -9,7 +9,7 @@ export {
   helperWorkerUser,
   locateHelper,
   progress,
-} from '#core/privileged-helper.ts'
+} from '../core/privileged-helper.ts'
 export {
   type Action,
   addLastingSteps,

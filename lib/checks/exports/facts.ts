@@ -1,9 +1,9 @@
 /** `@lvs/checks/facts` has the facts that the checks gather, and the functions that derive more of them. */
 
-export { listSources } from '#lvs-director/firewall/adverts-to-follow.ts'
-export { aboutTargets } from '#lvs-realserver/sentences.ts'
-export { explainUnread, notAsked } from '#shared/firewall/facts.ts'
-export type { PacketToTrace } from '#shared/firewall/packet-to-follow.ts'
+export { listSources } from '../lvs-director/firewall/adverts-to-follow.ts'
+export { aboutTargets } from '../lvs-realserver/sentences.ts'
+export { explainUnread, notAsked } from '../shared/firewall/facts.ts'
+export type { PacketToTrace } from '../shared/firewall/packet-to-follow.ts'
 export {
   type CheckedVip,
   type DatabaseResult,

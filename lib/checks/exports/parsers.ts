@@ -1,14 +1,14 @@
 /** `@lvs/checks/parsers` has the parsers for keepalived.conf, logs, IPVS tables and firewalls, and their models. */
 
-export { type AddressRange, contains, parseAddressRange } from '#parsers/firewall/address-range.ts'
-export { findUndecidedRule, isDropped } from '#parsers/firewall/undecided-rule.ts'
+export { type AddressRange, contains, parseAddressRange } from '../parsers/firewall/address-range.ts'
+export { findUndecidedRule, isDropped } from '../parsers/firewall/undecided-rule.ts'
 export {
   type HandshakeProtocol,
   type HandshakeResult,
   namesAddress,
   productNames,
   protocols,
-} from '#parsers/handshake/handshake-result.ts'
+} from '../parsers/handshake/handshake-result.ts'
 export {
   type DetailedTracker,
   type ElectionSettings,
@@ -18,10 +18,10 @@ export {
   type NotifyScript,
   plainProgram,
   type Tracker,
-} from '#parsers/keepalived/election-settings.ts'
-export { nameError } from '#parsers/redaction/errors.ts'
-export { redactKeepalivedMessage } from '#parsers/redaction/keepalived.ts'
-export { redactHttpStatus, redactText, redactToolMessage } from '#parsers/redaction/redact.ts'
+} from '../parsers/keepalived/election-settings.ts'
+export { nameError } from '../parsers/redaction/errors.ts'
+export { redactKeepalivedMessage } from '../parsers/redaction/keepalived.ts'
+export { redactHttpStatus, redactText, redactToolMessage } from '../parsers/redaction/redact.ts'
 export { describeRule } from '../parsers/firewall/describe-rule.ts'
 export { findTranslation, follow, followMark, mayStop } from '../parsers/firewall/follow.ts'
 export {

@@ -1,11 +1,11 @@
 /** `@lvs/checks/probe` has the ways to ask a host or the network, and their outcomes. */
 
-export { listParents } from '#probe/files/directory.ts'
-export { enableLinkGuard, explainForeignLink, followLinksOfRoot } from '#probe/files/link-guard.ts'
-export { findOwnId, type ListedFile, type StateDirectory } from '#probe/files/state-directory.ts'
-export { type CounterRise, findRises } from '#probe/host/counter-history.ts'
-export { Semaphore } from '#probe/semaphore.ts'
-export { checkPathTrust, explainChangeable, restrictProbes } from '#probe/untrusted-source.ts'
+export { listParents } from '../probe/files/directory.ts'
+export { enableLinkGuard, explainForeignLink, followLinksOfRoot } from '../probe/files/link-guard.ts'
+export { findOwnId, type ListedFile, type StateDirectory } from '../probe/files/state-directory.ts'
+export { type CounterRise, findRises } from '../probe/host/counter-history.ts'
+export { Semaphore } from '../probe/semaphore.ts'
+export { checkPathTrust, explainChangeable, restrictProbes } from '../probe/untrusted-source.ts'
 export type { ConfigFileOrigin } from '../probe/files/copied-include.ts'
 export type { DiskSpace } from '../probe/files/disk-space.ts'
 export { readFile } from '../probe/files/file.ts'

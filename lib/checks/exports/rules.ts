@@ -1,7 +1,7 @@
 /** `@lvs/checks/rules` has the rules of the checks, and the functions that apply one to facts. */
 
-export { judgeSenders } from '#lvs-director/firewall/judge/adverts.ts'
-export type { PoolContext } from '#lvs-realserver/proxy/judge/pool-context.ts'
+export { judgeSenders } from '../lvs-director/firewall/judge/adverts.ts'
+export type { PoolContext } from '../lvs-realserver/proxy/judge/pool-context.ts'
 export type { ClusterComponent } from '../core/part.ts'
 export type { CausalLinks, EvidenceBasis, Impact, Rule, RuleIdOf, Rules, Trait } from '../core/rule.ts'
 export { declareValues, type Values, type ValuesOf } from '../core/values.ts'

@@ -1,6 +1,6 @@
 /** `@lvs/checks/runtime` has what runs a check: its definition, the real probes, and the client of the privileged helper. */
 
-export { forwardCall } from '#runtime/privileged-helper/forward.ts'
+export { forwardCall } from '../runtime/privileged-helper/forward.ts'
 export {
   type FailedHelperCall,
   type HelperRequest,
@@ -8,10 +8,10 @@ export {
   requestHelperOnce,
   requestHelperWithRetries,
   spareSeconds,
-} from '#runtime/privileged-helper/helper-client.ts'
-export { listRiskyOptions } from '#runtime/privileged-helper/options.ts'
-export { helperRules } from '#runtime/privileged-helper/rules.ts'
-export { hasSystemd, nameHelper, readAllowed } from '#runtime/privileged-helper/settings.ts'
+} from '../runtime/privileged-helper/helper-client.ts'
+export { listRiskyOptions } from '../runtime/privileged-helper/options.ts'
+export { helperRules } from '../runtime/privileged-helper/rules.ts'
+export { hasSystemd, nameHelper, readAllowed } from '../runtime/privileged-helper/settings.ts'
 export { parts } from '../registry.ts'
 export { endpoint } from '../runtime/address-kinds.ts'
 export { type AnyMode, type Call, type Check, type CheckEnvironment, defineMode } from '../runtime/check.ts'

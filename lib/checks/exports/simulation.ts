@@ -9,15 +9,15 @@ export type {
   SimulatedDirector,
   TableRow,
   TrackerRef,
-} from '#simulation/cluster-state.ts'
+} from '../simulation/cluster-state.ts'
 export type {
   AdvertRefusalReason,
   Doubt,
   FailoverObstacle,
   FailoverResult,
   VipFailoverResult,
-} from '#simulation/vrrp/failover-result.ts'
-export { simulateEvent } from '#simulation/vrrp/simulate-event.ts'
+} from '../simulation/vrrp/failover-result.ts'
+export { simulateEvent } from '../simulation/vrrp/simulate-event.ts'
 export type {
   ConnectionListStatistics,
   SimulatedIpvsState,

@@ -87,7 +87,7 @@ async function examineTable(
   const compareSelected = ({ expected, table, addresses, health }: DriftFacts) => {
     const { services = [], strays = [] } =
       expected.ok && table.ok ? compare(expected.value, table.value, addresses, health) : {}
-    return { services: services.filter(each => isSelected(each.expected.service, options)), strays }
+    return { services: services.filter(service => isSelected(service.expected.service, options)), strays }
   }
   if (!facts.table.ok) return {}
   const { pid, services: all } = facts.table.value
@@ -141,8 +141,8 @@ async function readConfigAndTable(
     return { config, expected: success(value), table: await readTableFile(options.table, probes) }
   }
   // The located process may belong to another file, and a hint must never end that one.
-  const own = await findKeepalivedOf(located.value, options['pid-file'], value.global, probes)
-  const running = valueIfOk(own)?.running
+  const outcome = await findKeepalivedOf(located.value, options['pid-file'], value.global, probes)
+  const running = valueIfOk(outcome)?.running
   const manager = findManager(located.value, value.global, running)
   const table = await readLiveTable(options, located.value, value, probes, deadline)
   if (!table.ok) return { config, manager, expected: success(value), table }

@@ -78,16 +78,16 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
     return { ...(ofRules.length === 0 ? empty : group(config, [...ofRules, empty])), metrics }
   }
   const problems = judgeTable(drift, table.value, config, options, errors.length > 0)
-  const configured = all.services.map(each => each.expected.service)
+  const configured = all.services.map(service => service.expected.service)
   const rules: string | undefined = expected.value.origin === 'rules file' ? config : undefined
   const globals =
     isWholeTable(options) && table.value.services.length > 0 ? judgeGlobals(expected.value, table.value) : []
   const readings = listLoadMeasurements(drift.services, table.value, facts.load, options)
-  const byName = new Map(drift.services.map(each => [formatService(each.expected.service), each]))
+  const byName = new Map(drift.services.map(service => [formatService(service.expected.service), service]))
   const findings = [
     ...problems
-      .map(each => fitToOrigin(each, byName, rules, ofRules.length > 0))
-      .map(each => blameOwner(each, facts.otherOwner, configured)),
+      .map(problem => fitToOrigin(problem, byName, rules, ofRules.length > 0))
+      .map(finding => blameOwner(finding, facts.otherOwner, configured)),
     ...globals,
     ...errors,
     ...ofRules,
@@ -171,7 +171,7 @@ function listNotes(all: Drift, selected: readonly ServiceDrift[], options: Drift
   const filters = (['virtual-server', 'ignore'] as const).flatMap(name =>
     describeUnmatched(name, options[name].filter(isUnmatched).map(formatFilter), 'virtual server'),
   )
-  const max: number = selected.reduce((max, each) => Math.max(max, countServers(each)), 0)
+  const max: number = selected.reduce((max, drift) => Math.max(max, countServers(drift)), 0)
   const thresholds = (['up-warning', 'up-critical'] as const)
     .filter(name => options[name] && canAlert(options[name]) && !canAlert(options[name], max))
     .map(name => `--${name} can never trigger: no virtual server has more than ${count(max, 'real server')}`)

@@ -21,8 +21,8 @@ export function listDriftLabels(options: DriftOptions, facts?: DriftFacts): stri
     ].map(({ label }) => label)
   if (!namesServers(options)) return list([])
   if (expected === undefined) return []
-  const services = compare(expected, empty).services.filter(each =>
-    isSelected(each.expected.service, options),
+  const services = compare(expected, empty).services.filter(service =>
+    isSelected(service.expected.service, options),
   )
   // The labels of a sorry server come last, unless a healthy table has it too.
   const withSorry = services.filter(({ expected }) => expected.sorry !== undefined)

@@ -241,7 +241,7 @@ export function isSelected(
   service: ServiceId,
   { 'virtual-server': selected, ignore }: Pick<DriftOptions, 'virtual-server' | 'ignore'>,
 ): boolean {
-  const isOneOf = (filters: readonly ServiceFilter[]) => filters.some(each => matches(service, each))
+  const isOneOf = (filters: readonly ServiceFilter[]) => filters.some(filter => matches(service, filter))
   return (selected.length === 0 || isOneOf(selected)) && !isOneOf(ignore)
 }
 

@@ -67,7 +67,7 @@ export const reloadIfChanged: Action = adviseReload([])
  * The reload then does the same as these commands, and cuts off the same clients.
  */
 export function adviseReload(commands: Steps, lead = 'If keepalived.conf has changed,'): Action {
-  const cutsOff: string[] = listCutOff(commands.filter(each => each !== daemon.restart))
+  const cutsOff: string[] = listCutOff(commands.filter(command => command !== daemon.restart))
   return runAfter(lead, { ...daemon.reload, cutsOff })
 }
 

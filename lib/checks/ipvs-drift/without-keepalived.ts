@@ -23,11 +23,12 @@ export function fitToOrigin(
   rules: string | undefined,
   isFaulty: boolean,
 ): Finding {
-  const own: ServiceDrift[] = finding.about?.services?.flatMap(name => services.get(name) ?? []) ?? []
-  const isOfTable: boolean = own.length > 0 && own.every(({ expected }) => expected.block.origin === 'table')
+  const drifts: ServiceDrift[] = finding.about?.services?.flatMap(name => services.get(name) ?? []) ?? []
+  const isOfTable: boolean =
+    drifts.length > 0 && drifts.every(({ expected }) => expected.block.origin === 'table')
   if (finding.state === 'OK' || (rules === undefined && !isOfTable)) return finding
   if (rules === undefined || isOfTable) return { ...finding, actions: adviseTable(finding) }
-  return { ...finding, actions: adviseRules(finding, own, services, rules, isFaulty) }
+  return { ...finding, actions: adviseRules(finding, drifts, services, rules, isFaulty) }
 }
 
 function adviseTable({ about }: Finding): Action[] {
@@ -46,7 +47,7 @@ function adviseTable({ about }: Finding): Action[] {
  */
 function adviseRules(
   finding: Finding,
-  own: readonly ServiceDrift[],
+  drifts: readonly ServiceDrift[],
   services: ServiceIndex,
   rules: string,
   isFaulty: boolean,
@@ -57,11 +58,11 @@ function adviseRules(
   )
   if (finding.rule === 'virtual-server-missing') {
     // ipvsadm also loads a missing module.
-    const commands: string[] = own.flatMap(restoreService)
+    const commands: string[] = drifts.flatMap(restoreService)
     const load: string = `${isFaulty ? `Correct ${rules}, and load it` : `Load ${rules}`} with ipvsadm-restore`
     const restore: Action = commands.length > commandLimit ? fix(load) : fix('Restore it', commands)
     // An empty table must not replace the file.
-    return own.length === services.size ? [restore] : [restore, save]
+    return drifts.length === services.size ? [restore] : [restore, save]
   }
   const undo: Action =
     finding.actions?.find(isWithoutKeepalived) ?? inspect(`Compare ${rules} with the table`, 'ipvsadm -Sn')

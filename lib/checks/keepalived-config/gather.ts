@@ -53,7 +53,7 @@ export async function gatherConfig(
   const ofPair: ConfigGiven = { ...options, preference: [...options.preference, ...stoppers] }
   const isTracked = (name: string): boolean =>
     model.instances.some(({ candidate }) =>
-      (candidate?.conduct?.watches ?? candidate?.trackers)?.some(each => each.name === name),
+      (candidate?.conduct?.watches ?? candidate?.trackers)?.some(watch => watch.name === name),
     )
   const unknownPreferences: string[] = options.preference.filter(name => !isTracked(name))
   return {

@@ -23,7 +23,7 @@ export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
   const hasMistakes = remarks.some(({ rule }) => stateOf(rule) !== 'OK')
   const findings = [
     ...judgeId(reading.value, facts.configId ?? options['config-id'], path),
-    ...remarks.map(each => reconcileWithRunningKeepalived(toFinding(each), facts.running)),
+    ...remarks.map(remark => reconcileWithRunningKeepalived(toFinding(remark), facts.running)),
     ...judgeOmitted(reading.value),
     ...(peer === undefined ? [] : judgePeer(peer)),
     ...judgeBackup(backup, options),
@@ -46,7 +46,7 @@ function describe(path: string, reading: ConfigAnalysis, findings: readonly Find
   const { instances, virtualServers, realServers, failingVersion } = reading
   const servers = count(virtualServers, 'virtual server')
   const content = `${count(instances, 'VRRP instance')}, ${servers}${virtualServers === 0 ? '' : ` with ${count(realServers, 'real server')}`}`
-  const isCorrect = reading.isVersionUnknown !== true && findings.every(each => each.state === 'OK')
+  const isCorrect = reading.isVersionUnknown !== true && findings.every(finding => finding.state === 'OK')
   const limit =
     failingVersion === undefined ? '' : ` for some versions of keepalived, but not for ${failingVersion}`
   return `${path} ${isCorrect ? `is correct${limit}` : 'was read'}: ${content}`
@@ -55,7 +55,7 @@ function describe(path: string, reading: ConfigAnalysis, findings: readonly Find
 function metricsOf(reading: ConfigAnalysis, findings: readonly Finding[]): Metric[] {
   // One finding stands for all omitted remarks of a rule.
   const countOf = (expected: Level) =>
-    findings.filter(each => levelOf(each) === expected).length +
+    findings.filter(finding => levelOf(finding) === expected).length +
     sumOf(Object.entries(reading.omitted), ([rule, number]) =>
       stateOf(rule as ConfigRuleId) === expected ? number - 1 : 0,
     )

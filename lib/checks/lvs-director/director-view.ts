@@ -79,7 +79,7 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
     network,
     instances: (expected?.instances ?? []).map(instance => {
       const locations = network === undefined ? [] : locateVips(instance, network.holdings)
-      const logged = log?.instances.find(each => each.instance === instance.name)
+      const logged = log?.instances.find(log => log.instance === instance.name)
       const members = membersOf(instance, expected)
       const failedScripts = log === undefined ? [] : failedScriptsOf(instance, log)
       return {
@@ -90,7 +90,7 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
         withoutIpv6: network?.withoutIpv6?.find(loss => listIpv6Interfaces(members).includes(loss.interface)),
         log: logged,
         failedScripts,
-        leaderScripts: failedScripts.filter(each => isOnPurpose(each, options)),
+        leaderScripts: failedScripts.filter(script => isOnPurpose(script, options)),
         lastRole: findLastRole(facts, logged),
       }
     }),
@@ -116,7 +116,7 @@ function membersOf(instance: ExpectedInstance, expected: ExpectedFacts | undefin
 
 function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts | undefined): string[] {
   if (network === undefined) return []
-  const stateOf = (name: string) => network.interfaces.find(each => each.name === name)?.state
+  const stateOf = (name: string) => network.interfaces.find(link => link.name === name)?.state
   const isDown = (name: string) => [undefined, 'down', 'no-carrier'].includes(stateOf(name))
   const found = instances.flatMap(({ interface: own, ownInterface: vmac, trackedInterfaces = [] }) => {
     const down = [own, ...trackedInterfaces].filter(name => name !== undefined && isDown(name))

@@ -124,7 +124,7 @@ async function readLocal(
     intervals,
     droppableScripts: read && listDroppableScripts(read.model),
     selfAddressed: listSelfAddressed(instances, network.ok ? network.value.interfaces : []),
-    interfaces: new Map(instances.map(each => [each.name, each.interface])),
+    interfaces: new Map(instances.map(instance => [instance.name, instance.interface])),
     vips: new Map(instances.map(({ name, vips }) => [name, vips[0]?.address])),
     schedulers: read?.model.virtualServers.map(({ scheduler }) => scheduler),
     config: judged ?? unavailableConfig,

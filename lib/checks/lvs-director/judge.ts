@@ -60,7 +60,7 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
   const findings = joinEffects([...reported, ...judgeConfig(view), ...judgeLog(view, reported)], restated)
   const details = [...describeConfig(view), ...describeScripts(view), ...describeSettings(view)]
   const metrics = [...vipMetrics(view), ...trafficMetrics(view), ...errorsMetric(view)]
-  const unchecked = findings.flatMap(each => each.unchecked ?? [])
+  const unchecked = findings.flatMap(finding => finding.unchecked ?? [])
   return {
     ...group(summarize(view), findings, { metrics, details }),
     ...(unchecked.length > 0 && { unchecked }),
@@ -128,10 +128,10 @@ function joinEffects(findings: readonly Finding[], apart: readonly string[]): re
     if (cause === undefined) return finding
     return seen.includes(cause) ? (seen[0] ?? finding) : rootOf(cause, [...seen, finding])
   }
-  const byRoot = Map.groupBy(findings, each => rootOf(each))
-  return findings.flatMap(each => {
-    const effects = byRoot.get(each)?.filter(other => other !== each)
-    return effects === undefined ? [] : effects.length === 0 ? each : withEffects(each, effects)
+  const byRoot = Map.groupBy(findings, finding => rootOf(finding))
+  return findings.flatMap(finding => {
+    const effects = byRoot.get(finding)?.filter(other => other !== finding)
+    return effects === undefined ? [] : effects.length === 0 ? finding : withEffects(finding, effects)
   })
 }
 

@@ -11,7 +11,10 @@ import { type DirectorView, isWorking } from './director-view.ts'
  * False in a container, which may lack a command for it.
  */
 export function canStopSafely({ instances, facts }: DirectorView): boolean {
-  return !facts.manager?.isContainer && instances.every(each => each.role === 'BACKUP' && !isWorking(each))
+  return (
+    !facts.manager?.isContainer &&
+    instances.every(instance => instance.role === 'BACKUP' && !isWorking(instance))
+  )
 }
 
 /**

@@ -28,7 +28,7 @@ export function nameAddresses(holdings: readonly HeldVip[]): string {
 /** `192.0.2.21 and 192.0.2.22`; `lvs-checks status` adds their names. */
 export function listHosts(addresses: readonly string[], max = 5): Phrase {
   return listPhrases(
-    addresses.map(each => hostAt(each)),
+    addresses.map(address => hostAt(address)),
     max,
   )
 }
@@ -72,7 +72,7 @@ export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'
   write: (vip: Vip, word: string) => string,
 ): string {
   const format = ({ address, prefix }: Vip) => `${address}/${prefix ?? hostPrefixLength(address)}`
-  const alike = groupAlike(vips, each => write(each, ''))
+  const alike = groupAlike(vips, vip => write(vip, ''))
   return joinCommands(alike.map(same => repeatFor(same.map(format), word => write(same[0], word))))
 }
 

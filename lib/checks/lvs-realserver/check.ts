@@ -20,7 +20,7 @@ function listRealServerLabels(options: RealServerOptions, facts?: RealServerFact
   const expected = facts?.local?.expected
   const targets = config === undefined ? [{ method }] : expected?.ok ? expected.value.targets : []
   if (targets.length === 0) return []
-  const methods = new Set(targets.map(each => each.method))
+  const methods = new Set(targets.map(target => target.method))
   return [
     ...['load1', 'load5', 'load15', 'vips', 'vips_bound'],
     // The position of this label is that of the usual setup: with TUN the VIP is on the tunnel, and with DR it is on lo.

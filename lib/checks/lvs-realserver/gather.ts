@@ -77,7 +77,7 @@ async function gatherLocal(
   const { targets: named, likely = [], gateways, directors = [], ofDirector = [] } = expected.value
   const all = interfaces.ok ? interfaces.value : []
   const vips = [...new Set(named.flatMap(({ vip }) => vip ?? []))]
-  const ripsOf = (vip: string) => named.flatMap(each => (each.vip === vip ? (each.rip ?? []) : []))
+  const ripsOf = (vip: string) => named.flatMap(service => (service.vip === vip ? (service.rip ?? []) : []))
   const facing = Object.fromEntries(
     vips.map(vip => [
       vip,

@@ -87,14 +87,14 @@ function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Findin
   const closed = sockets === undefined ? [] : judgeClosedPorts(reachable, sockets, facts)
   const route = judgePath(path, targets)
   const serving = [...route.serving, ...judgeBacklog(path?.rises)]
-  const isOwnGateway = targets.every(each => isBalancedHere(each, facts))
+  const isOwnGateway = targets.every(target => isBalancedHere(target, facts))
   const gateway = isOwnGateway ? noGateway : judgeGateways(targets, gateways, facts)
   const load = loadMetrics(facts, options)
   const problems = [
     ...judgeInterfaces(targets, vips, facts),
     ...judgeMissingVips(possible.filter(isNeeded), ports, facts),
     ...route.arriving,
-    ...closed.map(each => clearImpactOnStandby(each, awaited)),
+    ...closed.map(finding => clearImpactOnStandby(finding, awaited)),
     ...serving,
     // Without file descriptors the service cannot accept connections: that is one problem.
     ...(sockets === undefined || serving.length > 0 ? [] : judgeQueues(targets, sockets, path?.rises)),

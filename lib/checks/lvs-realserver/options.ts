@@ -69,7 +69,7 @@ export const loadRanges: OptionValueType<LoadRanges> = {
   },
   // `0:,0:,2` judges only one average on purpose.
   whyNeverTriggers: ranges =>
-    ranges.some(each => canAlert(each)) ? undefined : whyRangeNeverTriggers(ranges[0]),
+    ranges.some(range => canAlert(range)) ? undefined : whyRangeNeverTriggers(ranges[0]),
 }
 
 const [here, script, remote] = ['On the real server', 'The VIP script', 'From the monitoring host'] as const

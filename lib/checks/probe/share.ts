@@ -74,7 +74,8 @@ export function shareSources(probes: Probes, deadline: Deadline): Probes {
   return {
     ...shareCommands(probes, line => filterCommand.test(line)),
     share: makeShare(momentMs, () => deadline.elapsed()),
-    configFiles: (path, id, own, reader, owner) => probes.configFiles(path, id, own, reader, owner, configs),
+    configFiles: (path, id, deadline, reader, owner) =>
+      probes.configFiles(path, id, deadline, reader, owner, configs),
   }
 }
 

@@ -18,7 +18,7 @@ export function addConfigNotes(
   // This check reports each mistake itself, and each of its rules may depend on the version.
   const judgesFile: boolean = check.name === 'check_keepalived_config'
   const notes = new Set(finding.notes)
-  for (const files of configs.filter(each => findRulesText(each) === undefined)) {
+  for (const files of configs.filter(config => findRulesText(config) === undefined)) {
     const dropped: string | undefined = judgesFile ? undefined : describeDropped(files)
     if (dropped !== undefined) notes.add(dropped)
     if (

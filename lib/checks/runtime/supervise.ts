@@ -41,9 +41,9 @@ export function supervise({
   const watched: Probes = watch?.probes ?? probes
   const noting: Probes = {
     ...watched,
-    async configFiles(path, id, own, reader, ...rest) {
+    async configFiles(path, id, deadline, reader, ...rest) {
       const given = values['keepalived-version'] as string | undefined
-      const files = await watched.configFiles(path, id, own, given ?? reader, ...rest)
+      const files = await watched.configFiles(path, id, deadline, given ?? reader, ...rest)
       if (files.ok && ('keepalived-version' in mode.options || path === values.config))
         configs.push(files.value)
       return files

@@ -95,7 +95,7 @@ export function checkFamily(
   options: CommonValues,
 ): string | undefined {
   const family = chosenFamily(options)
-  const other = hosts.find(each => family !== undefined && (parseAddress(each)?.family ?? family) !== family)
+  const other = hosts.find(host => family !== undefined && (parseAddress(host)?.family ?? family) !== family)
   return other && `${option}: ${other} is not an IPv${family} address, but -${family} is given`
 }
 

@@ -58,7 +58,7 @@ export function downgradeIfClientsConnect(
     const witnesses: ClientConnections[] = contradiction
       ? selectContradictingConnections(finding, contradiction, connected)
       : []
-    const total: number = sumOf(witnesses, each => each.connections)
+    const total: number = sumOf(witnesses, witness => witness.connections)
     if (level === undefined || total < minConnections) return finding
     const endpoints: string = joinWords([...new Set(witnesses.map(({ endpoint }) => endpoint))], 2)
     const clients: Impact = level === 'advice' ? 'nothing yet' : 'unknown'
@@ -91,7 +91,7 @@ function selectContradictingConnections(
       (method ?? each.method) === each.method && namesOf(each)[of].some(name => about[of]?.includes(name)),
   )
   return [of, 'realServers' as const].every(key =>
-    new Set(about[key]).isSubsetOf(new Set(witnesses.flatMap(each => namesOf(each)[key]))),
+    new Set(about[key]).isSubsetOf(new Set(witnesses.flatMap(witness => namesOf(witness)[key]))),
   )
     ? witnesses
     : []

@@ -27,7 +27,7 @@ const at = (place: Dependency['at'], ...parts: readonly ClusterComponent[]): Dep
   parts.map(on => ({ on, at: place }))
 const here = (...parts: readonly ClusterComponent[]): Dependency[] => at(undefined, ...parts)
 const perhaps = (all: readonly Dependency[]): Dependency[] =>
-  all.map(each => ({ ...each, isUncertain: true }))
+  all.map(dependency => ({ ...dependency, isUncertain: true }))
 
 const realServers: readonly Dependency[] = [
   ...at('each real server', 'program', 'delivery'),

@@ -45,7 +45,7 @@ export function removeService({ service, servers }: TableService): DisruptiveSte
  * A count of 0 does not show that the entry is unused: a standby has no connections, and IPVS counts UDP as inactive.
  */
 function addConnections(name: string, servers: readonly TableServer[]): string {
-  const open: number = sumOf(servers, each => each.active ?? 0)
+  const open: number = sumOf(servers, server => server.active ?? 0)
   return open === 0 ? name : `${name} with ${count(open, 'connection')}`
 }
 

@@ -15,7 +15,9 @@ export function findStandbyScript(
   interfaces: readonly Interface[],
 ): NotifyScript | undefined {
   const lacks = (vip: string, device: string | undefined): boolean =>
-    interfaces.some(({ name, addresses }) => name === device && addresses.every(each => each.address !== vip))
+    interfaces.some(
+      ({ name, addresses }) => name === device && addresses.every(address => address.address !== vip),
+    )
   const isStandby = ({ vips, interface: own }: VrrpInstance): boolean =>
     vips.length > 0 && vips.every(({ address, device = own?.value }) => lacks(address, device))
   return instances.every(isStandby) ? findScript(instances) : undefined

@@ -107,7 +107,7 @@ export function allVipsOf({ vips, excluded }: InstanceFacts): readonly string[] 
 }
 
 export function instanceOf(vip: string, instances: readonly InstanceFacts[]): InstanceFacts | undefined {
-  return instances.find(each => allVipsOf(each).includes(vip))
+  return instances.find(instance => allVipsOf(instance).includes(vip))
 }
 
 /** The instances of --config with this virtual router. Instances in different networks may have the same VRID. */

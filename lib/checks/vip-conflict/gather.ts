@@ -39,7 +39,11 @@ export async function gatherConflict(
   const withoutVrrp = sorted?.value.others.filter(vip => !vips.includes(vip))
   if (vips.length === 0 && withoutVrrp !== undefined) return { ...nothing, withoutVrrp }
   // A script moves the addresses.
-  if (vips.length === 0 && model?.instances.length && model.instances.every(each => each.vips.length === 0))
+  if (
+    vips.length === 0 &&
+    model?.instances.length &&
+    model.instances.every(instance => instance.vips.length === 0)
+  )
     return { ...nothing, withoutVips: model.instances.map(({ name }) => name) }
   const isCopyWithoutVrrp =
     vips.length === 0 && model !== undefined && listVipsWithoutVrrp(model) !== undefined
@@ -67,7 +71,7 @@ export async function gatherConflict(
     neighbours: [],
   })
   const placed = all
-    .filter(({ vip }) => !routed.some(each => each.vip === vip))
+    .filter(({ vip }) => !routed.some(routedVip => routedVip.vip === vip))
     .map(each => onLink.find(({ vip }) => vip === each.vip) ?? each)
   const links = new Map(onLink.map(({ vip, place }) => [vip, place.value.interface]))
   // Read the table right before the first request: a response corrects a wrong entry, and a VIP may move at any time.

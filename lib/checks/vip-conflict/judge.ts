@@ -42,7 +42,7 @@ function judgeVipOwners(facts: ConflictFacts, options: ConflictOptions): Finding
   const asked = vips.flatMap(vip => toProbedVip(vip, facts, options) ?? [])
   const findings = [
     ...judgeVips(facts, options),
-    ...asked.filter(each => judgeAnswers(each).length === 0).map(describeVipOwner),
+    ...asked.filter(vip => judgeAnswers(vip).length === 0).map(describeVipOwner),
     ...describeRouted(routed),
     ...(withoutVrrp && (withoutVrrp.length > 0 || vips.length === 0)
       ? [describeWithoutVrrp(withoutVrrp)]
@@ -58,7 +58,7 @@ function judgeVipOwners(facts: ConflictFacts, options: ConflictOptions): Finding
   const metrics = vips.flatMap(vip => metricsFor(vip, asked, total === 1 ? '' : `${vip.vip}_`))
   const [first] = findings
   if (first !== undefined && findings.length === 1) return { ...first, metrics }
-  const isFine = findings.every(each => each.state === 'OK')
+  const isFine = findings.every(finding => finding.state === 'OK')
   const subject = total === 1 ? `${(vips[0] ?? routed[0])?.vip}` : `${total} VIPs`
   return group(isFine && asked.length === total ? describeVipOwners(asked) : subject, findings, { metrics })
 }
@@ -124,7 +124,7 @@ function describeVipOwner({ vip, place, round, owners, facts }: ProbedVip): Find
   const [owner, ...others] = owners
   const requests = round.sent === undefined ? '' : ` to ${count(round.sent, 'request')}`
   const now = macsOf(round)
-  const hasMoved = vip.rounds?.some(each => macsOf(each).some(mac => !now.includes(mac))) === true
+  const hasMoved = vip.rounds?.some(round => macsOf(round).some(mac => !now.includes(mac))) === true
   const text = place.held
     ? say`only ${showThisHost(facts)} holds ${vip.vip}`
     : say`only ${owner?.kind === 'unknown' ? owner.mac : (owner?.shown ?? '')} answers for ${vip.vip}`
@@ -149,7 +149,7 @@ function describeVipOwners(asked: readonly ProbedVip[]): Phrase {
 }
 
 function metricsFor(vip: VipFacts, all: readonly ProbedVip[], prefix: string): Metric[] {
-  const asked = all.find(each => each.vip === vip)
+  const asked = all.find(probedVip => probedVip.vip === vip)
   const round = vip.rounds?.at(-1)
   const time = round?.answers[0]?.time
   return [

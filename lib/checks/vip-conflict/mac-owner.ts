@@ -23,8 +23,8 @@ export interface MacOwner {
 
 export function findOwner(mac: string, facts: ConflictFacts): MacOwner {
   const known =
-    facts.hosts.find(each => each.role === 'director' && each.macs.includes(mac)) ??
-    facts.hosts.find(each => each.macs.includes(mac))
+    facts.hosts.find(host => host.role === 'director' && host.macs.includes(mac)) ??
+    facts.hosts.find(host => host.macs.includes(mac))
   if (known !== undefined) {
     const { role, address } = known
     const name = clean(known.name)
@@ -41,7 +41,7 @@ export function findOwner(mac: string, facts: ConflictFacts): MacOwner {
     const name = `virtual router ${vrid}${instance === undefined ? '' : ` of ${clean(instance.name)}`}`
     return { mac, kind: 'virtual', name, shown: `${name} (${mac})`, vrid }
   }
-  const other = facts.otherAddresses.find(each => each.mac === mac)
+  const other = facts.otherAddresses.find(address => address.mac === mac)
   const about = other === undefined ? describeOrigin(mac) : say`also has ${hostAt(other.address)}`
   const shown = say`unknown host ${mac} (${about})`
   return { mac, kind: 'unknown', name: mac, address: other?.address, shown }
@@ -57,7 +57,7 @@ export function isRealServer({ kind }: MacOwner): boolean {
 
 /** Joins the names of hosts: `A and B`, `A, B, C, D and 3 more`. */
 export function listOwners(owners: readonly MacOwner[]): Phrase {
-  const shown = owners.map(each => each.shown)
+  const shown = owners.map(owner => owner.shown)
   return listPhrases(shown, 4)
 }
 
@@ -79,9 +79,9 @@ export function aboutRealServers(owners: readonly MacOwner[]): ProblemSubjects {
 /** The director that has an address, or a MAC from which this link-local address is derived. */
 export function directorAt(address: string, { hosts }: ConflictFacts): string | undefined {
   return hosts.find(
-    each =>
-      each.role === 'director' &&
-      (each.address === address || each.macs.some(mac => linkLocalOf(mac) === address)),
+    host =>
+      host.role === 'director' &&
+      (host.address === address || host.macs.some(mac => linkLocalOf(mac) === address)),
   )?.name
 }
 
@@ -96,7 +96,7 @@ export function knowsDirectors({ hosts }: ConflictFacts, device: string): boolea
 /** Directors whose MAC the check could not find out: `lvs1 (192.0.2.1)`. */
 export function directorsWithoutMac({ hosts }: ConflictFacts): string[] {
   return hosts
-    .filter(each => each.role === 'director' && !each.isThisHost && each.macs.length === 0)
+    .filter(host => host.role === 'director' && !host.isThisHost && host.macs.length === 0)
     .map(({ name, address }) =>
       clean(address === undefined || address === name ? name : `${name} (${address})`),
     )

@@ -189,5 +189,5 @@ export function listVips(options: ConflictOptions, configured: readonly string[]
 
 export function selectFamily(vips: readonly string[], options: ConflictOptions): string[] {
   const family = chosenFamily(options)
-  return vips.filter(each => family === undefined || familyOf(each) === family)
+  return vips.filter(vip => family === undefined || familyOf(vip) === family)
 }

@@ -53,12 +53,12 @@ async function examineSilent(
   look: FindFirstHop,
 ): Promise<readonly TargetFacts[]> {
   const silent = targets
-    .filter(each => isSilent(each) && !isLoopbackAddress(addressOf(each)))
+    .filter(target => isSilent(target) && !isLoopbackAddress(addressOf(target)))
     .slice(0, maxInspected)
   if (silent.length === 0) return targets
   const looks = silent.map(async each => [each, await look(addressOf(each))] as const)
   const found = new Map(await Promise.all(looks))
-  return targets.map(each => (found.has(each) ? { ...each, firstHop: found.get(each) } : each))
+  return targets.map(target => (found.has(target) ? { ...target, firstHop: found.get(target) } : target))
 }
 
 function isSilent({ target, answer, own }: TargetFacts): boolean {
@@ -74,11 +74,11 @@ async function markOwn(
   deadline: Deadline,
 ): Promise<readonly TargetFacts[]> {
   const own = await findOwnAddresses(targets.map(addressOf), probes, deadline)
-  return targets.map(each => {
-    const found = own.get(addressOf(each))
+  return targets.map(target => {
+    const found = own.get(addressOf(target))
     // Hosts may ping themselves by their own address. keepalived.conf names only VIPs.
-    const isVip = found !== undefined && !(found.ordinary && hostname.includes(each.target))
-    return isVip ? { ...each, own: found } : each
+    const isVip = found !== undefined && !(found.ordinary && hostname.includes(target.target))
+    return isVip ? { ...target, own: found } : target
   })
 }
 
@@ -97,7 +97,7 @@ export async function listTargets(
   if (!model.ok) return model
   const vips = listVipsWithoutVrrp(model.value) ?? vipsOf(model.value.instances)
   const family = chosenFamily(options)
-  const selected = vips.filter(each => family === undefined || parseAddress(each)?.family === family)
+  const selected = vips.filter(vip => family === undefined || parseAddress(vip)?.family === family)
   if (selected.length === 0) {
     const kind = family === undefined ? 'VIP' : `IPv${family} VIP`
     const hint = [inspect('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`)]

@@ -24,13 +24,13 @@ import { report } from './rules.ts'
  * `effect` completes the sentence: `the ping did not leave it`.
  */
 export function reportProbedItself(
-  own: readonly OwnAddress[],
+  addresses: readonly OwnAddress[],
   effect: string,
   extras: Extras & { readonly about: ProblemSubjects },
 ): Finding {
-  const devices = [...new Set(own.flatMap(each => each.interface ?? []))]
+  const devices = [...new Set(addresses.flatMap(address => address.interface ?? []))]
   const place = devices.length === 0 ? '' : ` (on ${joinWords(devices)})`
-  const text = say`${requestingHost} has ${joinWords(addressesOf(own))} itself${place}, so ${effect}`
+  const text = say`${requestingHost} has ${joinWords(addressesOf(addresses))} itself${place}, so ${effect}`
   const actions = [
     elsewhere(fix('Run this check on the monitoring host, not on a director or a real server')),
   ]
@@ -47,7 +47,7 @@ export function judgeProbeOfOwnVip(verdict: Finding, own: OwnAddress | undefined
   const itself: Finding = reportProbedItself([own], 'the check has only tested this host', {
     about: { vips: [own.address] },
     actions: [inspect('If it is a VIP, check this host with', command)],
-    metrics: metricsOf(verdict).map(each => (own.quiet ? { ...each, value: undefined } : each)),
+    metrics: metricsOf(verdict).map(metric => (own.quiet ? { ...metric, value: undefined } : metric)),
   })
   return own.quiet ? itself : { ...itself, state: 'OK', advice: true, clients: 'nothing yet' }
 }

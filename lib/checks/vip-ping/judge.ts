@@ -18,9 +18,9 @@ type Facts = Extras & { readonly about: ProblemSubjects }
 
 export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptions): Finding {
   if (problem !== undefined) return report('no-targets', problem.text, { actions: problem.hint })
-  const own = targets.filter(each => each.own !== undefined)
+  const own = targets.filter(target => target.own !== undefined)
   const unreached = targets.filter(({ firstHop }) => findOwnHostFault(firstHop) !== undefined)
-  const others = targets.filter(each => !own.includes(each) && !unreached.includes(each))
+  const others = targets.filter(target => !own.includes(target) && !unreached.includes(target))
   const prefixOf = ({ target }: TargetFacts) => (targets.length === 1 ? '' : `${target}_`)
   const itself = reportProbedItself(
     own.flatMap(each => each.own ?? []),
@@ -28,8 +28,8 @@ export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptio
     { about: { vips: own.map(addressOf) } },
   )
   const unasked = [...(own.length === 0 ? [] : [itself]), ...reportOwnNetwork(unreached)]
-  const asked = others.map(each =>
-    adviseNext(judgeTarget(each, thresholds, { vips: [addressOf(each)] }, prefixOf(each)), targets),
+  const asked = others.map(other =>
+    adviseNext(judgeTarget(other, thresholds, { vips: [addressOf(other)] }, prefixOf(other)), targets),
   )
   const findings = applyMinAlive(asked, unasked, thresholds) ?? [...unasked, ...asked]
   const [only] = findings
@@ -44,9 +44,10 @@ function applyMinAlive(
 ): Finding[] | undefined {
   if (needed === undefined) return undefined
   const states = new Map(restated.map(each => [each.rule, each.state]))
-  const select = (...allowed: State[]) => asked.filter(each => allowed.includes(override(each, states).state))
+  const select = (...allowed: State[]) =>
+    asked.filter(finding => allowed.includes(override(finding, states).state))
   const enough = [select('OK'), select('OK', 'WARNING')].find(({ length }) => length >= needed)
-  const children = [...unasked, ...asked.filter(each => !enough?.includes(each))]
+  const children = [...unasked, ...asked.filter(finding => !enough?.includes(finding))]
   if (enough === undefined || children.length === 0) return undefined
   return [...enough, state('OK', `the other targets do not count, because of -m ${needed}`, { children })]
 }

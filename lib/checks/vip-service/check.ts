@@ -100,7 +100,7 @@ function listLabels(
   single: readonly string[] = ['time'],
   phases: readonly string[] = [],
 ): string[] {
-  let servers: string[] = realserver.map(each => formatEndpoint(each.host, each.port ?? port))
+  let servers: string[] = realserver.map(endpoint => formatEndpoint(endpoint.host, endpoint.port ?? port))
   if (config !== undefined) {
     if (facts === undefined || facts.problem !== undefined) return []
     servers = [...facts.realServers.map(({ endpoint }) => endpoint), ...(facts.skipped ?? [])]

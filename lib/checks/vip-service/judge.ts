@@ -114,18 +114,20 @@ function judgeService<Attempt extends ServiceAttempt, Options extends ServiceOpt
     const { tls } = attempt.firstConnection ?? attempt.connection ?? {}
     return { ...verdict, finding: override(verdict.finding, states), tls }
   }
-  const asked = throughVip.map(each => judgeAttempt(nameCause(each, firstHop)))
-  const direct = realServers.map(each => {
-    const address = findAddress(hostOf(each.endpoint), [each])
-    const verdict = judge(each, options, { host: address, ...about, realServers: [address] })
-    return { name: each.endpoint, address, ...judgeAttempt(each, verdict) }
+  const asked = throughVip.map(attempt => judgeAttempt(nameCause(attempt, firstHop)))
+  const direct = realServers.map(server => {
+    const address = findAddress(hostOf(server.endpoint), [server])
+    const verdict = judge(server, options, { host: address, ...about, realServers: [address] })
+    return { name: server.endpoint, address, ...judgeAttempt(server, verdict) }
   })
   const isUdp = service.protocol === 'UDP'
   const isRefused = throughVip.every(({ trouble }) => trouble?.kind === 'refused') || isRefusedOverUdp(asked)
   const path = { isUnheard: throughVip.every(failedToConnect), isRefused, firstHop, isUdp }
   const counted = judgeConnections(vip, asked, options, adviseNext(endpoint, asked, path, options))
   const connected = isUdp ? nameCommonCause(vip, counted, asked) : counted
-  const samples = certificates.map(each => judgeAttempt(each, judgeCertificate(each, options, about)))
+  const samples = certificates.map(certificate =>
+    judgeAttempt(certificate, judgeCertificate(certificate, options, about)),
+  )
   const answered = judgeSamples(vip, connected, asked, samples, options)
   const blame = findOwnHostFault(firstHop)
   if (blame !== undefined) return reportOwnNetwork(blame, answered, direct, about)
@@ -153,7 +155,9 @@ function observeRequest(
   direct: readonly RealServerVerdict[],
 ): RequestResult {
   const servers = direct.flatMap(({ name, address, finding, seconds }) => {
-    const fails: boolean = statementsOf(finding).some(each => hasFailed(each) && withholdsAnswer(each.rule))
+    const fails: boolean = statementsOf(finding).some(
+      finding => hasFailed(finding) && withholdsAnswer(finding.rule),
+    )
     const answers: boolean = !fails && finding.state !== 'UNKNOWN' && seconds !== undefined
     return answers || fails ? { address, port: parseEndpoint(name)?.port, answers, seconds } : []
   })
@@ -179,6 +183,6 @@ function describeService(
 
 /** The address that the attempts have used for a name. The name stays if none of them shows it. */
 function findAddress(host: string, attempts: readonly ServiceAttempt[], resolved?: string): string {
-  const used = attempts.flatMap(each => (each.firstConnection ?? each.connection)?.address ?? [])
+  const used = attempts.flatMap(attempt => (attempt.firstConnection ?? attempt.connection)?.address ?? [])
   return (parseAddress(host) ?? parseAddress(used[0] ?? resolved ?? ''))?.text ?? host
 }

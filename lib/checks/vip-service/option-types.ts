@@ -180,7 +180,7 @@ export const statusTexts: OptionValueType<readonly string[]> = {
   whyNeverTriggers: (texts, options) => {
     const version: string = options['http-version'] === '2' ? 'HTTP/2' : 'HTTP/1.1'
     for (let status = 200; status < 600; status++)
-      if (!texts.some(each => `${version} ${status}`.includes(each))) return undefined
+      if (!texts.some(text => `${version} ${status}`.includes(text))) return undefined
     return `each status line of ${version} matches ${quote(texts.join())}`
   },
 }

@@ -69,7 +69,7 @@ function addStateDirectoryGap(snapshot: Snapshot, gaps: readonly Gap[]): Snapsho
   const isOfStateDirectory = ({ kind }: Gap): boolean => kind === stateDirectoryGap.kind
   const gap: Gap | undefined = gaps.find(isOfStateDirectory)
   const [first, ...others] = snapshot.reports
-  if (!gap || !first || snapshot.reports.some(each => each.unchecked?.some(isOfStateDirectory)))
+  if (!gap || !first || snapshot.reports.some(report => report.unchecked?.some(isOfStateDirectory)))
     return snapshot
   return { ...snapshot, reports: [{ ...first, unchecked: [...(first.unchecked ?? []), gap] }, ...others] }
 }

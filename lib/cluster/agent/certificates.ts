@@ -24,7 +24,7 @@ export function summarizeCertificates(
   const { certificate: days, state } = call.values as unknown as Partial<ServiceOptions>
   if (days === undefined) return first ? { certificateEnd: first.end } : {}
   const isExpiring: boolean = all.some(
-    each => (findTls(each)?.daysLeft ?? Number.POSITIVE_INFINITY) < days.warning.start,
+    attempt => (findTls(attempt)?.daysLeft ?? Number.POSITIVE_INFINITY) < days.warning.start,
   )
   const lenient = { ...call.values, certificate: { warning: untilExpired, critical: untilExpired } }
   const rest = isExpiring ? summarize(applyStates(call, call.mode.judge(facts, lenient))) : undefined
@@ -37,9 +37,9 @@ export function summarizeCertificates(
         state: state?.findLast(({ rule }) => rule === 'certificate-expires')?.state,
       },
       vip: findFirstToExpire([...vip, ...certificates]),
-      realServers: realServers.map(each => ({
-        address: parseEndpoint(each.endpoint)?.host ?? each.endpoint,
-        chain: findFirstToExpire([each]),
+      realServers: realServers.map(server => ({
+        address: parseEndpoint(server.endpoint)?.host ?? server.endpoint,
+        chain: findFirstToExpire([server]),
       })),
       withoutWarning: rest && { state: rest.state, problems: rest.problems, observed: rest.observed },
     },
@@ -53,7 +53,7 @@ function findTls({ connection, firstConnection = connection }: ServiceAttempt) {
 
 function findFirstToExpire(attempts: readonly ServiceAttempt[]): CertificateChain | undefined {
   return attempts
-    .flatMap(each => findTls(each) ?? [])
+    .flatMap(attempt => findTls(attempt) ?? [])
     .map(({ subject, validTo, issuer }) => ({
       subject: shorten(subject, 64),
       end: Date.parse(validTo),

@@ -50,7 +50,7 @@ function findElectionState(
 ): InstanceElectionState {
   const change = logged.priorities.find(({ instance }) => instance === name)
   const effectivePriority = change?.to ?? (logged.isComplete ? candidate.priority : undefined)
-  const trackers = candidate.trackers.map(each => ({ ...each, ...findState(each, logged) }))
+  const trackers = candidate.trackers.map(tracker => ({ ...tracker, ...findState(tracker, logged) }))
   const hasFallen = change !== undefined && change.to < change.from
   const last = logged.instances.find(({ instance }) => instance === name)?.last
   const began = last?.to === 'MASTER' ? last.time : undefined
@@ -79,7 +79,7 @@ function findState(
   const lately = logged.now - (2 * interval + 5) * 1000
   const refusal = findRefusal(program, lately, logged)
   if (refusal !== undefined) return { state: 'not run', refusal }
-  const { fails, exitCode, skipped = 0 } = logged.scripts.find(each => each.name === name) ?? {}
+  const { fails, exitCode, skipped = 0 } = logged.scripts.find(script => script.name === name) ?? {}
   if (fails) return { state: 'fails' }
   if (exitCode) return { state: 'begins to fail' }
   if (skipped > lately) return { state: 'hangs' }
@@ -117,5 +117,5 @@ function inferUnloggedTracker(standing: InstanceElectionState, hasFallen: boolea
   // A file with a positive weight may report a failure by returning to 0.
   const isDoubtful = only.kind === 'file' && hasFallen
   const state = effectivePriority < expected ? 'fails' : isDoubtful ? 'unknown' : 'succeeds'
-  return trackers.map(each => (each === only ? { ...each, state } : each))
+  return trackers.map(tracker => (tracker === only ? { ...tracker, state } : tracker))
 }

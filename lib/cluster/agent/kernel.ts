@@ -116,10 +116,12 @@ function listLoads(
   return services.flatMap(({ service, servers }) => {
     const key = formatService(service)
     const open = servers.map(({ active = 0 }) => active)
-    const own = byKey.get(key) ?? []
-    if (own.length === 0 && open.every(each => each === 0)) return []
+    const fingerprints = byKey.get(key) ?? []
+    if (fingerprints.length === 0 && open.every(each => each === 0)) return []
     const join = (kind: ConnectionFingerprint['kind']) =>
-      own.flatMap(each => (each.kind === kind ? each.fingerprint : [])).join('') || undefined
+      fingerprints
+        .flatMap(fingerprint => (fingerprint.kind === kind ? fingerprint.fingerprint : []))
+        .join('') || undefined
     return { key, open, idle: join('idle'), busy: join('busy'), closed: join('closed') }
   })
 }

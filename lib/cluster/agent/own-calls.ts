@@ -102,11 +102,11 @@ async function chooseByVips({ probes, deadline }: Context): Promise<Calls> {
   const all = valueIfOk(interfaces) ?? []
   // A tunnel that is up without an address unpacks packets for the VIPs of another interface.
   const hasBareTunnel: boolean = all.some(
-    each => tunnelNames.includes(each.name) && each.flags.includes('UP') && listVips(each).length === 0,
+    link => tunnelNames.includes(link.name) && link.flags.includes('UP') && listVips(link).length === 0,
   )
-  return all.flatMap(each => {
-    const isTunnel: boolean = tunnelNames.includes(each.name)
-    const words: string[] = listVips(each).flatMap(vip => ['--vip', vip])
+  return all.flatMap(link => {
+    const isTunnel: boolean = tunnelNames.includes(link.name)
+    const words: string[] = listVips(link).flatMap(vip => ['--vip', vip])
     const method: string = isTunnel || hasBareTunnel ? 'TUN' : 'DR'
     return words.length === 0 ? [] : [['check_lvs_realserver', '--method', method, ...words]]
   })

@@ -98,11 +98,11 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   // The checks of two directors take different times, but both agents start at the same moment.
   const hasTable = calls.some(([check]) => check === 'check_ipvs_drift')
   const early = hasTable ? { ...(await readKernel(undefined, probes)), time: deadline.today() } : undefined
-  const isForServices: boolean = calls.every(each => each.includes('--local-service'))
+  const isForServices: boolean = calls.every(call => call.includes('--local-service'))
   // The check reads the proxies in the same moment, so this costs nothing.
   const proxies = isForServices ? findProxies(probes, deadline) : undefined
   const sources: SourceReport[] = []
-  const noteSource: NoteSource = each => sources.push(each)
+  const noteSource: NoteSource = report => sources.push(report)
   const followSegments = isForServices ? undefined : await watchSegments(context, noteSource)
   const checked = await runOwnChecks(calls, context)
   context.onChecked?.(host, checked)
@@ -136,7 +136,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
     ])
     return { segments, forwarded, sources: limitSources(sources) }
   }
-  const mayUseSudo = checked.some(each => each.options?.firewall === true)
+  const mayUseSudo = checked.some(run => run.options?.firewall === true)
   // Only the clock of the monitoring host counts.
   const time = options.agent ? undefined : deadline.today()
   return {
@@ -144,7 +144,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
     ...(options['leader-script'].length > 0 && { leaderScripts: options['leader-script'] }),
     reports: [
       ...checked.map(({ report }) => ({ host, time, ...withoutUntested(report) })),
-      ...[...units, ...shortages].map(each => toOwnReport(host, each, time)),
+      ...[...units, ...shortages].map(finding => toOwnReport(host, finding, time)),
     ],
     views: [
       {
@@ -227,7 +227,7 @@ async function findAdvertFilter(
 async function findIgmpSenders(director: LocalFacts | undefined): Promise<string[] | undefined> {
   if (
     !director?.expected.ok ||
-    !director.expected.value.instances.some(each => each.ownInterface !== undefined)
+    !director.expected.value.instances.some(instance => instance.ownInterface !== undefined)
   )
     return undefined
   return (await import('./vmac-igmp.ts')).listIgmpSenders(director)
@@ -240,7 +240,7 @@ function listReadiness(checked: readonly CheckRun[]): HostView['services'] {
 
 function findLogFile(checked: readonly CheckRun[]): string | undefined {
   const files = checked.map(({ report, options }) => report.check === 'check_lvs_director' && options?.log)
-  return files.find(each => typeof each === 'string')
+  return files.find(file => typeof file === 'string')
 }
 
 /**
@@ -266,7 +266,7 @@ function listInstances(facts: LocalFacts, moved: ReadonlySet<string>): Instance[
   if (!expected.ok || !network.ok) return undefined
   const isStopped = keepalived.ok && keepalived.value.running === undefined
   const logged = new Map(
-    log?.ok === true ? log.value.instances.map(each => [each.instance, each.last?.to]) : [],
+    log?.ok === true ? log.value.instances.map(instance => [instance.instance, instance.last?.to]) : [],
   )
   const standings = findElectionStates(facts)
   return expected.value.instances.map(instance => {
@@ -322,9 +322,9 @@ function describeDirector(
   drift: DriftFacts | undefined,
 ): Layout {
   const services = drift?.expected.ok === true ? listServices([drift.expected.value]) : []
-  const servers = new Set(services.flatMap(each => addressesOf(each.servers)))
+  const servers = new Set(services.flatMap(service => addressesOf(service.servers)))
   const vips = [
-    ...instances.flatMap(each => [...each.held, ...each.notHeld]),
+    ...instances.flatMap(instance => [...instance.held, ...instance.notHeld]),
     ...services.flatMap(({ vip }) => vip ?? []),
   ]
   return {
@@ -366,11 +366,11 @@ async function describeLinks({ expected, network }: LocalFacts, probes: Probes):
   const hasSubnet = ({ address, prefix = 32 }: { address: string; prefix?: number | undefined }) =>
     familyOf(address) === 4 && prefix < 32
   const used = new Set(
-    expected.value.instances.flatMap(each =>
-      each.vips.filter(hasSubnet).map(vip => vip.device ?? each.interface),
+    expected.value.instances.flatMap(instance =>
+      instance.vips.filter(hasSubnet).map(vip => vip.device ?? instance.interface),
     ),
   )
-  const held = Map.groupBy(network.value.holdings.filter(hasSubnet), each => each.interface)
+  const held = Map.groupBy(network.value.holdings.filter(hasSubnet), holding => holding.interface)
   const links: Link[] = []
   for (const { name: device, addresses: own } of network.value.interfaces) {
     if (own === undefined || !used.has(device)) continue

@@ -23,7 +23,7 @@ export async function findLocalCall(
 ): Promise<string[] | undefined> {
   const [given] = readAgentCalls((await readNrpe(probes)).commands[agentCommands.services]) ?? []
   if (given !== undefined) return splitWords(given)
-  const idle = vips.filter(vip => services.every(each => each.vip !== vip))
+  const idle = vips.filter(vip => services.every(service => service.vip !== vip))
   const read = idle.length === 0 ? undefined : await readSockets(probes, deadline)
   const listeners = read?.ok ? read.value.sockets.filter(({ protocol }) => protocol === 'TCP') : []
   const keys = listBoundServices(
@@ -54,5 +54,7 @@ export async function addConnections(
   const ports: number[] = services.filter(isVisible).map(({ key }) => Number(key.split(':').at(-1)))
   const counts = ports.length === 0 ? undefined : await countConnections(ports, probes, deadline)
   if (counts === undefined) return [...services]
-  return services.map(each => (isVisible(each) ? { ...each, connections: counts.get(each.key) ?? 0 } : each))
+  return services.map(service =>
+    isVisible(service) ? { ...service, connections: counts.get(service.key) ?? 0 } : service,
+  )
 }

@@ -69,7 +69,7 @@ async function listAccepted({ probes, deadline }: Context): Promise<HostView['ac
     return queryIp(words, text => parseLocalRoutes(text, family), probes, deadline)
   })
   const routes = await Promise.all(read)
-  if (!routes.every(each => each.ok)) return undefined
+  if (!routes.every(route => route.ok)) return undefined
   return routes.flatMap(({ value }) => value.map(({ address, prefix }) => ({ address, prefix })))
 }
 

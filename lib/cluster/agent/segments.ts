@@ -102,7 +102,7 @@ async function gatherLossEvidence(
     .flatMap(pool => pool.servers)
   const servers = new Set([...realServers, ...backends.map(({ address }) => splitAddress(address).host)])
   const [worst, ...others]: PeerSegments[] = parsePeerSegments(valueIfOk(output) ?? '')
-  const sum = (key: 'sent' | 'resent'): number => sumOf(others, each => each[key])
+  const sum = (key: 'sent' | 'resent'): number => sumOf(others, other => other[key])
   const neighbours: string[] = (valueIfOk(known) ?? [])
     .filter(({ mac, state, address }) => mac && !isUnanswered(state) && !address.startsWith('fe80:'))
     .toSorted(orderBy(({ updated }) => updated ?? 0))

@@ -40,7 +40,7 @@ export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 't
     ...(gaps.length > 0 && { unchecked: gaps.map(shortenGap) }),
     state: finding.state,
     observed: observedIn(finding),
-    problems: problems.slice(0, maxProblems).map(each => toProblem(unwrapCertificate(each))),
+    problems: problems.slice(0, maxProblems).map(problem => toProblem(unwrapCertificate(problem))),
     metrics: metricsOf(finding).map(({ label, value, unit }) => ({
       label: shorten(label, 200),
       value: Number.isFinite(value) ? value : undefined,

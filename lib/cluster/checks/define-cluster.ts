@@ -94,5 +94,5 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
   })
 
 function judgeReports({ reports }: Snapshot): Finding {
-  return state(worst(reports.map(each => each.state)), 'the worst state of the checks')
+  return state(worst(reports.map(report => report.state)), 'the worst state of the checks')
 }

@@ -138,7 +138,7 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
   const ahead = (began + ended - asked - time) / 2
   const error = Math.max(0, time - asked - (ended - began)) / 2
   return {
-    reports: reports.map(each => ({ ...each, host, time })),
+    reports: reports.map(report => ({ ...report, host, time })),
     view: {
       ...view,
       host,
@@ -173,9 +173,9 @@ async function askAboutServices(
   const states = [...given].map(([rule, state]) => ({ rule, state }))
   if (view?.services !== undefined)
     return {
-      reports: reports.map(each => ({
+      reports: reports.map(report => ({
         ...(states.length > 0 && { states }),
-        ...each,
+        ...report,
         host: director.name,
         time,
       })),

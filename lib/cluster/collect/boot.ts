@@ -19,8 +19,8 @@ export async function askAboutBoot(
   // Without a site file, the sockets of the directors show their services.
   const plan: Plan = options.site === undefined ? addBoundServices(planned, directors, site) : planned
   const local = plan.hosts.find(({ name }) => name === host.name)?.local
-  const own = (plan.planLater?.(host.name) ?? plan.services).flatMap(each =>
-    each.host === host.name && each.command ? (each.call ?? []) : [],
+  const own = (plan.planLater?.(host.name) ?? plan.services).flatMap(service =>
+    service.host === host.name && service.command ? (service.call ?? []) : [],
   )
   if (own.length === 0)
     return failure('missing', 'the cluster has no check for its agent', [

@@ -69,16 +69,16 @@ export async function checkConfiguration(
     time: deadline.today(),
   }))
   // If a director is unknown, what only that director has would seem to be gone.
-  const isKnown = directors.every(each => each.description) || hasOnlyCopies(directors)
+  const isKnown = directors.every(director => director.description) || hasOnlyCopies(directors)
   const collectionErrors: (CollectionError | undefined)[] = [
-    ...directors.map(each => findUndescribed(each, context)),
-    ...silentPeers.map(each => describePeer(each, directors[0]?.name ?? '')),
+    ...directors.map(director => findUndescribed(director, context)),
+    ...silentPeers.map(peer => describePeer(peer, directors[0]?.name ?? '')),
     findIgnoredFile(current),
     await findOutdatedCopies(current, context),
     isKnown ? findMismatch(plan) : undefined,
     options.site === undefined ? undefined : findUnmonitored(directors, site),
   ]
-  return { reports, lapses: collectionErrors.filter(each => each !== undefined) }
+  return { reports, lapses: collectionErrors.filter(error => error !== undefined) }
 }
 
 function findUndescribed(
@@ -97,7 +97,7 @@ async function findOutdatedCopies(
   directors: readonly ConfiguredDirector[],
   { probes, deadline, site }: AgentContext,
 ): Promise<CollectionError | undefined> {
-  const found = await Promise.all(directors.map(each => findOutdated(each, probes, deadline)))
+  const found = await Promise.all(directors.map(director => findOutdated(director, probes, deadline)))
   const outdated = directors.flatMap(({ name, copy }, at) =>
     found[at] === undefined ? [] : { name, file: copy?.path ?? '', setting: found[at] },
   )
@@ -123,7 +123,7 @@ function findIgnoredFile(directors: readonly ConfiguredDirector[]): CollectionEr
  * A lost VIP or service comes first: clients may need it, so it is more than a mistake in the site file.
  */
 function findMismatch({ mismatches }: Plan): CollectionError | undefined {
-  const lost = mismatches.flatMap(each => each.lost ?? [])
+  const lost = mismatches.flatMap(mismatch => mismatch.lost ?? [])
   if (lost.length > 0) {
     const vips = unique(lost.map(({ host }) => host))
     const entries = [
@@ -210,19 +210,21 @@ export function compareDirectors(
     blocks ??= indexBlocks(directors)
     return mark && blocks.get(mark)
   }
-  const compare = (own: ComparedDirector, peer: ComparedDirector) => {
+  const compare = (director: ComparedDirector, peer: ComparedDirector) => {
     const others = [
-      ...directors.flatMap(each => (each === own || each === peer ? [] : each.model)),
+      ...directors.flatMap(comparedDirector =>
+        comparedDirector === director || comparedDirector === peer ? [] : comparedDirector.model,
+      ),
       ...absent,
     ]
-    const addresses = { own: own.description?.addresses, peer: peer.description?.addresses }
-    return compareModels(own.model, peer.model, addresses).filter(
+    const addresses = { own: director.description?.addresses, peer: peer.description?.addresses }
+    return compareModels(director.model, peer.model, addresses).filter(
       ({ rule, mark }) =>
         stateOf(rule) !== 'OK' && !(rule === 'pair-instance' && isCovered(findBlock(mark)?.instance, others)),
     )
   }
-  const pairs = directors.flatMap((own, at) =>
-    directors.slice(at + 1).map(peer => ({ own, peer, differences: compare(own, peer) })),
+  const pairs = directors.flatMap((director, at) =>
+    directors.slice(at + 1).map(peer => ({ own: director, peer, differences: compare(director, peer) })),
   )
   const countOdd = (director: ComparedDirector) =>
     pairs.filter(({ own, peer, differences }) => [own, peer].includes(director) && differences.length > 0)
@@ -256,22 +258,22 @@ function isCovered(instance: DescribedInstance | undefined, others: readonly Des
  * During a change, the files on disk may agree already.
  */
 function findReload(
-  own: ComparedDirector,
+  director: ComparedDirector,
   peer: ComparedDirector,
 ): (difference: PeerDifference) => Hint | undefined {
-  const waiting = [own, peer].flatMap(({ name, next, description }) =>
+  const waiting = [director, peer].flatMap(({ name, next, description }) =>
     next === undefined ? [] : { host: name, manager: description?.manager },
   )
   if (waiting.length === 0) return () => undefined
   const keyOf = ({ rule, values }: PeerDifference) => JSON.stringify([rule, values])
-  const lasting = new Set(compareModels(own.next ?? own.model, peer.next ?? peer.model).map(keyOf))
+  const lasting = new Set(compareModels(director.next ?? director.model, peer.next ?? peer.model).map(keyOf))
   const hint = fitToDirectors(waiting, names => fix(`Load the changed file on ${names}`, daemon.reload))
   return difference => (lasting.has(keyOf(difference)) ? undefined : hint)
 }
 
-function nameFixes({ fixes }: PeerDifference, own: ComparedDirector, peer: ComparedDirector): Hint {
-  const names: Readonly<Record<string, string>> = { host: own.name, peer: peer.name }
-  return fixes.map(each => elsewhere(fix(formatPhrase(each, ({ of, text }) => names[of] ?? text))))
+function nameFixes({ fixes }: PeerDifference, director: ComparedDirector, peer: ComparedDirector): Hint {
+  const names: Readonly<Record<string, string>> = { host: director.name, peer: peer.name }
+  return fixes.map(phrase => elsewhere(fix(formatPhrase(phrase, ({ of, text }) => names[of] ?? text))))
 }
 
 /**
@@ -285,7 +287,7 @@ function reportDifference(
 ): CheckFinding {
   const marks = affected ?? [mark ?? [], related.map(each => each.mark)].flat()
   const host = findBlock(mark)?.host
-  const about = aboutAll(marks.map(each => findBlock(each)?.findAbout()))
+  const about = aboutAll(marks.map(mark => findBlock(mark)?.findAbout()))
   const place = mark && { ...mark, file: host === undefined ? mark.file : `${host}:${mark.file}` }
   return toFinding({ rule, text, hint, values, about, mark: place, details: [] })
 }

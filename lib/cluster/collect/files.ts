@@ -27,13 +27,15 @@ export async function readFiles(
   context: Context,
 ): Promise<Snapshot> {
   const { site, named } = await readCluster(options, context.probes, context.deadline)
-  const directors = await Promise.all(nameDirectors(named).map(each => readFor(version, each, context)))
+  const directors = await Promise.all(
+    nameDirectors(named).map(director => readFor(version, director, context)),
+  )
   refuseUnknownTrackers(directors, options)
   const layout = describeCluster(makePlan(directors, site), directors, site)
-  const reports = await Promise.all(directors.map(each => checkFile(each, version, context)))
+  const reports = await Promise.all(directors.map(director => checkFile(director, version, context)))
   const now = context.deadline.today()
   // This snapshot never leaves this host, so its models keep their passwords.
-  const sources = directors.map(each => ({ ...toSource(each, now), model: each.model }))
+  const sources = directors.map(director => ({ ...toSource(director, now), model: director.model }))
   return {
     layout,
     began: now,

@@ -19,7 +19,7 @@ export async function checkGenerated(
 ): Promise<CollectionError[]> {
   const { generated } = options
   // If a director is unknown, what only that director has would seem to be gone.
-  const isKnown = sources.every(each => each.description) || sources.every(each => each.copy)
+  const isKnown = sources.every(source => source.description) || sources.every(source => source.copy)
   const changes = isKnown && generated ? compareGenerated(generated, layout) : undefined
   if (generated === undefined || changes === undefined) return []
   const last = await openStored(

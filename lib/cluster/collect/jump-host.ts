@@ -35,7 +35,7 @@ const script = `{ said=$(ssh "$@" 2>&1 >&3) || printf "%s\\n" "$said" "${failure
 /** The jump hosts of the site, the nearest first. A value that only ssh understands, such as one with `%h`, is left to ssh. */
 export function listJumps({ ssh }: Site): Jump[] {
   // ssh uses the first of these two options.
-  const option: string = ssh.options.find(each => /^\s*Proxy(?:Jump|Command)[\s=]/i.test(each)) ?? ''
+  const option: string = ssh.options.find(option => /^\s*Proxy(?:Jump|Command)[\s=]/i.test(option)) ?? ''
   const [, value = 'none'] = /^\s*ProxyJump[\s=]+(\S+)\s*$/i.exec(option) ?? []
   const names: string[] = value.toLowerCase() === 'none' ? [] : value.split(',')
   const jumps: Jump[] = names.flatMap(name => {
@@ -76,7 +76,7 @@ export function writeProxyCommand(jumps: readonly (Jump & { settings: readonly s
   const last = jumps.at(-1)
   if (last === undefined) return []
   const settings: string[] = [...writeProxyCommand(jumps.slice(0, -1)), ...last.settings]
-  const words: string[] = ['sh', '-c', script, last.name, ...settings.flatMap(each => ['-o', each])]
+  const words: string[] = ['sh', '-c', script, last.name, ...settings.flatMap(setting => ['-o', setting])]
   const command: string = quoteWords([...words, ...last.destination]).replaceAll('%', '%%')
   return [`ProxyCommand=${command} -W '[%h]:%p'`]
 }

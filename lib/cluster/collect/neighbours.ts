@@ -34,17 +34,17 @@ export async function watchNeighbours(
   const first = await Promise.all(directors.map(({ heard }) => waitAtMost(neighbourWaitMs.directors, heard)))
   const before: HostView[] = first.flatMap(each => each?.view ?? [])
   const entries: VipNeighbour[] | undefined = await readVipNeighbours(layout, before, context)
-  const stale = new Set(entries?.flatMap(each => (findMissedVipOwner(each, before) ? each.vip : [])))
+  const stale = new Set(entries?.flatMap(entry => (findMissedVipOwner(entry, before) ? entry.vip : [])))
   onStale(stale)
   if (stale.size === 0) return entries
   // The VIP may have moved between the responses of the directors and the reading of the table.
-  const second = await Promise.all(directors.map((each, at) => first[at]?.view && each.askAgain()))
+  const second = await Promise.all(directors.map((director, at) => first[at]?.view && director.askAgain()))
   const after: HostView[] = second.flatMap(each => each?.view ?? [])
-  return entries?.map(each => {
-    const vipOwner: string | undefined = findMissedVipOwner(each, before)
-    return vipOwner !== undefined && vipOwner === findMissedVipOwner(each, after)
-      ? { ...each, holder: vipOwner }
-      : each
+  return entries?.map(entry => {
+    const vipOwner: string | undefined = findMissedVipOwner(entry, before)
+    return vipOwner !== undefined && vipOwner === findMissedVipOwner(entry, after)
+      ? { ...entry, holder: vipOwner }
+      : entry
   })
 }
 
@@ -59,7 +59,10 @@ async function readVipNeighbours(
   const owners = directors.map(({ name, addresses }) => {
     const sent = views.find(({ host }) => host === name)?.macs
     // An older agent sends none, and a director that is down has no agent.
-    return { name, macs: sent ?? addresses.flatMap(each => entries.get(each) ?? []).map(({ mac }) => mac) }
+    return {
+      name,
+      macs: sent ?? addresses.flatMap(address => entries.get(address) ?? []).map(({ mac }) => mac),
+    }
   })
   const describe = ({ address: vip, mac, state }: Neighbour): VipNeighbour => {
     // No announcement changes a permanent entry. The checks of the VIP report it.

@@ -73,7 +73,7 @@ function identifyObserver(options: ClusterOptions): string {
 
 /** Returns the addresses of the directors as a part of the key. Without a site file, only they distinguish two clusters. */
 function listMembers({ directors }: Layout, { site }: ClusterKey): (string | undefined)[] {
-  return site === undefined ? directors.map(each => each.addresses[0]).sort() : []
+  return site === undefined ? directors.map(director => director.addresses[0]).sort() : []
 }
 
 async function loadOlder(layout: Layout, key: ClusterKey, probes: StateFileProbes): Promise<Occurrences> {
@@ -93,7 +93,7 @@ async function loadOlder(layout: Layout, key: ClusterKey, probes: StateFileProbe
     list: [
       ...spells,
       ...(run ? readOnsets(run.onsets, run.time) : []),
-      ...outages.map(each => readOutage(each, each.time)),
+      ...outages.map(outage => readOutage(outage, outage.time)),
       ...replicas.map(({ key: subject, ...times }): Occurrence => ({ kind: 'replica', subject, ...times })),
     ],
   }

@@ -42,10 +42,10 @@ export async function findOwnOutage(
   const { device } = path.value
   if (device === undefined) return undefined
   const links = await readInterfaces(probes, deadline)
-  if (links.ok && links.value.some(each => each.name === device && !isRunning(each)))
+  if (links.ok && links.value.some(link => link.name === device && !isRunning(link)))
     return describeCutOff(`${device} has no link`, device)
   const router: string | undefined =
-    path.value.gateway ?? defaults.value.find(each => each.device === device)?.gateway
+    path.value.gateway ?? defaults.value.find(route => route.device === device)?.gateway
   const ofCluster: string[] = [...layout.vips, ...layout.directors.flatMap(({ addresses }) => addresses)]
   if (
     router === undefined ||
@@ -81,7 +81,8 @@ async function isGone(router: string, device: string, { probes, deadline }: Cont
     if (!reply.ok || reply.value.received > 0) return false
     const all = await readNeighbours(probes, deadline)
     const { state = '' } =
-      (all.ok && all.value.find(each => each.address === router && each.device === device)) || {}
+      (all.ok && all.value.find(neighbour => neighbour.address === router && neighbour.device === device)) ||
+      {}
     // The kernel trusts an entry for up to 45 s.
     if (state === 'REACHABLE')
       return (await probeNeighbourMacs({ address: router, device }, probes, deadline))?.length === 0

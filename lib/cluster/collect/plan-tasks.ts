@@ -61,8 +61,8 @@ export async function listTasks(plan: Plan, layout: Layout, context: AgentContex
   const runTask = async (host: PlanHost, look: AttemptNumber = 1) => {
     if (host.isRedundant) return { reports: [] }
     const name = nameOf(host)
-    const own = plan.planLater?.(host.name) ?? servicesOf.get(host.name) ?? []
-    const calls = own.flatMap(({ call, command }) => (call && command ? [commandOf(call, checks)] : []))
+    const services = plan.planLater?.(host.name) ?? servicesOf.get(host.name) ?? []
+    const calls = services.flatMap(({ call, command }) => (call && command ? [commandOf(call, checks)] : []))
     const ping = host.kind === 'director' ? askIfUp(host.call) : host.call
     if (calls.length === 0) return runHere(ping, { host: name }, host.kind === 'VIP' ? look : 1)
     const pinged = runCall(ping, { host: name })

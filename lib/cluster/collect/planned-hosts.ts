@@ -32,7 +32,7 @@ export function findPlannedHosts(
   ])
   const websites = new Set([
     ...programs.flatMap(({ websites = [], pools }) => [
-      ...websites.flatMap(each => each.names),
+      ...websites.flatMap(website => website.names),
       ...namesOf(pools),
     ]),
     ...(asked?.visits.map(({ name }) => name) ?? []),
@@ -41,8 +41,9 @@ export function findPlannedHosts(
     const addresses = [word, ...(own.find(({ name }) => name === names.get(word))?.addresses ?? [])]
     // A monitoring system may know a back end with its domain. Several of them may run on one host.
     const behind = backends.filter(
-      each =>
-        [word, word.split('.')[0]].includes(each.name) || each.addresses.some(one => addresses.includes(one)),
+      backend =>
+        [word, word.split('.')[0]].includes(backend.name) ||
+        backend.addresses.some(one => addresses.includes(one)),
     )
     return [names.get(word) ?? [], namesOf(behind), websites.has(word) ? word : []].flat()
   }
@@ -55,7 +56,7 @@ export function findPlannedHosts(
 
 /** Returns the backends that the agents have reported: each name once, with its addresses both with and without ports. */
 function listBehindProxies(programs: readonly SentProgram[]): NamedHost[] {
-  const servers = programs.flatMap(({ pools }) => pools.flatMap(each => each.servers))
+  const servers = programs.flatMap(({ pools }) => pools.flatMap(pool => pool.servers))
   return [...Map.groupBy(servers, ({ name }) => name)].map(([name, same]) => ({
     name,
     addresses: unique(same.flatMap(({ address }) => [address, parseEndpoint(address)?.host ?? address])),

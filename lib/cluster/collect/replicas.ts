@@ -36,7 +36,7 @@ export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSou
   const asked = reports.filter(({ observed }) => observed?.databases?.length)
   const programs = listPrograms(views)
   const hasPatroni: boolean = programs.some(({ pools }) =>
-    pools.some(({ servers }) => servers.some(each => each.replication)),
+    pools.some(({ servers }) => servers.some(server => server.replication)),
   )
   if (asked.length === 0 && !hasPatroni) return []
   const index = new AddressIndex(layout)
@@ -47,9 +47,9 @@ export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSou
     )
     const atVip: DatabaseResult | undefined = results.find(({ address }) => address === undefined)
     const pools: Pool[] = allPools.filter(({ services }) => services.includes(service))
-    const servers: Server[] = pools.flatMap(each => each.servers)
+    const servers: Server[] = pools.flatMap(pool => pool.servers)
     const ofServers = results.flatMap(({ address, port, ...result }): ServerReplica | [] => {
-      const server = servers.find(each => address && each.address === formatEndpoint(address, port ?? 0))
+      const server = servers.find(server => address && server.address === formatEndpoint(address, port ?? 0))
       const isReplica: boolean =
         result.isReadOnly === true ||
         result.replication?.isDesynced ||
@@ -66,7 +66,7 @@ export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSou
     )
     // The best source comes first.
     const all: ServerReplica[] = [
-      ...ofDirectors.map(each => ({ ...each, isOnDirector: true as const })),
+      ...ofDirectors.map(replica => ({ ...replica, isOnDirector: true as const })),
       ...ofServers,
       ...pools.filter(({ needs }) => needs === 'leader').flatMap(listOfPatroni),
       ...(atVip && hasOnePool ? pools.flatMap(pool => listOfLeader(pool, atVip)) : []),
@@ -108,9 +108,9 @@ function isWaiting({ whyUnused, alive }: Server): boolean {
 }
 
 function listOfPatroni({ servers }: Pool): ServerReplica[] {
-  return servers.flatMap(each =>
-    each.replication && each.alive !== 'no' && !isPaused(each)
-      ? { ...each.replication, name: each.name }
+  return servers.flatMap(server =>
+    server.replication && server.alive !== 'no' && !isPaused(server)
+      ? { ...server.replication, name: server.name }
       : [],
   )
 }

@@ -236,7 +236,9 @@ export async function timeSlowServers(
     .map(async ({ key, sample, first }) => {
       const later: DirectResult[] = (await Promise.all([sample(), sample()])).flatMap(listAnswers)
       const seconds: number = roundSeconds((deadline.elapsed() - began) / 1000)
-      const byServer = Map.groupBy([...first, ...later], each => formatEndpoint(each.address, each.port))
+      const byServer = Map.groupBy([...first, ...later], result =>
+        formatEndpoint(result.address, result.port),
+      )
       return [...byServer].map(([server, own]) => [keyOfServer(key, server), [sumUp(own, seconds)]] as const)
     })
   const buckets = new Map((await Promise.all(repeated)).flat())
@@ -258,12 +260,12 @@ function listAnswers(report: Pick<Report, 'observed'> | undefined): DirectResult
 function isSuspicious(answers: readonly DirectResult[], left: number): boolean {
   const times: number[] = answers.map(({ seconds = 0 }) => seconds)
   const min: number = Math.max(slowMs / 1000, factor * Math.min(...times))
-  return times.some(each => each >= min) && Math.max(...times) < left
+  return times.some(time => time >= min) && Math.max(...times) < left
 }
 
 /** Summarizes the responses of one server. The quickest counts, so a server is only slow if all its responses are. */
 function sumUp(answers: readonly DirectResult[], seconds: number): TimeBucket {
-  const ms: number = Math.round(1000 * Math.min(...answers.map(each => each.seconds ?? 0)))
+  const ms: number = Math.round(1000 * Math.min(...answers.map(answer => answer.seconds ?? 0)))
   return { age: 0, seconds, requests: answers.length, failed: 0, ms }
 }
 
@@ -292,8 +294,8 @@ async function askDirectly(
       ({ key, call }): DirectCall => ({ host, key, words: commandOf(call, checks) }),
     ),
   )
-  const answers = await runInTurns(all, each => context.once([each], () => askUntilSure(each, context)))
-  return answers.flatMap(each => each ?? [])
+  const answers = await runInTurns(all, call => context.once([call], () => askUntilSure(call, context)))
+  return answers.flatMap(answer => answer ?? [])
 }
 
 async function askUntilSure(question: DirectCall, context: AgentContext): Promise<DirectAnswer | undefined> {
@@ -347,7 +349,7 @@ async function askThroughAgents(
   const answers = await runInTurns(hosts, async ({ name, address, local }) => {
     const { services = [] } = views.find(({ host }) => host === name) ?? {}
     const isMissing = (key: string): boolean =>
-      services.some(each => each.key === key && each.socket === 'open') &&
+      services.some(service => service.key === key && service.socket === 'open') &&
       !known.some(each => each.host === name && each.key === key)
     const missing = (local?.requests ?? []).flatMap(({ key, agentCall: call }) =>
       call !== undefined && isMissing(key) ? { key, call } : [],

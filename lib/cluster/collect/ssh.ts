@@ -72,7 +72,7 @@ export async function chooseLogin(
     site.ssh.port !== undefined && `Port=${site.ssh.port}`,
     ...(key === undefined
       ? [keyAgent !== undefined && `IdentityAgent=${keyAgent}`]
-      : [...keys.map(each => `IdentityFile="${each}"`), 'IdentitiesOnly=yes']),
+      : [...keys.map(key => `IdentityFile="${key}"`), 'IdentitiesOnly=yes']),
     ...(knownHosts === undefined ? [] : [`UserKnownHostsFile="${knownHosts}"`]),
     ...(isSetUp ? ['StrictHostKeyChecking=yes', 'UpdateHostKeys=no', 'CheckHostIP=no'] : []),
     ...unattended,
@@ -85,9 +85,9 @@ export async function chooseLogin(
       settings: [...(await addCredentials(jump, credentials, probes, deadline)), ...unattended],
     })),
   )
-  const mayKeep: boolean = !site.ssh.options.some(each => /^\s*Control/i.test(each))
+  const mayKeep: boolean = !site.ssh.options.some(option => /^\s*Control/i.test(option))
   const keeps = !mayKeep ? 'nothing' : user === setupUser ? 'connection and command' : 'connection'
-  return { isSetUp, keeps, unreadKey, jumps, settings: settings.filter(each => each !== false) }
+  return { isSetUp, keeps, unreadKey, jumps, settings: settings.filter(setting => setting !== false) }
 }
 
 /**
@@ -131,7 +131,7 @@ export async function logIn(
 function listOptions({ jumps, settings }: SshLogin, connect: number, isVerbose: boolean): string[] {
   const level = (usual: string): string => `LogLevel=${isVerbose ? 'VERBOSE' : usual}`
   return [
-    ...writeProxyCommand(jumps.map(each => ({ ...each, settings: [...each.settings, level('INFO')] }))),
+    ...writeProxyCommand(jumps.map(jump => ({ ...jump, settings: [...jump.settings, level('INFO')] }))),
     ...[...settings, level('ERROR'), `ConnectTimeout=${connect}`],
   ].flatMap(each => ['-o', each])
 }

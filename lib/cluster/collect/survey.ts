@@ -108,10 +108,10 @@ export class Survey {
   listSources(): DirectorSource[] {
     const sources = this.#selectOthers(this.#listKnown())
     const current = sources.flatMap(({ isCurrent, model }) => (isCurrent ? model : []))
-    return sources.map(each =>
-      each.silence === undefined
-        ? each
-        : { ...each, model: narrowModel(each.model, current, each.description?.addresses) },
+    return sources.map(source =>
+      source.silence === undefined
+        ? source
+        : { ...source, model: narrowModel(source.model, current, source.description?.addresses) },
     )
   }
 
@@ -123,12 +123,12 @@ export class Survey {
     const { site, options } = this.#surveying
     const models: DescribedModel[] = sources.map(({ model }) => model)
     const { before } = this.#selection
-    if (models.length !== before.length || models.some((each, at) => each !== before[at]))
+    if (models.length !== before.length || models.some((model, at) => model !== before[at]))
       this.#selection = {
         before: models,
         after: selectOtherServers(models, site, options.site !== undefined),
       }
-    return sources.map((each, at) => ({ ...each, model: this.#selection.after[at] ?? each.model }))
+    return sources.map((source, at) => ({ ...source, model: this.#selection.after[at] ?? source.model }))
   }
 
   /**
@@ -142,7 +142,7 @@ export class Survey {
       const name = source.description?.hostName.split('.', 1)[0]
       const isFree =
         /^[A-Za-z0-9][\w-]{0,62}$/.test(name ?? '') &&
-        this.#entries.every(each => each === entry || !isCalled(each, name))
+        this.#entries.every(surveyEntry => surveyEntry === entry || !isCalled(surveyEntry, name))
       return name === undefined
         ? []
         : { ...source, given: { ...source.given, name: isFree ? name : entry.name } }
@@ -183,7 +183,7 @@ export class Survey {
   find({ address, description }: Pick<PlanHost, 'address' | 'description'>): ExpectedDirector | undefined {
     const isSameFile = ({ named }: SurveyEntry) =>
       `${callOfDescription(named.given, this.#surveying.site)}` === `${description}`
-    return description && this.#entries.find(each => each.address === address && isSameFile(each))
+    return description && this.#entries.find(entry => entry.address === address && isSameFile(entry))
   }
 
   /** Queries the directors that no check has queried. */
@@ -275,7 +275,7 @@ export class Survey {
     const [longest = []] = lists.toSorted((one, other) => other.length - one.length)
     const peers = unique(longest).slice(0, maxDirectors - 1)
     this.#entries = this.#entries.filter(({ isPeer, address }) => !isPeer || peers.includes(address))
-    const added = peers.filter(peer => !this.#entries.some(each => each.isPeer && each.address === peer))
+    const added = peers.filter(peer => !this.#entries.some(entry => entry.isPeer && entry.address === peer))
     await Promise.all(
       added.map(address => this.#add(undescribed({ address }), { name: address, address }, true)),
     )
@@ -355,15 +355,17 @@ export function narrowModel(
     )
   const twins = new Set(current.flatMap(each => findTwinMarks(old, each).map(({ own }) => own)))
   const isTwin = ({ targets }: DescribedVirtualServer): boolean =>
-    targets.some(each => each.kind === 'fwmark' && twins.has(each.fwmark))
+    targets.some(target => target.kind === 'fwmark' && twins.has(target.fwmark))
   let isNarrowed = false
   const keep = <Item>(items: readonly Item[], isKept: (item: Item) => boolean) => {
     const kept = items.filter(isKept)
     isNarrowed ||= kept.length < items.length
     return kept
   }
-  const instances = old.instances.map(each =>
-    shared.has(each) ? { ...each, vips: keep(each.vips, ({ address }) => vips.has(address)) } : each,
+  const instances = old.instances.map(instance =>
+    shared.has(instance)
+      ? { ...instance, vips: keep(instance.vips, ({ address }) => vips.has(address)) }
+      : instance,
   )
   const virtualServers = keep(
     old.virtualServers,

@@ -29,8 +29,10 @@ export function placeTrafficSettings(
   const { websites = new Map(), services = new Map() } = trafficEntries ?? {}
   const byName: Entries = new Map([...websites].map(([name, each]) => [name.toLowerCase(), each]))
   const programs = listPrograms(views)
-  const known: (readonly string[])[] = programs.flatMap(each => each.websites ?? []).map(({ names }) => names)
-  const pools: string[] = unique(programs.flatMap(each => namesOf(each.pools)))
+  const known: (readonly string[])[] = programs
+    .flatMap(program => program.websites ?? [])
+    .map(({ names }) => names)
+  const pools: string[] = unique(programs.flatMap(program => namesOf(program.pools)))
   const keys: string[] = layout.services.map(({ key }) => key)
   const all: TrafficSetting[] = [
     ...convert(undefined, traffic),

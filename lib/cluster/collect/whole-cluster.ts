@@ -119,7 +119,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       origins: listOrigins(directors),
       states: options.state.length === 0 ? undefined : options.state,
       isOnlyConfiguration: options.configuration || undefined,
-      sources: directors.map(each => toSource(each, deadline.today())),
+      sources: directors.map(director => toSource(director, deadline.today())),
       preferences: [...site.preferences, ...options.preference],
       failoverTested: site['failover-tested'],
       unusedPools: site['unused-pools'],
@@ -151,7 +151,7 @@ async function addWebsites(
   const programs: SentProgram[] = listPrograms(gathered.views)
   const hasAny: boolean =
     context.site.websites !== undefined ||
-    programs.some(({ websites }) => websites?.some(each => each.access))
+    programs.some(({ websites }) => websites?.some(website => website.access))
   if (!hasAny || context.options.configuration) return gathered
   using _ = context.progress?.waitFor('the websites')
   const websites = await (await import('./websites/request-websites.ts')).askWebsites(gathered, plan, context)
@@ -188,7 +188,7 @@ async function runRounds(survey: Survey, context: AgentContext): Promise<Round> 
 
 function isSilent(address: string, { layout, lapses = [] }: UntimedSnapshot): boolean {
   const name = layout.directors.find(({ addresses }) => addresses[0] === address)?.name
-  return lapses.some(each => each.kind === 'silent agent' && each.host === name)
+  return lapses.some(lapse => lapse.kind === 'silent agent' && lapse.host === name)
 }
 
 function havePlanInCommon(one: readonly DirectorSource[], other: readonly DirectorSource[]): boolean {
@@ -251,7 +251,7 @@ function planChecks(sources: readonly DirectorSource[], site: Site): Plan {
 function asCopies(sources: readonly DirectorSource[], { directors }: Site): readonly DirectorSource[] {
   const files = new Set(sources.map(({ copy }) => `${copy?.path} ${copy?.id}`))
   if (directors !== undefined || files.size < sources.length) return sources
-  return sources.map(each => ({ ...each, given: { ...each.given, copy: each.copy?.path } }))
+  return sources.map(source => ({ ...source, given: { ...source.given, copy: source.copy?.path } }))
 }
 
 /**
@@ -261,7 +261,7 @@ function asCopies(sources: readonly DirectorSource[], { directors }: Site): read
 function dropNeedlessErrors(gathered: UntimedSnapshot): UntimedSnapshot {
   const { reports, views, direct = [], websites } = gathered
   const failing = new Set([
-    ...(websites?.visits ?? []).flatMap(each => (ratePage(each) === 'bad' ? each.service : [])),
+    ...(websites?.visits ?? []).flatMap(visit => (ratePage(visit) === 'bad' ? visit.service : [])),
     ...reports.flatMap(({ check, problems }) =>
       check === 'check_vip_service' ? problems.flatMap(({ about }) => about?.services ?? []) : [],
     ),
@@ -296,8 +296,8 @@ export function takeOver(
   const { about, handover } = options
   if (about === undefined || hasTakenOver(own, options)) return earlier
   // The user of the other node may have another id.
-  const handed: Occurrence[] = unpackHandover(handover?.packed).sightings.map(each =>
-    each.observer === undefined ? each : { ...each, observer },
+  const handed: Occurrence[] = unpackHandover(handover?.packed).sightings.map(sighting =>
+    sighting.observer === undefined ? sighting : { ...sighting, observer },
   )
   const replaced = new Set(handed.map(identifyOccurrence))
   const list: Occurrence[] = [...handed, ...own.list.filter(each => !replaced.has(identifyOccurrence(each)))]
@@ -322,7 +322,7 @@ export async function loadUsedPools(
   // A pool that has left the files starts again as a new one.
   const isComplete: boolean = layout.directors.every(director =>
     views.some(
-      ({ host, programs }) => host === director.name && programs?.every(each => !each.hasUnknownPools),
+      ({ host, programs }) => host === director.name && programs?.every(program => !program.hasUnknownPools),
     ),
   )
   const kept = isComplete ? earlier.intersection(new Set(pools.map(pool => pool.name))) : earlier

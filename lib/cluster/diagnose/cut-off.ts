@@ -43,20 +43,20 @@ function listSilent({ rule, variant, place, host, check, servers = new Set(), va
 
 function findSignOfLife(name: string, cluster: Cluster): SignOfLife | undefined {
   const { directors, realServers, services, vips, index } = cluster
-  const hosts = [...directors, ...realServers].filter(each => each.name === name)
+  const hosts = [...directors, ...realServers].filter(server => server.name === name)
   if (hosts.some(({ agent }) => agent.or(false))) return { of: 'agent' }
   const answersDirectly = ({ servers, findDirect }: Service): boolean =>
-    servers.some(each => index.nameOf(each.address) === name && findDirect(each)?.answers)
+    servers.some(server => index.nameOf(server.address) === name && findDirect(server)?.answers)
   if (services.some(answersDirectly)) return { of: 'request' }
   if (hosts.some(({ answersPing }) => answersPing.or(false))) return { of: 'ping' }
   const director: string | undefined = findPassingCheck(name, cluster)
   if (director !== undefined) return { of: 'health check', director }
-  const others = directors.filter(each => each.name !== name)
+  const others = directors.filter(director => director.name !== name)
   const served = vips.find(
     ({ address, holders, instances, answersPing, floating }) =>
       floating === undefined &&
       holders.length === 0 &&
-      others.every(each => instances.has(each.name)) &&
+      others.every(other => instances.has(other.name)) &&
       (answersPing.or(false) || services.some(({ vip, answers }) => vip === address && answers.or(false))),
   )
   return served !== undefined && others.length < directors.length
@@ -74,7 +74,7 @@ function findPassingCheck(name: string, cluster: Cluster): string | undefined {
     service.servers.flatMap(({ address, checks = [] }) =>
       service.answers.or(false) &&
       index.nameOf(address) === name &&
-      checks.some(each => each.address === address)
+      checks.some(check => check.address === address)
         ? { service, address }
         : [],
     ),

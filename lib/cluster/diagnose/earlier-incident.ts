@@ -9,12 +9,14 @@ const usualDisruptions: number = 2
 
 /** True if the fault consists only of log lines and role changes that belong to an earlier incident. */
 export function belongsToEarlierIncident(fault: Fault, cluster: Cluster): boolean {
-  return problemsOf(fault).every(each => isTrace(each) && hasIncident(each, cluster))
+  return problemsOf(fault).every(problem => isTrace(problem) && hasIncident(problem, cluster))
 }
 
 function hasIncident({ rule, host, values: { seconds, instance } }: Problem, cluster: Cluster): boolean {
   if (rule !== 'flapping') return seconds !== undefined && isExplained(host, seconds, cluster)
   const disruptions = listRootDisturbances(host, `${instance}`, cluster)
-  const { length } = disruptions.filter(each => !isExplained(each.host, each.seconds, cluster))
+  const { length } = disruptions.filter(
+    disruption => !isExplained(disruption.host, disruption.seconds, cluster),
+  )
   return length < disruptions.length && length <= usualDisruptions
 }

@@ -43,22 +43,22 @@ export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined 
   if (!hasConfiguration(observed) || observed.isOnlyConfiguration) return undefined
   if (directors.length < 2) return { weaknesses: [], unseen: [] }
   if (isLate) return { weaknesses: [], unseen: [noTime], undecided: 'all' }
-  const older = directors.flatMap(each => (hasOutdatedAgent(each, observed) ? each.name : []))
+  const older = directors.flatMap(director => (hasOutdatedAgent(director, observed) ? director.name : []))
   if (older.length > 0) return { weaknesses: [], unseen: [describeOutdatedAgent(joinWords(older, 3))] }
 
   // Such problems would leave each prediction in doubt. listUnsettledVips() limits that to their VIPs.
-  const cluster: Cluster = { ...observed, problems: problems.filter(each => !contradictsRoles(each)) }
+  const cluster: Cluster = { ...observed, problems: problems.filter(problem => !contradictsRoles(problem)) }
   const unsettled: UnsettledVips[] = [...listUnsettledVips(observed)]
   const played: Prediction[] = selectConcerns(
     predictAsConfigured(cluster, unsettled),
     ({ rule }) => !accepted.includes(rule),
   )
   const repeated = new Set(
-    played.flatMap(({ concerns }) => concerns.filter(each => repeatsFault(each, problems))),
+    played.flatMap(({ concerns }) => concerns.filter(concern => repeatsFault(concern, problems))),
   )
-  const { weaknesses: risks } = makeOutlook(selectConcerns(played, each => !repeated.has(each)))
+  const { weaknesses: risks } = makeOutlook(selectConcerns(played, concern => !repeated.has(concern)))
   const doubts: FailoverRisk[] = risks.filter(({ state }) => state === 'UNKNOWN')
-  const isChanging: boolean = directors.some(each => isWorkedOn(each, observed))
+  const isChanging: boolean = directors.some(director => isWorkedOn(director, observed))
   const mayHide: boolean =
     isChanging ||
     unsettled.length + repeated.size > 0 ||
@@ -82,7 +82,7 @@ function selectConcerns(
   predictions: readonly Prediction[],
   isKept: (concern: Concern) => boolean,
 ): Prediction[] {
-  return predictions.map(each => ({ ...each, concerns: each.concerns.filter(isKept) }))
+  return predictions.map(prediction => ({ ...prediction, concerns: prediction.concerns.filter(isKept) }))
 }
 
 /** Returns the gap that says why a failover cannot be predicted. Only the first reason is reported. */
@@ -149,7 +149,7 @@ function predictAsConfigured(cluster: Cluster, unsettled: readonly UnsettledVips
     cluster.services.flatMap(({ key, servers }) => (servers.some(({ weight }) => weight === 0) ? key : [])),
   )
   for (const { servers, services } of listProxyTrees(cluster).flatMap(({ pools }) => pools))
-    if (servers.some(each => isPaused(each) || cluster.planned.includes(each.name)))
+    if (servers.some(server => isPaused(server) || cluster.planned.includes(server.name)))
       for (const key of services) draining.add(key)
   // A backend is drained on one director after the other.
   const isLasting = ({ rule, about: { services = [], backEnds } }: Concern) =>
@@ -210,17 +210,17 @@ function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
   const { state, about, values: { reason, isPresent } = {} } = concern
   if (isPresent) return true
   if (state === 'OK' || state === 'UNKNOWN') return false
-  if (problems.some(each => each.rule === reason || explains(each, concern))) return true
+  if (problems.some(problem => problem.rule === reason || explains(problem, concern))) return true
   if (isUdpByMistake(concern, problems)) return true
   // The pools of a proxy are simulated as they are, and they may share their servers.
   if (about.backEnds !== undefined)
     return origins[concern.rule] === servers && problems.some(({ rule }) => hasTrait(rule, 'of backend'))
-  const causes: Problem[] = problems.filter(each => mayCause(each, concern))
+  const causes: Problem[] = problems.filter(problem => mayCause(problem, concern))
   // A concern about several things is new unless a problem covers each of them.
   return (
     causes.length > 0 &&
     subjects.every(kind =>
-      (about[kind] ?? []).every(name => causes.some(each => covers(each.about[kind], name))),
+      (about[kind] ?? []).every(name => causes.some(cause => covers(cause.about[kind], name))),
     )
   )
 }
@@ -234,8 +234,10 @@ function isUdpByMistake(
   problems: readonly Problem[],
 ): boolean {
   if (rule !== 'clients-would-stay' || values?.cause === 'persistence') return false
-  const mistaken: string[] = problems.flatMap(each =>
-    each.rule === 'no-protocol' || each.rule === 'unknown-protocol' ? (each.about.services ?? []) : [],
+  const mistaken: string[] = problems.flatMap(problem =>
+    problem.rule === 'no-protocol' || problem.rule === 'unknown-protocol'
+      ? (problem.about.services ?? [])
+      : [],
   )
   return services.length > 0 && services.every(key => mistaken.includes(key))
 }
@@ -280,7 +282,7 @@ function* listUnsettledVips(cluster: Cluster): Generator<UnsettledVips> {
   for (const director of situation.directors) {
     const failing = director.failing.filter(({ name }) => !leaderships.some(({ script }) => script === name))
     for (const instance of director.model.instances) {
-      const tracker = listWatches(instance).find(watch => failing.some(each => isSameTracker(each, watch)))
+      const tracker = listWatches(instance).find(watch => failing.some(ref => isSameTracker(ref, watch)))
       if (tracker !== undefined)
         yield {
           vips: listVipAddresses([instance]),
@@ -336,7 +338,7 @@ function listDueTakeovers({ situation: { directors } }: Cluster): UnsettledVips[
 function listMovingVips(unsettled: readonly UnsettledVips[], { directors, vips: all }: Cluster): Set<string> {
   const moving = new Set(unsettled.flatMap(({ vips = [] }) => vips))
   for (const { model } of directors)
-    for (const members of groupAlike(model.instances, each => each.candidate?.group ?? each)) {
+    for (const members of groupAlike(model.instances, instance => instance.candidate?.group ?? instance)) {
       const vips: string[] = listVipAddresses(members)
       if (vips.some(vip => moving.has(vip))) for (const vip of vips) moving.add(vip)
     }

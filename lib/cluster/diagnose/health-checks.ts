@@ -22,7 +22,7 @@ export function findDisagreement(fault: Fault, cluster: Cluster): HealthCheckDis
   const { cause, uncertain } = fault
   if (isOfWebsite(cause)) return undefined
   if (cause.check === 'check_ipvs_drift') return findFalselyFailingCheck(cause, cluster)
-  const certain = problemsOf(fault).filter(each => !uncertain.has(each))
+  const certain = problemsOf(fault).filter(problem => !uncertain.has(problem))
   // This health check sees the failure, but keepalived does not react.
   if (certain.some(({ rule }) => rule === 'failed-server-used')) return undefined
   // The sentence is about the service of its cause. Other services may have other health checks.
@@ -193,7 +193,7 @@ function comparePages(check: PageRequest, client: PageRequest): HealthCheckDiffe
     check.path !== client.path && { of: 'path', check: check.path, client: client.path },
     check.host !== client.host && { of: 'Host name', check: check.host, client: client.host },
   ]
-  return gaps.filter(each => each !== false)
+  return gaps.filter(gap => gap !== false)
 }
 
 /** Returns the addresses of the real servers to which a director sends new clients; undefined if its table is unknown. */

@@ -79,8 +79,8 @@ function listOnDirectors(
     const end = direct.find(each => each.host === host && each.key === key)?.certificateEnd
     if (end !== undefined)
       return { host, chain: end === ofVip?.end ? ofVip : { subject: ofVip?.subject ?? '', end } }
-    const services = views.find(each => each.host === host)?.services
-    const own = services?.find(each => each.key === key)
+    const services = views.find(view => view.host === host)?.services
+    const own = services?.find(service => service.key === key)
     // The VIP shows the certificate of its owner.
     return services !== undefined && (own === undefined || own.isHeld) ? [] : { host }
   })

@@ -190,7 +190,7 @@ function rateResults({ snapshot, findings }: Facts, evaluated: readonly Problem[
   const reported = Map.groupBy(findings, ({ report }) => report)
   const interpreted = Map.groupBy(evaluated, ({ report }) => report)
   const rate = (problems: readonly Problem[] = []): State =>
-    worst(['OK', ...problems.map(each => findChosenState(each) ?? each.state)])
+    worst(['OK', ...problems.map(problem => findChosenState(problem) ?? problem.state)])
   return snapshot.reports.map(report => {
     const state: State = rate(interpreted.get(report))
     return state === rate(reported.get(report)) ? report : { ...report, state }
@@ -201,7 +201,7 @@ function rateResults({ snapshot, findings }: Facts, evaluated: readonly Problem[
 export function withoutBriefFailures(cluster: Cluster): Cluster {
   const brief: Problem[] = cluster.problems.filter(isBrief)
   if (brief.length === 0) return cluster
-  const lasting: Problem[] = cluster.weighed.filter(each => !isBrief(each))
+  const lasting: Problem[] = cluster.weighed.filter(problem => !isBrief(problem))
   return withSharedCauses({ ...cluster, ...groupByCause(lasting, cluster), brief })
 }
 

@@ -24,7 +24,7 @@ export function listHosts(
 ): Pick<ClusterParts, 'directors' | 'realServers'> {
   const { layout, planned = [] } = snapshot
   const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
-  const views = new Map(snapshot.views.toReversed().map(each => [each.host, each]))
+  const views = new Map(snapshot.views.toReversed().map(view => [view.host, view]))
   const makeHost = (named: NamedHost): ClusterRealServer => {
     const reports: readonly Report[] = reportsOf.get(named.name) ?? []
     const view: HostView | undefined = views.get(named.name)
@@ -63,7 +63,7 @@ export function observeUp(view: HostView | undefined, reports: readonly Report[]
 }
 
 function readConfiguration(name: string, { sources = [], origins = [], reports }: Snapshot) {
-  const source: DirectorConfiguration = sources.find(each => each.name === name) ?? {
+  const source: DirectorConfiguration = sources.find(source => source.name === name) ?? {
     name,
     configId: name,
     model: undescribed({}).model,
@@ -93,7 +93,7 @@ function readDirector(
     manager: view?.manager,
     programs: view?.programs?.map(({ pools: _pools, websites: _websites, ...program }) => program) ?? [],
     instances: new Observation(
-      instances?.map(each => markFollower(each, failing, snapshot.leaderScripts ?? [])),
+      instances?.map(instance => markFollower(instance, failing, snapshot.leaderScripts ?? [])),
     ),
     failing,
     stoppers: readStoppingScripts(reports),

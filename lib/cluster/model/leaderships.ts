@@ -15,7 +15,7 @@ import type { Director, LeaderCandidate, Leadership } from './parts.ts'
 export function findLeaderships({ leaderScripts }: Snapshot, directors: readonly Director[]): Leadership[] {
   return unique(leaderScripts).map(script => ({
     script,
-    members: directors.flatMap(each => readCandidate(each, script) ?? []),
+    members: directors.flatMap(director => readCandidate(director, script) ?? []),
   }))
 }
 
@@ -29,7 +29,7 @@ export function listFollowers(
   const grouped = new Set(
     syncGroups.filter(tracks).flatMap(({ members }) => members.map(({ value }) => value)),
   )
-  return instances.filter(each => tracks(each) || grouped.has(each.name))
+  return instances.filter(instance => tracks(instance) || grouped.has(instance.name))
 }
 
 function readCandidate(director: Director, script: string): LeaderCandidate | undefined {
@@ -43,7 +43,7 @@ function readCandidate(director: Director, script: string): LeaderCandidate | un
   ])
   const instances = director.instances
     .or(undefined)
-    ?.filter(each => named.has(each.name) || findTracker(each))
+    ?.filter(instance => named.has(instance.name) || findTracker(instance))
   if (instances?.length === 0) return undefined
   const { state = 'unknown', weight } = instances?.map(findTracker).find(Boolean) ?? {}
   const isVipOwner: boolean = instances?.some(({ role }) => role === 'MASTER') === true
@@ -70,7 +70,8 @@ function readCandidate(director: Director, script: string): LeaderCandidate | un
 export function isFollowerOf(vip: string, host: string, leaderships: readonly Leadership[]): boolean {
   return leaderships.some(({ members }) =>
     members.some(
-      each => each.host === host && each.role === 'follower' && !each.isHolder && each.vips.includes(vip),
+      member =>
+        member.host === host && member.role === 'follower' && !member.isHolder && member.vips.includes(vip),
     ),
   )
 }

@@ -94,10 +94,10 @@ export function affectsClients(
   const { place, host, services } = problem
   if (!doClientsNotice(problem)) return false
   if (place === 'director') return findDirector(host)?.isActive === true
-  const isRemoval = (each: Problem) =>
-    each.shows === 'member' &&
-    each.servers?.has(host) &&
-    !(services?.size && each.services?.isDisjointFrom(services))
+  const isRemoval = (problem: Problem) =>
+    problem.shows === 'member' &&
+    problem.servers?.has(host) &&
+    !(services?.size && problem.services?.isDisjointFrom(services))
   return place !== 'real server' || !others.some(isRemoval)
 }
 

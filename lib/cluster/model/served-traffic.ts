@@ -16,7 +16,7 @@ const sums = new WeakMap<readonly Served[], Map<string, Traffic[]>>()
 export function addServedTraffic(tree: DirectorTree, { views, layout }: Snapshot): DirectorTree {
   const byHost = new Map(views.flatMap(({ host, served }) => (served ? [[host, served] as const] : [])))
   if (byHost.size === 0) return tree
-  const services = new Map(layout.services.map(each => [each.key, each]))
+  const services = new Map(layout.services.map(service => [service.key, service]))
   const add = (server: Server, service: VirtualService | undefined): Server => {
     const served: readonly Served[] | undefined = byHost.get(server.name)
     const own: readonly Traffic[] = served && service ? findTraffic(served, server, service) : []
@@ -24,7 +24,7 @@ export function addServedTraffic(tree: DirectorTree, { views, layout }: Snapshot
   }
   const pools = tree.pools.map(pool => ({
     ...pool,
-    servers: pool.servers.map(each => add(each, services.get(pool.services[0] ?? ''))),
+    servers: pool.servers.map(server => add(server, services.get(pool.services[0] ?? ''))),
   }))
   return { ...tree, pools }
 }
@@ -37,7 +37,7 @@ function findTraffic(
   const isMark: boolean = key.startsWith('FWM')
   if (isUdpMark || !(isMark || key.startsWith('TCP '))) return []
   const { host, port: ofServer } = splitAddress(address)
-  const isNat: boolean = servers.find(each => each.address === host)?.method === 'NAT'
+  const isNat: boolean = servers.find(server => server.address === host)?.method === 'NAT'
   const expected: number | undefined = isNat && ofServer ? ofServer : isMark ? undefined : port || undefined
   // A firewall mark and port 0 stand for all ports.
   const fits = (own: string): boolean => {

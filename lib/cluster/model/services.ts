@@ -80,8 +80,8 @@ function indexDirect(results: readonly RequestResult[]): Service['findDirect'] {
     ({ address }) => address,
   )
   return ({ address, port }) => {
-    const own = byAddress.get(address)?.filter(each => port === 0 || (each.port ?? port) === port)
-    return own?.find(({ answers }) => !answers) ?? own?.[0]
+    const results = byAddress.get(address)?.filter(result => port === 0 || (result.port ?? port) === port)
+    return results?.find(({ answers }) => !answers) ?? results?.[0]
   }
 }
 
@@ -122,7 +122,7 @@ export function listGateways<Own extends VirtualService>({
 
 /** Returns the services that got a test request through their VIP, with or without success. */
 export function listTestedServices({ services }: Pick<ClusterParts, 'services'>): Service[] {
-  return services.filter(each => each.test === 'asked' && !isLeftOver(each))
+  return services.filter(service => service.test === 'asked' && !isLeftOver(service))
 }
 
 /** True for an entry of the IPVS table that fails, but that nobody needs. It says nothing about the clients. */

@@ -14,7 +14,7 @@ import type { ClusterParts, Director, Leadership, ObservedInstance } from './par
 
 export function makeSituation(parts: ClusterParts): SimulatedCluster {
   return addFollowers(
-    { directors: parts.directors.map(each => readDirector(each, parts)) },
+    { directors: parts.directors.map(director => readDirector(director, parts)) },
     parts.leaderships,
   )
 }
@@ -31,11 +31,11 @@ function readDirector(director: Director, parts: ClusterParts): Simulated {
     model,
     addresses: description?.addresses ?? [],
     keepalived: runs === undefined ? (isUp.or(true) ? 'unknown' : 'host down') : runs ? 'running' : 'stopped',
-    instances: Object.fromEntries(instances.flatMap(each => readInstance(each, director))),
+    instances: Object.fromEntries(instances.flatMap(instance => readInstance(instance, director))),
     failing,
-    unseen: keepDistinct(instances.flatMap(each => (each.past ? [] : listUnloggedTrackers(each)))).filter(
-      tracker => !failing.some(each => each.name === tracker.name),
-    ),
+    unseen: keepDistinct(
+      instances.flatMap(instance => (instance.past ? [] : listUnloggedTrackers(instance))),
+    ).filter(tracker => !failing.some(ref => ref.name === tracker.name)),
     ...(deafTo.length > 0 && { deafTo }),
     table: table && [...table.values()],
     kernel: director.kernel.or(undefined),
@@ -47,7 +47,8 @@ function readInstance({ name, role, standing }: Instance, { stuck }: Director): 
   if (role === 'stopped' || role === 'unknown') return []
   // If a script has failed since the start, the log does not mention the FAULT state.
   const isBarred =
-    standing?.trackers.some(each => each.state === 'fails' && each.weight === 0) || stuck.includes(name)
+    standing?.trackers.some(tracker => tracker.state === 'fails' && tracker.weight === 0) ||
+    stuck.includes(name)
   return [
     [name, { role: role === 'BACKUP' && isBarred ? 'FAULT' : role, priority: standing?.effectivePriority }],
   ]
@@ -56,7 +57,7 @@ function readInstance({ name, role, standing }: Instance, { stuck }: Director): 
 function listFailing({ instances, failing }: Director): TrackerRef[] {
   const logged = instances
     .or([])
-    .flatMap(({ standing }) => standing?.trackers.filter(each => each.state === 'fails') ?? [])
+    .flatMap(({ standing }) => standing?.trackers.filter(tracker => tracker.state === 'fails') ?? [])
   return keepDistinct([...logged, ...failing])
 }
 

@@ -20,9 +20,9 @@ function selectActive(parts: ClusterParts): DirectorTree[] {
     const { director } = tree
     const held = new Set([...listHeldSockets(director, parts), ...listActiveServices(director, parts)])
     const select = <Part extends Pick<Pool, 'services'>>(all: readonly Part[]): Part[] =>
-      all.flatMap(each => {
-        const own: string[] = each.services.filter(key => held.has(key))
-        return own.length === 0 ? [] : { ...each, services: own }
+      all.flatMap(part => {
+        const own: string[] = part.services.filter(key => held.has(key))
+        return own.length === 0 ? [] : { ...part, services: own }
       })
     const own = { websites: select(tree.websites), pools: select(tree.pools) }
     return own.websites.length + own.pools.length === 0 ? [] : { ...tree, ...own }
@@ -31,7 +31,7 @@ function selectActive(parts: ClusterParts): DirectorTree[] {
 
 /** Returns the traffic of a pool from its best source: its own, or that of each of its servers. */
 export function listPoolTraffic({ traffic, servers }: Pool): Traffic[] {
-  const ofServers: Traffic[] = servers.flatMap(each => each.traffic ?? [])
+  const ofServers: Traffic[] = servers.flatMap(server => server.traffic ?? [])
   const best: Traffic | undefined = chooseTraffic([...(traffic ?? []), ...ofServers])
   return best !== undefined && traffic?.includes(best)
     ? [best]
@@ -49,7 +49,7 @@ export interface ServiceTraffic {
  * Several virtual servers may share the log of a real server, even if different directors have their VIPs.
  */
 export function mergeServiceTraffic(all: readonly ServiceTraffic[]): ServiceTraffic[] {
-  return [...Map.groupBy(all, each => each.traffic)].map(([traffic, same]) => ({
+  return [...Map.groupBy(all, traffic => traffic.traffic)].map(([traffic, same]) => ({
     services: same.flatMap(({ services }) => services),
     traffic,
   }))
@@ -58,17 +58,19 @@ export function mergeServiceTraffic(all: readonly ServiceTraffic[]): ServiceTraf
 export function listTreeTraffic({ traffic, websites, pools }: DirectorTree): ServiceTraffic[] {
   const whole: Traffic | undefined = chooseTraffic(traffic)
   const ofPools = pools.flatMap(pool =>
-    listPoolTraffic(pool).map(each => ({ services: pool.services, traffic: each })),
+    listPoolTraffic(pool).map(traffic => ({ services: pool.services, traffic })),
   )
   if (whole === undefined) return mergeServiceTraffic(ofPools)
   // Some ports may have no log. If no part has traffic of its own, all websites share one.
   const known = [...websites, ...pools].filter(each => each.traffic !== undefined)
   const parts =
-    known.length > 0 ? known : websites.filter(({ access }) => access?.some(each => each.protocol !== 'tls'))
+    known.length > 0
+      ? known
+      : websites.filter(({ access }) => access?.some(access => access.protocol !== 'tls'))
   const others: ServiceTraffic[] = ofPools.filter(each => each.traffic.source === 'connections')
   const unseen = new Set(others.flatMap(({ services }) => services))
   return [
-    { services: parts.flatMap(each => each.services).filter(key => !unseen.has(key)), traffic: whole },
+    { services: parts.flatMap(part => part.services).filter(key => !unseen.has(key)), traffic: whole },
     ...others,
   ]
 }
@@ -104,7 +106,7 @@ export function listHeldSockets(director: string, { findDirector }: ClusterParts
 /** Returns the keys of the services whose clients a director balances at present. */
 export function listActiveServices(director: string, { services }: ClusterParts): string[] {
   return services.flatMap(({ key, branches }) =>
-    branches.some(each => each.director === director && each.isActive) ? key : [],
+    branches.some(branch => branch.director === director && branch.isActive) ? key : [],
   )
 }
 

@@ -39,7 +39,7 @@ export function listTrees(snapshot: Snapshot, sources: Sources): DirectorTree[] 
       const { websites, pools } = readTree(program, reports)
       const placed: Pool[] = pools.map(pool => ({
         ...pool,
-        servers: pool.servers.map(each => ({ ...each, host: findHost(each.address, director.name) })),
+        servers: pool.servers.map(server => ({ ...server, host: findHost(server.address, director.name) })),
       }))
       const { name, socket, reload, traffic } = program
       const own = { director: director.name, balancer: findBalancer(name), socket, reload }
@@ -56,7 +56,7 @@ function indexHosts(
   { directors, realServers }: Sources,
 ): (address: string, director: string) => string {
   const hosts = new Map<string | undefined, string>()
-  for (const { name, addresses } of realServers) for (const each of addresses) hosts.set(each, name)
+  for (const { name, addresses } of realServers) for (const address of addresses) hosts.set(address, name)
   // All directors may have a floating address, or the address of a bridge for containers.
   const claims = directors.flatMap(({ name, addresses, description }) => {
     const seen = views.find(({ host }) => host === name)?.addresses ?? []
@@ -85,15 +85,15 @@ function readIpvs(
   if (table === undefined) return []
   const loads = view?.kernel?.services
   // The agent omits the virtual servers without an established connection.
-  const open = loads && new Map(loads.map(each => [each.key, each.open]))
-  const counters = new Map(view?.counters?.map(each => [each.key, each]))
+  const open = loads && new Map(loads.map(load => [load.key, load.open]))
+  const counters = new Map(view?.counters?.map(counter => [counter.key, counter]))
   const traffic = Map.groupBy(
     [...(view?.forwarded ?? []), ...timings],
     each => `${each.service} ${each.server}`,
   )
   const facts: ObservedFacts = joinFacts(reports)
   const withOtherRole = new Set(facts.withOtherRole)
-  const configured = new Map(services.map(each => [each.key, each]))
+  const configured = new Map(services.map(service => [service.key, service]))
   const keys = new Set([
     ...services.flatMap(({ key, scheduler }) => (scheduler === undefined ? [] : key)),
     ...table.keys(),
@@ -185,15 +185,15 @@ export function listMissingWebsites(
   const working = new Set(now.pools.flatMap(pool => (hasServer(pool) === 'no' ? [] : pool.name)))
   // Each director may have a website under its own name.
   const isOwn = (name: string): boolean =>
-    directors.some(each => each.name.split('.')[0] === name.split('.')[0])
+    directors.some(director => director.name.split('.')[0] === name.split('.')[0])
   const missing = now.websites.flatMap(({ names, routes }) => {
     const [name] = names
     if (name === undefined || names.some(isOwn)) return []
-    const there: WebsiteRoute[] | undefined = names.map(each => known.get(each)).find(Boolean)
+    const there: WebsiteRoute[] | undefined = names.map(name => known.get(name)).find(Boolean)
     const lost: WebsiteRoute[] = routes.filter(
       ({ path, pool = '' }) =>
         working.has(pool) &&
-        !(there?.some(each => each.pool === pool || each.path === path) ?? forAnyName.has(pool)),
+        !(there?.some(route => route.pool === pool || route.path === path) ?? forAnyName.has(pool)),
     )
     return lost.map(({ path = '' }) => (there === undefined ? name : name + path))
   })

@@ -115,17 +115,19 @@ export function changeDirector(
   host: string,
   change: Partial<SimulatedDirector>,
 ): SimulatedCluster {
-  return { directors: directors.map(each => (each.name === host ? { ...each, ...change } : each)) }
+  return {
+    directors: directors.map(director => (director.name === host ? { ...director, ...change } : director)),
+  }
 }
 
 function keepDistinct<Item>(items: readonly Item[]): Item[] {
-  return uniqueBy(items, each => JSON.stringify(each))
+  return uniqueBy(items, item => JSON.stringify(item))
 }
 
 /** Describes the moves, such as `192.0.2.10 moves to lvs2, and clients get no answer for up to 3.6 s`. */
 function describeMoves(courses: readonly VipFailoverResult[]): string {
-  const moved = courses.filter(each => hasMoved(each) && each.after.length > 0)
-  const parts = [...Map.groupBy(moved, each => nameVipOwners(each) ?? 'an unknown director')].map(
+  const moved = courses.filter(course => hasMoved(course) && course.after.length > 0)
+  const parts = [...Map.groupBy(moved, result => nameVipOwners(result) ?? 'an unknown director')].map(
     ([holder, own]) => `${withVerb(own.flatMap(listNames), 'moves', 'move', 3)} to ${holder}`,
   )
   const gap = formatLongestOutage(courses)
@@ -155,7 +157,7 @@ export function addServers(
   { situation }: Cluster,
 ): Prediction {
   const services = new Map<string, PredictedServiceImpact>()
-  for (const course of [main, ...losses].flatMap(each => each.services)) {
+  for (const course of [main, ...losses].flatMap(prediction => prediction.services)) {
     const director = findSimulated(situation, course.director)
     const place = `${course.director} ${director && translateKey(course.key, director, situation)} ${course.pool}`
     const earlier = services.get(place)
@@ -186,22 +188,22 @@ export function addDirectors(predictions: readonly Prediction[], cluster: Cluste
   const { vips, concerns: present } = judgeIdle(cluster)
   const doubts = listGeneralDoubts(cluster)
   const gaps = listGeneralGaps(cluster)
-  return predictions.map(each => ({
-    ...each,
+  return predictions.map(prediction => ({
+    ...prediction,
     vips,
     concerns:
       doubts.length > 0
         ? doubts
         : sortConcerns([
-            ...present.filter(one => !repeats(one, each)),
-            ...each.concerns,
-            ...judgePresent(vips, cluster, each.question.host),
+            ...present.filter(one => !repeats(one, prediction)),
+            ...prediction.concerns,
+            ...judgePresent(vips, cluster, prediction.question.host),
           ]),
-    unseen: [...each.unseen, ...gaps],
+    unseen: [...prediction.unseen, ...gaps],
   }))
 }
 
 /** True if the prediction for a real server already reports this concern: the unknown tables of its own services. */
 function repeats({ rule }: Concern, { concerns }: Prediction): boolean {
-  return rule === 'table-unknown' && concerns.some(each => each.rule === rule)
+  return rule === 'table-unknown' && concerns.some(concern => concern.rule === rule)
 }

@@ -31,7 +31,7 @@ function listProblems({ problems }: Cluster, host: string): readonly Problem[] {
   const index = byHost.getOrInsertComputed(problems, () =>
     Map.groupBy(
       problems.filter(({ state }) => state === 'WARNING' || state === 'CRITICAL'),
-      each => each.host,
+      problem => problem.host,
     ),
   )
   return index.get(host) ?? []
@@ -43,7 +43,7 @@ export function covers(names: readonly string[] | undefined, name: string | unde
 }
 
 export function findBrokenScript(cluster: Cluster, host: string, use: ScriptUse): Problem | undefined {
-  const found: Problem[] = listProblems(cluster, host).filter(each => breaksScript(each, use))
+  const found: Problem[] = listProblems(cluster, host).filter(problem => breaksScript(problem, use))
   return found.find(isCertain) ?? found[0]
 }
 
@@ -77,10 +77,10 @@ export function findBrokenCheck(
 ): Problem | undefined {
   if (!real?.checkers.length) return undefined
   const blind: Problem | undefined = listProblems(cluster, host).find(
-    each =>
-      isListedInExplains(each, { rule: 'failure-would-go-unnoticed' }) &&
-      covers(each.about.services, service) &&
-      covers(each.about.realServers, server),
+    problem =>
+      isListedInExplains(problem, { rule: 'failure-would-go-unnoticed' }) &&
+      covers(problem.about.services, service) &&
+      covers(problem.about.realServers, server),
   )
   if (blind !== undefined || real.checkers.some(({ type }) => type !== 'MISC_CHECK')) return blind
   return findBrokenScript(cluster, host, { keyword: 'misc_path', service, server })
@@ -98,14 +98,14 @@ export function findBrokenServer(cluster: Cluster, address: string, service: str
       breaks.some(part => ofServer.has(part)) &&
       cluster.index
         .findServices(service)
-        .some(each => services?.has(each) ?? vips?.has(each.vip ?? '') ?? true),
+        .some(service => services?.has(service) ?? vips?.has(service.vip ?? '') ?? true),
   )
 }
 
 export function findBrokenSync(cluster: Cluster, hosts: readonly string[]): Problem | undefined {
   return hosts
     .flatMap(host => listProblems(cluster, host))
-    .find(each => isListedInExplains(each, { rule: 'sync-would-not-help' }))
+    .find(problem => isListedInExplains(problem, { rule: 'sync-would-not-help' }))
 }
 
 /** Returns the reason and the advice for a concern that results from a problem. */
@@ -113,6 +113,6 @@ export function explainByProblem(
   problem: Problem,
   cluster: Cluster,
 ): Pick<Concern, 'because' | 'actions' | 'values'> {
-  const actions: Action[] = problem.actions.map(each => addHost(each, problem.host))
+  const actions: Action[] = problem.actions.map(action => addHost(action, problem.host))
   return { because: describeProblem(problem, cluster, 'short'), actions, values: { reason: problem.rule } }
 }

@@ -29,16 +29,16 @@ export function judgeCables(
 ): { concerns: Concern[]; unseen: Gap[] } {
   const concerns: Concern[] = []
   const unseen: Gap[] = []
-  const own: Director | undefined = cluster.findDirector(question.host)
-  const [peer, third] = cluster.directors.filter(each => each !== own)
-  if (own === undefined || peer === undefined || third !== undefined) return { concerns, unseen }
+  const director: Director | undefined = cluster.findDirector(question.host)
+  const [peer, third] = cluster.directors.filter(each => each !== director)
+  if (director === undefined || peer === undefined || third !== undefined) return { concerns, unseen }
   const losesLink = (device: string): boolean =>
     events.some(event =>
       event.kind === 'fails'
         ? event.tracker.kind === 'interface' && event.tracker.name === device
         : event.kind === 'dies' || (event.kind === 'stops' && question.kind === 'reboot'),
     )
-  for (const { device, end, address, prefix } of listCables(own, peer, cluster)) {
+  for (const { device, end, address, prefix } of listCables(director, peer, cluster)) {
     if (!losesLink(device)) continue
     const otherEnd: Event = { kind: 'fails', director: peer.name, tracker: { kind: 'interface', name: end } }
     const vips: string[] = [
@@ -74,12 +74,14 @@ function listHeld(moves: readonly Move[]): Set<string> {
 }
 
 function listCables(
-  own: Director,
+  director: Director,
   peer: Director,
   { settings, realServers, findDirector, vips }: Cluster,
 ): Cable[] {
   // Clients arrive at an interface with a VIP, so it leads to a switch.
-  const withVips = new Set(peer.model.instances.flatMap(each => each.vips.map(vip => findDevice(each, vip))))
+  const withVips = new Set(
+    peer.model.instances.flatMap(instance => instance.vips.map(vip => findDevice(instance, vip))),
+  )
   const ends: string[] = listTracked(peer).flatMap(({ kind, name }) =>
     kind === 'interface' && !withVips.has(name) ? name : [],
   )
@@ -88,9 +90,9 @@ function listCables(
     ...vips.map(({ address }) => address),
     ...realServers.flatMap(({ name, addresses }) => (findDirector(name) ? [] : addresses)),
   ]
-  return settings.listOwnSubnets(own.name).flatMap(subnet => {
+  return settings.listOwnSubnets(director.name).flatMap(subnet => {
     const end: string = settings.findOwnSubnet(peer.name, subnet.address)?.device ?? ''
-    const isShared: boolean = others.some(each => isInSubnet(each, subnet.address, subnet.prefix))
+    const isShared: boolean = others.some(other => isInSubnet(other, subnet.address, subnet.prefix))
     return ends.includes(end) && !isShared ? { ...subnet, end } : []
   })
 }

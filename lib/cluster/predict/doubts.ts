@@ -23,7 +23,9 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
   const findCause = findCauseOn(director)
   switch (kind) {
     case 'silent': {
-      const silence = cluster.problems.find(each => each.host === director && each.state === 'UNKNOWN')
+      const silence = cluster.problems.find(
+        problem => problem.host === director && problem.state === 'UNKNOWN',
+      )
       return because(
         silence ? describeProblem(silence, cluster, 'short') : `${director} has not reported its roles`,
         ...(silence?.actions ?? [findCause]),
@@ -77,8 +79,8 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
   const { directors, problems, isFilesOnly } = cluster
   const doubt = (director: string, reason: ReasonId, because: string, actions: readonly Action[] = []) =>
     cannotPredict(because, actions, { values: { reason, director } })
-  const fromProblem = (each: Problem) =>
-    doubt(each.host, each.rule, describeProblem(each, cluster, 'short'), each.actions)
+  const fromProblem = (problem: Problem) =>
+    doubt(problem.host, problem.rule, describeProblem(problem, cluster, 'short'), problem.actions)
   if (isFilesOnly)
     return problems
       .filter(({ state, rule }) => state !== 'WARNING' && rule !== 'balanced-vip-dropped')
@@ -99,7 +101,9 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
     const { because, actions } = explainDoubt({ director: first.name, kind: 'silent' }, cluster)
     doubts.push(doubt(first.name, 'silent', because, actions))
   }
-  for (const { host, isAlone, strangers: [stranger] = [] } of directors.flatMap(each => each.origin ?? [])) {
+  for (const { host, isAlone, strangers: [stranger] = [] } of directors.flatMap(
+    director => director.origin ?? [],
+  )) {
     const because = isAlone
       ? `only ${host} is known, but it may have a standby`
       : `the unicast peer ${stranger} of ${host} does not report its configuration`

@@ -46,7 +46,7 @@ export interface FailureEvent {
  */
 export function predictFailures(cluster: Cluster): Prediction[] {
   const ofDirectors = cluster.situation.directors.flatMap(director => [
-    ...listFailures(director).map(each => predictFailure(cluster, [each])),
+    ...listFailures(director).map(failure => predictFailure(cluster, [failure])),
     ...predictUntracked(director.name, cluster),
   ])
   // Each failure would end a split brain, but the cluster is not safe.
@@ -63,15 +63,15 @@ export function predictServerFailures(cluster: Cluster): Prediction[] {
   const both = new Set(
     cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
   )
-  return listSubjects(cluster).flatMap(each =>
-    both.has(each.name) ? [] : predictServerFailure(cluster, each),
+  return listSubjects(cluster).flatMap(subject =>
+    both.has(subject.name) ? [] : predictServerFailure(cluster, subject),
   )
 }
 
 function listFailures(director: SimulatedDirector): FailureEvent[] {
   const { name: host, keepalived, failing } = director
   if (keepalived === 'host down') return []
-  const isIntact = (tracker: TrackerRef) => !failing.some(each => isSameTracker(each, tracker))
+  const isIntact = (tracker: TrackerRef) => !failing.some(ref => isSameTracker(ref, tracker))
   const trackers = keepalived === 'stopped' ? [] : listTracked(director).filter(isIntact)
   return [{ host }, ...trackers.map(tracker => ({ host, tracker }))]
 }
@@ -81,7 +81,7 @@ export function predictFailure(
   cluster: Cluster,
   failures: readonly [FailureEvent, ...FailureEvent[]],
 ): Prediction {
-  const unnoticed = failures.flatMap(each => judgeUnnoticed(each, cluster))
+  const unnoticed = failures.flatMap(failure => judgeUnnoticed(failure, cluster))
   const events = failures.flatMap(({ host: director, tracker }): Event[] => {
     if (tracker === undefined) return [{ kind: 'dies', director }]
     // keepalived does not notice this failure, so the event changes nothing.
@@ -93,25 +93,25 @@ export function predictFailure(
   })
   const promotions = listPromotions(cluster, events)
   const played = assess(cluster, { kind: 'fail', ...failures[0] }, [
-    ...events.map(each => applyStoppingScript(each, cluster)),
+    ...events.map(event => applyStoppingScript(event, cluster)),
     ...promotions,
   ])
   const { after, ...prediction } = qualifyScripts(played, events, cluster)
-  const condition = joinWords(failures.map(each => describeQuestion({ kind: 'fail', ...each })))
+  const condition = joinWords(failures.map(failure => describeQuestion({ kind: 'fail', ...failure })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
   const rest = { ...cluster, situation: after }
   const concerns = sortConcerns([
     ...prediction.concerns,
     ...unnoticed,
-    ...failures.flatMap(each => judgeLostLink(each, rest)),
+    ...failures.flatMap(failure => judgeLostLink(failure, rest)),
     ...dead.flatMap(each => judgeUnknownPools(rest, each)),
     ...dead.flatMap(each => adviseTracking(each, cluster)),
   ])
-  const cutOff = failures.flatMap(each => (isCutOff(each, rest) ? each.host : []))
+  const cutOff = failures.flatMap(failure => (isCutOff(failure, rest) ? failure.host : []))
   const servers = unique([...dead, ...cutOff]).flatMap(each => findUsedServer(each, rest) ?? [])
   return addServers(
     { ...prediction, condition, concerns, outcome: prediction.outcome + describePromotions(promotions) },
-    servers.map(each => predictServerFailure(rest, each)),
+    servers.map(server => predictServerFailure(rest, server)),
     cluster,
   )
 }
@@ -119,7 +119,7 @@ export function predictFailure(
 /** True if a director loses its only interface, and with it the servers that run on it. */
 function isCutOff({ host, tracker }: FailureEvent, { findDirector }: Cluster): boolean {
   const addresses: readonly string[] = findDirector(host)?.description?.addresses ?? []
-  const own: string[] = addresses.filter(each => familyOf(each) === 4 && !isLoopbackAddress(each))
+  const own: string[] = addresses.filter(address => familyOf(address) === 4 && !isLoopbackAddress(address))
   return tracker?.kind === 'interface' && own.length === 1
 }
 
@@ -178,9 +178,9 @@ function judgeBrokenTracker({ host, tracker }: FailureEvent, cluster: Cluster): 
   const director = findSimulated(cluster.situation, host)
   if (tracker?.kind !== 'script' || director === undefined) return []
   const findWatch = (instance: DescribedInstance) =>
-    listWatches(instance).find(each => isSameTracker(each, tracker))
+    listWatches(instance).find(watch => isSameTracker(watch, tracker))
   const users = director.model.instances.filter(
-    each => director.instances[each.name]?.role === 'MASTER' && findWatch(each),
+    instance => director.instances[instance.name]?.role === 'MASTER' && findWatch(instance),
   )
   const watch = users[0] && findWatch(users[0])
   const problem =
@@ -211,7 +211,7 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
       candidate.group === undefined,
   )
   const vips = listVipAddresses(blind)
-  const known = new Set(listKnownPrograms(host, cluster).flatMap(each => each.services))
+  const known = new Set(listKnownPrograms(host, cluster).flatMap(program => program.services))
   const services = listPrograms(cluster, new Set(vips)).filter(({ key }) => !known.has(key))
   if (services.length === 0) return []
   const instances = namesOf(blind)
@@ -238,7 +238,7 @@ function findFailedScript(event: Event, { situation }: Cluster): DetailedTracker
   if (event.kind !== 'fails' || event.tracker.kind !== 'script') return undefined
   return findSimulated(situation, event.director)
     ?.model.instances.flatMap(listWatches)
-    .find(each => isSameTracker(each, event.tracker) && !each.ignoredFor)
+    .find(tracker => isSameTracker(tracker, event.tracker) && !tracker.ignoredFor)
 }
 
 /**
@@ -285,7 +285,7 @@ function qualifyScript(played: SimulatedPrediction, event: Event, cluster: Clust
     case 'maybe':
       return {
         ...played,
-        concerns: played.concerns.map(each => (isStay(each) ? doubtStay(each, name) : each)),
+        concerns: played.concerns.map(concern => (isStay(concern) ? doubtStay(concern, name) : concern)),
       }
     case 'no':
       return played

@@ -81,7 +81,7 @@ function* listLostSources(cluster: Cluster): Generator<Gap> {
 export function adviseReload(host: string, cluster: Cluster): Action | undefined {
   const instances = cluster.findDirector(host)?.instances.or([]) ?? []
   const hasNoLog = cluster.problems.some(
-    each => each.host === host && (each.rule === 'log-unreadable' || each.rule === 'log-silent'),
+    problem => problem.host === host && (problem.rule === 'log-unreadable' || problem.rule === 'log-silent'),
   )
   if (hasNoLog || !instances.flatMap(listUnloggedTrackers).some(({ kind }) => kind === 'script'))
     return undefined
@@ -92,10 +92,10 @@ export function adviseReload(host: string, cluster: Cluster): Action | undefined
 function listUnread(director: string, cluster: Cluster): Gap[] {
   const unknown = cluster.problems
     .filter(({ host, state }) => host === director && state === 'UNKNOWN')
-    .map(each => ({
-      subject: `a part of ${each.check}`,
-      reason: describeProblem(each, cluster, 'short'),
-      actions: each.actions,
+    .map(problem => ({
+      subject: `a part of ${problem.check}`,
+      reason: describeProblem(problem, cluster, 'short'),
+      actions: problem.actions,
     }))
   // A prediction takes the settings that the table does not show from keepalived.conf, as keepalived does.
   const unchecked = cluster.gaps.filter(

@@ -160,7 +160,7 @@ function chooseObstacle({ obstacles }: Move, { situation }: Cluster): FailoverOb
     (kind === 'host down' || kind === 'stopped') &&
     situation.directors.some(({ name, keepalived }) => name === director && keepalived === 'running')
   return obstacles
-    .filter(each => !isAssumed(each))
+    .filter(obstacle => !isAssumed(obstacle))
     .toSorted(orderBy(each => lastResorts.indexOf(each.kind)))[0]
 }
 
@@ -204,12 +204,12 @@ function judgeStay(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   const { kind, name } = last.tracker
   const declare = `If the weight is only a preference, add ${name} to preferences: in the site file, or use --preference`
   const { instances = [] } = findSimulated(cluster.situation, last.director)?.model ?? {}
-  const { trackers = [] } = instances.find(each => each.name === move.instance)?.candidate ?? {}
+  const { trackers = [] } = instances.find(instance => instance.name === move.instance)?.candidate ?? {}
   // The only tracker of an instance is hardly a mere preference.
   const mayBeMeant =
     reason.values?.reason === 'weight' &&
     reason.actions?.[0]?.kind === 'fix' &&
-    trackers.some(each => each.name !== name)
+    trackers.some(tracker => tracker.name !== name)
   return {
     rule: 'vip-would-stay',
     state: 'CRITICAL',

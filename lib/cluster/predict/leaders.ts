@@ -27,11 +27,11 @@ export function listPromotions({ leaderships, situation }: Cluster, events: read
       events.some(event => {
         if (event.director !== name || event.kind !== 'fails')
           return event.director === name && event.kind === 'dies'
-        const own = listFollowers(model, script).map(each => each.interface?.value)
+        const own = listFollowers(model, script).map(follower => follower.interface?.value)
         return (event.tracker.kind === 'interface' ? own : [script]).includes(event.tracker.name)
       })
-    const leaders = members.filter(each => !fails(each, script))
-    const next = members.find(each => !isLost(each))
+    const leaders = members.filter(member => !fails(member, script))
+    const next = members.find(member => !isLost(member))
     if (next === undefined || leaders.length === 0 || !leaders.every(isLost)) return []
     return { kind: 'recovers', director: next.name, tracker: { kind: 'script', name: script } }
   })
@@ -75,12 +75,12 @@ export function judgeLeaders(
   return leaderships.flatMap(({ script }) =>
     after.directors.flatMap((director): Concern | [] => {
       const { name: host, model } = director
-      const own = listFollowers(model, script).flatMap(each => [
-        each.name,
-        ...each.vips.map(vip => vip.address),
+      const own = listFollowers(model, script).flatMap(follower => [
+        follower.name,
+        ...follower.vips.map(vip => vip.address),
       ])
       const arrived = moves.filter(
-        each => hasMoved(each) && each.after.includes(host) && own.includes(each.vips[0] ?? each.instance),
+        move => hasMoved(move) && move.after.includes(host) && own.includes(move.vips[0] ?? move.instance),
       )
       if (arrived.length === 0 || !fails(director, script)) return []
       return {

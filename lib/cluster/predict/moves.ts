@@ -36,16 +36,21 @@ export function simulateEvents(
     const course = simulateEvent(after, event)
     const earlier = indexCourses(moves)
     after = course.after
-    moves = course.vips.map(own => {
+    moves = course.vips.map(result => {
       const delay: SecondsRange | undefined =
-        event.kind === 'stops' && hasMoved(own) ? event.delay : undefined
-      const each: VipFailoverResult = delay ? { ...own, vacant: add(own.vacant, delay) } : own
-      const failed = event.kind === 'fails' && each.isTracked ? [event] : []
-      const [first] = earlier.size === 0 ? [] : listKeys(each).flatMap(key => earlier.get(key) ?? [])
-      return first === undefined ? { ...each, failed } : join(first, { ...each, failed })
+        event.kind === 'stops' && hasMoved(result) ? event.delay : undefined
+      const vipFailoverResult: VipFailoverResult = delay
+        ? { ...result, vacant: add(result.vacant, delay) }
+        : result
+      const failed = event.kind === 'fails' && vipFailoverResult.isTracked ? [event] : []
+      const [first] =
+        earlier.size === 0 ? [] : listKeys(vipFailoverResult).flatMap(key => earlier.get(key) ?? [])
+      return first === undefined
+        ? { ...vipFailoverResult, failed }
+        : join(first, { ...vipFailoverResult, failed })
     })
   }
-  return { after, vips: explainUnchanged(moves, cluster).map(each => addFloating(each, cluster)) }
+  return { after, vips: explainUnchanged(moves, cluster).map(move => addFloating(move, cluster)) }
 }
 
 /** Returns a director in a simulated situation. `Cluster.findDirector` returns what was observed, which no event changes. */
@@ -67,7 +72,7 @@ export function makeIdleEvent({ situation }: Cluster): Event {
  * simulates a reload of the same file, which concerns all and changes nothing.
  */
 function explainUnchanged(moves: readonly Move[], { situation }: Cluster): readonly Move[] {
-  const isOpen = (each: Move) => each.after.length !== 1 && each.obstacles.length === 0 && !hasMoved(each)
+  const isOpen = (move: Move) => move.after.length !== 1 && move.obstacles.length === 0 && !hasMoved(move)
   if (!moves.some(isOpen)) return moves
   const present = presentCourses.getOrInsertComputed(situation, ({ directors }) => {
     const running = directors.filter(({ keepalived }) => keepalived === 'running').slice(0, 1)
@@ -76,8 +81,8 @@ function explainUnchanged(moves: readonly Move[], { situation }: Cluster): reado
     )
     return indexCourses(courses)
   })
-  return moves.map(each =>
-    isOpen(each) ? { ...each, obstacles: present.get(listKeys(each)[0] ?? '')?.obstacles ?? [] } : each,
+  return moves.map(move =>
+    isOpen(move) ? { ...move, obstacles: present.get(listKeys(move)[0] ?? '')?.obstacles ?? [] } : move,
   )
 }
 
@@ -106,8 +111,8 @@ function add(one: SecondsRange | undefined, other: SecondsRange | undefined): Se
 
 /** Adds the floating addresses that a script moves to the MASTER of their instance. */
 function addFloating(move: Move, cluster: Cluster): Move {
-  const own = findFollowers(cluster).get(move.instance)
-  return own === undefined ? move : { ...move, vips: [...move.vips, ...own.map(({ address }) => address)] }
+  const vips = findFollowers(cluster).get(move.instance)
+  return vips === undefined ? move : { ...move, vips: [...move.vips, ...vips.map(({ address }) => address)] }
 }
 
 const knownFollowers = new WeakMap<Cluster['vips'], ReadonlyMap<string | undefined, readonly Vip[]>>()
@@ -134,13 +139,13 @@ export function listRivals({ doubt, before }: VipFailoverResult): readonly strin
 
 /** Returns one list of moves for each standby that may win a tie. */
 export function listVariants(moves: readonly Move[]): (readonly Move[])[] {
-  const winners = new Set(moves.flatMap(each => listRivals(each) ?? []))
+  const winners = new Set(moves.flatMap(move => listRivals(move) ?? []))
   if (winners.size === 0) return [moves]
   return [...winners].map(winner =>
-    moves.map(each => {
-      const rivals = listRivals(each)
-      if (rivals === undefined) return each
-      return { ...each, doubt: undefined, after: rivals.includes(winner) ? [winner] : rivals.slice(0, 1) }
+    moves.map(move => {
+      const rivals = listRivals(move)
+      if (rivals === undefined) return move
+      return { ...move, doubt: undefined, after: rivals.includes(winner) ? [winner] : rivals.slice(0, 1) }
     }),
   )
 }
@@ -167,7 +172,7 @@ export function findOutageSeconds(move: VipFailoverResult): SecondsRange | undef
 
 /** Formats the longest time without a response. Returns undefined if it is too short to notice. */
 export function formatLongestOutage(courses: readonly VipFailoverResult[]): string | undefined {
-  const seconds = findMax(courses, each => findOutageSeconds(each)?.most)
+  const seconds = findMax(courses, course => findOutageSeconds(course)?.most)
   return seconds < 0.05 ? undefined : formatSeconds(seconds)
 }
 
@@ -201,7 +206,7 @@ export function findLeaders(cluster: Cluster): ServiceAnchors {
 export function indexCourses<Course extends VipFailoverResult>(
   courses: readonly Course[],
 ): Map<string, Course> {
-  return new Map(courses.flatMap(each => listKeys(each).map(key => [key, each] as const)))
+  return new Map(courses.flatMap(course => listKeys(course).map(key => [key, course] as const)))
 }
 
 export function listVipAddresses(instances: readonly DescribedInstance[]): string[] {

@@ -43,7 +43,8 @@ export function judgeRemoval(
       ?.get(key)
       ?.servers.some(([address, , , weight]) => addresses.includes(address) && weight > 0) === true
   const services: Service[] = listOtherServices(cluster, subject).filter(
-    ({ key, origin }) => origin === 'rules file' && cluster.directors.some(each => sendsClients(each, key)),
+    ({ key, origin }) =>
+      origin === 'rules file' && cluster.directors.some(director => sendsClients(director, key)),
   )
   if (services.length === 0) return { concerns: doubtRemoval(cluster, subject, false), unseen: [] }
   const concern: Concern = {

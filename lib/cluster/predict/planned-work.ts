@@ -49,8 +49,8 @@ function addStart(prediction: Prediction, down: Prediction, up: Prediction): Pre
   const later = (text: string) => `after the boot, ${text}`
   const keyOf = ({ rule, state, about, values }: Concern) => JSON.stringify([rule, state, about, values])
   const known = new Set(down.concerns.map(keyOf))
-  const concerns = up.concerns.flatMap(each =>
-    known.has(keyOf(each)) ? [] : { ...each, text: later(each.text) },
+  const concerns = up.concerns.flatMap(concern =>
+    known.has(keyOf(concern)) ? [] : { ...concern, text: later(concern.text) },
   )
   const hasReturn = up.vips.some(hasMoved)
   const both = combinePredictions(prediction, [{ ...up, concerns, outcome: later(up.outcome), services: [] }])
@@ -114,7 +114,7 @@ export function markCondition(holds: boolean, { isFilesOnly }: Cluster): WorkSte
 /** Warns if a director in maintenance would take over, because it may go away at any moment. */
 export function judgeOtherWork({ question, vips }: Prediction, { planned }: Cluster): Concern[] {
   const busy = planned.filter(
-    name => name !== question.host && vips.some(each => hasMoved(each) && each.after.includes(name)),
+    name => name !== question.host && vips.some(vip => hasMoved(vip) && vip.after.includes(name)),
   )
   return busy.map(host => ({
     rule: 'other-maintenance',

@@ -110,5 +110,5 @@ export function addUpKnown(numbers: readonly (number | undefined)[]): number | u
 
 /** Returns the largest of the values, but at least 0. */
 export function findMax<Item>(items: readonly Item[], numberOf: (item: Item) => number | undefined): number {
-  return items.reduce((max, each) => Math.max(max, numberOf(each) ?? 0), 0)
+  return items.reduce((max, item) => Math.max(max, numberOf(item) ?? 0), 0)
 }

@@ -36,7 +36,7 @@ export function listClientProblems({ problems, faults }: Cluster): readonly Prob
       ]),
     )
     return problems
-      .filter(each => felt.has(each))
+      .filter(problem => felt.has(problem))
       .toSorted(
         orderBy(
           each => each.place !== 'service',
@@ -60,8 +60,8 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
 /** Builds the function that judges the loss of one real server. All servers that cause no problem share one result. */
 function makeJudge(affecting: readonly Problem[], moves: readonly Move[], cluster: Cluster): Judge {
   const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
-  const outcomes = new Map(affecting.map(each => [each, findProblemOutcome(each, next, cluster)]))
-  const byCulprit = Map.groupBy(affecting, each => findCulprit(each, cluster))
+  const outcomes = new Map(affecting.map(problem => [problem, findProblemOutcome(problem, next, cluster)]))
+  const byCulprit = Map.groupBy(affecting, problem => findCulprit(problem, cluster))
   const judgeWithout = (cured: readonly Problem[]): Concern[] => {
     const { lasts = [], unknown = [] } = Object.groupBy(affecting, each =>
       cured.includes(each) ? 'cured' : (outcomes.get(each) ?? 'lasts'),
@@ -82,14 +82,14 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
   const shown = (lasts.length > 0 ? lasts : unknown).filter(
     ({ place, rule, clients }) => place === 'service' || (rule === 'no-back-end' && clients === 'all fail'),
   )
-  const services = unique(shown.flatMap(each => [...(each.services ?? [])]))
+  const services = unique(shown.flatMap(problem => [...(problem.services ?? [])]))
   const { websites = [], pools = [] } = joinAbout(lasts.map(({ about }) => about))
   const names =
     websites.length + pools.length === 0
       ? services.map(nameService)
       : websites.length > 0
         ? websites
-        : pools.map(each => `the pool ${each}`)
+        : pools.map(pool => `the pool ${pool}`)
   const common = {
     because: describeProblem(first, cluster, 'short'),
     actions: [elsewhere(findCause)],
@@ -100,7 +100,7 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
     const text = `it is unknown whether that ends the problem of ${joinWords(names, 3) || 'clients'}`
     return [{ ...unpredictable, text, ...common }]
   }
-  const state = lasts.some(each => each.state === 'CRITICAL') ? 'CRITICAL' : 'WARNING'
+  const state = lasts.some(last => last.state === 'CRITICAL') ? 'CRITICAL' : 'WARNING'
   const [one, several] =
     state === 'CRITICAL' ? ['still fails', 'still fail'] : ['still has a problem', 'still have a problem']
   const text = `${names.length === 0 ? 'clients are still at risk' : withVerb(names, one, several, 3)}, as now`
@@ -114,7 +114,7 @@ function findCulprit(problem: Problem, cluster: Cluster): string | undefined {
   if ((place === 'service' && clients === 'all fail') || hasTrait(problem.rule, 'of backend'))
     return undefined
   const reasons = place === 'service' && servers === undefined ? listRelated(problem, cluster) : [problem]
-  const names = new Set(reasons.flatMap(each => [...(each.servers ?? [undefined])]))
+  const names = new Set(reasons.flatMap(reason => [...(reason.servers ?? [undefined])]))
   return names.size === 1 ? [...names][0] : undefined
 }
 
@@ -180,9 +180,10 @@ function listRelated({ services: [service] = new Set() }: Problem, cluster: Clus
       (servers && service.servers.some(({ address }) => servers.has(cluster.index.nameOf(address)))) ??
       vips?.has(service.vip ?? '') ??
       (service.scheduler !== undefined || breaks.includes('arrival')))
-  const isFelt = (each: Problem) =>
-    each.place === 'real server' ? listClientProblems(cluster).includes(each) : doClientsNotice(each)
+  const isFelt = (problem: Problem) =>
+    problem.place === 'real server' ? listClientProblems(cluster).includes(problem) : doClientsNotice(problem)
   return cluster.problems.filter(
-    each => each.place !== 'service' && each.shows !== 'answers' && isOnThePath(each) && isFelt(each),
+    problem =>
+      problem.place !== 'service' && problem.shows !== 'answers' && isOnThePath(problem) && isFelt(problem),
   )
 }

@@ -57,7 +57,7 @@ export function listUnprovenTrackers(host: string, cluster: Cluster): Gap[] {
       const isNamedAfter = ({ name, program: path = '' }: DetailedTracker): boolean =>
         listNames(program).some(each => `${name} ${path}`.includes(each))
       const able = trackers.filter(({ detection }) => detection !== 'blind')
-      if (able.length === 0 || able.some(each => each.detection === 'notices' || isNamedAfter(each)))
+      if (able.length === 0 || able.some(tracker => tracker.detection === 'notices' || isNamedAfter(tracker)))
         return []
       const names: string[] = namesOf(able)
       return makeGap(
@@ -83,8 +83,8 @@ export function listKnownPrograms(host: string, { findDirector, directors, trees
 /** Returns the paths of the scripts that always find themselves among the processes. */
 export function listSelfFinding(host: string, { problems }: Cluster): Set<string | undefined> {
   return new Set(
-    problems.flatMap(each =>
-      each.rule === 'script-finds-itself' && each.host === host ? (each.values.script ?? []) : [],
+    problems.flatMap(problem =>
+      problem.rule === 'script-finds-itself' && problem.host === host ? (problem.values.script ?? []) : [],
     ),
   )
 }
@@ -92,7 +92,7 @@ export function listSelfFinding(host: string, { problems }: Cluster): Set<string
 function listDependents(host: string, program: OwnProgram, cluster: Cluster): DependentInstance[] {
   const { model, instances: states = {}, failing = [] } = findSimulated(cluster.situation, host) ?? {}
   const all: readonly DescribedInstance[] = model?.instances ?? []
-  const others: OwnProgram[] = listKnownPrograms(host, cluster).filter(each => each !== program)
+  const others: OwnProgram[] = listKnownPrograms(host, cluster).filter(ownProgram => ownProgram !== program)
   const selfFinding = listSelfFinding(host, cluster)
   return all.flatMap(instance => {
     const { name, vips, candidate } = instance
@@ -109,14 +109,14 @@ function listDependents(host: string, program: OwnProgram, cluster: Cluster): De
       .map(([first]) => first)
       .filter(({ kind }) => kind !== 'interface' && kind !== 'bfd')
     // If it is the only tracker, its own failure reports such a script.
-    const findsItself = (each: DetailedTracker): boolean =>
-      watches.length > 1 && selfFinding.has(each.program)
-    const trackers = watches.map(each => {
+    const findsItself = (tracker: DetailedTracker): boolean =>
+      watches.length > 1 && selfFinding.has(tracker.program)
+    const trackers = watches.map(watch => {
       // A tracker that fails while the program runs cannot fail once more.
-      const isFailing: boolean = failing.some(one => isSameTracker(one, each))
+      const isFailing: boolean = failing.some(one => isSameTracker(one, watch))
       const detection: TrackerDetection =
-        isFailing || findsItself(each) ? 'blind' : findTrackerDetection(each, program, others)
-      return { ...each, detection, isFailing }
+        isFailing || findsItself(watch) ? 'blind' : findTrackerDetection(watch, program, others)
+      return { ...watch, detection, isFailing }
     })
     return { instance: name, services, trackers }
   })
@@ -128,8 +128,8 @@ function findTrackerDetection(
   others: readonly OwnProgram[],
 ): TrackerDetection {
   if (looksFor === undefined) return 'may notice'
-  const matches = (each: OwnProgram): boolean =>
-    listNames(each).some(name =>
+  const matches = (program: OwnProgram): boolean =>
+    listNames(program).some(name =>
       looksFor.startsWith('*') ? name.includes(looksFor.slice(1)) : name === looksFor,
     )
   if (matches(program)) return 'notices'
@@ -139,18 +139,18 @@ function findTrackerDetection(
 
 function listNames({ name, unit, process }: OwnProgram): string[] {
   const names = [process ?? findBalancer(name).proxy?.process, unit?.replace(/\.service$/, '')]
-  return names.filter(each => each !== undefined)
+  return names.filter(name => name !== undefined)
 }
 
 function reportUntracked(host: string, { name }: OwnProgram, blind: readonly DependentInstance[]): Concern {
-  const services: Service[] = blind.flatMap(each => each.services)
+  const services: Service[] = blind.flatMap(instance => instance.services)
   const vips: string[] = unique(services.flatMap(({ vip }) => vip ?? []))
   const instances: string[] = blind.map(({ instance }) => instance)
   const [, action] = explainStay(
     { kind: 'untracked' },
     { instance: joinWords(instances, 3), vips, trackers: [] },
   )
-  const trackers = blind.flatMap(each => each.trackers)
+  const trackers = blind.flatMap(instance => instance.trackers)
   const reasons: string[] = trackers.map(explainBlindness)
   const hasFailing: boolean = trackers.some(({ isFailing }) => isFailing)
   const start: string = hasFailing ? 'keepalived does not notice it' : `keepalived does not track ${name}`

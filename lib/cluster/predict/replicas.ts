@@ -81,7 +81,10 @@ function judgeSuccessions(all: readonly ReplicaTakeover[], cluster: Cluster): Ju
   const unknown: Replica[] = all.flatMap(({ candidates }) =>
     candidates.filter(({ state }) => state === 'unknown'),
   )
-  return { concerns: all.flatMap(each => judgeSuccession(each, cluster)), unseen: listReplicaGaps(unknown) }
+  return {
+    concerns: all.flatMap(takeover => judgeSuccession(takeover, cluster)),
+    unseen: listReplicaGaps(unknown),
+  }
 }
 
 function lacksWrites(replica: Replica): boolean {
@@ -93,7 +96,7 @@ function judgeSuccession({ service, candidates }: ReplicaTakeover, { problems }:
   const isReported: boolean = problems.some(({ rule }) => rule === 'replica-outdated')
   const broken: Replica[] = isReported ? candidates.filter(lacksWrites) : []
   const late: Replica[] = candidates.filter(
-    each => !lacksWrites(each) && !['follows', 'unknown'].includes(each.state),
+    candidate => !lacksWrites(candidate) && !['follows', 'unknown'].includes(candidate.state),
   )
   const [first] = [...broken, ...late]
   if (first === undefined) return []

@@ -77,23 +77,23 @@ function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPred
   const moved = down.vips.filter(hasMoved)
   const limit = (concern: Concern): Concern => {
     const { vips = [] } = concern.about
-    const own = moved.filter(each => vips.length === 0 || each.vips.some(vip => vips.includes(vip)))
-    const seconds = findMax(own, secondsAway)
+    const results = moved.filter(result => vips.length === 0 || result.vips.some(vip => vips.includes(vip)))
+    const seconds = findMax(results, secondsAway)
     if (
       concern.state !== 'CRITICAL' ||
       concern.values?.isPresent ||
-      own.length === 0 ||
+      results.length === 0 ||
       seconds > maxDegradedSeconds
     )
       return concern
     return { ...concern, state: 'WARNING', text: `${concern.text} for up to ${formatSeconds(seconds)}` }
   }
   // The start shows which of the present problems last.
-  const stop = { ...down, concerns: down.concerns.filter(each => !each.values?.isPresent).map(limit) }
+  const stop = { ...down, concerns: down.concerns.filter(concern => !concern.values?.isPresent).map(limit) }
   const start = {
     ...up,
     outcome: `after the start, ${up.outcome}`,
-    concerns: up.concerns.map(each => doubtCure(each, up)),
+    concerns: up.concerns.map(concern => doubtCure(concern, up)),
   }
   const vips = down.vips.map((first): VipFailoverResult => {
     const second = findLater(first) ?? first
@@ -127,7 +127,7 @@ function doubtCure(concern: Concern, { question, vips }: SimulatedPrediction): C
 function judgeRemoved({ question: { host }, vips, services }: Prediction, cluster: Cluster): Concern[] {
   const [director, next] = [findSimulated(cluster.situation, host), cluster.findDirector(host)?.next]
   if (director === undefined || next === undefined) return []
-  const held = new Set(vips.flatMap(each => (each.after.includes(host) ? each.vips : [])))
+  const held = new Set(vips.flatMap(vip => (vip.after.includes(host) ? vip.vips : [])))
   const known = new Set(services.flatMap(({ key, outcome }) => (outcome === 'missing' ? key : [])))
   const kept = poolsOf({ model: next })
   const lost = [...poolsOf(director).values()].filter(

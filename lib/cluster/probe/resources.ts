@@ -89,7 +89,7 @@ export async function findTightDisks(
 export async function countSockets(probes: Probes): Promise<{ open: number; closed: number }> {
   const read = (name: string) => readKernelFile(`/proc/net/${name}`, 65_536, formats.socketCounts, probes)
   const text: string = (await Promise.all([read('sockstat'), read('sockstat6')]))
-    .map(each => valueIfOk(each) ?? '')
+    .map(outcome => valueIfOk(outcome) ?? '')
     .join('')
   const sum = (pattern: RegExp): number => text.matchAll(pattern).reduce((all, [, n]) => all + Number(n), 0)
   return { open: sum(/^TCP6?: inuse (\d+)/gm), closed: sum(/ tw (\d+)/g) }

@@ -28,12 +28,12 @@ export function batchIpQueries(probes: Probes, deadline: Deadline): Probes['comm
     )
     return new Map(await Promise.all(answers))
   }, deadline)
-  return async (program, argv, own) => {
+  return async (program, argv, deadline) => {
     const line = program === 'ip' ? argv.join(' ') : ''
     const [, address] = new RegExp(`^-j ${matchRoute} ([\\da-f.:]+)$`).exec(line) ?? []
     const isList = /^(?:-\w )+(?:address|neigh) show$/.test(line)
     const shared = address !== undefined ? await askRoute(address) : isList ? await askList(line) : undefined
-    return shared?.ok ? shared : probes.command(program, argv, own)
+    return shared?.ok ? shared : probes.command(program, argv, deadline)
   }
 }
 

@@ -79,5 +79,5 @@ export async function listKeys(
   const files = await probes.store.list(prefix + start, problem =>
     noteGap(stateDirectoryGap, problem, probes),
   )
-  return files.map(each => ({ ...each, name: each.name.slice(prefix.length) }))
+  return files.map(file => ({ ...file, name: file.name.slice(prefix.length) }))
 }

@@ -63,7 +63,7 @@ export function judgeCertificates(cluster: Cluster): Finding {
   const [worst, ...others] = expiring
   if (worst !== undefined) {
     const more: string = others.length === 0 ? '' : ` (and ${others.length} more)`
-    const children = others.slice(0, maxListed).map(each => reportExpiring(each, cluster))
+    const children = others.slice(0, maxListed).map(other => reportExpiring(other, cluster))
     return { ...reportExpiring(worst, cluster, more), children }
   }
   const seen = new Set(rated.flatMap(({ service, website }) => (website ? [] : service)))
@@ -88,11 +88,13 @@ export function judgeCertificates(cluster: Cluster): Finding {
 }
 
 /** Reports an expiring certificate. `own` are the certificates of one service, worst first. */
-function reportExpiring(own: NonEmpty<RatedCertificate>, cluster: Cluster, more = ''): Finding {
-  const [worst] = own
-  const alike: RatedCertificate[] = own.filter(({ chain }) => chain.end === worst.chain.end)
+function reportExpiring(certificates: NonEmpty<RatedCertificate>, cluster: Cluster, more = ''): Finding {
+  const [worst] = certificates
+  const alike: RatedCertificate[] = certificates.filter(({ chain }) => chain.end === worst.chain.end)
   const hosts: string[] = alike.flatMap(({ host }) => host ?? [])
-  const renewed: RatedCertificate[] = own.filter(each => each.state === 'OK' && each.time === cluster.ended)
+  const renewed: RatedCertificate[] = certificates.filter(
+    certificate => certificate.state === 'OK' && certificate.time === cluster.ended,
+  )
   const source: string = renewed.find(({ host }) => host)?.host ?? 'the active server'
   const isForgotten: boolean = hosts.length > 0 && renewed.length > 0
   const [service] = cluster.index.findServices(worst.service)
@@ -106,7 +108,7 @@ function reportExpiring(own: NonEmpty<RatedCertificate>, cluster: Cluster, more 
         : `${worst.chain.issuer ? 'Get a new chain from the issuer' : 'Renew it'}, and reload the service`,
     )
   const latest: RatedCertificate = alike.reduce((one, other) => (other.time > one.time ? other : one))
-  const name: string = nameCertificate(worst, cluster, alike.length < own.length ? hosts : [])
+  const name: string = nameCertificate(worst, cluster, alike.length < certificates.length ? hosts : [])
   const text: string = `The ${name} ${describeEnd(latest, cluster)}${more}. ${action.text}`
   return {
     ...state(worst.state, sanitizeForNotification(text)),

@@ -52,7 +52,10 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
     const finding = handOver(judgeQuestion(summary, options), cluster, options)
     return { ...finding, metrics, children: [...finding.children, ...history] }
   }
-  const notes = [...remarks.map(each => state('OK', each)), ...unknowns.map(each => state('UNKNOWN', each))]
+  const notes = [
+    ...remarks.map(remark => state('OK', remark)),
+    ...unknowns.map(unknown => state('UNKNOWN', unknown)),
+  ]
   if (first === undefined) {
     // Only planned work is shown without -v.
     const [details, shown] = cluster.planned.length > 0 ? [[], notes] : [[...remarks, ...unknowns], []]
@@ -65,11 +68,13 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   }
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
   const { line, rest } = summary.explain(first).write(more)
-  const [step] = listActions(first, summary).map(each =>
-    fitsFirstLine(each) ? `${line}. ${formatAction(each)}` : line,
+  const [step] = listActions(first, summary).map(action =>
+    fitsFirstLine(action) ? `${line}. ${formatAction(action)}` : line,
   )
   const main = reportCause(first, summary)
-  const others = causes.slice(1, maxListed).map((each, at) => reportCause(each, summary, `fault ${at + 2}: `))
+  const others = causes
+    .slice(1, maxListed)
+    .map((cause, at) => reportCause(cause, summary, `fault ${at + 2}: `))
   return {
     ...main,
     state: summary.state,
@@ -85,7 +90,7 @@ function reportCause(fault: Fault, summary: Summary, prefix: string = ''): Findi
   const { sentence, lines } = summary.explain(fault)
   const listed = consequences
     .slice(0, maxListed)
-    .map(each => reportProblem(each, describeProblem(each, summary.cluster)))
+    .map(consequence => reportProblem(consequence, describeProblem(consequence, summary.cluster)))
   const rest = consequences.length - listed.length
   const more =
     rest === 0 ? [] : [state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)]
@@ -114,7 +119,7 @@ function reportProblem(problem: Problem, text: string): Finding {
 
 function listHistory(cluster: Cluster, seconds: number, write: (line: string) => string): Finding[] {
   const { moments, remarks } = makeTimeline(cluster, seconds)
-  const lines = [...moments.slice(-maxListed).map(each => formatMoment(each, cluster.ended)), ...remarks]
+  const lines = [...moments.slice(-maxListed).map(moment => formatMoment(moment, cluster.ended)), ...remarks]
   return [state('OK', 'what has happened', { children: lines.map(line => state('OK', write(line))) })]
 }
 
@@ -144,7 +149,10 @@ function judgeStandbys({ cluster, causes }: Summary): Finding {
     .flatMap(problemsOf)
     .filter(({ values }) => values.role === 'standby')
     .map(
-      (each): Finding => ({ ...reportProblem(each, describeProblem(each, cluster)), actions: each.actions }),
+      (problem): Finding => ({
+        ...reportProblem(problem, describeProblem(problem, cluster)),
+        actions: problem.actions,
+      }),
     )
   const tested = listTestedStandbys(cluster)
   const text =

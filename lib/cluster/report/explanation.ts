@@ -85,7 +85,7 @@ export function explainFault(
     isMeasured(each) && harms.some(({ problem }) => problem === each)
   const [certain = [], possible = []] = [false, true].map(is =>
     summarizeConsequences(
-      consequences.filter(each => uncertain.has(each) === is && !isInFirstLine(each)),
+      consequences.filter(consequence => uncertain.has(consequence) === is && !isInFirstLine(consequence)),
       cluster,
     ),
   )
@@ -94,12 +94,12 @@ export function explainFault(
   )
   // The sentence about clients covers the services that fail.
   const isNew = ({ problems }: ConsequenceSummary): boolean =>
-    problems.some(each =>
-      each.place === 'service'
-        ? !fault.hurting.includes(each)
-        : !(fault.shared && each.shows === 'pool' && harms.length > 0),
+    problems.some(problem =>
+      problem.place === 'service'
+        ? !fault.hurting.includes(problem)
+        : !(fault.shared && problem.shows === 'pool' && harms.length > 0),
     )
-  const isVisit = (each: Problem): boolean => isOfWebsite(each) && !isMeasured(each)
+  const isVisit = (problem: Problem): boolean => isOfWebsite(problem) && !isMeasured(problem)
   const [who] = describeImpacts(harms)
   const others: string[] = describeImpacts(
     harms.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
@@ -120,9 +120,9 @@ export function explainFault(
       : []),
   ]
   const mainSteps: NextStep[] = listMainSteps(fault, cluster, details)
-  const suspects: OutputLine[] = (inquiry?.suspects ?? []).map((each, at) => ({
+  const suspects: OutputLine[] = (inquiry?.suspects ?? []).map((suspect, at) => ({
     kind: 'change',
-    text: describeSuspect(each, cluster),
+    text: describeSuspect(suspect, cluster),
     isForStep: at === 0 && mainSteps[0]?.isUndo,
   }))
   // "As a result" must not seem to follow from a change.
@@ -178,10 +178,12 @@ export function explainFault(
     follows: [
       ...certain
         .filter(
-          each => each !== result && (isNew(each) || !(each.isHeadline || each.problems.every(isVisit))),
+          summary =>
+            summary !== result &&
+            (isNew(summary) || !(summary.isHeadline || summary.problems.every(isVisit))),
         )
         .map(({ text }) => text),
-      ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),
+      ...possible.filter(summary => summary !== guess).map(({ text }) => `perhaps: ${text}`),
     ],
     steps: [
       ...mainSteps,
@@ -220,15 +222,15 @@ function listMainSteps(
   const ofCheck: NextStep[] =
     disagreement && isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []
   if (inquiry?.isWeak) return [...ofChange, ...ofCheck, ...listStepsForSymptoms(fault, cluster)]
-  const own: NextStep[] = [
+  const steps: NextStep[] = [
     ...ofCheck,
     ...(adviseOnShared(fault, inquiry) ??
       listSteps(addStandbys(fault, inquiry?.suspects[0], cluster), cluster, cutOff)),
   ]
   const undoes: boolean = Boolean(inquiry?.isClear) && ofChange.length > 0 && !correctsHealthCheck(cause)
-  if (undoes) return [...ofChange, ...own.map(asAlternative)]
-  if (ofCheck.length === 0 && !(cause.hasOwnFix ?? correctsHealthCheck(cause))) return [...ofChange, ...own]
-  return [...own, ...ofChange.filter(({ kind }) => kind === 'fix').map(asAlternative)]
+  if (undoes) return [...ofChange, ...steps.map(asAlternative)]
+  if (ofCheck.length === 0 && !(cause.hasOwnFix ?? correctsHealthCheck(cause))) return [...ofChange, ...steps]
+  return [...steps, ...ofChange.filter(({ kind }) => kind === 'fix').map(asAlternative)]
 }
 
 function asAlternative(step: NextStep): NextStep {

@@ -19,7 +19,7 @@ export function judgeFailover(cluster: Cluster): Finding {
   if (failure !== undefined) return report('cluster-unreadable', failure.text, { actions: failure.actions })
   const outlook = simulateFailures(cluster)
   const command = writeCommandLine('what-if', naming)
-  const findings = outlook.weaknesses.map(each => reportFailoverRisk(each, command))
+  const findings = outlook.weaknesses.map(weakness => reportFailoverRisk(weakness, command))
   const text = `${name}: ${describeOutlook(outlook, planned)}`
   const extras = { metrics: listMetrics(outlook), details: [`see each failure: ${command}`] }
   const finding = findings.length === 0 ? state('OK', text, extras) : group(text, findings, extras)
@@ -44,7 +44,7 @@ function reportFailoverRisk(risk: FailoverRisk, command: string): Finding {
   const level = findLevel(risk)
   const finding = state(level, describeFailoverRisk(risk), {
     actions: level === 'OK' ? [] : adviseOnFailoverRisk(risk, command),
-    details: conditions.slice(1).map(each => `also if ${each}`),
+    details: conditions.slice(1).map(condition => `also if ${condition}`),
   })
   return {
     ...finding,
@@ -74,7 +74,7 @@ function listMetrics({
   longestGap,
   weaknesses: risks,
 }: FailoverOutlook): Metric[] {
-  const problems = risks.filter(each => findLevel(each) === 'WARNING')
+  const problems = risks.filter(risk => findLevel(risk) === 'WARNING')
   return [
     { label: 'weaknesses', value: problems.length, unit: '', min: 0 },
     { label: 'failures', value: failures, unit: '', min: 0 },

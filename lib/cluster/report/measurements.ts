@@ -118,8 +118,8 @@ function makeTable(service: string, { director, balancer, isActive, pools }: Ser
 /** Lists the backends of a proxy. A backup does not count as a sorry server, because it can serve as well as the others. */
 function listBackends(all: readonly Server[]): ServerMeasurement[] {
   const known = all
-    .filter(each => summarizeServer(each) !== 'unknown')
-    .map(each => ({ ...each, entries: each.connections, isSorry: false, isUp: isUsable(each) }))
+    .filter(server => summarizeServer(server) !== 'unknown')
+    .map(server => ({ ...server, entries: server.connections, isSorry: false, isUp: isUsable(server) }))
   return uniqueBy(known, each => each.name)
 }
 

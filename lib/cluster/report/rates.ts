@@ -43,7 +43,7 @@ export function measureTraffic(part: DirectorTree | Website | Pool | Server): Ra
   const sources: Traffic[] = listPoolTraffic(part)
   const sum: Rates | undefined = sumRates(sources.map(measureSource))
   const isCounted = ({ traffic }: Pool | Server): boolean =>
-    traffic?.some(each => sources.includes(each)) === true
+    traffic?.some(traffic => sources.includes(traffic)) === true
   const isWhole: boolean = isCounted(part) || listServing(part).every(isCounted)
   // A server without this source has requests too.
   return sum && (isWhole ? sum : { ...sum, perSecond: undefined, failedShare: undefined })
@@ -125,17 +125,17 @@ export type RatesOfParts = ReadonlyMap<Website | Pool | Server, Rates | undefine
 
 /** Returns the rates of each website, pool and server. A standby only gets test requests, so it has none. */
 export function indexRates({ trees, services }: ClusterParts): RatesOfParts {
-  const branches = services.flatMap(each => each.branches).filter(({ isActive }) => isActive)
+  const branches = services.flatMap(service => service.branches).filter(({ isActive }) => isActive)
   const active = new Set<Website | Pool>(branches.flatMap(({ websites, pools }) => [...websites, ...pools]))
   const rates = new Map<Website | Pool | Server, Rates | undefined>()
   const findSharing = indexSharing(unique(branches.flatMap(({ pools }) => pools)))
   for (const { websites, pools } of trees) {
-    const own: Pool[] = pools.filter(each => active.has(each))
+    const own: Pool[] = pools.filter(pool => active.has(pool))
     for (const pool of own)
       for (const part of [pool, ...pool.servers]) rates.set(part, measureOnce(part, pool, findSharing(part)))
     const findPools = indexOwnPools(websites, own)
-    for (const website of websites.filter(each => active.has(each)))
-      rates.set(website, measureTraffic(website) ?? sumRates(findPools(website).map(each => rates.get(each))))
+    for (const website of websites.filter(website => active.has(website)))
+      rates.set(website, measureTraffic(website) ?? sumRates(findPools(website).map(pool => rates.get(pool))))
   }
   return rates
 }
@@ -144,10 +144,10 @@ export function indexRates({ trees, services }: ClusterParts): RatesOfParts {
 export function indexSharing(pools: readonly Pool[]): (part: Pool | Server) => readonly Pool[] {
   const users = new Map<Traffic | undefined, Pool[]>()
   for (const pool of pools)
-    for (const each of new Set(listPoolTraffic(pool))) users.getOrInsert(each, []).push(pool)
+    for (const traffic of new Set(listPoolTraffic(pool))) users.getOrInsert(traffic, []).push(pool)
   return part => {
     const sources = 'servers' in part ? listPoolTraffic(part) : [chooseTraffic(part.traffic)]
-    return sources.map(each => users.get(each) ?? []).find(({ length }) => length > 1) ?? []
+    return sources.map(source => users.get(source) ?? []).find(({ length }) => length > 1) ?? []
   }
 }
 

@@ -71,8 +71,8 @@ const maxInquiries: number = 10
 /** Summarizes a cluster. With `foresees`, it also simulates each single failure. */
 export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
   const { faults } = cluster
-  const { causes = [], planned = [] } = Object.groupBy(faults, each =>
-    each.isPlanned ? 'planned' : 'causes',
+  const { causes = [], planned = [] } = Object.groupBy(faults, fault =>
+    fault.isPlanned ? 'planned' : 'causes',
   )
   const [first] = causes
   const explanations = new Map<Fault, FaultExplanation>()
@@ -141,7 +141,7 @@ function describePlanned(
   planned: readonly Fault[],
   explain: Summary['explain'],
 ): string[] {
-  const lines = planned.slice(0, maxPlanned).map(each => `planned: ${explain(each).sentence}`)
+  const lines = planned.slice(0, maxPlanned).map(fault => `planned: ${explain(fault).sentence}`)
   if (planned.length > maxPlanned) lines.push(`planned: ${count(planned.length - maxPlanned, 'more fault')}`)
   return hosts.length === 0 ? [] : [`${withVerb(hosts)} in maintenance`, ...lines]
 }
@@ -232,7 +232,8 @@ const maxRemarks = 3
 function describeShares({ directors, services, planned, index }: Cluster): string[] {
   const advice = directors.flatMap(({ isActive, shares }) => (isActive ? shares : []))
   // A test request decides whether real servers close to their uthreshold are full.
-  const isDecided = (key: string): boolean => services.some(each => each.key === key && each.test === 'asked')
+  const isDecided = (key: string): boolean =>
+    services.some(service => service.key === key && service.test === 'asked')
   const texts = advice
     .filter(({ rule, about }) => rule !== 'real-servers-full' || !about?.services?.every(isDecided))
     .filter(({ about }) => !about?.realServers?.every(address => planned.includes(index.nameOf(address))))

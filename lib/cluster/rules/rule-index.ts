@@ -41,7 +41,7 @@ const traits = new Map<Trait, ReadonlySet<string>>()
 export function hasTrait(id: RuleId | ConcernId | undefined, trait: Trait): boolean {
   const listIds = () =>
     Object.values<Rules>(tables).flatMap(table =>
-      Object.keys(table).filter(each => table[each]?.traits?.includes(trait)),
+      Object.keys(table).filter(key => table[key]?.traits?.includes(trait)),
     )
   return traits.getOrInsertComputed(trait, () => new Set(listIds())).has(`${id}`)
 }

@@ -120,7 +120,7 @@ export function writeMemory(memory: SavedAlarmState): string {
     isChanging = false,
     lost = [],
   } = memory
-  const pairs = notices.map(each => each && [each.state, each.text, ...(each.lines ?? [])])
+  const pairs = notices.map(notice => notice && [notice.state, notice.text, ...(notice.lines ?? [])])
   const json = JSON.stringify([
     stamp,
     [...seen],

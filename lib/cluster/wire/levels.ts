@@ -12,7 +12,7 @@ export function rankLevel(level: State = 'OK'): number {
 }
 
 export function findWorst(levels: Iterable<State | undefined>): State {
-  return order[[...levels].reduce((max, each) => Math.max(max, rankLevel(each)), 0)] ?? 'OK'
+  return order[[...levels].reduce((max, level) => Math.max(max, rankLevel(level)), 0)] ?? 'OK'
 }
 
 export function toLevels(keys: readonly string[], level: State): AlarmLevels {
@@ -22,7 +22,7 @@ export function toLevels(keys: readonly string[], level: State): AlarmLevels {
 /** The worst level of each key. */
 export function joinLevels(all: readonly (Iterable<readonly [string, State]> | undefined)[]): AlarmLevels {
   const joined = new Map<string, State>()
-  for (const [key, level] of all.flatMap(each => [...(each ?? [])]))
+  for (const [key, level] of all.flatMap(iterable => [...(iterable ?? [])]))
     joined.set(key, findWorst([level, joined.get(key)]))
   return joined
 }

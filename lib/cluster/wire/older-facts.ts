@@ -71,7 +71,7 @@ function inferRequest(
 ): RequestResult {
   const isOfServers = ({ rule, about }: SentProblem): boolean =>
     rule === 'realserver-failed' || (rule === 'cannot-ask' && about?.realServers !== undefined)
-  const ofVip: SentProblem[] = problems.filter(each => !isOfServers(each))
+  const ofVip: SentProblem[] = problems.filter(problem => !isOfServers(problem))
   const compared = problems.filter(({ rule }) => rule === 'realserver-failed' || rule === 'vip-failed')
   const failed = new Set(compared.flatMap(({ about }) => about?.realServers ?? []))
   const isClear: boolean =

@@ -13,7 +13,7 @@ export function readOlderOccurrences({ spells = [], past, outages = [], ended }:
   return [
     ...spells,
     ...readOnsets(past?.onsets ?? [], ended),
-    ...outages.map(each => readOutage(each, ended - each.seconds * 1000)),
+    ...outages.map(outage => readOutage(outage, ended - outage.seconds * 1000)),
   ]
 }
 

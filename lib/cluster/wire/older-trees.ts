@@ -28,7 +28,7 @@ export function readTree({ name, pools, websites }: SentProgram, reports: readon
     ({ key }) => key,
   )
   return {
-    pools: pools.map(each => readPool(each, name === 'nginx', isBlind)),
+    pools: pools.map(pool => readPool(pool, name === 'nginx', isBlind)),
     websites:
       websites ??
       [...routes].map(([key, own]) => ({
@@ -108,5 +108,5 @@ export function listPrograms(views: readonly HostView[]): SentProgram[] {
 
 /** The pools of all these programs. */
 export function listPools(views: readonly HostView[]): Pool[] {
-  return listPrograms(views).flatMap(each => readTree(each).pools)
+  return listPrograms(views).flatMap(program => readTree(program).pools)
 }

@@ -14,8 +14,8 @@ export function moveRedirections<Problem extends { readonly actions?: readonly A
   problem: Problem,
 ): Problem {
   if (!problem.actions?.some(hasRedirection)) return problem
-  const actions: SentAction[] = problem.actions.map(each =>
-    hasRedirection(each) ? { ...each, command: undefined, terminalCommand: each.command } : each,
+  const actions: SentAction[] = problem.actions.map(action =>
+    hasRedirection(action) ? { ...action, command: undefined, terminalCommand: action.command } : action,
   )
   return { ...problem, actions, hint: formatHint(actions) }
 }

@@ -87,7 +87,7 @@ const savedSnapshotSchema = (adapt(snapshotSchema) as z.ZodType<Snapshot>).super
     ]
     for (const [path, names, longest = Infinity] of lists) {
       const seen = new Set<string>()
-      const twice = names.find(each => seen.size === seen.add(each).size)
+      const twice = names.find(name => seen.size === seen.add(name).size)
       if (names.length > longest)
         context.addIssue({ code: 'custom', path: [path], message: `the limit is ${longest}` })
       if (twice !== undefined)
@@ -161,7 +161,7 @@ function limitWork(saved: SavedSnapshot): Outcome<SavedSnapshot> {
   )
   const problems = sumOf(
     snapshots,
-    ({ layout, reports }) => layout.realServers.length * sumOf(reports, each => each.problems.length),
+    ({ layout, reports }) => layout.realServers.length * sumOf(reports, report => report.problems.length),
   )
   if (parts > maxPairs.parts)
     return refuseSize(`${formatCount(maxPairs.parts)} pairs of a director and a part`)

@@ -65,13 +65,15 @@ export function writeAnswer(
     ...whole,
     view: { ...view, forwarded: undefined, sources, ...parts },
   })
-  const programs = view?.programs?.map(each => (each.pools.length === 0 ? each : withoutTree(each)))
+  const programs = view?.programs?.map(program =>
+    program.pools.length === 0 ? program : withoutTree(program),
+  )
   const withoutTable = change({ kernel, counters: undefined, table: undefined, programs })
   const brief = (max: number, longest: number) => ({
     ...withoutTable,
-    reports: reports.map(each => ({
-      ...each,
-      problems: each.problems
+    reports: reports.map(report => ({
+      ...report,
+      problems: report.problems
         .slice(0, max)
         .map(one => ({ ...one, about: one.about && cutLists(one.about, longest) })),
       metrics: [],
@@ -176,6 +178,8 @@ export function addSettings(answer: string, sections: readonly SettingsSection[]
   )
   if (longer !== answer || measure(largest) === 0) return longer
   const gap: string = `the answer would exceed the limit of ${formatSize(findMaxAnswerBytes(isNrpe))}${isNrpe ? ', so use ssh' : ''}`
-  const shorter = sections.map(each => (each === largest ? { name: each.name, kind: each.kind, gap } : each))
+  const shorter = sections.map(section =>
+    section === largest ? { name: section.name, kind: section.kind, gap } : section,
+  )
   return addSettings(answer, shorter, isNrpe)
 }

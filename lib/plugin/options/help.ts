@@ -24,7 +24,7 @@ export function renderHelp(check: Manual, mode: ManualMode, version: string, wor
 
 /** A few examples and the main options, on one screen. */
 function renderMain(check: Manual, mode: ManualMode): string[] {
-  const others = check.modes.filter(each => each !== mode)
+  const others = check.modes.filter(manualMode => manualMode !== mode)
   const next = others[0]?.examples.slice(0, 1) ?? []
   const examples = [...mode.examples.slice(0, 3 - next.length), ...next]
   const main = Object.entries({ ...mode.options, ...commonOptionsBeside([mode]) }).filter(
@@ -45,7 +45,7 @@ function renderMain(check: Manual, mode: ManualMode): string[] {
 /** Shortens a help text to its first sentence and the default. */
 function shorten(help: string): string {
   const [first, ...others] = help.split(/(?<=\.) (?=[A-Z-])/)
-  return [first, ...others.filter(each => each.startsWith('Default: '))].join(' ')
+  return [first, ...others.filter(other => other.startsWith('Default: '))].join(' ')
 }
 
 /** Renders the options whose name or heading contains a word. */

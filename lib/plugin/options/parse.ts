@@ -81,7 +81,7 @@ export function textsOf(
   argv: readonly string[],
   positional?: string,
 ): { readonly ok: true; readonly given: readonly GivenOption[] } | Invalid {
-  return catchMistake(() => ({ given: scan(table, argv, positional).filter(each => each !== emptyWord) }))
+  return catchMistake(() => ({ given: scan(table, argv, positional).filter(option => option !== emptyWord) }))
 }
 
 /** Whether a command line contains this flag, even if it has mistakes. */
@@ -128,7 +128,7 @@ function resolveNumbers(table: OptionTable, given: GivenOption[], positional: st
   const meant = table[positional]?.readNumbers?.(given.filter(isNumber).map(({ value = '' }) => value))
   if (meant === undefined) return given
   const options = Object.entries(meant).map(([name, value]) => ({ name, typed: `--${name}`, value }))
-  return [...options, ...given.filter(each => !isNumber(each))]
+  return [...options, ...given.filter(option => !isNumber(option))]
 }
 
 /** True if a word would be an option with ASCII characters. Word processors and web pages replace `-` and `--`. */
@@ -179,7 +179,7 @@ function resolveEmptyWords(
   all: readonly GivenOption[],
   positional: string = '',
 ): GivenOption[] {
-  const given: GivenOption[] = all.filter(each => each !== emptyWord)
+  const given: GivenOption[] = all.filter(option => option !== emptyWord)
   const isClaimed: boolean =
     given.length < all.length &&
     table[positional]?.claimsEmptyWord === true &&
@@ -196,7 +196,7 @@ function dropFillers(table: OptionTable, all: readonly GivenOption[]): GivenOpti
     table[name]?.mayRepeat !== undefined &&
     given.some(other => other.name === table[name]?.mayRepeat && other.value === value) &&
     given.some(other => other.name === name && other.value !== value)
-  return given.filter(each => !givesWay(each))
+  return given.filter(option => !givesWay(option))
 }
 
 function scanLong(table: OptionTable, word: string, words: string[], synonyms: Synonyms): GivenOption {
@@ -323,11 +323,11 @@ function assign<T extends OptionTable>(table: T, given: readonly GivenOption[]):
   const usesOf = Map.groupBy(given, ({ name }) => name)
   const { names, unused } = indexTable(table)
   const values: Record<string, unknown> = { ...unused }
-  for (const name of names.filter(each => usesOf.has(each))) {
+  for (const name of names.filter(name => usesOf.has(name))) {
     const [uses, option] = [usesOf.get(name), table[name]]
     if (uses === undefined || option === undefined) continue
     const texts = uses.flatMap(({ value }) => value ?? [])
-    const secret: boolean = isSecret(option) || uses.some(each => each.followsSecret)
+    const secret: boolean = isSecret(option) || uses.some(use => use.followsSecret)
     values[name] = readValue(
       secret ? { ...option, secret } : option,
       texts,
@@ -365,7 +365,7 @@ function readValue(option: Option, texts: readonly string[], typed: string, uses
   }
   if (option.lastWins === undefined && texts.some(text => text !== texts[0])) {
     const shown =
-      option.secret === true ? '' : ` (${texts.map(each => quote(hidePassword(each), 30)).join(', ')})`
+      option.secret === true ? '' : ` (${texts.map(text => quote(hidePassword(text), 30)).join(', ')})`
     throw new Mistake(`${typed} is used ${texts.length} times${shown}, expected once`)
   }
   if (texts.length > 0)
@@ -376,7 +376,7 @@ function readValue(option: Option, texts: readonly string[], typed: string, uses
 /** True if an option accepts this text as its value. */
 export function isValid(option: WithValue, text: string): boolean {
   const texts = option.type === 'many' ? splitList(option, text) : [text]
-  return texts.every(each => option.kind.parse(each) !== undefined)
+  return texts.every(text => option.kind.parse(text) !== undefined)
 }
 
 /** Splits a list such as `80,443` into its values. A text that is a valid value itself stays whole. */

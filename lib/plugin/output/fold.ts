@@ -32,7 +32,7 @@ export function fold(wordings: readonly [string, ...string[]], capacity: number)
     const fitting: number = rest.findLastIndex((_, at) => join(at + 1).length <= capacity) + 1
     return { line: join(fitting), rest: rest.slice(fitting) }
   }
-  const sentences: string[] = wordings.map(each => splitSentences(each)[0] ?? '')
+  const sentences: string[] = wordings.map(wording => splitSentences(wording)[0] ?? '')
   const fitting: number = sentences.findIndex(({ length }) => length <= capacity)
   const [chosen = '', ...later] = splitSentences(wordings.at(fitting) ?? '')
   const line: string = fitting < 0 ? cut(chosen, capacity) : chosen

@@ -140,7 +140,7 @@ export type PublishedFinding<F extends Finding = Finding> = Omit<F, 'text' | 'ob
 
 export function publish(
   { observed: _, ...finding }: Finding,
-  children = finding.children.map(each => publish(each)),
+  children = finding.children.map(child => publish(child)),
 ): PublishedFinding {
   return { ...finding, text: formatPhrase(finding.text), hint: formatHint(finding.actions), children }
 }
@@ -184,8 +184,8 @@ export function renderFacts(facts: unknown, replace?: (key: string, value: unkno
 function renderSentence(finding: Finding): string {
   if (finding.state === 'OK') {
     const statements = statementsOf(finding)
-    const excused = statements.find(each => each.restated === true) ?? finding
-    const advice = statements.filter(each => each.advice === true).length
+    const excused = statements.find(statement => statement.restated === true) ?? finding
+    const advice = statements.filter(statement => statement.advice === true).length
     const more = advice === 0 ? '' : ` (${count(advice, 'piece of advice', 'pieces of advice')})`
     const gaps = shorten(clean(mentionGaps(listMainGaps(finding).map(({ subject }) => subject))), 200)
     return separateBrackets(shorten(describe(excused), sentenceLimit) + gaps + more)
@@ -205,13 +205,15 @@ function foldSentence(finding: Finding, { service, isWhole }: Style): Folded {
   const wordings: string[] = [describe(worst), describe(worst, formatPhraseBriefly)]
   // Without its place, a sentence about a line of a file is useless.
   const [end = '', place] = /(?:\.|(?<=\?)) See (\S{1,70}:\d+:\d+)$/.exec(wordings[0] ?? '') ?? []
-  const [whole = '', brief = ''] = wordings.map(each => each.slice(0, each.length - end.length))
+  const [whole = '', brief = ''] = wordings.map(wording => wording.slice(0, wording.length - end.length))
   const { line, rest } = fold([whole, brief], capacity - addPlace('', place).length - more.length)
   return { line: separateBrackets(addPlace(line, place) + more), rest: worst === finding ? rest : [] }
 }
 
 function findWorst(finding: Finding): [worst: Finding, more: string] {
-  const [worst = finding, ...others] = worstFirst(statementsOf(finding)).filter(each => each.state !== 'OK')
+  const [worst = finding, ...others] = worstFirst(statementsOf(finding)).filter(
+    finding => finding.state !== 'OK',
+  )
   return [worst, others.length > 0 ? ` (and ${others.length} more)` : '']
 }
 

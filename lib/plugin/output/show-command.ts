@@ -32,7 +32,7 @@ export function fitsFirstLine({ command = '' }: Action): boolean {
 
 /** Numbers several commands: `(1) modprobe ipip (2) ip link set tunl0 up`. */
 export function numberCommands(commands: readonly string[]): string {
-  return commands.map((each, at) => (commands.length === 1 ? each : `(${at + 1}) ${each}`)).join(' ')
+  return commands.map((command, at) => (commands.length === 1 ? command : `(${at + 1}) ${command}`)).join(' ')
 }
 
 /** Formats an action for the lines below the first line of a check. Even in a terminal, only the perfdata may follow a pipe. */
@@ -41,7 +41,7 @@ export function showAction(action: Action, isTerminal: boolean): string {
   if (isTerminal || !removedByNagios.test(command))
     return command.includes('|') ? clean(formatAction(action)) : cleanStep(formatAction(action), command)
   const commands: string[] = command.split(/; | && /)
-  if (!commands.some(each => removedByNagios.test(each)))
+  if (!commands.some(command => removedByNagios.test(command)))
     return clean(formatAction({ ...action, command: numberCommands(commands) }))
   const words: string = clean(formatAction({ ...action, command: undefined }))
   return /\brun$/i.test(words)

@@ -185,5 +185,5 @@ export function cutLists<About extends object>(about: About, maxLength: number):
 /** Names the host in each problem of a tree that names none. */
 export function withHost(finding: Finding, host: string): Finding {
   const about = finding.about && { ...finding.about, host: finding.about.host ?? host }
-  return { ...finding, about, children: finding.children.map(each => withHost(each, host)) }
+  return { ...finding, about, children: finding.children.map(child => withHost(child, host)) }
 }

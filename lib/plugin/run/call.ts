@@ -177,7 +177,7 @@ function explainForeignOption(check: Check, mode: Mode, argv: readonly string[])
     const [, declined] =
       Object.entries(mode.declined ?? {}).find(([names]) => names.split(' ').includes(written)) ?? []
     if (declined !== undefined) return `${written} is not supported: ${declined}`
-    const others = check.modes.filter(each => each.flag !== undefined && hasOption(each.options, written))
+    const others = check.modes.filter(mode => mode.flag !== undefined && hasOption(mode.options, written))
     if (others.length > 0 && !hasOption(modeFlags(check), written)) {
       return `${written} requires ${others.map(({ flag }) => `--${flag}`).join(' or ')}`
     }

@@ -43,7 +43,7 @@ export function present(call: Call, examined: UnrenderedResult, surroundings?: R
   const answer = examined.facts === undefined ? undefined : mode.answer?.(examined.facts, values)
   if (answer !== undefined) return { exitCode, stdout: answer }
   if (values.output === 'prometheus') {
-    const problems = statementsOf(finding).filter(each => each.state !== 'OK')
+    const problems = statementsOf(finding).filter(finding => finding.state !== 'OK')
     const measured = { state: finding.state, problems, metrics: metricsOf(finding) }
     const prefix: string = suite.metricPrefix ?? 'check'
     const samples = listSamples(prefix, measured, { check: name, target: suite.describeTarget?.(call) ?? '' })

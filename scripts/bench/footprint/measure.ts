@@ -146,7 +146,7 @@ async function measureWindow(
     }
     return [variant, footprint] as const
   })
-  return Object.fromEntries(entries.filter(each => each !== undefined))
+  return Object.fromEntries(entries.filter(entry => entry !== undefined))
 }
 
 /** One line of JSON for each entry. */

@@ -55,12 +55,12 @@ function readChecks(monitor: BootedHost): Checked[] {
 }
 
 async function readResults(monitor: BootedHost): Promise<MonitoringResult[]> {
-  return readChecks(monitor).map(each => ({
-    name: each.service === '' ? each.host : `${each.host}!${each.service}`,
-    state: each.state,
-    output: each.output,
-    lastCheck: each.lastCheck,
-    lastChange: Number(each.all.last_state_change),
-    intervalMinutes: Number(each.all.check_interval),
+  return readChecks(monitor).map(check => ({
+    name: check.service === '' ? check.host : `${check.host}!${check.service}`,
+    state: check.state,
+    output: check.output,
+    lastCheck: check.lastCheck,
+    lastChange: Number(check.all.last_state_change),
+    intervalMinutes: Number(check.all.check_interval),
   }))
 }

@@ -80,7 +80,7 @@ function renderRow(title: string, variant: Variant, window: Window): string[][] 
 }
 
 function ofDirectors(key: keyof DirectorCost): (cost: Footprint) => number[] {
-  return ({ directors }) => directors.map(each => each[key])
+  return ({ directors }) => directors.map(director => director[key])
 }
 
 type Measure = readonly [title: string, read: (cost: Footprint) => number[]]

@@ -12,16 +12,16 @@ export function planFirstRuns<Check extends Pick<Checked, 'host' | 'service' | '
 ): Map<Check, number> {
   const clusters = Map.groupBy(checks, ({ host }) => /^shop\d+/.exec(host)?.[0])
   return new Map(
-    [...clusters.values()].flatMap((own, number) => {
+    [...clusters.values()].flatMap((checks, number) => {
       // Nagios also alternates between the hosts.
-      const others: Check[] = own
+      const others: Check[] = checks
         .filter(({ service }) => service !== 'Clients')
         .toSorted((one, other) => one.service.localeCompare(other.service))
-      return own.map(each => {
-        const at: number = others.indexOf(each)
+      return checks.map(check => {
+        const at: number = others.indexOf(check)
         const place: number = ((60 - pause.afterLook) * at) / others.length
-        const wait: number = at < 0 ? 0 : pause.afterLook + (place % (60 * Number(each.all.check_interval)))
-        return [each, Math.floor(number * pause.clusters + wait)] as const
+        const wait: number = at < 0 ? 0 : pause.afterLook + (place % (60 * Number(check.all.check_interval)))
+        return [check, Math.floor(number * pause.clusters + wait)] as const
       })
     }),
   )

@@ -69,8 +69,8 @@ const alsoCommon: readonly string[] = ['port', 'state', 'no-verify']
 
 export function listServices(checks: readonly Check[]): BasketService[] {
   return definitions.map(({ check: name, flag, ...definition }) => {
-    const check = checks.find(each => each.name === name)
-    const mode = check?.modes.find(each => flag === undefined || each.flag === flag)
+    const check = checks.find(check => check.name === name)
+    const mode = check?.modes.find(mode => flag === undefined || mode.flag === flag)
     if (check === undefined || mode === undefined) throw new Error(`${definition.name} has no check`)
     const options = Object.entries({ ...mode.options, ...commonOptionsBeside([mode]) }).filter(
       ([name, option]) => !unused.includes(name) && !isForHostCheck(mode, option),

@@ -65,10 +65,10 @@ function driveQemu(guest: Qemu): Driver<QemuHost, never> {
     return new QemuHost(guest, 'switch')
   }
   function wireAll(all: readonly Wiring[]): string {
-    const scripts: string[] = all.map(each => {
-      const { name } = each
+    const scripts: string[] = all.map(wiring => {
+      const { name } = wiring
       const make: string = name === guest.ownHost ? `attach ${name} 1` : `add ${name}`
-      return `ip netns ${make}\n${wire(each, name, `--net=/run/netns/${name}`)}`
+      return `ip netns ${make}\n${wire(wiring, name, `--net=/run/netns/${name}`)}`
     })
     return `${scripts.join('')}: >/run/wired`
   }

@@ -42,7 +42,7 @@ export class Network<Name extends string, Made extends Host, Options> implements
   }
 
   async boot(name: Name, options?: Options): Promise<Made> {
-    const wiring: Wiring | undefined = this.plan.find(each => each.name === name)
+    const wiring: Wiring | undefined = this.plan.find(wiring => wiring.name === name)
     if (wiring === undefined) throw new Error(`${name} is not in the plan of the network`)
     const start: Promise<Made> = this.getSwitch().then(hub =>
       this.driver.start(wiring, hub, this.plan, options),

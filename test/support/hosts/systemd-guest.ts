@@ -22,7 +22,7 @@ export async function bootWithIpvs<Name extends string>(
   name: Name,
 ): Promise<Host> {
   const all: Wiring[] = completePlan(plan)
-  const wiring: Wiring | undefined = all.find(each => each.name === name)
+  const wiring: Wiring | undefined = all.find(wiring => wiring.name === name)
   const [link] = wiring?.links ?? []
   if (wiring === undefined || link === undefined) throw new Error(`${name} has no link in the plan`)
   await hub.shell(`ip tuntap add ${link.port} mode tap; ip link set ${link.port} master ${link.segment} up`)

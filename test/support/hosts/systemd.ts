@@ -56,7 +56,7 @@ export const systemd: Driver<BootedHost, BootOptions> = {
 
 /** The lines of /etc/hosts. */
 export function describeHosts(all: readonly Wiring[]): string {
-  return all.map(each => `${findAddress(each)} ${each.name}`).join('\n')
+  return all.map(wiring => `${findAddress(wiring)} ${wiring.name}`).join('\n')
 }
 
 function findAddress({ links }: Wiring): string {
@@ -138,8 +138,8 @@ export class BootedHost implements Host {
       SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'network',
     }
     this.machine = spawn('setpriv', words, { stdio: ['ignore', 'pipe', 'pipe'], cwd: '/', env })
-    for (const each of [this.machine.stdout, this.machine.stderr])
-      each?.on('data', (part: Buffer) => this.printed.push(part))
+    for (const readable of [this.machine.stdout, this.machine.stderr])
+      readable?.on('data', (part: Buffer) => this.printed.push(part))
   }
 
   get enter(): readonly string[] {
@@ -182,7 +182,7 @@ export class BootedHost implements Host {
     const kibibytes: number[] = listMembers(this.findGroup()).map(pid =>
       Number(/^RssAnon:\s+(\d+)/m.exec(readOfProcess(pid, 'status'))?.[1] ?? 0),
     )
-    return 1024 * kibibytes.reduce((sum, each) => sum + each, 0)
+    return 1024 * kibibytes.reduce((sum, kibibyte) => sum + kibibyte, 0)
   }
 
   /** Waits for the next boot. */

@@ -90,7 +90,7 @@ export function wire(host: Wiring, netns: string, target: string = `--target ${n
     return `echo ${value} >/proc/sys/${key.replaceAll('.', '/')}\n`
   })
   const commands: string[] = links.flatMap(({ device, addresses }) => [
-    ...addresses.map(each => `address add ${each} dev ${device}${isIpv6(each) ? ' nodad' : ''}`),
+    ...addresses.map(address => `address add ${address} dev ${device}${isIpv6(address) ? ' nodad' : ''}`),
     `link set dev ${device} up`,
   ])
   return `${layCables(host, netns)}nsenter ${target} -- sh -e <<'HOST'

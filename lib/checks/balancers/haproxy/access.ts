@@ -33,7 +33,7 @@ export function addAccess(
 ): ListedWebsite[] {
   const protocol: WebsiteAccess['protocol'] | undefined = findProtocol(section, options.includes('ssl'))
   if (protocol === undefined) return websites.map(({ access: _, ...each }) => each)
-  const demanding: ListedCertificate[] = certificates.filter(each => each.demandsCertificate)
+  const demanding: ListedCertificate[] = certificates.filter(certificate => certificate.demandsCertificate)
   const guarded = new Set(demanding.flatMap(({ names }) => names))
   // Without a filter, only the certificate itself has its names.
   const isAnyGuarded: boolean = demanding.some(({ names }) => names.length === 0)

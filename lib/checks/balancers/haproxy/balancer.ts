@@ -40,7 +40,7 @@ export const haproxy: Balancer = {
     const command: string = [...names].map(formatOrder).join('; ')
     if (socket !== undefined && /^[\w./:; -]+$/.test(command + socket))
       return fix(`On ${directors}, ${purpose} ${subject} as root`, `echo '${command}' | socat - ${socket}`)
-    const lines = new Set([...names].map(each => `server ${each.replace(/.*\//, '')}`))
+    const lines = new Set([...names].map(name => `server ${name.replace(/.*\//, '')}`))
     const place: string = `${plural(lines.size, 'line', 'lines')} ${joinWords([...lines])}`
     return fix(`On ${directors}, ${edit} the ${place}, then run`, reload)
   },

@@ -34,7 +34,7 @@ export function followChains(
     if (links.size === 0) return outer
     const inner = new Map<string | undefined, HaproxyRouting>()
     const gaps = [...outer.gaps]
-    for (const pool of new Set(outer.websites.flatMap(({ routes }) => routes.map(each => each.pool)))) {
+    for (const pool of new Set(outer.websites.flatMap(({ routes }) => routes.map(route => route.pool)))) {
       const link: Link | undefined = links.get(pool)
       if (link === undefined) continue
       if (
@@ -56,7 +56,7 @@ export function followChains(
     }
     return {
       ...outer,
-      websites: outer.websites.flatMap(each => continueWebsite(each, inner)),
+      websites: outer.websites.flatMap(website => continueWebsite(website, inner)),
       forAcme: [...outer.forAcme, ...inner.values().flatMap(each => each.forAcme)],
       gaps: [...gaps, ...inner.values().flatMap(each => each.gaps)],
     }
@@ -78,7 +78,9 @@ function findLinks(fronts: readonly HaproxySection[], pools: readonly Configured
   return new Map(
     pools.flatMap(({ name, servers }) => {
       const [link, ...others] = servers.map(({ address }) => sockets.get(address))
-      return link !== undefined && others.every(each => each?.section === link.section) ? [[name, link]] : []
+      return link !== undefined && others.every(other => other?.section === link.section)
+        ? [[name, link]]
+        : []
     }),
   )
 }
@@ -95,9 +97,9 @@ function continueWebsite(
   const continued = routes.slice(0, max.routes).flatMap((route): WebsiteRoute | WebsiteRoute[] => {
     const { websites } = inner.get(route.pool) ?? {}
     if (websites === undefined) return route
-    const named = websites.filter(each => names.length === 0 || each.names.includes(names[0] ?? ''))
-    return (named.length > 0 ? named : websites.filter(each => each.names.length === 0))
-      .flatMap(each => each.routes)
+    const named = websites.filter(website => names.length === 0 || website.names.includes(names[0] ?? ''))
+    return (named.length > 0 ? named : websites.filter(website => website.names.length === 0))
+      .flatMap(website => website.routes)
       .slice(0, max.routes)
       .map(({ path, pool }) => ({ path: route.path ?? path, pool }))
   })

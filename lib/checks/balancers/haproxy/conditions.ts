@@ -67,8 +67,8 @@ export function readConditions(
   const known = new Map<string, AclMatch[]>()
   const readAcl = (name: string): AclMatch[] => {
     if (name === 'TRUE' || name === 'FALSE') return name === 'TRUE' ? [everything] : []
-    const own = acls.get(name)?.flatMap(([, ...test]) => readTest(test, bind, lists))
-    return own === undefined ? [{ ...everything, isCertain: false }] : joinNames(own)
+    const matches = acls.get(name)?.flatMap(([, ...test]) => readTest(test, bind, lists))
+    return matches === undefined ? [{ ...everything, isCertain: false }] : joinNames(matches)
   }
   const readTerm = ({ isNegated, test }: Term): AclMatch[] => {
     const matches: AclMatch[] =

@@ -47,7 +47,7 @@ export function parseHaproxyConfig(
   const fronts: HaproxySection[] = sections.filter(({ kind }) => kind === 'frontend' || kind === 'listen')
   const backs: HaproxySection[] = sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
   const detours: Detours = listDetours(fronts)
-  const pools = backs.flatMap(each => readPool(each, detours))
+  const pools = backs.flatMap(back => readPool(back, detours))
   const poolNames = new Set(pools.map(({ name }) => name))
   const targets: Targets = {
     all: new Set(written.flatMap(({ kind, name }) => (kind === 'backend' || kind === 'listen' ? name : []))),
@@ -67,7 +67,7 @@ export function parseHaproxyConfig(
   }))
   const isQuiet: boolean = global.some(([key]) => key === 'quiet' || key === 'server-state-file')
   return {
-    entrances: fronts.flatMap(each => readEntrances(each, follow, lists)),
+    entrances: fronts.flatMap(front => readEntrances(front, follow, lists)),
     pools,
     needs: [...new Set(sections.flatMap(({ lines }) => lines.flatMap(line => listNeeds(line, global))))],
     certificates: listCertificates(fronts, global, lists),
@@ -229,7 +229,7 @@ function readServer(
         (pool.needs !== 'any' && checkPort === `${patroniPort}` && !has('check-ssl') && !has('addr')) ||
         undefined,
       usesTls: has('ssl'),
-      proxyProtocol: words.some(each => each.startsWith('send-proxy-v2')) ? 2 : has('send-proxy') && 1,
+      proxyProtocol: words.some(word => word.startsWith('send-proxy-v2')) ? 2 : has('send-proxy') && 1,
     },
   }
 }

@@ -20,7 +20,7 @@ const answers: readonly string[] = ['hrsp_2xx', 'hrsp_3xx', 'hrsp_4xx', 'hrsp_5x
 const window: number = 512
 
 function add(row: StatisticsRow, ...columns: readonly string[]): number {
-  return columns.reduce((sum, each) => sum + (/^\d{1,15}$/.test(row(each)) ? Number(row(each)) : 0), 0)
+  return columns.reduce((sum, column) => sum + (/^\d{1,15}$/.test(row(column)) ? Number(row(column)) : 0), 0)
 }
 
 export function countPool(backend: StatisticsRow, servers: ReadonlyMap<string, StatisticsRow>): PoolCounts {

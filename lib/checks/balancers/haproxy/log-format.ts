@@ -34,9 +34,9 @@ export function readRequestLog(
   fronts: readonly HaproxySection[],
   all: readonly HaproxySection[],
 ): RequestLog {
-  const formats: string[] = [...new Set(fronts.flatMap(each => findFormat(inherit(each)) ?? []))]
+  const formats: string[] = [...new Set(fronts.flatMap(front => findFormat(inherit(front)) ?? []))]
   const isSafe: boolean =
-    formats.length <= maxFormats && formats.every(each => toLinePattern(each).includes('(?<pool>'))
+    formats.length <= maxFormats && formats.every(format => toLinePattern(format).includes('(?<pool>'))
   const filters = /^(?:dontlog-normal|log-separate-errors|set-log-level|sample)$/
   return {
     formats: isSafe ? formats : [],
@@ -152,7 +152,10 @@ export interface LinePattern {
 }
 
 export function compileFormats(formats: readonly string[]): LinePattern[] {
-  return formats.map(each => ({ pattern: new RegExp(toLinePattern(each)), isJson: jsonFlag.test(each) }))
+  return formats.map(format => ({
+    pattern: new RegExp(toLinePattern(format)),
+    isJson: jsonFlag.test(format),
+  }))
 }
 
 const usualPatterns: readonly string[] = [httplog, tcplog]

@@ -34,8 +34,8 @@ export async function readFileMessages(
     const lines = end.ok
       ? end.value.bytes.toString('latin1').split('\n').slice(Math.sign(end.value.offset), -1)
       : []
-    const own: Message[] = readMessages(lines.reverse(), worker, deadline.today(), start)
-    if (own.length > 0) return own
+    const messages: Message[] = readMessages(lines.reverse(), worker, deadline.today(), start)
+    if (messages.length > 0) return messages
   }
   return []
 }

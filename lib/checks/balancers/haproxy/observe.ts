@@ -141,7 +141,7 @@ function applyStatistics(
       noteGap(`the pool ${pool.name}`, explainUnloaded(request.proxy), probes)
       return []
     }
-    const listed = new Map(pool.servers.map(each => [each.name, each]))
+    const listed = new Map(pool.servers.map(server => [server.name, server]))
     const role = pool.needs === 'any' ? 'none' : 'unknown'
     const pairs = [...seen.servers].flatMap(([name, state]): Reported | [] => {
       // A server-template keeps free slots.
@@ -218,16 +218,16 @@ export function compareLimits(
   first: HaproxyState,
   second: HaproxyState,
 ): Pick<ProxyObservation, 'full' | 'nearlyFull'> {
-  const earlier = new Map(listTight(first).map(each => [`${each.scope} ${each.name}`, each]))
+  const earlier = new Map(listTight(first).map(usage => [`${usage.scope} ${usage.name}`, usage]))
   const full = new Map<string, number>()
   const nearlyFull: ConnectionUsage[] = []
-  for (const each of listTight(second)) {
-    const before: ConnectionUsage | undefined = earlier.get(`${each.scope} ${each.name}`)
+  for (const usage of listTight(second)) {
+    const before: ConnectionUsage | undefined = earlier.get(`${usage.scope} ${usage.name}`)
     if (before === undefined) continue
-    const isFull: boolean = [before, each].every(({ used, limit }) => used >= limit)
+    const isFull: boolean = [before, usage].every(({ used, limit }) => used >= limit)
     // A pool is only full if it has a queue.
-    if (isFull && each.scope !== 'pool') full.set(each.name, each.limit)
-    else nearlyFull.push(each)
+    if (isFull && usage.scope !== 'pool') full.set(usage.name, usage.limit)
+    else nearlyFull.push(usage)
   }
   return { full, nearlyFull }
 }
@@ -238,7 +238,7 @@ function listTight({ usage, pools }: HaproxyState): ConnectionUsage[] {
     const chosen = able.some(({ isBackup }) => !isBackup) ? able.filter(({ isBackup }) => !isBackup) : able
     if (chosen.length === 0 || chosen.some(({ limit = 0 }) => limit < smallestLimit)) return []
     const add = (key: 'connections' | 'limit'): number =>
-      chosen.reduce((sum, each) => sum + (each[key] ?? 0), 0)
+      chosen.reduce((sum, state) => sum + (state[key] ?? 0), 0)
     return { scope: 'pool', name, used: add('connections'), limit: add('limit') }
   })
   return [...usage, ...ofPools].filter(({ used, limit }) => used >= nearly * limit)
@@ -258,7 +258,7 @@ async function readLoggedStates(
   if (!pools.some(({ servers }) => servers.length > 0)) return [...pools]
   const journal: UnitLine[] =
     proxy.unit === undefined ? [] : await readUnitLog(proxy.unit, true, probes, deadline)
-  const isPrinted: boolean = !config.isQuiet && proxy.words.some(each => each === '-Ws' || each === '-db')
+  const isPrinted: boolean = !config.isQuiet && proxy.words.some(word => word === '-Ws' || word === '-db')
   const { lines, isComplete } =
     journal.length > 0 && isPrinted
       ? selectSinceStart(journal, proxy)

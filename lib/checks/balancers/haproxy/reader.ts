@@ -27,7 +27,7 @@ export const reader: ProxyReader = {
       followsDns: /^[ \t]*(?:default-)?server[^#\n]*[ \t]resolvers[ \t]/m.test(text),
     }
   },
-  formatTest: paths => ({ usual: ['-c', ...paths.flatMap(each => ['-f', each])], own: [] }),
+  formatTest: paths => ({ usual: ['-c', ...paths.flatMap(path => ['-f', path])], own: [] }),
   observe: observeHaproxy,
   readTraffic: readPortsTraffic,
 }

@@ -97,9 +97,9 @@ function markDeclared(words: HaproxyLine, acls: ReadonlySet<string>): boolean[] 
 function isSampleOfName(word: string): boolean {
   if (word.length > 300 || !fetchesName(word)) return false
   const [, ...converters] = word.split(/,(?![^(]*\))/)
-  return converters.every(each => {
-    const [, map] = /^map(?:_[a-z]{3})?\(([^,]+)(?:,[a-z_-]{1,20})?\)$/.exec(each) ?? []
-    return map === undefined ? plainConverter.test(each) : isPlainFilePath(map)
+  return converters.every(converter => {
+    const [, map] = /^map(?:_[a-z]{3})?\(([^,]+)(?:,[a-z_-]{1,20})?\)$/.exec(converter) ?? []
+    return map === undefined ? plainConverter.test(converter) : isPlainFilePath(map)
   })
 }
 

@@ -29,7 +29,7 @@ export function testAsClient(
     if (server?.link.check === undefined || left-- <= 0) return pool
     const website: string | undefined = entrances
       .flatMap(({ websites }) => websites)
-      .flatMap(({ names, routes }) => (routes.some(each => each.pool === pool.name) ? names : []))
+      .flatMap(({ names, routes }) => (routes.some(route => route.pool === pool.name) ? names : []))
       .find(name => !name.includes('*'))
     const contrast = await findContrast(
       server,
@@ -38,7 +38,10 @@ export function testAsClient(
       probes,
       withinSeconds(maxSeconds, deadline),
     )
-    return { ...pool, servers: pool.servers.map(each => (each === server ? { ...each, contrast } : each)) }
+    return {
+      ...pool,
+      servers: pool.servers.map(backend => (backend === server ? { ...backend, contrast } : backend)),
+    }
   }
   return Promise.all(pools.map(complete))
 }

@@ -83,7 +83,7 @@ export async function followStatistics(
   const counted: Traffics = new Map((await Promise.all([follow(true), follow(false)])).flat())
   const pools = request.pools.flatMap(({ name }) => {
     const { whole, servers, isHttp } = first.pools.get(name)?.counts ?? {}
-    const keys: Keys = [name, ...(servers?.keys() ?? []).map(each => keyOfServer(name, each))]
+    const keys: Keys = [name, ...(servers?.keys() ?? []).map(key => keyOfServer(name, key))]
     const isAffected: boolean =
       keys.some(key => seemsAffected(counted.get(key))) || hasUnseenFailures(whole, counted.get(name))
     // Only the log shows which pages work, and a later fault needs that.
@@ -145,7 +145,7 @@ export async function followLogAlone(
   if (request.config.requestLog?.isFiltered) return new Map()
   const log: Log = await readRequests(request, limits.proxyLog, probes, deadline)
   const pools = request.pools.map(
-    ({ name, servers }): Keys => [name, ...servers.map(each => keyOfServer(name, each.name))],
+    ({ name, servers }): Keys => [name, ...servers.map(server => keyOfServer(name, server.name))],
   )
   const logged: Traffics = await followLog(request, pools, log, probes, deadline)
   const shown = pools.flatMap(keys => {
@@ -226,7 +226,9 @@ function addDetails(counted: Traffic, logged: Traffic): Traffic {
   // The counters cannot tell a timeout from a closed connection, and a queue from a refusal.
   const fits = (kind: string | undefined): boolean =>
     kind !== undefined && failure !== undefined && (kind === 'status') === (failure.kind === 'status')
-  const buckets = counted.stretches.map(each => (fits(each.failure?.kind) ? { ...each, failure } : each))
+  const buckets = counted.stretches.map(stretch =>
+    fits(stretch.failure?.kind) ? { ...stretch, failure } : stretch,
+  )
   return { ...counted, stretches: buckets, rejected: logged.rejected }
 }
 

@@ -130,8 +130,8 @@ export function followRules(
     .filter(rule => !showsStatistics(rule))
     .flatMap(rule =>
       readRule(rule)
-        .filter(each => each.isCertain && each.path === undefined)
-        .map(each => ({ ...each, isDropped: /^(?:tarpit|reject|silent-drop)$/.test(rule[1] ?? '') })),
+        .filter(match => match.isCertain && match.path === undefined)
+        .map(match => ({ ...match, isDropped: /^(?:tarpit|reject|silent-drop)$/.test(rule[1] ?? '') })),
     )
   const orphans = new Set<string>()
   for (const [target = '', ...condition] of select(section.lines, 'use_backend')) {
@@ -143,7 +143,7 @@ export function followRules(
       addGap(`its rules have more than ${formatCount(limits.choices)} alternatives`)
       break
     }
-    choices.push(...matches.flatMap(match => found.map(each => narrow(each, match))))
+    choices.push(...matches.flatMap(match => found.map(choice => narrow(choice, match))))
   }
   choices.push(...listDefault(section, targets))
   const isRule = (key = ''): boolean => key === 'use_backend' || key === 'default_backend'
@@ -153,7 +153,7 @@ export function followRules(
     )
   )
     addGap('the environment of HAProxy decides about some rules')
-  const isAnswered: boolean = choices.some(each => isEverything(each) && each.backend === undefined)
+  const isAnswered: boolean = choices.some(choice => isEverything(choice) && choice.backend === undefined)
   const acls = new Set(select(isAnswered ? [] : section.lines, 'acl').map(([name = '']) => name))
   const tested = [...acls].flatMap(name => readRule(['if', name]).map(({ names }) => names))
   const patterns: string[] = section.lines.flatMap(line => [
@@ -281,15 +281,16 @@ function groupWebsites(
     // Until a rule takes all requests for these names, they go where all others go.
     const last: Choice | undefined = same.find(({ isCertain, path }) => isCertain && path === undefined)
     const shared: Choice[] = forAllNames.filter(
-      each => (places.get(each) ?? 0) < (places.get(last ?? each) ?? 0) || !last,
+      choice => (places.get(choice) ?? 0) < (places.get(last ?? choice) ?? 0) || !last,
     )
     const all: Choice[] = [...shared, ...same, ...(last ? [] : rest)]
     const routes: WebsiteRoute[] = [
-      ...new Map(all.map(toRoute).map(each => [JSON.stringify(each), each])).values(),
+      ...new Map(all.map(toRoute).map(route => [JSON.stringify(route), route])).values(),
     ]
     const root: Choice | undefined = last ?? rest[0] ?? (orphans.has(names[0] ?? '') ? everything : undefined)
     // Nothing shows that the default pool knows a name without a rule. Another rule may refuse some clients.
-    const isSure: boolean = same.length > 0 && same.every(each => each.path !== undefined || isPool(each))
+    const isSure: boolean =
+      same.length > 0 && same.every(choice => choice.path !== undefined || isPool(choice))
     const toPage = (choice: Choice): WebsitePage => ({
       path: choice.path ?? '/',
       pool: isSure || choice !== root ? toRoute(choice).pool : undefined,

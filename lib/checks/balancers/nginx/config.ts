@@ -51,7 +51,9 @@ export function readNginxConfig(top: readonly Directive[], prefix?: string): Ngi
   for (const module of modules) {
     const { block = [] } = module
     const shared: Module = {
-      upstreams: new Map(select(block, 'upstream').map(each => [each.words[1], each.block ?? []])),
+      upstreams: new Map(
+        select(block, 'upstream').map(directive => [directive.words[1], directive.block ?? []]),
+      ),
       hasSource: select(block, 'proxy_bind').length > 0,
       taken: new Set(pools.keys()),
       maps: readMaps(block),
@@ -91,10 +93,10 @@ export function readNginxConfig(top: readonly Directive[], prefix?: string): Ngi
 function listErrorLogs(top: readonly Directive[], modules: readonly Directive[]): string[] {
   const blocks: Directive[][] = modules.map(({ block = [] }) => block)
   const main: Directive[] = [...blocks, top].flatMap(each => select(each, 'error_log'))
-  const own: Directive[] = select(blocks.flat(), 'server').flatMap(({ block = [] }) =>
+  const directives: Directive[] = select(blocks.flat(), 'server').flatMap(({ block = [] }) =>
     listPasses(block).length === 0 ? [] : select(flatten(block), 'error_log'),
   )
-  const paths: string[] = [...main, ...own].map(({ words }) => words[1] ?? '')
+  const paths: string[] = [...main, ...directives].map(({ words }) => words[1] ?? '')
   const all = new Set(main.length === 0 ? ['/var/log/nginx/error.log', ...paths] : paths)
   return [...all].filter(path => /^\/(?!dev\/)/.test(path))
 }
@@ -109,8 +111,8 @@ function listEntrances(server: Directive, module: Directive, path: NginxRouting)
   return lines.flatMap(([written = '', ...options]) => {
     if (written.startsWith('unix:') || options.includes('udp') || options.includes('quic')) return []
     const listening = parseListening(/^[\d-]+$/.test(written) ? `:${written}` : written)
-    const own = listening ?? parseListening(`${written}:80`)
-    return own === undefined ? [] : { name: '', ...own, ...path, server, options }
+    const listener = listening ?? parseListening(`${written}:80`)
+    return listener === undefined ? [] : { name: '', ...listener, ...path, server, options }
   })
 }
 
@@ -151,7 +153,7 @@ function joinByPort(all: readonly Listening[], module: Directive): ProxyListener
   const accesses = new Map<Directive, Map<string, ReturnType<typeof findAccess>>>()
   return groupByPort(all).flatMap(same => {
     const chosen: Directive | undefined = findDefault(same)
-    const options = new Set(same.flatMap(each => each.options)).intersection(accessOptions)
+    const options = new Set(same.flatMap(listening => listening.options)).intersection(accessOptions)
     return same.map(({ server, options: _, byLocation: _pools, ...each }) => {
       const common = accesses
         .getOrInsertComputed(server, () => new Map())

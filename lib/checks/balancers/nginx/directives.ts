@@ -12,5 +12,5 @@ export function select(directives: readonly Directive[], key: string): Directive
 }
 
 export function flatten(directives: readonly Directive[]): Directive[] {
-  return directives.flatMap(each => [each, ...flatten(each.block ?? [])])
+  return directives.flatMap(directive => [directive, ...flatten(directive.block ?? [])])
 }

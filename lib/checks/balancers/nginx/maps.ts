@@ -21,7 +21,7 @@ export type ValueMaps = ReadonlyMap<string, ValueMap>
 const maxPatterns: number = 100
 
 export function readMaps(module: readonly Directive[]): ValueMaps {
-  return new Map(select(module, 'map').map(each => [each.words[2] ?? '', readMap(each)]))
+  return new Map(select(module, 'map').map(directive => [directive.words[2] ?? '', readMap(directive)]))
 }
 
 function readMap({ words: [, source = ''], block = [] }: Directive): ValueMap {

@@ -46,7 +46,7 @@ export async function observeNginx(
   const now: number = deadline.today()
   const recent: NginxError[] = all.filter(({ time }) => time > now - recentMs)
   const byServer = Map.groupBy(
-    recent.filter(each => each.time > now - 60_000 && ofAnswer.test(each.text)),
+    recent.filter(error => error.time > now - 60_000 && ofAnswer.test(error.text)),
     ({ upstream }) => upstream,
   )
   const tried = new Set(all.map(({ upstream }) => upstream))
@@ -58,12 +58,12 @@ export async function observeNginx(
   const pools = (await connectToUnknown({ ...request, pools: split }, probes, deadline)).map(
     (pool): ConfiguredPool => {
       const hasHealthy: boolean = pool.servers.some(
-        each => isUsable(each) && !each.isBackup && !byServer.has(inLog(each)),
+        server => isUsable(server) && !server.isBackup && !byServer.has(inLog(server)),
       )
-      const servers = pool.servers.map(each =>
-        markSlow(hasHealthy ? addErrors(each, byServer.get(inLog(each)) ?? []) : each),
+      const servers = pool.servers.map(server =>
+        markSlow(hasHealthy ? addErrors(server, byServer.get(inLog(server)) ?? []) : server),
       )
-      const hadClient: boolean = tried.has(pool.name) || servers.some(each => tried.has(inLog(each)))
+      const hadClient: boolean = tried.has(pool.name) || servers.some(server => tried.has(inLog(server)))
       return { ...pool, servers, hadClient: hadClient || undefined }
     },
   )
@@ -78,21 +78,23 @@ function findMainError(
   now: number,
 ): LoggedError | undefined {
   // Each client can cause errors about files, certificates and sizes.
-  const own: NginxError[] = recent.filter(
-    each => each.upstream !== undefined || /\[(?:alert|emerg)\]|\[crit\](?!.*SSL)/.test(each.text),
+  const errors: NginxError[] = recent.filter(
+    error => error.upstream !== undefined || /\[(?:alert|emerg)\]|\[crit\](?!.*SSL)/.test(error.text),
   )
   // "no live upstreams" only follows from the errors before.
-  const first: NginxError[] = own.filter(({ text }) => !/^[^,]*no live upstreams/.test(text))
+  const first: NginxError[] = errors.filter(({ text }) => !/^[^,]*no live upstreams/.test(text))
   const mistakes: NginxError[] = recent.filter(({ text }) => ofConfiguration.test(text))
-  const chosen: NginxError[] = [first, own].find(({ length }) => length > 0) ?? mistakes
+  const chosen: NginxError[] = [first, errors].find(({ length }) => length > 0) ?? mistakes
   const newest: NginxError[] = chosen.slice(-maxErrors).toReversed()
   const declared = listDeclared(config)
   const error: LoggedError | undefined = findFrequentError(newest, now, declared)
   const upstreams = new Set(
-    newest.flatMap(each => (nameError(each.text, declared) === error?.text ? each.upstream : [])),
+    newest.flatMap(nginxError =>
+      nameError(nginxError.text, declared) === error?.text ? nginxError.upstream : [],
+    ),
   )
   const names: string[] = pools.flatMap(({ name, servers }) =>
-    servers.some(each => upstreams.has(inLog(each))) ? name : [],
+    servers.some(server => upstreams.has(inLog(server))) ? name : [],
   )
   return error && names.length > 0 ? { ...error, pools: names.slice(0, maxErrors) } : error
 }
@@ -190,7 +192,7 @@ async function resolveServers(
   deadline: Deadline,
 ): Promise<Resolved> {
   const written = new Set(
-    pools.flatMap(({ servers }) => servers.flatMap(each => (isPaused(each) ? [] : each.address))),
+    pools.flatMap(({ servers }) => servers.flatMap(server => (isPaused(server) ? [] : server.address))),
   )
   const named = [...written].flatMap(address => {
     const { host, port } = splitAddress(address)

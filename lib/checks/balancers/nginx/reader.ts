@@ -23,8 +23,8 @@ export const reader: ProxyReader = {
   },
   // nginx replaces a worker that has crashed, so the oldest one shows the last reload.
   async findWorker(children, probes) {
-    for (const each of children.toReversed().slice(0, 500))
-      if ((await readCommandLine(each.pid, probes)).join('').trim() === 'nginx: worker process') return each
+    for (const child of children.toReversed().slice(0, 500))
+      if ((await readCommandLine(child.pid, probes)).join('').trim() === 'nginx: worker process') return child
     return undefined
   },
   async readConfig([main = ''], files) {
@@ -73,10 +73,12 @@ function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
   }
   const expand = async (directives: readonly Directive[], depth: number): Promise<Directive[]> => {
     const all: Directive[][] = []
-    for (const each of directives) {
-      const [key, pattern = ''] = each.words
+    for (const directive of directives) {
+      const [key, pattern = ''] = directive.words
       if (key !== 'include')
-        all.push([each.block ? { ...each, block: await expand(each.block, depth) } : each])
+        all.push([
+          directive.block ? { ...directive, block: await expand(directive.block, depth) } : directive,
+        ])
       // It is long, and only has the types of files.
       else if (!pattern.endsWith('mime.types'))
         for (const file of await files.expand(posix.resolve(posix.dirname(main), pattern)))

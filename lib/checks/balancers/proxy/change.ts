@@ -38,17 +38,17 @@ export async function findEdit(
   { files, listed, needs }: LocatedConfig,
   probes: Probes,
 ): Promise<{ readonly time: number; readonly isOfConfig: boolean } | undefined> {
-  const describe = (paths: readonly string[]) => Promise.all(paths.map(each => probes.describeFile(each)))
+  const describe = (paths: readonly string[]) => Promise.all(paths.map(path => probes.describeFile(path)))
   const isNew = (time: number = Number.POSITIVE_INFINITY): boolean => isAfterLoad(time, proxy)
   const listChanged = async (paths: readonly string[]) =>
-    (await describe(paths)).flatMap(each => {
-      if (!each.ok) return each.kind === 'missing' ? { modified: 0, type: 'missing' } : []
-      return isNew(each.value.modified) ? each.value : []
+    (await describe(paths)).flatMap(outcome => {
+      if (!outcome.ok) return outcome.kind === 'missing' ? { modified: 0, type: 'missing' } : []
+      return isNew(outcome.value.modified) ? outcome.value : []
     })
   const [own, others] = [await listChanged(files), await listChanged(needs.slice(0, maxNeeds))]
   if (own.length + others.length === 0) return undefined
   const hasNewEntry = async (): Promise<boolean> =>
-    (await describe(listed)).some(each => !each.ok || isNew(each.value.entered))
+    (await describe(listed)).some(outcome => !outcome.ok || isNew(outcome.value.entered))
   return {
     time: Math.max(...[...own, ...others].map(({ modified }) => modified)),
     isOfConfig: own.some(({ type }) => type !== 'directory') || (own.length > 0 && (await hasNewEntry())),
@@ -64,8 +64,8 @@ export async function hasEditedList(
   { lists = [] }: LocatedConfig,
   probes: Probes,
 ): Promise<boolean> {
-  const described = await Promise.all(lists.map(each => probes.describeFile(each)))
-  return described.some(each => each.ok && isAfterLoad(each.value.modified, proxy))
+  const described = await Promise.all(lists.map(list => probes.describeFile(list)))
+  return described.some(outcome => outcome.ok && isAfterLoad(outcome.value.modified, proxy))
 }
 
 export async function testChange(
@@ -158,7 +158,7 @@ async function findFailedReload(
     return undefined
   await pause(Math.min(reloadMs, Math.max(0, last.value + reloadMs - deadline.today())), deadline)
   const running = await findProxies({ ...probes, share: undefined }, deadline)
-  if (deadline.signal.aborted || !running.some(each => each.worker === worker)) return undefined
+  if (deadline.signal.aborted || !running.some(proxy => proxy.worker === worker)) return undefined
   const [lines, now] = [await readUnitLog(unit, true, probes, deadline), deadline.today()]
   const seconds: number = Math.max(0, Math.round((now - last.value) / 1000))
   return { seconds, error: findLastError(lines, last.value, now, declared)?.text }

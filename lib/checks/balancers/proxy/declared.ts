@@ -20,7 +20,7 @@ export function listDeclared(config: ProxyConfig): Set<string> {
   const { entrances, pools, needs, lists = [], roots = [], resources } = config
   const { temporary = [], logs = [], caches = [] } = resources ?? {}
   const names: string[] = [
-    ...entrances.flatMap(({ websites }) => websites.flatMap(each => each.names)),
+    ...entrances.flatMap(({ websites }) => websites.flatMap(website => website.names)),
     ...pools.flatMap(({ servers }) => servers.flatMap(({ address }) => splitAddress(address).host ?? [])),
   ]
   const paths: string[] = [needs, lists, roots, temporary, logs, caches].flat().filter(isPlainFilePath)

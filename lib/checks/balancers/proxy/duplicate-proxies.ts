@@ -33,14 +33,14 @@ const handoverMs: number = 2_000
 
 /** Returns the other proxies that have a socket of their own at the same address and port. */
 export async function findDuplicateProxies(
-  own: ProxyProcessGroup,
+  group: ProxyProcessGroup,
   others: readonly ProxyProcessGroup[],
   ports: readonly Port[],
   probes: Pick<Probes, 'command' | 'noteGap'>,
   deadline: Deadline,
 ): Promise<DuplicateProxy[]> {
   const isSettled = ({ started }: ProxyProcessGroup): boolean => deadline.today() - started > handoverMs
-  if (!isSettled(own) || !others.some(isSettled)) return []
+  if (!isSettled(group) || !others.some(isSettled)) return []
   const listeners: Listener[] = await listListeners(new Set(ports.map(({ port }) => port)), probes, deadline)
   const hidden: Listener[] = listeners.filter(({ processes }) => processes.length === 0)
   // Only a port with several sockets can have several owners.
@@ -58,13 +58,15 @@ export async function findDuplicateProxies(
     const shared: Listener[] = listeners.filter(
       one =>
         has(other, one) &&
-        !has(own, one) &&
-        listeners.some(each => has(own, each) && each.address === one.address && each.port === one.port),
+        !has(group, one) &&
+        listeners.some(
+          listener => has(group, listener) && listener.address === one.address && listener.port === one.port,
+        ),
     )
-    const services: string[] = ports.flatMap(each => (shared.some(one => isFor(one, each)) ? each.key : []))
+    const services: string[] = ports.flatMap(port => (shared.some(one => isFor(one, port)) ? port.key : []))
     return services.length === 0
       ? []
-      : { pids: [other, own].toSorted((a, b) => a.started - b.started).map(({ pid }) => pid), services }
+      : { pids: [other, group].toSorted((a, b) => a.started - b.started).map(({ pid }) => pid), services }
   })
 }
 

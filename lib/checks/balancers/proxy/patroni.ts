@@ -62,7 +62,7 @@ export async function askPatroni(
       known.has(server) ? { ...server, replication: known.get(server) } : server
     return {
       ...pool,
-      servers: pool.servers.map(each => (isDown(each) ? { ...each, ...down } : complete(each))),
+      servers: pool.servers.map(server => (isDown(server) ? { ...server, ...down } : complete(server))),
     }
   })
 }

@@ -67,7 +67,7 @@ export async function gatherPrograms(
     if (proxy?.config.ok)
       return gatherProxy(proxy, proxy.config.value, own, restrictProbes(probes, proxy.distrust), deadline)
     const others: ProgramFacts[] = await gatherOthers(own, probes, deadline)
-    return [...others, ...proxies.flatMap(each => describeUnreadableProxy(each, own, others, probes))]
+    return [...others, ...proxies.flatMap(proxy => describeUnreadableProxy(proxy, own, others, probes))]
   })
   return (await Promise.all(found)).flat()
 }
@@ -80,7 +80,7 @@ function describeUnreadableProxy(
   probes: Probes,
 ): ProgramFacts | [] {
   const foreign = new Set(
-    others.flatMap(each => (unit !== undefined && each.unit !== unit ? each.services : [])),
+    others.flatMap(other => (unit !== undefined && other.unit !== unit ? other.services : [])),
   )
   const services: string[] = ports.flatMap(({ key }) => (foreign.has(key) ? [] : key))
   if (config.ok || services.length === 0) return []
@@ -101,7 +101,7 @@ function findOwner(port: LocallyServedPort, proxies: readonly FoundProxy[]): Fou
     config.ok ? listListenersOfPort(port, config.value)[0] : undefined
   const fitting: FoundProxy[] = proxies.filter(findEntrance)
   const best: FoundProxy[] = fitting.filter(({ isGenuine }) => isGenuine === fitting[0]?.isGenuine)
-  return best.find(each => findEntrance(each)?.address) ?? best[0]
+  return best.find(proxy => findEntrance(proxy)?.address) ?? best[0]
 }
 
 async function gatherProxy(
@@ -113,7 +113,7 @@ async function gatherProxy(
 ): Promise<ProgramFacts> {
   const { name, unit, distrust } = proxy
   if (distrust?.fault) probes.noteDistrust?.(distrust.fault)
-  const entrances = new Map(ports.map(each => [each.key, listListenersOfPort(each, config)]))
+  const entrances = new Map(ports.map(port => [port.key, listListenersOfPort(port, config)]))
   const reached: ProxyListener[] = [...entrances.values()].flat()
   for (const { subject, reason } of reached.flatMap(({ gaps }) => gaps))
     noteGap(subject, failure('missing', reason), probes)
@@ -124,13 +124,13 @@ async function gatherProxy(
       for (const key of website.services) leading.getOrInsertComputed(pool, () => new Set()).add(key)
   const used = config.pools.flatMap(pool => {
     const first = ports.find(({ key }) => leading.get(pool.name)?.has(key))
-    return first === undefined ? [] : { ...pool, servers: pool.servers.map(each => addPort(each, first)) }
+    return first === undefined ? [] : { ...pool, servers: pool.servers.map(server => addPort(server, first)) }
   })
   const edit = await findEdit(proxy, config, probes)
   const services: string[] = ports.map(({ key }) => key)
   const sources: SourceReport[] = [reportSource(`the configuration of ${name}`)]
   const request: ProxyObservationRequest = {
-    noteSource: each => sources.push(each),
+    noteSource: report => sources.push(report),
     proxy,
     config,
     services,
@@ -150,14 +150,16 @@ async function gatherProxy(
     servers: pool.servers.map(({ link: _, ...server }) => server),
   }))
   const listSkipped = (key: 'forAcme' | 'foreign'): string[] | undefined => {
-    const names: string[] = [...new Set(reached.flatMap(each => each[key] ?? []))].filter(
+    const names: string[] = [...new Set(reached.flatMap(listener => listener[key] ?? []))].filter(
       each => !leading.has(each),
     )
     return names.length === 0 ? undefined : names.slice(0, maxPerWebsite)
   }
   const patterns: string[] = [...new Set(reached.flatMap(({ namePatterns = [] }) => namePatterns))]
   const listServices = (frontend: string): string[] =>
-    services.filter(key => entrances.get(key)?.some(each => frontend === '' || each.name === frontend))
+    services.filter(key =>
+      entrances.get(key)?.some(listener => frontend === '' || listener.name === frontend),
+    )
   const isCut: boolean = websites.length > limits.websites
   if (isCut) noteGap(`some websites of ${name}`, failureForExceededLimit(limits.websites), probes)
   return {
@@ -165,7 +167,9 @@ async function gatherProxy(
     unit,
     process: proxy.alias,
     services,
-    websites: websites.slice(0, limits.websites).map(each => ({ ...each, traffic: findTraffic?.(each) })),
+    websites: websites
+      .slice(0, limits.websites)
+      .map(website => ({ ...website, traffic: findTraffic?.(website) })),
     pools: nameUniquely(joinRoles(pools)).map(markBackups).map(publishPool),
     hasUnknownPools:
       pools.length < used.length || isCut || reached.some(({ gaps }) => gaps.length > 0) || undefined,
@@ -174,7 +178,7 @@ async function gatherProxy(
     namePatterns:
       patterns.length === 0
         ? undefined
-        : patterns.slice(0, maxPerWebsite).map(each => shorten(clean(each), 80)),
+        : patterns.slice(0, maxPerWebsite).map(pattern => shorten(clean(pattern), 80)),
     isEdited: request.isEdited || (await hasEditedList(proxy, config, probes)) || undefined,
     certificateFiles: await examineCertificates(proxy, config, probes),
     sources: limitSources(sources),
@@ -186,9 +190,9 @@ async function gatherProxy(
       const own: string[] = listServices(frontend)
       return own.length === 0 ? [] : { services: own, limit }
     }),
-    nearlyFull: nearlyFull?.flatMap(each => {
-      const own = each.scope === 'pool' ? [...(leading.get(each.name) ?? [])] : listServices(each.name)
-      return own.length === 0 ? [] : { ...each, services: own }
+    nearlyFull: nearlyFull?.flatMap(usage => {
+      const own = usage.scope === 'pool' ? [...(leading.get(usage.name) ?? [])] : listServices(usage.name)
+      return own.length === 0 ? [] : { ...usage, services: own }
     }),
     reload: unit && formatReload(proxy),
     socket: config.statistics.find(({ isAdmin }) => isAdmin)?.address,
@@ -204,7 +208,7 @@ function listWebsites(entrances: ReadonlyMap<string, readonly ProxyListener[]>):
   const found = new Map<string, Website & { readonly services: string[]; access?: WebsiteAccess[] }>()
   for (const [key, own] of entrances)
     for (const { access, ...whole } of own.flatMap(({ websites }) => websites)) {
-      const routes = [...new Map(whole.routes.map(each => [`${each.path} ${each.pool}`, each])).values()]
+      const routes = [...new Map(whole.routes.map(route => [`${route.path} ${route.pool}`, route])).values()]
       for (const names of splitNames(whole.names)) {
         if (found.size > limits.websites) break
         const website = { ...whole, names, routes: routes.slice(0, limits.backEnds) }
@@ -255,8 +259,8 @@ function nameUniquely(pools: readonly Pool[]): Pool[] {
     hosts.getOrInsertComputed(name, () => new Set()).add(address.replace(/:\d+$/, ''))
   return pools.map(pool => ({
     ...pool,
-    servers: pool.servers.map(each =>
-      hosts.get(each.name)?.size === 1 ? each : { ...each, name: `${pool.name}/${each.name}` },
+    servers: pool.servers.map(server =>
+      hosts.get(server.name)?.size === 1 ? server : { ...server, name: `${pool.name}/${server.name}` },
     ),
   }))
 }
@@ -270,7 +274,9 @@ async function gatherOthers(
   if (!(await probes.describeFile('/run/systemd/system')).ok) return []
   const listeners = await listListeners(new Set(ports.map(({ port }) => port)), probes, deadline)
   const byUnit = Map.groupBy(ports, ({ port }) => {
-    const [only, other] = new Set(listeners.flatMap(each => (each.port === port ? [each.unit] : [])))
+    const [only, other] = new Set(
+      listeners.flatMap(listener => (listener.port === port ? [listener.unit] : [])),
+    )
     return other === undefined ? only : undefined
   })
   const found = [...byUnit].slice(0, maxUnits).map(async ([unit, own]): Promise<ProgramFacts[]> => {
@@ -278,7 +284,7 @@ async function gatherOthers(
     const lines = await readUnitLog(unit, false, probes, deadline)
     const now: number = deadline.today()
     const services: string[] = own.map(({ key }) => key)
-    const isScripted: boolean = own.some(each => each.isScripted)
+    const isScripted: boolean = own.some(port => port.isScripted)
     const error = findFrequentError(selectErrors(lines, now - recentMs), now)
     return [{ name: unit, unit, services, websites: [], pools: [], error, isScripted }]
   })

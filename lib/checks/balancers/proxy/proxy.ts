@@ -189,10 +189,10 @@ export function findProxyListeners(
   { address, port }: { readonly address: string | undefined; readonly port: number },
   { entrances }: ProxyConfig,
 ): ProxyListener[] {
-  const own: ProxyListener[] = entrances.filter(({ ports: [from, to] }) => from <= port && port <= to)
-  if (address === undefined) return own.filter(each => !isLoopbackAddress(each.address ?? ''))
-  const bound: ProxyListener[] = own.filter(each => each.address === address)
-  return bound.length > 0 ? bound : own.filter(each => each.address === undefined)
+  const listeners: ProxyListener[] = entrances.filter(({ ports: [from, to] }) => from <= port && port <= to)
+  if (address === undefined) return listeners.filter(listener => !isLoopbackAddress(listener.address ?? ''))
+  const bound: ProxyListener[] = listeners.filter(listener => listener.address === address)
+  return bound.length > 0 ? bound : listeners.filter(listener => listener.address === undefined)
 }
 
 export interface ListedWebsite extends Omit<Website, 'services' | 'access'> {

@@ -16,13 +16,15 @@ export function joinRoles(pools: readonly Pool[]): Pool[] {
     )
   const leaders = listAddresses('leader', ({ role }) => role === 'leader')
   const refused = listAddresses('follower', hasOtherRole).difference(
-    listAddresses('follower', each => !hasOtherRole(each)),
+    listAddresses('follower', server => !hasOtherRole(server)),
   )
   const findRole = ({ address, role }: Server): Server['role'] =>
     leaders.has(address) ? 'leader' : refused.has(address) ? 'unknown' : role
   return pools.map(pool => ({
     ...pool,
-    servers: pool.servers.map(each => (hasOtherRole(each) ? { ...each, role: findRole(each) } : each)),
+    servers: pool.servers.map(server =>
+      hasOtherRole(server) ? { ...server, role: findRole(server) } : server,
+    ),
   }))
 }
 
@@ -37,7 +39,7 @@ export function failRoleless(pools: readonly ConfiguredPool[]): ConfiguredPool[]
     new Set(
       pools
         .flatMap(pool => (pool.needs === needs ? pool.servers : []))
-        .flatMap(each => (fails(each, needs) === isFailing ? each.address : [])),
+        .flatMap(backend => (fails(backend, needs) === isFailing ? backend.address : [])),
     )
   const listRejected = (needs: Pool['needs']): Set<string> =>
     listAddresses(needs, true).difference(listAddresses(needs, false))
@@ -45,8 +47,8 @@ export function failRoleless(pools: readonly ConfiguredPool[]): ConfiguredPool[]
   const down = { alive: 'no', whyUnused: 'failed', role: 'unknown', defect: { kind: 'no role' } } as const
   return pools.map(pool => ({
     ...pool,
-    servers: pool.servers.map(each =>
-      roleless.has(each.address) && hasOtherRole(each) ? { ...each, ...down } : each,
+    servers: pool.servers.map(server =>
+      roleless.has(server.address) && hasOtherRole(server) ? { ...server, ...down } : server,
     ),
   }))
 }

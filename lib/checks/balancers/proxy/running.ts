@@ -57,21 +57,21 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<Outcome<
     const balancer: Balancer | undefined = balancers.find(({ proxy }) => proxy?.process === name)
     if (balancer !== undefined) known.set(pid, balancer)
   }
-  const own: Process[] = all
+  const processes: Process[] = all
     .filter(({ pid }) => known.has(pid))
     .toSorted((one, other) => other.started - one.started)
-  if (own.length === 0) return success([])
+  if (processes.length === 0) return success([])
   const uptime = await readUptime(probes)
   if (!uptime.ok) return uptime
   const boot: number = deadline.today() - uptime.value * 1000
-  const pids = new Set(own.map(({ pid }) => pid))
+  const pids = new Set(processes.map(({ pid }) => pid))
   const masters: Master[] = []
-  for (const each of own.filter(({ parent }) => !pids.has(parent)))
+  for (const each of processes.filter(({ parent }) => !pids.has(parent)))
     masters.push(await describeMaster(each, probes, deadline))
   // Processes that only have the name of a proxy must not displace the real one.
   masters.sort((one, other) => Number(other.isGenuine) - Number(one.isGenuine))
   const found = new Map<string, FoundProxy>()
-  const listChildren = (master: Process): Process[] => own.filter(({ parent }) => parent === master.pid)
+  const listChildren = (master: Process): Process[] => processes.filter(({ parent }) => parent === master.pid)
   const toFamily = (master: Process): ProxyProcessGroup => ({
     pid: master.pid,
     members: [master, ...listChildren(master)].map(({ pid }) => pid),
@@ -108,7 +108,7 @@ async function findRenamed(all: readonly Process[], probes: Probes): Promise<[pi
       ({ proxy }) => proxy?.title !== undefined && title.startsWith(proxy.title),
     )
     if (balancer !== undefined && (await isStartedByRoot(master, probes)))
-      for (const pid of [master, ...workers.map(each => each.pid)]) found.push([pid, balancer])
+      for (const pid of [master, ...workers.map(worker => worker.pid)]) found.push([pid, balancer])
   }
   return found
 }
@@ -181,12 +181,12 @@ async function readProxy(
  */
 async function belongToRoot(paths: readonly string[], probes: Probes): Promise<boolean> {
   if (!areAbsolute(paths)) return false
-  const files = await Promise.all(paths.slice(0, limits.proxyFiles).map(each => probes.describeFile(each)))
-  return files.every(each => each.ok && each.value.changeable.length === 0)
+  const files = await Promise.all(paths.slice(0, limits.proxyFiles).map(path => probes.describeFile(path)))
+  return files.every(file => file.ok && file.value.changeable.length === 0)
 }
 
 function areAbsolute(paths: readonly string[]): boolean {
-  return paths.length > 0 && paths.every(each => each.startsWith('/'))
+  return paths.length > 0 && paths.every(path => path.startsWith('/'))
 }
 
 export async function readConfig(

@@ -92,8 +92,8 @@ export async function followCounters(
     taken.unshift(last)
   }
   const buckets = new Map([...last.counts.keys()].map(key => [key, listBuckets(key, taken, measure)]))
-  const own: StoredReading = { run: last.run, counts: [...last.counts] }
-  return continueTraffic(memory, { source, time: last.time, stretches: buckets, own })
+  const reading: StoredReading = { run: last.run, counts: [...last.counts] }
+  return continueTraffic(memory, { source, time: last.time, stretches: buckets, own: reading })
 }
 
 /** Returns the baseline: the reading of the last run, or else the moment at which all counters were zero. */
@@ -144,7 +144,7 @@ function listBuckets(
   const now: number = taken[0]?.time ?? 0
   return taken.flatMap((later, at): TimeBucket | [] => {
     const earlier: TimedCounterReading | undefined = taken[at + 1]
-    const [before, after] = [earlier, later].map(each => each?.counts.get(key))
+    const [before, after] = [earlier, later].map(reading => reading?.counts.get(key))
     if (earlier === undefined || before === undefined || after === undefined) return []
     const age: number = roundSeconds((now - later.time) / 1000)
     const ms: number | undefined =

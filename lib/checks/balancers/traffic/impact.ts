@@ -69,8 +69,8 @@ export function findImpact(traffic: Traffic, expectation: TrafficExpectation): T
   const weigh = (window: TrafficWindow): number =>
     Math.max(
       0,
-      ...listSamples(window, healthy).map(each =>
-        shareOf(each) >= limit ? evidenceAboveShare(each, expected) : 0,
+      ...listSamples(window, healthy).map(sample =>
+        shareOf(sample) >= limit ? evidenceAboveShare(sample, expected) : 0,
       ),
     )
   const windows: TrafficWindow[] = listWindows(all)
@@ -81,13 +81,14 @@ export function findImpact(traffic: Traffic, expectation: TrafficExpectation): T
       weigh(window) >= evidence.ofHarm,
   )
   const ranked: TrafficWindow[] = proving.toSorted((one, other) => weigh(other) - weigh(one))
-  const shown = ranked.find(each => Number(all[windows.indexOf(each)]?.age) < presentSeconds) ?? proving[0]
+  const shown =
+    ranked.find(window => Number(all[windows.indexOf(window)]?.age) < presentSeconds) ?? proving[0]
   if (shown === undefined) return undefined
   const proof: TrafficWindow = ranked[0] ?? shown
   if (hasEnded(all, proof, limit)) return undefined
   // The history of a busy log may end before the last run, but its buckets do not.
-  const buckets = traffic.stretches.map(each =>
-    slow ? { ...each, failed: isOfMedian ? 0 : (each.late ?? 0) } : each,
+  const buckets = traffic.stretches.map(stretch =>
+    slow ? { ...stretch, failed: isOfMedian ? 0 : (stretch.late ?? 0) } : stretch,
   )
   // A repair that has not helped must not shorten the duration, so `since` does not count here.
   const courses: number[] = [whole, buckets].map(each => measureFaultDuration(each, shown).lasted)
@@ -118,15 +119,15 @@ function listSamples(window: TrafficWindow, healthy: number): RequestSample[] {
   const { count, hurt: affected, rejected = 0, equal, main } = window.visitors
   const isWide: boolean =
     evidenceAboveShare({ requests: count + rejected, failed: affected }, healthy) >= evidence.ofVisitors
-  return [isWide ? equal : undefined, main].filter(each => each !== undefined)
+  return [isWide ? equal : undefined, main].filter(sample => sample !== undefined)
 }
 
 /** Returns the evidence that the failures have reached a threshold, and not only half of it. */
 export function evidenceForThreshold(window: TrafficWindow, limit: number): number {
   return Math.max(
     0,
-    ...listSamples(window, defaultFailureThreshold * healthyPart).map(each =>
-      shareOf(each) >= limit ? evidenceAboveShare(each, limit / 2) : 0,
+    ...listSamples(window, defaultFailureThreshold * healthyPart).map(sample =>
+      shareOf(sample) >= limit ? evidenceAboveShare(sample, limit / 2) : 0,
     ),
   )
 }
@@ -147,7 +148,9 @@ export function findPeak(
   const present = selectPast(traffic).filter(
     ({ age, seconds }) => age < presentSeconds && age + seconds <= since,
   )
-  return listWindows(present).findLast(each => each.seconds >= minImpactSeconds && hasReached(each, limit))
+  return listWindows(present).findLast(
+    window => window.seconds >= minImpactSeconds && hasReached(window, limit),
+  )
 }
 
 /** True if time is missing between this bucket and the next older one. The end of a busy log only shows a moment of each run. */

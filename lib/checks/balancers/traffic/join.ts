@@ -21,28 +21,28 @@ import {
 export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Traffic {
   const buckets = bucketBorders.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const parts = all
-      .flatMap(each => each.stretches)
-      .flatMap(each => cutBucket(each, bucketBorders[at] ?? 0, begin))
+      .flatMap(traffic => traffic.stretches)
+      .flatMap(bucket => cutBucket(bucket, bucketBorders[at] ?? 0, begin))
     return parts.length === 0 ? [] : sumBuckets(parts)
   })
   const findMost = (key: keyof TrafficBaseline): number | undefined => {
     const known: number[] = all.flatMap(({ usual }) => usual?.[key] ?? [])
     return known.length === 0 ? undefined : Math.max(...known)
   }
-  const lone: number = all.reduce((sum, each) => sum + (each.lone ?? 0), 0)
+  const lone: number = all.reduce((sum, traffic) => sum + (traffic.lone ?? 0), 0)
   return {
     source,
     stretches: buckets,
     past: all.every(({ past }) => past) ? joinPasts(all.map(({ past = [] }) => past)) : undefined,
     usual: { share: findMost('share'), ms: findMost('ms') },
     lone: lone || undefined,
-    slowShare: all.every(each => each.slowShare) ? all[0]?.slowShare : undefined,
+    slowShare: all.every(traffic => traffic.slowShare) ? all[0]?.slowShare : undefined,
   }
 }
 
 function joinPasts(pasts: readonly (readonly HistoryBucket[])[]): HistoryBucket[] {
   const findBorder = ({ age }: HistoryBucket): number =>
-    bucketBorders.find(each => each > age) ?? 1.5 ** Math.ceil(Math.log(age) / Math.log(1.5))
+    bucketBorders.find(border => border > age) ?? 1.5 ** Math.ceil(Math.log(age) / Math.log(1.5))
   const sorted: HistoryBucket[] = pasts.flat().sort((one, other) => one.age - other.age)
   const joined = [...Map.groupBy(sorted, findBorder)].map(([border, own]): HistoryBucket => {
     const join = (key: 'visitors' | 'waiting'): VisitorCounts | undefined =>
@@ -84,7 +84,7 @@ function joinVisitors(all: readonly VisitorCounts[]): VisitorCounts | undefined 
 
 function sumSamples(all: readonly RequestSample[]): RequestSample {
   return {
-    requests: all.reduce((sum, each) => sum + each.requests, 0),
-    failed: all.reduce((sum, each) => sum + each.failed, 0),
+    requests: all.reduce((sum, sample) => sum + sample.requests, 0),
+    failed: all.reduce((sum, sample) => sum + sample.failed, 0),
   }
 }

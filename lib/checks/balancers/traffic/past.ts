@@ -49,7 +49,7 @@ export function sumPast(all: readonly HistoryBucket[]): HistoryBucket {
  * The border at the last impact stays, because a repair begins there.
  */
 export function shortenPast(past: readonly HistoryBucket[], maxCount: number): HistoryBucket[] {
-  const all: HistoryBucket[][] = past.map(each => [each])
+  const all: HistoryBucket[][] = past.map(bucket => [bucket])
   const lastImpact: HistoryBucket | undefined = past.find(hasImpact)
   while (all.length > maxCount) {
     const costs: number[] = all.slice(1).map((older, at) => {
@@ -60,7 +60,7 @@ export function shortenPast(past: readonly HistoryBucket[], maxCount: number): H
     const at: number = costs.indexOf(Math.min(...costs))
     all[at]?.push(...(all.splice(at + 1, 1)[0] ?? []))
   }
-  return all.map(own => (own.length === 1 ? (own[0] as HistoryBucket) : sumPast(own)))
+  return all.map(buckets => (buckets.length === 1 ? (buckets[0] as HistoryBucket) : sumPast(buckets)))
 }
 
 /**
@@ -73,16 +73,16 @@ export function continuePast(
   pause: number,
 ): TimeBucket[] {
   // A list of connections also has those that the last run has seen.
-  const added = fresh.flatMap(each =>
-    earlier && each.age + each.seconds > pause + 0.5 ? cutBucket(each, 0, pause) : each,
+  const added = fresh.flatMap(bucket =>
+    earlier && bucket.age + bucket.seconds > pause + 0.5 ? cutBucket(bucket, 0, pause) : bucket,
   )
-  const older = (earlier ?? []).map(each => ({ ...each, age: roundSeconds(each.age + pause) }))
+  const older = (earlier ?? []).map(bucket => ({ ...bucket, age: roundSeconds(bucket.age + pause) }))
   const all: TimeBucket[] = []
   let requests: number = 0
-  for (const each of [...added, ...older]) {
-    if (each.age > (requests < enoughRequests ? maxPastSeconds : bucketRangeSeconds)) break
-    if (each.requests > 0) all.push(each)
-    requests += each.requests
+  for (const bucket of [...added, ...older]) {
+    if (bucket.age > (requests < enoughRequests ? maxPastSeconds : bucketRangeSeconds)) break
+    if (bucket.requests > 0) all.push(bucket)
+    requests += bucket.requests
   }
   return shortenPast(all, all.some(hasImpact) ? maxBuckets : calmBuckets)
 }
@@ -91,5 +91,5 @@ export function continuePast(
 export function mayAlarm(past: readonly HistoryBucket[] = []): boolean {
   const { failed, late = 0 } = sumBuckets(past)
   const hasEnough: boolean = failed + late >= minFailures || past.some(({ ms = 0 }) => ms >= slowMs)
-  return hasEnough && past.some(each => hasImpact(each) && each.age < maxImpactAge)
+  return hasEnough && past.some(bucket => hasImpact(bucket) && bucket.age < maxImpactAge)
 }

@@ -54,7 +54,7 @@ export function hasEnded(all: readonly TrafficWindow[], proof: TrafficWindow, li
       ? weighRepair(window, proof, share, proof.visitors && countUntouched(window, proof))
       : 0
   }
-  return listEnds(all, proof).some(each => weighEnd(each) >= evidence.ofEnd)
+  return listEnds(all, proof).some(end => weighEnd(end) >= evidence.ofEnd)
 }
 
 /** Whether the requests since an open alarm prove its end. */
@@ -79,14 +79,16 @@ export function isRepaired(
     const { part, ifThin, ifBusy, busyRequests } = afterLongFault
     const isBusy: boolean = requests >= busyRequests
     const ofLong: number = Math.min(part * (lasted - bucketRangeSeconds), isBusy ? ifBusy : ifThin)
-    const older: TrafficWindow | undefined = all.find(each => each.age + each.seconds > age + seconds + 0.05)
+    const older: TrafficWindow | undefined = all.find(
+      window => window.age + window.seconds > age + seconds + 0.05,
+    )
     const isMoment: boolean = isBusy && requests > ofMoments.minPerSecond * seconds
     return (older?.age ?? lastSeen) >= ofLong && (!isMoment || lastSeen >= ofMoments.minRepairSeconds)
   }
   // A rollback may remove the broken pages, so nobody waits for them longer than an hour.
   const hasPages = (window: TrafficWindow): boolean => lastSeen > maxImpactAge || coversPages(window, proof)
   return listEnds(all, proof).some(
-    each => rateImpact(each) <= maxShare && hasPages(each) && isLongEnough(each) && weigh(each) >= needed,
+    end => rateImpact(end) <= maxShare && hasPages(end) && isLongEnough(end) && weigh(end) >= needed,
   )
 }
 

@@ -55,17 +55,17 @@ export async function followRequests(
     config,
   )
   const losses: LostPageRequest[] = findLostPageRequests(pages, time)
-  const failed = new Map(losses.map(each => [each.request, markFailed(each)]))
+  const failed = new Map(losses.map(loss => [loss.request, markFailed(loss)]))
   // The log has no line for a pool that has lost its route.
   const since = new Map(shown)
   for (const { keys } of failed.values())
     for (const key of keys) since.getOrInsert(key, shown.get(keyOfAll) ?? time)
   const requests = logged
-    .filter(each => each.keys.length > 0 || failed.has(each))
-    .map(each => failed.get(each) ?? each)
+    .filter(request => request.keys.length > 0 || failed.has(request))
+    .map(request => failed.get(request) ?? request)
   const { slow, slowed, isQuick } = findSlowResponses(
     pages,
-    known.some(each => each.isQuick),
+    known.some(page => page.isQuick),
   )
   const pasts = await followVisitors(
     { earlier, requests: sampleFloods(requests), pages, known, slow, since, hasOwn },
@@ -75,7 +75,7 @@ export async function followRequests(
   const summaries = summarizeSubjects(requests, { since, pasts, slow, slowed, regulars, now: time })
   const buckets = new Map([...summaries].map(([key, each]) => [key, each.stretches]))
   const slowPages: LoggedPage[] =
-    slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(each => slowed.has(each)))
+    slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(request => slowed.has(request)))
   const affected = new Set([...losses.map(({ page }) => page), ...slowPages])
   const own: SavedPage[] = selectPagesToSave(pages, affected, isQuick, known, time, config)
   const all = await continueTraffic(memory, { source: 'log', time, stretches: buckets, pasts, own })
@@ -91,11 +91,13 @@ function sampleFloods(
   isAllowed: (sample: readonly LoggedRequest[]) => boolean = () => true,
 ): readonly LoggedRequest[] {
   if (all.length <= 2 * flood.requests) return all
-  return groupAlike(all, scopeOf).flatMap(own => {
-    const newest: LoggedRequest[] = own.sort((one, other) => other.time - one.time).slice(0, flood.requests)
+  return groupAlike(all, scopeOf).flatMap(requests => {
+    const newest: LoggedRequest[] = requests
+      .sort((one, other) => other.time - one.time)
+      .slice(0, flood.requests)
     return Number(newest[0]?.time) - Number(newest.at(-1)?.time) < flood.ms && isAllowed(newest)
       ? newest
-      : own
+      : requests
   })
 }
 

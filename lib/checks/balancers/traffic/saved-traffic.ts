@@ -171,7 +171,7 @@ function addEarlier(
 ): TimeBucket[] {
   const { age, seconds } = sumBuckets(fresh)
   const older: TimeBucket[] = earlier
-    .map(each => ({ ...each, age: roundSeconds(each.age + pause) }))
+    .map(bucket => ({ ...bucket, age: roundSeconds(bucket.age + pause) }))
     .filter(each => each.age > age + seconds - 0.5 && each.age < bucketRangeSeconds)
   return shortenPast([...fresh, ...older], maxBuckets)
 }
@@ -179,7 +179,7 @@ function addEarlier(
 /** True if no threshold could turn this traffic into a fault. */
 function isCalm({ stretches: buckets }: SavedSubjectTraffic): boolean {
   const { failed, denied = 0 } = sumBuckets(buckets)
-  const hasFailures: boolean = failed >= minFailures && buckets.some(each => shareOf(each) >= 0.005)
+  const hasFailures: boolean = failed >= minFailures && buckets.some(bucket => shareOf(bucket) >= 0.005)
   return !hasFailures && denied < minFailures && buckets.every(({ ms = 0 }) => ms < slowMs)
 }
 
@@ -194,12 +194,12 @@ function condense({ stretches: buckets }: SavedSubjectTraffic): TimeBucket[] {
 /** Merges neighbouring buckets without failures, to keep the file small. */
 function joinCalm(all: readonly TimeBucket[]): TimeBucket[] {
   const joined: TimeBucket[] = []
-  for (const each of all) {
-    const pair: TimeBucket[] = [...joined.slice(-1), each]
+  for (const bucket of all) {
+    const pair: TimeBucket[] = [...joined.slice(-1), bucket]
     const sum: TimeBucket = sumBuckets(pair)
     const isJoined: boolean = sum.failed === 0 && sum.seconds <= 30 && isCalm({ stretches: pair })
     if (isJoined) joined.splice(-1, 1, sum)
-    else joined.push(each)
+    else joined.push(bucket)
   }
   return joined
 }
@@ -236,10 +236,10 @@ export function attachTraffic<Own extends Pick<Pool, 'name' | 'servers'>>(
   pools: readonly Own[],
   find: (key: string) => Traffic[] | undefined,
 ): { readonly pools: Own[]; readonly traffic: Traffic[] | undefined } {
-  const own = pools.map(pool => ({
+  const owns = pools.map(pool => ({
     ...pool,
     traffic: find(pool.name),
-    servers: pool.servers.map(each => ({ ...each, traffic: find(keyOfServer(pool.name, each.name)) })),
+    servers: pool.servers.map(server => ({ ...server, traffic: find(keyOfServer(pool.name, server.name)) })),
   }))
-  return { pools: own, traffic: find(keyOfAll) }
+  return { pools: owns, traffic: find(keyOfAll) }
 }

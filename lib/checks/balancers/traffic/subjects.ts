@@ -42,8 +42,8 @@ export function summarizeSubjects(
 ): Map<string, SubjectSummary> {
   const { since, pasts, now } = context
   const summaries = new Map<string, SubjectSummary>()
-  const summarize = memoizeByItems((own: readonly LoggedRequest[], reach: number, isLone: boolean) =>
-    summarizeSubject(own, reach, isLone, context),
+  const summarize = memoizeByItems((requests: readonly LoggedRequest[], reach: number, isLone: boolean) =>
+    summarizeSubject(requests, reach, isLone, context),
   )
   for (const [key, own] of groupBySubject(requests, context))
     summaries.set(
@@ -59,7 +59,7 @@ function groupBySubject(
 ): Map<string, LoggedRequest[]> {
   const recent: LoggedRequest[] = requests.filter(({ time }) => now - time < bucketRangeSeconds * 1000)
   const byKey = new Map<string, LoggedRequest[]>(since.keys().map(key => [key, []]))
-  for (const each of recent) for (const key of each.keys) byKey.get(key)?.push(each)
+  for (const request of recent) for (const key of request.keys) byKey.get(key)?.push(request)
   // A lost page may have no pool left.
   const start: number | undefined = since.get(keyOfAll)
   if (start !== undefined)
@@ -75,19 +75,19 @@ function groupBySubject(
  * @param reach seconds that the log reaches back
  */
 function summarizeSubject(
-  own: readonly LoggedRequest[],
+  requests: readonly LoggedRequest[],
   reach: number,
   isLone: boolean,
   context: LogContext,
 ): SubjectSummary {
-  const present = own.filter(({ time }) => context.now - time < presentSeconds * 1000)
-  const lone: number = isLone ? present.filter(each => each.failure).length : 0
+  const present = requests.filter(({ time }) => context.now - time < presentSeconds * 1000)
+  const lone: number = isLone ? present.filter(request => request.failure).length : 0
   return {
-    stretches: listBuckets(isLone ? own.filter(each => !each.failure) : own, reach, context),
+    stretches: listBuckets(isLone ? requests.filter(request => !request.failure) : requests, reach, context),
     details: {
       lone: lone || undefined,
       rejected: summarizeRejected(present),
-      slowShare: measureSlowShare(own, context.slowed),
+      slowShare: measureSlowShare(requests, context.slowed),
     },
   }
 }
@@ -103,7 +103,7 @@ function measureSlowShare(
   requests: readonly LoggedRequest[],
   slowed: ReadonlySet<LoggedRequest>,
 ): number | undefined {
-  const late: LoggedRequest[] = slowed.size === 0 ? [] : requests.filter(each => slowed.has(each))
+  const late: LoggedRequest[] = slowed.size === 0 ? [] : requests.filter(request => slowed.has(request))
   if (late.length < minFailures) return undefined
   const since: number = late.reduce((min, { time }) => Math.min(min, time), Number.POSITIVE_INFINITY)
   const share: number = late.length / requests.filter(({ time }) => time >= since).length
@@ -112,10 +112,10 @@ function measureSlowShare(
 
 function listBuckets(requests: readonly LoggedRequest[], reach: number, context: LogContext): TimeBucket[] {
   const groups: LoggedRequest[][] = bucketBorders.map(() => [])
-  for (const [time, own] of Map.groupBy(requests, each => each.time)) {
+  for (const [time, own] of Map.groupBy(requests, request => request.time)) {
     const age: number = Math.max(0, Math.min((context.now - time) / 1000, reach - 0.01))
-    const group: LoggedRequest[] | undefined = groups[bucketBorders.findIndex(each => each > age)]
-    for (const each of own) group?.push(each)
+    const group: LoggedRequest[] | undefined = groups[bucketBorders.findIndex(border => border > age)]
+    for (const request of own) group?.push(request)
   }
   return bucketBorders.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const age: number = bucketBorders[at] ?? 0
@@ -129,23 +129,23 @@ function listBuckets(requests: readonly LoggedRequest[], reach: number, context:
 }
 
 function sumRequests(
-  own: readonly LoggedRequest[],
+  requests: readonly LoggedRequest[],
   { slow, regulars }: LogContext,
 ): Omit<TimeBucket, 'age' | 'seconds'> {
   const failures: Pick<TimeBucket, 'failure' | 'failed'>[] = []
   const times: number[] = []
   let late: number = 0
   let denied: number = 0
-  for (const each of own) {
-    const { failure, ms } = each
+  for (const request of requests) {
+    const { failure, ms } = request
     if (failure) failures.push({ failure, failed: 1 })
-    if (regulars.size > 0 && isUncountedClientError(each) && regulars.has(each.client)) denied++
-    if (ms === undefined || (ms >= slowMs && !slow.has(each))) continue
+    if (regulars.size > 0 && isUncountedClientError(request) && regulars.has(request.client)) denied++
+    if (ms === undefined || (ms >= slowMs && !slow.has(request))) continue
     times.push(ms)
     if (ms >= slowMs) late++
   }
   return {
-    requests: own.length,
+    requests: requests.length,
     failed: failures.length,
     failure: findMostFrequentFailure(failures),
     denied: denied || undefined,
@@ -177,5 +177,5 @@ function summarizeRejected(requests: readonly LoggedRequest[]): Traffic['rejecte
 
 /** Groups requests by status or client, the largest group first. */
 function listGroups(requests: readonly LoggedRequest[], key: 'status' | 'client'): LoggedRequest[][] {
-  return groupAlike(requests, each => each[key]).sort((one, other) => other.length - one.length)
+  return groupAlike(requests, request => request[key]).sort((one, other) => other.length - one.length)
 }

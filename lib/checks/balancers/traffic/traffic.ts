@@ -143,17 +143,17 @@ export function shareOf({ requests, failed }: RequestSample): number {
 
 /** Sums consecutive buckets, or the buckets of several subjects at the same time. */
 export function sumBuckets(all: readonly TimeBucket[]): TimeBucket {
-  const age: number = all.reduce((min, each) => Math.min(min, each.age), all[0]?.age ?? 0)
-  const begin: number = all.reduce((max, each) => Math.max(max, each.age + each.seconds), age)
+  const age: number = all.reduce((min, bucket) => Math.min(min, bucket.age), all[0]?.age ?? 0)
+  const begin: number = all.reduce((max, bucket) => Math.max(max, bucket.age + bucket.seconds), age)
   return {
     age,
     seconds: roundSeconds(begin - age),
-    requests: all.reduce((sum, each) => sum + each.requests, 0),
-    failed: all.reduce((sum, each) => sum + each.failed, 0),
+    requests: all.reduce((sum, bucket) => sum + bucket.requests, 0),
+    failed: all.reduce((sum, bucket) => sum + bucket.failed, 0),
     failure: findMostFrequentFailure(all),
     ms: findMedianMs(all),
-    denied: all.reduce((sum, each) => sum + (each.denied ?? 0), 0) || undefined,
-    late: all.reduce((sum, each) => sum + (each.late ?? 0), 0) || undefined,
+    denied: all.reduce((sum, bucket) => sum + (bucket.denied ?? 0), 0) || undefined,
+    late: all.reduce((sum, bucket) => sum + (bucket.late ?? 0), 0) || undefined,
   }
 }
 
@@ -167,7 +167,9 @@ export function findMostFrequentFailure(
   const counts: { readonly failure: RequestFailure; failed: number }[] = []
   for (const { failure, failed } of all) {
     if (failure === undefined) continue
-    const same = counts.find(each => each.failure.kind === failure.kind && each.failure.code === failure.code)
+    const same = counts.find(
+      count => count.failure.kind === failure.kind && count.failure.code === failure.code,
+    )
     if (same === undefined) counts.push({ failure, failed })
     else same.failed += failed
   }
@@ -176,7 +178,7 @@ export function findMostFrequentFailure(
 
 function findMedianMs(all: readonly TimeBucket[]): number | undefined {
   const timed: TimeBucket[] = all.filter(({ ms, requests }) => ms !== undefined && requests > 0)
-  let left: number = timed.reduce((sum, each) => sum + each.requests, 0) / 2
+  let left: number = timed.reduce((sum, bucket) => sum + bucket.requests, 0) / 2
   for (const { ms, requests } of timed.toSorted((one, other) => Number(one.ms) - Number(other.ms))) {
     left -= requests
     if (left <= 0) return ms
@@ -199,7 +201,9 @@ export function sumPresent(
 /** Counts the newest buckets that have hardly any of the usual requests. */
 export function countIdle({ stretches: buckets }: Pick<Traffic, 'stretches'>): number {
   const { requests, seconds } = sumPresent({ stretches: buckets })
-  const end: number = buckets.findIndex(each => each.requests > (0.1 * each.seconds * requests) / seconds)
+  const end: number = buckets.findIndex(
+    bucket => bucket.requests > (0.1 * bucket.seconds * requests) / seconds,
+  )
   return (buckets[end]?.age ?? presentSeconds) < presentSeconds ? end : 0
 }
 

@@ -70,15 +70,15 @@ export function listWindows(all: readonly TrafficWindow[]): TrafficWindow[] {
   const age: number = all[0]?.age ?? 0
   let requests: number = 0
   let failed: number = 0
-  return all.map(each => {
-    requests += each.requests
-    failed += each.failed
+  return all.map(window => {
+    requests += window.requests
+    failed += window.failed
     return {
       age,
-      seconds: roundSeconds(each.age + each.seconds - age),
+      seconds: roundSeconds(window.age + window.seconds - age),
       requests,
       failed,
-      visitors: each.visitors,
+      visitors: window.visitors,
     }
   })
 }
@@ -87,7 +87,7 @@ export function listWindows(all: readonly TrafficWindow[]): TrafficWindow[] {
 export function rateImpact(window: TrafficWindow): number {
   const { visitors } = window
   const samples = visitors ? [visitors.equal, visitors.main] : [window]
-  return Math.max(...samples.map(each => (each ? shareOf(each) : 0)))
+  return Math.max(...samples.map(sample => (sample ? shareOf(sample) : 0)))
 }
 
 /**
@@ -103,7 +103,7 @@ export function measureFaultDuration(
   all: readonly TimeBucket[],
   fault: RequestSample,
 ): { readonly lasted: number; readonly pause: number } {
-  const affected: number[] = all.flatMap((each, at) => (shareOf(each) > shareOf(fault) / 3 ? at : []))
+  const affected: number[] = all.flatMap((bucket, at) => (shareOf(bucket) > shareOf(fault) / 3 ? at : []))
   // One failure long before or after a burst does not make it last.
   const isStray = (at: number = -1, neighbour: number = -1): boolean =>
     all[at]?.failed === 1 && Math.abs(Number(all[at]?.age) - Number(all[neighbour]?.age)) > bucketRangeSeconds

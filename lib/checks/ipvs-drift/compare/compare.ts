@@ -76,12 +76,13 @@ export function compare(
 ): Drift {
   const { services, excess } = listExpected(configured)
   const { found, strays } = matchServices(services, table.services)
-  const timeouts = table.source === 'proc' ? services.flatMap(each => timeoutsOf(each, found.get(each))) : []
+  const timeouts =
+    table.source === 'proc' ? services.flatMap(service => timeoutsOf(service, found.get(service))) : []
   const rate = table.source === 'proc' ? (table.hz ?? deduceRate(timeouts)) : 1
-  const verdicts = new Map(health.map(each => [`${each.service} ${each.server}`, each.verdict]))
+  const verdicts = new Map(health.map(fact => [`${fact.service} ${fact.server}`, fact.verdict]))
   const isInconsistent = rate === undefined && timeouts.every(fitsUsualRate)
   return {
-    services: services.map(each => pairServers(each, found.get(each), rate, addresses, verdicts)),
+    services: services.map(service => pairServers(service, found.get(service), rate, addresses, verdicts)),
     // Those that were not compared may be configured, too.
     strays: excess ? [] : strays,
     inconsistentTimeouts: isInconsistent ? timeouts.map(({ service }) => service) : [],
@@ -135,16 +136,16 @@ export function hasQuorum(drift: ServiceDrift): boolean {
 }
 
 function matchServices(expected: readonly ExpectedService[], services: readonly TableService[]) {
-  const left = new Map(services.map(each => [formatService(each.service), each]))
+  const left = new Map(services.map(service => [formatService(service.service), service]))
   const found = new Map<ExpectedService, TableService>()
   const marks = indexMarks(services)
   // Certain keys go first, so that a guess never takes the virtual server of another.
   for (const keyOf of [({ service }: ExpectedService) => formatService(service), guessKey]) {
-    for (const each of expected) {
-      const key = found.has(each) ? undefined : keyOf(each, left, marks)
+    for (const expectedService of expected) {
+      const key = found.has(expectedService) ? undefined : keyOf(expectedService, left, marks)
       const service = key === undefined ? undefined : left.get(key)
       if (key === undefined || service === undefined) continue
-      found.set(each, service)
+      found.set(expectedService, service)
       left.delete(key)
     }
   }
@@ -288,8 +289,8 @@ function findSharedEntryRole(
   const found = twin && entries.get(twin.name)
   if (twin === undefined || found === undefined) return undefined
   const { real, name } = twin
-  const others = servers.filter(each => each !== twin).map(each => entries.get(each.name))
-  if (found.weight !== 1 || others.some(each => (each?.weight ?? 0) > 0)) return 'real server'
+  const others = servers.filter(server => server !== twin).map(server => entries.get(server.name))
+  if (found.weight !== 1 || others.some(other => (other?.weight ?? 0) > 0)) return 'real server'
   const hasOwnMethod = sorry?.real.method !== real.method
   if (hasOwnMethod && found.forward === real.method) return 'real server'
   if (hasOwnMethod && found.forward === sorry?.real.method) return 'sorry server'

@@ -95,7 +95,7 @@ async function findStandby(
   const isHere: boolean = enter.length === 0
   const read = isHere && vips.length > 0 ? await readInterfaces(probes, deadline) : success([])
   if (!read.ok) return read
-  const addresses: string[] = services.flatMap(each => (each.kind === 'address' ? each.address : []))
+  const addresses: string[] = services.flatMap(service => (service.kind === 'address' ? service.address : []))
   const own = new Set([...local.value, ...(isHere ? await selectLocal(addresses, probes) : [])])
   const held = new Map(vips.map(vip => [vip.address, own.has(vip.address) && !isMisplaced(vip, read.value)]))
   // Clients of a firewall mark or of a routed address may arrive through any VIP.
@@ -104,7 +104,7 @@ async function findStandby(
     service.kind === 'fwmark'
       ? holdsAll
       : (held.get(service.address) ?? (holdsAll && own.has(service.address)))
-  return success(services.filter(each => !isActive(each)).map(formatService))
+  return success(services.filter(service => !isActive(service)).map(formatService))
 }
 
 /** True if a VIP is not on the interface that keepalived would use, as on a standby that is also a real server. */
@@ -113,7 +113,8 @@ function isMisplaced(
   interfaces: readonly Interface[],
 ): boolean {
   return interfaces.some(
-    ({ name, addresses }) => name === device && addresses.every(each => each.address !== address),
+    ({ name, addresses }) =>
+      name === device && addresses.every(interfaceAddress => interfaceAddress.address !== address),
   )
 }
 

@@ -25,7 +25,7 @@ export function measureLoad(
   { total, counters }: LoadFacts = {},
   options: DriftOptions,
 ): Metric[] {
-  const byService = new Map(counters?.map(each => [each.service, each]))
+  const byService = new Map(counters?.map(counter => [counter.service, counter]))
   const findCounters = ({ expected }: ServiceDrift) => byService.get(formatService(expected.service))
   // A counter that cannot be read keeps its label.
   const listCounters = (prefix: string, read: (counter: Counter) => number | undefined): Metric[] =>

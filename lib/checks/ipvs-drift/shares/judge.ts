@@ -31,7 +31,7 @@ const minFresh = 20
 const minClients = 10
 
 export function judgeShares(services: readonly ServiceDrift[], facts: ShareFacts | undefined): Finding[] {
-  const observed = new Map(facts?.observed.map(each => [each.service, each]))
+  const observed = new Map(facts?.observed.map(fact => [fact.service, fact]))
   const uneven = services.flatMap(drift => {
     const skew = findSkew(drift)
     return (skew && judgeSkew(skew, observed.get(formatService(drift.expected.service)))) ?? []

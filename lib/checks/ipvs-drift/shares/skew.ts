@@ -31,9 +31,9 @@ export function findSkew(drift: ServiceDrift): Skew | undefined {
   if (!sharing.includes(drift.found?.scheduler ?? '')) return undefined
   const used = drift.pairs.filter((pair): pair is UsedServer => pair.status === 'up')
   const total = sumOf(used, countConnections)
-  const busy = used.find(each => countConnections(each) >= nearlyAll * total)
+  const busy = used.find(server => countConnections(server) >= nearlyAll * total)
   if (total < minConnections || used.length < 2 || busy === undefined) return undefined
-  const idle = used.filter(each => each !== busy)
+  const idle = used.filter(server => server !== busy)
   const cause = findCause(drift, busy, idle)
   return cause && { drift, busy, idle, total, cause }
 }
@@ -53,18 +53,18 @@ function findCause(
     const isWide = persistence.granularity < (expected.service.family === 4 ? 32 : 128)
     return isWide ? 'persistence_granularity' : undefined
   }
-  const weightOf = (each: UsedServer) => (scheduler.startsWith('w') ? each.found.weight : 1)
+  const weightOf = (server: UsedServer) => (scheduler.startsWith('w') ? server.found.weight : 1)
   if (weightOf(busy) >= 9 * sumOf(idle, weightOf)) {
     // Another rule reports a weight that differs, and a health check may change it.
-    const isConfigured = [busy, ...idle].every(each => each.found.weight === each.expected.real.weight)
+    const isConfigured = [busy, ...idle].every(server => server.found.weight === server.expected.real.weight)
     return isConfigured ? 'weight' : undefined
   }
   if (idle.every(isAtLimit)) return 'uthreshold'
   if (scheduler.endsWith('rr')) return 'unknown'
   // A few long connections outweigh many short ones (ip_vs_dest_conn_overhead in ip_vs.h).
-  const loadOf = (each: UsedServer) =>
-    (256 * (each.found.active ?? 0) + (each.found.inactive ?? 0)) / weightOf(each)
-  return idle.some(each => 2 * loadOf(each) < loadOf(busy)) ? 'unknown' : undefined
+  const loadOf = (server: UsedServer) =>
+    (256 * (server.found.active ?? 0) + (server.found.inactive ?? 0)) / weightOf(server)
+  return idle.some(server => 2 * loadOf(server) < loadOf(busy)) ? 'unknown' : undefined
 }
 
 function isAtLimit(server: UsedServer): boolean {

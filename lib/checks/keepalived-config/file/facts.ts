@@ -34,5 +34,5 @@ export interface ConfigAnalysis {
 
 /** The ids that conditions such as `@lvs1` and `@^lvs1` name, each once. */
 export function listIds(conditions: Iterable<string>): string[] {
-  return [...new Set([...conditions].map(each => each.replace(/^@\^?/, '')))]
+  return [...new Set([...conditions].map(condition => condition.replace(/^@\^?/, '')))]
 }

@@ -36,7 +36,10 @@ export async function gatherRunning(
     hasVrrp && running.network !== 'other' ? await selectMasters(instances, probes, deadline) : []
   const passingScripts: string[] = masters
     .flatMap(({ candidate }) => candidate?.trackers ?? [])
-    .filter(each => each.kind === 'script' && each.weight === 0 && !each.isReversed && !each.ignoredFor)
+    .filter(
+      tracker =>
+        tracker.kind === 'script' && tracker.weight === 0 && !tracker.isReversed && !tracker.ignoredFor,
+    )
     .map(({ name }) => name)
   const started: number = uptime.ok ? deadline.today() - (uptime.value - running.parent.started) * 1000 : 0
   const isUnchanged: boolean = !running.contained && (await areOlder(remarks, started, probes))
@@ -46,7 +49,7 @@ export async function gatherRunning(
 async function areOlder(remarks: readonly ConfigRemark[], time: number, probes: Probes): Promise<boolean> {
   const paths = new Set(remarks.flatMap(({ mark }) => mark?.file ?? []))
   const files = await Promise.all([...paths].map(path => probes.describeFile(path)))
-  return files.every(each => each.ok && each.value.modified <= time)
+  return files.every(file => file.ok && file.value.modified <= time)
 }
 
 /**

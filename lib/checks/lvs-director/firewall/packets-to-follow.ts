@@ -95,7 +95,9 @@ function followClients(
   if (isTcp) add('next', inboundHooks, { ...first, states: statesOfNext(method, facts), flags: ['ack'] })
   if (family === 6) add('discovery', inboundHooks, { ...discovery, type: '135', in: links })
   // With DR, packets keep the address of the service: for the rules, only their interface differs.
-  const direct = new Set(servers.flatMap(each => (each.method === 'DR' ? [facts.links[each.address]] : [])))
+  const direct = new Set(
+    servers.flatMap(server => (server.method === 'DR' ? [facts.links[server.address]] : [])),
+  )
   // Without net.ipv4.vs.conntrack, the tables of NAT do not see packets of IPVS.
   const forwarded = { ...request, mark: service.mark ?? 0, skipsNat: facts.conntrack !== true }
   for (const link of direct) add('forwarded', outboundHooks, { ...forwarded, out: on(link) })

@@ -41,7 +41,7 @@ export async function gatherTable(
     from: path,
     noModule: false,
     services: services.length,
-    destinations: sumOf(services, each => each.servers.length),
+    destinations: sumOf(services, service => service.servers.length),
     traffic: await readStatistics(pid, probes),
   })
   return { ipvs, table: table.value.table }

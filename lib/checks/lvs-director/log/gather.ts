@@ -93,17 +93,20 @@ function keepFatalErrors(
   present: LogAnalysisContext,
 ): LogFacts {
   const reasons = findLogErrors(lines, present).filter(({ id }) => fatal.includes(id))
-  const old = reasons.filter(({ id }) => !facts.troubles.some(each => each.id === id))
+  const old = reasons.filter(({ id }) => !facts.troubles.some(trouble => trouble.id === id))
   const lasting = facts.lasting?.filter(
     ({ id, time = from }) => time >= from || (reasons.length > 0 && id.startsWith('config-')),
   )
-  return { ...facts, lasting: [...old.map(each => ({ ...each, lasts: true as const })), ...(lasting ?? [])] }
+  return {
+    ...facts,
+    lasting: [...old.map(error => ({ ...error, lasts: true as const })), ...(lasting ?? [])],
+  }
 }
 
 /** Removes the current states from the facts. A log that nobody writes shows events of the past, but not the present state. */
 function forgetStates(facts: LogFacts): LogFacts {
-  const instances = facts.instances.map(each => ({
-    ...each,
+  const instances = facts.instances.map(instance => ({
+    ...instance,
     last: undefined,
     idle: undefined,
     priority: undefined,
@@ -238,14 +241,14 @@ function digestRoles(
   const max = Math.max(10, Math.floor(keptSteps / histories.size))
   for (const [instance, { steps }] of histories)
     if (steps.at(-1)?.to === 'stopped') found.getOrInsert(instance, { instance, last: undefined, changes: 0 })
-  return [...found.values()].map(each => {
-    const { steps = [], priority }: Partial<RoleHistory> = histories.get(each.instance) ?? {}
+  return [...found.values()].map(log => {
+    const { steps = [], priority }: Partial<RoleHistory> = histories.get(log.instance) ?? {}
     const recent = steps.filter(
       ({ time, isInitial, isUpset: isDisruption }) => time >= from && (isDisruption || !isInitial),
     )
     const last = steps.findLast(({ to }) => to !== undefined)
     return {
-      ...each,
+      ...log,
       steps: recent.slice(-max),
       ...(last?.to === 'MASTER' && last.cause.kind === 'start' && { isFirstMaster: true as const }),
       idle: findIdle(steps),

@@ -30,17 +30,19 @@ export async function addTrackedFiles(
   const lasting = [...(log.lasting ?? [])]
   const completed: InstanceLog[] = []
   let left = maxFiles
-  for (const each of log.instances) {
-    const isTouched = each.last?.to === 'FAULT' || each.priority !== undefined || each.steps?.some(isUnlogged)
-    const trackers = (isTouched ? (trackersOf.get(each.instance) ?? []) : [])
+  for (const instance of log.instances) {
+    const isTouched =
+      instance.last?.to === 'FAULT' || instance.priority !== undefined || instance.steps?.some(isUnlogged)
+    const trackers = (isTouched ? (trackersOf.get(instance.instance) ?? []) : [])
       .filter(({ kind, ignoredFor }) => kind === 'file' && ignoredFor === undefined)
       .slice(0, left)
     left -= trackers.length
     const files = (await Promise.all(trackers.map(tracker => readTracked(tracker, probes)))).flat()
-    const faulty = each.last?.to === 'FAULT' ? files.find(({ offset }) => offset <= faultOffset) : undefined
+    const faulty =
+      instance.last?.to === 'FAULT' ? files.find(({ offset }) => offset <= faultOffset) : undefined
     // It comes first, because it shows more than the line of --log-detail.
-    if (faulty !== undefined) lasting.unshift(describeFault(each, faulty))
-    completed.push(files.length === 0 ? each : nameFiles(each, files, faulty))
+    if (faulty !== undefined) lasting.unshift(describeFault(instance, faulty))
+    completed.push(files.length === 0 ? instance : nameFiles(instance, files, faulty))
   }
   return { ...log, lasting, instances: completed }
 }

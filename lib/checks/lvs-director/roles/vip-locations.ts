@@ -71,7 +71,7 @@ export function isChangingRole(
   groups: readonly ExpectedGroup[],
   holdings: readonly HeldVip[],
 ): boolean {
-  const roles = new Map(instances.map(each => [each.name, roleOf(locateVips(each, holdings))]))
+  const roles = new Map(instances.map(instance => [instance.name, roleOf(locateVips(instance, holdings))]))
   return (
     [...roles.values()].includes('partly') ||
     groups.some(({ members }) => isSplit(members.flatMap(name => roles.get(name) ?? [])))

@@ -36,7 +36,10 @@ export async function renameVmacs(
   if (!instances.some(({ usesVmac }) => usesVmac)) return expected
   const interfaces = await readInterfaces(forFirstReading(probes), deadline)
   if (!interfaces.ok) return expected
-  return success({ ...expected.value, instances: instances.map(each => renameVmac(each, interfaces.value)) })
+  return success({
+    ...expected.value,
+    instances: instances.map(instance => renameVmac(instance, interfaces.value)),
+  })
 }
 
 function renameVmac(instance: ExpectedInstance, interfaces: readonly Interface[]): ExpectedInstance {
@@ -69,7 +72,7 @@ export async function addRunningFacts(
   deadline: Deadline,
 ): Promise<LocalFacts> {
   if (table === undefined || !facts.expected.ok) return facts
-  const servers = [...table.services.values()].flatMap(each => each.servers)
+  const servers = [...table.services.values()].flatMap(service => service.servers)
   const byAddress = Map.groupBy(servers, ({ address }) => address)
   const withOtherMethod: string[] = (facts.expected.value.realServers ?? []).flatMap(({ address, method }) =>
     byAddress.get(address)?.every(({ forward }) => forward !== method && forward !== 'Local') ? address : [],
@@ -97,9 +100,9 @@ async function seemsBlocked({
   const { marks = [], firewall } = packetFilter ?? {}
   const signs: readonly boolean[] = [
     offLink.length + misplaced.length + (path?.settings?.notForwarding?.length ?? 0) > 0,
-    [settings.forward4, settings.forward6].some(each => each?.ok && each.value === 0),
+    [settings.forward4, settings.forward6].some(outcome => outcome?.ok && outcome.value === 0),
     vmacs?.some(({ rpFilter }) => rpFilter === 1) === true,
-    marks.some(each => !each.isSet || (each.foreign ?? each.replaced ?? each.refused) !== undefined),
+    marks.some(mark => !mark.isSet || (mark.foreign ?? mark.replaced ?? mark.refused) !== undefined),
   ]
   if (signs.includes(true)) return true
   const reading = firewallIfRead(firewall)

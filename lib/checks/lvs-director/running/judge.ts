@@ -11,7 +11,7 @@ import { nameRealServers } from '../sentences.ts'
  */
 export function reconcileWithKernel(findings: readonly Finding[], { facts }: DirectorView): Finding[] {
   const { connected, withOtherMethod = [] } = facts.running ?? {}
-  const ofTable: Finding[] = findings.map(each => reconcileWithTable(each, new Set(withOtherMethod)))
+  const ofTable: Finding[] = findings.map(finding => reconcileWithTable(finding, new Set(withOtherMethod)))
   return downgradeIfClientsConnect(ofTable, connected, directorRules, findContradiction)
 }
 

@@ -30,10 +30,10 @@ export function listExposures(vip: ExpectedServerVip, facts: ArpFacts): ArpExpos
 export function listUnfilteredExposures(vip: ExpectedServerVip, facts: LocalServerFacts): ArpExposure[] {
   const rules = familyOf(vip.address) === 4 ? (facts.arpFilter?.rules ?? []) : []
   return listExposures(vip, facts)
-    .map(each => ({
-      ...each,
-      answers: each.answers && !stopsArp(rules, 'answers', vip.address),
-      announces: each.announces && !stopsArp(rules, 'announcements', vip.address),
+    .map(exposure => ({
+      ...exposure,
+      answers: exposure.answers && !stopsArp(rules, 'answers', vip.address),
+      announces: exposure.announces && !stopsArp(rules, 'announcements', vip.address),
     }))
     .filter(({ answers, announces }) => answers || announces)
 }
@@ -44,12 +44,12 @@ function findExposure(
   facts: ArpFacts,
 ): ArpExposure | undefined {
   const { director, arp } = facts
-  const here = holdings.find(each => each.interface.name === name)?.address
+  const here = holdings.find(holding => holding.interface.name === name)?.address
   // An active director that is a real server too has the VIP there.
   if (here !== undefined && (director?.vips.includes(vip) === true || director?.marks === true))
     return undefined
-  const own = interfacesOf(facts).find(each => each.name === name)?.addresses ?? []
-  const isNear = own.some(
+  const addresses = interfacesOf(facts).find(link => link.name === name)?.addresses ?? []
+  const isNear = addresses.some(
     ({ address, prefix }) => prefix < hostPrefixLength(vip) && isInSubnet(vip, address, prefix),
   )
   // IPv6 answers only for addresses of the interface itself, and has no settings for it.
@@ -60,7 +60,7 @@ function findExposure(
   const setting = arp?.ok === true ? arp.value.find(each => each.interface === name) : undefined
   if (setting === undefined) return undefined
   const scopes = holdings.map(({ address }) => address.scope)
-  const scope = scopes.find(each => each !== 'host') ?? scopes[0]
+  const scope = scopes.find(scope => scope !== 'host') ?? scopes[0]
   const ignore = effectiveSetting(setting.ignore)
   // With 2, the VIP and the requesting host must be in one network of the interface.
   const answers = answersArp(ignore, { onInterface: here !== undefined && (ignore !== 2 || isNear), scope })

@@ -33,8 +33,8 @@ export async function gatherArpRules(
       ...(mayHaveNft && !hasNft ? [['arptables-nft']] : []),
     ].map(programs => (reading ? askArptables(programs, probes, deadline) : explainUnread(firewall))),
   )
-  const rules = [...(reading?.arpRules ?? []), ...answers.flatMap(each => (each.ok ? each.value : []))]
-  const problem = answers.find(each => !each.ok)
+  const rules = [...(reading?.arpRules ?? []), ...answers.flatMap(answer => (answer.ok ? answer.value : []))]
+  const problem = answers.find(answer => !answer.ok)
   if (problem === undefined) return { rules }
   noteGap('the rules for ARP', problem, probes)
   // The module of the table stays in use after its last rule is gone, but that of the target does not.

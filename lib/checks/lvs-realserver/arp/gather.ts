@@ -17,7 +17,7 @@ export async function gatherArpFilter(
   deadline: Deadline,
 ): Promise<LocalServerFacts['arpFilter']> {
   const isExposed = (vip: ExpectedServerVip): boolean =>
-    familyOf(vip.address) === 4 && listExposures(vip, facts).some(each => !isHarmless(vip, each))
+    familyOf(vip.address) === 4 && listExposures(vip, facts).some(exposure => !isHarmless(vip, exposure))
   if (!vips.some(isExposed)) return undefined
   return (await import('./gather-rules.ts')).gatherArpRules(facts.firewall, probes, deadline)
 }
@@ -29,7 +29,7 @@ export async function readArpSettings(
   interfaces: readonly Interface[],
   probes: Probes,
 ): Promise<LocalServerFacts['arp']> {
-  const asked = vips.filter(each => parseAddress(each)?.family === 4).flatMap(each => facing[each] ?? [])
+  const asked = vips.filter(vip => parseAddress(vip)?.family === 4).flatMap(vip => facing[vip] ?? [])
   if (asked.length === 0) return undefined
   const loopbacks = interfaces.filter(isLoopback).map(({ name }) => name)
   const settings: ArpSettings[] = []

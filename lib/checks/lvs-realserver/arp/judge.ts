@@ -40,7 +40,7 @@ export function judgeArp(vips: readonly ExpectedServerVip[], facts: LocalServerF
     .flatMap(vip => listUnfilteredExposures(vip, facts).map(exposure => ({ vip, exposure })))
     .filter(({ vip, exposure }) => !isHarmless(vip, exposure))
   const silent = settings.filter(
-    each => effectiveSetting(each.ignore) === 8 && needsArp(each.interface, vips, facts),
+    setting => effectiveSetting(setting.ignore) === 8 && needsArp(setting.interface, vips, facts),
   )
   return [
     ...groupAlike(found, ({ exposure }) => JSON.stringify(exposure)).map(same =>
@@ -53,7 +53,7 @@ export function judgeArp(vips: readonly ExpectedServerVip[], facts: LocalServerF
 
 /** True if the interface must answer ARP for an address of its own. One that has only VIPs may be silent. */
 function needsArp(name: string, vips: readonly ExpectedServerVip[], facts: LocalServerFacts): boolean {
-  const link = interfacesOf(facts).find(each => each.name === name)
+  const link = interfacesOf(facts).find(link => link.name === name)
   const isOwn = (address: string): boolean =>
     familyOf(address) === 4 && !vips.some(vip => vip.address === address)
   return link === undefined || (!isLoopback(link) && listGlobalAddresses(link).some(isOwn))
@@ -77,7 +77,7 @@ function reportAnswers(
   const does = answers
     ? `answers ${isArp ? 'ARP' : 'NDP'} for ${named}`
     : `announces ${named} in ARP requests`
-  const setting = isArp ? settings.find(each => each.interface === name) : undefined
+  const setting = isArp ? settings.find(setting => setting.interface === name) : undefined
   const isMisplaced = prefix !== undefined && answers
   const about = aboutVips(found)
   const values = { interface: name, answers, announces }
@@ -139,8 +139,10 @@ function describe(setting: InterfaceSetting, name: string): string {
 /** True if the ARP settings were made for lo. This is a common mistake: no request for the VIP ever arrives on lo. */
 function isSetForLoopback(settings: readonly ArpSettings[], facts: LocalServerFacts): boolean {
   const isOfLoopback = (name: string) =>
-    interfacesOf(facts).some(each => each.name === name && isLoopback(each))
-  return settings.some(each => isOfLoopback(each.interface) && (each.ignore.own > 0 || each.announce.own > 0))
+    interfacesOf(facts).some(link => link.name === name && isLoopback(link))
+  return settings.some(
+    setting => isOfLoopback(setting.interface) && (setting.ignore.own > 0 || setting.announce.own > 0),
+  )
 }
 
 /** Returns the sysctl changes that make `value` the effective one: the larger of `all` and `own` counts. */

@@ -66,7 +66,7 @@ export async function listExpected(
  * So it is not this host, if the file has a real server with another of its addresses.
  */
 function selectOwn(addresses: readonly string[], { virtualServers }: Model): ReadonlySet<string> {
-  const others = new Set(addresses.filter(each => !isLoopbackAddress(each)))
+  const others = new Set(addresses.filter(address => !isLoopbackAddress(address)))
   const isListed = virtualServers.some(({ realServers }) =>
     realServers.some(({ address }) => others.has(address)),
   )
@@ -89,10 +89,10 @@ export function findMarkVips(
   { marks, targets }: RealServerExpectations,
 ): MarkVips | undefined {
   const services = model.virtualServers.flatMap(block => servicesOf(block).take(2_000).toArray())
-  const families = services.flatMap(each =>
-    each.kind === 'fwmark' && marks.includes(each.mark) ? each.family : [],
+  const families = services.flatMap(service =>
+    service.kind === 'fwmark' && marks.includes(service.mark) ? service.family : [],
   )
-  const named = new Set(services.flatMap(each => (each.kind === 'address' ? each.address : [])))
+  const named = new Set(services.flatMap(service => (service.kind === 'address' ? service.address : [])))
   const all = [...new Set(vipsOf(model.instances))].filter(vip => families.includes(familyOf(vip)))
   const free = all.filter(vip => !named.has(vip))
   const own = new Set(ownAddressesOf(interfaces))
@@ -101,7 +101,7 @@ export function findMarkVips(
   if (held.length > 0) return { vips: held, others: free.filter(vip => !own.has(vip)) }
   // A router may send this address to the VIP of the directors.
   const hasOtherVip = interfaces
-    .flatMap(each => (isLoopback(each) || each.flags.includes('NOARP') ? each.addresses : []))
+    .flatMap(link => (isLoopback(link) || link.flags.includes('NOARP') ? link.addresses : []))
     .some(
       ({ address, scope }) =>
         scope !== 'link' && !isLoopbackAddress(address) && !targets.some(({ vip }) => vip === address),

@@ -60,7 +60,7 @@ export function targetsOfModel(
       if (named.family !== undefined && named.family !== service.family) continue
       const isMark = service.kind === 'fwmark'
       const vips = isMark
-        ? named.vips.filter(each => parseAddress(each)?.family === service.family)
+        ? named.vips.filter(vip => parseAddress(vip)?.family === service.family)
         : [service.address]
       uses.push({ block, vips })
       hasNamedMark ||= isMark && vips.length > 0
@@ -83,11 +83,11 @@ export function targetsOfModel(
     }
   }
   // VIPs that do not belong to a firewall mark are services of their own.
-  if (named.vips.length > 0 && !hasNamedMark) for (const each of targetsOfOptions(named)) add(each)
+  if (named.vips.length > 0 && !hasNamedMark) for (const service of targetsOfOptions(named)) add(service)
   // A VIP of this host itself cannot be its gateway.
   const here = new Set([...targets.values()].flatMap(({ method, vip }) => (method === 'NAT' ? [] : vip)))
   const vips = vipsOf(model.instances)
-  const gateways = [...new Set(vips.filter(each => !here.has(each)))]
+  const gateways = [...new Set(vips.filter(vip => !here.has(vip)))]
   const directors = new Set(
     model.instances
       .flatMap(({ unicastSource, unicastPeers }) => [unicastSource, ...unicastPeers])
@@ -165,7 +165,7 @@ function findCheckPort(
   service: ServicePort | undefined,
 ): Pick<ForwardedService, 'checkPort'> {
   const [port, ...others] = new Set(
-    checkers.map(each => (protocolOfChecker[each.type] === 'TCP' ? each.port : 0)),
+    checkers.map(checker => (protocolOfChecker[checker.type] === 'TCP' ? checker.port : 0)),
   )
   return !port || others.length > 0 || service === undefined || port === service.port
     ? {}

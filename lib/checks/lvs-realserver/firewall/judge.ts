@@ -40,7 +40,7 @@ export function judgeFirewall(
 function judgeRules(ruleset: Ruleset, targets: readonly ForwardedService[], facts: FilterFacts): Finding[] {
   const journeys = listJourneys(targets, facts)
   const blockades = findBlockedPackets(ruleset, journeys, blockadeKeyOf)
-  const found = blockades.flatMap(each => describeBlockade(each, facts) ?? [])
+  const found = blockades.flatMap(blockade => describeBlockade(blockade, facts) ?? [])
   if (found.length > 0) return found
   const clients = journeys.filter(({ kind }) => kind !== 'health check')
   return judgeLimits(ruleset, clients, namePlace, limited => ({

@@ -87,7 +87,7 @@ export function listJourneys(
       const check = { ...incoming, address: rip, port: final.port, in: links, ...opening }
       // With NAT, they meet the same rules as clients.
       if (rip !== address) journeys.push({ ...into, kind: 'health check', packet: check })
-      for (const source of directors.filter(each => familyOf(each) === familyOf(rip)))
+      for (const source of directors.filter(director => familyOf(director) === familyOf(rip)))
         journeys.push({ ...into, kind: 'health check', packet: { ...check, source } })
     }
     return journeys

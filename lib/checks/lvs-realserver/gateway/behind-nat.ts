@@ -21,9 +21,11 @@ export function listUsableGateways(
   interfaces: readonly Interface[],
 ): string[] {
   const rips = new Set(served.flatMap(({ rip }) => rip ?? []))
-  const own = interfaces.flatMap(each => each.addresses.filter(({ address }) => rips.has(address)))
-  const isNear = (gateway: string) => own.some(({ address, prefix }) => isInSubnet(gateway, address, prefix))
+  const addresses = interfaces.flatMap(link => link.addresses.filter(({ address }) => rips.has(address)))
+  const isNear = (gateway: string) =>
+    addresses.some(({ address, prefix }) => isInSubnet(gateway, address, prefix))
   return gateways.filter(
-    each => familyOf(each) === family && (rips.size === 0 || /^fe[89ab]/.test(each) || isNear(each)),
+    gateway =>
+      familyOf(gateway) === family && (rips.size === 0 || /^fe[89ab]/.test(gateway) || isNear(gateway)),
   )
 }

@@ -63,7 +63,7 @@ async function findReturnPath(request: NatFamily, probes: Probes, deadline: Dead
     targets.some(({ rip = served }) => rip === served) && familyOf(address) === family ? address : [],
   )
   if (gateways.length === 0)
-    return { hasLostClients: clients.some(client => !interfaces.some(each => isInNetwork(client, each))) }
+    return { hasLostClients: clients.some(client => !interfaces.some(link => isInNetwork(client, link))) }
   const [isConnected, isDirector] = await Promise.all([
     connectToVip(request, probes, deadline),
     router !== undefined && isOnSameHost(router, gateways, probes, deadline),
@@ -113,7 +113,7 @@ async function connectToVip(
   deadline: Deadline,
 ): Promise<boolean | undefined> {
   const [target] = targets.flatMap(({ vip: host, service }) => {
-    if (host === undefined || interfaces.some(each => hasAddress(each, host))) return []
+    if (host === undefined || interfaces.some(link => hasAddress(link, host))) return []
     // Options do not name the port of the VIP. With a wrong guess, another service could answer.
     const port =
       vipPorts[host] ?? (gateways.includes(host) && service?.protocol === 'TCP' ? service.port : undefined)

@@ -20,12 +20,14 @@ export function hasAddress({ addresses }: Interface, sought: string): boolean {
 }
 
 /** True if the interface uses ARP or neighbour discovery. */
-function hasNeighbours(each: Interface): boolean {
-  return !isLoopback(each) && !each.flags.includes('NOARP') && !isTunnel(each)
+function hasNeighbours(link: Interface): boolean {
+  return !isLoopback(link) && !link.flags.includes('NOARP') && !isTunnel(link)
 }
 
 export function isInNetwork(address: string, { addresses }: Interface): boolean {
-  return addresses.some(each => isInSubnet(address, each.address, each.prefix))
+  return addresses.some(interfaceAddress =>
+    isInSubnet(address, interfaceAddress.address, interfaceAddress.prefix),
+  )
 }
 
 /**
@@ -37,9 +39,9 @@ export function findDeadLinks(
   rip: string | undefined,
   interfaces: readonly Interface[],
 ): readonly Interface[] {
-  const isLink = (each: Interface) =>
-    rip === undefined ? vip !== undefined && isInNetwork(vip, each) : hasAddress(each, rip)
-  const links = interfaces.filter(each => hasNeighbours(each) && isLink(each))
+  const isLink = (link: Interface) =>
+    rip === undefined ? vip !== undefined && isInNetwork(vip, link) : hasAddress(link, rip)
+  const links = interfaces.filter(link => hasNeighbours(link) && isLink(link))
   return links.some(isRunning) ? [] : links
 }
 
@@ -52,10 +54,10 @@ export function findDirectorFacingLinks(
   rips: readonly string[],
   interfaces: readonly Interface[],
 ): readonly string[] {
-  const links = interfaces.filter(each => isRunning(each) && hasNeighbours(each))
-  const near = links.filter(each => isInNetwork(vip, each) || rips.some(rip => hasAddress(each, rip)))
-  const global = links.filter(each =>
-    listGlobalAddresses(each).some(address => familyOf(address) === familyOf(vip)),
+  const links = interfaces.filter(link => isRunning(link) && hasNeighbours(link))
+  const near = links.filter(link => isInNetwork(vip, link) || rips.some(rip => hasAddress(link, rip)))
+  const global = links.filter(link =>
+    listGlobalAddresses(link).some(address => familyOf(address) === familyOf(vip)),
   )
   return (near.length > 0 ? near : global).map(({ name }) => name)
 }

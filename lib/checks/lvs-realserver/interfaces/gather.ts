@@ -13,11 +13,11 @@ export function trimInterfaces(
   const dead = targets.flatMap(({ vip, rip }) => findDeadLinks(vip, rip, interfaces))
   const usesTunnels = targets.some(({ method }) => method === 'TUN')
   return interfaces.filter(
-    each =>
-      isLoopback(each) ||
-      names.has(each.name) ||
-      dead.includes(each) ||
-      (usesTunnels && isTunnel(each)) ||
-      each.addresses.some(({ address }) => addresses.has(address)),
+    link =>
+      isLoopback(link) ||
+      names.has(link.name) ||
+      dead.includes(link) ||
+      (usesTunnels && isTunnel(link)) ||
+      link.addresses.some(({ address }) => addresses.has(address)),
   )
 }

@@ -39,13 +39,13 @@ function judgeLinks(targets: readonly ForwardedService[], facts: LocalServerFact
 }
 
 export function isLoopbackDown(facts: LocalServerFacts): boolean {
-  return interfacesOf(facts).some(each => isLoopback(each) && !each.flags.includes('UP'))
+  return interfacesOf(facts).some(link => isLoopback(link) && !link.flags.includes('UP'))
 }
 
 /** Reports that lo is down. The kernel then removes its IPv6 addresses, and local programs cannot reach each other. */
 function judgeLoopback(vips: readonly ExpectedServerVip[], facts: LocalServerFacts): Finding[] {
   if (!isLoopbackDown(facts)) return []
-  const lost = vips.filter(each => belongsHere(each) && !isInUse(each)).map(({ address }) => address)
+  const lost = vips.filter(vip => belongsHere(vip) && !isInUse(vip)).map(({ address }) => address)
   const shown = lost.length === 0 ? '' : `, and it drops packets for ${joinWords(lost)}`
   const text = say`lo is down: programs on ${thisHost} cannot reach each other${shown}`
   const add = repeatFor(
@@ -82,7 +82,7 @@ function judgeOwnAddresses(targets: readonly ForwardedService[], facts: LocalSer
         ],
       })
     }),
-    ...[...new Set(mute.map(each => each.interface.name))].map(name =>
+    ...[...new Set(mute.map(assignment => assignment.interface.name))].map(name =>
       report('link-down', say`ARP is switched off on ${name}: the directors cannot find ${thisHost}`, {
         values: { interface: name, status: 'no ARP' },
         actions: [keepNetwork(runCommand(`ip link set ${quoteWord(name)} arp on`))],
@@ -93,7 +93,7 @@ function judgeOwnAddresses(targets: readonly ForwardedService[], facts: LocalSer
 
 /** Reports addresses or local routes that cannot be read. The other topics still judge the rest. */
 export function judgeUnreadableAddresses({ interfaces, routes }: LocalServerFacts): Finding[] {
-  const route = [routes[4], routes[6]].find(each => each?.ok === false)
+  const route = [routes[4], routes[6]].find(outcome => outcome?.ok === false)
   // Both come from ip: if it cannot run at all, that is one problem.
   const isSame = !interfaces.ok && route?.ok === false && interfaces.kind === route.kind
   const reportFailure = (subject: Phrase, { text, hint }: Failure) =>

@@ -41,6 +41,6 @@ export function judgeLoad({ load }: LocalServerFacts, metrics: readonly Metric[]
     return { ...report('load', text, { metric, values, actions }), metrics: [] }
   })
   return worstFirst(found)
-    .filter(each => each.state !== 'OK')
+    .filter(finding => finding.state !== 'OK')
     .slice(0, 1)
 }

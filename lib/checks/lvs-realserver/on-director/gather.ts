@@ -137,8 +137,8 @@ function listLinks(vip: string, model: Model | undefined, all: readonly Interfac
   )
   const names = new Set([
     ...configured.flat(),
-    ...findAddressAssignments(vip, all).map(each => each.interface.name),
+    ...findAddressAssignments(vip, all).map(assignment => assignment.interface.name),
   ])
-  const isInternal = all.some(each => names.has(each.name) && (isLoopback(each) || each.kind === 'dummy'))
+  const isInternal = all.some(link => names.has(link.name) && (isLoopback(link) || link.kind === 'dummy'))
   return names.size === 0 || isInternal ? findDirectorFacingLinks(vip, [], all) : [...names]
 }

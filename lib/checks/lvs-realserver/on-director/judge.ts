@@ -37,7 +37,7 @@ import { report } from './rules.ts'
  */
 export function judgeOnDirector(facts: LocalServerFacts, options: RealServerOptions): Finding {
   const services = listOwnServices(facts)
-  const seen = services.filter(each => !isUntested(each))
+  const seen = services.filter(service => !isUntested(service))
   const { held = [], standing = [] } = Object.groupBy(seen, ({ isHeld }) => (isHeld ? 'held' : 'standing'))
   const { firewall } = facts
   const unknown = [
@@ -58,10 +58,10 @@ export function judgeOnDirector(facts: LocalServerFacts, options: RealServerOpti
   const problems = [
     ...judgeServices(held, facts, options).map(reportAsVipOwner),
     ...judgeServices(standing, asStandby, options)
-      .filter(each => !isExcused(each))
+      .filter(finding => !isExcused(finding))
       .map(reportAsStandby),
-    ...(facts.programs ?? []).flatMap(each => judgeProgram(each, circumstances)),
-    ...unknown.map(each => ({ ...each, values: { role: 'unknown' as const } })),
+    ...(facts.programs ?? []).flatMap(program => judgeProgram(program, circumstances)),
+    ...unknown.map(finding => ({ ...finding, values: { role: 'unknown' as const } })),
     ...judgeUntestedServices(services, facts),
   ]
   const extras = { details: [describeFirewall(firewall), ...describeSkipped(facts.programs ?? [])] }
@@ -128,17 +128,18 @@ function judgeServices(
     ...serving,
     ...(serving.length > 0
       ? []
-      : judgeQueues(targets, { ...sockets.value, sockets: own }, path?.rises, false).map(each =>
-          addLoggedError(each, facts),
+      : judgeQueues(targets, { ...sockets.value, sockets: own }, path?.rises, false).map(finding =>
+          addLoggedError(finding, facts),
         )),
     ...route.leaving,
     ...(firewallIfRead(firewall) ? judgeFirewall(targets, facts, options) : []),
   ]
   return joinServices(
-    found.map(each => ({
-      ...each,
-      text: withoutForecast(each.text),
-      about: each.about?.vips === undefined ? { ...each.about, ...aboutTargets(targets) } : each.about,
+    found.map(finding => ({
+      ...finding,
+      text: withoutForecast(finding.text),
+      about:
+        finding.about?.vips === undefined ? { ...finding.about, ...aboutTargets(targets) } : finding.about,
     })),
   )
 }

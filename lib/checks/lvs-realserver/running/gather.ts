@@ -54,8 +54,8 @@ async function watchConnections(
   const first = await read()
   if (first === undefined || first.length === 0) return []
   await pause(watchingTime, deadline)
-  const known = new Set(first.map(each => JSON.stringify(each)))
-  const added = ((await read()) ?? []).filter(each => !known.has(JSON.stringify(each)))
+  const known = new Set(first.map(connection => JSON.stringify(connection)))
+  const added = ((await read()) ?? []).filter(connection => !known.has(JSON.stringify(connection)))
   // The packets of this host itself use neither the tunnel nor the rules for clients.
   const own = new Set(await selectLocal([...new Set(added.map(({ peer }) => peer))], probes))
   const groups = Map.groupBy(

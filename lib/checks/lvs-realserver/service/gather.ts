@@ -36,7 +36,7 @@ export async function gatherSockets(
   const first = known ?? (await readSockets(forFirstReading(probes), deadline))
   if (!first.ok) return first
   const ports = new Set(targets.flatMap(listPorts).map(portOf))
-  const select = (all: readonly Socket[]) => mergeSockets(all.filter(each => ports.has(portOf(each))))
+  const select = (all: readonly Socket[]) => mergeSockets(all.filter(socket => ports.has(portOf(socket))))
   const again = async () => {
     const read = await readSockets(probes, deadline)
     return read.ok ? select(read.value.sockets) : []
@@ -87,8 +87,8 @@ export async function tryPorts(
 
 function listPorts(target: ForwardedService): ServicePort[] {
   const { checkPort } = target
-  const own = socketEndpointOf(target).service
-  return [...(own ? [own] : []), ...(checkPort ? [{ protocol: 'TCP', port: checkPort } as const] : [])]
+  const port = socketEndpointOf(target).service
+  return [...(port ? [port] : []), ...(checkPort ? [{ protocol: 'TCP', port: checkPort } as const] : [])]
 }
 
 function portOf({ protocol, port }: Pick<Socket, 'protocol' | 'port'>): string {
@@ -102,7 +102,7 @@ function placeOf(socket: Socket): string {
 /** Merges the sockets of processes that share a port, and adds up their queues. */
 function mergeSockets(sockets: readonly Socket[]): readonly Socket[] {
   return groupAlike(sockets, placeOf).map(same => {
-    const waiting = sumOf(same, each => each.waiting ?? 0)
+    const waiting = sumOf(same, socket => socket.waiting ?? 0)
     const widest = same.find(({ ipv6Only }) => ipv6Only === false) ?? same[0]
     return withQueue(widest, waiting)
   })
@@ -121,8 +121,10 @@ async function watchQueues(
   let sockets = first
   for (let look = 1; look < queueSnapshots && sockets.some(({ waiting }) => waiting !== undefined); look++) {
     await pause((waitingSeconds * 1000) / (queueSnapshots - 1), deadline)
-    const now = new Map((await again()).map(each => [placeOf(each), each.waiting ?? 0]))
-    sockets = sockets.map(each => withQueue(each, Math.min(each.waiting ?? 0, now.get(placeOf(each)) ?? 0)))
+    const now = new Map((await again()).map(socket => [placeOf(socket), socket.waiting ?? 0]))
+    sockets = sockets.map(socket =>
+      withQueue(socket, Math.min(socket.waiting ?? 0, now.get(placeOf(socket)) ?? 0)),
+    )
   }
   return sockets
 }
@@ -131,7 +133,7 @@ async function watchQueues(
 function isUnclear(target: ForwardedService, sockets: readonly Socket[]): boolean {
   const { address, service } = socketEndpointOf(target)
   if (address === undefined || service === undefined) return false
-  const serving = sockets.map(each => servesAddress(each, { ...service, address }))
+  const serving = sockets.map(socket => servesAddress(socket, { ...service, address }))
   return serving.includes('perhaps') && !serving.includes('yes')
 }
 
@@ -148,6 +150,6 @@ function findInvisible(
   const { service } = socketEndpointOf(target)
   const host = redirect?.address ?? (method !== 'NAT' && vip !== undefined && isLocal(vip) ? vip : rip)
   if (service?.protocol !== 'TCP' || host === undefined || isLoopbackAddress(host)) return undefined
-  const isVisible = sockets.some(each => servesAddress(each, { ...service, address: host }) === 'yes')
+  const isVisible = sockets.some(socket => servesAddress(socket, { ...service, address: host }) === 'yes')
   return isVisible && !redirect?.isElsewhere ? undefined : { host, port: service.port }
 }

@@ -33,7 +33,7 @@ export function judgeClosedPorts(
   )
   const found = byPlace.map(same => {
     const ports = listPorts(same.map(({ port }) => port))
-    const checksPass = same.some(each => each.checksPass)
+    const checksPass = same.some(state => state.checksPass)
     return { same, problem: { ports, openOn: same[0].openOn, checksPass } }
   })
   return groupAlike(found, ({ problem }) => JSON.stringify(problem)).map(alike => {
@@ -47,7 +47,7 @@ export function judgeClosedPorts(
     const facts = { about: aboutTargets(targets), clients: impactOf(checksPass) }
     const values = { ports: ports.join(' '), checksPass }
     const others = own.map(({ port }) => unread?.redirectDoubt?.otherPorts[port])
-    if (unread !== undefined && openOn.length === 0 && others.every(each => each !== undefined)) {
+    if (unread !== undefined && openOn.length === 0 && others.every(other => other !== undefined)) {
       const text = `nothing listens on ${names}${place && ` of ${place}`}: clients are refused unless the firewall sends them to another port, such as ${others[0]}`
       const actions = [hintToRead(unread.firewall), fix('If this host has no such rule, start the service')]
       return report('service-down', text, {
@@ -88,9 +88,11 @@ export function judgeQueues(
   rises: ClientPathFacts['rises'] = {},
   hasHealthChecks = true,
 ): Finding[] {
-  const full = facts.sockets.filter(each => each.waiting !== undefined && !isOnlyForChecks(each, targets))
+  const full = facts.sockets.filter(
+    socket => socket.waiting !== undefined && !isOnlyForChecks(socket, targets),
+  )
   if (full.length === 0) return []
-  const number = sumOf(full, each => each.waiting ?? 0)
+  const number = sumOf(full, socket => socket.waiting ?? 0)
   const waiting = `${count(number, 'connection')} ${plural(number, 'has', 'have')} been waiting`
   const dropped = rises.ListenOverflows ?? 0
   // When the queue is full, the kernel ignores new connections.
@@ -100,7 +102,7 @@ export function judgeQueues(
   const reason = program?.suspended ? 'is suspended by a signal' : 'hangs or is overloaded'
   const text = `${waiting} on ${namePorts(full)} for ${waitingSeconds} s: ${nameProgram(program)} ${reason}${effect}`
   const filter = [...new Set(full.map(({ port }) => `sport = :${port}`))].join(' or ')
-  const isHung = (target: ForwardedService): boolean => full.some(each => isSocketOf(target, each))
+  const isHung = (target: ForwardedService): boolean => full.some(socket => isSocketOf(target, socket))
   return [
     report('not-accepted', text, {
       about: aboutTargets(targets.filter(isHung)),
@@ -124,7 +126,7 @@ function isSocketOf(target: ForwardedService, { protocol, port }: Socket): boole
 function isOnlyForChecks(socket: Socket, targets: readonly ForwardedService[]): boolean {
   return (
     targets.some(({ checkPort }) => checkPort === socket.port) &&
-    !targets.some(each => isSocketOf(each, socket))
+    !targets.some(target => isSocketOf(target, socket))
   )
 }
 
@@ -150,7 +152,7 @@ export function judgeUnreadableSockets({ sockets }: LocalServerFacts): Finding[]
 /** Merges findings that differ only in the VIP. A stopped service, or a drained real server, usually concerns several VIPs. */
 export function joinServices(problems: readonly Finding[]): Finding[] {
   const ofService: readonly RuleId[] = ['service-down', 'service-not-on-vip', 'drained']
-  const keyOf = ({ rule }: Finding) => ofService.find(each => each === rule)
+  const keyOf = ({ rule }: Finding) => ofService.find(ruleId => ruleId === rule)
   return joinAlike(problems, keyOf, number => `the same for ${count(number, 'more VIP')}`)
 }
 
@@ -160,9 +162,9 @@ function programOf(
   { programs = [] }: SocketFacts,
 ): ListeningProgram | undefined {
   const [first, ...others] = ports.map(({ protocol, port }) =>
-    programs.find(each => protocol === 'TCP' && each.port === port),
+    programs.find(program => protocol === 'TCP' && program.port === port),
   )
-  return others.every(each => nameProgram(each) === nameProgram(first)) ? first : undefined
+  return others.every(other => nameProgram(other) === nameProgram(first)) ? first : undefined
 }
 
 function nameProgram(program: ListeningProgram | undefined): string {
@@ -175,22 +177,22 @@ function explainClosed(
   { units = [], absentVips = [] }: SocketFacts,
   vips: readonly string[],
 ): { readonly unit?: string; readonly error?: string; readonly reason: string; readonly actions: Action[] } {
-  const own = units.find(each => ports.some(({ port }) => each.ports.includes(port)))
-  const blocked = absentVips.find(each => ports.some(({ port }) => each.ports.includes(port)))
+  const service = units.find(unit => ports.some(({ port }) => unit.ports.includes(port)))
+  const blocked = absentVips.find(vip => ports.some(({ port }) => vip.ports.includes(port)))
   // The error of a unit is the better evidence.
-  if (blocked !== undefined && own?.error === undefined) {
+  if (blocked !== undefined && service?.error === undefined) {
     const { program, vips: absent } = blocked
     const reason: string = `: ${program} cannot bind ${joinWords(absent, 3)} without ip_nonlocal_bind`
     return {
-      unit: own?.unit,
+      unit: service?.unit,
       reason,
-      actions: [adviseNonlocalBind(absent, own && formatRestartCommand(own))],
+      actions: [adviseNonlocalBind(absent, service && formatRestartCommand(service))],
     }
   }
-  if (own !== undefined) {
-    const { unit, error } = own
-    const reason = `: ${describeUnit(own)}${error ? ` (${error})` : ''}`
-    return { unit, error, reason, actions: adviseUnit(own, vips) }
+  if (service !== undefined) {
+    const { unit, error } = service
+    const reason = `: ${describeUnit(service)}${error ? ` (${error})` : ''}`
+    return { unit, error, reason, actions: adviseUnit(service, vips) }
   }
   const failed = units.flatMap(({ unit, state }) => (state === 'failed' ? unit : []))
   const find =
@@ -224,9 +226,9 @@ function formatRestartCommand({ unit, state, isDisabled }: InactiveService): str
     : start
 }
 
-function adviseUnit(own: InactiveService, vips: readonly string[]): Action[] {
-  const { unit, state, error = '' } = own
-  const again: string = formatRestartCommand(own)
+function adviseUnit(service: InactiveService, vips: readonly string[]): Action[] {
+  const { unit, state, error = '' } = service
+  const again: string = formatRestartCommand(service)
   if (state !== 'failed' && state !== 'restarting') return [runCommand(again)]
   const words: string[] = error.split(/[^\w.:]+/)
   const absent = /cannot assign requested address/i.test(error)

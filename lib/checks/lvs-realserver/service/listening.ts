@@ -48,27 +48,31 @@ function findPort(
     const isOpen = (facts.asked[formatEndpoint(address, port.port)] ?? 'answers') === 'answers'
     return { target, port, isOpen, checksPass: false, openOn: [] }
   }
-  const sockets = facts.sockets.filter(each => each.protocol === port.protocol && each.port === port.port)
-  const outward = sockets.filter(each => !isLoopbackAddress(each.address))
+  const sockets = facts.sockets.filter(
+    socket => socket.protocol === port.protocol && socket.port === port.port,
+  )
+  const outward = sockets.filter(socket => !isLoopbackAddress(socket.address))
   const isOpenAt = (at: string) => {
     const answer = facts.asked[formatEndpoint(at, port.port)]
     if (answer === 'answers') return true
-    const found = sockets.map(each => servesAddress(each, { ...port, address: at }))
+    const found = sockets.map(socket => servesAddress(socket, { ...port, address: at }))
     // An IPv6 socket on all addresses may accept IPv4: only a refused connection proves that it does not.
     return found.includes('yes') || (found.includes('perhaps') && answer !== 'refuses')
   }
   // Without an address any socket counts that other hosts can reach.
   const isOpen = address === undefined ? outward.length > 0 : isOpenAt(address)
   // If the address of the real server is unknown, it is taken to have the family of the VIP.
-  const isLikeVip = (each: Socket) => !isWildcard(each) || address === undefined || isOpen
+  const isLikeVip = (socket: Socket) => !isWildcard(socket) || address === undefined || isOpen
   const isChecked = (at: string): boolean =>
     checkPort === undefined
       ? isOpenAt(at)
       : facts.sockets.some(
-          each => servesAddress(each, { protocol: 'TCP', address: at, port: checkPort }) !== 'no',
+          socket => servesAddress(socket, { protocol: 'TCP', address: at, port: checkPort }) !== 'no',
         )
   const checksPass =
-    rip === undefined ? outward.some(each => each.address !== address && isLikeVip(each)) : isChecked(rip)
-  const openOn = sockets.map(each => each.address)
+    rip === undefined
+      ? outward.some(socket => socket.address !== address && isLikeVip(socket))
+      : isChecked(rip)
+  const openOn = sockets.map(socket => socket.address)
   return { target, port, isOpen, checksPass, openOn: [...new Set(openOn)] }
 }

@@ -17,9 +17,9 @@ export function judgeTunnels(targets: readonly ForwardedService[], facts: LocalS
   const devices: TunnelDevice[] = listTunnelDevices(facts)
   return groupByTunnel(targets).flatMap(sent => [
     ...reconcileWithConnections(judgeUnpacking(sent, devices, valueIfOk(fouPorts)), facts),
-    ...selectUsedTunnels(sent, devices).flatMap(each => [
-      ...judgeUnreadable(each, sent, facts),
-      ...judgeMtu(each, sent, facts),
+    ...selectUsedTunnels(sent, devices).flatMap(tunnel => [
+      ...judgeUnreadable(tunnel, sent, facts),
+      ...judgeMtu(tunnel, sent, facts),
     ]),
   ])
 }
@@ -40,7 +40,7 @@ function judgeMtu(
 ): Finding[] {
   const header: number = family === 6 ? 40 : 20
   const names = vips.flatMap(vip => facts.facing[vip] ?? [])
-  const outer = interfacesOf(facts).filter(each => names.includes(each.name) && each.mtu > 0)
+  const outer = interfacesOf(facts).filter(link => names.includes(link.name) && link.mtu > 0)
   const [narrowest] = outer.toSorted((one, other) => one.mtu - other.mtu)
   // If the outer interface is too narrow even for IPv6, this is the problem.
   const isNarrow = Object.keys(facts.path?.ipv6?.narrow ?? {}).includes(narrowest?.name ?? '')

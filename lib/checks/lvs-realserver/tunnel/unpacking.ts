@@ -79,7 +79,7 @@ function selectReceivers(sent: TunnelTraffic, devices: readonly TunnelDevice[]):
   const isShadowed = ({ kind, limits }: TunnelDevice): boolean =>
     (limits?.local ?? limits?.remote) === undefined &&
     up.some(other => other.kind === kind && other.limits?.remote === undefined && other.limits?.local)
-  return sent.rip === undefined ? up : up.filter(each => !isShadowed(each))
+  return sent.rip === undefined ? up : up.filter(device => !isShadowed(device))
 }
 
 /**
@@ -102,8 +102,8 @@ export function judgeUnpacking(
   devices: readonly TunnelDevice[],
   ports: readonly FouPort[] | undefined,
 ): Finding[] {
-  const filtered = selectUsedTunnels(sent, devices).map(each => judgeRpFilter(each, sent))
-  return [judgePort(sent, ports), judgeDevices(sent, devices), ...filtered].flatMap(each => each ?? [])
+  const filtered = selectUsedTunnels(sent, devices).map(tunnel => judgeRpFilter(tunnel, sent))
+  return [judgePort(sent, ports), judgeDevices(sent, devices), ...filtered].flatMap(finding => finding ?? [])
 }
 
 function describeLoss({ vips }: TunnelTraffic, packets: string): Phrase {
@@ -115,7 +115,7 @@ function judgePort(sent: TunnelTraffic, ports: readonly FouPort[] | undefined): 
   if (tunnel?.port === undefined || ports === undefined) return undefined
   const { port } = tunnel
   const reached = ports.filter(({ family, local = rip }) => family === outer && local === rip)
-  const own = reached.find(each => each.port === port)
+  const own = reached.find(fouPort => fouPort.port === port)
   if (own?.isGue) return undefined
   const loss: Phrase = describeLoss(sent, 'packets')
   if (own !== undefined) {
@@ -125,7 +125,7 @@ function judgePort(sent: TunnelTraffic, ports: readonly FouPort[] | undefined): 
     ]
     return report('gue-port-missing', text, { about, values: { port }, actions })
   }
-  const others: string[] = reached.flatMap(each => (each.isGue ? `${each.port}` : []))
+  const others: string[] = reached.flatMap(port => (port.isGue ? `${port.port}` : []))
   const found: string =
     others.length === 0
       ? 'no port for GUE is open'
@@ -193,7 +193,7 @@ function findRpFilterFix(
   { inner, vips }: TunnelTraffic,
 ): RpFilterFix | undefined {
   const value: number = rpFilter === undefined || inner === 6 ? 0 : effectiveSetting(rpFilter)
-  const hasAddress: boolean = addresses.some(each => familyOf(each) === 4)
+  const hasAddress: boolean = addresses.some(address => familyOf(address) === 4)
   if (value === 0 || (value !== 1 && hasAddress) || vips.length === 0) return undefined
   const settings: SysctlSetting[] = [looseRpFilter(name)]
   const add: string = hasAddress ? '' : `ip address add ${vips[0]}/32 dev ${quoteWord(name)} && `

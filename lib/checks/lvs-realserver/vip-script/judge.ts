@@ -33,5 +33,5 @@ export function judgeScript(facts: ScriptFacts | undefined, options: RealServerO
   const text = `the VIP script ${path} ${describeFlaw(flaw)}`
   const finding = report(rule, text, { values: { ...values, ...flaw }, actions: [fixFlaw(flaw, path)] })
   // The backup is then the good one: a new copy would spoil it.
-  return [finding, ...ofBackup.filter(each => !isFromEditor || each.rule !== 'backup-line-ends')]
+  return [finding, ...ofBackup.filter(finding => !isFromEditor || finding.rule !== 'backup-line-ends')]
 }

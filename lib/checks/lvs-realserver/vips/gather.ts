@@ -16,7 +16,7 @@ export async function readLocalRoutes(
   deadline: Deadline,
 ): Promise<LocalServerFacts['routes']> {
   const read = async (family: 4 | 6): Promise<Outcome<readonly LocalRoute[]> | undefined> => {
-    const own = vips.filter(each => parseAddress(each)?.family === family)
+    const own = vips.filter(vip => parseAddress(vip)?.family === family)
     if (own.length === 0) return undefined
     const argv = [`-${family}`, '-j', 'route', 'show', 'table', 'local', 'type', 'local']
     const all = await queryIp(argv, parseLocalRoutes, probes, deadline)

@@ -40,13 +40,13 @@ export function judgeMissingVips(
   facts: LocalServerFacts,
 ): Finding[] {
   const missing = vips.filter(
-    each => belongsHere(each) && each.route === 'missing' && !isOnDeadLoopback(each) && !isReceived(each),
+    vip => belongsHere(vip) && vip.route === 'missing' && !isOnDeadLoopback(vip) && !isReceived(vip),
   )
   const describe = (vip: ExpectedServerVip): MissingVipState => {
     const own = selectPorts([vip], ports)
     const active = own.filter(({ isOpen, checksPass }) => isOpen || checksPass)
     const closed = active.length === 0 ? own.map(({ port }) => port) : []
-    const checksPass = active.length === 0 ? undefined : active.some(each => each.checksPass)
+    const checksPass = active.length === 0 ? undefined : active.some(state => state.checksPass)
     const isPartly = vip.targets.some(({ redirect }) => redirect !== undefined)
     return { location: locateVip(vip), closed, checksPass, isPartly }
   }
@@ -90,7 +90,7 @@ function reportAbsence(
   if (closed.length > 0 && !isPartly) {
     // A host with the ARP settings expects its VIPs on lo.
     const similar =
-      settings.length === 0 ? undefined : ports.find(each => each.target.similarPort)?.target.similarPort
+      settings.length === 0 ? undefined : ports.find(port => port.target.similarPort)?.target.similarPort
     const or = similar === undefined ? '' : `, or has lost a REDIRECT to port ${similar}`
     const text = say`${placeholder('host', 'this real server')} is drained${or}: nothing listens on ${namePorts(closed)}, and ${where}`
     const planned = fix('If this is planned, schedule a downtime or use --state drained=ok')
@@ -115,7 +115,7 @@ function reportAbsence(
     isPartly && ports.length > 0 ? `, and no rule redirects ${namePorts(ports.map(({ port }) => port))}` : ''
   const seen = doubt?.dropped ? `, which has just dropped ${count(doubt.dropped, 'packet')}` : ''
   // An address does not help if the service has another port.
-  const needsRule = isPartly || ports.some(each => each.target.checkPort && each.checksPass && !each.isOpen)
+  const needsRule = isPartly || ports.some(port => port.target.checkPort && port.checksPass && !port.isOpen)
   const rest = needsRule ? 'open its port' : 'stop the loop between the directors with backup_only'
   const actions =
     needsRule || (byRule.length > 0 && wouldLoop(addresses, facts))
@@ -186,7 +186,7 @@ export function judgeNetmasks(
     const full = hostPrefixLength(vip)
     // `ifconfig lo:1 VIP/32` sets the prefix length 0, for which the kernel adds no IPv4 route.
     const isWide = (prefix: number): boolean => prefix < full && (prefix > 0 || full === 128)
-    const wide = holdings.filter(each => isLoopback(each.interface) && isWide(each.address.prefix))
+    const wide = holdings.filter(holding => isLoopback(holding.interface) && isWide(holding.address.prefix))
     return wide.map(({ interface: { name }, address: { prefix } }) => {
       const network = networkOf(vip, prefix) ?? `${vip}/${prefix}`
       const lost = paths.find(

@@ -71,17 +71,21 @@ export interface VipStatus {
 
 export function locateVip(vip: ExpectedServerVip): VipStatus {
   const { holdings, route, targets } = vip
-  const interfaces = [...new Set(holdings.map(each => each.interface.name))]
+  const interfaces = [...new Set(holdings.map(holding => holding.interface.name))]
   if (route === 'unknown') return { status: route, interfaces }
   if (route !== 'missing') {
     const network = holdings.length === 0 ? `${route.address}/${route.prefix}` : undefined
     return { status: 'in use', interfaces, network }
   }
   if (isReceived(vip))
-    return { status: 'redirected', interfaces, chain: targets.find(each => each.redirect)?.redirect?.chain }
+    return {
+      status: 'redirected',
+      interfaces,
+      chain: targets.find(target => target.redirect)?.redirect?.chain,
+    }
   if (holdings.length === 0) return { status: 'missing', interfaces }
   if (holdings.some(({ address }) => address.dadFailed)) return { status: 'dadfailed', interfaces }
-  const running = holdings.filter(each => isRunning(each.interface))
+  const running = holdings.filter(holding => isRunning(holding.interface))
   if (running.some(({ address }) => address.tentative)) return { status: 'tentative', interfaces }
   return { status: running.length > 0 ? 'no local route' : 'down', interfaces }
 }

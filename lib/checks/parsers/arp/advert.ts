@@ -56,7 +56,7 @@ function parsePacket(packet: string): Advert | undefined {
     version: Number(version),
     vrid: Number(vrid),
     priority: Number(priority),
-    addresses: listed.split(',').flatMap(each => parseAddress(each)?.text ?? []),
+    addresses: listed.split(',').flatMap(part => parseAddress(part)?.text ?? []),
   }
 }
 

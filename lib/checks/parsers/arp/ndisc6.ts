@@ -22,8 +22,8 @@ export function parseNdisc(stdout: string): ArpRound | undefined {
 
 /** Merges consecutive calls of ndisc6, with one solicitation each, into one round. */
 export function joinRounds(rounds: readonly ArpRound[]): ArpRound {
-  const answers = rounds.flatMap((round, request) => round.answers.map(each => ({ ...each, request })))
-  const total = (field: 'sent' | 'replies') => rounds.reduce((sum, each) => sum + (each[field] ?? 0), 0)
-  const gap = rounds.find(each => each.gap !== undefined)?.gap
+  const answers = rounds.flatMap((round, request) => round.answers.map(answer => ({ ...answer, request })))
+  const total = (field: 'sent' | 'replies') => rounds.reduce((sum, round) => sum + (round[field] ?? 0), 0)
+  const gap = rounds.find(round => round.gap !== undefined)?.gap
   return { ...makeRound(answers, total('sent')), replies: total('replies'), ...(gap && { gap }) }
 }

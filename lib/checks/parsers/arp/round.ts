@@ -47,7 +47,7 @@ export function makeRound(answers: readonly ArpAnswer[], sent: number | undefine
 export function joinSimultaneous(rounds: readonly ArpRound[]): ArpRound {
   const [best, ...others] = rounds.toSorted((one, other) => other.replies - one.replies)
   const answers = [...(best?.answers ?? [])]
-  for (const answer of others.flatMap(each => each.answers))
+  for (const answer of others.flatMap(other => other.answers))
     if (!answers.some(({ mac }) => mac === answer.mac)) answers.push(answer)
   return makeRound(answers, rounds.length)
 }
@@ -73,7 +73,7 @@ export function mayHaveMoved({ answers, sent, replies }: ArpRound): boolean {
 /** True if two hosts responded with the same MAC, as two MASTERs of one virtual router do: each request got two responses. */
 export function isAnsweredTwice({ answers, sent }: ArpRound, mac: string): boolean {
   if (sent === undefined || sent < 2) return false
-  const own = answers.filter(each => each.mac === mac)
+  const own = answers.filter(answer => answer.mac === mac)
   if (own.some(({ request }) => request === undefined)) return own.length >= 2 * sent
   // At a failover the new MASTER sends several packets without a request. They all follow one request.
   const requests = Array.from({ length: sent }, (_, at) => at)

@@ -17,7 +17,7 @@ export function stopsArp(rules: readonly ArpRule[], what: ArpRule['stops'][numbe
   return rules.some(
     ({ addresses, not = false, stops }) =>
       stops.includes(what) &&
-      addresses.some(each => contains(parseAddressRange(each), parseAddressRange(vip))) !== not,
+      addresses.some(address => contains(parseAddressRange(address), parseAddressRange(vip))) !== not,
   )
 }
 
@@ -75,7 +75,8 @@ function readLine(line: string, hook: string): ArpRule[] {
 /** Parses a rule of nft in a table of the family arp or netdev. */
 export function readNftArpRule({ expr }: Fields, hook: string, findNamed: FindNamed): ArpRule[] {
   const statements = objectsIn(expr)
-  if (!statements.some(each => ['drop', 'mangle', 'xt', 'jump', 'goto'].some(name => name in each))) return []
+  if (!statements.some(statement => ['drop', 'mangle', 'xt', 'jump', 'goto'].some(name => name in statement)))
+    return []
   const matches = statements.flatMap(({ match }) =>
     isObject(match) && isObject(match.left) && isObject(match.left.payload)
       ? { field: match.left.payload.field, op: match.op, right: match.right }

@@ -22,7 +22,7 @@ export class ChainIndex {
 
   constructor({ rules }: Chain) {
     const accepting = rules.findIndex(
-      ({ text, actions }) => text !== '' && actions.some(each => each.do === 'accept'),
+      ({ text, actions }) => text !== '' && actions.some(action => action.do === 'accept'),
     )
     this.#all = rules.map((rule, at) => ({ at, rule, allows: accepting >= 0 && accepting <= at }))
     for (const entry of this.#all) {
@@ -38,10 +38,10 @@ export class ChainIndex {
   select(address: AddressRange | undefined, port: number | undefined): readonly IndexedRule[] {
     if ((address === undefined && this.#byAddress.size > 0) || (port === undefined && this.#byPort.size > 0))
       return this.#all
-    const own = (this.#byAddress.get(address?.first ?? -1) ?? []).concat(this.#byPort.get(port ?? -1) ?? [])
-    return own.length === 0
+    const rules = (this.#byAddress.get(address?.first ?? -1) ?? []).concat(this.#byPort.get(port ?? -1) ?? [])
+    return rules.length === 0
       ? this.#general
-      : own.concat(this.#general).sort((one, other) => one.at - other.at)
+      : rules.concat(this.#general).sort((one, other) => one.at - other.at)
   }
 }
 
@@ -52,7 +52,8 @@ export function findChain(ruleset: Ruleset, table: string, name: string): Chain 
   let tables = named.get(ruleset)
   if (tables === undefined) {
     tables = new Map()
-    for (const each of ruleset) tables.getOrInsertComputed(each.table, () => new Map()).set(each.name, each)
+    for (const chain of ruleset)
+      tables.getOrInsertComputed(chain.table, () => new Map()).set(chain.name, chain)
     named.set(ruleset, tables)
   }
   return tables.get(table)?.get(name)
@@ -67,8 +68,8 @@ export function mapReached(
   const reached = new Map(starts.map(chain => [chain, select(chain)]))
   for (const [{ table }, rules] of reached)
     for (const { actions } of rules)
-      for (const each of actions) {
-        const next = 'chain' in each ? findChain(ruleset, table, each.chain) : undefined
+      for (const action of actions) {
+        const next = 'chain' in action ? findChain(ruleset, table, action.chain) : undefined
         if (next !== undefined && !reached.has(next)) reached.set(next, select(next))
       }
   return reached
@@ -85,8 +86,8 @@ export function countReachable(ruleset: Ruleset): number {
     counts.set(chain, Number.POSITIVE_INFINITY)
     let sum = chain.rules.length
     for (const { actions } of chain.rules)
-      for (const each of actions)
-        if ('chain' in each) sum += countFrom(findChain(ruleset, chain.table, each.chain))
+      for (const action of actions)
+        if ('chain' in action) sum += countFrom(findChain(ruleset, chain.table, action.chain))
     counts.set(chain, sum)
     return sum
   }

@@ -51,6 +51,6 @@ export function followMark(
   const { passed, hasGivenUp } = new PacketWalk(ruleset, hooks, packet)
   const [path] = passed
   const mark = path?.packet.mark
-  const isCertain = mark !== undefined && !hasGivenUp && passed.every(each => each.packet.mark === mark)
+  const isCertain = mark !== undefined && !hasGivenUp && passed.every(path => path.packet.mark === mark)
   return isCertain && path?.marker !== undefined ? { ...path.marker, mark } : undefined
 }

@@ -52,7 +52,7 @@ function findSetters(ruleset: Ruleset, family: 4 | 6, mark: number): readonly Ru
     .getOrInsertComputed(ruleset, () => new Map())
     .getOrInsertComputed(family, () => listMarking(ruleset, family))
     .filter(({ chain, rule }) =>
-      rule.actions.some(each => maySet(each, mark) || isTarget(each, chain, ruleset)),
+      rule.actions.some(action => maySet(action, mark) || isTarget(action, chain, ruleset)),
     )
     .map(({ rule }) => rule)
 }
@@ -107,7 +107,11 @@ function listMarking(ruleset: Ruleset, family: 4 | 6): readonly FilterPosition[]
   const found: FilterPosition[] = []
   for (const chain of mapReached(ruleset, starts, ({ rules }) => rules).keys())
     for (const rule of chain.rules)
-      if (rule.actions.some(each => each.do === 'mark' || maySet(each, 0) || isTarget(each, chain, ruleset)))
+      if (
+        rule.actions.some(
+          action => action.do === 'mark' || maySet(action, 0) || isTarget(action, chain, ruleset),
+        )
+      )
         found.push({ chain, rule })
   return found
 }

@@ -179,7 +179,7 @@ function matchUnknownAddress({ notTo }: TracedPacket, values: readonly string[])
 /** Matches an unknown source address. A client may have any address, except those of some networks. */
 function matchClients({ except }: TracedPacket, spans: readonly AddressRange[]): Match {
   if (spans.some(isWhole)) return 'yes'
-  return spans.every(span => except.some(each => contains(each, span))) ? 'no' : 'maybe'
+  return spans.every(span => except.some(range => contains(range, span))) ? 'no' : 'maybe'
 }
 
 function isAmong(address: AddressRange, condition: TextCondition): boolean {

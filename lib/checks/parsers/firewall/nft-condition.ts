@@ -131,7 +131,7 @@ function anyOf(conditions: readonly Condition[]): Condition {
   const [first] = conditions
   return first !== undefined && conditions.length === 1
     ? first
-    : { on: 'any', lists: conditions.map(each => [each]) }
+    : { on: 'any', lists: conditions.map(condition => [condition]) }
 }
 
 const readWord = (value: unknown) => (typeof value === 'number' ? String(value) : textIn(value))
@@ -213,11 +213,13 @@ const types = new Map<unknown, string>([
 function readPayload({ protocol, field }: Fields): Field {
   const name = textIn(protocol) ?? ''
   if (name === 'ip' || name === 'ip6') {
-    const own: Condition[] = [{ on: 'family', values: [name === 'ip' ? '4' : '6'] }]
+    const conditions: Condition[] = [{ on: 'family', values: [name === 'ip' ? '4' : '6'] }]
     if (field === 'saddr' || field === 'daddr')
-      return texts(field === 'saddr' ? 'source' : 'address', readAddress, own)
-    if (field === 'protocol' || field === 'nexthdr') return texts('protocol', readProtocol, own)
-    return field === 'ttl' || field === 'hoplimit' ? numbers('hops', own) : { ...unknownField, implied: own }
+      return texts(field === 'saddr' ? 'source' : 'address', readAddress, conditions)
+    if (field === 'protocol' || field === 'nexthdr') return texts('protocol', readProtocol, conditions)
+    return field === 'ttl' || field === 'hoplimit'
+      ? numbers('hops', conditions)
+      : { ...unknownField, implied: conditions }
   }
   if (name === 'arp') return absentField
   if (!transports.test(name)) return unknownField

@@ -22,14 +22,15 @@ export function readRule({ expr, handle, family }: Fields, findNamed: FindNamed)
     if (tests !== undefined && actions.length > 0) actions.push({ do: 'unknown' })
     else if (tests !== undefined) conditions.push(...tests)
     else if (name === 'vmap' && isObject(content) && actions.length === 0)
-      return readVerdicts(content, findNamed).map(each => ({
+      return readVerdicts(content, findNamed).map(verdict => ({
         text,
-        ...each,
-        conditions: [...conditions, ...each.conditions],
+        ...verdict,
+        conditions: [...conditions, ...verdict.conditions],
       }))
     else {
       const implied = findImplied(content, family)
-      const isStated = () => conditions.some(each => JSON.stringify(each) === JSON.stringify(implied))
+      const isStated = () =>
+        conditions.some(condition => JSON.stringify(condition) === JSON.stringify(implied))
       if (implied !== undefined && !isStated()) conditions.push(implied)
       // A map without an element for the packet ends the rule, so the rest of it is not certain.
       if (

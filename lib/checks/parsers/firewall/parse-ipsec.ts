@@ -9,7 +9,7 @@ const hooks: Readonly<Record<string, Hook>> = { in: 'input', fwd: 'forward', out
  * If `hasKeys` is false, a policy that demands encryption drops its packets.
  */
 export function parseIpsecPolicies(text: string, hasKeys: boolean): Ruleset {
-  const policies = text.split(/^(?=src )/m).flatMap(each => readPolicy(each, hasKeys) ?? [])
+  const policies = text.split(/^(?=src )/m).flatMap(part => readPolicy(part, hasKeys) ?? [])
   const sorted = policies.toSorted((one, other) => one.priority - other.priority)
   return [...Map.groupBy(sorted, ({ hook }) => hook)].map(([hook, own]) => ({
     table: 'IPsec',

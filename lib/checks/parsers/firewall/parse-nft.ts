@@ -111,13 +111,13 @@ function isCounting(statements: unknown): boolean {
 function readReach({ family, table, hook, dev }: Fields, flags: unknown): Condition | undefined {
   // nft 1.0.6 prints a random value in place of a single flag. It may be dormant, but firewalld only sets owner.
   const names = listOf(flags)
-  const isKnown = names.length > 0 && names.every(each => each === 'owner' || each === 'persist')
+  const isKnown = names.length > 0 && names.every(name => name === 'owner' || name === 'persist')
   if (flags !== undefined && !isKnown && table !== 'firewalld') return unknown
   if (family === 'bridge') return unknown
   if (hook !== 'ingress' && hook !== 'egress') return undefined
   // nft 1.0.6 does not print the device. Another device may be below that of the packet, as in a bond.
-  const own: Condition = { on: hook === 'ingress' ? 'in' : 'out', values: listOf(dev).map(String) }
-  return { on: 'any', lists: [[own], [unknown]] }
+  const condition: Condition = { on: hook === 'ingress' ? 'in' : 'out', values: listOf(dev).map(String) }
+  return { on: 'any', lists: [[condition], [unknown]] }
 }
 
 /** Adds a first rule with which packets that do not meet the condition `reach` skip the chain. */
@@ -134,7 +134,9 @@ function restrict(chain: Chain, reach: Condition | undefined): Chain {
 function withoutLinks(rule: Rule): Rule {
   return {
     ...rule,
-    conditions: rule.conditions.map(each => (each.on === 'in' || each.on === 'out' ? unknown : each)),
+    conditions: rule.conditions.map(condition =>
+      condition.on === 'in' || condition.on === 'out' ? unknown : condition,
+    ),
   }
 }
 

@@ -34,7 +34,7 @@ function readFilter(filter: string, link: Condition): Rule | undefined {
   const drops = actions.length === 1 && (isRandom || /gact action drop\n\s*random type none/.test(filter))
   const { rate } = parseShaping(/ police .{0,200} action drop/.exec(filter)?.[0] ?? '')
   const passes =
-    isKnown && !filter.includes(' police ') && actions.every(each => each.endsWith('gact action pass'))
+    isKnown && !filter.includes(' police ') && actions.every(action => action.endsWith('gact action pass'))
   const action: RuleAction = { do: drops || rate !== undefined ? 'drop' : passes ? 'return' : 'unknown' }
   const conditions: Condition[] = [
     link,
@@ -42,7 +42,7 @@ function readFilter(filter: string, link: Condition): Rule | undefined {
     ...(isKnown
       ? keys.map(key => (kind === 'u32' ? readBytes(key, protocol) : readKey(key)))
       : [unknown]
-    ).flatMap(each => each ?? []),
+    ).flatMap(condition => condition ?? []),
     ...(rate === undefined ? [] : [{ on: 'bytes', perSecond: rate } as const]),
     ...(isRandom ? [{ on: 'chance' } as const] : []),
   ]

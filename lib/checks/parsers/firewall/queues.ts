@@ -6,7 +6,9 @@ export function parseQueues(text: string): ReadonlySet<number> {
 }
 
 export function hasQueues(ruleset: Ruleset): boolean {
-  return ruleset.some(({ rules }) => rules.some(({ actions }) => actions.some(each => each.do === 'queue')))
+  return ruleset.some(({ rules }) =>
+    rules.some(({ actions }) => actions.some(action => action.do === 'queue')),
+  )
 }
 
 /**

@@ -106,12 +106,16 @@ export type RuleAction =
 
 /** The ports to which these conditions limit a rule. */
 export function listPorts(conditions: readonly Condition[]): ValueRange[] {
-  return conditions.flatMap(each => (each.on === 'port' && each.not !== true ? each.ranges : []))
+  return conditions.flatMap(condition =>
+    condition.on === 'port' && condition.not !== true ? condition.ranges : [],
+  )
 }
 
 /** The values of a field to which these conditions limit a rule. */
 export function listValues(conditions: readonly Condition[], on: TextField): string[] {
-  return conditions.flatMap(each => (each.on === on && each.not !== true ? each.values : []))
+  return conditions.flatMap(condition =>
+    condition.on === on && condition.not !== true ? condition.values : [],
+  )
 }
 
 /**
@@ -125,9 +129,10 @@ export function listSources(
   const found = new Set<string>()
   for (const { rules } of ruleset)
     for (const rule of rules)
-      for (const each of rule.conditions)
-        if (each.on === 'source')
-          for (const value of each.values) if (isSelected(value, each.not === true, rule)) found.add(value)
+      for (const condition of rule.conditions)
+        if (condition.on === 'source')
+          for (const value of condition.values)
+            if (isSelected(value, condition.not === true, rule)) found.add(value)
   return [...found]
 }
 
@@ -139,7 +144,7 @@ export function listAllowedSources(ruleset: Ruleset): readonly string[] {
   return friends.getOrInsertComputed(ruleset, () => {
     const found = new Set<string>()
     listSources(ruleset, (value, isNegated, { actions }) => {
-      if (found.size <= maxAllowedSources && (isNegated || !actions.some(each => each.do === 'drop')))
+      if (found.size <= maxAllowedSources && (isNegated || !actions.some(action => action.do === 'drop')))
         found.add(value)
       return false
     })

@@ -47,18 +47,21 @@ class RuleTrimmer {
   trim(rule: Rule): Rule | undefined {
     // A rule that drops single clients never stops all of them.
     const isBan =
-      rule.actions.some(each => each.do === 'drop') && rule.conditions.some(each => this.#isForeign(each))
+      rule.actions.some(action => action.do === 'drop') &&
+      rule.conditions.some(condition => this.#isForeign(condition))
     if (isBan || !this.#mayMatch(rule.conditions)) return undefined
-    const conditions = rule.conditions.map(each => this.#shorten(each))
-    return conditions.every((each, at) => each === rule.conditions[at]) ? rule : { ...rule, conditions }
+    const conditions = rule.conditions.map(condition => this.#shorten(condition))
+    return conditions.every((condition, at) => condition === rule.conditions[at])
+      ? rule
+      : { ...rule, conditions }
   }
 
   #mayMatch(conditions: readonly Condition[]): boolean {
-    return conditions.every(each => {
-      if (each.not === true) return true
-      if (each.on === 'port') return each.ranges.some(([from, to]) => this.#ports.isAnyIn(from, to))
-      if (each.on === 'address') return each.values.some(value => this.#isAddressed(value))
-      return each.on !== 'any' || each.lists.some(list => this.#mayMatch(list))
+    return conditions.every(condition => {
+      if (condition.not === true) return true
+      if (condition.on === 'port') return condition.ranges.some(([from, to]) => this.#ports.isAnyIn(from, to))
+      if (condition.on === 'address') return condition.values.some(value => this.#isAddressed(value))
+      return condition.on !== 'any' || condition.lists.some(list => this.#mayMatch(list))
     })
   }
 

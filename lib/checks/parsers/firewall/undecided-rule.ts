@@ -42,8 +42,8 @@ export function findUndecidedRule(
   const doubtful = ordinary.ends.findLast(({ way: path }) => path.doubt !== undefined)
   if (listPassing(ordinary).length > 0) return doubtful && blame(doubtful.way, doubtful.stop)
   const last = ordinary.ends.at(-1)?.stop
-  const paths = listClients(ruleset, packet).flatMap(each =>
-    listPassing(new PacketWalk(ruleset, hooks, each, anyClientAssumptions)),
+  const paths = listClients(ruleset, packet).flatMap(client =>
+    listPassing(new PacketWalk(ruleset, hooks, client, anyClientAssumptions)),
   )
   if (paths.some(({ doubt }) => doubt === undefined)) return undefined
   return paths[0] === undefined ? last : blame(paths[0], last)
@@ -66,9 +66,9 @@ function blame(
 function listClients(ruleset: Ruleset, packet: Packet): readonly Packet[] {
   const outside = packet.outside?.map(parseAddressRange) ?? []
   const friends = listAllowedSources(ruleset).filter(
-    each =>
-      each.includes(':') === (packet.family === 6) &&
-      !outside.some(one => contains(one, parseAddressRange(each))),
+    source =>
+      source.includes(':') === (packet.family === 6) &&
+      !outside.some(one => contains(one, parseAddressRange(source))),
   )
   // The whole network represents the clients that no rule names.
   const clients = [...friends, packet.family === 4 ? '0.0.0.0/0' : '::/0']
@@ -168,7 +168,8 @@ function isUnknown(condition: Condition, packet: TracedPacket): boolean {
   if (isOwnAddress(condition, packet)) return true
   if (varying.includes(condition.on) || matchAll([condition], packet, assumeUsualClient) !== 'maybe')
     return false
-  if (condition.on === 'any') return condition.lists.some(list => list.some(each => isUnknown(each, packet)))
+  if (condition.on === 'any')
+    return condition.lists.some(list => list.some(condition => isUnknown(condition, packet)))
   return (condition.on !== 'port' && condition.on !== 'source port') || isClientPort(condition, packet)
 }
 

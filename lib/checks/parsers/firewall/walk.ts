@@ -138,13 +138,13 @@ export class PacketWalk {
     const match = matchAll(rule.conditions, seen, this.#assumptions?.assume)
     if (match === 'no') return undefined
     const isUnknown =
-      match === 'maybe' && rule.conditions.some(each => this.#assumptions?.isUnknown(each, seen))
+      match === 'maybe' && rule.conditions.some(condition => this.#assumptions?.isUnknown(condition, seen))
     const forked = isUnknown ? { ...path, doubt: { chain, rule } } : path
     const countGone = () => this.ends.length + course.accepted.length + course.returned.length
     const gone = countGone()
     let paths: readonly PacketPath[] = [forked]
     for (const action of rule.actions)
-      paths = paths.flatMap(each => this.#act(action, entry, chain, each, course, depth))
+      paths = paths.flatMap(path => this.#act(action, entry, chain, path, course, depth))
     if (gone === countGone() && paths.every(({ packet }) => packet === path.packet)) return undefined
     return match === 'yes' ? paths : merge([forked, ...paths])
   }
@@ -166,9 +166,9 @@ export class PacketWalk {
       const known = this.ends.length
       const back = this.#run(next, [path], course.accepted, depth + 1)
       // If a chain drops everything, the rule that leads to it is the one to report.
-      for (const each of this.ends.slice(known))
-        if (each.stop.rule?.conditions.length === 0 && !each.stop.isMissing)
-          each.stop = makeStop(entry, chain, packet, each.stop.how, each.stop.to)
+      for (const end of this.ends.slice(known))
+        if (end.stop.rule?.conditions.length === 0 && !end.stop.isMissing)
+          end.stop = makeStop(entry, chain, packet, end.stop.how, end.stop.to)
       if (action.do === 'jump') return back
       course.returned.push(...back)
       return []

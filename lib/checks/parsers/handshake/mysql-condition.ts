@@ -39,7 +39,7 @@ export async function askMysqlCondition(
   isReadOnly: boolean | undefined,
 ): Promise<DatabaseHealth> {
   const rows: Row[] = [...(await query(variablesQuery)), ...(await query(statusQuery))]
-  const variables: Variables = new Map(rows.map(each => [`${each.Variable_name}`.toLowerCase(), each.Value]))
+  const variables: Variables = new Map(rows.map(row => [`${row.Variable_name}`.toLowerCase(), row.Value]))
   const connections = readUsage(variables.get('threads_connected'), variables.get('max_connections'))
   if (connections === undefined) return { isUnread: true }
   // Percona XtraDB Cluster has no global wsrep_on.
@@ -115,7 +115,9 @@ async function askReplication(
   const isMariadb: boolean = version.includes('MariaDB')
   const isOld: boolean = /^(?:5\.|8\.0\.(?:1?\d|2[01])\b)/.test(version)
   const sources = await query(`SHOW ${isMariadb ? 'ALL SLAVES' : isOld ? 'SLAVE' : 'REPLICA'} STATUS`)
-  const all: Replication[] = sources.map(each => readSource(each, readSeconds(variables.get('uptime')) ?? 0))
+  const all: Replication[] = sources.map(source =>
+    readSource(source, readSeconds(variables.get('uptime')) ?? 0),
+  )
   // The group replication of MySQL has no such row.
   if (all.length === 0)
     return isMariadb && isReadOnly ? { state: 'interrupted', reason: 'no source' } : undefined

@@ -75,18 +75,18 @@ export function findReplication(
   if (!member.isRunning) return { state: 'starting' }
   if (member.isPaused) return { state: 'stopped', reason: 'paused' }
   const secondsSince = (time: number): number => Math.max(0, Math.floor((now - time) / 1000)) || 0
-  const receivers = all.flatMap(each => each.receivers)
+  const receivers = all.flatMap(member => member.receivers)
   const isOf = ({ names }: NamedMember, receiver: readonly unknown[]): boolean =>
     names.some(name => receiver.includes(name))
   const lag: number = Number(leader.location) - Number(member.location)
   const age: number = secondsSince(member.replayed || member.started)
   const uptime: number = Math.min(secondsSince(member.started), secondsSince(leader.started))
-  if (member.isStreaming || receivers.some(each => isOf(member, each))) {
+  if (member.isStreaming || receivers.some(receiver => isOf(member, receiver))) {
     if (member.isExcluded || age < replicationGraceSeconds.behind || !(lag >= minLagBytes)) return follows
     return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds: age }
   }
   // The member may connect with another name and from another address.
-  const hasStranger: boolean = receivers.some(each => !all.some(one => isOf(one, each)))
+  const hasStranger: boolean = receivers.some(receiver => !all.some(one => isOf(one, receiver)))
   // A switchover begins a new timeline.
   const isStale: boolean =
     lag > 0 &&

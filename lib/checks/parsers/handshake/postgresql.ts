@@ -67,7 +67,7 @@ function readError(body: string): HandshakeResult {
   const find = (letter: string): string =>
     body
       .split('\0')
-      .find(each => each[0] === letter)
+      .find(part => part[0] === letter)
       ?.slice(1) ?? ''
   return classifyPostgresql(find('C'), find('M'))
 }

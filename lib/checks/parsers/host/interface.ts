@@ -73,8 +73,8 @@ export function findAddressAssignments(
   address: string,
   interfaces: readonly Interface[],
 ): AddressAssignment[] {
-  return interfaces.flatMap(each =>
-    each.addresses.filter(held => held.address === address).map(held => ({ interface: each, address: held })),
+  return interfaces.flatMap(link =>
+    link.addresses.filter(held => held.address === address).map(held => ({ interface: link, address: held })),
   )
 }
 
@@ -112,6 +112,6 @@ export function ownMacsOf(interfaces: readonly Interface[]): string[] {
 
 /** Returns the links of all bonds that still work. Other rules report a bond without any link. */
 export function listBonded(interfaces: readonly Interface[]): BondedLink[] {
-  const working = new Set(interfaces.flatMap(each => (isRunning(each) ? each.name : [])))
+  const working = new Set(interfaces.flatMap(link => (isRunning(link) ? link.name : [])))
   return interfaces.flatMap(({ bonded }) => (bonded !== undefined && working.has(bonded.bond) ? bonded : []))
 }

@@ -79,7 +79,7 @@ export function translatePath(
   const onDevice = move(path, mount.place, mount.folder)
   const names = to
     .filter(({ device, folder }) => device === mount.device && isWithin(onDevice, folder))
-    .map(each => ({ each, name: move(onDevice, each.folder, each.place) }))
+    .map(mount => ({ each: mount, name: move(onDevice, mount.folder, mount.place) }))
     .filter(({ each, name }) => findMount(name, to) === each)
     .map(({ name }) => name)
   return names.includes(path) ? path : names.at(-1)
@@ -88,9 +88,9 @@ export function translatePath(
 /** Returns the path on the host for a file of a container, if an administrator has mounted it from there. */
 export function findHostSide(
   path: string,
-  own: readonly Mount[],
+  mounts: readonly Mount[],
   ofHost: readonly Mount[],
 ): string | undefined {
-  const name = findMount(path, own)?.isDeleted ? undefined : translatePath(path, own, ofHost)
+  const name = findMount(path, mounts)?.isDeleted ? undefined : translatePath(path, mounts, ofHost)
   return name === undefined || containerEnginePaths.test(name) ? undefined : name
 }

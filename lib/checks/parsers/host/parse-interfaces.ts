@@ -28,7 +28,7 @@ function readInterface(fields: Fields): Interface | undefined {
   const name = textIn(fields.ifname)
   if (name === undefined || !Array.isArray(fields.flags) || !Array.isArray(fields.addr_info)) return undefined
   const addresses = objectsIn(fields.addr_info).filter(isOfIp).map(readAddress)
-  if (!addresses.every(each => each !== undefined)) return undefined
+  if (!addresses.every(address => address !== undefined)) return undefined
   const mac = textIn(fields.address)
   const below = textIn(fields.link)
   const info = isObject(fields.linkinfo) ? fields.linkinfo : {}

@@ -78,7 +78,7 @@ export function parseSctpEndpoints(text: string): readonly Socket[] | undefined 
   return lines.flatMap(line => {
     const words = line.trim().split(/\s+/)
     if (words[3] !== '10') return []
-    return words.slice(8).flatMap(each => toSocket('SCTP', each, Number(words[5])) ?? [])
+    return words.slice(8).flatMap(word => toSocket('SCTP', word, Number(words[5])) ?? [])
   })
 }
 

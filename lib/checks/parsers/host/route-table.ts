@@ -80,6 +80,6 @@ export function makeRouter(routes: readonly MatchedRoute[]): (address: string) =
 
 /** True if the route leads to a subnet of the network of the other one. */
 export function isPartOf(route: MatchedRoute, other: MatchedRoute): boolean {
-  const [address = '', network = ''] = [route, other].map(each => each.network.split('/')[0])
+  const [address = '', network = ''] = [route, other].map(route => route.network.split('/')[0])
   return other.prefix < route.prefix && isInSubnet(address, network, other.prefix)
 }

@@ -55,21 +55,21 @@ export function parseTrackedScript(text: string, own?: OwnProcess): ScriptPitfal
   const pipelines: Pipeline[] = [...listPipelines(parseShell(text, true))]
   const mayFilter: boolean = /\$\$|BASHPID/.test(text)
   const expectsNone: boolean = comparesWithZero(text)
-  const findsItself = (each: Pipeline): boolean => {
-    const isCounted: boolean = each.commands.at(-1) === 'wc -l'
-    const isReplaced = own?.isInline && each === pipelines.at(-1) && each.commands.length === 1
+  const findsItself = (pipeline: Pipeline): boolean => {
+    const isCounted: boolean = pipeline.commands.at(-1) === 'wc -l'
+    const isReplaced = own?.isInline && pipeline === pipelines.at(-1) && pipeline.commands.length === 1
     if (own === undefined || mayFilter || isReplaced) return false
-    if ((isCounted || each.isCaptured) && !expectsNone) return false
-    return matchesOwn(each.commands.slice(0, isCounted ? -1 : undefined).join(' | '), own)
+    if ((isCounted || pipeline.isCaptured) && !expectsNone) return false
+    return matchesOwn(pipeline.commands.slice(0, isCounted ? -1 : undefined).join(' | '), own)
   }
   const lines: string[] = expandVariables(pipelines, text)
-  const at: number = lines.findIndex(each => stopping.test(each))
+  const at: number = lines.findIndex(line => stopping.test(line))
   const stop: string = lines[at] ?? ''
   return {
     stopsKeepalived: pipelines[at]?.line,
     usesSudo: /\bsudo /.test(stop),
     mayKeepVips:
-      /[ =-](?:9|(?:SIG)?KILL)\b/.test(stop) || lines.slice(at + 1).some(each => starting.test(each)),
+      /[ =-](?:9|(?:SIG)?KILL)\b/.test(stop) || lines.slice(at + 1).some(line => starting.test(line)),
     findsItself: pipelines.find(findsItself)?.line,
   }
 }
@@ -84,7 +84,9 @@ function expandVariables(pipelines: readonly Pipeline[], text: string): string[]
   for (const [, name = '', value = ''] of text.matchAll(/^[ \t]*(?:local |readonly )?(\w+)=(.*)/gm))
     values.set(name, values.has(name) ? undefined : expand(value.replace(/["']/g, '').trim()))
   // A bar within a command is a part of a quoted text.
-  return pipelines.map(({ commands }) => commands.map(each => expand(each).replaceAll('|', '')).join(' | '))
+  return pipelines.map(({ commands }) =>
+    commands.map(command => expand(command).replaceAll('|', '')).join(' | '),
+  )
 }
 
 /**
@@ -93,7 +95,7 @@ function expandVariables(pipelines: readonly Pipeline[], text: string): string[]
  */
 function comparesWithZero(text: string): boolean {
   const tests: string[] = text.match(/ (?:-(?:eq|ne|[gl][te])|[=!]?=) (?:"?[\d$]+|"")|\[ -[zn] /g) ?? []
-  return tests.length > 0 && tests.every(each => /[ "]0$|""$|-(?:lt|ge) "?1$|-[zn] $/.test(each))
+  return tests.length > 0 && tests.every(test => /[ "]0$|""$|-(?:lt|ge) "?1$|-[zn] $/.test(test))
 }
 
 function matchesOwn(search: string, { name, commandLine }: OwnProcess): boolean {

@@ -33,7 +33,7 @@ export function parseIdleUnits(text: string): IdleUnit[] {
       { unit, state, ...(hasRun && { ended }), ...(isDisabled && { isDisabled }), command: command.trim() },
     ]
   })
-  return [...new Map(units.map(each => [each.unit, each])).values()]
+  return [...new Map(units.map(unit => [unit.unit, unit])).values()]
 }
 
 function findState(get: (property: string) => string, hasRun: boolean): IdleUnit['state'] | undefined {

@@ -55,7 +55,7 @@ export function addHeaderLine(line: string, headers: Header[], flaws: Set<HttpVi
 /** Finds the end of the body as curl does: chunks have priority, and the last length counts. undefined if that one is invalid. */
 export function findFraming({ status, headers }: Head, flaws: Set<HttpViolation>): Framing | undefined {
   if (status === 204 || status === 304) return 0
-  const listValues = (name: string) => headers.filter(each => each[0] === name).map(each => each[1])
+  const listValues = (name: string) => headers.filter(header => header[0] === name).map(header => header[1])
   const lengths = listValues('content-length')
   const encodings = listValues('transfer-encoding').flatMap(each =>
     each.toLowerCase().split(',').map(trimBlanks),

@@ -109,7 +109,7 @@ export function selectNewConnections(
 ): IpvsConnection[] {
   const known = new Set(first.map(keyOf))
   const end: number = second.findLastIndex(each => known.has(keyOf(each)))
-  return second.slice(0, end + 1).filter(each => !known.has(keyOf(each)))
+  return second.slice(0, end + 1).filter(connection => !known.has(keyOf(connection)))
 }
 
 /**

@@ -113,7 +113,7 @@ export function readRule(line: string, context: RuleContext): IpvsadmRule | unde
     if (key !== command && !allowed.includes(key)) context.refuse(`${command} has no option ${name}`)
   // A large table has many rules, and most have none of these options.
   for (const options of command === '-L' || given.has('--tun-type') ? conflicts : []) {
-    const [one, other] = options.filter(each => given.has(each))
+    const [one, other] = options.filter(option => given.has(option))
     if (other !== undefined) context.refuse(`${one} and ${other} exclude each other`)
   }
   if (service === undefined)

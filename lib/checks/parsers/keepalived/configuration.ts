@@ -300,9 +300,9 @@ export const configurationSchema = z.object({
 function isWithinLimits(blocks: readonly DescribedVirtualServer[]): boolean {
   let [services, members] = [0, 0]
   for (const { targets, realServers } of blocks) {
-    for (const each of targets) {
-      const isRange = each.kind === 'address' && each.first !== each.last
-      const size = isRange ? Math.max(1, Number(toBits(each.last) - toBits(each.first)) + 1) : 1
+    for (const target of targets) {
+      const isRange = target.kind === 'address' && target.first !== target.last
+      const size = isRange ? Math.max(1, Number(toBits(target.last) - toBits(target.first)) + 1) : 1
       services += size
       members += size * realServers.length
     }

@@ -29,7 +29,7 @@ interface Use {
 function findStrayAddresses({ instances, virtualServers }: Model): Diagnostic[] {
   const vips = new Set(instances.flatMap(({ vips: each }) => each.map(({ address }) => address)))
   if (vips.size === 0) return []
-  const targets = virtualServers.flatMap(server => server.targets).filter(each => each.kind === 'address')
+  const targets = virtualServers.flatMap(server => server.targets).filter(target => target.kind === 'address')
   // Checks only the two ends of a range: VIPs are listed one by one, and a gap inside is rarely intended.
   const uses = targets.flatMap(target =>
     [...new Set([target.first, target.last])].map(address => ({ address, target })),

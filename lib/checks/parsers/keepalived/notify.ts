@@ -13,7 +13,7 @@ export function runsScriptAsMaster(vip: string, { instances, syncGroups, scripts
   const concerned = new Set([...groups, ...instances.filter(({ name }) => names.has(name))])
   const blocks = [...instances, ...syncGroups].toSorted((one, other) => one.mark.line - other.mark.line)
   const isConcerned = ({ mark }: Script): boolean => {
-    const block = blocks.findLast(each => each.mark.file === mark.file && each.mark.line <= mark.line)
+    const block = blocks.findLast(block => block.mark.file === mark.file && block.mark.line <= mark.line)
     // A line in an included file may belong to any block.
     return block === undefined || concerned.has(block)
   }

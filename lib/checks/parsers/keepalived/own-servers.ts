@@ -23,14 +23,16 @@ export function listOwnServers(placements: readonly Placement[]): string[] | und
   const own: string[] = placements.flatMap((placement, at) => {
     const others = new Set(placements.toSpliced(at, 1).flatMap(({ block }) => listAddresses(block)))
     return (
-      listAddresses(placement.block).find(each => !others.has(each) && isOwnServer(each, placement)) ?? []
+      listAddresses(placement.block).find(
+        address => !others.has(address) && isOwnServer(address, placement),
+      ) ?? []
     )
   })
   return placements.length > 1 && own.length === placements.length ? own : undefined
 }
 
 function hasOwnServer(placement: Placement): boolean {
-  return listAddresses(placement.block).some(each => isOwnServer(each, placement))
+  return listAddresses(placement.block).some(address => isOwnServer(address, placement))
 }
 
 function listAddresses({ realServers, sorryServer }: DescribedVirtualServer): string[] {
@@ -44,7 +46,9 @@ function listAddresses({ realServers, sorryServer }: DescribedVirtualServer): st
 export function isOwnServer(address: string, { block, model, addresses = [] }: Placement): boolean {
   const [only, other] = block.realServers
   if (other === undefined && only?.address === address && only.notifiesDown) return true
-  return addresses.includes(address) || model.instances.some(each => each.unicastSource?.value === address)
+  return (
+    addresses.includes(address) || model.instances.some(instance => instance.unicastSource?.value === address)
+  )
 }
 
 /** Returns each virtual server for which every director has its own server, with the director and the address of that server. */

@@ -29,7 +29,7 @@ export function readFiles(files: ConfigFiles | KnownFiles): Config {
   const readable = unreadable.size === 0
   const isConsequence = findConsequences(ofFiles, unreadable)
   const list = ({ diagnostics, model }: ReadConfig): Diagnostic[] =>
-    [...diagnostics, ...(readable ? lintModel(model) : [])].filter(each => !isConsequence(each))
+    [...diagnostics, ...(readable ? lintModel(model) : [])].filter(diagnostic => !isConsequence(diagnostic))
   const diagnostics = mergeDiagnostics([
     ...ofFiles,
     ...files.diagnostics,

@@ -44,7 +44,11 @@ export function readConfigOf(files: ConfigFiles | KnownFiles): ReadConfig {
  */
 export function readConfig(sources: Sources, options: ParseOptions): ReadConfig {
   const { model, diagnostics, parsed } = readWithConsequences(sources, options)
-  const repaired = findRepaired(sources, diagnostics, each => readWithConsequences(each, options).diagnostics)
+  const repaired = findRepaired(
+    sources,
+    diagnostics,
+    source => readWithConsequences(source, options).diagnostics,
+  )
   return { model, diagnostics: mergeDiagnostics(foldConsequences(parsed, diagnostics, repaired)), parsed }
 }
 

@@ -42,7 +42,7 @@ export function listVipsWithoutVrrp({
   | undefined {
   if (instances.length > 0 || mayHideInstances || virtualServers.length === 0) return undefined
   const services = virtualServers.values().flatMap(servicesOf).take(maxServices)
-  return [...new Set(services.flatMap(each => (each.kind === 'address' ? [each.address] : [])))]
+  return [...new Set(services.flatMap(service => (service.kind === 'address' ? [service.address] : [])))]
 }
 
 /**

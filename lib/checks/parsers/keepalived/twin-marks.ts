@@ -25,7 +25,9 @@ interface FwmarkService {
 export function findTwinMarks(own: DescribedModel, peer: DescribedModel): TwinMarks[] {
   const [here, there] = [listMarks(own), listMarks(peer)]
   const selectSurplus = (some: readonly FwmarkService[], others: readonly FwmarkService[]): FwmarkService[] =>
-    some.filter(each => !others.some(({ family, mark }) => family === each.family && mark === each.mark))
+    some.filter(
+      service => !others.some(({ family, mark }) => family === service.family && mark === service.mark),
+    )
   const free = Map.groupBy(selectSurplus(there, here), ({ addresses }) => addresses)
   return [...Map.groupBy(selectSurplus(here, there), ({ addresses }) => addresses)].flatMap(
     ([addresses, same]) => pairUp(same, free.get(addresses) ?? []),
@@ -39,9 +41,9 @@ function pairUp(here: readonly FwmarkService[], there: readonly FwmarkService[])
     here.length === 1 && there.length === 1 && [...here, ...there].some(({ keepsPort }) => keepsPort)
   const keyOf = ({ servers }: FwmarkService): string => (ignoresPorts ? '' : servers)
   const free = Map.groupBy(there, keyOf)
-  return here.flatMap(each => {
-    const twin: FwmarkService | undefined = free.get(keyOf(each))?.shift()
-    return twin === undefined ? [] : { family: each.family, own: each.mark, peer: twin.mark }
+  return here.flatMap(service => {
+    const twin: FwmarkService | undefined = free.get(keyOf(service))?.shift()
+    return twin === undefined ? [] : { family: service.family, own: service.mark, peer: twin.mark }
   })
 }
 

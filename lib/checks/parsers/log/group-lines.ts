@@ -97,7 +97,7 @@ export function toLogError(
   const { kind, subject, groups, sender, count, since, time } = bundle
   const hint = typeof kind.hint === 'function' ? kind.hint(...groups) : kind.hint
   const named = [subject, ...subject.split(' '), sender]
-  const logged = groups.flatMap(each => (each && !named.includes(each) ? [each] : []))
+  const logged = groups.flatMap(group => (group && !named.includes(group) ? [group] : []))
   return {
     id: kind.id,
     subject: subject === '' ? undefined : subject,

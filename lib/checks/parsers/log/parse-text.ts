@@ -109,7 +109,7 @@ function collect(
     previous = entry === undefined ? previous : line
     if (begins === undefined || isFuture(begins, clock)) begins = pickEarlier(begins, entry?.time())
     if (ahead.length > 0 && entry?.time() !== undefined && !isFuture(entry.time(), clock)) {
-      for (const each of ahead) corrected.set(each, entry.time())
+      for (const line of ahead) corrected.set(line, entry.time())
       ahead = []
     }
     last = entry ?? last

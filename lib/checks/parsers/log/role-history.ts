@@ -80,7 +80,7 @@ export function buildRoleHistories(
   for (const name of intervals.keys()) follow(name)
   const signs = lines.map(parseRoleEvent)
   const counted = new Set(
-    signs.filter(each => each && ofProcess.includes(each.cause.kind)).slice(-maxPerProcess),
+    signs.filter(sign => sign && ofProcess.includes(sign.cause.kind)).slice(-maxPerProcess),
   )
   let latest: RoleChange | undefined
   for (const [at, line] of lines.entries()) {
@@ -123,7 +123,7 @@ function lookBack(
   return (kinds, within) =>
     kinds
       .flatMap(kind => [signs.get(kind) ?? [], common.get(kind) ?? []].flat())
-      .filter(each => each.at >= at && now - each.time <= within)
+      .filter(event => event.at >= at && now - event.time <= within)
       .toSorted((one, other) => other.at - one.at)[0]
 }
 
@@ -207,8 +207,8 @@ function explain(
   if (to === 'BACKUP') {
     const higher = find(['higher advert'], atOnce)
     if (higher !== undefined && changed && changed.to < changed.from) return asDisruption(changed.cause)
-    const own = find(['reload'], election) ?? (higher ? undefined : find(['address'], atOnce))
-    if (own !== undefined) return asDisruption(own.cause)
+    const event = find(['reload'], election) ?? (higher ? undefined : find(['address'], atOnce))
+    if (event !== undefined) return asDisruption(event.cause)
     const other = higher ?? find(['recovery'], atOnce)
     if (other !== undefined) return asRecovery(other.cause)
     return ofLeader ?? asDisruption(unlogged('keepalived left the MASTER role'))

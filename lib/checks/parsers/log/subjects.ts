@@ -39,7 +39,7 @@ export function aboutService(subject: string): ProblemSubjects {
       inet6 !== undefined ? ([6] as const) : word === 'Fwm' ? ([4] as const) : ([4, 6] as const)
     return { services: families.map(family => formatService({ kind: 'fwmark', family, mark: Number(mark) })) }
   }
-  const found = spellings.map(each => each.exec(subject)?.groups).find(each => each !== undefined)
+  const found = spellings.map(spelling => spelling.exec(subject)?.groups).find(each => each !== undefined)
   const address = parseAddress(found?.address ?? '')
   if (found === undefined || address === undefined) return {}
   const protocol = found.protocol?.toUpperCase() as Protocol

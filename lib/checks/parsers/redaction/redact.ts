@@ -163,7 +163,7 @@ function readPhrase(line: string, index: number): string | undefined {
 
 function listPhrases(letter: string): string[] {
   allPhrases ??= splitList(`${phrases}${httpReasons}`.toLowerCase())
-  return allPhrases.filter(each => each[0] === letter).sort((one, other) => other.length - one.length)
+  return allPhrases.filter(phrase => phrase[0] === letter).sort((one, other) => other.length - one.length)
 }
 
 function isInWord(line: string, index: number): boolean {

@@ -197,11 +197,11 @@ function readMain(reading: ConfigReadState, path: string): Outcome<readonly Sour
   const paths = about instanceof Error && reading.root === '' ? search(reading, directory, path) : [path]
   if (paths.length === 0) return explain(path, about)
   const files: SourceFile[] = []
-  for (const each of paths) {
-    const problem = findProblem(each, statOf(resolve(each)))
+  for (const path of paths) {
+    const problem = findProblem(path, statOf(resolve(path)))
     if (problem !== undefined) return problem
-    const file = readSource(reading, nameOnHost(each), resolve(each))
-    if (file.status === 'unreadable') return explainDenied(each)
+    const file = readSource(reading, nameOnHost(path), resolve(path))
+    if (file.status === 'unreadable') return explainDenied(path)
     files.push(file)
   }
   return success(files)
@@ -318,7 +318,7 @@ function explainDenied(given: string): Failure {
   const { root, inner } = splitRoot(path)
   if (root !== '') return explainContainer(root, inner)
   // A user who may not enter a directory cannot see anything in it.
-  const directory = listParents(resolve(path)).find(each => isDenied(statOf(`${each}/.`)))
+  const directory = listParents(resolve(path)).find(parent => isDenied(statOf(`${parent}/.`)))
   const user = attempt(() => userInfo().username) ?? String(process.geteuid?.() ?? '')
   const grant = grantAccess(user, 'r', path)
   const hint = [

@@ -107,7 +107,7 @@ function traceOnHost(absolute: string): Trace {
       target = next
       places.set(next, link === undefined ? about : statSync(next))
     } else {
-      names.unshift(...link.split('/').filter(each => each !== ''))
+      names.unshift(...link.split('/').filter(part => part !== ''))
       if (link.startsWith('/')) target = '/'
     }
   }

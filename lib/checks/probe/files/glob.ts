@@ -22,9 +22,9 @@ export interface GlobBudget {
 export function glob(directory: string, pattern: string, budget: GlobBudget): string[] {
   const patterns = expandBraces(pattern)
   if (patterns === undefined) budget.hasTooManyBraces = true
-  return (patterns ?? []).flatMap(each => {
+  return (patterns ?? []).flatMap(pattern => {
     if (--budget.names <= 0) return []
-    return walk(directory, each, budget)
+    return walk(directory, pattern, budget)
       .map(path => Buffer.from(path))
       .sort(Buffer.compare)
       .map(String)
@@ -50,7 +50,7 @@ function step(directory: string, before: string, name: string, budget: GlobBudge
   if (!/[*?[]/.test(name)) return [before + name.replace(/\\(.)/g, '$1')]
   return listNames(resolveInRoot(directory, before), budget)
     .filter(each => matches(name, each))
-    .map(each => before + each)
+    .map(name => before + name)
 }
 
 function listNames(path: string, budget: GlobBudget): string[] {
@@ -152,16 +152,16 @@ function readSet(
     const [named, name = ''] =
       character === '[' ? (/^\[:(\w+):\]/.exec(pattern.slice(at, at + 12)) ?? []) : []
     if (named !== undefined) {
-      tests.push(each => classes[name]?.test(each) === true)
+      tests.push(test => classes[name]?.test(test) === true)
       at += named.length - 1
       continue
     }
     const low = character === '\\' ? (pattern[++at] ?? '') : character
     if (pattern[at + 1] === '-' && pattern[at + 2] !== ']' && pattern[at + 2] !== undefined) {
       const high = pattern[at + 2] ?? ''
-      tests.push(each => each >= low && each <= high)
+      tests.push(test => test >= low && test <= high)
       at += 2
-    } else tests.push(each => each === low)
+    } else tests.push(test => test === low)
   }
   return undefined
 }

@@ -73,7 +73,7 @@ export function isWorldReadable(path: string): boolean {
     ((statSync(place, { throwIfNoEntry: false })?.mode ?? bit) & bit) !== 0
   try {
     const real: string = statSync(path, { throwIfNoEntry: false }) ? realpathSync.native(path) : path
-    return allows(real, 0o004) && listParents(real).every(each => allows(each, 0o001))
+    return allows(real, 0o004) && listParents(real).every(parent => allows(parent, 0o001))
   } catch {
     return false
   }

@@ -207,7 +207,7 @@ export function listStored(
     }
   }
   // A directory that this user cannot enter gets no files, and a write reports that.
-  for (const place of places.filter(each => attempt(() => withStateLocation(each, () => true)))) {
+  for (const place of places.filter(place => attempt(() => withStateLocation(place, () => true)))) {
     try {
       withStateLocation(place, path => add(place, path))
     } catch (error) {

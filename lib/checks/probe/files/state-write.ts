@@ -82,7 +82,7 @@ export function writeStored(
     // An older copy would come back if this one gets lost.
     removeStored(
       name,
-      places.filter(each => each !== place && !each.isCommon),
+      places.filter(location => location !== place && !location.isCommon),
     )
     return success(`${place.folder}/${name}`)
   }

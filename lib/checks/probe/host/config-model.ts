@@ -19,7 +19,9 @@ export async function readModel(
   configId: string | undefined,
   probes: Probes,
   deadline: Deadline,
-  reader: KeepalivedVersionSource | undefined = defaultConfigs.some(each => each === path) ? undefined : [],
+  reader: KeepalivedVersionSource | undefined = defaultConfigs.some(config => config === path)
+    ? undefined
+    : [],
 ): Promise<Outcome<Model>> {
   const files = await probes.configFiles(path, configId, deadline, reader, 'unknown')
   if (!files.ok) return files

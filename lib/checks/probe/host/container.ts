@@ -52,15 +52,15 @@ const ofServices = /^\/(?:run|proc|sys|dev|tmp|var\/tmp|home|root|etc\/netns)(?:
  * Compares the mounts of a process with those of the check. `root`: it has another root directory.
  * `some`: it has other files in some directory.
  */
-export function compareMounts(own: readonly Mount[], ofCheck: readonly Mount[]): 'root' | 'some' | 'same' {
+export function compareMounts(mounts: readonly Mount[], ofCheck: readonly Mount[]): 'root' | 'some' | 'same' {
   // A process that is ending has no mounts.
-  if (own.length === 0) return 'same'
-  const [root, ourRoot] = [findMount('/', own), findMount('/', ofCheck)]
+  if (mounts.length === 0) return 'same'
+  const [root, ourRoot] = [findMount('/', mounts), findMount('/', ofCheck)]
   if (root?.device !== ourRoot?.device || root?.folder !== ourRoot?.folder) return 'root'
   const keyOf = ({ device, folder, place }: Mount) => `${device} ${folder} ${place}`
   const shared = new Set(ofCheck.map(keyOf))
-  const others = own.filter(each => !shared.has(keyOf(each)) && !ofServices.test(each.place))
-  return others.some(({ place }) => translatePath(place, own, ofCheck) !== place) ? 'some' : 'same'
+  const others = mounts.filter(mount => !shared.has(keyOf(mount)) && !ofServices.test(mount.place))
+  return others.some(({ place }) => translatePath(place, mounts, ofCheck) !== place) ? 'some' : 'same'
 }
 
 interface ContainerMountView {

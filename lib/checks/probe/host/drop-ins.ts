@@ -45,7 +45,7 @@ async function findDropIns(name: string, probes: NeededProbes): Promise<SystemdF
     directories.map(directory => listNames(`${directory}/${name}.d`, 1_000, probes)),
   )
   const names = unique(listed.flat())
-  const dropIns = names.filter(each => each.endsWith('.conf')).toSorted()
+  const dropIns = names.filter(name => name.endsWith('.conf')).toSorted()
   const files = await Promise.all(dropIns.map(each => readSystemdFile(`${name}.d/${each}`, probes)))
   return files.flatMap(file => file ?? [])
 }

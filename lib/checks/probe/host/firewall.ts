@@ -56,9 +56,9 @@ export async function readFirewall(
   const listings = completed?.value ?? []
   const gap = gaps[0] ?? (nft && (await findNftGap(listings, saves, shown, probes)))
   const others = await Promise.all([readTcFilters(probes, deadline), readIpsecPolicies(probes, deadline)])
-  const own = listings.flatMap(({ readRuleset }) => readRuleset(shown))
-  const complete = [...own, ...saves.flatMap(({ ruleset }) => ruleset), ...others.flat()]
-  const arpRules = listings.flatMap(each => each.arpRules)
+  const chains = listings.flatMap(({ readRuleset }) => readRuleset(shown))
+  const complete = [...chains, ...saves.flatMap(({ ruleset }) => ruleset), ...others.flat()]
+  const arpRules = listings.flatMap(listing => listing.arpRules)
   return success({
     asked: [...listings, ...saves].map(({ command }) => command),
     ruleset: await judgeQueues(complete, probes),
@@ -172,7 +172,7 @@ async function completeNft(
   // nft joins its arguments to a script, so a name with other characters could be a command.
   if (tables.length <= tableLimit && tables.every(table => /^\w+ [a-z][\w-]*$/i.test(table))) {
     const answers = await Promise.all(tables.map(table => askNft(`table ${table}`, probes, deadline)))
-    if (answers.every(each => each.ok)) return success(answers.map(({ value }) => value))
+    if (answers.every(answer => answer.ok)) return success(answers.map(({ value }) => value))
   }
   const whole = await askNft('ruleset', probes, deadline)
   return whole.ok ? success([whole.value]) : whole
@@ -234,7 +234,7 @@ async function readIptables(
   ]
   const saves: IptablesSaveOutput[] = usual?.variant === undefined ? [] : [usual]
   const failures = new Map<IptablesVariant, Failure>()
-  for (const variant of needed.filter(each => each !== usual?.variant)) {
+  for (const variant of needed.filter(variant => variant !== usual?.variant)) {
     const name = `${program}-${variant}`
     // Without the usual program, the legacy variant needs no name of its own.
     const changer = usual === undefined && variant === 'legacy' ? program : name
@@ -244,7 +244,7 @@ async function readIptables(
   }
   // A host without the named programs has only one variant.
   const [unread] = failures.keys()
-  if (usual !== undefined && unread !== undefined && !saves.some(each => hasSameRules(each, usual))) {
+  if (usual !== undefined && unread !== undefined && !saves.some(save => hasSameRules(save, usual))) {
     saves.push({ ...usual, variant: unread })
     if (failures.get(unread)?.kind === 'missing') failures.delete(unread)
   }
@@ -307,7 +307,7 @@ async function addVariant(
 
 function hasSameRules(one: IptablesSaveOutput, other: IptablesSaveOutput): boolean {
   const format = ({ ruleset }: IptablesSaveOutput) =>
-    JSON.stringify(ruleset.map(each => ({ ...each, table: tableOf(each) })))
+    JSON.stringify(ruleset.map(chain => ({ ...chain, table: tableOf(chain) })))
   return one === other || format(one) === format(other)
 }
 

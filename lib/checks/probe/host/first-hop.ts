@@ -63,7 +63,7 @@ export async function findFirstHop(
     const neighbours = await readNeighbours(probes, deadline, 'with times')
     const next = gateway ?? address
     return neighbours.ok
-      ? neighbours.value.find(each => each.address === next && each.device === device)
+      ? neighbours.value.find(neighbour => neighbour.address === next && neighbour.device === device)
       : 'unknown'
   }
   const neighbour = await findNeighbour()
@@ -112,10 +112,10 @@ function needsNeighbours({ flags }: Interface): boolean {
 function findLink(address: string, interfaces: readonly Interface[]): string | undefined {
   const isWide = ({ family, prefix }: Interface['addresses'][number]) => prefix < (family === 4 ? 32 : 128)
   return interfaces.find(
-    each =>
-      isRunning(each) &&
-      !isLoopback(each) &&
-      each.addresses.some(own => isWide(own) && isInSubnet(address, own.address, own.prefix)),
+    link =>
+      isRunning(link) &&
+      !isLoopback(link) &&
+      link.addresses.some(own => isWide(own) && isInSubnet(address, own.address, own.prefix)),
   )?.name
 }
 

@@ -65,5 +65,7 @@ function selectOwned(services: readonly TableService[], addresses: ReadonlySet<s
     ((service.port >= nodePorts.first && service.port <= nodePorts.last) ||
       (servers.length > 0 && servers.every(({ address }) => pods.has(address))))
   // A table without any cluster address is that of another host.
-  return services.some(isOnDevice) ? services.filter(each => isOnDevice(each) || isNodePort(each)) : []
+  return services.some(isOnDevice)
+    ? services.filter(service => isOnDevice(service) || isNodePort(service))
+    : []
 }

@@ -72,7 +72,7 @@ export async function readRules(
   const skipped = new Set(rules.isComplete ? [] : live.map(({ service }) => formatService(service)))
   const virtualServers: VirtualServer[] = services
     .filter(({ service }) => !skipped.has(formatService(service)))
-    .map(each => toVirtualServer(each, 'rules file', path))
+    .map(service => toVirtualServer(service, 'rules file', path))
   return { ...rules, path, virtualServers }
 }
 

@@ -73,23 +73,23 @@ export async function readJournal(
   const isSearched = request.lastRun?.isSearched === true && !withSudo
   const older = isSearched ? await readOlderStates(keepalived.value, request, probes, deadline) : []
   const all = [...older, ...keepalived.value.lines]
-  const own = request.matches === undefined ? selectOwnLines(all, request) : all
+  const lines = request.matches === undefined ? selectOwnLines(all, request) : all
   const others = kernel.ok ? kernel.value.lines : []
   const isCut = keepalived.value.cut !== undefined
-  const isEmpty = own.length === 0 && others.length === 0 && !isCut
-  const lacksStart = request.parent !== undefined && findLastStart(own)?.pid !== request.parent
+  const isEmpty = lines.length === 0 && others.length === 0 && !isCut
+  const lacksStart = request.parent !== undefined && findLastStart(lines)?.pid !== request.parent
   // Older rules for sudo do not allow this query, and sudo sends an e-mail for each refusal.
   const isAsked = request.matches === undefined && (isEmpty || (lacksStart && !isCut && !withSudo))
   const first = isAsked ? await readFirstTime(request, withSudo, probes, deadline) : undefined
   if (isEmpty && first?.ok !== true) return first ?? emptyJournal
   return success({
-    keepalived: own,
+    keepalived: lines,
     kernel: kernel.ok ? success(others) : kernel,
     completeSince: first?.ok
       ? Math.max(request.since, first.value)
       : findBeginning(keepalived.value, others, request.since),
     cutAt: { keepalived: keepalived.value.cut?.time, kernel: kernel.ok ? kernel.value.cut?.time : undefined },
-    knowsKeepalived: hasKeepalivedLines(own),
+    knowsKeepalived: hasKeepalivedLines(lines),
   })
 }
 
@@ -101,10 +101,12 @@ export function keepalivedArguments({
   journal,
   namespace,
 }: LogRequest): readonly string[] {
-  if (matches !== undefined) return argumentsFor(matches.flatMap(each => ['+', ...each]).slice(1), journal)
+  if (matches !== undefined) return argumentsFor(matches.flatMap(match => ['+', ...match]).slice(1), journal)
   // Every keepalived starts with the plain tag.
   const tags =
-    instance === undefined ? identifiers : ['Keepalived', ...identifiers.map(each => `${each}_${instance}`)]
+    instance === undefined
+      ? identifiers
+      : ['Keepalived', ...identifiers.map(identifier => `${identifier}_${instance}`)]
   const own = tags.map(identifier => `SYSLOG_IDENTIFIER=${identifier}`)
   // Any user can choose an identifier, but journald itself sets the fields that begin with _. The last part selects the
   // messages of systemd about the unit.

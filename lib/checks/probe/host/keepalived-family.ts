@@ -63,8 +63,8 @@ async function readChildren(pid: number, probes: NeededProbes): Promise<readonly
     return all.ok ? childrenOf(pid, all.value) : undefined
   }
   const pids = unique(listed.value.split(/\s+/).filter(Boolean).map(Number))
-  const children = await Promise.all(pids.map(each => readCandidate(each, probes)))
-  return children.flatMap(each => each?.process ?? [])
+  const children = await Promise.all(pids.map(pid => readCandidate(pid, probes)))
+  return children.flatMap(child => child?.process ?? [])
 }
 
 export function childrenOf(pid: number, candidates: readonly KeepalivedProcessCandidate[]): Process[] {

@@ -161,7 +161,7 @@ async function listPodLogs(pod: string, id: string | undefined, probes: Probes):
   if (!pods.ok) return pods.kind === 'denied' ? [podDirectory] : []
   const name = pods.value.find(each => each.endsWith(`_${pod}`))
   if (name === undefined) return []
-  const link = (await listNames(linkDirectory, nameLimit, probes)).find(each => each.endsWith(`-${id}.log`))
+  const link = (await listNames(linkDirectory, nameLimit, probes)).find(name => name.endsWith(`-${id}.log`))
   const containers = await probes.listDirectory(`${podDirectory}/${name}`, nameLimit)
   if (!containers.ok) return containers.kind === 'denied' ? [`${podDirectory}/${name}`] : []
   const linked = containers.value.filter(each => link?.endsWith(`_${each}-${id}.log`))
@@ -169,8 +169,8 @@ async function listPodLogs(pod: string, id: string | undefined, probes: Probes):
   for (const container of linked.length > 0 ? linked : containers.value.slice(0, 10)) {
     const directory = `${podDirectory}/${name}/${container}`
     const runs = (await listNames(directory, nameLimit, probes))
-      .filter(each => /^\d+\.log$/.test(each))
-      .map(each => Number.parseInt(each, 10))
+      .filter(name => /^\d+\.log$/.test(name))
+      .map(name => Number.parseInt(name, 10))
     files.push(`${directory}/${Math.max(0, ...runs)}.log`)
   }
   return files

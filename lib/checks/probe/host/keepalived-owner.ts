@@ -71,7 +71,7 @@ async function usesFile(
   path: string,
   probes: NeededProbes,
 ): Promise<boolean> {
-  if (config === undefined && defaultConfigs.some(each => each === path)) return true
+  if (config === undefined && defaultConfigs.some(config => config === path)) return true
   const used = config ?? defaultConfigs[0]
   const directory = used.startsWith('/') ? '' : await readStartDirectory(parent.pid, probes)
   return (

@@ -85,10 +85,10 @@ export async function readPidFileOwners(
   for (const directory of directories) {
     for (const role of roleNames) await add(`${directory}/${role}.pid`, { role })
   }
-  for (const directory of [...directories].filter(each => each.startsWith(pidDirectory))) {
+  for (const directory of [...directories].filter(directory => directory.startsWith(pidDirectory))) {
     for (const name of await listNames(root + directory, 1_000, probes)) {
       const [, process, instance] = /^(keepalived|vrrp|checkers|bfd)_([^/]+)\.pid$/.exec(name) ?? []
-      const role = roleNames.find(each => each === process)
+      const role = roleNames.find(name => name === process)
       if (instance !== undefined) await add(`${directory}/${name}`, { role, instance })
     }
   }

@@ -121,7 +121,7 @@ export async function findNamedProcess(
   if (!number.ok) {
     // Only root may look into the container, but the command line shows the path too.
     const paths = options.parentPidFile === undefined ? listPidFiles({}) : [options.parentPidFile]
-    const isNamed = number.kind === 'denied' && paths.some(each => [each, `/var${each}`].includes(pidFile))
+    const isNamed = number.kind === 'denied' && paths.some(path => [path, `/var${path}`].includes(pidFile))
     return isNamed ? { pid: parent.pid, isMounted: false } : undefined
   }
   const named = [parent, ...children].find(({ pid }) => (ownPids?.[pid] ?? pid) === number.value)

@@ -157,7 +157,7 @@ async function searchAll(
       isExpected(each, request) ||
       (!each.contained && (relation === 'owner' || each.namespace !== undefined)),
   )
-  const elsewhere = families.filter(each => !here.includes(each)).map(({ each }) => each.parent.pid)
+  const elsewhere = families.filter(family => !here.includes(family)).map(({ each }) => each.parent.pid)
   const fitting = here.filter(({ relation }) => relation === 'owner' || relation === 'other file')
   const rank = ({ each, relation }: Related) =>
     (takesAny && each.network === 'other' ? 4 : 0) +

@@ -42,14 +42,14 @@ export async function findPrograms(
 ): Promise<ListeningProgram[]> {
   const byPort = Map.groupBy(await listListeners(ports, probes, deadline), ({ port }) => port)
   const found = [...byPort].map(async ([port, same]): Promise<ListeningProgram[]> => {
-    const processes = same.flatMap(each => each.processes).slice(0, processLimit)
+    const processes = same.flatMap(listener => listener.processes).slice(0, processLimit)
     const pids = unique(processes.map(({ pid }) => pid))
     const [name, ...otherNames] = new Set(processes.map(each => each.name))
-    const [shown, ...otherUnits] = new Set(same.map(each => each.unit))
+    const [shown, ...otherUnits] = new Set(same.map(listener => listener.unit))
     const unit = shown ?? (await readUnit(pids[0], probes))
     if ((name ?? unit) === undefined || otherNames.length + otherUnits.length > 0) return []
     const states = await Promise.all(pids.map(pid => readProcess(pid, probes)))
-    const suspended = states.flatMap(each => (each.ok && isStopped(each.value) ? each.value.pid : []))
+    const suspended = states.flatMap(state => (state.ok && isStopped(state.value) ? state.value.pid : []))
     return [{ port, name, unit, ...(suspended.length > 0 && { suspended }) }]
   })
   return (await Promise.all(found)).flat()

@@ -51,7 +51,7 @@ export async function selectLocal(
   probes: Pick<Probes, 'readFile'>,
 ): Promise<string[]> {
   const select = async (family: 4 | 6): Promise<string[]> => {
-    const own = addresses.filter(each => familyOf(each) === family)
+    const own = addresses.filter(address => familyOf(address) === family)
     return own.length === 0 ? [] : selectCovered(own, await readNetworks(family, probes))
   }
   return [...(await select(4)), ...(await select(6))]

@@ -153,9 +153,9 @@ async function readEnough(
   const isShort = (part: Outcome<LogFilePart>, bytes: number, lacks: (part: LogFilePart) => boolean) =>
     part.ok && part.value.offset > 0 && part.value.limit < Math.min(bytes, max) && lacks(part.value)
   let part = await read(min)
-  if (isShort(part, byteLimit, each => !reaches(each, since) || !hasKeepalivedLines(each.lines)))
+  if (isShort(part, byteLimit, part => !reaches(part, since) || !hasKeepalivedLines(part.lines)))
     part = await read(byteLimit)
-  if (isShort(part, limits.logFiles, each => !reaches(each, needed))) part = await read(limits.logFiles)
+  if (isShort(part, limits.logFiles, part => !reaches(part, needed))) part = await read(limits.logFiles)
   if (!part.ok) return part
   const { begins, offset, isReversed, isEmpty, isText } = part.value
   if (isReversed && offset > 0)

@@ -181,5 +181,5 @@ async function isReadOnly(directory: string, probes: DiskProbes): Promise<boolea
   })
   // Of several mounts at one place, the last one counts.
   const nearest = found.toReversed().toSorted((one, other) => other.point.length - one.point.length)[0]
-  return nearest?.options.some(each => each === 'ro' || each === 'emergency_ro') === true
+  return nearest?.options.some(option => option === 'ro' || option === 'emergency_ro') === true
 }

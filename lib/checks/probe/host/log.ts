@@ -250,7 +250,7 @@ async function readKernelLog(probes: NeededProbes): Promise<Outcome<readonly Log
   const dmesg = await readDmesg(probes.clock, probes.probes, probes.deadline)
   if (dmesg.ok) return dmesg
   const files = await Promise.all([kernelFile, ...syslogFiles].map(path => readFile(path, probes)))
-  const file = files.find(each => each.ok)
+  const file = files.find(file => file.ok)
   return file?.ok === true ? success(file.value.lines.filter(isOfKernel)) : dmesg
 }
 

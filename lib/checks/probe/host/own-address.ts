@@ -43,7 +43,7 @@ export async function findOwnAddresses(
 
 function describe(address: string, interfaces: readonly Interface[]): OwnAddress {
   const holdings = findAddressAssignments(address, interfaces)
-  const holding = holdings.find(each => !isQuiet(each.interface))
+  const holding = holdings.find(holding => !isQuiet(holding.interface))
   return {
     address,
     interface: (holding ?? holdings[0])?.interface.name,
@@ -65,10 +65,10 @@ function isPrimaryAddress(
   { interface: device, address }: AddressAssignment,
   interfaces: readonly Interface[],
 ): boolean {
-  const listGlobal = (each: Interface) =>
-    each.addresses.filter(({ family, scope }) => family === address.family && scope === 'global')
+  const listGlobal = (link: Interface) =>
+    link.addresses.filter(({ family, scope }) => family === address.family && scope === 'global')
   if (address.dynamic === true) return true
-  if (interfaces.filter(each => !isQuiet(each)).flatMap(listGlobal).length < 2) return true
+  if (interfaces.filter(link => !isQuiet(link)).flatMap(listGlobal).length < 2) return true
   if (address.prefix === (address.family === 4 ? 32 : 128)) return false
   // The kernel lists the newest IPv6 address first, but the newest IPv4 address last.
   const oldest = listGlobal(device).at(address.family === 4 ? 0 : -1)

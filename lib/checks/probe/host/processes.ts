@@ -93,7 +93,7 @@ export async function readStartDirectory(pid: number, probes: NeededProbes): Pro
 /** The variable PWD in the text of /proc/PID/environ. */
 export function parseStartDirectory(environment: string): string | undefined {
   const variables = environment.split('\0')
-  return variables.find(each => each.startsWith('PWD=/'))?.slice('PWD='.length)
+  return variables.find(variable => variable.startsWith('PWD=/'))?.slice('PWD='.length)
 }
 
 /** True for two names of one file. */

@@ -24,7 +24,7 @@ export async function readRoutesFor(
   addresses: readonly string[],
   probes: Pick<Probes, 'readFileStart'>,
 ): Promise<MatchedRoute[]> {
-  const families = addresses.some(each => each.includes(':')) ? ([4, 6] as const) : ([4] as const)
+  const families = addresses.some(address => address.includes(':')) ? ([4, 6] as const) : ([4] as const)
   const read = await Promise.all(families.map(family => readRoutes(family, probes)))
-  return read.flatMap(each => valueIfOk(each) ?? [])
+  return read.flatMap(outcome => valueIfOk(outcome) ?? [])
 }

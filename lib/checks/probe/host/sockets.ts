@@ -113,5 +113,5 @@ export async function readTcpConnections({
   )
   // A kernel without IPv6 does not have the second file.
   if (!four?.ok || (six?.ok === false && six.kind !== 'missing')) return undefined
-  return [four, six].flatMap(each => (each?.ok ? parseAnswered(each.value.toString()) : []))
+  return [four, six].flatMap(outcome => (outcome?.ok ? parseAnswered(outcome.value.toString()) : []))
 }

@@ -39,8 +39,8 @@ async function connectTo(address: string, target: Target, deadline: Deadline): P
     if (!context.ok) return context
     const opened = await openSocket(address, target, deadline)
     if (!opened.ok) return opened
-    const secured = await upgradeToTls(opened.value, request, context.value, deadline, each =>
-      hangUp(each, target),
+    const secured = await upgradeToTls(opened.value, request, context.value, deadline, socket =>
+      hangUp(socket, target),
     )
     if (secured !== 'issuer unknown') return secured
     request = { ...request, ca: systemRoots() }
@@ -51,8 +51,8 @@ async function openSocket(address: string, target: Target, deadline: Deadline): 
   const { port, source, proxyProtocol } = target
   const proxy = proxyProtocol && (await import('./proxy-header.ts'))
   // Without setNoDelay, the request would wait 40 ms for the server to acknowledge the header.
-  const begin = (each: Socket) =>
-    proxy && each.setNoDelay().write(proxy.formatProxyHeader(proxyProtocol, each))
+  const begin = (socket: Socket) =>
+    proxy && socket.setNoDelay().write(proxy.formatProxyHeader(proxyProtocol, socket))
   const leave = (unused: Socket) => {
     begin(unused)
     hangUp(unused, target)

@@ -55,7 +55,7 @@ async function lookUp(host: string, family: 4 | 6 | undefined, deadline: Deadlin
   const expire = () => fail(`the name was not resolved within ${deadline.seconds} s`)
   return raceDeadline<Outcome<string[]>>(deadline, expire, settle => {
     lookup(host, { all: true, family: family ?? 0, order: 'verbatim' }, (error, found) => {
-      if (error === null) return settle(success(found.map(each => each.address)))
+      if (error === null) return settle(success(found.map(address => address.address)))
       const why = error.code === 'EAI_AGAIN' ? 'the name servers do not answer' : 'the name has no address'
       settle(fail(`${why} (${error.code})`))
     })

@@ -201,7 +201,7 @@ function findExpiringIssuer(
 ): TlsFacts['expiringIssuer'] {
   // The chain of Node shows whether the search is necessary, which has to read all roots.
   const expires = Date.parse(certificate.valid_to)
-  if (!listIssuers(certificate).some(each => Date.parse(each.valid_to) < expires)) return undefined
+  if (!listIssuers(certificate).some(issuer => Date.parse(issuer.valid_to) < expires)) return undefined
   const own = secured.getPeerX509Certificate()
   if (own === undefined) return undefined
   const end = findChainEnd(own, listIssuers(own), parseRoots(ca ?? systemRoots()))
@@ -322,19 +322,21 @@ interface Path {
  * `sent` are the other certificates that the server has sent, and `trusted` are those of this host.
  */
 function findChainEnd(
-  own: X509Certificate,
+  certificate: X509Certificate,
   sent: readonly X509Certificate[],
   trusted: readonly X509Certificate[],
 ): X509Certificate {
   const unused = new Set([...trusted, ...sent])
-  const paths: Path[] = [{ last: own, end: own }]
+  const paths: Path[] = [{ last: certificate, end: certificate }]
   let untrusted: X509Certificate | undefined
   // The path that lasts longest comes first.
   for (let path = paths.pop(); path !== undefined; path = paths.pop()) {
     const { last, end } = path
     const isRoot = last.subject === last.issuer && last.checkIssued(last)
     if (isRoot && trusted.includes(last)) return end
-    const issuers = [...unused].filter(each => last.checkIssued(each) && last.verify(each.publicKey))
+    const issuers = [...unused].filter(
+      x509Certificate => last.checkIssued(x509Certificate) && last.verify(x509Certificate.publicKey),
+    )
     if (issuers.length === 0) untrusted ??= end
     for (const issuer of issuers) {
       unused.delete(issuer)
@@ -342,7 +344,7 @@ function findChainEnd(
     }
     paths.sort((one, other) => Date.parse(one.end.validTo) - Date.parse(other.end.validTo))
   }
-  return untrusted ?? own
+  return untrusted ?? certificate
 }
 
 function expiresBefore(one: X509Certificate, other: X509Certificate): boolean {

@@ -270,7 +270,7 @@ async function openSocketPair(address: string, port: number, tries = 1): Promise
   }
   const close = (): void => open.forEach(closeOnce)
   try {
-    await Promise.all([connected, others].map(each => bind(each, own)))
+    await Promise.all([connected, others].map(socket => bind(socket, own)))
     const isConnected = once(connected, 'connect')
     connected.connect(port, address)
     await isConnected

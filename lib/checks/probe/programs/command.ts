@@ -143,7 +143,7 @@ function hasAccess(path: string, mode: number): boolean {
 export function locateProgram(program: string): Outcome<string> {
   const path = findProgram(program)
   if (path !== undefined) return success(path)
-  const denied = listCandidates(program).find(each => hasAccess(each, constants.F_OK))
+  const denied = listCandidates(program).find(candidate => hasAccess(candidate, constants.F_OK))
   if (denied === undefined) return failure('missing', `${program} is not installed`)
   const hint = [inspect('Check who may run it', `ls -l ${quoteWord(denied)}`)]
   return failure('denied', `cannot run ${program}: permission denied`, hint)

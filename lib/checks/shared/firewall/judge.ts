@@ -41,7 +41,7 @@ const mayBeWeb = ({ port = 0 }: Packet) => port === 80 || port === 443 || (port 
 const clientBehaviours: readonly ClientBehaviour[] = [
   {
     limit: 'rate',
-    isMetBy: each => each.on === 'limit' && each.perSecond <= fewPerSecond,
+    isMetBy: condition => condition.on === 'limit' && condition.perSecond <= fewPerSecond,
     concerns: isFirst,
     change: { rate: fewPerSecond },
     describe: (services, { chain }) =>
@@ -49,7 +49,8 @@ const clientBehaviours: readonly ClientBehaviour[] = [
   },
   {
     limit: 'connections',
-    isMetBy: each => each.on === 'connections' && each.above < connections[each.isShared ? 'all' : 'own'],
+    isMetBy: condition =>
+      condition.on === 'connections' && condition.above < connections[condition.isShared ? 'all' : 'own'],
     concerns: packet => isFirst(packet) && mayBeWeb(packet),
     change: { connections },
     describe: (services, { rule }) =>
@@ -57,7 +58,7 @@ const clientBehaviours: readonly ClientBehaviour[] = [
   },
   {
     limit: 'bytes',
-    isMetBy: each => each.on === 'bytes' && each.perSecond < bytes,
+    isMetBy: condition => condition.on === 'bytes' && condition.perSecond < bytes,
     concerns: ({ protocol }) => protocol === 'tcp',
     change: { bytes },
     describe: (services, { rule }) => `limits the traffic of ${services} to less than 1 Mbit/s (${rule})`,

@@ -21,7 +21,7 @@ const signs: Readonly<Record<FirewallRuleOwner, RegExp>> = {
 
 export function findOwner({ chain, rule }: FilterPosition): FirewallRuleOwner | undefined {
   const line: string = `${chain.table} ${chain.name} ${rule.text}`
-  return (Object.keys(signs) as FirewallRuleOwner[]).find(each => signs[each].test(line))
+  return (Object.keys(signs) as FirewallRuleOwner[]).find(owner => signs[owner].test(line))
 }
 
 /** Returns the steps to remove a rule through its owner, or undefined if no program owns it. */
@@ -63,7 +63,9 @@ export function adviseOwner(position: FilterPosition, packet: Packet): Action[] 
 }
 
 function adviseUnban({ rule }: FilterPosition, { source }: Packet): Action {
-  const [banned] = rule.conditions.flatMap(each => (each.on === 'source' && !each.not ? [each.values] : []))
+  const [banned] = rule.conditions.flatMap(condition =>
+    condition.on === 'source' && !condition.not ? [condition.values] : [],
+  )
   const address = banned?.length === 1 ? banned[0]?.replace(/\/(?:32|128)$/, '') : source
   const unban: Action =
     address === undefined

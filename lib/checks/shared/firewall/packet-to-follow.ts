@@ -84,7 +84,7 @@ function clientFieldOf({ source }: Packet): 'source' | 'address' {
 /** The packets for which the rules must be kept. */
 export function listPackets(journeys: readonly PacketToTrace[]): Packet[] {
   const known = new Map(
-    journeys.flatMap(({ packet, clients = [] }) => clients.map(each => [each, packet] as const)),
+    journeys.flatMap(({ packet, clients = [] }) => clients.map(client => [client, packet] as const)),
   )
   return [
     ...journeys.map(({ packet }) => packet),

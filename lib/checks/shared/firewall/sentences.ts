@@ -74,7 +74,9 @@ export function hintToPass(stop: PacketStop, packets: readonly [Packet, ...Packe
 function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
   const [packet] = packets
   const { protocol, port } = packet
-  const ports = [...new Set(packets.flatMap(each => (each.protocol === protocol ? (each.port ?? []) : [])))]
+  const ports = [
+    ...new Set(packets.flatMap(packet => (packet.protocol === protocol ? (packet.port ?? []) : []))),
+  ]
   const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
   // Programs that manage the rules would remove one that they do not know.
   const manager = port === undefined ? undefined : findManager(chain)
@@ -83,7 +85,7 @@ function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
     const zone = findZoneOf(chain)
     const add = [
       ...(zone === undefined ? [] : [`--zone=${quoteWord(zone)}`]),
-      ...ports.map(each => `--add-port=${each}/${protocol}`),
+      ...ports.map(port => `--add-port=${port}/${protocol}`),
     ].join(' ')
     return runCommand(`firewall-cmd ${add}; firewall-cmd --permanent ${add}`)
   }
@@ -110,12 +112,14 @@ export function isManagedByFirewalld({ table, rules }: Chain): boolean {
   const isOwn = (name: string) => /^(?:INPUT|FORWARD)_direct$/.test(name)
   return (
     table.endsWith(' firewalld') ||
-    rules.some(({ actions }) => actions.some(each => 'chain' in each && isOwn(each.chain)))
+    rules.some(({ actions }) => actions.some(action => 'chain' in action && isOwn(action.chain)))
   )
 }
 
 export function isManagedByUfw({ rules }: Chain): boolean {
-  return rules.some(({ actions }) => actions.some(each => 'chain' in each && /^ufw6?-/.test(each.chain)))
+  return rules.some(({ actions }) =>
+    actions.some(action => 'chain' in action && /^ufw6?-/.test(action.chain)),
+  )
 }
 
 /** How protocols are written in commands. The name vrrp is not in the /etc/protocols of every host. */
@@ -140,7 +144,7 @@ function describeForNft(packet: Packet, ports: readonly number[], sources: reado
  * Any firewall needs a rule for these, to let in the responses to this host's requests.
  */
 function isEstablishedPacket({ states }: Packet): boolean {
-  return states?.every(each => each === 'established') === true
+  return states?.every(state => state === 'established') === true
 }
 
 function describeForIptables(packet: Packet, ports: readonly number[], sources: readonly string[]): string {
@@ -163,5 +167,5 @@ export function describeFirewall(firewall: FirewallFacts): string {
   const policies = ruleset.flatMap(({ table, name, base }) =>
     base?.drops === true ? [`${table} ${name} drops packets that no rule matches`] : [],
   )
-  return `the firewall was read with ${joinWords([...asked])}${policies.map(each => `; ${each}`).join('')}`
+  return `the firewall was read with ${joinWords([...asked])}${policies.map(policy => `; ${policy}`).join('')}`
 }

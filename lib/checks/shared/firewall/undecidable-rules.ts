@@ -47,7 +47,7 @@ export function noteAnyLoss(
 function* listLater(ruleset: Ruleset, journeys: readonly PacketToTrace[]): Generator<PacketToTrace> {
   const rules = ruleset.flatMap(chain => chain.rules)
   const asksForFlags = rules.some(({ conditions }) => conditions.some(isAboutFlags))
-  const exempts = rules.some(({ actions }) => actions.some(each => each.do === 'notrack'))
+  const exempts = rules.some(({ actions }) => actions.some(action => action.do === 'notrack'))
   if (!asksForFlags && !exempts) return
   const serviceOf = ({ protocol, source, address, sourcePort, port }: Packet) =>
     `${protocol} ${sourcePort === undefined ? address : source} ${sourcePort ?? port}`

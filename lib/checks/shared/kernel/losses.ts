@@ -30,7 +30,7 @@ export async function findLosses(
   const ofTable = `conntrack ${max}`
   if (max === 0 && bonded.length === 0) return undefined
   const read = async (): Promise<Map<string, number>> => {
-    const counters = new Map(bonded.map(each => [keyOf(each), each.failures]))
+    const counters = new Map(bonded.map(link => [keyOf(link), link.failures]))
     const drops: number | undefined = max > 0 ? await countDrops(probes) : undefined
     return drops === undefined ? counters : counters.set(ofTable, drops)
   }
@@ -38,7 +38,7 @@ export async function findLosses(
   const dropped = rises.get(ofTable)
   const conntrack = dropped !== undefined && dropped.by >= minDrops ? { ...dropped, limit: max } : undefined
   const links = bonded
-    .map(each => ({ ...each, rise: rises.get(keyOf(each)) }))
+    .map(link => ({ ...link, rise: rises.get(keyOf(link)) }))
     .filter(each => each.isDown || each.rise)
   return conntrack === undefined && links.length === 0 ? undefined : { conntrack, links }
 }

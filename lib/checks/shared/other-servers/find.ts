@@ -88,7 +88,7 @@ export async function listOtherServers(
 ): Promise<VirtualServer[]> {
   const found = leavesTableToOthers(director) ? await findOtherServers(director, probes, deadline) : undefined
   const { declared = [], entries = [] } = found ?? {}
-  return [...declared, ...entries.map(each => toVirtualServer(each, 'table', kernelTable))]
+  return [...declared, ...entries.map(entry => toVirtualServer(entry, 'table', kernelTable))]
 }
 
 /** The configuration that a director without keepalived has in effect. */
@@ -110,7 +110,7 @@ export async function selectUnowned(
   const keepalived = await findOtherKeepalived(entries, running?.parent.pid, probes, deadline)
   const owned = new Set([...(program?.services ?? []), ...(keepalived?.services ?? [])])
   // kube-proxy leaves entries behind while their connections end.
-  const vips = new Set(model.instances.flatMap(each => each.vips.map(({ address }) => address)))
+  const vips = new Set(model.instances.flatMap(instance => instance.vips.map(({ address }) => address)))
   return entries.filter(
     ({ service }) =>
       !owned.has(formatService(service)) &&

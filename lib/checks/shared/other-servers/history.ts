@@ -77,19 +77,19 @@ export async function trackIpvsEntries(
   const file: StoredFile<string> = openStored(storedFiles.ipvsEntries, '', probes)
   const earlier: SavedIpvsEntry[] = await loadEntries(file)
   const isFresh = ({ seen }: { readonly seen: number }): boolean => file.isFresh(seen, now)
-  const known = new Map(select(earlier.filter(isFresh)).map(each => [keyOf(each), each]))
-  const present: TableService[] = entries.filter(each => learns || known.has(keyOf(each)))
-  const doubtful: TableService[] = present.filter(each => !known.get(keyOf(each))?.isUsed)
+  const known = new Map(select(earlier.filter(isFresh)).map(entry => [keyOf(entry), entry]))
+  const present: TableService[] = entries.filter(entry => learns || known.has(keyOf(entry)))
+  const doubtful: TableService[] = present.filter(service => !known.get(keyOf(service))?.isUsed)
   const unused: ReadonlySet<TableService> = await selectUnused(doubtful, probes)
   for (const entry of present) {
     const names = new Set(entry.servers.map(nameOf))
     // A fallback server on the loopback leaves when the real servers return.
     const gone = (known.get(keyOf(entry))?.servers ?? []).filter(
-      each => isFresh(each) && !names.has(nameOf(each)) && !isLoopbackAddress(each.address),
+      server => isFresh(server) && !names.has(nameOf(server)) && !isLoopbackAddress(server.address),
     )
     // The kernel changes its order whenever a real server returns.
     const servers: SavedRealServer[] = [
-      ...entry.servers.map(each => ({ ...each, seen: now })),
+      ...entry.servers.map(server => ({ ...server, seen: now })),
       ...gone,
     ].toSorted(
       (one, other) => nameOf(one).length - nameOf(other).length || (nameOf(one) < nameOf(other) ? -1 : 1),
@@ -145,7 +145,7 @@ const minFailing = { clients: 5, connections: 50 } as const
  * A few connections prove nothing, because scanners and failed test requests leave connections too.
  */
 async function selectUnused(entries: readonly TableService[], probes: Probes): Promise<Set<TableService>> {
-  const doubtful: TableService[] = entries.filter(each => countConnections(each) < minFailing.connections)
+  const doubtful: TableService[] = entries.filter(entry => countConnections(entry) < minFailing.connections)
   if (doubtful.length === 0) return new Set()
   const list = await readKernelFileStart('/proc/net/ip_vs_conn_sync', sampleSize, formats.connections, probes)
   // The connections of a removed real server stay in this list for a while.
@@ -156,13 +156,13 @@ async function selectUnused(entries: readonly TableService[], probes: Probes): P
     // Only a TCP port gets test requests without being declared.
     const isTcpPort: boolean = service.kind === 'address' && service.protocol === 'TCP' && service.port > 0
     if (!isTcpPort || !list.ok) return countConnections(entry) > 0
-    const own: IpvsConnection[] | undefined = byService.get(formatService(service))
+    const connections: IpvsConnection[] | undefined = byService.get(formatService(service))
     // The sample lacks most connections of a busy director.
-    if (own === undefined) return servers.some(({ inactive = 0 }) => inactive > 0)
-    const clients = new Set(own.map(({ client }) => client))
-    return own.some(hasHandshake) || clients.size >= minFailing.clients
+    if (connections === undefined) return servers.some(({ inactive = 0 }) => inactive > 0)
+    const clients = new Set(connections.map(({ client }) => client))
+    return connections.some(hasHandshake) || clients.size >= minFailing.clients
   }
-  return new Set(doubtful.filter(each => !isUsed(each)))
+  return new Set(doubtful.filter(service => !isUsed(service)))
 }
 
 function countConnections({ servers }: TableService): number {

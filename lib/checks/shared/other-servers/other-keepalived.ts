@@ -29,7 +29,7 @@ export async function findOtherKeepalived(
     probes,
   )
   const configured = new Set<string>()
-  for (const other of others.filter(each => each.arguments.only !== 'vrrp')) {
+  for (const other of others.filter(other => other.arguments.only !== 'vrrp')) {
     const model = await readOtherModel(other, probes, deadline)
     if (model?.ok === false) noteGap('the virtual servers of another keepalived', model, probes)
     const services = (model?.ok ? model.value.virtualServers : []).values().flatMap(servicesOf)

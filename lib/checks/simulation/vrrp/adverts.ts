@@ -120,8 +120,8 @@ function listAdvertised({ vips }: DescribedInstance): DescribedInstance['vips'] 
 
 type MarkedNumber = { readonly value: number; readonly mark?: LineMark } | undefined
 
-function differ(reason: AdvertRefusalReason, own: MarkedNumber, theirs: MarkedNumber): AdvertRefusal {
-  return { reason, own: String(own?.value), theirs: String(theirs?.value), mark: own?.mark }
+function differ(reason: AdvertRefusalReason, number: MarkedNumber, theirs: MarkedNumber): AdvertRefusal {
+  return { reason, own: String(number?.value), theirs: String(theirs?.value), mark: number?.mark }
 }
 
 function isSigning(hmac: DescribedHmac | undefined): hmac is DescribedHmac {
@@ -147,7 +147,7 @@ function acceptsSignature(
 function listOwn({ instance, host }: DirectorInstance): readonly string[] {
   const family = familyOf(instance)
   if (instance.unicastSource !== undefined) return [instance.unicastSource.value]
-  return host.addresses.filter(each => familyOfAddress(each) === family)
+  return host.addresses.filter(address => familyOfAddress(address) === family)
 }
 
 /** True if the unicast peers of one instance contain the other. Returns undefined if the files do not show it. */
@@ -158,7 +158,9 @@ export function listsPeer(member: DirectorInstance, peer: DirectorInstance): boo
   const known = new Set(member.circle.flatMap(listOwn))
   const open = new Set(listed.filter(each => !known.has(each)))
   if (open.size === 0) return false
-  const nameless = new Set(member.circle.flatMap(each => (listOwn(each).length === 0 ? each.director : [])))
+  const nameless = new Set(
+    member.circle.flatMap(instance => (listOwn(instance).length === 0 ? instance.director : [])),
+  )
   const all = member.circle.flatMap(({ instance }) => instance.unicastPeers.map(({ value }) => value))
   // Copies of one file may all name the same director.
   const hasEnough =
@@ -186,7 +188,7 @@ function listSources(instance: DirectorInstance): bigint[] {
   const { unicastSource, vips, useVmac } = instance.instance
   if (unicastSource !== undefined) return [toBits(unicastSource.value)]
   const virtual = new Set(
-    instance.host.model.instances.flatMap(each => each.vips.map(({ address }) => address)),
+    instance.host.model.instances.flatMap(instance => instance.vips.map(({ address }) => address)),
   )
   const own = listOwn(instance).filter(each => !virtual.has(each) && !each.startsWith('127.'))
   if (familyOf(instance.instance) === 6)
@@ -194,7 +196,7 @@ function listSources(instance: DirectorInstance): bigint[] {
       ? []
       : own.filter(each => each.startsWith('fe80:')).map(each => toBits(each.replace(/%.*/, '')))
   const vip = vips.find(
-    each => each.family === 4 && findDevice(instance.instance, each) === instance.instance.interface?.value,
+    vip => vip.family === 4 && findDevice(instance.instance, vip) === instance.instance.interface?.value,
   )
   const all = own.map(toBits)
   if (vip === undefined) return all

@@ -94,9 +94,9 @@ export function listActive(
   const { dropsScripts, dropsProcesses } = assumption
   if (!dropsScripts && !dropsProcesses) return all
   return all.filter(
-    each =>
-      !(dropsScripts && isDroppable(instance, each)) &&
-      !(dropsProcesses && isDoubtfulProcess(instance, each)),
+    tracker =>
+      !(dropsScripts && isDroppable(instance, tracker)) &&
+      !(dropsProcesses && isDoubtfulProcess(instance, tracker)),
   )
 }
 
@@ -119,7 +119,8 @@ export function runsScript(
     !assumption.dropsScripts ||
     model.instances.some(instance =>
       listWatches(instance).some(
-        each => keyOf(each) === key && !each.ignoredFor && !isDroppable({ instance, host: { model } }, each),
+        watch =>
+          keyOf(watch) === key && !watch.ignoredFor && !isDroppable({ instance, host: { model } }, watch),
       ),
     )
   )

@@ -57,7 +57,7 @@ export function listPreEventStates(
         ...addFailures(best.world.assumption, unseen)
           .map(make)
           .filter(({ misfits }) => misfits <= min),
-        ...listGuesses(election, best).map(each => make({ ...best.world.assumption, ...each })),
+        ...listGuesses(election, best).map(guess => make({ ...best.world.assumption, ...guess })),
       ]
     })
 }
@@ -69,9 +69,9 @@ export function listPreEventStates(
 function addFailures(proved: Assumption, unseen: readonly Assumption[]): Assumption[] {
   const { failing } = proved
   if (failing === undefined) return []
-  return unseen.flatMap(each => {
-    const both = new Map([...(each.failing ?? []), ...failing])
-    return both.size > failing.size ? { ...each, failing: both } : []
+  return unseen.flatMap(assumption => {
+    const both = new Map([...(assumption.failing ?? []), ...failing])
+    return both.size > failing.size ? { ...assumption, failing: both } : []
   })
 }
 
@@ -85,8 +85,8 @@ export function listPreLoadStates(
     stuck === undefined
       ? []
       : [{ isCured: true, doubt: { director: stuck.director, kind: 'tracker unseen' } }]
-  return [...listVersions(election), ...cures].map(each =>
-    findPreEventState(election, { ...world, assumption: { ...world.assumption, ...each } }),
+  return [...listVersions(election), ...cures].map(assumption =>
+    findPreEventState(election, { ...world, assumption: { ...world.assumption, ...assumption } }),
   )
 }
 
@@ -113,8 +113,10 @@ function listUnseen({ instances }: VrrpElection, reports: AssumedState['reports'
     if (unseen.size === 0 && !isSilent) return []
     const watches = own
       .flatMap(({ instance }) => listWatches(instance))
-      .filter(each => !each.ignoredFor && (isSilent ? each.weight !== 0 : unseen.has(keyOf(each))))
-    const names = new Map(watches.map(each => [keyOf(each), each.name]))
+      .filter(
+        tracker => !tracker.ignoredFor && (isSilent ? tracker.weight !== 0 : unseen.has(keyOf(tracker))),
+      )
+    const names = new Map(watches.map(watch => [keyOf(watch), watch.name]))
     const keys = [...names.keys()]
     const sets = [...keys.slice(0, maxUnseen).map(key => [key]), ...(keys.length > 1 ? [keys] : [])]
     return sets.map(
@@ -130,7 +132,7 @@ function listUnseen({ instances }: VrrpElection, reports: AssumedState['reports'
 
 function listDrops({ instances }: VrrpElection): Assumption[] {
   for (const instance of instances) {
-    const script = listWatches(instance.instance).find(each => isDroppable(instance, each))
+    const script = listWatches(instance.instance).find(watch => isDroppable(instance, watch))
     const kind = instance.host.model.global.version === unknownVersion ? 'version unknown' : 'tracker unseen'
     if (script !== undefined)
       return [{ dropsScripts: true, doubt: { director: instance.director, kind, subject: script.name } }]
@@ -140,7 +142,7 @@ function listDrops({ instances }: VrrpElection): Assumption[] {
 
 function listDroppedProcesses(election: VrrpElection): Assumption[] {
   const instance = election.instances.find(member =>
-    listWatches(member.instance).some(each => isDoubtfulProcess(member, each)),
+    listWatches(member.instance).some(watch => isDoubtfulProcess(member, watch)),
   )
   if (instance === undefined) return []
   const { director, host } = instance
@@ -148,7 +150,7 @@ function listDroppedProcesses(election: VrrpElection): Assumption[] {
     host.model.global.version === unknownVersion
       ? { director, kind: 'version unknown' }
       : notModelled(director, 'track_process in a sync group before keepalived 2.2.0')
-  return [{}, ...listDrops(election)].map(each => ({ ...each, dropsProcesses: true, doubt }))
+  return [{}, ...listDrops(election)].map(assumption => ({ ...assumption, dropsProcesses: true, doubt }))
 }
 
 /** Lists the assumptions that the reports cannot rule out. With files alone, the reports are themselves the result of a guess. */
@@ -233,7 +235,9 @@ export function findUnsupportedFeature(election: VrrpElection, event: Simulation
  * After a reload, keepalived miscounts the faults of such an instance, and nothing shows that.
  */
 function isMiscounted({ instance }: DirectorInstance): boolean {
-  return listWatches(instance).some(each => each.kind === 'script' && each.weight === 0 && each.isReversed)
+  return listWatches(instance).some(
+    watch => watch.kind === 'script' && watch.weight === 0 && watch.isReversed,
+  )
 }
 
 /**
@@ -285,9 +289,9 @@ export function findEarlyReturn({ wiring, world }: PreEventState, event: Simulat
   if (event.kind !== 'recovers' || event.tracker.kind !== 'interface') return undefined
   const isAffected = (instance: DirectorInstance): boolean => {
     const down = listWatches(instance.instance).filter(
-      each =>
-        each.kind === 'interface' &&
-        findEffect(each, readTrackerValue(world, instance, keyOf(each))) === 'FAULT',
+      watch =>
+        watch.kind === 'interface' &&
+        findEffect(watch, readTrackerValue(world, instance, keyOf(watch))) === 'FAULT',
     )
     const state = stateOf(world.reports, instance)
     const hasLeftFault = typeof state === 'object' && state.role !== 'FAULT'
@@ -310,10 +314,10 @@ export function findEarlyReturn({ wiring, world }: PreEventState, event: Simulat
 function mayCrash({ global, instances }: DescribedModel): boolean {
   if (!global.version.startsWith('2.1.')) return false
   const sockets = new Set<string>()
-  return instances.some(each => {
-    const socket = `${each.ownInterface ?? each.interface?.value} ${familyOf(each)} ${each.authentication?.type === 'AH'}`
-    if (each.unicastPeers.length === 0) sockets.add(socket)
-    return each.unicastPeers.length > 0 && sockets.has(socket)
+  return instances.some(instance => {
+    const socket = `${instance.ownInterface ?? instance.interface?.value} ${familyOf(instance)} ${instance.authentication?.type === 'AH'}`
+    if (instance.unicastPeers.length === 0) sockets.add(socket)
+    return instance.unicastPeers.length > 0 && sockets.has(socket)
   })
 }
 
@@ -341,7 +345,7 @@ function findUnmodelled({ instances, claimedVips }: VrrpElection): Doubt | undef
 function describeUnmodelled({ instance, circle, director }: DirectorInstance): string | undefined {
   if (circle.length > maxInstancesPerRouterId)
     return `more than ${maxInstancesPerRouterId} instances with one virtual_router_id`
-  const others = circle.flatMap(each => (each.director === director ? [] : each.instance))
+  const others = circle.flatMap(instance => (instance.director === director ? [] : instance.instance))
   if (
     instance.priority.value === vrrpOwnerPriority &&
     others.some(({ priority }) => priority.value === vrrpOwnerPriority)
@@ -350,7 +354,7 @@ function describeUnmodelled({ instance, circle, director }: DirectorInstance): s
   if (
     instance.version.value === 3 &&
     hasSwitch(instance, 'v3_checksum_as_v2') &&
-    !others.every(each => hasSwitch(each, 'v3_checksum_as_v2'))
+    !others.every(other => hasSwitch(other, 'v3_checksum_as_v2'))
   )
     return 'v3_checksum_as_v2'
 

@@ -60,7 +60,7 @@ export function findLayout(hosts: readonly Host[], next?: Host): ElectionLayout 
   const known = latest.get(first)
   const isSame = (one: Host, other: Host | undefined): boolean =>
     one.name === other?.name && one.model === other.model && one.addresses === other.addresses
-  if (known?.hosts.length === hosts.length && hosts.every((each, at) => isSame(each, known.hosts[at])))
+  if (known?.hosts.length === hosts.length && hosts.every((host, at) => isSame(host, known.hosts[at])))
     return known.layout
   const layout = makeLayout(hosts)
   latest.set(first, { hosts, layout })
@@ -68,7 +68,7 @@ export function findLayout(hosts: readonly Host[], next?: Host): ElectionLayout 
 }
 
 function makeLayout(hosts: readonly Host[], next?: Host): ElectionLayout {
-  const present = hosts.flatMap(each => listDirectorInstances(each, false))
+  const present = hosts.flatMap(host => listDirectorInstances(host, false))
   const instances = next === undefined ? present : [...present, ...listDirectorInstances(next, true)]
   const networkOf = findNetworks(next === undefined ? [instances] : [present, instances])
   const circles = Map.groupBy(
@@ -198,7 +198,7 @@ function connect(
       path.push(root)
       root = above
     }
-    for (const each of path) parents.set(each, root)
+    for (const instance of path) parents.set(instance, root)
     return root
   }
   for (const list of lists) {

@@ -206,7 +206,7 @@ export function expireTimer(machine: VrrpMachine, node: SimulatedInstance): void
   }
   node.wants = true
   if (node.unit.every(({ wants }) => wants))
-    takeOver(machine, [node, ...node.unit.filter(each => each !== node)])
+    takeOver(machine, [node, ...node.unit.filter(instance => instance !== node)])
   else {
     node.downTimer = findDownTimer(node)
     restartTimer(machine, node)

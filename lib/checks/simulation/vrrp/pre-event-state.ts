@@ -110,8 +110,8 @@ function explainAll({ instances }: VrrpElection, world: AssumedState): InitialIn
 }
 
 function imply(world: AssumedState, instance: DirectorInstance): InstanceCondition {
-  const effects = listActive(world, instance).map(each =>
-    findEffect(each, readTrackerValue(world, instance, keyOf(each))),
+  const effects = listActive(world, instance).map(tracker =>
+    findEffect(tracker, readTrackerValue(world, instance, keyOf(tracker))),
   )
   return toCondition(instance, effects, key => readTrackerValue(world, instance, key))
 }

@@ -28,7 +28,7 @@ export function findEffect(
 
 export function addEffects(priority: number, effects: readonly TrackerEffect[]): number {
   if (priority === vrrpOwnerPriority) return priority
-  const total = effects.reduce<number>((sum, each) => sum + (each === 'FAULT' ? 0 : each), priority)
+  const total = effects.reduce<number>((sum, effect) => sum + (effect === 'FAULT' ? 0 : effect), priority)
   return Math.max(1, Math.min(vrrpOwnerPriority - 1, total))
 }
 
@@ -39,6 +39,6 @@ export function findPriority<Tracked extends Tracker>(
 ): number {
   const read = (tracker: Tracked): TrackerValue =>
     findTrackerValues([tracker])[isFailing(tracker) ? 'failed' : 'healthy']
-  const effects = trackers.map(each => findEffect(each, read(each)))
+  const effects = trackers.map(tracker => findEffect(tracker, read(tracker)))
   return addEffects(priority, effects)
 }

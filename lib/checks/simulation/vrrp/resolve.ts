@@ -63,12 +63,12 @@ export function resolveElection(
   const blindSpot =
     findUnsupportedFeature(election, event) ?? findReplay(best) ?? findEarlyReturn(best, event)
   const { ending } = all[0] as SimulatedAssumption
-  const trials = all.flatMap(each => each.trials)
+  const trials = all.flatMap(assumption => assumption.trials)
   const vips = election.claimedVips.map((claimed, at): VipFailoverResult => {
     const outcome = trials[0]?.outcomes[at] as VipTrialOutcome
     const alike = trials
-      .map(each => each.outcomes[at] as VipTrialOutcome)
-      .filter(each => isSameOutcome(each, outcome))
+      .map(trial => trial.outcomes[at] as VipTrialOutcome)
+      .filter(vipTrialOutcome => isSameOutcome(vipTrialOutcome, outcome))
     const doubt = blindSpot ?? (alike.length < trials.length ? findDoubt(all, at) : undefined)
     const isTracked = claimed.claims.some(({ member: instance }) => uses.has(instance.unit))
     return {
@@ -137,11 +137,11 @@ function isSameOutcome(one: VipTrialOutcome, { after, isRestless }: VipTrialOutc
 
 /** Explains why the trials have different outcomes for some VIPs. `lot` is their index in the election. */
 function findDoubt(all: readonly SimulatedAssumption[], claimed: number): Doubt {
-  const results = all.map(({ trials }) => trials.map(each => each.outcomes[claimed] as VipTrialOutcome))
-  const outcomes = new Map(results.flat().map(each => [keyOfOutcome(each), each]))
+  const results = all.map(({ trials }) => trials.map(trial => trial.outcomes[claimed] as VipTrialOutcome))
+  const outcomes = new Map(results.flat().map(outcome => [keyOfOutcome(outcome), outcome]))
 
   const own = new Set(results[0]?.map(keyOfOutcome))
-  const differing = all.find((_, at) => results[at]?.some(each => !own.has(keyOfOutcome(each))))
+  const differing = all.find((_, at) => results[at]?.some(outcome => !own.has(keyOfOutcome(outcome))))
   const [one = [], other = []] = outcomes.values().map(({ after }) => after)
   const director =
     [...other, ...one].find(name => one.includes(name) !== other.includes(name)) ?? one[0] ?? ''
@@ -199,7 +199,7 @@ function findUses(instances: readonly DirectorInstance[], event: SimulationEvent
   if (event.kind !== 'fails' && event.kind !== 'recovers') return uses
   for (const { director, instance, unit } of instances) {
     if (director !== event.director) continue
-    const use = listUses(instance).find(each => isSameTracker(each, event.tracker))
+    const use = listUses(instance).find(use => isSameTracker(use, event.tracker))
     if (use !== undefined && (!uses.has(unit) || !use.ignoredFor)) uses.set(unit, use)
   }
   return uses
@@ -287,7 +287,7 @@ function explainLateness(
   const { member, changes } = vipOwner
   const hasPreempted =
     changes.length > 0 &&
-    nodes.some(each => each.role === 'BACKUP' && initialStateOf(before, each.member).role === 'MASTER')
+    nodes.some(node => node.role === 'BACKUP' && initialStateOf(before, node.member).role === 'MASTER')
   const slowest = (hasPreempted ? vipOwner.unit : []).reduce(
     (one, other) => (other.settings.preemptDelay > one.settings.preemptDelay ? other : one),
     vipOwner,
@@ -368,13 +368,15 @@ function explainStandby(
     return member === node
       ? undefined
       : { kind: 'sync group', director, instance, ...at(member.member, member.member.instance.mark) }
-  const own = listWatches(from.member.instance).find(each => isSameTracker(each, use) && !each.ignoredFor)
+  const tracker = listWatches(from.member.instance).find(
+    watch => isSameTracker(watch, use) && !watch.ignoredFor,
+  )
   const failing: TrackerRef[] = listFailing([member], ending, false)
   return {
-    ...toObstacle(defeat, { director, holder: vipOwner.member.director }, own, failing),
+    ...toObstacle(defeat, { director, holder: vipOwner.member.director }, tracker, failing),
     ...(defeat.kind === 'nopreempt'
       ? at(member.member, member.member.instance.nopreempt)
-      : at(vipOwner.member, (own ?? use).mark)),
+      : at(vipOwner.member, (tracker ?? use).mark)),
   }
 }
 

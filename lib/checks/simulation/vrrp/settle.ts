@@ -25,7 +25,7 @@ export function simulateHealthyStart(hosts: readonly Host[]): FailoverResult {
   const resolved = findLayout(stopped).elections.map(election =>
     resolveElection(election, reports, { kind: 'all start' }),
   )
-  const running = stopped.map((each): SimulatedDirector => ({ ...each, keepalived: 'running' }))
+  const running = stopped.map((director): SimulatedDirector => ({ ...director, keepalived: 'running' }))
   return {
     after: { directors: addStates(running, resolved) },
     vips: resolved.flatMap(({ vips }) =>

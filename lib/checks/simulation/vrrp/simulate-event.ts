@@ -22,8 +22,9 @@ import { findTrackers, isSameTracker, keyOf } from './trackers.ts'
 
 export function simulateEvent(situation: SimulatedCluster, event: Event): FailoverResult {
   const { directors } = situation
-  const own = directors.find(({ name }) => name === event.director)
-  const next = own !== undefined && event.kind === 'reloads' ? { ...own, model: event.model } : undefined
+  const director = directors.find(({ name }) => name === event.director)
+  const next =
+    director !== undefined && event.kind === 'reloads' ? { ...director, model: event.model } : undefined
   const layout = findLayout(directors, next)
   const reports = findReports(situation)
   const resolved = new Map(
@@ -33,7 +34,9 @@ export function simulateEvent(situation: SimulatedCluster, event: Event): Failov
   const vips: VipFailoverResult[] = []
   for (const election of layout.elections)
     for (const course of resolved.get(election)?.vips ?? idle(election)) vips.push(course)
-  const changed = directors.map(each => (each === own ? apply(each, event) : each))
+  const changed = directors.map(simulatedDirector =>
+    simulatedDirector === director ? apply(simulatedDirector, event) : simulatedDirector,
+  )
   const after = { ...situation, directors: addStates(changed, resolved.values()) }
   return dropSecondaries(situation, { after, vips })
 }
@@ -75,7 +78,7 @@ function apply(director: SimulatedDirector, event: Event): SimulatedDirector {
       return { ...director, keepalived: 'running' }
     case 'fails':
     case 'recovers': {
-      const isOther = (each: TrackerRef): boolean => !isSameTracker(each, event.tracker)
+      const isOther = (ref: TrackerRef): boolean => !isSameTracker(ref, event.tracker)
       const failing = [
         ...director.failing.filter(isOther),
         ...(event.kind === 'fails' ? [event.tracker] : []),
@@ -106,7 +109,7 @@ function translateFailing(
   const kept = [...fresh].filter(
     ([key, { healthy }]) => isKept(key) && old.get(key)?.[failed.has(key) ? 'failed' : 'healthy'] !== healthy,
   )
-  return [...failing.filter(each => !isKept(keyOf(each))), ...kept.map(([, { tracked }]) => tracked)]
+  return [...failing.filter(ref => !isKept(keyOf(ref))), ...kept.map(([, { tracked }]) => tracked)]
 }
 
 export function addStates(
@@ -122,11 +125,11 @@ export function addStates(
         changes.getOrInsert(director, []).push([instance.name, state])
     }
   }
-  return directors.map(each => {
-    const own = changes.get(each.name)
+  return directors.map(director => {
+    const own = changes.get(director.name)
     return own === undefined
-      ? each
-      : { ...each, instances: { ...each.instances, ...Object.fromEntries(own) } }
+      ? director
+      : { ...director, instances: { ...director.instances, ...Object.fromEntries(own) } }
   })
 }
 
@@ -155,22 +158,22 @@ interface LostVip {
 
 /** Corrects a result that has only followed the roles: the kernel removes secondary VIPs together with their primary one. */
 function dropSecondaries(before: SimulatedCluster, course: FailoverResult): FailoverResult {
-  if (before.directors.every(each => listSubnets(each).length === 0)) return course
-  const courseOf = new Map(course.vips.flatMap(each => each.vips.map(vip => [vip, each] as const)))
+  if (before.directors.every(director => listSubnets(director).length === 0)) return course
+  const courseOf = new Map(course.vips.flatMap(result => result.vips.map(vip => [vip, result] as const)))
   const losses = before.directors.flatMap((director, at) => {
     const { model } = course.after.directors[at] ?? director
     return listSubnets(director).flatMap(subnet =>
       promotes(model, subnet.device) ? [] : findLosses(director, subnet, courseOf),
     )
   })
-  const lossOf = new Map(losses.map(each => [each.vip, each]))
-  const directors = course.after.directors.map(each => {
-    const own = losses.filter(({ director, isCertain }) => director === each.name && isCertain)
-    return own.length === 0 && each.lostVips === undefined
-      ? each
-      : { ...each, lostVips: own.map(({ vip }) => vip) }
+  const lossOf = new Map(losses.map(loss => [loss.vip, loss]))
+  const directors = course.after.directors.map(simulatedDirector => {
+    const vips = losses.filter(({ director, isCertain }) => director === simulatedDirector.name && isCertain)
+    return vips.length === 0 && simulatedDirector.lostVips === undefined
+      ? simulatedDirector
+      : { ...simulatedDirector, lostVips: vips.map(({ vip }) => vip) }
   })
-  return { after: { directors }, vips: course.vips.flatMap(each => split(each, lossOf)) }
+  return { after: { directors }, vips: course.vips.flatMap(vip => split(vip, lossOf)) }
 }
 
 function findLosses(
@@ -208,7 +211,9 @@ function split(course: VipFailoverResult, lossOf: ReadonlyMap<string, LostVip>):
 
 /** True if keepalived itself sets promote_secondaries on this interface. */
 function promotes({ instances }: DescribedModel, device: string): boolean {
-  return instances.some(each => each.interface?.value === device && hasSwitch(each, 'promote_secondaries'))
+  return instances.some(
+    instance => instance.interface?.value === device && hasSwitch(instance, 'promote_secondaries'),
+  )
 }
 
 const known = new WeakMap<DescribedModel, WeakMap<object, readonly Subnet[]>>()
@@ -234,7 +239,7 @@ function findSubnets({ model, links, addresses }: SimulatedDirector): Subnet[] {
     if (first === undefined || second === undefined) return []
     const { address, prefix, device, network, instance } = first
     const subnet = { device, vips: same.map(each => each.address) }
-    const link = links?.find(each => each.device === device)
+    const link = links?.find(link => link.device === device)
     if (link === undefined) {
       // Most directors have an address in the subnet of their VIPs, so only evidence raises a doubt.
       const source = isOnInterface(instance, device) ? instance.unicastSource?.value : undefined

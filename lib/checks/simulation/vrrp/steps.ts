@@ -51,7 +51,7 @@ const firstAnswer = 0.001
 export function makePlan(before: PreEventState, event: SimulationEvent): EventPlan {
   const { world, wiring } = before
   const readAfter: EventPlan['readAfter'] = (instance, key) => readTrackerValue(world, instance, key)
-  const own = wiring.instances.filter(
+  const instances = wiring.instances.filter(
     ({ director }) => event.kind === 'all start' || director === event.director,
   )
   switch (event.kind) {
@@ -59,17 +59,17 @@ export function makePlan(before: PreEventState, event: SimulationEvent): EventPl
       return { steps: [], readAfter }
     case 'dies':
     case 'stops':
-      return { steps: [endAll(before, own, () => event.kind === 'stops')], readAfter }
+      return { steps: [endAll(before, instances, () => event.kind === 'stops')], readAfter }
     case 'fails':
     case 'recovers':
-      return planTracker(before, own, event)
+      return planTracker(before, instances, event)
     case 'starts':
     case 'all start': {
-      const stopped = own.filter(instance => initialStateOf(before, instance).role === 'off')
+      const stopped = instances.filter(instance => initialStateOf(before, instance).role === 'off')
       return { steps: listUnits(stopped).flatMap(unit => planBoot(before, unit)), readAfter }
     }
     case 'reloads':
-      return { ...planReload(before, own), readAfter }
+      return { ...planReload(before, instances), readAfter }
   }
 }
 
@@ -119,12 +119,12 @@ function changeAll(
 
 function planTracker(
   before: PreEventState,
-  own: readonly DirectorInstance[],
+  instances: readonly DirectorInstance[],
   event: Event & { kind: 'fails' | 'recovers' },
 ): EventPlan {
   const { world } = before
   const key = keyOf(event.tracker)
-  const known = own[0] && findTrackers(own[0].host.model).get(key)
+  const known = instances[0] && findTrackers(instances[0].host.model).get(key)
   const reading = (event.kind === 'fails' ? known?.failed : known?.healthy) ?? 0
   const readAfter: EventPlan['readAfter'] = (instance, each) =>
     each === key && instance.director === event.director ? reading : readTrackerValue(world, instance, each)
@@ -134,7 +134,7 @@ function planTracker(
   ]
   const { kind, name } = event.tracker
   const isIt = (watch: DetailedTracker): boolean => isSameTracker(watch, event.tracker)
-  for (const instance of own) {
+  for (const instance of instances) {
     const watches = listActive(world, instance)
     if (!watches.some(isIt) && (kind !== 'interface' || instance.instance.interface?.value !== name)) continue
     const { role, condition, offset, isStuck, isExcused } = initialStateOf(before, instance)
@@ -175,12 +175,12 @@ function planTracker(
 
 function planReload(
   before: PreEventState,
-  own: readonly DirectorInstance[],
+  instances: readonly DirectorInstance[],
 ): Pick<EventPlan, 'steps' | 'forebears'> {
-  const [old, next] = [own.filter(({ isNext }) => !isNext), own.filter(({ isNext }) => isNext)]
+  const [old, next] = [instances.filter(({ isNext }) => !isNext), instances.filter(({ isNext }) => isNext)]
   const { reports, assumption } = before.world
-  const { keepalived } = reportOf(reports, own[0] as DirectorInstance).director
-  if (keepalived === 'stopped' || keepalived === 'host down' || assumption.absent === own[0]?.director)
+  const { keepalived } = reportOf(reports, instances[0] as DirectorInstance).director
+  if (keepalived === 'stopped' || keepalived === 'host down' || assumption.absent === instances[0]?.director)
     return { steps: [] }
   const identify = (instance: DirectorInstance): string =>
     identifyInstance(instance.instance, findTraits(instance, assumption).version)

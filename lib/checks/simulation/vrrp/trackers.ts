@@ -89,7 +89,7 @@ export function listWatches(instance: DescribedInstance): readonly DetailedTrack
     mark,
   })
   return [
-    ...trackScripts.map(each => guess('script', each)),
+    ...trackScripts.map(script => guess('script', script)),
     ...[...trackInterfaces, ...(own === undefined ? [] : [own])].map(each => guess('interface', each)),
   ]
 }
@@ -122,7 +122,7 @@ function describe(uses: readonly DetailedTracker[]): DirectorTracker {
   }
   return {
     tracked: { kind, name },
-    isUsed: uses.some(each => !each.ignoredFor),
+    isUsed: uses.some(use => !use.ignoredFor),
     ...findTrackerValues(uses),
     noticed,
   }

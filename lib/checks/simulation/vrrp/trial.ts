@@ -162,7 +162,7 @@ function findTrialOutcome(
     })
   const listClaimsAt = (time: number): VipClaim[] =>
     spans.filter(({ times }) => times.findLastIndex(each => each <= time) % 2 === 0).map(({ claim }) => claim)
-  const moments = unique([0, ...spans.flatMap(({ times }) => times.filter(each => each > 0))]).sort(
+  const moments = unique([0, ...spans.flatMap(({ times }) => times.filter(time => time > 0))]).sort(
     (one, other) => one - other,
   )
   if ((moments.at(-1) ?? 0) > restlessFrom) {

@@ -25,10 +25,10 @@ function chooseInterfaces(
   { options, instances, interfaces }: RequestContext,
 ): string[] {
   if (options.interface !== undefined) return [options.interface]
-  const present = interfaces.ok ? interfaces.value.filter(each => !isLoopback(each)) : []
-  const isVmac = (name: string) => present.some(each => each.name === name && each.kind === 'macvlan')
-  const ofVips = places.flatMap(each => (each.ok && each.value.running ? each.value.interface : []))
-  const ofInstances = instances.flatMap(each => present.filter(({ name }) => name === each.interface))
+  const present = interfaces.ok ? interfaces.value.filter(link => !isLoopback(link)) : []
+  const isVmac = (name: string) => present.some(link => link.name === name && link.kind === 'macvlan')
+  const ofVips = places.flatMap(place => (place.ok && place.value.running ? place.value.interface : []))
+  const ofInstances = instances.flatMap(instance => present.filter(({ name }) => name === instance.interface))
   return [
     ...new Set([
       ...ofVips.filter(name => !isVmac(name)),

@@ -30,17 +30,17 @@ export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[
     return [reportFailure(rule, subject, heard.senders, { interface: device })]
   }
   const senders = heard.senders.value
-  const ours = senders.filter(each => isOurs(each, facts))
+  const ours = senders.filter(sender => isOurs(sender, facts))
   const pairs = listConflicts(senders).filter(([one, other]) => ours.includes(one) || ours.includes(other))
   const reported = new Set(pairs.flat())
   const problems = [
     ...pairs.map(([one, other]) => explainPair(one, other, device, facts)),
-    ...ours.flatMap(each => (reported.has(each) ? [] : judgeForeign(each, device, facts))),
+    ...ours.flatMap(sender => (reported.has(sender) ? [] : judgeForeign(sender, device, facts))),
     ...judgeSilence(heard, senders, facts),
   ]
   if (problems.length > 0 || ours.length === 0) return problems
   const details = ours.map(
-    each => `virtual router ${each.vrid}: ${formatPhrase(describeSender(each, facts))}`,
+    sender => `virtual router ${sender.vrid}: ${formatPhrase(describeSender(sender, facts))}`,
   )
   return [state('OK', `one director sends the VRRP adverts on ${device}`, { details })]
 }
@@ -71,12 +71,12 @@ function listConflicts(senders: readonly AdvertSender[]): [AdvertSender, AdvertS
 
 /** True if two senders belong to one cluster: they have a common VIP, or the adverts of one contain none. */
 function isCluster(one: AdvertSender, other: AdvertSender): boolean {
-  const common = one.addresses.some(each => other.addresses.includes(each))
+  const common = one.addresses.some(address => other.addresses.includes(address))
   return common || one.addresses.length === 0 || other.addresses.length === 0
 }
 
 function explainPair(one: AdvertSender, other: AdvertSender, device: string, facts: ConflictFacts): Finding {
-  const show = (each: AdvertSender) => describeSender(each, facts)
+  const show = (sender: AdvertSender) => describeSender(sender, facts)
   const values = { vrid: one.vrid, interface: device, senders: `${one.source},${other.source}` }
   if (isCluster(one, other)) {
     const text = say`two directors send VRRP adverts for virtual router ${one.vrid} on ${device}: ${show(one)} and ${show(other)}, expected one MASTER`
@@ -87,9 +87,9 @@ function explainPair(one: AdvertSender, other: AdvertSender, device: string, fac
     const about = aboutRouter(one, [...one.addresses, ...other.addresses], facts)
     return report('split-brain', text, { about, values, actions })
   }
-  const withVips = (each: AdvertSender) => say`${show(each)} for ${each.addresses.join(', ')}`
+  const withVips = (sender: AdvertSender) => say`${show(sender)} for ${sender.addresses.join(', ')}`
   const text = say`two clusters use VRID ${one.vrid} on ${device}: ${withVips(one)}, and ${withVips(other)}, expected one`
-  const ours = [one, other].flatMap(each => (hasOurVip(each, facts) ? each.addresses : []))
+  const ours = [one, other].flatMap(sender => (hasOurVip(sender, facts) ? sender.addresses : []))
   return report('vrid-twice', text, {
     about: aboutRouter(one, ours, facts),
     values,
@@ -111,7 +111,7 @@ function aboutRouter(
   const instances = heard.length > 0 ? heard : same
   return joinAbout([
     { vips: advertised },
-    ...instances.map(each => ({ instances: [each.name], vips: allVipsOf(each) })),
+    ...instances.map(instance => ({ instances: [instance.name], vips: allVipsOf(instance) })),
   ])
 }
 
@@ -184,7 +184,7 @@ function isAdvertised(
   if (isUnicast) return true
   const masters = senders.filter(({ priority }) => priority > 0)
   if (instance !== undefined && instance.vips.length > 0)
-    return masters.some(({ addresses }) => instance.vips.some(each => addresses.includes(each)))
+    return masters.some(({ addresses }) => instance.vips.some(vip => addresses.includes(vip)))
   // The VIP may be in virtual_ipaddress_excluded: then other adverts of its host are enough.
   const macs = rounds?.at(-1)?.answers.map(({ mac }) => mac) ?? []
   return masters.some(({ addresses, mac }) => addresses.includes(vip) || macs.includes(mac))

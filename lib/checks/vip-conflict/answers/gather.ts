@@ -33,7 +33,7 @@ export function listKnownHosts(
   model: Model | undefined,
   peer: Model | undefined,
 ): KnownHost[] {
-  const configs = [model, peer].flatMap(each => each ?? [])
+  const configs = [model, peer].flatMap(model => model ?? [])
   const sources = configs.flatMap(({ instances, global }) =>
     instances.flatMap(({ unicastSource }) => {
       const address = unicastSource?.value
@@ -47,8 +47,8 @@ export function listKnownHosts(
   )
   const servers = new Set(model?.virtualServers.flatMap(({ realServers }) => addressesOf(realServers)))
   const named: KnownHost[] = [
-    ...options.director.map(each => ({ role: 'director' as const, ...each })),
-    ...options.realserver.map(each => ({ role: 'realserver' as const, ...each })),
+    ...options.director.map(option => ({ role: 'director' as const, ...option })),
+    ...options.realserver.map(option => ({ role: 'realserver' as const, ...option })),
   ]
   const configured: KnownHost[] = [
     ...[...sources, ...peers].map(each => ({ role: 'director', isUnicastPeer: true, ...each }) as const),
@@ -131,8 +131,8 @@ function describeHosts(
   const ownAddresses = ownAddressesOf(interfaces)
   return known.map(({ role, name, mac, address, isUnicastPeer }) => {
     const isThisHost = ownMacs.includes(mac ?? '') || ownAddresses.includes(address ?? '')
-    const entries = table.filter(each => each.address === address && each.mac !== undefined)
-    const found = new Set(entries.flatMap(each => each.mac ?? []))
+    const entries = table.filter(neighbour => neighbour.address === address && neighbour.mac !== undefined)
+    const found = new Set(entries.flatMap(entry => entry.mac ?? []))
     const macs = isThisHost ? ownMacs : mac === undefined ? [...found] : [mac]
     const seenOn = isUnicastPeer && entries.length > 0 ? entries.map(({ device }) => device) : undefined
     return { role, name, address, macs, isThisHost, seenOn }

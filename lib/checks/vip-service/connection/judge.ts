@@ -129,7 +129,7 @@ export function judgeAnswer(
   judged: readonly Finding[],
   reasons: Readonly<Partial<Record<string, string>>>,
 ): AttemptVerdict {
-  const first = judged.find(each => each.state !== 'OK')
+  const first = judged.find(finding => finding.state !== 'OK')
   const all: typeof reasons = { 'cannot-ask': overload.text, ...reasons }
   return { finding: combineProblems(well, judged), reason: all[first?.rule ?? ''] ?? '' }
 }

@@ -53,16 +53,19 @@ export function addDatabases(
     })
   const [throughVip, direct] = [list(vip, false), list(realServers, true)]
   // Only the VIP must take writes. Hanging commits keep their locks and their connections, so those are no further problems.
-  const stalls: Finding[] = options['read-only'] ? [] : throughVip.flatMap(each => judgeCommits(each) ?? [])
+  const stalls: Finding[] = options['read-only']
+    ? []
+    : throughVip.flatMap(database => judgeCommits(database) ?? [])
   const judges =
     stalls.length > 0 ? [judgeReplica] : [judgeConnections, judgeMemory, judgeLocks, judgeReplica]
   const others: Finding[] = judges.flatMap(judge => {
-    const judgeAll = (all: readonly Database[]): Finding[] => all.flatMap(each => judge(each, options) ?? [])
+    const judgeAll = (all: readonly Database[]): Finding[] =>
+      all.flatMap(database => judge(database, options) ?? [])
     const named: Finding[] = judgeAll(direct)
     return named.length > 0 ? named : judgeAll(throughVip).slice(0, 1)
   })
   const problems: Finding[] = [...stalls.slice(0, 1), ...others]
-  const databases = [...throughVip.slice(0, 1), ...direct].map(each => observe(each, options))
+  const databases = [...throughVip.slice(0, 1), ...direct].map(database => observe(database, options))
   const whole: Finding = problems.length === 0 ? verdict : group(verdict.text, [verdict, ...problems])
   return { ...whole, notes: verdict.notes, observed: { ...whole.observed, databases } }
 }

@@ -181,13 +181,13 @@ export function compareRecords(
   const own: DnsRecord[] = records.filter(({ type }) => type === question.type)
   // Aliases only matter if they lead to nothing.
   const relevant: readonly DnsRecord[] = own.length > 0 ? own : records
-  const other = own.find(each => !expected.some(text => hasData(each, text)))
+  const other = own.find(record => !expected.some(text => hasData(record, text)))
   return {
     ...response,
     shown: relevant.slice(0, maxShown).map(({ data }) => shorten(data, maxShownLength)),
     records: relevant.length,
     ...(own.length === 0 && records.length > 0 && question.type !== 'ANY' && { isOnlyAlias: true }),
-    found: expected.map(text => records.some(each => hasData(each, text))),
+    found: expected.map(text => records.some(record => hasData(record, text))),
     unexpected: other && expected.length > 0 ? shorten(other.data, maxShownLength) : undefined,
   }
 }

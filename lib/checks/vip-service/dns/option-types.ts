@@ -48,7 +48,7 @@ export const recordData: OptionValueType<string> = {
   example: '192.0.2.80',
   parse: text => {
     const parts: string[] = text.split(/, ?/)
-    const isList: boolean = parts.length > 1 && parts.every(each => parseNetwork(each) || each.endsWith('.'))
+    const isList: boolean = parts.length > 1 && parts.every(part => parseNetwork(part) || part.endsWith('.'))
     return text.trim() === '' || text.includes('\0') || isList ? undefined : text
   },
   whyNeverTriggers: text => (parseNetwork(text)?.prefix === 0 ? `${text} contains every address` : undefined),

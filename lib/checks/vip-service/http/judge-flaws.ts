@@ -15,12 +15,12 @@ export function adviseOnFlaws(
   facts: ServiceFacts<HttpAttempt>,
   about: ProblemSubjects,
 ): Finding {
-  const sloppy = [...facts.vip, ...facts.realServers].filter(each => each.flaws !== undefined)
+  const sloppy = [...facts.vip, ...facts.realServers].filter(attempt => attempt.flaws !== undefined)
   if (sloppy.length === 0) return verdict
   const servers = [...new Set(sloppy.map(({ endpoint }) => endpoint))]
   const others = servers.length - maxNamed
   const names = joinWords(others > 0 ? [...servers.slice(0, maxNamed), `${others} more`] : servers)
-  const found = [...new Set(sloppy.flatMap(each => each.flaws ?? []))]
+  const found = [...new Set(sloppy.flatMap(attempt => attempt.flaws ?? []))]
   const reasons = found.map(flaw => httpViolations[flaw]).join('; ')
   const text = `${names} ${plural(servers.length, 'sends', 'send')} HTTP that strict clients and proxies may refuse: ${reasons}`
   const advice = report('sloppy-http', text, {

@@ -56,7 +56,7 @@ export function matchesEverything(text: string): boolean {
   // x stands for anything that a text must have.
   let form: string = text.replace(brackets, 'x').replace(/\{0,\d*\}/g, '?')
   const isOptional = (alternatives: string, rest: RegExp): boolean =>
-    alternatives.split('|').some(each => rest.test(each.replace(/[^*?+][*?][*?+]*/g, '')))
+    alternatives.split('|').some(part => rest.test(part.replace(/[^*?+][*?][*?+]*/g, '')))
   for (let before = ''; before !== form; ) {
     before = form
     form = form.replace(/\(([^()]*)\)/g, (_, inside: string) => (isOptional(inside, /^$/) ? 'x?' : 'x'))

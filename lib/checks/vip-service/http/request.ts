@@ -71,7 +71,7 @@ export function asksForPage(options: HttpGiven): boolean {
   const texts = [...options.string, ...options['not-string'], ...options['header-string']]
   return (
     pathOf(options) !== '/' ||
-    singles.some(each => each !== undefined) ||
+    singles.some(single => single !== undefined) ||
     texts.length > 0 ||
     options['show-body'] ||
     findRedirectState(options) !== undefined

@@ -36,11 +36,13 @@ export async function listRealServers(
   if (!model.ok) return model
   const behind = await findVirtualServers(options, { ...vip, model: model.value })
   if (!behind.ok) return behind
-  const found = behind.value.flatMap(each =>
-    each.realServers.map(({ address, port }) => ({ host: address, port: port || undefined })),
+  const found = behind.value.flatMap(server =>
+    server.realServers.map(({ address, port }) => ({ host: address, port: port || undefined })),
   )
   const known = new Map(
-    [...realserver, ...found].map(each => [formatEndpoint(each.host, each.port ?? vip.port), each] as const),
+    [...realserver, ...found].map(
+      endpoint => [formatEndpoint(endpoint.host, endpoint.port ?? vip.port), endpoint] as const,
+    ),
   )
   return success([...known.values()])
 }
@@ -54,7 +56,7 @@ async function findVirtualServers(
   { host, port, protocol = 'TCP', model }: ServiceTarget,
 ): Promise<Outcome<readonly VirtualServer[]>> {
   const { serves } = await import('#parsers/keepalived/services.ts')
-  const found = (model?.virtualServers ?? []).filter(each => serves(each, { host, port, protocol }))
+  const found = (model?.virtualServers ?? []).filter(server => serves(server, { host, port, protocol }))
   if (found.length > 0) return success(found)
   const text = `${quote(config)} contains no virtual server ${formatEndpoint(host, port)} over ${protocol}`
   return failure('missing', text, [
@@ -71,18 +73,20 @@ export async function findQuestion<Kind extends 'dns' | 'udp'>(
   options: ConfigChoice,
   vip: ServiceTarget,
 ): Promise<Outcome<Extract<HealthCheckRequest, { kind: Kind }>>> {
-  const own = await findVirtualServers(options, vip)
-  if (!own.ok) return own
+  const outcome = await findVirtualServers(options, vip)
+  if (!outcome.ok) return outcome
   const other = await findVirtualServers(options, {
     ...vip,
     protocol: vip.protocol === 'UDP' ? 'TCP' : 'UDP',
   })
-  const question = [...own.value, ...(kind === 'dns' && other.ok ? other.value : [])]
+  const question = [...outcome.value, ...(kind === 'dns' && other.ok ? other.value : [])]
     .flatMap(({ realServers }) => realServers)
     // A health check on another port may speak another protocol.
-    .flatMap(({ checkers, port }) => checkers.filter(each => !each.port || each.port === (port || vip.port)))
-    .map(each => each.question)
-    .find((each): each is Extract<HealthCheckRequest, { kind: Kind }> => each?.kind === kind)
+    .flatMap(({ checkers, port }) =>
+      checkers.filter(checker => !checker.port || checker.port === (port || vip.port)),
+    )
+    .map(checker => checker.question)
+    .find((request): request is Extract<HealthCheckRequest, { kind: Kind }> => request?.kind === kind)
   if (question !== undefined) return success(question)
   const text = `${quote(options.config ?? '')} contains no ${kind.toUpperCase()}_CHECK for this port`
   return failure('missing', text, [

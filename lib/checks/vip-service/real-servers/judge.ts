@@ -40,7 +40,7 @@ export function judgeRealServers(
   // A slow real server does not explain why connections are refused.
   const explains =
     vip.finding.state !== 'CRITICAL' || failing.some(({ finding }) => finding.state === 'CRITICAL')
-  const isSilent = [...vip.verdicts, ...realServers].some(each => each.isSilent)
+  const isSilent = [...vip.verdicts, ...realServers].some(verdict => verdict.isSilent)
   const isExplained =
     failing.length === 0 &&
     (selfExplaining.includes(vip.finding.rule) || vip.finding.values?.namesCause === true)
@@ -139,7 +139,7 @@ function compare(
   } as const
   if (asked === 0) return report('vip-failed', cause.text, facts)
   const problem = verdicts.length === 1 ? cause.text : describeFailures(name, verdicts)
-  const isPartly = verdicts.some(each => each.finding.state === 'OK')
+  const isPartly = verdicts.some(verdict => verdict.finding.state === 'OK')
   if (failing.length === 0) {
     const actions = isPartly ? adviseEachServer(vip) : adviseTracingPath(vip.endpoint, vip)
     return report('vip-failed', say`${problem}, but ${answers}`, { ...facts, actions })

@@ -32,7 +32,7 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: Problem
   const exchange = protocol && standing && judgeHandshakeResult(server, protocol, standing, expected, about)
   const slow = judgeTime(server, text, attempt, expected)
   const judged = [exchange?.finding ?? judgeWords(server, attempt, expected), certificate, slow].filter(
-    each => each !== undefined,
+    finding => finding !== undefined,
   )
   const metrics = [...slow.metrics, ...(certificate?.metrics ?? [])]
   const reasons = {

@@ -36,7 +36,7 @@ export function judgeReply(
   const slow: Finding = judgeTime(server, text, { totalMs, lostMs }, options, { lost: lost || undefined })
   const asked: string = connection ? formatEndpoint(connection.address, connection.port) : endpoint
   const source = answeredFrom === undefined ? undefined : reportSource(server, asked, answeredFrom)
-  const judged: Finding[] = [source, content?.finding, slow].filter(each => each !== undefined)
+  const judged: Finding[] = [source, content?.finding, slow].filter(finding => finding !== undefined)
   const reasons = {
     'wrong-source': `answer from ${answeredFrom}`,
     [content?.finding.rule ?? '']: content?.reason,
@@ -62,7 +62,7 @@ function reportSource({ name, report }: ProbedServer, asked: string, answeredFro
 }
 
 function nameSources(sources: readonly string[]): Phrase {
-  return listPhrases(sources.map(each => hostAt(hostOf(each), each)))
+  return listPhrases(sources.map(source => hostAt(hostOf(source), source)))
 }
 
 /** The addresses of the real servers; undefined if only the port differs. */
@@ -79,7 +79,7 @@ function adviseOnSource(asked: string, sources: readonly string[]): Action[] {
       elsewhere(fix(`Let the service answer from port ${port}`)),
       elsewhere(fix('If its protocol uses a new port, as TFTP does, add --state wrong-source=ok')),
     ]
-  const wildcard: string = senders.some(each => each.includes(':')) ? '::' : '0.0.0.0'
+  const wildcard: string = senders.some(sender => sender.includes(':')) ? '::' : '0.0.0.0'
   const command: string = `check_lvs_realserver --vip ${quoteWord(host)} -p ${port}/udp --method NAT`
   return [
     fix(
@@ -111,7 +111,7 @@ export function nameCommonCause(
   const share = (part: readonly AttemptVerdict[]): string => `${part.length} of ${verdicts.length}`
   if (hasFailed(connected)) {
     if (!failed.every(({ finding }) => statementsOf(finding).some(isWrongSource))) return connected
-    const sources: string[] = [...new Set(failed.flatMap(each => each.answeredFrom ?? []))].sort()
+    const sources: string[] = [...new Set(failed.flatMap(verdict => verdict.answeredFrom ?? []))].sort()
     const [come, them] = failed.length === 1 ? ['comes', 'it'] : ['come', 'them']
     const text = say`${name}: ${share(failed)} answers ${come} from ${nameSources(sources)}, so clients ignore ${them}`
     return report('wrong-source', text, {

@@ -78,7 +78,7 @@ async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline)
   ]
   const unread: Unread[] = selectUnread(found, boot)
   const facts: BootFact[] = found
-    .map(each => qualifyByUnreadFiles(addLookalikeCharacterObstacle(each, boot), unread))
+    .map(result => qualifyByUnreadFiles(addLookalikeCharacterObstacle(result, boot), unread))
     .toSorted(orderBy(({ effect }) => effect === 'restored'))
     .slice(0, maxFacts)
   return {
@@ -121,7 +121,7 @@ function listStatic(director: OwnKeepalived | undefined): BootEffect[] {
   })
   return lines.flatMap(({ text, place }) => {
     const [, address = '', device = ''] = /(\S+) (?:.* )?dev (\S+)/.exec(text.replace(/.*\{ ?/, '')) ?? []
-    return addAddress(address, device).map(each => ({ ...each, task: ofKeepalived, place, isSure: true }))
+    return addAddress(address, device).map(change => ({ ...change, task: ofKeepalived, place, isSure: true }))
   })
 }
 
@@ -131,7 +131,7 @@ function listStatic(director: OwnKeepalived | undefined): BootEffect[] {
  */
 function selectUnread(found: readonly BootNeedResult[], { files }: Boot): Unread[] {
   const open = found.filter(({ effect }) => effect !== 'restored')
-  const topics = new Set<Topic>(['openings', ...open.flatMap(each => each.topics ?? [])])
+  const topics = new Set<Topic>(['openings', ...open.flatMap(result => result.topics ?? [])])
   if (open.some(({ effect }) => effect === 'not found')) topics.add('cron')
   if (found.some(({ kind }) => kind === 'setting')) topics.add('sysctl')
   const byTopic = Map.groupBy(files.unread.values(), ({ topic }) => topic)

@@ -79,10 +79,10 @@ export async function readRoles(
   return success({
     interfaces: interfaces.value,
     director: director?.value,
-    targets: parts.flatMap(each => each.targets),
-    gateways: parts.flatMap(each => each.gateways),
-    local: parts.flatMap(each => each.local),
-    scripts: parts.flatMap(each => each.scripts),
+    targets: parts.flatMap(part => part.targets),
+    gateways: parts.flatMap(part => part.gateways),
+    local: parts.flatMap(part => part.local),
+    scripts: parts.flatMap(part => part.scripts),
     usesFirewall: all.some(words => words.includes('--firewall')),
   })
 }

@@ -22,7 +22,7 @@ export function selectBootEffects(
   ...names: readonly string[]
 ): BootEffect[] {
   const index = indexes.getOrInsertComputed(effects, () =>
-    Map.groupBy(effects, each => (each.kind === 'mention' ? ` ${each.name}` : each.kind)),
+    Map.groupBy(effects, effect => (effect.kind === 'mention' ? ` ${effect.name}` : effect.kind)),
   )
   const own: BootEffect[] = (index.get(kind) ?? []).filter(
     ({ name }) => names.length === 0 || names.includes(name),
@@ -36,8 +36,8 @@ export function selectBootEffects(
  * It is lost if only an obstacle prevents that, and nothing else even mentions it.
  */
 export function weighEffects(effects: readonly BootEffect[], topics: readonly Topic[]): BootSearchResult {
-  const { running = [], blocked = [] } = Object.groupBy(effects, each =>
-    each.obstacle ? 'blocked' : 'running',
+  const { running = [], blocked = [] } = Object.groupBy(effects, effect =>
+    effect.obstacle ? 'blocked' : 'running',
   )
   const last = new Map(running.flatMap(each => (each.isSure || each.isUndone ? [[each.task, each]] : [])))
   const { giving: [giving] = [], taking: [taking] = [] } = Object.groupBy(last.values(), each =>
@@ -47,9 +47,11 @@ export function weighEffects(effects: readonly BootEffect[], topics: readonly To
   const prevented: BootEffect[] = blocked.filter(({ isUndone }) => !isUndone)
   // A unit that has failed may have done a part of its work.
   const doubt =
-    running.find(({ isUndone }) => !isUndone) ?? prevented.find(each => each.obstacle?.reason === 'failed')
+    running.find(({ isUndone }) => !isUndone) ??
+    prevented.find(effect => effect.obstacle?.reason === 'failed')
   const best =
-    prevented.find(each => each.isSure && isCertain(each.obstacle)) ?? prevented.find(each => each.isSure)
+    prevented.find(effect => effect.isSure && isCertain(effect.obstacle)) ??
+    prevented.find(effect => effect.isSure)
   if (best !== undefined && doubt === undefined)
     return concludeFromObstacle(best.place, best.obstacle, topics)
   const { place, obstacle } = best ?? doubt ?? prevented[0] ?? {}

@@ -112,7 +112,7 @@ async function readTable(isAbsent: boolean, probes: Probes, deadline: Deadline):
     withoutKeepalived: isAbsent ? 'no trace' : 'as declared',
     ...host,
     // Another program may move the VIPs.
-    addresses: host.addresses.filter(each => !vips.has(each)),
+    addresses: host.addresses.filter(address => !vips.has(address)),
     otherServers,
   }
 }
@@ -232,8 +232,8 @@ export function selectAddresses(
   const placeOf = (address: string) => networkOf(address, address.includes(':') ? 64 : 24)
   const near = new Set([...named].map(placeOf))
   const ranked = new Set([
-    ...addresses.filter(each => named.has(each)),
-    ...addresses.filter(each => near.has(placeOf(each))),
+    ...addresses.filter(address => named.has(address)),
+    ...addresses.filter(address => near.has(placeOf(address))),
     ...addresses,
   ])
   return [...ranked].slice(0, maxListed.addresses)
@@ -304,7 +304,7 @@ async function describeOthers(
     const strays = new Set(
       services.length === 0 ? [] : compare(configured, { source: 'save', services }).strays,
     )
-    return services.filter(each => strays.has(each))
+    return services.filter(service => strays.has(service))
   }
   // Until its next reload, keepalived keeps an entry that has left its file.
   const mayBeOwn: boolean =
@@ -312,7 +312,7 @@ async function describeOthers(
   const known = await trackIpvsEntries(entries, { now, select: selectUndeclared, learns: !mayBeOwn }, probes)
   const all: OtherServer[] = [
     ...declared.map(block => ({ ...block, origin: 'rules file' as const })),
-    ...known.map(each => describeEntry(each, now)),
+    ...known.map(entry => describeEntry(entry, now)),
   ]
   return undefinedIfEmpty(all)
 }
@@ -328,10 +328,10 @@ function describeEntry(entry: SavedIpvsEntry, now: number): OtherServer {
     origin: 'table',
     isUnused: entry.isUsed ? undefined : true,
     gone: findGone(entry.seen),
-    realServers: realServers.map(each => ({
-      ...each,
+    realServers: realServers.map(server => ({
+      ...server,
       weight: 1,
-      gone: findGone(times.get(`${each.address} ${each.port}`)),
+      gone: findGone(times.get(`${server.address} ${server.port}`)),
     })),
   }
 }

@@ -19,9 +19,9 @@ export function listMistakes(
 ): Mistake[] {
   const present = interfaces && success(new Set(interfaces))
   const ofHost = config.readable ? lintInterfaces(config.read.model, present) : []
-  const found = [...allowForUnknownFiles(config, isCopy).diagnostics, ...ofHost].map(each => ({
-    ...each,
-    isFatal: (rules[each.rule] as ConfigRule).isFatal === true || each.isFatal === true,
+  const found = [...allowForUnknownFiles(config, isCopy).diagnostics, ...ofHost].map(diagnostic => ({
+    ...diagnostic,
+    isFatal: (rules[diagnostic.rule] as ConfigRule).isFatal === true || diagnostic.isFatal === true,
   }))
   const lines = linesOf([config], found)
   const useExisting = fix(

@@ -68,7 +68,7 @@ export async function gatherShortages(
   context: Context,
 ): Promise<Shortages> {
   const { probes, deadline } = context
-  const ownVips = checks.flatMap(each => each.ownVips ?? [])
+  const ownVips = checks.flatMap(check => check.ownVips ?? [])
   const [serving, sockets] = await Promise.all([findServing(checks, proxies, context), countSockets(probes)])
   const groups: ControlGroupUse[] = await Promise.all(serving.map(({ pid }) => readGroupUse(pid, probes)))
   // A new limit begins a new count, so the alarm ends with its fix.
@@ -82,10 +82,10 @@ export async function gatherShortages(
     name: ownVips.length > 0 ? 'own' : 'served',
     keptMs,
   })
-  const programs = serving.map(async (each, at): Promise<ProgramShortages> => {
+  const programs = serving.map(async (program, at): Promise<ProgramShortages> => {
     const { tasks, memoryLimit: limit } = groups[at] ?? {}
     const rise = rises.get(keyOfKills(at))
-    const found = await gatherProgram(each, checks, sockets.open, context)
+    const found = await gatherProgram(program, checks, sockets.open, context)
     return { ...found, tasks, kills: rise && { ...rise, limit } }
   })
   const targets = listTargets(checks)
@@ -133,10 +133,10 @@ async function findDisks(
   { probes }: Context,
 ): Promise<UsedDisk[]> {
   const purposes = ['temporary', 'logs', 'caches'] as const
-  const all: string[] = purposes.flatMap(each => needs?.[each] ?? [])
+  const all: string[] = purposes.flatMap(purpose => needs?.[purpose] ?? [])
   const disks: UsedDisk[] = (await findTightDisks(pid, all, probes)).map(({ folders, ...disk }) => ({
     ...disk,
-    purpose: purposes.find(each => needs?.[each].some(path => folders.includes(path))) ?? 'unknown',
+    purpose: purposes.find(purpose => needs?.[purpose].some(path => folders.includes(path))) ?? 'unknown',
   }))
   return needs === undefined ? markDataDisks(pid, disks, probes) : disks
 }
@@ -178,7 +178,7 @@ async function askJournal(
 }
 
 function listWorkers({ family: { pid, members } }: FoundProxy): number[] {
-  return (members.length === 1 ? members : members.filter(each => each !== pid)).slice(0, maxWorkers)
+  return (members.length === 1 ? members : members.filter(member => member !== pid)).slice(0, maxWorkers)
 }
 
 /**
@@ -294,12 +294,12 @@ async function findOverflow(
   const usual: number = accepted === undefined ? 0 : (accepted.by / accepted.seconds) * rise.seconds
   if (rise.by < Math.max(minListenDrops.drops, usual * minListenDrops.share)) return undefined
   const output = await readProgramOutput(['ss', '-Hlntm'], formats.listenQueues, probes, deadline)
-  const { own = [], others = [] } = Object.groupBy(parseListenQueues(valueIfOk(output) ?? ''), each =>
-    ports.includes(each.port) ? 'own' : 'others',
+  const { own = [], others = [] } = Object.groupBy(parseListenQueues(valueIfOk(output) ?? ''), queue =>
+    ports.includes(queue.port) ? 'own' : 'others',
   )
   const dropped: number = sumOf(own, each => each.dropped)
   const [worst] = own.toSorted((one, other) => other.dropped - one.dropped)
-  if (worst === undefined || dropped < rise.by / 2 || others.some(each => each.waiting > each.backlog))
+  if (worst === undefined || dropped < rise.by / 2 || others.some(other => other.waiting > other.backlog))
     return undefined
   return { ...rise, by: Math.min(rise.by, dropped), port: worst.port, backlog: worst.backlog }
 }
@@ -334,17 +334,17 @@ async function findServing(
   { probes, deadline }: Context,
 ): Promise<ServingProgram[]> {
   const listeners = checks.flatMap(({ path }) => path?.listeners ?? [])
-  const programs = checks.flatMap(each => each.programs ?? [])
+  const programs = checks.flatMap(check => check.programs ?? [])
   const hasProxy: boolean =
     programs.length > 0 ||
     listeners.some(({ name }) => balancers.some(({ proxy }) => proxy?.process === name))
   const proxies: FoundProxy[] = await (known ?? (hasProxy ? findProxies(probes, deadline) : []))
   const select = (ports: readonly number[]): ForwardedService[] =>
-    listTargets(checks).filter(each => ports.includes(findPort(each) ?? 0))
+    listTargets(checks).filter(target => ports.includes(findPort(target) ?? 0))
   const ofProxies = proxies.flatMap((proxy): ServingProgram | [] => {
     const { name, unit, worker, family } = proxy
-    const keys: string[] = programs.flatMap(each =>
-      each.name === name && each.unit === unit ? each.services : [],
+    const keys: string[] = programs.flatMap(program =>
+      program.name === name && program.unit === unit ? program.services : [],
     )
     const targets: ForwardedService[] = select([
       ...keys.map(key => Number(key.split(':').at(-1))),

@@ -61,7 +61,7 @@ const minForData = { space: 1_000_000, inodes: 1 } as const
 
 function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: Describe): Finding[] {
   const isKnown = ({ purpose }: UsedDisk): boolean => purpose !== 'logs' && purpose !== 'unknown'
-  const suspects: UsedDisk[] = disks.some(isKnown) ? disks.filter(isKnown) : disks.filter(each => each.isFull)
+  const suspects: UsedDisk[] = disks.some(isKnown) ? disks.filter(isKnown) : disks.filter(disk => disk.isFull)
   const [culprit] = logged.includes('disk') ? suspects.toSorted((one, other) => one.left - other.left) : []
   return disks.flatMap(disk => {
     const { place, lacks, left, total, isFull, purpose } = disk

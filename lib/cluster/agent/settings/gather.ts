@@ -55,7 +55,9 @@ export async function gatherSettings(
 ): Promise<SettingsSection[]> {
   const proxies: FoundProxy[] = await findProxies(context.probes, context.deadline)
   const ofProxies = proxies.map(async proxy => {
-    const isAlone: boolean = proxies.every(each => each === proxy || each.name !== proxy.name)
+    const isAlone: boolean = proxies.every(
+      foundProxy => foundProxy === proxy || foundProxy.name !== proxy.name,
+    )
     const name: string = isAlone ? proxy.name : `${proxy.name} with ${proxy.paths[0]?.slice(-100)}`
     const program: Program = {
       name,
@@ -71,7 +73,7 @@ export async function gatherSettings(
     ...ofProxies,
     gatherStopped(proxies, context),
     gatherNetwork(readings, context),
-    ...(await findServers(checked, proxies, context)).map(each => gatherProgram(each, context)),
+    ...(await findServers(checked, proxies, context)).map(server => gatherProgram(server, context)),
     gatherKernel(context),
   ])
   return all.flat()
@@ -96,7 +98,7 @@ async function gatherKeepalived(
   const own = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)
   if (own?.local === undefined || own.local.needsNoKeepalived) return []
   const facts = own.local
-  const options = checked.find(each => each.facts === own)?.options as DirectorOptions
+  const options = checked.find(run => run.facts === own)?.options as DirectorOptions
 
   const located = await locateByOptions(options, probes)
   const files = located.ok ? await readLocated(located.value, probes, deadline) : located
@@ -106,7 +108,9 @@ async function gatherKeepalived(
   if (!read.ok) return [makeSection(name, 'keepalived', read)]
   const { sources } = files.value
   const { scripts } = read.value.model
-  const dormant: string[] = ofBalancers.filter(path => proxies.every(each => path !== `/etc/${each.process}`))
+  const dormant: string[] = ofBalancers.filter(path =>
+    proxies.every(proxy => path !== `/etc/${proxy.process}`),
+  )
   const isInContainer: boolean = located.ok && located.value.root !== undefined && scripts.length > 0
   const section: SettingsSection = {
     ...makeSection(name, 'keepalived', listKeepalivedSettings(read.value, sources)),
@@ -168,8 +172,8 @@ async function findServers(
   return Promise.all(
     found.map(async ([name, worker]) => {
       // Workers come and go.
-      const own = await readProcess(worker, probes)
-      const parent = own.ok ? await readProcess(own.value.parent, probes) : own
+      const outcome = await readProcess(worker, probes)
+      const parent = outcome.ok ? await readProcess(outcome.value.parent, probes) : outcome
       const pid: number = parent.ok && parent.value.name === name ? parent.value.pid : worker
       return { name, pid, worker: pid }
     }),
@@ -272,15 +276,16 @@ async function gatherStopped(
   const all = balancers.map(async ({ name, proxy }): Promise<SettingsSection[]> => {
     if (proxy === undefined) return []
     const file = openOwnSettings(`files of ${name}`, context)
-    const own: FoundProxy[] = running.filter(each => each.name === name)
-    if (own.length > 0) {
-      const [only] = own.length === 1 ? own.filter(({ isGenuine, config }) => isGenuine && config.ok) : []
+    const proxies: FoundProxy[] = running.filter(proxy => proxy.name === name)
+    if (proxies.length > 0) {
+      const [only] =
+        proxies.length === 1 ? proxies.filter(({ isGenuine, config }) => isGenuine && config.ok) : []
       await file.save(only?.paths.join('\n') ?? 'none')
       return []
     }
     const paths: string[] = (await file.load())?.split('\n') ?? []
     const isRecent: boolean = context.deadline.today() - Number(file.savedAt) < maxStopMs
-    if (!isRecent || !paths.every(each => usualPath.test(each))) return []
+    if (!isRecent || !paths.every(path => usualPath.test(path))) return []
     const config = await readConfig(await proxy.loadReader(), paths, new ProxyFiles(context.probes))
     if (!config.ok) return []
     return [{ ...describeConfig(name, config), isStopped: true }]
@@ -309,10 +314,10 @@ async function resolveNames(
   { probes, deadline }: SettingsContext,
 ): Promise<Setting[]> {
   const hosts = new Set(
-    pools.flatMap(({ servers }) => servers.flatMap(each => splitAddress(each.address).host ?? [])),
+    pools.flatMap(({ servers }) => servers.flatMap(server => splitAddress(server.address).host ?? [])),
   )
   const names: string[] = [...hosts].filter(
-    each => /^[\w.-]+$/.test(each) && parseAddress(each) === undefined,
+    host => /^[\w.-]+$/.test(host) && parseAddress(host) === undefined,
   )
   if (names.length === 0) return []
   const soon: Deadline = withinSeconds(resolveSeconds, deadline)

@@ -46,7 +46,7 @@ export async function gatherNetwork(
   if (!all.ok) return [makeSection('network', 'link', all)]
   const links: Fields[] = all.value.filter(({ ifname }) => !transientInterface.test(textIn(ifname) ?? ''))
   const networks: string[] = listNetworks(links)
-  const usesIpv6: boolean = networks.some(each => each.includes(':'))
+  const usesIpv6: boolean = networks.some(network => network.includes(':'))
   const [sockets, queues, ...routes] = await Promise.all([
     readSockets(probes, deadline),
     readProgramOutput(['tc', 'qdisc', 'show'], formats.queues, probes, deadline),

@@ -29,7 +29,8 @@ export class ProbeRecorder {
       },
       noteFirewall: reading => {
         // A check may skip the rules of IPv6.
-        const count = (each?: Outcome<FirewallSnapshot>): number => (each?.ok ? each.value.asked.length : -1)
+        const count = (outcome?: Outcome<FirewallSnapshot>): number =>
+          outcome?.ok ? outcome.value.asked.length : -1
         if (count(reading) >= count(this.firewall)) this.firewall = reading
       },
     }

@@ -36,7 +36,7 @@ export async function sumScripts(
       ),
   )
   // The working directory of keepalived is unknown.
-  if (programs.some(each => !each.startsWith('/'))) return undefined
+  if (programs.some(program => !program.startsWith('/'))) return undefined
   const roots: readonly string[] = scripts.some(({ keyword }) => keyword.startsWith('notify')) ? dormant : []
   const paths = new Set([
     ...programs,

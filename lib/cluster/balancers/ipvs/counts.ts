@@ -17,7 +17,7 @@ export const ownConnections: number = 4
  */
 export function countConnections(pools: readonly PoolEntries[], isWhole: boolean): Map<string, TimeBucket[]> {
   const counted = pools.flatMap(({ key, isPinned, reach, servers }) => {
-    const answered: Entry[] = servers.flatMap(({ entries }) => entries.filter(each => !isUnanswered(each)))
+    const answered: Entry[] = servers.flatMap(({ entries }) => entries.filter(entry => !isUnanswered(entry)))
     if (answered.filter(({ age }) => age < reach).length <= ownConnections * servers.length) return []
     const hasUnanswered: boolean = servers.some(({ entries }) => entries.some(isUnanswered))
     // With lc and wlc, all the forged addresses of a short flood may reach the same server.
@@ -25,8 +25,8 @@ export function countConnections(pools: readonly PoolEntries[], isWhole: boolean
     const isClient = ({ client }: Entry): boolean => clients.has(client) || !(isWhole || isPinned)
     const ages: number[] = hasUnanswered ? listBorders(reach) : [0, reach]
     return servers.map(({ endpoint, entries }): [string, TimeBucket[]] => {
-      const unanswered: Entry[] = entries.filter(each => isUnanswered(each) && isClient(each))
-      const own: Entry[] = entries.filter(each => !isUnanswered(each))
+      const unanswered: Entry[] = entries.filter(entry => isUnanswered(entry) && isClient(entry))
+      const own: Entry[] = entries.filter(entry => !isUnanswered(entry))
       const lost: Entry[] = isPinned ? keepNewestOfEachClient(unanswered) : unanswered
       return [keyOfServer(key, endpoint), listBuckets(own, lost, ages)]
     })
@@ -35,7 +35,7 @@ export function countConnections(pools: readonly PoolEntries[], isWhole: boolean
 }
 
 export function listBorders(reach: number): number[] {
-  return [...borders.filter(each => each < reach), reach]
+  return [...borders.filter(border => border < reach), reach]
 }
 
 export function isUnanswered({ state }: Pick<Entry, 'state'>): boolean {
@@ -44,7 +44,7 @@ export function isUnanswered({ state }: Pick<Entry, 'state'>): boolean {
 
 function keepNewestOfEachClient(entries: readonly Entry[]): Entry[] {
   const oldestFirst: Entry[] = entries.toSorted((one, other) => other.age - one.age)
-  return [...new Map(oldestFirst.map(each => [each.client, each])).values()]
+  return [...new Map(oldestFirst.map(entry => [entry.client, entry])).values()]
 }
 
 export function listBuckets(
@@ -55,7 +55,7 @@ export function listBuckets(
   return ages.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const age: number = ages[at] ?? 0
     const count = (all: readonly Entry[]): number =>
-      all.filter(each => each.age >= age && each.age < begin).length
+      all.filter(entry => entry.age >= age && entry.age < begin).length
     const failed: number = count(unanswered)
     // These connections may still get a response, so the bucket is dropped.
     // The answered ones alone would look like the end of a fault.

@@ -51,15 +51,17 @@ export function groupConnectionsByServer(
 ): PoolEntries[] {
   const findServer = indexServers(services)
   const places = new Map<string, TableServer | undefined>()
-  const byServer = Map.groupBy(connections, each =>
-    places.getOrInsertComputed(each.virtual + each.server + each.serverPort, () => findServer(each)),
+  const byServer = Map.groupBy(connections, connection =>
+    places.getOrInsertComputed(connection.virtual + connection.server + connection.serverPort, () =>
+      findServer(connection),
+    ),
   )
   const toEntry = (connection: IpvsConnection): Entry => {
     const { client, state, left } = connection
     return { id: keyOf(connection), client, state, age: Math.max(0, (times.get(state) ?? left) - left) }
   }
   return services
-    .filter(({ servers }) => servers.some(each => byServer.has(each)))
+    .filter(({ servers }) => servers.some(server => byServer.has(server)))
     .map(({ service, scheduler, persistence, servers }) => ({
       key: formatService(service),
       isPinned:
@@ -67,11 +69,11 @@ export function groupConnectionsByServer(
         findScheduler(scheduler).hashes !== undefined ||
         scheduler.startsWith('lblc'),
       reach: Math.max(1, Math.min(maxReachSeconds, times.get('FIN_WAIT') ?? maxReachSeconds)),
-      servers: servers.map(each => ({
-        endpoint: formatEndpoint(each.address, each.port),
-        isNat: each.forward === 'NAT',
-        isDrained: each.weight === 0,
-        entries: byServer.get(each)?.map(toEntry) ?? [],
+      servers: servers.map(server => ({
+        endpoint: formatEndpoint(server.address, server.port),
+        isNat: server.forward === 'NAT',
+        isDrained: server.weight === 0,
+        entries: byServer.get(server)?.map(toEntry) ?? [],
       })),
     }))
 }
@@ -80,16 +82,18 @@ export function groupConnectionsByServer(
  * Returns a function that finds the real server of a connection.
  * An entry does not show its firewall mark, so it belongs to no server if several marks fit.
  */
-function indexServers(services: readonly TableService[]): (each: IpvsConnection) => TableServer | undefined {
+function indexServers(
+  services: readonly TableService[],
+): (connection: IpvsConnection) => TableServer | undefined {
   const byKey = new Map(services.map(({ service, servers }) => [formatService(service), servers]))
   const marked = services.flatMap(({ service, servers }) => (service.kind === 'fwmark' ? servers : []))
   return ({ virtual, server, serverPort }) => {
     const key: string = `TCP ${formatHexEndpoint(virtual)}`
     const address: string = formatHexEndpoint(server)
     const all = byKey.get(key) ?? byKey.get(key.replace(/\d+$/, '0')) ?? marked
-    const own: TableServer[] = all.filter(each => each.address === address)
-    const exact: TableServer[] = own.filter(({ port }) => port === Number.parseInt(serverPort, 16))
-    const [only, other] = exact.length > 0 ? exact : own
+    const servers: TableServer[] = all.filter(server => server.address === address)
+    const exact: TableServer[] = servers.filter(({ port }) => port === Number.parseInt(serverPort, 16))
+    const [only, other] = exact.length > 0 ? exact : servers
     return other === undefined ? only : undefined
   }
 }

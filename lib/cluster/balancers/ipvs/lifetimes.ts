@@ -61,7 +61,7 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
       reset: isNat ? recent.filter(({ state }) => state === 'CLOSE').length : 0,
     }
   })
-  const sum = (key: 'open' | 'ended' | 'reset'): number => loads.reduce((all, each) => all + each[key], 0)
+  const sum = (key: 'open' | 'ended' | 'reset'): number => loads.reduce((all, load) => all + load[key], 0)
   const all = { open: sum('open'), ended: sum('ended'), reset: sum('reset') }
   return loads.some(({ open, waiting, ended, reset }) => {
     const ofSiblings: number = all.ended - ended
@@ -125,7 +125,7 @@ function listConnectionOutcomes(
   glimpses: readonly ConnectionListSample[],
 ): ConnectionOutcome[] {
   const occurrences = glimpses.flatMap(({ seconds, pool }, at) => {
-    const entries = pool.servers.find(each => each.endpoint === endpoint)?.entries ?? []
+    const entries = pool.servers.find(server => server.endpoint === endpoint)?.entries ?? []
     return entries.map(entry => ({ entry, seconds, at }))
   })
   return [...Map.groupBy(occurrences, ({ entry }) => entry.id).values()].flatMap(
@@ -150,9 +150,9 @@ function listConnectionOutcomes(
 }
 
 function keepUsualOfEachClient(outcomes: readonly ConnectionOutcome[]): ConnectionOutcome[] {
-  return [...Map.groupBy(outcomes, ({ client }) => client).values()].flatMap(own => {
-    const decided: ConnectionOutcome[] = selectDecided(own)
-    const kinds = Map.groupBy(decided.length > 0 ? decided : own, ({ kind }) => kind)
+  return [...Map.groupBy(outcomes, ({ client }) => client).values()].flatMap(outcomes => {
+    const decided: ConnectionOutcome[] = selectDecided(outcomes)
+    const kinds = Map.groupBy(decided.length > 0 ? decided : outcomes, ({ kind }) => kind)
     return [...kinds.values()].toSorted((one, other) => other.length - one.length)[0]?.at(-1) ?? []
   })
 }
@@ -162,7 +162,7 @@ function selectDecided(outcomes: readonly ConnectionOutcome[]): ConnectionOutcom
 }
 
 function count(outcomes: readonly ConnectionOutcome[], kind: ConnectionOutcome['kind']): number {
-  return outcomes.filter(each => each.kind === kind).length
+  return outcomes.filter(outcome => outcome.kind === kind).length
 }
 
 function findLifetimeOutliers(
@@ -185,7 +185,8 @@ function findLifetimeOutliers(
     const own = measure(outcomes)
     if (Math.min(own.size, rest.size) < minFailures || own.share < factor * rest.share) return false
     // A restart of its application ends many old connections at once.
-    if (outcomes.filter(each => each.isNew && each.kind === kind).length < min.newAndLong) return false
+    if (outcomes.filter(outcome => outcome.isNew && outcome.kind === kind).length < min.newAndLong)
+      return false
     const { share } = measure([...outcomes, ...ofSiblings])
     return own.size * klDivergence(own.share, share) + rest.size * klDivergence(rest.share, share) >= needed
   }

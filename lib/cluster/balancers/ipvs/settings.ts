@@ -15,7 +15,7 @@ export function listTableSettings(
   timeouts: Timeouts | undefined,
 ): Setting[] {
   return [
-    ...services.map(each => describeService(each, ticks)).sort(byValue),
+    ...services.map(service => describeService(service, ticks)).sort(byValue),
     ...listKnown({
       'tcp timeout': timeouts?.tcp,
       'tcpfin timeout': timeouts?.tcpfin,

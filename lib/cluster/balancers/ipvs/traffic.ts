@@ -95,7 +95,7 @@ async function followLifetimes(
   const memory = await loadTraffic('ipvs-lifetimes', probes, deadline)
   const known = new Set(memory.subjects.keys().map(key => key.split('\n', 1)[0]))
   const watched = new Map<string, ConnectionListSample[]>(
-    pools.filter(each => known.has(each.key) || isSuspicious(each)).map(({ key }) => [key, []]),
+    pools.filter(pool => known.has(pool.key) || isSuspicious(pool)).map(({ key }) => [key, []]),
   )
   const buckets = new Map<string, TimeBucket[]>()
   const began: number = deadline.elapsed()
@@ -161,7 +161,7 @@ function findCutOff(
 }
 
 function listConnectionBuckets(entries: readonly Entry[], reach: number): TimeBucket[] {
-  const answered: Entry[] = entries.filter(each => !isUnanswered(each))
+  const answered: Entry[] = entries.filter(entry => !isUnanswered(entry))
   return listBuckets(answered, entries.filter(isUnanswered), listBorders(reach))
 }
 

@@ -46,12 +46,12 @@ export function readVirtualServer(facts: VirtualServerFacts): Pool {
   const places = new Map(entries.map(([address, port], at) => [formatEndpoint(address, port), at]))
   const byEndpoint = Map.groupBy(configured, ({ address, port }) => formatEndpoint(address, port))
   const needs = findNeed(configured)
-  const own: Server[] = configured.map(server => {
+  const servers: Server[] = configured.map(server => {
     const endpoint: string = formatEndpoint(server.address, server.port)
     const same: readonly ConfiguredRealServer[] = byEndpoint.get(endpoint) ?? []
     // A sorry server may share its entry with a real server. Only one of them has it.
     const isOfOther =
-      same.length > 1 && same.some(each => each.isSorry) && server.isSorry !== row?.hasSorryTwin
+      same.length > 1 && same.some(server => server.isSorry) && server.isSorry !== row?.hasSorryTwin
     return readServer(server, isOfOther ? undefined : places.get(endpoint), needs, facts)
   })
   // Without a configuration, nothing shows which real servers are expected.
@@ -62,12 +62,12 @@ export function readVirtualServer(facts: VirtualServerFacts): Pool {
       : { ...readServer({ address, port, method }, at, needs, facts), isStray },
   )
   const methods = new Set(
-    entries.length > 0 ? entries.map(each => each[2]) : configured.map(each => each.method),
+    entries.length > 0 ? entries.map(entry => entry[2]) : configured.map(server => server.method),
   )
   return {
     name: '',
     services: [key],
-    servers: [...own, ...others],
+    servers: [...servers, ...others],
     needs,
     settings: `${row?.scheduler ?? scheduler ?? ''} ${[...methods].join('+')}`.trim(),
     isMissing: (facts.row === 'missing' && scheduler !== undefined) || undefined,

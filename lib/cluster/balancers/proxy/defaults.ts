@@ -22,12 +22,12 @@ export function listWithoutDefault(entrances: readonly ProxyListener[]): PortWit
     const [first] = same
     if (first.ports[0] > 65_535 || same.some(({ gaps }) => gaps.length > 0)) return []
     const place = { address: first.address, port: first.ports[0] }
-    const websites = same.flatMap(each => each.websites)
+    const websites = same.flatMap(listener => listener.websites)
     if (websites.length === 0) return place
     const paths = websites.flatMap(({ names, routes, isDefault, access }) => {
       if (access?.obstacle === 'no answer') return []
       const isForAll: boolean = names.length === 0 || isDefault === true
-      const name: string | undefined = isForAll ? undefined : names.find(each => !each.includes('*'))
+      const name: string | undefined = isForAll ? undefined : names.find(name => !name.includes('*'))
       return isForAll || name !== undefined ? routes.map(route => ({ ...route, name })) : []
     })
     if (paths.some(({ name, path }) => name === undefined && path === undefined)) return []

@@ -41,9 +41,9 @@ export async function readServedTraffic(
     if (proxy.isGenuine)
       noteSource(reportSource(`the configuration of ${proxy.name}`, config.ok ? undefined : config))
     if (!config.ok) return []
-    const own = ports.flatMap(each => {
-      const entrances: ProxyListener[] = taken.has(each.key) ? [] : findProxyListeners(each, config.value)
-      return entrances.length === 0 ? [] : { ...each, entrances }
+    const own = ports.flatMap(port => {
+      const entrances: ProxyListener[] = taken.has(port.key) ? [] : findProxyListeners(port, config.value)
+      return entrances.length === 0 ? [] : { ...port, entrances }
     })
     for (const { key } of own) taken.add(key)
     const request = { proxy, config: config.value, ports: own, noteSource }
@@ -68,8 +68,8 @@ async function mayHaveProxy(probes: Probes): Promise<boolean> {
  * Whatever has failed behind the proxy, clients see the real server respond with this status.
  */
 function asStatusFailures(traffic: Traffic): Traffic {
-  const buckets = traffic.stretches.map(each =>
-    each.failure ? { ...each, failure: { ...each.failure, kind: 'status' as const } } : each,
+  const buckets = traffic.stretches.map(stretch =>
+    stretch.failure ? { ...stretch, failure: { ...stretch.failure, kind: 'status' as const } } : stretch,
   )
   return { ...traffic, stretches: buckets }
 }

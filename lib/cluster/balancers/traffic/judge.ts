@@ -89,7 +89,7 @@ export function judgePool(pool: Pool, question: TrafficQuestion): TrafficVerdict
  * Most of a thousand virtual servers have none, and summing them would cost time.
  */
 function isHarmless({ stretches: buckets, past = [] }: Traffic): boolean {
-  return !buckets.some(each => hasImpact(each) || each.denied) && !past.some(hasImpact)
+  return !buckets.some(bucket => hasImpact(bucket) || bucket.denied) && !past.some(hasImpact)
 }
 
 function roundCounts(impact: TrafficImpact): TrafficImpact {
@@ -99,9 +99,9 @@ function roundCounts(impact: TrafficImpact): TrafficImpact {
 /** Judges the traffic of a website or a program as a whole, because its servers are unknown. */
 export function judgeWhole(all: readonly Traffic[], question: TrafficQuestion): TrafficVerdict | undefined {
   const judge = question.kind === 'failed' ? judgeFailures : judgeTime
-  return all.flatMap(each => {
-    const verdict: TrafficVerdict | undefined = judge(each, question)
-    return verdict ? showPeak(verdict, each, question) : []
+  return all.flatMap(traffic => {
+    const verdict: TrafficVerdict | undefined = judge(traffic, question)
+    return verdict ? showPeak(verdict, traffic, question) : []
   })[0]
 }
 
@@ -124,7 +124,7 @@ function listMembers(
   repaired: number = Number.POSITIVE_INFINITY,
 ): ComparedServer[] {
   return servers.flatMap((server): ComparedServer | [] => {
-    const own: Traffic | undefined = server.traffic?.find(each => each.source === source)
+    const own: Traffic | undefined = server.traffic?.find(traffic => traffic.source === source)
     if (own === undefined) return []
     // An estimate only proves as much as its sample.
     const traffic: Traffic = own.oneIn ? scaleTraffic(own, 1 / own.oneIn) : own
@@ -141,7 +141,7 @@ function listMembers(
 
 /** Returns the own traffic of a pool, or else the sum of its servers. */
 export function findPoolTraffic(pool: Pool, source: TrafficSource): Traffic | undefined {
-  const own: Traffic | undefined = pool.traffic?.find(each => each.source === source)
+  const own: Traffic | undefined = pool.traffic?.find(traffic => traffic.source === source)
   const parts: Traffic[] = own ? [] : listMembers(listJudged(pool), source).map(({ traffic }) => traffic)
   return parts.length > 0 ? joinTraffic(source, parts) : own
 }
@@ -203,9 +203,9 @@ function compareFailures(
   const rest: TimeBucket = sumBuckets(siblings.map(({ seen }) => seen))
   // Siblings with few requests may fail as often.
   const share: number = (factors.failed * (rest.failed + 0.5)) / (rest.requests + 1)
-  const outliers = suspects.flatMap(each => {
-    const seen: TrafficImpact | undefined = find(each, share)
-    return seen === undefined ? [] : { server: each.server, seen }
+  const outliers = suspects.flatMap(suspect => {
+    const seen: TrafficImpact | undefined = find(suspect, share)
+    return seen === undefined ? [] : { server: suspect.server, seen }
   })
   // Each real server needs its own proof that a 4xx is a failure, and one of them has that proof before the others.
   const isShared = ({ traffic: { rejected } }: ComparedServer): boolean =>
@@ -223,9 +223,9 @@ function compareDenials(members: readonly ComparedServer[], limit: number): Traf
   if (!members.some(({ traffic }) => traffic.stretches.some(({ denied }) => denied))) return undefined
   const recounted = members.map(({ traffic, ...member }): ComparedServer => {
     const failure = { kind: 'status', code: traffic.rejected?.code } as const
-    const buckets = traffic.stretches.map(each => ({
-      ...each,
-      failed: Math.min(each.requests, each.denied ?? 0),
+    const buckets = traffic.stretches.map(stretch => ({
+      ...stretch,
+      failed: Math.min(stretch.requests, stretch.denied ?? 0),
       failure,
     }))
     return { ...member, traffic: { ...traffic, stretches: buckets, past: undefined } }
@@ -234,12 +234,12 @@ function compareDenials(members: readonly ComparedServer[], limit: number): Traf
     recounted,
     joinTraffic(
       'log',
-      recounted.map(each => each.traffic),
+      recounted.map(server => server.traffic),
     ),
     limit,
   )
   const isWide = ({ server }: MeasuredServer): boolean =>
-    server.traffic?.some(each => each.rejected?.isWide) === true
+    server.traffic?.some(traffic => traffic.rejected?.isWide) === true
   return verdict?.outliers.every(isWide) ? verdict : undefined
 }
 
@@ -264,10 +264,10 @@ function compareTimes(members: readonly ComparedServer[], whole: Traffic): Traff
   const minMs: number = source === 'log' ? minimum + ms : Math.max(minimum, factors.slow * ms)
   // Some pages are slow on each server, and one server may get several of them in a row.
   const share: number = (factors.failed * (late + (source === 'log' ? 0.5 : 0))) / (requests + 1)
-  const outliers = suspects.flatMap(each => {
-    const seen: TrafficImpact | undefined = find(each, minMs, share)
-    const isRefuted: boolean = source === 'lifetimes' && hasQuickLog(each.server)
-    return seen === undefined || isRefuted ? [] : { server: each.server, seen }
+  const outliers = suspects.flatMap(suspect => {
+    const seen: TrafficImpact | undefined = find(suspect, minMs, share)
+    const isRefuted: boolean = source === 'lifetimes' && hasQuickLog(suspect.server)
+    return seen === undefined || isRefuted ? [] : { server: suspect.server, seen }
   })
   const verdict: TrafficVerdict | undefined = describeOutliers('slow', whole, outliers, siblings)
   return verdict && { ...verdict, minMs }
@@ -296,11 +296,11 @@ function splitMembers(
   members: readonly ComparedServer[],
   find: (member: ComparedServer) => TrafficImpact | undefined,
 ): Split {
-  const impacts = new Map(members.map(each => [each, find(each)]))
-  const { suspects = [], others = [] } = Object.groupBy(members, each =>
-    impacts.get(each) ? 'suspects' : 'others',
+  const impacts = new Map(members.map(member => [member, find(member)]))
+  const { suspects = [], others = [] } = Object.groupBy(members, member =>
+    impacts.get(member) ? 'suspects' : 'others',
   )
-  const impact: TimeBucket = sumBuckets(suspects.flatMap(each => impacts.get(each) ?? []))
+  const impact: TimeBucket = sumBuckets(suspects.flatMap(suspect => impacts.get(suspect) ?? []))
   const siblings = others.map(({ server, traffic }) => ({
     server,
     seen: sumSibling(traffic, impact.age + impact.seconds),
@@ -313,10 +313,10 @@ function splitMembers(
  * scaled down: earlier ones do not show that the fault spares the server.
  */
 function sumSibling(traffic: Traffic, seconds: number): TrafficWindow {
-  const past = traffic.past?.map(each => {
-    const affected: number = Math.max(each.failed, each.late ?? 0)
-    const part: number = Math.min(1, Math.max(bucketRangeSeconds, seconds - each.age) / each.seconds)
-    return { ...each, requests: affected + Math.ceil(part * (each.requests - affected)) }
+  const past = traffic.past?.map(bucket => {
+    const affected: number = Math.max(bucket.failed, bucket.late ?? 0)
+    const part: number = Math.min(1, Math.max(bucketRangeSeconds, seconds - bucket.age) / bucket.seconds)
+    return { ...bucket, requests: affected + Math.ceil(part * (bucket.requests - affected)) }
   })
   return sumRecent({ ...traffic, past }, seconds)
 }
@@ -328,16 +328,16 @@ function describeOutliers(
   siblings: readonly MeasuredServer[],
 ): TrafficVerdict | undefined {
   if (outliers.length === 0) return undefined
-  const own: TimeBucket = sumBuckets(outliers.map(({ seen }) => seen))
+  const bucket: TimeBucket = sumBuckets(outliers.map(({ seen }) => seen))
   const sumWhole = (parts: readonly TimeBucket[]): TrafficWindow => {
     const sum: TimeBucket = sumBuckets(parts)
     const all: TrafficWindow = sumRecent(whole, sum.age + sum.seconds - 0.5)
     return shareOf(all) > 0 || kind === 'slow' ? all : sum
   }
   const impact: TrafficImpact = {
-    ...sumWhole([own]),
-    failure: own.failure,
-    ms: own.ms,
+    ...sumWhole([bucket]),
+    failure: bucket.failure,
+    ms: bucket.ms,
     lasted: Math.max(...outliers.map(({ seen }) => seen.lasted)),
     lastSeen: Math.min(...outliers.map(({ seen }) => seen.lastSeen)),
     proof: sumWhole(outliers.map(({ seen }) => seen.proof)),
@@ -350,6 +350,6 @@ function sumRecent(traffic: Traffic, seconds: number): TrafficWindow {
   const past: readonly HistoryBucket[] = selectPast(traffic)
   if (past === traffic.stretches) return sumPresent(traffic, seconds)
   // The bucket of a single line has no length.
-  const own: HistoryBucket[] = past.filter(each => each.age < seconds + (each.visitors ? 1 : 0))
-  return { ...sumBuckets(own), visitors: own.at(-1)?.visitors }
+  const buckets: HistoryBucket[] = past.filter(bucket => bucket.age < seconds + (bucket.visitors ? 1 : 0))
+  return { ...sumBuckets(buckets), visitors: buckets.at(-1)?.visitors }
 }

@@ -19,10 +19,10 @@ export function listByServer(all: Iterable<readonly [key: string, Traffic]>): Se
 }
 
 export function scaleTraffic(traffic: Traffic, factor: number): Traffic {
-  const buckets: TimeBucket[] = traffic.stretches.map(each => ({
-    ...each,
-    requests: Math.round(each.requests * factor),
-    failed: Math.round(each.failed * factor),
+  const buckets: TimeBucket[] = traffic.stretches.map(stretch => ({
+    ...stretch,
+    requests: Math.round(stretch.requests * factor),
+    failed: Math.round(stretch.failed * factor),
   }))
   return { ...traffic, stretches: buckets }
 }
@@ -30,5 +30,5 @@ export function scaleTraffic(traffic: Traffic, factor: number): Traffic {
 /** Returns the traffic from the source that shows most about the requests. */
 export function chooseTraffic(all: readonly Traffic[] = []): Traffic | undefined {
   const order: readonly TrafficSource[] = ['log', 'counters', 'connections']
-  return order.flatMap(source => all.find(each => each.source === source) ?? [])[0]
+  return order.flatMap(source => all.find(traffic => traffic.source === source) ?? [])[0]
 }

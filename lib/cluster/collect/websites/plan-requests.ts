@@ -56,10 +56,10 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   const isListed = (name: string): boolean => given.has(name) && given.get(name)?.check === undefined
   const discovered: WebsiteOnPort[] = ports.flatMap(offerDiscovered).filter(({ name }) => !isListed(name))
   const usable: WebsiteOnPort[] = dropSharedPages(
-    preferTls([...ofSite, ...discovered.filter(each => findObstacle(each) === undefined)]),
+    preferTls([...ofSite, ...discovered.filter(port => findObstacle(port) === undefined)]),
   )
   const planned: PlannedVisit[] = dropRepeated(
-    usable.flatMap(each => [...planPages(each), ...planStandbys(each)]),
+    usable.flatMap(port => [...planPages(port), ...planStandbys(port)]),
   )
   // A website that demands a client certificate often has a redirect on port 80.
   const askedWithTls = new Set(
@@ -73,7 +73,7 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
     }),
     ...ports.flatMap(({ namePatterns }) => namePatterns.map(name => ({ name, reason: 'pattern' as const }))),
     ...listed.flatMap(([name]) =>
-      ofSite.some(each => each.name === name) ? [] : { name, reason: 'no service' as const },
+      ofSite.some(port => port.name === name) ? [] : { name, reason: 'no service' as const },
     ),
     ...planned.slice(clusterLimits.visits).map(({ visit: { name } }) => ({ name, reason: 'limit' as const })),
   ]
@@ -84,7 +84,7 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   )
   const missing: WebsiteOnPort[] = ports
     .flatMap(port => offerDiscovered({ ...port, websites: port.missing, isCertain: false }))
-    .filter(each => !isListed(each.name) && findObstacle(each) === undefined)
+    .filter(port => !isListed(port.name) && findObstacle(port) === undefined)
   return {
     planned: planned.slice(0, clusterLimits.visits),
     missing: dropRepeated(missing.flatMap(planPages)),
@@ -128,10 +128,10 @@ function offerListed(
 ): WebsiteOnPort[] {
   const [, scheme, number = scheme === 'https' ? '443' : '80', path] =
     /^(?:(https?):\/\/[^/:]+(?::(\d+))?)?(\/.*)?$/.exec(url ?? '') ?? []
-  const fitting: WebPort[] = ports.filter(each =>
+  const fitting: WebPort[] = ports.filter(port =>
     service === undefined
-      ? scheme === undefined || each.port === Number(number)
-      : toSiteKey(each.service) === service,
+      ? scheme === undefined || port.port === Number(number)
+      : toSiteKey(port.service) === service,
   )
   const proxied: WebPort[] = fitting.filter(({ websites }) => findWebsite(websites, name))
   const web: WebPort[] = fitting.filter(({ usual }) => (usual ?? scheme ?? service) !== undefined)

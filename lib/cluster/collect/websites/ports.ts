@@ -69,8 +69,8 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: Plan, site: Site):
     if (!service.startsWith('TCP ') || port === undefined || !index.isVip(vip)) return []
     const isVipOwner = ({ services = [] }: HostView): boolean =>
       services.some(each => each.key === service && each.isHeld)
-    const { holders = [], others = [] } = Object.groupBy(views, each =>
-      isVipOwner(each) ? 'holders' : 'others',
+    const { holders = [], others = [] } = Object.groupBy(views, view =>
+      isVipOwner(view) ? 'holders' : 'others',
     )
     const [holder] = holders
     const proxy = [...holders, ...others].map(each => findProxy(each, service)).find(Boolean)
@@ -86,9 +86,9 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: Plan, site: Site):
     const isOfVipOwner = ({ state, about, values }: SentProblem): boolean =>
       state === 'CRITICAL' && values?.role === 'holder' && about?.services?.includes(service) === true
     const isBroken: boolean = reports.some(
-      each => each.host === holder?.host && each.problems.some(isOfVipOwner),
+      report => report.host === holder?.host && report.problems.some(isOfVipOwner),
     )
-    const empty = (proxy ? readTree(proxy).pools : []).filter(each => hasServer(each) === 'no')
+    const empty = (proxy ? readTree(proxy).pools : []).filter(pool => hasServer(pool) === 'no')
     const asksStandbys: boolean =
       holder !== undefined && site.services[toSiteKey(service)]?.['ask-real-servers'] !== false
     return {
@@ -101,7 +101,7 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: Plan, site: Site):
         ofVip.some(each => proxy === undefined || isSilent(each)) ||
         (isBroken && (!calls.has(service) || ofVip.length > 0)),
       lostPools: new Set([...namesOf(empty), ...(ofVip.length > 0 ? listAskedPool(websites, usual) : [])]),
-      standbys: asksStandbys ? others.flatMap(each => describeStandby(each, service, gathered, plan)) : [],
+      standbys: asksStandbys ? others.flatMap(other => describeStandby(other, service, gathered, plan)) : [],
     }
   })
 }
@@ -122,13 +122,13 @@ function listOffered(proxy: SentProgram | undefined, service: string): OfferedWe
 }
 
 function listMissing(
-  own: readonly OfferedWebsite[],
+  websites: readonly OfferedWebsite[],
   others: readonly HostView[],
   service: string,
 ): OfferedWebsite[] {
-  const known = new Set(own.flatMap(({ names }) => names))
+  const known = new Set(websites.flatMap(({ names }) => names))
   return others
-    .flatMap(each => listOffered(findProxy(each, service), service))
+    .flatMap(other => listOffered(findProxy(other, service), service))
     .map(each => ({ ...each, names: each.names.filter(name => !known.has(name)) }))
     .filter(({ names }) => names.length > 0)
 }
@@ -153,14 +153,14 @@ export function findWebsite(websites: readonly OfferedWebsite[], name: string): 
 }
 
 export function findPool({ routes }: OfferedWebsite, path: string): string | undefined {
-  const ofPath = routes.find(each => each.path !== undefined && path.startsWith(each.path))
-  return (ofPath ?? routes.findLast(each => each.path === undefined))?.pool
+  const ofPath = routes.find(route => route.path !== undefined && path.startsWith(route.path))
+  return (ofPath ?? routes.findLast(route => route.path === undefined))?.pool
 }
 
 function listAskedPool(websites: readonly OfferedWebsite[], usual: UsualRequest | undefined): string[] {
   const website: OfferedWebsite | undefined =
     findWebsite(websites, usual?.name ?? '') ??
-    websites.find(each => each.isDefault || each.names.length === 0)
+    websites.find(website => website.isDefault || website.names.length === 0)
   const pool: string | undefined = website && findPool(website, usual?.path ?? '/')
   return pool === undefined ? [] : [pool]
 }

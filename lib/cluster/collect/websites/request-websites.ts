@@ -79,7 +79,7 @@ export async function askWebsites(
     await file.save([...answers].slice(-2 * clusterLimits.visits))
   return {
     ...rest,
-    visits: planned.map(each => addAnswer(each, answers).visit),
+    visits: planned.map(visit => addAnswer(visit, answers).visit),
     unreached: [...rest.unreached, ...failed],
   }
 }
@@ -100,30 +100,30 @@ async function sendDue(
   const now: number = context.deadline.today()
   const all: PlannedVisit[] = planned
     .filter(({ visit }) => !visit.isPaused)
-    .map(each => addAnswer(each, answers))
+    .map(visit => addAnswer(visit, answers))
   const isBadVisit = makeBadTest(
     all.map(({ visit }) => visit),
     now,
   )
   const isBad = ({ visit }: PlannedVisit): boolean => isBadVisit(visit)
   const due: PlannedVisit[] = all
-    .filter(each => isBad(each) || isDue(each.visit, now, isService(context.options)))
-    .flatMap(each => spareRefused(each, now))
+    .filter(visit => isBad(visit) || isDue(visit.visit, now, isService(context.options)))
+    .flatMap(visit => spareRefused(visit, now))
     .toSorted(orderBy(({ visit }) => visit.answer?.time ?? 0))
   const byPort = Map.groupBy(due, ({ address, visit }) => `${address} ${visit.port}`)
   const size: number = Math.min(budget.ofPort, Math.ceil(budget.ofAll / byPort.size))
   const unreached = new Map<string, Unreached>()
-  const send = async (each: PlannedVisit): Promise<boolean> => {
-    const { service, standby } = each.visit
-    const sent = await sendVisit(each, context)
-    if (sent.ok) answers.set(identifyVisit(each.visit), joinAnswers(each, sent.value))
+  const send = async (visit: PlannedVisit): Promise<boolean> => {
+    const { service, standby } = visit.visit
+    const sent = await sendVisit(visit, context)
+    if (sent.ok) answers.set(identifyVisit(visit.visit), joinAnswers(visit, sent.value))
     else unreached.set(`${service} ${standby}`, { service, standby, reason: sent.text })
     // The website has answered, so an earlier failure no longer holds.
-    if (!sent.ok && sent.kind === 'over-limit') answers.delete(identifyVisit(each.visit))
-    return sent.ok && !isBad(addAnswer(each, answers))
+    if (!sent.ok && sent.kind === 'over-limit') answers.delete(identifyVisit(visit.visit))
+    return sent.ok && !isBad(addAnswer(visit, answers))
   }
-  await runInTurns([...byPort.values()], async own => {
-    const { bad = [], good = [] } = Object.groupBy(own, each => (isBad(each) ? 'bad' : 'good'))
+  await runInTurns([...byPort.values()], async visits => {
+    const { bad = [], good = [] } = Object.groupBy(visits, each => (isBad(each) ? 'bad' : 'good'))
     const first: PlannedVisit[] = bad.splice(0, size)
     const others: PlannedVisit[] = good.slice(0, Math.max(size - first.length, size / 2))
     let areGood: boolean[] = (await runInTurns([...first, ...others], send)).slice(0, first.length)
@@ -132,7 +132,7 @@ async function sendDue(
   })
   const reachable: PlannedVisit[] = all
     .filter(({ visit }) => !unreached.has(`${visit.service} ${visit.standby}`))
-    .map(each => addAnswer(each, answers))
+    .map(visit => addAnswer(visit, answers))
   await runInTurns(selectStandbysToRecheck(reachable, now).slice(0, budget.ofPort), send)
   return [...unreached.values()]
 }

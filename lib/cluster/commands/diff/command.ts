@@ -70,7 +70,7 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
   const clusters: Cluster[] = await load(from.at(-1))
   if (signal.aborted) throw new UserError('lvs-checks diff was stopped before it finished')
   return clusters.flatMap(cluster => {
-    const named: string[] = names.flatMap(each => findHost(each, cluster) ?? [])
+    const named: string[] = names.flatMap(name => findHost(name, cluster) ?? [])
     const directors: string[] = namesOf(cluster.directors)
     const usual: string[] = cluster.isOneHost
       ? [cluster.name]
@@ -133,7 +133,7 @@ function toClusters(found: SavedSnapshot | string, names: readonly string[]): Cl
       fix('Use --site FILE, or name the directors', 'lvs-checks diff lvs1 lvs2 --ssh'),
     ])
   const chosen: Cluster[] = all.filter(cluster => names.every(name => findHost(name, cluster)))
-  const failure = (chosen.length > 0 ? chosen : all).find(each => each.failure)?.failure
+  const failure = (chosen.length > 0 ? chosen : all).find(cluster => cluster.failure)?.failure
   if (failure !== undefined) throw new UserError(failure.text, failure.actions)
   if (chosen.length > 0) return chosen
   const stranger: string | undefined = names.find(name => !all.some(cluster => findHost(name, cluster)))
@@ -153,17 +153,17 @@ function findHost(word: string, { directors, realServers }: Cluster): string | u
 
 /** Prints the differences. As with diff(1), the output is empty without a difference, so the summary goes to stderr. */
 function renderText(all: readonly Diff[]): Result {
-  const lines: string[] = groupAlike(all, ({ cluster }) => cluster).flatMap(own =>
-    groupAlike(own, each => each.with).flatMap(listLines),
+  const lines: string[] = groupAlike(all, ({ cluster }) => cluster).flatMap(diffs =>
+    groupAlike(diffs, diff => diff.with).flatMap(listLines),
   )
   const gaps: string[] = groupAlike(
-    all.flatMap(each => each.gaps),
+    all.flatMap(diff => diff.gaps),
     ({ section, reason }) => `${section} ${reason}`,
   ).map(
     same =>
       `not compared on ${joinWords(unique(same.map(({ host }) => host)))}: ${formatSection(same[0].section)}: ${same[0].reason}`,
   )
-  const compared = new Set(all.flatMap(each => each.compared))
+  const compared = new Set(all.flatMap(diff => diff.compared))
   const hosts = new Set(
     all.flatMap(({ other = [], host, compared }) => (compared.length > 0 ? [other, host].flat() : [])),
   )
@@ -179,10 +179,12 @@ function listLines(same: NonEmpty<Diff>): string[] {
   const { ended } = same[0].cluster
   if (same[0].with === 'host')
     return same.flatMap(({ differences, host, other = '' }) =>
-      differences.map(each => describeDifference(each, other, host, ended)),
+      differences.map(difference => describeDifference(difference, other, host, ended)),
     )
   const joined = joinHosts(
-    same.flatMap(({ differences, host }) => differences.map(each => ({ ...each, hosts: [host] }))),
+    same.flatMap(({ differences, host }) =>
+      differences.map(difference => ({ ...difference, hosts: [host] })),
+    ),
   )
   if (same[0].with === 'disk') return joined.map(each => describePending(each, ended))
   return joined

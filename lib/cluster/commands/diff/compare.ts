@@ -42,7 +42,7 @@ export function compareWithTime(host: string, time: number, cluster: Cluster, sh
   const uncovered = settings.listUncovered(host, time)
   const compared: string[] = settings
     .of(host)
-    .sections.flatMap(each => (uncovered.includes(each) ? [] : each.name))
+    .sections.flatMap(section => (uncovered.includes(section) ? [] : section.name))
   const gaps = uncovered.map(({ name, gap = 'only later snapshots have seen that' }) => ({
     host,
     section: name,
@@ -67,7 +67,7 @@ export function compareWithSnapshot(
   cluster: Cluster,
   showsAll: boolean,
 ): Diff {
-  const silent = [earlier, cluster].flatMap(each => findSilence(host, each)).slice(0, 1)
+  const silent = [earlier, cluster].flatMap(cluster => findSilence(host, cluster)).slice(0, 1)
   const found =
     silent.length > 0
       ? { ...nothing, gaps: silent }

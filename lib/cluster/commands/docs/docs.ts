@@ -44,7 +44,7 @@ export function showDocs(
 ): Result {
   const [word, ...rest] = words
   if (rest.length > 0) return reportUnknown('docs accepts one page: lvs-checks docs PAGE')
-  const directory = directories.find(each => existsSync(join(each, 'site.schema.json')))
+  const directory = directories.find(directory => existsSync(join(directory, 'site.schema.json')))
   if (directory === undefined)
     return reportUnknown(`the manual is not installed, expected in ${directories.join(' or ')}`)
   const files = readdirSync(directory, { recursive: true, encoding: 'utf8' })
@@ -56,11 +56,11 @@ export function showDocs(
   // A link in a page works too: `site-file.md#red-hat`.
   const name: string = nameOf(word.replace(/#.*/, '').replace(/^docs\//, ''))
   const [page, title] = (topics.get(name) ?? name).split('#')
-  const file = files.find(each => [nameOf(each), shortNameOf(each)].includes(page ?? ''))
+  const file = files.find(file => [nameOf(file), shortNameOf(file)].includes(page ?? ''))
   if (file === undefined)
     return reportUnknown(`unknown page ${quote(word)}, list the pages with: lvs-checks docs`)
   const text: string = readFileSync(join(directory, file), 'utf8')
-  const section = text.split(/^(?=## )/m).find(each => each.startsWith(`## ${title}\n`))
+  const section = text.split(/^(?=## )/m).find(part => part.startsWith(`## ${title}\n`))
   return { exitCode: 0, stdout: section ?? text }
 }
 

@@ -211,10 +211,10 @@ async function closeHelper(name: string, changes: Changes): Promise<void> {
   changes.remove(`${helperSettings}/${name}`)
   // The uid of a deleted user is unknown. Without systemd, the supervisor ends when its socket is gone.
   const others = await Promise.all(
-    listNames(helperSettings).map(each => findAccount(each, changes.probes, changes.deadline)),
+    listNames(helperSettings).map(name => findAccount(name, changes.probes, changes.deadline)),
   )
   for (const socket of listNames(helperDirectory))
-    if (!others.some(each => each?.uid === Number.parseInt(socket, 10)))
+    if (!others.some(other => other?.uid === Number.parseInt(socket, 10)))
       changes.remove(`${helperDirectory}/${socket}`)
   if (others.length > 0) return
   for (const path of [helperSettings, helperDirectory, helperWorkerStateDirectory, unitFile])

@@ -102,7 +102,7 @@ export function serveWorkerRequests(channel: Socket, kill?: () => void): void {
   channel.once('close', () => {
     clearTimeout(start)
     clearTimeout(limit)
-    for (const each of running.values()) each.abort()
+    for (const controller of running.values()) controller.abort()
   })
 }
 

@@ -31,8 +31,8 @@ export function explain(
   if (having.length === 0) return refuseRule(first, checks)
   // All checks share the rules of the privileged helper.
   const explanations: string[] = Object.hasOwn(helperRules, first)
-    ? having.slice(0, 1).map(each => describe(each, first, pages, 'the checks of a host'))
-    : having.map(each => describe(each, first, pages))
+    ? having.slice(0, 1).map(check => describe(check, first, pages, 'the checks of a host'))
+    : having.map(check => describe(check, first, pages))
   return succeed(explanations.join(`\n${'-'.repeat(79)}\n\n`))
 }
 

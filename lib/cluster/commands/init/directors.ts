@@ -21,13 +21,15 @@ import { readSshConfig } from './ssh-config.ts'
  * @throws Refusal
  */
 export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probes: Probes): void {
-  const copy = sources.find(each => each.copy !== undefined)?.copy
+  const copy = sources.find(source => source.copy !== undefined)?.copy
   if (copy !== undefined)
     throw new UserError(`${quotePath(copy.path)} is a file, expected the host name of a director`)
   const silent = nameDirectors(sources).filter(({ silence }) => silence !== undefined)
   const silence = silent[0]?.silence
   if (silence !== undefined) {
-    const names: string[] = silent.flatMap(each => (each.silence?.text === silence.text ? each.name : []))
+    const names: string[] = silent.flatMap(director =>
+      director.silence?.text === silence.text ? director.name : [],
+    )
     const hint: Hint =
       site.transport === 'ssh'
         ? (adviseSetup(silence.text, probes) ??
@@ -80,10 +82,10 @@ export function identifyDirectors(
   const directors: ConfiguredDirector[] = nameDirectors(sources)
   const soon: Deadline = withinSeconds(5, context.deadline)
   return Promise.all(
-    directors.map(async each => {
-      const found = await resolve(each.address, undefined, soon)
-      const address: string = found.ok ? each.address : await resolveAlias(each, context)
-      return { ...each, name: chooseName(each, directors), address }
+    directors.map(async director => {
+      const found = await resolve(director.address, undefined, soon)
+      const address: string = found.ok ? director.address : await resolveAlias(director, context)
+      return { ...director, name: chooseName(director, directors), address }
     }),
   )
 }
@@ -96,7 +98,10 @@ function chooseName(director: ConfiguredDirector, all: readonly ConfiguredDirect
   const shortOf = ({ description }: ConfiguredDirector): string =>
     description?.hostName.split('.', 1)[0] ?? ''
   const own: string = shortOf(director)
-  const isTaken: boolean = all.some(each => each !== director && [each.name, shortOf(each)].includes(own))
+  const isTaken: boolean = all.some(
+    configuredDirector =>
+      configuredDirector !== director && [configuredDirector.name, shortOf(configuredDirector)].includes(own),
+  )
   const isUsable: boolean = /^[A-Za-z][\w-]{0,62}$/.test(own) && own !== 'localhost' && !isTaken
   return parseAddress(director.name) !== undefined && isUsable ? own : director.name
 }
@@ -149,9 +154,9 @@ export function keepPorts(site: Site, directors: readonly ConfiguredDirector[]):
 /** The addresses from which this host reaches these hosts. */
 export async function findOwnAddresses(hosts: readonly string[], deadline: Deadline): Promise<string[]> {
   const soon: Deadline = withinSeconds(5, deadline)
-  const resolved = await Promise.all(hosts.map(each => resolve(each, undefined, soon)))
+  const resolved = await Promise.all(hosts.map(host => resolve(host, undefined, soon)))
   const own = new Set<string>()
-  for (const address of resolved.flatMap(each => (each.ok ? each.value : []))) {
+  for (const address of resolved.flatMap(outcome => (outcome.ok ? outcome.value : []))) {
     const source: string | undefined = await findSource(address)
     if (source !== undefined) own.add(source)
   }

@@ -82,16 +82,16 @@ export async function draftSite(
   )
   const keyOf = ({ vip, port }: LocalPort): string => formatEndpoint(vip, port)
   const trees = await askForTrees(directors, ports.slice(0, maxAsked).map(keyOf), reached, context)
-  const pools = trees.flatMap(each => each.pools)
+  const pools = trees.flatMap(tree => tree.pools)
   const passedOn: Set<string> = listPassedOn(trees)
   const unusedPools: UnusedPools = selectUnusedPools(pools)
   const backendPorts: Set<number> = listBackendPorts(pools, directors)
-  const local = ports.map(each => ({
-    ...each,
-    way: findPortWithoutDefault(each, directors),
-    isIdle: unusedPools.idleServices.includes(keyOf(each)),
-    isPassedOn: passedOn.has(keyOf(each)),
-    isBackEnd: !each.isBound && backendPorts.has(each.port),
+  const local = ports.map(port => ({
+    ...port,
+    way: findPortWithoutDefault(port, directors),
+    isIdle: unusedPools.idleServices.includes(keyOf(port)),
+    isPassedOn: passedOn.has(keyOf(port)),
+    isBackEnd: !port.isBound && backendPorts.has(port.port),
   }))
   const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, maxEntries)
   const agents: string[] = addressesOf(directors)
@@ -217,15 +217,15 @@ async function askForTrees(
   )
   // A director that does not respond may be the one with the clients.
   const programs = answers.every(({ ok }) => ok)
-    ? answers.flatMap(each => (each.ok && each.value.view?.programs) || [])
+    ? answers.flatMap(answer => (answer.ok && answer.value.view?.programs) || [])
     : []
-  return programs.map(each => readTree(each))
+  return programs.map(program => readTree(program))
 }
 
 /** Returns the services whose requests a proxy does not read, but passes on to working backends: `192.0.2.10:443`. */
 export function listPassedOn(trees: readonly Tree[]): Set<string> {
-  const pools: Pool[] = trees.flatMap(each => each.pools)
-  const broken: string[] = pools.flatMap(each => (hasServer(each) === 'yes' ? [] : each.services))
+  const pools: Pool[] = trees.flatMap(tree => tree.pools)
+  const broken: string[] = pools.flatMap(pool => (hasServer(pool) === 'yes' ? [] : pool.services))
   const read: string[] = trees
     .flatMap(({ websites }) => websites.flatMap(({ access = [] }) => access))
     .flatMap(({ service, protocol }) => (protocol === 'tls' ? [] : service))
@@ -321,7 +321,7 @@ export function selectUnusedPools(pools: readonly Pool[]): UnusedPools {
     (!hasDead(pool) || pool.services.every(key => served.has(key)))
   const empty = [...Map.groupBy(pools, ({ name }) => name)].filter(([, same]) => same.every(mayBeUnused))
   const certain: string[] = empty.flatMap(([name, same]) =>
-    same.every(each => each.hadClient === false || !hasDead(each)) ? name : [],
+    same.every(pool => pool.hadClient === false || !hasDead(pool)) ? name : [],
   )
   const needed = new Set(pools.flatMap(({ name, services }) => (certain.includes(name) ? [] : services)))
   // Only a port for followers can be idle. Any other one may have a redirect or a file beside its pools.

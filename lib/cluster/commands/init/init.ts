@@ -129,7 +129,7 @@ function chooseName({ cluster, out = '' }: InitOptions): string {
 }
 
 function refuse({ message, hint = [] }: UserError): Result {
-  const actions: string[] = hint.map(each => `${clean(formatAction(each))}\n`)
+  const actions: string[] = hint.map(action => `${clean(formatAction(action))}\n`)
   return {
     exitCode: exitCodes.UNKNOWN,
     stdout: renderLine('LVS INIT', 'UNKNOWN', message) + actions.join(''),

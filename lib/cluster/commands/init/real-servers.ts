@@ -35,7 +35,7 @@ export function nameRealServers(
   )
   const byName = Map.groupBy(
     servers,
-    each => findFirst(each.addresses, directorOf) ?? chosen.get(fullOf(each)) ?? each.name,
+    server => findFirst(server.addresses, directorOf) ?? chosen.get(fullOf(server)) ?? server.name,
   )
   return [...byName]
     .map(([key, same]) => ({ key, value: same.flatMap(({ addresses }) => addresses) }))
@@ -43,7 +43,7 @@ export function nameRealServers(
 }
 
 function findFirst(addresses: readonly string[], names: ReadonlyMap<string, string>): string | undefined {
-  return addresses.map(each => names.get(each)).find(each => each !== undefined)
+  return addresses.map(address => names.get(address)).find(each => each !== undefined)
 }
 
 /** `web1` for web1.example.com. A name such as 21.2.0.192.example.net stays whole. */

@@ -24,7 +24,7 @@ export function renderSite(draft: SiteDraft): string {
     '# Written by lvs-checks init. Change it as you like: lvs-checks docs site-file',
     ...Object.entries(settings).map(([key, value]) => `${key}: ${flow(value)}`),
     'directors:',
-    ...directors.map(each => `  - ${flow(each)}`),
+    ...directors.map(director => `  - ${flow(director)}`),
     ...renderSection('vips', vips),
     ...renderSection('real-servers', realServers),
     ...renderUnreachable(draft),

@@ -36,20 +36,20 @@ export async function findServices(
   const keys: ReadonlySet<string> = new Set(balanced.map(({ key }) => key))
   const others = local.filter(({ vip, port }) => !keys.has(formatEndpoint(vip, port)))
   const [virtual, programs, nameServers] = await Promise.all([
-    runInTurns(balanced, each => examineVirtualServer(each, context)),
-    runInTurns(others, each => examineLocalPort(each, context)),
+    runInTurns(balanced, service => examineVirtualServer(service, context)),
+    runInTurns(others, other => examineLocalPort(other, context)),
     runInTurns(
       others.filter(({ vip, port }) => port === 53 && !keys.has(`${formatEndpoint(vip, port)}/udp`)),
-      each => examineNameServer(each, context),
+      other => examineNameServer(other, context),
     ),
   ])
-  const answering = programs.filter(each => each !== undefined)
+  const answering = programs.filter(program => program !== undefined)
   const unused = new Set(balanced.flatMap(({ key, block }) => (block.isUnused ? key : [])))
   return [
-    ...assignToMarks(balanced, virtual, answering).map(each =>
-      unused.has(each.key) ? omitIfUnasked(each) : each,
+    ...assignToMarks(balanced, virtual, answering).map(service =>
+      unused.has(service.key) ? omitIfUnasked(service) : service,
     ),
-    ...nameServers.filter(each => each !== undefined),
+    ...nameServers.filter(server => server !== undefined),
   ]
 }
 
@@ -96,7 +96,7 @@ async function examineVirtualServer(virtual: ConfiguredService, context: Context
     }
   const { value, note } = chooseCheck(responder, serviceEndpoint)
   const servers: string[] = [realserver].flat().map(String).slice(0, 4)
-  const accepted = await Promise.all(servers.map(each => acceptsConnection(each, context)))
+  const accepted = await Promise.all(servers.map(server => acceptsConnection(server, context)))
   if (servers.length === 0 || accepted.includes(true))
     return { key, value, note, answersAt: serviceEndpoint.vip }
   const notes = [note ?? [], 'This host cannot connect to the real servers directly.'].flat()
@@ -218,9 +218,11 @@ export function assignToMarks(
   for (const virtual of balanced.filter(({ service }) => service.kind === 'fwmark')) {
     const { key, block } = virtual
     const ports = new Set(
-      block.realServers.flatMap(({ port, checkers }) => [port, ...checkers.map(each => each.port)]),
+      block.realServers.flatMap(({ port, checkers }) => [port, ...checkers.map(checker => checker.port)]),
     )
-    const [only, other] = local.filter(each => each.answersAt && ports.has(parseEndpoint(each.key)?.port))
+    const [only, other] = local.filter(
+      service => service.answersAt && ports.has(parseEndpoint(service.key)?.port),
+    )
     if (only === undefined || other !== undefined) continue
     const owner = owners.getOrInsert(only, virtual)
     const place = { address: only.answersAt, port: parseEndpoint(only.key)?.port }
@@ -228,7 +230,10 @@ export function assignToMarks(
     else if (listAddresses(owner) === listAddresses(virtual))
       assigned.set(key, { key, value: { check: 'none' }, note: `Another director calls it ${owner.key}.` })
   }
-  return [...found.map(each => assigned.get(each.key) ?? each), ...local.filter(each => !owners.has(each))]
+  return [
+    ...found.map(service => assigned.get(service.key) ?? service),
+    ...local.filter(service => !owners.has(service)),
+  ]
 }
 
 function listAddresses({ block }: ConfiguredService): string {

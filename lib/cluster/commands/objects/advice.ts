@@ -95,7 +95,7 @@ function describeSudoUsers(plan: Plan, site: Site): string {
 }
 
 function listLines(advice: readonly Advice[]): string[] {
-  const lines = advice.flatMap(each => each.lines).map(line => `  ${line}`)
+  const lines = advice.flatMap(advice => advice.lines).map(line => `  ${line}`)
   const left = lines.length - maxLines
   return left > 1 ? [...lines.slice(0, maxLines), `  # … and ${left} more`] : lines
 }

@@ -172,7 +172,7 @@ async function makeObjects(
     copy && !description ? { given, ...copy } : [],
   )
   if (!options.anyway) for (const copy of copies) await refuseFaulty(copy, program, deadline)
-  const checks = new Map(program.checks.map(each => [each.name, each]))
+  const checks = new Map(program.checks.map(check => [check.name, check]))
   const clusterOptions = listClusterOptions(options, sources)
   const plan: Plan = planObjects(
     format,
@@ -202,7 +202,7 @@ async function makeObjects(
   if (result.exitCode !== exitCodes.OK) return result
   if (classic)
     return append(result, advice + describeSteps(plan, site, publication, systems[family], isNaemon))
-  const system = monitoringSystems.find(each => each === format)
+  const system = monitoringSystems.find(system => system === format)
   if (system === undefined) return append(result, advice)
   const file = openStored(
     clusterFiles.objectsCommand,
@@ -352,11 +352,11 @@ export async function removeFiles(
   const publication: Publication = { folder: directory, cluster, format, files: [], main }
   const [changedByHand] = previewPublication(publication).remarks
   if (changedByHand !== undefined) throw new UserError(changedByHand)
-  const own = await publish(publication, deadline, { verify })
-  if (own.refused[0] !== undefined) throw own.refused[0]
+  const report = await publish(publication, deadline, { verify })
+  if (report.refused[0] !== undefined) throw report.refused[0]
   // Services of the user may need the commands. They then stay.
   const shared = await publish({ ...publication, removesShared: true }, deadline, { verify })
-  const removed: string[] = [...own.removed, ...shared.removed]
+  const removed: string[] = [...report.removed, ...shared.removed]
   const kept: string[] = shared.refused.flatMap(({ details }) => [
     `kept: lvs-commands${formats[format].extension}. Remove this file when these errors allow it:`,
     ...details,

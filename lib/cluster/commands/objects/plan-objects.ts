@@ -25,7 +25,7 @@ export function planObjects(
   const plan: Plan = makePlan(sources, site, files, earlierHosts)
   validatePlan(plan, site, checks)
   if (files === undefined) return reducePlan(plan)
-  const system = monitoringSystems.find(each => each === format)
+  const system = monitoringSystems.find(system => system === format)
   return system === undefined
     ? plan
     : watchConfiguration(plan, writeGenerated(system, describeCluster(plan, sources, site)))
@@ -49,7 +49,7 @@ export function watchConfiguration(plan: Plan, generated: string): Plan {
     whole: add(whole),
     questions: questions.map(question => ({
       ...question,
-      services: question.services.map(each => (isRedundancy(each) ? add(each) : each)),
+      services: question.services.map(service => (isRedundancy(service) ? add(service) : service)),
     })),
     configuration: add({ ...whole, name: 'Configuration' }, { configuration: true }),
   }

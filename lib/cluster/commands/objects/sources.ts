@@ -51,11 +51,11 @@ export async function findSources(
       unknown.silence?.hint,
     )
   const outdated = await Promise.all(
-    directors.map(async each => {
-      const setting = each.isCurrent ? await findOutdated(each, probes, deadline) : undefined
+    directors.map(async director => {
+      const setting = director.isCurrent ? await findOutdated(director, probes, deadline) : undefined
       return setting === undefined
         ? []
-        : `the copy ${each.copy?.path} was ignored: it differs from ${each.name} in ${setting}`
+        : `the copy ${director.copy?.path} was ignored: it differs from ${director.name} in ${setting}`
     }),
   )
   return { site, sources, notes: [...describeOrigins(listOrigins(directors)), ...outdated.flat()] }

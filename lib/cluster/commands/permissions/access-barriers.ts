@@ -34,10 +34,10 @@ const bits = { '': 0, r: 4, x: 1, rx: 5 } as const
 export function listBarriers(path: string, use: AccessKind): readonly AccessBarrier[] {
   const real = findRealPath(path)
   const permission = requiredPermission[use]
-  const own = permission === '' ? [] : [describeBarrier(real, permission)]
+  const barriers = permission === '' ? [] : [describeBarrier(real, permission)]
   const directories = new Set([...listParents(path), ...listParents(real)])
-  return [...[...directories].map(directory => describeBarrier(directory, 'x')), ...own].filter(
-    each => each !== undefined,
+  return [...[...directories].map(directory => describeBarrier(directory, 'x')), ...barriers].filter(
+    barrier => barrier !== undefined,
   )
 }
 

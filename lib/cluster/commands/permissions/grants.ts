@@ -34,7 +34,7 @@ export function planCommands(
   host: GrantHost,
 ): string[] {
   const { name, gid, group } = host.account
-  const barriers = new Map(closed.flatMap(each => each.barriers).map(each => [each.path, each]))
+  const barriers = new Map(closed.flatMap(path => path.barriers).map(barrier => [barrier.path, barrier]))
   // A file keeps its group and gets an ACL if the members use it, or if a new group would let the agent write to it.
   const { listed = [], regrouped = [] } = Object.groupBy(barriers.values(), each =>
     each.isWritableByGroup || (each.isOpenToGroup && each.gid !== 0 && each.gid !== gid)

@@ -56,7 +56,7 @@ export function prepareAccessTest({ paths }: AccessRecord): () => InaccessiblePa
     all.flatMap(({ path, use, barriers }) =>
       hasAccess(path, requiredPermission[use])
         ? []
-        : { path, barriers: barriers.filter(each => !hasAccess(each.path, each.lacks)) },
+        : { path, barriers: barriers.filter(barrier => !hasAccess(barrier.path, barrier.lacks)) },
     )
 }
 
@@ -88,7 +88,9 @@ export async function testHelper(
     ),
   )
   const reasons: string[] = [
-    ...answers.flatMap(each => (each.ok ? [] : `the privileged helper is not used, because ${each.text}`)),
+    ...answers.flatMap(answer =>
+      answer.ok ? [] : `the privileged helper is not used, because ${answer.text}`,
+    ),
     ...(await findProxies(probes, deadline)).flatMap(({ name, config, isGenuine }) => {
       if (!isGenuine)
         return `the privileged helper is not used for a process of ${name} that is neither root nor the main process of its unit`

@@ -87,11 +87,11 @@ async function testHost(
       return check && run(check, words, deadline.signal, surroundings)
     }),
   )
-  const helperCalls: AgentCall[] = behindHelper.filter(each => each !== undefined)
+  const helperCalls: AgentCall[] = behindHelper.filter(call => call !== undefined)
   const found = {
     ...(await testHelper(helperCalls, account, probes, deadline)),
-    programs: neededPrograms.filter(each =>
-      [ofHelper, ofUser].some(({ programs }) => programs.get(each) === false),
+    programs: neededPrograms.filter(program =>
+      [ofHelper, ofUser].some(({ programs }) => programs.get(program) === false),
     ),
     noLog: await lacksLog(ofHelper, probes, deadline),
     processes: helperCalls.length > 0 && (await hidesProcesses(probes)),
@@ -168,7 +168,7 @@ export function renderReport(lacks: MissingAccess, host: GrantHost, calls: numbe
     ...(commands.length === 0 ? [] : ['Run these commands as root, or pipe this output to sh.']),
     ...(first === undefined || isRoot ? [] : ['Then test again: root finds more.']),
   ]
-  const lines = [...remarks.map(each => `# ${clean(each)}`), ...commands]
+  const lines = [...remarks.map(remark => `# ${clean(remark)}`), ...commands]
   return {
     exitCode: exitCodes[state],
     stdout: `# ${renderLine('LVS PERMISSIONS', state, summary)}${lines.map(line => `${line}\n`).join('')}`,

@@ -21,7 +21,7 @@ export function collectInThread(): void {
 function watchOldObjects(bytes: number): void {
   const { getHeapSpaceStatistics } = process.getBuiltinModule('node:v8')
   const measure = () =>
-    getHeapSpaceStatistics().find(each => each.space_name === 'old_space')?.space_used_size ?? 0
+    getHeapSpaceStatistics().find(info => info.space_name === 'old_space')?.space_used_size ?? 0
   let min = measure()
   setInterval(() => {
     min = Math.min(min, measure())

@@ -52,9 +52,9 @@ export async function findAgentTargets(
       fix('Try it on a director', 'sudo lvs-checks check_lvs_cluster --agent --describe'),
     ])
   const matched = matchDirectors(site, directors)
-  return targets.map(each => ({
-    ...each,
-    machine: each.isDirector ? matched.get(each.address)?.machine : undefined,
+  return targets.map(target => ({
+    ...target,
+    machine: target.isDirector ? matched.get(target.address)?.machine : undefined,
   }))
 }
 

@@ -73,7 +73,7 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
   terminal.print('')
   if (failures.length > 0) {
     for (const line of session.notes) terminal.print(`Note: ${line}`)
-    for (const each of failures) printFailure(terminal, each)
+    for (const failure of failures) printFailure(terminal, failure)
     for (const step of plan.steps) if (step.left && !done.has(step)) terminal.print(`Left: ${step.left}`)
     terminal.print(
       `The ${work} is incomplete: ${count(failures.length, 'step has', 'steps have')} failed. Run this command again, and it continues.`,
@@ -131,7 +131,7 @@ async function showStatus(session: SetupSession, { path }: SiteFile, user: strin
   session.terminal.print('$ sudo lvs-checks status')
   const line = `PATH=$PATH:/usr/sbin:/sbin; exec ${renderCallAs(user, 'status', '--site', path)}`
   const { exitCode, stdout, stderr } = await session.runAsRoot(thisMachine, { line })
-  for (const each of `${stdout}${stderr}`.trimEnd().split('\n')) session.terminal.print(each)
+  for (const line of `${stdout}${stderr}`.trimEnd().split('\n')) session.terminal.print(line)
   return Object.values(exitCodes).find(each => each === exitCode) ?? exitCodes.UNKNOWN
 }
 

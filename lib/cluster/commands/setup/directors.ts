@@ -45,7 +45,7 @@ export function readDirectors(session: SetupSession, words: readonly string[]): 
             word: `ssh://${formatEndpoint(login.host, login.port)}`,
             login,
             machine: session.connections.open(login),
-            aliases: aliases.map(each => each.toLowerCase()),
+            aliases: aliases.map(alias => alias.toLowerCase()),
           }
         }),
       ),

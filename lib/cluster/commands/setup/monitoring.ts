@@ -44,8 +44,8 @@ export async function findMonitoring(
   format: string | undefined,
   directory: string | undefined,
 ): Promise<MonitoringInstallation> {
-  const found = (await Promise.all([findNagios(), findIcinga()])).flatMap(each =>
-    each !== undefined && each.format === (format ?? each.format) ? each : [],
+  const found = (await Promise.all([findNagios(), findIcinga()])).flatMap(installation =>
+    installation !== undefined && installation.format === (format ?? installation.format) ? installation : [],
   )
   const running: MonitoringInstallation[] = found.filter(({ isRunning }) => isRunning)
   const [chosen, other] = running.length > 0 ? running : found

@@ -94,8 +94,8 @@ export async function planSetup(
       ...(site.site === undefined
         ? [await planSite(session, site, directors, monitoring, options.mail)]
         : []),
-      ...directors.map(each => agents.planDirector(each)),
-      ...servers.map(each => agents.planServer(each, files)),
+      ...directors.map(director => agents.planDirector(director)),
+      ...servers.map(server => agents.planServer(server, files)),
       planObjects(session, monitoring, site),
       ...serve,
       planVerification(session, monitoring, site, () => agents.listReady()),
@@ -186,7 +186,7 @@ class AgentPlanner {
       title: `Set up the agent on ${machine.name}`,
       details: director === this.#directors[0] ? details : [],
       run: async () => {
-        const target = (await this.#list()).find(each => each.machine === machine)
+        const target = (await this.#list()).find(target => target.machine === machine)
         if (target === undefined)
           throw new UserError(`${this.#settings.site.path} has another address for ${machine.name}`, [
             fix('Give this director its name from the command line there'),
@@ -203,7 +203,7 @@ class AgentPlanner {
       title: `Log in to the real server ${title}${install} and set up its agent`,
       mayFail: true,
       run: async () => {
-        const target = (await this.#list()).find(each => each.address === address && !each.isDirector)
+        const target = (await this.#list()).find(target => target.address === address && !target.isDirector)
         if (target === undefined)
           return session.report('Skipped: the site file needs no agent at this address.')
         const file: PackageFile | undefined = choosePackage(machine.name, await readFacts(machine), files)
@@ -231,7 +231,11 @@ class AgentPlanner {
   listReady(): AgentToVerify[] {
     return (this.#needed ?? [])
       .filter(({ address }) => existsSync(locateHostKeys(address)))
-      .map(each => ({ name: each.name, address: each.address, mayLackService: !this.#visited.has(each) }))
+      .map(target => ({
+        name: target.name,
+        address: target.address,
+        mayLackService: !this.#visited.has(target),
+      }))
   }
 
   async #setUp(machine: Machine, target: AgentTarget): Promise<void> {
@@ -313,7 +317,7 @@ async function planSite(
       const text: string = renderSite({
         ...found,
         directors: await Promise.all(
-          found.directors.map(each => addTarget(session, each, logins.get(each.name))),
+          found.directors.map(director => addTarget(session, director, logins.get(director.name))),
         ),
         withoutAgent: servers,
         settings: Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),

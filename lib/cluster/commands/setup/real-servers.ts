@@ -77,7 +77,7 @@ export function readAddresses(
   ])
   const addresses = new Set(services.flatMap(({ servers }) => servers.map(({ address }) => address)))
   return [...addresses].filter(
-    each => !isLoopbackAddress(each) && findDirector(directors, each) === undefined,
+    address => !isLoopbackAddress(address) && findDirector(directors, address) === undefined,
   )
 }
 
@@ -131,13 +131,13 @@ function readAliases({ probes, deadline }: Context): Promise<{ alias: string; ta
     list.trim().split(/\s+/),
   )
   const included: string[] = globSync(
-    patterns.map(each => resolvePath(directory, each.replace(/^~/, homedir()))),
+    patterns.map(pattern => resolvePath(directory, pattern.replace(/^~/, homedir()))),
   )
   const lines = [main, ...included.map(path => readText(path))]
     .join('\n')
     .matchAll(/^[ \t]*Host[ \t=]+(.*)$/gim)
   const names = [...lines].flatMap(
-    ([, list = '']) => list.split(/\s+/).find(each => /^\w[\w.-]*$/.test(each)) ?? [],
+    ([, list = '']) => list.split(/\s+/).find(part => /^\w[\w.-]*$/.test(part)) ?? [],
   )
   return runInTurns([...new Set(names)], async alias => ({
     alias,
@@ -148,7 +148,7 @@ function readAliases({ probes, deadline }: Context): Promise<{ alias: string; ta
 /** Returns those of these names whose host key ssh knows. */
 async function filterKnownHosts(names: readonly string[], { probes, deadline }: Context): Promise<string[]> {
   const known: string[] = []
-  for (const name of names.filter(each => /^\w[\w.-]*$/.test(each))) {
+  for (const name of names.filter(name => /^\w[\w.-]*$/.test(name))) {
     const config = await readSshConfig(name, probes, deadline)
     const entry: string = config.get('port') === '22' ? name : `[${name}]:${config.get('port')}`
     for (const file of `${config.get('userknownhostsfile')} ${config.get('globalknownhostsfile')}`.split(

@@ -61,7 +61,7 @@ export async function planNewKey(
     },
   }
   const servers: KeyHolder[] = holders.filter(
-    each => each.site.cluster === cluster && !named.has(each.address),
+    holder => holder.site.cluster === cluster && !named.has(holder.address),
   )
   const agents: AgentToVerify[] = [...listDirectors(site), ...servers].map(({ name, address }) => ({
     name,
@@ -72,7 +72,7 @@ export async function planNewKey(
     title: 'replace the key of this monitoring host',
     steps: [begin, ...steps, end, planVerification(session, monitoring, file, () => agents)],
     begin: async () => void (await session.runHere('true')),
-    listAdvice: () => (holders.some(each => listJumps(each.site).length > 0) ? [jumpAdvice] : []),
+    listAdvice: () => (holders.some(holder => listJumps(holder.site).length > 0) ? [jumpAdvice] : []),
   }
 }
 

@@ -70,10 +70,10 @@ export class SetupSession implements Disposable {
    */
   #addSudo(probes: Probes): Probes {
     const readFile: Probes['readFile'] = async (path, ...limits) => {
-      const own = await probes.readFile(path, ...limits)
-      if (own.ok || own.kind !== 'denied' || !path.startsWith(`${siteDirectory}/`)) return own
+      const outcome = await probes.readFile(path, ...limits)
+      if (outcome.ok || outcome.kind !== 'denied' || !path.startsWith(`${siteDirectory}/`)) return outcome
       const { exitCode, stdout } = await this.runAsRoot(thisMachine, { line: `cat ${quoteWord(path)}` })
-      return exitCode === 0 ? success(Buffer.from(stdout)) : own
+      return exitCode === 0 ? success(Buffer.from(stdout)) : outcome
     }
     return { ...probes, readFile }
   }

@@ -53,7 +53,7 @@ export async function findSiteFile(
       if (cluster === undefined || path === usual) throw error
       return undefined
     })
-    const hasDirector: boolean = site?.directors?.some(each => findInSite(each, directors)) ?? false
+    const hasDirector: boolean = site?.directors?.some(director => findInSite(director, directors)) ?? false
     if (site !== undefined && (cluster === undefined ? hasDirector : site.cluster === cluster))
       found.push({ path, cluster: site.cluster, site })
   }
@@ -85,7 +85,7 @@ export function matchDirectors(
 export function refuseOtherDirectors({ path, site }: SiteFile, directors: readonly NamedDirector[]): void {
   if (site === undefined) return
   const matched = matchDirectors(site, directors)
-  const added = directors.find(each => ![...matched.values()].includes(each))
+  const added = directors.find(director => ![...matched.values()].includes(director))
   if (added !== undefined)
     throw new UserError(`${added.machine.name} is not among the directors in ${path}`, [
       fix('Add it there'),

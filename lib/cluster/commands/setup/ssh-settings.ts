@@ -34,10 +34,10 @@ export async function findCommonJump(
   read: SshConfigReader,
 ): Promise<string | undefined> {
   const configs: SshConfig[] = await Promise.all(logins.map(({ host }) => read(host)))
-  const jumps = new Set(configs.map(each => each.get('proxyjump')))
+  const jumps = new Set(configs.map(config => config.get('proxyjump')))
   const [jump] = jumps
   if (jump === undefined || jumps.size > 1) return undefined
-  return (await Promise.all(jump.split(',').map(each => formatJump(each, read)))).join(',')
+  return (await Promise.all(jump.split(',').map(part => formatJump(part, read)))).join(',')
 }
 
 async function formatJump(word: string, read: SshConfigReader): Promise<string> {

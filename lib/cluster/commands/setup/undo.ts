@@ -112,7 +112,7 @@ async function planAgentsUndo(
   )
   const runWithKeys = (script: string): Promise<string> => session.runHere(`${ownKeyFunctions}\n${script}`)
   const planHost = ({ address, title, machine }: SetupServer): SetupStep => {
-    const { neededBy }: Partial<UndoneHost> = hosts.find(each => each.address === address) ?? {}
+    const { neededBy }: Partial<UndoneHost> = hosts.find(host => host.address === address) ?? {}
     const forget = `rm -f ${quoteWord(locateHostKeys(address))}; echo ${quoteWord(address)} >>${undone}`
     return {
       title:

@@ -46,7 +46,7 @@ export const grantFunctions: string = String.raw`  list_packages() {
     step=$1
     case $1 in
       # Install a missing program, such as arping.
-      ${installers.map(each => `'${each} install -y '*' </dev/null'`).join(' | ')})
+      ${installers.map(installer => `'${installer} install -y '*' </dev/null'`).join(' | ')})
         eval "set -- $1"; installer=$1; shift 3; install_packages "$installer" "$*" ;;
       # Let the user see what root sees. lvs-checks door --help explains it.
       /*" door --open --user $user"*) eval "set -- $1"; shift 5

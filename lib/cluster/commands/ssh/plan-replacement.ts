@@ -51,7 +51,7 @@ function describeVipOwner(address: string, written: Site): KeyHolder {
     addSiteOptions({ ...defaultsOf(directorsOptions), ssh: true }, written),
   )
   const name: string =
-    listDirectors(site).find(each => each.address === address)?.name ??
+    listDirectors(site).find(director => director.address === address)?.name ??
     Object.entries(site['real-servers']).find(([, addresses]) => addresses.includes(address))?.[0] ??
     address
   return {

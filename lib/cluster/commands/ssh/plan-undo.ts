@@ -44,7 +44,7 @@ export async function planUndo(
   const listed = await readHostList(site, probes)
   const current: string[] = targets.map(({ address }) => address)
   const others: string[] = await listOtherSites(site, probes)
-  const needs: HostUsage[] = (await Promise.all(others.map(each => listNeeds(each, ask, probes)))).flat()
+  const needs: HostUsage[] = (await Promise.all(others.map(other => listNeeds(other, ask, probes)))).flat()
   const keys = new Map<string, string | undefined>()
   for (const address of [...current, ...(listed ?? []), ...needs.map(each => each.address)])
     keys.set(address, await readText(locateHostKeys(address), probes))

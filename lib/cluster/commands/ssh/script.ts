@@ -91,7 +91,7 @@ ${renderKeySteps(
 )}
 shared=$(print_shared "$list")
 
-${targets.map(each => renderTarget(each, renderSettings(each, opensDoor))).join('\n')}
+${targets.map(target => renderTarget(target, renderSettings(target, opensDoor))).join('\n')}
 end_replacement
 ${renderEnd('The setup is incomplete', isIncomplete)}
 }
@@ -104,7 +104,7 @@ export function renderReplacement(
   owner: string,
   findLogin: (holder: KeyHolder) => string[],
 ): string {
-  const logins = new Map(holders.map(each => [each.address, addPort(findLogin(each), each.port)]))
+  const logins = new Map(holders.map(holder => [holder.address, addPort(findLogin(holder), holder.port)]))
   const renderHolder = (holder: KeyHolder): string =>
     holder.isSetUp
       ? renderTarget(holder, '')

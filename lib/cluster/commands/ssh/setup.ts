@@ -151,7 +151,7 @@ export async function queryClusterHosts(
   }
   return {
     isIncomplete: sources.every(({ copy, description }) => (copy ?? description) === undefined),
-    targets: listTargets(sources, site, new Map(checks.map(each => [each.name, each]))),
+    targets: listTargets(sources, site, new Map(checks.map(check => [check.name, check]))),
     files: sources.flatMap(({ description }) => description?.file ?? []),
   }
 }
@@ -178,7 +178,7 @@ function listLoginWords(site: Site, given: string | undefined): string[] {
     'ConnectTimeout=10',
     'RemoteCommand=none',
   ]
-  return ['-T', ...settings.flatMap(each => ['-o', each])]
+  return ['-T', ...settings.flatMap(setting => ['-o', setting])]
 }
 
 async function findKeyOwner(probes: Probes, deadline: Deadline): Promise<string | undefined> {

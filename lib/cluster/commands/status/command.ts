@@ -169,7 +169,7 @@ function startPages({ every, timeout }: StatusOptions): (answer: StatusResult, s
   return ({ worst, others = [] }, since) => {
     const boards = [
       makeClusterDashboard(worst, since),
-      ...others.map(each => makeClusterDashboard(each, since)),
+      ...others.map(other => makeClusterDashboard(other, since)),
     ] as const
     runs = addRuns(runs, boards)
     return renderPage(

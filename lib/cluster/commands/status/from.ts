@@ -63,7 +63,7 @@ function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSn
   const all = [saved.look, ...(saved.others ?? [])]
   const chosen = all.filter(({ layout }) => layout.name === (options.cluster ?? layout.name))
   const stranger = describeUnknownPlannedHost(options, chosen)
-  const [snapshot, ...others] = chosen.map(each => addOptions(each, options))
+  const [snapshot, ...others] = chosen.map(snapshot => addOptions(snapshot, options))
   if (snapshot === undefined) {
     const names: string[] = all.map(({ layout }) => layout.name)
     const advice = advise(options.cluster ?? '', names)

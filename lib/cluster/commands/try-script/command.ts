@@ -179,7 +179,7 @@ function print(exitCode: Result['exitCode'], lines: readonly string[]): Result {
 function renderRefusal({ text, hint = [] }: Pick<Failure, 'text' | 'hint'>): Result {
   return print(exitCodes.UNKNOWN, [
     `LVS SCRIPT UNKNOWN - ${text}`,
-    ...hint.map(each => `hint: ${formatAction(each)}`),
+    ...hint.map(action => `hint: ${formatAction(action)}`),
   ])
 }
 
@@ -235,7 +235,7 @@ function renderRun(
       'Known pitfalls:',
       pitfalls.flatMap(({ text, hint = [] }) => [
         formatPhrase(text),
-        ...hint.map(each => `hint: ${formatAction(each)}`),
+        ...hint.map(action => `hint: ${formatAction(action)}`),
       ]),
     ),
     ...section('Different from your shell:', differences),

@@ -79,9 +79,9 @@ async function readFromProcess(
   ])
   const sandboxOf = (text: string): string => `${text.match(/^(?:CapBnd|NoNewPrivs|Seccomp):.*/gm)}`
   const isConfined: boolean = label !== ownLabel && !/^$|unconfined/.test(label)
-  const pairs = variables.value.split('\0').flatMap(each => {
-    const at: number = each.indexOf('=')
-    return at < 1 ? [] : [[each.slice(0, at), each.slice(at + 1)] as const]
+  const pairs = variables.value.split('\0').flatMap(part => {
+    const at: number = part.indexOf('=')
+    return at < 1 ? [] : [[part.slice(0, at), part.slice(at + 1)] as const]
   })
   const [, umask] = /^Umask:\s*([0-7]+)$/m.exec(status) ?? []
   return success({

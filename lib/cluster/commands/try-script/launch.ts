@@ -65,8 +65,8 @@ export async function planLaunch(
       fix(`Write ${path}`),
     ])
   const alone: Model = { ...model, scripts: [{ ...script, words: [path, ...rest] }] }
-  const refusal = (await lintFiles(alone, 'host', probes, deadline)).find(each =>
-    isRefusal(each, user.value, path),
+  const refusal = (await lintFiles(alone, 'host', probes, deadline)).find(diagnostic =>
+    isRefusal(diagnostic, user.value, path),
   )
   if (refusal !== undefined) {
     const effect: string =
@@ -103,7 +103,7 @@ export function searchPath(
   { environment: { PATH = '/bin:/usr/bin' }, folder }: { environment: NodeJS.ProcessEnv; folder: string },
 ): string | undefined {
   return PATH.split(':')
-    .map(each => resolve(folder, each, name))
+    .map(part => resolve(folder, part, name))
     .find(path => {
       try {
         accessSync(path, constants.X_OK)

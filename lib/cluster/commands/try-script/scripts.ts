@@ -20,8 +20,10 @@ export function listScripts({ scripts, instances, virtualServers }: Model): Chec
     if (name === undefined) return []
     const users = instances.flatMap(({ name: instance, candidate }) =>
       (candidate?.trackers ?? [])
-        .filter(each => each.kind === 'script' && each.name === name && each.ignoredFor === undefined)
-        .map(each => ({ ...each, instance })),
+        .filter(
+          tracker => tracker.kind === 'script' && tracker.name === name && tracker.ignoredFor === undefined,
+        )
+        .map(tracker => ({ ...tracker, instance })),
     )
     return [{ ...script, name, timeout, users }]
   })
@@ -36,8 +38,8 @@ export function listScripts({ scripts, instances, virtualServers }: Model): Chec
       }),
     )
   return [...Map.groupBy([...tracked, ...checks], ({ name }) => name)].flatMap(([name, same]) =>
-    same.map((each, at) =>
-      at === 0 ? each : { ...each, name: `${name}/${at + 1}`, users: each.users && [] },
+    same.map((script, at) =>
+      at === 0 ? script : { ...script, name: `${name}/${at + 1}`, users: script.users && [] },
     ),
   )
 }

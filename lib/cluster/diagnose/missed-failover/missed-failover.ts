@@ -24,17 +24,17 @@ export function findMissedFailover(fault: Fault, cluster: Cluster): MissedFailov
   const vipOwner = vip === undefined ? undefined : findVipOwner(vip, cluster)
   if (vip === undefined || vipOwner === undefined) return undefined
   const [service] = outage?.services ?? []
-  const own = all.filter(
+  const problems = all.filter(
     ({ host, values, state }) => host === vipOwner.name && values.role === 'holder' && state !== 'UNKNOWN',
   )
   // Otherwise the fault may lie before the director or behind it, where a failover does not help.
-  if (own.length === 0 && stuck?.host !== vipOwner.name && !isWorseThanStandby(vipOwner, service))
+  if (problems.length === 0 && stuck?.host !== vipOwner.name && !isWorseThanStandby(vipOwner, service))
     return undefined
-  const notify = own.some(({ rule }) => rule === 'service-down')
+  const notify = problems.some(({ rule }) => rule === 'service-down')
     ? findNotify(vipOwner, service, cluster)
     : undefined
   const reason = findNoFailoverReason(vipOwner, cluster)
-  const caveat = findCaveat(own, service, cluster)
+  const caveat = findCaveat(problems, service, cluster)
   return (
     (notify ?? reason) && {
       vip,
@@ -48,11 +48,11 @@ export function findMissedFailover(fault: Fault, cluster: Cluster): MissedFailov
 }
 
 function findCaveat(
-  own: readonly Problem[],
+  problems: readonly Problem[],
   service: Service | undefined,
   { directors }: Cluster,
 ): MissedFailover['caveat'] {
-  if (own.length > 0 && own.every(({ rule }) => !hasTrait(rule, 'of program')))
+  if (problems.length > 0 && problems.every(({ rule }) => !hasTrait(rule, 'of program')))
     return 'fault before the socket'
   const sockets = directors.flatMap(({ sockets }) => sockets.filter(({ key }) => key === service?.key))
   return sockets.some(({ socket }) => socket === 'not started') ? 'started by notify' : undefined
@@ -77,7 +77,9 @@ function findFailedAddressMove(
 
 function isLocalOutage({ place, state, services = new Set() }: Problem): boolean {
   return (
-    place === 'service' && state === 'CRITICAL' && [...services].some(each => each.scheduler === undefined)
+    place === 'service' &&
+    state === 'CRITICAL' &&
+    [...services].some(service => service.scheduler === undefined)
   )
 }
 

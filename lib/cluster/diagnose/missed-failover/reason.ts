@@ -67,7 +67,7 @@ export function findVipOwner(vip: string, cluster: Cluster): VipOwner | undefine
   const { group } = instance.standing
   const together = instances
     .filter(isKnown)
-    .filter(each => each !== instance && group !== undefined && each.standing.group === group)
+    .filter(state => state !== instance && group !== undefined && state.standing.group === group)
   const mistakes = problems.filter(({ host, check }) => host === name && check === 'check_keepalived_config')
   return { name, instance, members: [instance, ...together], instances, mistakes }
 }
@@ -85,16 +85,17 @@ export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFa
   if (failing?.some(({ weight }) => weight === 0)) return undefined
   // The other directors, except those that are known not to have the instance.
   const standbys = cluster.directors.filter(
-    each =>
-      each.name !== vipOwner.name && (!each.instances.or(undefined) || findRival(vipOwner.instance, each)),
+    director =>
+      director.name !== vipOwner.name &&
+      (!director.instances.or(undefined) || findRival(vipOwner.instance, director)),
   )
   if (failing !== undefined)
-    return combineStandbyReasons(standbys.map(each => explainStandby(vipOwner, each, failing)))
+    return combineStandbyReasons(standbys.map(standby => explainStandby(vipOwner, standby, failing)))
   const stoppers = cluster.findDirector(vipOwner.name)?.stoppers
   const mayStop: boolean = watching.some(({ name }) => (stoppers?.get(name) ?? 'no') !== 'no')
   const foreseen = mayStop
     ? undefined
-    : combineStandbyReasons(standbys.map(each => predictStandbyObstacle(vipOwner, each, watching)))
+    : combineStandbyReasons(standbys.map(standby => predictStandbyObstacle(vipOwner, standby, watching)))
   const beginning = having('begins to fail')
   if (beginning !== undefined) return foreseen ?? { kind: 'not-yet', trackers: beginning }
   const hanging = having('hangs')
@@ -128,7 +129,9 @@ function mayTestService({ kind, ignoredFor }: TrackerState): boolean {
 }
 
 function findRival({ name, held: [vip] }: Instance, { instances }: Director): Instance | undefined {
-  return instances.or([]).find(each => (vip === undefined ? each.name === name : each.notHeld.includes(vip)))
+  return instances
+    .or([])
+    .find(instance => (vip === undefined ? instance.name === name : instance.notHeld.includes(vip)))
 }
 
 /** Returns what keeps a standby from taking over while these trackers fail on the VIP owner. */
@@ -142,7 +145,7 @@ function explainStandby(
   if (rival === undefined) return standby.isUp.or(true) ? undefined : { kind: 'host down', ...about }
   if (rival.role === 'stopped') return { kind: 'stopped', ...about }
   const fails = ({ state, ignoredFor }: TrackerState) => state === 'fails' && ignoredFor === undefined
-  const failing = rival.standing?.trackers.filter(each => fails(each) && each.weight === 0) ?? []
+  const failing = rival.standing?.trackers.filter(tracker => fails(tracker) && tracker.weight === 0) ?? []
   // If a script has failed since the start, the log does not mention the FAULT state.
   if (rival.role === 'FAULT' || failing.length > 0) return { kind: 'FAULT', failing, ...about }
   const findCurrent = (each: InstanceElectionState) => each.effectivePriority ?? findPriority(each, fails)
@@ -205,7 +208,7 @@ function elect(
   }
   const own = some(
     defeat.own.trackers.filter(
-      each => mayTestService(each) && trackers.some(({ name }) => name === each.name),
+      tracker => mayTestService(tracker) && trackers.some(({ name }) => name === tracker.name),
     ),
   )
   const failing = defeat.rival.trackers.filter(failsThere)
@@ -244,7 +247,9 @@ function combineStandbyReasons(
   reasons: readonly (NoFailoverReason | undefined)[],
 ): NoFailoverReason | undefined {
   if (reasons.includes(undefined)) return undefined
-  return reasons.find(each => each && !['FAULT', 'stopped', 'host down'].includes(each.kind)) ?? reasons[0]
+  return (
+    reasons.find(reason => reason && !['FAULT', 'stopped', 'host down'].includes(reason.kind)) ?? reasons[0]
+  )
 }
 
 /** Finds another instance that has left the VIP owner because of a failure there. No sync group has moved this VIP along. */
@@ -256,7 +261,7 @@ function findMissingSyncGroup(
     const hasFailed =
       other.role === 'FAULT' || other.standing?.trackers.some(({ state }) => state === 'fails')
     const [director] = findVip(other.notHeld[0]).holders
-    if (hasFailed && director !== undefined && director !== name && !members.some(each => each === other))
+    if (hasFailed && director !== undefined && director !== name && !members.some(member => member === other))
       return { kind: 'no-sync-group', other: other.name, director }
   }
   return undefined

@@ -43,7 +43,7 @@ export function judgeAnnouncements(facts: Facts): Problem[] {
   // No ARP entry leads to a routed VIP.
   const seen = new Set([...neighbours.map(({ vip }) => vip), ...views.flatMap(({ routed = [] }) => routed)])
   const unseen = facts.vips.filter(
-    each => !seen.has(each.address) && findVipOwner(each) && isVipSilent(each.address, snapshot),
+    vip => !seen.has(vip.address) && findVipOwner(vip) && isVipSilent(vip.address, snapshot),
   )
   return facts.directors.flatMap(vipOwner =>
     [
@@ -52,11 +52,11 @@ export function judgeAnnouncements(facts: Facts): Problem[] {
         vipOwner,
       ),
       ...guessSplit(
-        unseen.filter(each => findVipOwner(each) === vipOwner.name),
+        unseen.filter(vip => findVipOwner(vip) === vipOwner.name),
         vipOwner,
         snapshot,
       ),
-    ].map(each => toProblem(vipOwner.name, each, facts)),
+    ].map(finding => toProblem(vipOwner.name, finding, facts)),
   )
 }
 
@@ -114,12 +114,15 @@ function adviseAnnouncement(
     .or([])
     .flatMap(({ held }) => (held.some(vip => failing.includes(vip)) ? held : []))
   const devices = new Map(
-    model.instances.flatMap(each =>
-      each.vips.map(({ address, device }) => [address, device ?? each.ownInterface ?? each.interface?.value]),
+    model.instances.flatMap(instance =>
+      instance.vips.map(({ address, device }) => [
+        address,
+        device ?? instance.ownInterface ?? instance.interface?.value,
+      ]),
     ),
   )
   // keepalived.conf does not name a floating address.
-  const [only, second] = new Set(model.instances.map(each => each.interface?.value))
+  const [only, second] = new Set(model.instances.map(instance => instance.interface?.value))
   const findDevice = (vip: string): string | undefined =>
     devices.get(vip) ?? (second === undefined ? only : undefined)
   const vips: string[] = unique([...failing, ...moved])

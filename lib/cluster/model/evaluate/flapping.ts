@@ -49,7 +49,7 @@ export function judgeFlapping(facts: Facts): Problem[] {
   const joined = flapping.filter(({ host, instances }) => instances?.has(partners.get(host)?.name ?? ''))
   const areAllKnown = facts.directors.every(({ name }) => partners.get(name)?.past !== undefined)
   const senders = areAllKnown ? [...partners.keys()] : []
-  const rest = causes.slice(1).map(each => formatPhrase(describe(each, senders, each.host)))
+  const rest = causes.slice(1).map(cause => formatPhrase(describe(cause, senders, cause.host)))
   // With the placeholder, the sentence needs no `on lvs1,` before it.
   const why = say`${describe(main, senders, placeholder('host', main.host))}${joinClauses(['', ...rest])}`
   const { changes, window } = busiest.values
@@ -58,10 +58,10 @@ export function judgeFlapping(facts: Facts): Problem[] {
   const isLink = main.kind === 'link'
   const isTracker = ['script', 'slow script', 'process', 'file', 'BFD'].includes(main.kind)
   const about = joinAbout([
-    ...joined.map(each => each.about),
+    ...joined.map(problem => problem.about),
     isLink ? { interfaces: named } : isTracker ? { trackers: named } : {},
   ])
-  const device = facts.instances.find(each => each.name === name)?.interfaces?.[0]
+  const device = facts.instances.find(instance => instance.name === name)?.interfaces?.[0]
   const advice = adviseOnCause(main, device)
   const problem: Problem = {
     ...busiest,
@@ -96,10 +96,11 @@ function findPartners(
   name: string,
   { directors, findDirector }: ClusterParts,
 ): Map<string, Instance> {
-  const own = findDirector(host)
+  const instance = findDirector(host)
     ?.instances.or([])
-    .find(each => each.name === name)
-  const isSame = (each: Instance) => (own === undefined ? each.name === name : arePartners(own, each))
+    .find(observedInstance => observedInstance.name === name)
+  const isSame = (each: Instance) =>
+    instance === undefined ? each.name === name : arePartners(instance, each)
   return new Map(
     directors.flatMap(({ name, instances }) => {
       const same: Instance | undefined = instances.or([]).find(isSame)
@@ -111,7 +112,7 @@ function findPartners(
 /** Returns the disturbances that no log of another director explains, oldest first. */
 function listRoots(partners: ReadonlyMap<string, Instance>): HostDisturbance[] {
   const all = [...partners].flatMap(([host, { past }]) =>
-    (past?.upsets ?? []).map(each => ({ ...each, host })),
+    (past?.upsets ?? []).map(upset => ({ ...upset, host })),
   )
   const isOwn = ({ kind }: RoleDisruption): boolean => !externalCauseKinds.includes(kind)
   // keepalived logs a stall or a crash when it is over.

@@ -14,7 +14,7 @@ export function judgeFullServices(facts: Facts): Problem[] {
       const advice: Problem = readSentProblem(sent, { host, check: 'check_lvs_director' }, facts)
       const refusing = [...(advice.services ?? [])].filter(
         ({ answers, servers, findDirect }) =>
-          !answers.or(true) && servers.some(each => findDirect(each)?.answers),
+          !answers.or(true) && servers.some(server => findDirect(server)?.answers),
       )
       return refusing.length === 0
         ? []

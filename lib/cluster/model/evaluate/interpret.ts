@@ -78,7 +78,7 @@ function isOfUnloadedVip(
  */
 function interpretSilence(finding: Problem, facts: Facts): Problem {
   const { rule, variant, host, check, about, report } = finding
-  if (variant === 'up' || !facts.snapshot.views.some(each => each.host === host)) return finding
+  if (variant === 'up' || !facts.snapshot.views.some(view => view.host === host)) return finding
   const text: Phrase = say`${thisHost} does not answer ping, but its agent answers, so it is up`
   const data = { about, actions: [fix('Allow ping from the monitoring host, also in firewalls on the path')] }
   const ofServer = { ...data, case: 'in a cluster check, if its agent answers', variant: 'up' } as const
@@ -123,7 +123,7 @@ function interpretStop(finding: Problem, { snapshot }: Facts): Problem {
 function interpretRefusal(finding: Problem, { directors }: ClusterParts): Problem {
   const { place, values, services: [service] = [] } = finding
   const proxy = directors.find(({ addresses }) =>
-    addresses.some(each => namesAddress(`${values.error}`, each)),
+    addresses.some(address => namesAddress(`${values.error}`, address)),
   )
   if (place !== 'service' || service === undefined || proxy === undefined) return finding
   const names: string[] = namesOf(directors)

@@ -26,13 +26,13 @@ export function isOfFollower(
   if (rule === 'no-takeover' && isOneHost) return false
   const isExpected = (name: string): boolean =>
     leaderships.some(({ script }) => script === name) &&
-    findDirector(host)?.failing.some(each => each.name === name && each.hasTimedOut) !== true
+    findDirector(host)?.failing.some(tracker => tracker.name === name && tracker.hasTimedOut) !== true
   return trackers.length > 0 && trackers.every(isExpected)
 }
 
 /** Reports a wrong number of leaders, or a VIP on a follower. Only the whole cluster shows that. */
 export function judgeLeaderships(parts: ClusterParts): Problem[] {
-  return parts.isOneHost ? [] : parts.leaderships.flatMap(each => judgeLeadership(each, parts))
+  return parts.isOneHost ? [] : parts.leaderships.flatMap(leadership => judgeLeadership(leadership, parts))
 }
 
 function judgeLeadership({ script, members }: Leadership, parts: ClusterParts): Problem | [] {
@@ -42,15 +42,15 @@ function judgeLeadership({ script, members }: Leadership, parts: ClusterParts): 
   const failing: string[] = list(({ role }) => role === 'follower')
   const [holder] = list(({ isHolder }) => isHolder)
   const [wrong] = list(({ isHolder, role }) => isHolder && role === 'follower')
-  const vips = unique(members.flatMap(each => each.vips))
-  const instances = unique(members.flatMap(each => each.instances))
+  const vips = unique(members.flatMap(member => member.vips))
+  const instances = unique(members.flatMap(member => member.instances))
   const held = joinWords(vips, 3) || 'the role MASTER'
   const askDatabase = elsewhere(inspect('Ask the database which host is its leader'))
   const about: ProblemSubjects = { vips, instances, trackers: [script] }
   const reportOn = (rule: LeaderRule, host: string, text: Phrase, action: Action): Problem =>
     toProblem(host, report(rule, text, { about, actions: [action] }), parts)
   const name = (hosts: readonly string[], own: string): Phrase => {
-    const others = hosts.filter(each => each !== own)
+    const others = hosts.filter(host => host !== own)
     return say`${placeholder('host', own)}${others.length === 0 ? '' : `${others.length === 1 ? ' and' : ','} ${joinWords(others, 3)}`}`
   }
   if (leaders[0] !== undefined && leaders.length > 1) {

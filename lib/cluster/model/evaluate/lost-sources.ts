@@ -24,14 +24,16 @@ export function judgeLostSources(facts: Facts): Problem[] {
   const failing: FailingSource[] = listFailingSources(facts).filter(
     ({ source }) => !(ignoresTraffic && isOnlyForTraffic(source)),
   )
-  const doubted: FailingSource[] = failing.filter(each => listUnproven(each, facts).length > 0)
+  const doubted: FailingSource[] = failing.filter(source => listUnproven(source, facts).length > 0)
   // One change often takes a source from all hosts. An older alarm must not end because of that.
   const repeatsDoubt = ({ source, sighting }: FailingSource): boolean =>
     doubted.some(
-      each => each.source.name === source.name && Number(each.sighting.after) <= Number(sighting.after),
+      failingSource =>
+        failingSource.source.name === source.name &&
+        Number(failingSource.sighting.after) <= Number(sighting.after),
     )
   return groupAlike(failing, ({ source }) => source.host).flatMap(same => {
-    const needed: FailingSource | undefined = same.find(each => doubted.includes(each))
+    const needed: FailingSource | undefined = same.find(source => doubted.includes(source))
     if (needed !== undefined) return reportDoubt(needed, facts)
     const lost = same.find(({ isExcused, sighting: { misses = 0 } }) => !isExcused && misses >= minMisses)
     return lost === undefined || repeatsDoubt(lost) ? [] : reportLoss(lost, facts)
@@ -42,7 +44,7 @@ export function judgeLostSources(facts: Facts): Problem[] {
 export function listUnseenServices(facts: Facts): Set<string> {
   return new Set(
     listFailingSources(facts)
-      .flatMap(each => listUnproven(each, facts))
+      .flatMap(source => listUnproven(source, facts))
       .map(({ key }) => key),
   )
 }
@@ -56,7 +58,9 @@ function listUnproven({ source, sighting: { alarms = [] } }: FailingSource, fact
     const vipOwners: readonly string[] = vip === undefined ? [] : facts.findVip(vip).holders
     return vipOwners.length > 0 && !vipOwners.includes(source.host)
   }
-  return alarms.flatMap(key => facts.index.findServices(key)).filter(each => isServer || !hasMoved(each))
+  return alarms
+    .flatMap(key => facts.index.findServices(key))
+    .filter(service => isServer || !hasMoved(service))
 }
 
 function reportLoss({ source }: FailingSource, facts: Facts): Problem {

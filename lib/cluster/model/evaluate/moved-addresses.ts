@@ -33,10 +33,13 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   const { isCertain } = facts.findVip(address)
   const views: HostView[] = orderViews(facts.snapshot)
   const occurrences = listFloatingStates(floating, views)
-  const select = (test: (each: FloatingAddressState) => boolean) =>
+  const select = (test: (state: FloatingAddressState) => boolean) =>
     occurrences.filter(test).map(({ host }) => host)
   const masters = select(({ instance }) => instance.role === 'MASTER')
-  const [having, lacking] = [select(each => each.isBound === true), select(each => each.isBound === false)]
+  const [having, lacking] = [
+    select(state => state.isBound === true),
+    select(state => state.isBound === false),
+  ]
   const [master] = masters
   const instance = occurrences[0]?.instance
   if (instance === undefined) return []
@@ -95,7 +98,7 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   }
   if (
     wrong.length === 0 ||
-    occurrences.some(each => each.host === holder && each.instance.role === 'unknown')
+    occurrences.some(occurrence => occurrence.host === holder && occurrence.instance.role === 'unknown')
   )
     return []
   if (master === undefined) {
@@ -143,20 +146,20 @@ function judgeRoute({ address: vip, holders, floating }: Vip, facts: Facts): Pro
 }
 
 function findOutage({ check, problems }: Report): SentProblem | undefined {
-  return problems.find(each =>
+  return problems.find(problem =>
     check === 'check_vip_ping'
-      ? hasTrait(each.rule, 'silent host')
-      : each.clients === 'all fail' && findLinks(check, each).shows === 'service',
+      ? hasTrait(problem.rule, 'silent host')
+      : problem.clients === 'all fail' && findLinks(check, problem).shows === 'service',
   )
 }
 
 /** True if neither a ping nor a connection to this VIP has got any response. */
 export function isVipSilent(vip: string, { reports }: Pick<Snapshot, 'reports'>): boolean {
-  return reports.every(each => {
-    if (each.host !== vip) return true
-    if (each.check !== 'check_vip_service')
-      return each.check !== 'check_vip_ping' || findOutage(each) !== undefined
-    const { reason, isConnected } = findOutage(each)?.values ?? {}
+  return reports.every(report => {
+    if (report.host !== vip) return true
+    if (report.check !== 'check_vip_service')
+      return report.check !== 'check_vip_ping' || findOutage(report) !== undefined
+    const { reason, isConnected } = findOutage(report)?.values ?? {}
     return (reason === 'no-answer' || reason === 'unreachable') && isConnected !== true
   })
 }

@@ -21,9 +21,12 @@ export function judgeLostEntries(director: string, { services, findVip, findings
   const isLost = ({ vip, branches, answers }: Service): boolean =>
     !answers.or(false) &&
     findVip(vip).holders.includes(director) &&
-    branches.some(each => each.director === director && each.pools.some(({ isMissing }) => isMissing))
+    branches.some(branch => branch.director === director && branch.pools.some(({ isMissing }) => isMissing))
   const keys: string[] = services
-    .filter(each => each.origin === 'table' && !each.isUnused && !reported.has(each.key) && isLost(each))
+    .filter(
+      service =>
+        service.origin === 'table' && !service.isUnused && !reported.has(service.key) && isLost(service),
+    )
     .map(({ key }) => key)
   if (keys.length === 0) return []
   const it: string = plural(keys.length, 'it', 'them')

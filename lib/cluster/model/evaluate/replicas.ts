@@ -73,7 +73,9 @@ function reportReplica(same: NonEmpty<Replica>, { index }: ClusterParts): Proble
 
 /** Returns a gap for the replicas that are not proven to follow, but not broken either. */
 export function listReplicaGaps(replicas: readonly Replica[]): Gap[] {
-  const open: Replica[] = replicas.filter(each => each.state !== 'follows' && !isReplicationBroken(each))
+  const open: Replica[] = replicas.filter(
+    replica => replica.state !== 'follows' && !isReplicationBroken(replica),
+  )
   return groupAlike(open, ({ state, reason }) => `${state} ${reason}`).map(same => ({
     subject: `the replication of ${joinWords(unique(namesOf(same)), 3)}`,
     ...explainGap(same[0]),

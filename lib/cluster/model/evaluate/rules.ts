@@ -57,14 +57,14 @@ export function evaluate(facts: Facts, chosen: readonly ClusterRule[] = rules): 
 }
 
 function judgeFindings(facts: Facts): Problem[] {
-  return facts.findings.flatMap(each => interpretFinding(each, facts) ?? [])
+  return facts.findings.flatMap(finding => interpretFinding(finding, facts) ?? [])
 }
 
 function judgeLostAdverts(facts: Facts): Problem[] {
   const { views } = facts.snapshot
   return views.flatMap(view =>
-    listAdvertDrops(view, views).map(each =>
-      readSentProblem(each, { host: view.host, check: 'check_lvs_director' }, facts),
+    listAdvertDrops(view, views).map(drop =>
+      readSentProblem(drop, { host: view.host, check: 'check_lvs_director' }, facts),
     ),
   )
 }
@@ -90,7 +90,7 @@ function sortProblems(
 ): Problem[] {
   const hosts: string[] = namesOf([...directors, ...realServers])
   const parts: (string | Service | undefined)[] = [...hosts, ...addressesOf(vips), ...services]
-  const ranks = new Map(parts.map((each, at) => [each, at]))
+  const ranks = new Map(parts.map((part, at) => [part, at]))
   const rank = ({ host, report, traffic }: Problem): number[] => [
     report ? 0 : traffic ? 2 : 1,
     ranks.get(host) ?? -1,

@@ -38,7 +38,7 @@ export function judgeTrees(facts: Facts): Problem[] {
 
 export function judgeTunnels(facts: Facts): Problem[] {
   return [...indexTunnels(facts.snapshot, facts)].flatMap(([host, { sent, devices, ports }]) => {
-    const findings: Finding[] = sent.flatMap(each => judgeUnpacking(each, devices, ports))
+    const findings: Finding[] = sent.flatMap(traffic => judgeUnpacking(traffic, devices, ports))
     return reportAs('check_lvs_realserver', host, findings, facts)
   })
 }
@@ -52,8 +52,8 @@ const maxProblems: number = 50
  */
 function reportAs(check: string, host: string, findings: readonly Finding[], facts: Facts): Problem[] {
   if (findings.length === 0) return []
-  const given = facts.snapshot.reports.flatMap(each =>
-    each.host === host && each.check === check ? (each.states ?? []) : [],
+  const given = facts.snapshot.reports.flatMap(report =>
+    report.host === host && report.check === check ? (report.states ?? []) : [],
   )
   const result: Finding = override(
     group('', findings),
@@ -61,7 +61,7 @@ function reportAs(check: string, host: string, findings: readonly Finding[], fac
   )
   return worstFirst(statementsOf(result).filter(({ state }) => state !== 'OK'))
     .slice(0, maxProblems)
-    .map(each => toProblem(host, each, facts, check))
+    .map(finding => toProblem(host, finding, facts, check))
 }
 
 function judgeTree(tree: DirectorTree, snapshot: Snapshot, parts: ClusterParts): Finding[] {
@@ -119,7 +119,7 @@ function findDowntime(
   const isHost = (): boolean =>
     findDirector(pool.name) !== undefined ||
     pools.some(({ servers }) => servers.some(({ name, host }) => name === pool.name || host === pool.name))
-  const own: Website[] = websites.filter(({ routes }) => routes.some(each => each.pool === pool.name))
+  const own: Website[] = websites.filter(({ routes }) => routes.some(route => route.pool === pool.name))
   const isNamed: boolean = own.length > 0 && own.every(({ names }) => names.some(name => planned.has(name)))
   if (isNamed || (planned.has(pool.name) && !isHost())) return 'website'
   const { servers } = pool
@@ -134,7 +134,7 @@ export function listPoolsReachedBy(websites: readonly Website[], request: PageRe
   const host: string = request.host?.toLowerCase().replace(/:\d+$/, '') ?? ''
   const named: Website[] = websites.filter(({ names }) => names.some(name => matchesName(name, host)))
   const reached: Website[] =
-    named.length > 0 ? named : websites.filter(each => each.names.length === 0 || each.isDefault)
+    named.length > 0 ? named : websites.filter(website => website.names.length === 0 || website.isDefault)
   const isOnPath = ({ path = '' }: WebsiteRoute): boolean => request.path.startsWith(path)
   return listPoolNames(reached.map(({ routes }) => ({ routes: routes.filter(isOnPath) })))
 }

@@ -33,7 +33,7 @@ export const checkAdverts: Action = elsewhere(
  * Each director sees who responds for a VIP, but only their agents together know which of them has it.
  */
 export function judgeOwnership(facts: Facts): Problem[] {
-  const doubled: Vip[] = facts.vips.filter(each => each.floating === undefined && isDoubled(each))
+  const doubled: Vip[] = facts.vips.filter(vip => vip.floating === undefined && isDoubled(vip))
   return [...reportDoubled(doubled), ...reportOrphans(facts)]
 }
 

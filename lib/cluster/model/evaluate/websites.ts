@@ -50,8 +50,8 @@ export function judgeWebsites(facts: Facts): Problem[] {
   const findAtVip = indexCertificates(visits)
   const group = (some: readonly WebsiteRequest[], identify: (visit: WebsiteRequest) => unknown): Group[] =>
     groupAlike(some, each => `${each.standby} ${isPlanned(each)} ${identify(each)}`).slice(0, maxProblems)
-  const { atVip = [], onStandby = [] } = Object.groupBy(visits, each =>
-    each.standby ? 'onStandby' : 'atVip',
+  const { atVip = [], onStandby = [] } = Object.groupBy(visits, visit =>
+    visit.standby ? 'onStandby' : 'atVip',
   )
   const expires = (visit: WebsiteRequest): boolean =>
     visit.answer !== undefined &&
@@ -99,7 +99,8 @@ function isReported(visit: WebsiteRequest, { snapshot: { direct = [] }, findings
   return (
     service?.certificateEnd === endOf(visit) &&
     findings.some(
-      each => hasTrait(each.values.reason ?? each.rule, 'certificate') && each.services?.has(service),
+      finding =>
+        hasTrait(finding.values.reason ?? finding.rule, 'certificate') && finding.services?.has(service),
     )
   )
 }
@@ -115,14 +116,14 @@ function indexDowntimes(
   if (planned.length === 0) return () => false
   const given = new Set<string | undefined>(planned)
   const aliases = trees.flatMap(({ websites }) =>
-    websites.flatMap(({ names }) => (names.some(each => given.has(each)) ? names : [])),
+    websites.flatMap(({ names }) => (names.some(name => given.has(name)) ? names : [])),
   )
   const pools = trees
-    .flatMap(each => each.pools)
+    .flatMap(tree => tree.pools)
     .filter(
       ({ name, servers }) =>
         given.has(name) ||
-        (servers.length > 0 && servers.every(each => given.has(each.name) || given.has(each.host))),
+        (servers.length > 0 && servers.every(server => given.has(server.name) || given.has(server.host))),
     )
   const [names, poolNames] = [new Set([...planned, ...aliases]), new Set<string | undefined>(namesOf(pools))]
   return ({ name, pool }) => names.has(name) || poolNames.has(pool)
@@ -176,7 +177,7 @@ function reportFailure(own: Group, parts: ClusterParts): Problem {
     .flatMap(pool => (pools.includes(pool.name) ? namesOf(listServing(pool)) : []))
   const names: string[] = unique([
     ...servers,
-    ...parts.index.findServices(service).flatMap(each => parts.index.serversOf(each)),
+    ...parts.index.findServices(service).flatMap(service => parts.index.serversOf(service)),
   ])
   const path: string =
     names.length === 0 ? '' : `. ${holder ?? 'The director'} sends the clients to ${joinWords(names, 3)}`

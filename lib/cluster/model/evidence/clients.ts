@@ -103,7 +103,7 @@ function sumBusy(traffic: Traffic): TimeBucket {
 /** Returns the seconds since clients have stopped coming. 0 if they still come, or if they were too few. */
 export function measureSilence(all: readonly Traffic[]): number {
   const busy = unique(all).filter(
-    each => each.source !== 'connections' && sumPresent(each).requests > testRequestsPerRun,
+    traffic => traffic.source !== 'connections' && sumPresent(traffic).requests > testRequestsPerRun,
   )
   const { age, requests, seconds } = sumBuckets(busy.map(sumBusy))
   return age >= minSilence && age < presentSeconds && (requests * age) / seconds >= minMissing ? age : 0
@@ -118,18 +118,18 @@ export function listServiceTraffic(tree: DirectorTree, context: TrafficContext):
   const sums = new Set<Traffic>(seen.map(({ traffic }) => traffic))
   const listSuspicious = (all: readonly Traffic[] = []): EvidenceEntry[] =>
     all
-      .flatMap(each => (sums.has(each) ? [] : readTraffic(each, context)))
+      .flatMap(traffic => (sums.has(traffic) ? [] : readTraffic(traffic, context)))
       .filter(isSuspicious)
-      .map(each => ({ ...each, result: 'unknown', reason: each.reason ?? 'some fail', counts: undefined }))
+      .map(entry => ({ ...entry, result: 'unknown', reason: entry.reason ?? 'some fail', counts: undefined }))
   const listUnseen = (pool: Pool): EvidenceEntry[] =>
     listUnseenServers(pool).length === 0 ? [] : [makeUnknown('no result', context)]
   const assign = (keys: readonly string[], entries: readonly EvidenceEntry[]): KeyedEntry[] =>
     unique(keys).flatMap(key => entries.map(entry => ({ key, entry })))
   return [
-    ...seen.flatMap(each => assign(each.services, [readTraffic(each.traffic, context)])),
-    ...tree.websites.flatMap(each => assign(each.services, listSuspicious(each.traffic))),
-    ...tree.pools.flatMap(each =>
-      assign(each.services, [...listSuspicious(listPoolTraffic(each)), ...listUnseen(each)]),
+    ...seen.flatMap(traffic => assign(traffic.services, [readTraffic(traffic.traffic, context)])),
+    ...tree.websites.flatMap(website => assign(website.services, listSuspicious(website.traffic))),
+    ...tree.pools.flatMap(pool =>
+      assign(pool.services, [...listSuspicious(listPoolTraffic(pool)), ...listUnseen(pool)]),
     ),
   ]
 }
@@ -152,7 +152,7 @@ export function listUnseenServers(pool: Pool): Server[] {
   const showsAnswers = ({ traffic = [] }: Server): boolean =>
     traffic.some(({ source }) => source === 'log' || source === 'counters')
   return pool.traffic === undefined && pool.servers.some(showsAnswers)
-    ? listServing(pool).filter(each => !showsAnswers(each))
+    ? listServing(pool).filter(server => !showsAnswers(server))
     : []
 }
 
@@ -165,16 +165,16 @@ export function listWebsiteTraffic(tree: DirectorTree, context: TrafficContext):
   const pooled = new Set(tree.websites.filter(hasPool).flatMap(({ names }) => names))
   // The redirects of port 80 succeed although a website fails, and one block may have them for several websites.
   const serving: Website[] = tree.websites.filter(
-    each => hasPool(each) || !each.names.some(name => pooled.has(name)),
+    website => hasPool(website) || !website.names.some(name => pooled.has(name)),
   )
   const byName = Map.groupBy(serving, ({ names }) => names[0])
   const uses = Map.groupBy([...byName.values()].flatMap(listPoolNames), name => name)
-  const pools = new Map(tree.pools.map(each => [each.name, each]))
+  const pools = new Map(tree.pools.map(pool => [pool.name, pool]))
   const findTraffic = (blocks: readonly Website[]): Traffic[] => {
     const names: string[] = listPoolNames(blocks)
     const isOnlyUser: boolean = names.every(name => uses.get(name)?.length === 1)
     const choices: Traffic[][] = [
-      blocks.flatMap(each => chooseTraffic(each.traffic) ?? []),
+      blocks.flatMap(block => chooseTraffic(block.traffic) ?? []),
       isOnlyUser ? names.flatMap(name => pools.get(name) ?? []).flatMap(listPoolTraffic) : [],
       byName.size === 1 ? [chooseTraffic(tree.traffic) ?? []].flat() : [],
     ]
@@ -184,7 +184,7 @@ export function listWebsiteTraffic(tree: DirectorTree, context: TrafficContext):
     if (name === undefined) return []
     const entries: EvidenceEntry[] = findTraffic(blocks)
       .filter(({ source }) => source !== 'connections')
-      .map(each => readTraffic(each, context, maxWebsiteWindow))
+      .map(traffic => readTraffic(traffic, context, maxWebsiteWindow))
     const entry: EvidenceEntry | undefined =
       entries.find(isSuspicious) ?? entries.find(({ result }) => result === 'works') ?? entries[0]
     return entry ? unique(blocks.flatMap(({ names }) => names)).map(key => ({ key, entry })) : []

@@ -57,7 +57,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
   ): KeyedEntry[] => trees.flatMap(tree => list(tree, makeContext(tree, snapshot, parts)))
   // After a failover, only the former director has seen the clients.
   const hasStopped: boolean =
-    measureSilence(parts.trees.flatMap(listTreeTraffic).map(each => each.traffic)) > 0
+    measureSilence(parts.trees.flatMap(listTreeTraffic).map(traffic => traffic.traffic)) > 0
   const readService = (service: Service): KeyedEntry[] => {
     const { key, vip } = service
     const place = { director: findVipOwner(vip), time }
@@ -80,7 +80,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     ...listVisitEntries(snapshot, findVipOwner),
     ...readTrees(active, listWebsiteTraffic),
   ])
-  const byKey = new Map(parts.services.map(each => [each.key, each]))
+  const byKey = new Map(parts.services.map(service => [service.key, service]))
   return {
     sources,
     websites,
@@ -135,7 +135,7 @@ function listRequests(
   const director: string | undefined = findOnlyVipOwner(parts.findVip(service.vip))
   const answers: boolean | undefined = service.answers.or(undefined)
   const connects: boolean = reports.every(({ check, problems }) =>
-    problems.every(each => findLinks(check, each).shows !== 'service'),
+    problems.every(problem => findLinks(check, problem).shows !== 'service'),
   )
   const makeEntry = (covers: Coverage, works: boolean | undefined): EvidenceEntry => ({
     source: 'our request',
@@ -175,12 +175,12 @@ function listServerEntries(
     const { host: address = '', port = 0 } = splitAddress(server.address)
     const answers: boolean | undefined = service?.findDirect({ address, port })?.answers
     if (answers !== undefined) {
-      const own: Coverage = {
+      const coverage: Coverage = {
         path: 'direct',
         layer: service?.onlyConnects ? 'connection' : 'answer',
         pool: covers.pool,
       }
-      entries.push({ source: 'our request', time, covers: own, result: answers ? 'works' : 'fails' })
+      entries.push({ source: 'our request', time, covers: coverage, result: answers ? 'works' : 'fails' })
     }
     const traffic: Traffic | undefined = chooseTraffic(server.traffic)
     const ofClients: EvidenceEntry | undefined = traffic && readTraffic(traffic, context)
@@ -211,7 +211,7 @@ function passesCheck(server: Server, { balancer }: DirectorTree): boolean | unde
 function listPoolEntries(tree: DirectorTree, { director, time }: TrafficContext): KeyedEntry[] {
   return tree.pools.flatMap(pool => {
     const covers: Coverage = { path: 'direct', director, layer: 'connection', pool: pool.name || undefined }
-    const results = pool.servers.map(each => passesCheck(each, tree))
+    const results = pool.servers.map(server => passesCheck(server, tree))
     const isKnown: boolean = results.length > 0 && !results.includes(undefined)
     const passes: boolean | undefined = results.includes(true) || (isKnown ? false : undefined)
     const entries: EvidenceEntry[] = [
@@ -235,9 +235,9 @@ const maxFailures: number = 10
 
 /** Lists the permanent data sources of all hosts, each with whether it is readable. */
 function listHostSources(snapshot: Snapshot, { directors, realServers }: ClusterParts): HostSource[] {
-  const views = new Map(snapshot.views.map(each => [each.host, each]))
+  const views = new Map(snapshot.views.map(view => [view.host, view]))
   const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
-  const hosts = new Map([...directors, ...realServers].map(each => [each.name, each]))
+  const hosts = new Map([...directors, ...realServers].map(server => [server.name, server]))
   return [...hosts].flatMap(([host, { agent }]) => {
     const view: HostView | undefined = views.get(host)
     const reports: readonly Report[] = reportsOf.get(host) ?? []
@@ -253,7 +253,7 @@ function listHostSources(snapshot: Snapshot, { directors, realServers }: Cluster
         : []),
       ...(view ? [readChecks('a check', unfinished.length === 0, unfinished)] : []),
       ...sent,
-    ].map(each => ({ host, ...each }))
+    ].map(report => ({ host, ...report }))
   })
 }
 
@@ -262,7 +262,9 @@ function indexFailures(
   sources: readonly HostSource[],
   { directors, findVip }: ClusterParts,
 ): (service: Service) => HostSource[] {
-  const failed = sources.filter(each => each.hidesRequests || (each.name === agentName && !each.isReadable))
+  const failed = sources.filter(
+    source => source.hidesRequests || (source.name === agentName && !source.isReadable),
+  )
   const byHost = Map.groupBy(failed, ({ host }) => host)
   return ({ vip, pools }) => {
     if (failed.length === 0) return []
@@ -278,7 +280,7 @@ function indexFailures(
 
 function readChecks(name: string, isReadable: boolean, reports: readonly Report[]): Omit<HostSource, 'host'> {
   if (isReadable) return { name, isReadable, hasOwnAlarm: true }
-  const problems = reports.flatMap(each => each.problems)
+  const problems = reports.flatMap(report => report.problems)
   const { text = 'it has no result', actions } =
     problems.find(({ state }) => state === 'UNKNOWN') ?? problems[0] ?? {}
   return { name, isReadable, hasOwnAlarm: true, reason: text, actions }

@@ -25,7 +25,7 @@ export function indexFailovers(snapshot: Snapshot, parts: ClusterParts): Evidenc
   const findChange = (failover: Failover, host: string): string | undefined =>
     changes.getOrInsert(failover, new Map()).getOrInsertComputed(host, () => {
       present ??= checksumHosts(snapshot)
-      const [before, now] = [failover.hosts, present].map(sums => sums.find(each => each.host === host))
+      const [before, now] = [failover.hosts, present].map(sums => sums.find(sum => sum.host === host))
       return compareSums(host, before, now)
     })
   const findFlaw = (failover: Failover, service: Service, next: PossibleFailover): string | undefined => {
@@ -87,7 +87,7 @@ function compareSums(
   if (now === undefined || unread) return describe('are unreadable', unread?.name)
   if (before === undefined || unreadBefore) return describe('were unreadable', unreadBefore?.name)
   const findSum = ({ sections }: HostSums, name: string): number | undefined =>
-    sections.find(each => each.name === name)?.sum
+    sections.find(section => section.name === name)?.sum
   const changed = [...before.sections, ...now.sections].find(
     ({ name }) => findSum(before, name) !== findSum(now, name),
   )

@@ -65,7 +65,7 @@ function adviseOnTakenVip(
 ): Hint {
   if (isDoubted || servers === undefined || vips === undefined) return actions
   const uses = services
-    .flatMap(each => each.servers)
+    .flatMap(service => service.servers)
     .filter(({ address }) => servers.has(index.nameOf(address)))
   if (uses.length === 0 || uses.some(({ method }) => method !== 'NAT')) return actions
   const text: string = `On ${joinWords([...servers], 3)}, remove ${joinWords([...vips], 3)}: with NAT, only a director may have a VIP`
@@ -163,7 +163,7 @@ function compareDirectors(
   if (alike.length > 0)
     return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${outlook}`
   const unready = problems.filter(
-    each => each.values.role === 'standby' && !isOfWebsite(each) && each.services?.has(service),
+    problem => problem.values.role === 'standby' && !isOfWebsite(problem) && problem.services?.has(service),
   )
   const failing = unique([...failed, ...unready].map(({ host }) => host))
   return failing.length === 0 ? start : `${start}, and ${withVerb(failing, 'fails', 'fail', 3)} too`
@@ -191,7 +191,7 @@ function addProxyFix(problem: Problem, parts: ClusterParts): Problem {
   if (program === undefined) return problem
   const logged: string = findOwnError(problem, service, program) ?? ''
   const found = findBalancer(program.name).errorFixes?.find(
-    each => each.status === status && (each.error?.test(logged) ?? failure?.kind === 'proxy'),
+    fix => fix.status === status && (fix.error?.test(logged) ?? failure?.kind === 'proxy'),
   )
   if (found === undefined) return problem
   const step = elsewhere(fix(`On ${host}, ${found.change}. Then reload ${program.name}`, program.reload))
@@ -214,10 +214,10 @@ function findOwnError(
   { error }: OwnProgram,
 ): string | undefined {
   if (error === undefined || error.seconds > (traffic?.harm.lastSeen ?? 0) + maxLeadSeconds) return undefined
-  const names: string[] = about.websites?.map(each => each.replace(/\/.*/, '')) ?? []
-  const named = service.websites.filter(website => website.names.some(each => names.includes(each)))
+  const names: string[] = about.websites?.map(website => website.replace(/\/.*/, '')) ?? []
+  const named = service.websites.filter(website => website.names.some(name => names.includes(name)))
   const pools = new Set(about.pools ?? listPoolNames(named.length > 0 ? named : service.websites))
-  return error.pools?.some(each => pools.has(each)) === false ? undefined : error.text
+  return error.pools?.some(pool => pools.has(pool)) === false ? undefined : error.text
 }
 
 /** Compares what the directors report about the same backends. */
@@ -240,15 +240,15 @@ function comparePoolAcrossDirectors(
   const { host, servers = new Set(), about, values, rule } = problem
   const select = (director: Director | undefined): Server[] =>
     trees
-      .filter(each => each.director === director?.name)
+      .filter(tree => tree.director === director?.name)
       .flatMap(({ pools }) =>
         pools.filter(({ services }) => services.some(key => about.services?.includes(key))),
       )
       .filter(({ name }) => about.pools?.includes(name) ?? true)
       .flatMap(pool => pool.servers.filter(({ name }) => servers.has(name)))
   const here: Server | undefined = select(findDirector(host)).find(({ alive }) => alive === 'no')
-  const witnesses: Director[] = directors.filter(each => {
-    const seen: Server[] = each.name === host ? [] : select(each)
+  const witnesses: Director[] = directors.filter(director => {
+    const seen: Server[] = director.name === host ? [] : select(director)
     return seen.length > 0 && seen[rule === 'no-back-end' ? 'some' : 'every'](isUsable)
   })
   if (witnesses.length === 0) return problem

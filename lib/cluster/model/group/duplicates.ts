@@ -82,9 +82,9 @@ function isLossKnown(
     dead.length > 0 &&
     trees
       .flatMap(({ pools }) => pools)
-      .some(pool => pool.servers.some(each => each.name === name && dead.includes(each.host)))
+      .some(pool => pool.servers.some(server => server.name === name && dead.includes(server.host)))
   const isInEmptyPool = (name: string): boolean =>
-    all.some(each => each.rule === 'no-back-end' && each.host === host && each.servers?.has(name))
+    all.some(problem => problem.rule === 'no-back-end' && problem.host === host && problem.servers?.has(name))
   return !variant && servers?.values().every(name => isOnDeadDirector(name) || isInEmptyPool(name)) === true
 }
 
@@ -94,10 +94,11 @@ function isLossKnown(
  */
 function isImpactStillSeen({ place, services = new Set() }: Problem, all: readonly Problem[]): boolean {
   const seen: Problem[] = all.filter(
-    each => each.check === 'check_vip_service' && each.clients === 'all fail',
+    problem => problem.check === 'check_vip_service' && problem.clients === 'all fail',
   )
   return (
-    place === 'service' && services.values().every(service => seen.some(each => each.services?.has(service)))
+    place === 'service' &&
+    services.values().every(service => seen.some(problem => problem.services?.has(service)))
   )
 }
 

@@ -47,7 +47,7 @@ export class DependencyGraph {
     this.#parts = parts
     this.#behindNat = new Set(realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
     const reported = directors.flatMap(({ instances }) =>
-      instances.or([]).map(each => ({ name: each.name, vips: listInstanceVips(each) })),
+      instances.or([]).map(instance => ({ name: instance.name, vips: listInstanceVips(instance) })),
     )
     for (const instance of [...parts.instances, ...reported]) {
       for (const vip of instance.vips) {
@@ -72,7 +72,7 @@ export class DependencyGraph {
       services,
       servers:
         subjects.servers ??
-        (services?.size ? new Set([...services].flatMap(each => this.#listServers(each))) : undefined),
+        (services?.size ? new Set([...services].flatMap(service => this.#listServers(service))) : undefined),
       instances: subjects.instances ?? known(namesOf(own)),
       interfaces: tracked('interfaces'),
       trackers: tracked('trackers'),
@@ -122,7 +122,7 @@ export class DependencyGraph {
         return subjects.services?.values().some(isLocal) ? subjects : undefined
       }
       default: {
-        const servers = [...(subjects.services ?? this.#parts.services)].flatMap(each => each.servers)
+        const servers = [...(subjects.services ?? this.#parts.services)].flatMap(service => service.servers)
         const names = new Set(
           servers.flatMap(({ address, method }) =>
             method === condition ? this.#parts.index.nameOf(address) : [],

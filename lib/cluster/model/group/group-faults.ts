@@ -19,8 +19,8 @@ type FaultDraft = Omit<Fault, 'harms'>
 export function groupFaults(problems: readonly Problem[], parts: ClusterParts): Fault[] {
   const isExpected = expectPlanned(parts)
   const origins = traceOrigins(problems, parts)
-  const { causes = [], explained = [] } = Object.groupBy(problems, each =>
-    origins.get(each)?.causes.has(each) ? 'causes' : 'explained',
+  const { causes = [], explained = [] } = Object.groupBy(problems, problem =>
+    origins.get(problem)?.causes.has(problem) ? 'causes' : 'explained',
   )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
   const collect = (alike: readonly Problem[]): FaultDraft[] => {
@@ -43,7 +43,7 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
         alike,
         consequences,
         uncertain,
-        hasOtherFaultOnPath: alike.some(each => origins.get(each)?.hasOtherFaultOnPath),
+        hasOtherFaultOnPath: alike.some(problem => origins.get(problem)?.hasOtherFaultOnPath),
         state: stateOf(cause, consequences),
         clients: findImpact(affecting) ?? (cause.clients === 'unknown' ? 'unknown' : 'nothing yet'),
         hurting: affecting,
@@ -62,7 +62,8 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
   const hidden = new Set(
     excused.flatMap(({ alike, consequences }) =>
       consequences.filter(
-        each => !isExpected(each) && !(each.place === 'service' && alike.some(isWebsiteInDowntime)),
+        consequence =>
+          !isExpected(consequence) && !(consequence.place === 'service' && alike.some(isWebsiteInDowntime)),
       ),
     ),
   ).difference(shown)
@@ -78,8 +79,8 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
   // A consequence of two faults is listed once.
   const listed = new Set(hidden)
   return ranked.map(draft => {
-    const consequences = draft.consequences.filter(each => !listed.has(each))
-    for (const each of consequences) listed.add(each)
+    const consequences = draft.consequences.filter(consequence => !listed.has(consequence))
+    for (const consequence of consequences) listed.add(consequence)
     const impacts = listImpacts({ ...draft, consequences }, parts)
     return { ...draft, consequences, harms: impacts, state: stateOf(draft.cause, consequences) }
   })
@@ -96,11 +97,12 @@ function isWebsiteInDowntime({ values }: Problem): boolean {
  */
 function groupByFault(unsorted: readonly Problem[]): NonEmpty<Problem>[] {
   const causes = unsorted.toSorted(byState)
-  const outages = new Map(causes.filter(isOutage).map(each => [each.host, each]))
-  const standsFor = (each: Problem) =>
-    (each.check === 'check_vip_ping' && each.state === 'CRITICAL' ? outages.get(each.host) : undefined) ??
-    each
-  return groupAlike(causes, each => keyOf(standsFor(each)))
+  const outages = new Map(causes.filter(isOutage).map(cause => [cause.host, cause]))
+  const standsFor = (problem: Problem) =>
+    (problem.check === 'check_vip_ping' && problem.state === 'CRITICAL'
+      ? outages.get(problem.host)
+      : undefined) ?? problem
+  return groupAlike(causes, cause => keyOf(standsFor(cause)))
 }
 
 function byState(one: Problem, other: Problem): number {
@@ -171,9 +173,9 @@ export function isUnexplained({ rule, shows, variant, state, values }: Problem):
 /** Returns a function that tells whether a problem follows from planned work. It ignores whether clients are affected. */
 function expectPlanned(parts: ClusterParts): (problem: Problem) => boolean {
   const { directors, planned: names, isOneHost, instances } = parts
-  const usesVrrp = instances.length > 0 || directors.some(each => each.instances.or([]).length > 0)
+  const usesVrrp = instances.length > 0 || directors.some(director => director.instances.or([]).length > 0)
   const [able = [], unknown = [], absent = []] = [true, undefined, false].map(ability =>
-    directors.flatMap(each => (canHold(each, usesVrrp) === ability ? each.name : [])),
+    directors.flatMap(director => (canHold(director, usesVrrp) === ability ? director.name : [])),
   )
   // No downtime covers the last director. One host alone does not know the others.
   const [last, ...others] = able.length > 0 ? able : unknown

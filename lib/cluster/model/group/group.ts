@@ -21,16 +21,16 @@ export interface GroupedProblems {
 
 export function groupByCause(weighed: readonly Problem[], parts: ClusterParts): GroupedProblems {
   const open: Problem[] = weighed.filter(({ state }) => state !== 'OK')
-  const distinct: Problem[] = open.filter(each => !isDuplicate(each, open, parts))
+  const distinct: Problem[] = open.filter(problem => !isDuplicate(problem, open, parts))
   const { duplicates, effects } = linkTraffic(distinct)
   const problems: Problem[] = distinct
-    .filter(each => !duplicates.has(each))
-    .map(each => ({
-      ...refineProblemAdvice(each, distinct, parts),
+    .filter(problem => !duplicates.has(problem))
+    .map(problem => ({
+      ...refineProblemAdvice(problem, distinct, parts),
       explains: [
-        ...(each.explains ?? []),
-        ...listLocalEffects(each, distinct, parts),
-        ...(effects.get(each) ?? []),
+        ...(problem.explains ?? []),
+        ...listLocalEffects(problem, distinct, parts),
+        ...(effects.get(problem) ?? []),
       ],
     }))
   return { problems, faults: groupFaults(problems, parts) }

@@ -32,9 +32,10 @@ export function listImpacts(
   for (const each of [...seen, ...expected]) add(each)
   // Ping is the only evidence for a VIP whose services get no test request.
   const isUnasked = (vip: string): boolean =>
-    parts.index.isVip(vip) && listTestedServices(parts).every(each => each.vip !== vip)
-  for (const each of [...alike, ...consequences])
-    if (each.shows === 'VIP' && each.state === 'CRITICAL' && isUnasked(each.host)) add(each, 'CRITICAL')
+    parts.index.isVip(vip) && listTestedServices(parts).every(service => service.vip !== vip)
+  for (const problem of [...alike, ...consequences])
+    if (problem.shows === 'VIP' && problem.state === 'CRITICAL' && isUnasked(problem.host))
+      add(problem, 'CRITICAL')
   return [...impacts.values()]
 }
 

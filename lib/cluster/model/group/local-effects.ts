@@ -33,7 +33,7 @@ function listTrackerEffects(problem: Problem, all: readonly Problem[]): string[]
   const reason: RuleId = values.reason ?? rule
   const isDead: boolean =
     hasTrait(reason, 'no socket') || reason === 'not-accepted' || rule === 'standby-failed'
-  if (!isDead || all.some(each => each.host === host && namesProgram(each))) return []
+  if (!isDead || all.some(problem => problem.host === host && namesProgram(problem))) return []
   return values.role === 'holder' ? ['script-failed', 'no-takeover'] : ['script-failed']
 }
 
@@ -88,6 +88,6 @@ export function findStepDown(
       !other && only?.notifiesDown && (addresses.includes(only.address) || isLoopbackAddress(only.address)),
   )
   return stepsDown
-    ? all.find(each => each.rule === 'keepalived-not-running' && each.host === host)
+    ? all.find(problem => problem.rule === 'keepalived-not-running' && problem.host === host)
     : undefined
 }

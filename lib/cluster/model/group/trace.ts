@@ -24,14 +24,14 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
   const gapsOf = (problem: Problem) => needs.get(problem) ?? []
   // A guess or a possible cause only counts if no cause is proven. A small flaw only explains an outage if nothing grave does.
   const certainties = new Map(
-    problems.map(each => [
-      each,
+    problems.map(problem => [
+      problem,
       [
-        ...(each.state === 'CRITICAL' && each.clients !== 'slow' ? [isGrave] : []),
+        ...(problem.state === 'CRITICAL' && problem.clients !== 'slow' ? [isGrave] : []),
         isProven,
         isCertain,
         isPossible,
-      ].find(counts => fill(gapsOf(each), counts) !== undefined),
+      ].find(counts => fill(gapsOf(problem), counts) !== undefined),
     ]),
   )
   const origins = new Map<Problem, ProblemOrigin>()
@@ -45,18 +45,18 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
       link => origins.has(link.cause) && certainties.get(problem)?.(link) === true,
     )
     const before = links?.flatMap(({ cause }) => origins.get(cause) ?? []) ?? []
-    const causes = new Set(unique(before).flatMap(each => [...each.causes]))
-    return links && { causes, isCertain: links.every(isCertain) && before.every(each => each.isCertain) }
+    const causes = new Set(unique(before).flatMap(origin => [...origin.causes]))
+    return links && { causes, isCertain: links.every(isCertain) && before.every(origin => origin.isCertain) }
   }
-  for (const each of problems) if (certainties.get(each) === undefined) begin(each)
+  for (const problem of problems) if (certainties.get(problem) === undefined) begin(problem)
   while (origins.size < problems.length) {
-    const open = problems.filter(each => !origins.has(each))
-    const settled = open.map(each => [each, settle(each)] as const)
+    const open = problems.filter(problem => !origins.has(problem))
+    const settled = open.map(problem => [problem, settle(problem)] as const)
     for (const [problem, origin] of settled) if (origin !== undefined) origins.set(problem, origin)
     if (settled.some(([, origin]) => origin !== undefined)) continue
     // These explain each other, as two services with the same broken real server do. One of them stands for all.
-    const causesOf = (each: Problem) =>
-      gapsOf(each).flatMap(({ links }) => links.filter(isPossible).map(({ cause }) => cause))
+    const causesOf = (problem: Problem) =>
+      gapsOf(problem).flatMap(({ links }) => links.filter(isPossible).map(({ cause }) => cause))
     const ranked = open.toSorted(
       (one, other) =>
         places.indexOf(other.place) - places.indexOf(one.place) ||
@@ -131,10 +131,10 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
   const located = new Map<string, Problem[]>()
   const keyOf = (part: ClusterComponent, host: string | undefined) =>
     host === undefined ? part : `${part}/${host}`
-  for (const each of problems)
-    for (const part of listBroken(each))
-      for (const host of isShared(part) ? [undefined] : [each.host, each.peer ?? []].flat())
-        located.getOrInsert(keyOf(part, host), []).push(each)
+  for (const problem of problems)
+    for (const part of listBroken(problem))
+      for (const host of isShared(part) ? [undefined] : [problem.host, problem.peer ?? []].flat())
+        located.getOrInsert(keyOf(part, host), []).push(problem)
   const findAt = ({ part, hosts = [] }: DependencyNode) =>
     (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
   const naming = problems.filter(({ explains }) => explains?.length)
@@ -169,7 +169,7 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
       return { links: fitting, servers: listNeeded(symptom, subjects, parts) }
     })
   }
-  return new Map(problems.map(each => [each, findNeeds(each)]))
+  return new Map(problems.map(problem => [problem, findNeeds(problem)]))
 }
 
 /**
@@ -325,7 +325,7 @@ function listNeeded(
   const needsAll =
     (isOutage(symptom) && isSpread) || (symptom.shows === 'pool' && symptom.servers === undefined)
   return needsAll
-    ? new Set([...services].flatMap(each => index.serversOf(each)))
+    ? new Set([...services].flatMap(service => index.serversOf(service)))
     : (symptom.servers ?? new Set())
 }
 
@@ -342,9 +342,9 @@ function indexMisreadings(
   )
   const listOwn = (host: string, other: string, share: Subjects<Service>): Problem[] => {
     const [here = [], there = []] = [host, other].map(name =>
-      ofHost.get(name)?.filter(each => concerns(each, share)),
+      ofHost.get(name)?.filter(problem => concerns(problem, share)),
     )
-    return here.filter(({ rule }) => !there.some(each => each.rule === rule))
+    return here.filter(({ rule }) => !there.some(problem => problem.rule === rule))
   }
   return ({ host, peer, state, values: { missingFrom } }, share) =>
     peer === undefined
@@ -352,7 +352,7 @@ function indexMisreadings(
       : [
           ...(missingFrom === 'peer' ? [] : listOwn(host, peer, share)),
           ...(missingFrom === 'own' ? [] : listOwn(peer, host, share)),
-        ].filter(each => severity(each.state) <= severity(state))
+        ].filter(problem => severity(problem.state) <= severity(state))
 }
 
 /** True if a mistake in a file concerns these subjects. A mistake stays in its block, unless its rule says otherwise. */

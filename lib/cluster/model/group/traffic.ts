@@ -35,17 +35,17 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
     .toSorted(orderBy(({ finding }) => -finding.harm.failed))
   for (const { harm, finding } of impacts) {
     const others: Problem[] = [...kept]
-    const symptoms: Problem[] = others.filter(each => isOwnSymptom(each, finding, harm))
-    if (symptoms.some(each => showsMore(each, finding) && !isWorse(harm, each))) continue
+    const symptoms: Problem[] = others.filter(other => isOwnSymptom(other, finding, harm))
+    if (symptoms.some(symptom => showsMore(symptom, finding) && !isWorse(harm, symptom))) continue
     if (
       others.some(
-        each => hasFailingSibling(each, finding) || (namesWebsite(each, finding) && !isWorse(harm, each)),
+        other => hasFailingSibling(other, finding) || (namesWebsite(other, finding) && !isWorse(harm, other)),
       )
     )
       continue
-    for (const each of symptoms) if (isCovered(each, finding, harm)) kept.delete(each)
-    const known: Problem[] = others.filter(each => mayExplain(each, finding, harm))
-    const outliers: Problem[] = problems.filter(each => each.traffic === finding && each !== harm)
+    for (const symptom of symptoms) if (isCovered(symptom, finding, harm)) kept.delete(symptom)
+    const known: Problem[] = others.filter(other => mayExplain(other, finding, harm))
+    const outliers: Problem[] = problems.filter(problem => problem.traffic === finding && problem !== harm)
     for (const cause of known.length > 0 ? known : outliers) {
       kept.add(cause)
       effects.getOrInsert(cause, []).push(`${harm.rule}:${harm.variant}`)
@@ -78,9 +78,9 @@ function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, impa
   if (hasTrait(values.reason ?? rule, 'certificate')) return false
   if (about.websites !== undefined) return about.websites.every(name => websites.includes(name))
   return [...services].some(
-    each =>
-      impact.services?.has(each) &&
-      (pool === undefined || listPoolsReachedBy(each.websites, each.request).includes(pool.name)),
+    service =>
+      impact.services?.has(service) &&
+      (pool === undefined || listPoolsReachedBy(service.websites, service.request).includes(pool.name)),
   )
 }
 
@@ -136,7 +136,9 @@ function mayExplain(cause: Problem, finding: TrafficFinding, impact: Problem): b
     (cause.rule === 'server-outlier' &&
       own !== undefined &&
       own !== tree.director &&
-      tree.pools.some(other => other.servers.some(each => each.host === own && servers?.has(each.name))))
+      tree.pools.some(other =>
+        other.servers.some(server => server.host === own && servers?.has(server.name)),
+      ))
   if (servers !== undefined) return suspects.some(isNamed)
   // A lost packet does not make a server respond with an error.
   const isOfPackets: boolean = tree.balancer.proxy === undefined || cause.shows === 'sole owner'

@@ -93,9 +93,10 @@ function reportUndescribed(
   const { silence, copy } = sources.find(({ name }) => name === host) ?? {}
   if (silence === undefined || (copy !== undefined && !isOnlyConfiguration)) return undefined
   const isExplained: boolean =
-    lapses.some(each => each.kind === 'silent agent' && each.host === host) ||
+    lapses.some(lapse => lapse.kind === 'silent agent' && lapse.host === host) ||
     reports.some(
-      each => each.host === host && each.problems.some(({ rule }) => hasTrait(rule, 'hides configuration')),
+      report =>
+        report.host === host && report.problems.some(({ rule }) => hasTrait(rule, 'hides configuration')),
     )
   if (isExplained) return undefined
   const more: string = usesSsh ? '' : ', and its file from lvs-checks objects nrpe'

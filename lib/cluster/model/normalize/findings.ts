@@ -31,7 +31,7 @@ export function readFindings(snapshot: Snapshot, parts: ClusterParts): Problem[]
   const all: Problem[] = snapshot.reports
     .flatMap(report => report.problems.map(sent => ({ ...readSentProblem(sent, report, parts), report })))
     .filter(each => !hasFacts(each))
-  return groupAlike(all, ({ host }) => host).flatMap(own => own.slice(0, maxPerHost))
+  return groupAlike(all, ({ host }) => host).flatMap(problems => problems.slice(0, maxPerHost))
 }
 
 export function readSentProblem(sent: SentProblem, origin: Origin, parts: ClusterParts): Problem {

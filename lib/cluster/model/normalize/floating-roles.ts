@@ -25,7 +25,7 @@ export function listFloatingRoles({ layout, views }: Snapshot): FloatingRole[] {
   return (layout.floating ?? []).flatMap(floating => {
     const { address: vip, bound } = floating
     if (bound === 'master') return []
-    const services = layout.services.filter(each => each.vip === vip && each.scheduler === undefined)
+    const services = layout.services.filter(service => service.vip === vip && service.scheduler === undefined)
     return listFloatingStates(floating, views).flatMap(({ host, instance, isHeld }) => {
       if (isHeld === undefined) return []
       const sockets: readonly LocalService[] = views.find(view => view.host === host)?.services ?? []
@@ -37,7 +37,7 @@ export function listFloatingRoles({ layout, views }: Snapshot): FloatingRole[] {
         isHeld,
         isBound: bound === 'all',
         hasScript: instance.standing?.notify !== undefined,
-        isUnstarted: sockets.some(each => each.key === key && each.socket === 'not started'),
+        isUnstarted: sockets.some(socket => socket.key === key && socket.socket === 'not started'),
       }))
     })
   })

@@ -21,7 +21,8 @@ function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout,
     sources.map(({ name, model, description }) => ({
       name,
       model,
-      addresses: description?.addresses ?? layout.directors.find(each => each.name === name)?.addresses,
+      addresses:
+        description?.addresses ?? layout.directors.find(director => director.name === name)?.addresses,
       isDescribed: description !== undefined,
     })),
   )
@@ -42,7 +43,10 @@ function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout,
     )
     return { ...each, addresses: unique([...each.addresses, ...own]) }
   })
-  const services = layout.services.map(each => ({ ...each, servers: active.get(each.key) ?? each.servers }))
+  const services = layout.services.map(service => ({
+    ...service,
+    servers: active.get(service.key) ?? service.servers,
+  }))
   return { directors, services }
 }
 

@@ -37,9 +37,9 @@ function readSnapshot(taken: Snapshot, roles: readonly FloatingRole[]): Snapshot
   const snapshot: Snapshot = {
     ...taken,
     layout: readLayout(taken),
-    views: taken.views.map(each => applyRoles(each, roles)),
+    views: taken.views.map(view => applyRoles(view, roles)),
     reports: [
-      ...taken.reports.filter(each => !isOfAlias(each)).map(upgradeReport),
+      ...taken.reports.filter(report => !isOfAlias(report)).map(upgradeReport),
       ...readCollectionErrors(taken),
     ],
   }
@@ -50,7 +50,8 @@ function makeParts(snapshot: Snapshot): ClusterParts {
   const { layout } = snapshot
   const findVip = indexVips(snapshot)
   const { directors, realServers } = listHosts(snapshot, findVip)
-  const findDirector: ClusterParts['findDirector'] = name => directors.find(each => each.name === name)
+  const findDirector: ClusterParts['findDirector'] = name =>
+    directors.find(director => director.name === name)
   const leaderships = findLeaderships(snapshot, directors)
   const finders = { directors, realServers, findDirector, findVip, leaderships }
   const { services, trees } = makeServices(snapshot, finders)

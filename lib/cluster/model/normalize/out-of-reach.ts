@@ -50,9 +50,9 @@ function observeReach(snapshot: Snapshot): Reachability {
   const index = new AddressIndex(snapshot.layout)
   const findVip: ClusterParts['findVip'] = indexVips(snapshot)
   const requests = groupRequests(snapshot, index)
-  const services = snapshot.layout.services.map(each => ({
-    ...each,
-    answers: observeAnswers(requests.get(each.key)),
+  const services = snapshot.layout.services.map(service => ({
+    ...service,
+    answers: observeAnswers(requests.get(service.key)),
   }))
   return { ...listHosts(snapshot, findVip), findVip, services, index }
 }
@@ -122,7 +122,7 @@ function listUnreached(
   const tried = new Set(snapshot.reports.map(({ host }) => host))
   const sampled = new Set(reach.realServers.filter(({ name }) => !tried.has(name)).map(findNetwork))
   const witnesses = reach.realServers.filter(
-    each => asked.has(each.name) && (each.isBehindNat || !sampled.has(findNetwork(each))),
+    server => asked.has(server.name) && (server.isBehindNat || !sampled.has(findNetwork(server))),
   )
   const reached: ReadonlySet<string> = listReached(reach, snapshot)
   return groupAlike(witnesses, findNetwork).flatMap(servers => {
@@ -140,7 +140,7 @@ function listUnreached(
 
 /** True if the failures of a health check, such as `silent,no-ping`, show no response at all. */
 export function isUnanswered(failure: KnownValues['failure']): boolean {
-  return `${failure}`.split(',').every(each => ['silent', 'no-ping', 'no-host'].includes(each))
+  return `${failure}`.split(',').every(part => ['silent', 'no-ping', 'no-host'].includes(part))
 }
 
 /** Returns the names of the real servers that respond to the directors, even if only with an error. */
@@ -189,7 +189,8 @@ function isInternalVip({ address, holders }: Vip, reach: Reachability): boolean 
   const own = all.find(({ vip }) => vip === address)
   const answering = all.filter(
     ({ vip }) =>
-      findVip(vip).answersPing.or(false) || services.some(each => each.vip === vip && each.answers.or(false)),
+      findVip(vip).answersPing.or(false) ||
+      services.some(service => service.vip === vip && service.answers.or(false)),
   )
   return (
     answering.some(({ group }) => group === own?.group) &&
@@ -207,10 +208,10 @@ function dropDirectRequests(report: Report, isUnreached: (address: string) => bo
       values.isConnected !== true && ['no-answer', 'unreachable'].includes(`${values.reason}`)
     return rule === 'cannot-ask' || (rule === 'realserver-failed' && isUnheard) ? [] : problem
   })
-  const requests = report.observed?.requests?.map(each => ({
-    ...each,
-    servers: each.servers.filter(({ address, answers }) => answers || !isUnreached(address)),
+  const requests = report.observed?.requests?.map(request => ({
+    ...request,
+    servers: request.servers.filter(({ address, answers }) => answers || !isUnreached(address)),
   }))
-  const state = worst(['OK', ...problems.map(each => each.state)])
+  const state = worst(['OK', ...problems.map(problem => problem.state)])
   return { ...report, problems, state, observed: { ...report.observed, requests } }
 }

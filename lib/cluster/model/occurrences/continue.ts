@@ -30,7 +30,7 @@ export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Oc
   const { sightings, began, ended: now } = snapshot
   if (sightings === undefined) return readOlderOccurrences(snapshot)
   const { run, list } = sightings
-  const present = new Map(listSeen(snapshot, cluster).map(each => [identifyOccurrence(each), each]))
+  const present = new Map(listSeen(snapshot, cluster).map(data => [identifyOccurrence(data), data]))
   const isKept = (each: Occurrence): boolean => isCurrent(each, now, gracePeriods * cluster.grace * 1000)
   const known: Occurrence[] = list
     .filter(each => each.kind !== 'source' && each.kind !== 'alarm' && isKept(each))
@@ -43,14 +43,14 @@ export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Oc
   const ended = new Map(
     known.filter(each => each.kind === 'problem' && each.after === now).map(each => [findFamily(each), each]),
   )
-  const begun = [...present.values()].map((each): Occurrence => {
-    if (each.kind !== 'problem') return { ...each, before: run?.ended ?? began, first: now, last: now }
-    const { before, active, first } = ended.get(findFamily(each)) ?? {
+  const begun = [...present.values()].map((data): Occurrence => {
+    if (data.kind !== 'problem') return { ...data, before: run?.ended ?? began, first: now, last: now }
+    const { before, active, first } = ended.get(findFamily(data)) ?? {
       before: run?.ended,
       active: run?.active,
       first: now,
     }
-    return { ...each, before, active, first, last: now }
+    return { ...data, before, active, first, last: now }
   })
   const all: Occurrence[] = [
     ...withoutRepeats([...known.filter(isKept), ...begun, ...continueAlarms(cluster, cluster.evaluated)]),
@@ -68,7 +68,7 @@ function withoutRepeats(all: readonly Occurrence[]): Occurrence[] {
   const isRepair = ({ kind, after }: Occurrence): boolean =>
     after !== undefined && (kind === 'outage' || kind === 'planned' || kind === 'alarm')
   const repairs: Occurrence[] = all.filter(isRepair).sort((one, other) => one.last - other.last)
-  const newest = uniqueBy(repairs, each => `${identifyOccurrence(each)} ${each.alarm?.services}`)
+  const newest = uniqueBy(repairs, repair => `${identifyOccurrence(repair)} ${repair.alarm?.services}`)
   return [...all.filter(each => !isRepair(each)), ...newest]
 }
 
@@ -80,13 +80,13 @@ function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Curre
       .filter(each => !findDirector(each))
       .map((subject): OccurrenceData => ({ kind: 'planned', subject })),
     ...problems.flatMap(listIncidents),
-    ...problems.map((each): OccurrenceData => ({ kind: 'problem', subject: identifyProblem(each) })),
+    ...problems.map((problem): OccurrenceData => ({ kind: 'problem', subject: identifyProblem(problem) })),
     ...problems
       .filter(({ isDoubted, place }) => isDoubted && place === 'service')
-      .map((each): OccurrenceData => ({ kind: 'unused page', subject: identifyPage(each) })),
+      .map((problem): OccurrenceData => ({ kind: 'unused page', subject: identifyPage(problem) })),
     ...listPresentOutages(snapshot),
-    ...replicas.map((each): OccurrenceData => ({ kind: 'replica', subject: identifyReplica(each) })),
-  ].map(each => ({ ...each, subject: shorten(each.subject, 300) }))
+    ...replicas.map((replica): OccurrenceData => ({ kind: 'replica', subject: identifyReplica(replica) })),
+  ].map(data => ({ ...data, subject: shorten(data.subject, 300) }))
 }
 
 /**
@@ -99,24 +99,28 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
   const outages: OccurrenceData[] = listPresentOutages(snapshot)
   const down = new Set(outages.flatMap(({ subject, isOfPage }) => (isOfPage ? [] : subject)))
   const findings: TrafficFinding[] = evaluated.flatMap(
-    each => (each.place === 'service' && !isBrief(each) && each.traffic) || [],
+    problem => (problem.place === 'service' && !isBrief(problem) && problem.traffic) || [],
   )
   // Test requests show the end of an outage, so no real clients are needed for that.
   const isOfOutage = ({ services, pool, harm }: TrafficFinding): boolean =>
-    outages.some(each => isOutageOf(each, services, pool) && (!each.isOfPage || mayBeTestRequests(harm)))
+    outages.some(
+      outage => isOutageOf(outage, services, pool) && (!outage.isOfPage || mayBeTestRequests(harm)),
+    )
   const open = findings
-    .filter(each => each.sighting !== undefined || (canProveRepair(each) && !isOfOutage(each)))
+    .filter(finding => finding.sighting !== undefined || (canProveRepair(finding) && !isOfOutage(finding)))
     .map(
-      (each): Occurrence => ({
+      (finding): Occurrence => ({
         kind: 'alarm',
-        subject: each.id,
-        first: each.sighting?.first ?? now,
+        subject: finding.id,
+        first: finding.sighting?.first ?? now,
         last: now,
-        alarm: each.held ?? toAlarm(each, now),
+        alarm: finding.held ?? toAlarm(finding, now),
       }),
     )
   const continued = new Set(findings.map(({ sighting }) => sighting))
-  const others: Occurrence[] = listEarlierOccurrences(snapshot, 'alarm').filter(each => !continued.has(each))
+  const others: Occurrence[] = listEarlierOccurrences(snapshot, 'alarm').filter(
+    occurrence => !continued.has(occurrence),
+  )
   const shown = new Set(
     listActiveTrees(facts).flatMap(({ pools, websites }) =>
       [...pools, ...websites].flatMap(each => each.services),
@@ -127,7 +131,7 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
     alarm?.services.some(key => shown.has(key) && !hidden.has(key)) === true
   return [
     ...open,
-    ...others.map(each => (each.after === undefined && isJudged(each) ? { ...each, after: now } : each)),
+    ...others.map(other => (other.after === undefined && isJudged(other) ? { ...other, after: now } : other)),
   ]
 }
 

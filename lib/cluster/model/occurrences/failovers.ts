@@ -37,7 +37,7 @@ export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failove
   // Two runs may end in the wrong order.
   if (began < last.time) return saved
   const known: Failover[] = saved.list.map(each => updateFailover(correctEvent(each, cluster), cluster, true))
-  const isMoving: boolean = last.holders.some(each => each.vips.some(vip => !findVipOwner(vip, cluster)))
+  const isMoving: boolean = last.holders.some(holder => holder.vips.some(vip => !findVipOwner(vip, cluster)))
   if (isMoving && began - last.time < maxDelayMs) return { last, list: known }
   return { last: present, list: dropOutdated([...listNew(last, present, cluster), ...known]) }
 }
@@ -74,7 +74,7 @@ function findEvent(failover: Failover, cluster: Cluster): Failover['event'] {
   if (!keepalived.or(true) || hasLoggedStop(failover, cluster)) return 'stop'
   // Its agent and its adverts have ended together. That is enough if a busy monitoring host has no result of its ping.
   if (!isUp.or(answersPing.or(false))) return isPlanned ? 'stop' : 'death'
-  const [only, other] = cluster.situation.directors.find(each => each.name === name)?.failing ?? []
+  const [only, other] = cluster.situation.directors.find(director => director.name === name)?.failing ?? []
   return only && !other ? keyOf(only) : undefined
 }
 
@@ -108,14 +108,16 @@ function updateFailover(failover: Failover, cluster: Cluster, isSettled: boolean
   if (failover.vips.some(vip => findVipOwner(vip, cluster) !== to)) return { ...failover, isOpen: undefined }
   const vips = new Set<string | undefined>(failover.vips)
   const services: Service[] = cluster.services.filter(({ vip }) => vips.has(vip))
-  const affecting: Problem[] = cluster.faults.flatMap(each => [
-    ...each.hurting,
-    ...each.harms.map(({ problem }) => problem),
+  const affecting: Problem[] = cluster.faults.flatMap(fault => [
+    ...fault.hurting,
+    ...fault.harms.map(({ problem }) => problem),
   ])
   const fails = (service: Service): boolean =>
     !service.answers.or(true) ||
-    affecting.some(each =>
-      each.services?.size ? each.services.has(service) : !each.vips?.size || each.vips.has(service.vip ?? ''),
+    affecting.some(problem =>
+      problem.services?.size
+        ? problem.services.has(service)
+        : !problem.vips?.size || problem.vips.has(service.vip ?? ''),
     )
   const failed = new Set([...failover.failed, ...services.filter(fails).map(({ key }) => key)])
   const isInTime: boolean = isSettled && cluster.began - time <= maxDelayMs && failover.hosts.length > 0
@@ -126,7 +128,7 @@ function updateFailover(failover: Failover, cluster: Cluster, isSettled: boolean
     ...failover,
     served: [...new Set([...failover.served, ...answered]).difference(failed)],
     failed: [...failed],
-    hosts: failover.hosts.map(each => (isInTime && each.host === to ? markDormant(each, cluster) : each)),
+    hosts: failover.hosts.map(host => (isInTime && host.host === to ? markDormant(host, cluster) : host)),
   }
 }
 
@@ -143,10 +145,11 @@ function markDormant(sums: HostSums, { settings }: Cluster): HostSums {
   const dormant = settings
     .of(sums.host)
     .sections.find(
-      each =>
-        (each.kind === 'keepalived' || each.kind === 'proxy') &&
-        checksumSection(each, new Unpacker()) !== sums.sections.find(({ name }) => name === each.name)?.sum &&
-        (settings.read(each)?.some(isUnwatched) ?? true),
+      section =>
+        (section.kind === 'keepalived' || section.kind === 'proxy') &&
+        checksumSection(section, new Unpacker()) !==
+          sums.sections.find(({ name }) => name === section.name)?.sum &&
+        (settings.read(section)?.some(isUnwatched) ?? true),
     )
   return dormant ? { ...sums, sections: [{ name: dormant.name }] } : sums
 }

@@ -35,8 +35,8 @@ export interface FailingSource {
 export function listFailingSources(facts: Facts): FailingSource[] {
   const { snapshot, evidence, findings, planned } = facts
   const { sightings, observer, ended } = snapshot
-  const reported = new Map(evidence.sources.map(each => [identifySource(each), each]))
-  const reporting = new Set(evidence.sources.flatMap(each => (each.hasOwnAlarm ? [] : each.host)))
+  const reported = new Map(evidence.sources.map(source => [identifySource(source), source]))
+  const reporting = new Set(evidence.sources.flatMap(source => (source.hasOwnAlarm ? [] : source.host)))
   const withoutHelper: string[] = findings.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
   const isBorrowed = (each: Occurrence): boolean =>
     !isService(observer) && isService(each.observer) && each.after !== undefined
@@ -75,7 +75,7 @@ function findSuccessor(
   const isRecent: boolean = after !== undefined || snapshot.ended - last < maxRunIntervalSeconds * 1000
   if (!isRecent || !name.startsWith('the access log ')) return undefined
   const blind = evidence.sources.find(
-    each => each.host === host && each.hidesRequests && (each.isPartial || !each.isReadable),
+    source => source.host === host && source.hidesRequests && (source.isPartial || !source.isReadable),
   )
   return blind && { ...blind, name, isReadable: false }
 }
@@ -107,17 +107,17 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
   for (const { sighting } of listFailingSources(facts))
     if (sighting.observer === observer) own.set(identify(sighting), sighting)
   const impacts: Problem[] = unique(
-    faults.flatMap(each => (each.isPlanned ? [] : each.harms.map(({ problem }) => problem))),
+    faults.flatMap(fault => (fault.isPlanned ? [] : fault.harms.map(({ problem }) => problem))),
   )
-  for (const source of facts.evidence.sources.filter(each => each.isReadable && !each.isPartial)) {
+  for (const source of facts.evidence.sources.filter(source => source.isReadable && !source.isPartial)) {
     const key: string = identifySource(source)
     const services = new Set(
       impacts
-        .filter(each => !isBrief(each) && restsOn(each, source))
-        .flatMap(each => [...(each.services ?? [])]),
+        .filter(impact => !isBrief(impact) && restsOn(impact, source))
+        .flatMap(impact => [...(impact.services ?? [])]),
     )
     const alarms: string[] | undefined =
-      services.size === 0 ? undefined : [...services].slice(0, maxAlarms).map(each => each.key)
+      services.size === 0 ? undefined : [...services].slice(0, maxAlarms).map(service => service.key)
     const { first = now } = own.get(key) ?? {}
     if (source.hasOwnAlarm && alarms === undefined) own.delete(key)
     else
@@ -134,7 +134,7 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
   // If the list gets too long, the occurrences of the services stay.
   return [
     ...own.values(),
-    ...others.filter(each => isKept(each) || (isService(each.observer) && each.after !== undefined)),
+    ...others.filter(other => isKept(other) || (isService(other.observer) && other.after !== undefined)),
   ].toSorted(orderBy(({ observer }) => !isService(observer)))
 }
 
@@ -150,7 +150,7 @@ function restsOn({ host, traffic }: Problem, source: HostSource): boolean {
   if (tree.balancer.proxy || (traffic.source !== 'log' && traffic.source !== 'counters'))
     return tree.director === source.host
   const servers = findOutliers(traffic) ?? part?.servers ?? pool?.servers ?? []
-  return servers.some(each => each.host === source.host)
+  return servers.some(server => server.host === source.host)
 }
 
 /** Returns the kinds of traffic that a source shows. All kinds need the other sources, such as the agent. */

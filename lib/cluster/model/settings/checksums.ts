@@ -13,7 +13,7 @@ const unsteady: RegExp = /^max (?:processes|pending signals|locked memory)$|\.sy
 
 /** Returns the checksums of each host that has sent its settings. */
 export function checksumHosts({ views, sightings, layout }: Snapshot): HostSums[] {
-  const known = new Map(sightings?.failovers?.last.hosts.map(each => [each.host, each]))
+  const known = new Map(sightings?.failovers?.last.hosts.map(host => [host.host, host]))
   const unpacker = new Unpacker()
   return views.flatMap(({ host, settings = [] }): HostSums | [] => {
     // The agent only sends the settings of a stopped proxy for an hour. Its files are a part of `scripts`.

@@ -54,7 +54,7 @@ export function withoutDerived<Own extends SectionDifference>(
     if (/\.vs\.(?:drop_entry|drop_packet|secure_tcp)$/.test(name)) return Number(before) * Number(after) === 2
     return isOtherMachine && followsHardware(difference, names)
   }
-  return all.filter(each => !isDerived(each) && !(areTwoHosts && isBridgeOfDocker(each)))
+  return all.filter(own => !isDerived(own) && !(areTwoHosts && isBridgeOfDocker(own)))
 }
 
 const ofHardware: RegExp =
@@ -89,7 +89,7 @@ function listSides({ within, name, before, after }: SectionDifference): string[]
 export function isRuleOfDocker(difference: SectionDifference): boolean {
   return (
     / (?:FORWARD|POSTROUTING|PREROUTING) rule/.test(difference.name) &&
-    listSides(difference).every(each => dockerBridge.test(each) || /-s (\S+) -d \1 .*MASQUERADE$/.test(each))
+    listSides(difference).every(side => dockerBridge.test(side) || /-s (\S+) -d \1 .*MASQUERADE$/.test(side))
   )
 }
 
@@ -100,6 +100,6 @@ export function isRuleOfDocker(difference: SectionDifference): boolean {
 function isBridgeOfDocker(difference: SectionDifference): boolean {
   return (
     ['link', 'address', 'route', 'sysctl'].includes(difference.kind) &&
-    listSides(difference).every(each => dockerBridge.test(each))
+    listSides(difference).every(side => dockerBridge.test(side))
   )
 }

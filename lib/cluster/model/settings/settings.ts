@@ -76,7 +76,7 @@ export class ClusterSettings {
     occurrences: readonly Occurrence[],
   ) {
     this.#sent = new Map(views.flatMap(({ host, settings }) => (settings?.length ? [[host, settings]] : [])))
-    this.#pasts = new Map(past?.hosts.map(each => [each.host, each]))
+    this.#pasts = new Map(past?.hosts.map(host => [host.host, host]))
     this.#goodLooks = new Map(
       occurrences
         .filter(({ kind }) => kind === 'problem')
@@ -204,7 +204,7 @@ export class ClusterSettings {
     const sections = this.of(host).sections.filter(({ pending }) => pending !== undefined)
     return this.compare(
       { host, sections },
-      { host, sections: sections.map(each => ({ ...each, used: each.pending })) },
+      { host, sections: sections.map(section => ({ ...section, used: section.pending })) },
     )
   }
 
@@ -240,7 +240,7 @@ export class ClusterSettings {
   }
 
   #readInterfaces({ sections }: HostSections): Interfaces {
-    const read = (kind: SettingKind) => this.read(sections.find(each => each.kind === kind)) ?? []
+    const read = (kind: SettingKind) => this.read(sections.find(section => section.kind === kind)) ?? []
     return { links: read('link'), addresses: read('address') }
   }
 
@@ -263,16 +263,18 @@ export class ClusterSettings {
     if (all.length === 0) return []
     const { findDirector, instances, vips } = this.#parts
     const moving = new Set([
-      ...instances.flatMap(each => each.vips),
+      ...instances.flatMap(instance => instance.vips),
       ...(findDirector(host)?.instances.or([]) ?? []).flatMap(listInstanceVips),
-      ...vips.flatMap(each => each.floating?.address ?? []),
+      ...vips.flatMap(vip => vip.floating?.address ?? []),
     ])
     const followsVip = (difference: SectionDifference): boolean =>
       findDirector(host) !== undefined && listNeeded(difference).some(address => moving.has(address))
     const names = new Set(namesOf(all))
     const followsSwitch = ({ name }: SectionDifference): boolean =>
       switches.some(([main, others]) => name !== main && names.has(main) && others.test(name))
-    return all.filter(each => !followsVip(each) && !followsSwitch(each) && !isRuleOfDocker(each))
+    return all.filter(
+      difference => !followsVip(difference) && !followsSwitch(difference) && !isRuleOfDocker(difference),
+    )
   }
 
   /** Returns a section with the certificates of a host that the test requests of the monitoring host have seen. */

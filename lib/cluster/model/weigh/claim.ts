@@ -22,7 +22,7 @@ export interface HealthClaim {
 /** Returns the strongest claim that the evidence supports. `untested` are the services and VIPs with a hop that lacks evidence. */
 export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = []): HealthClaim {
   const { evidence, brief } = cluster
-  const services: Service[] = cluster.services.filter(each => !isLeftOver(each))
+  const services: Service[] = cluster.services.filter(service => !isLeftOver(service))
   const ofServices: EvidenceEntry[] = services.flatMap(({ key }) => evidence.ofService(key))
   const all: EvidenceEntry[] = [...ofServices, ...[...evidence.websites.values()].flat()]
   const inDowntime: string[] = listInDowntime(cluster)
@@ -36,7 +36,7 @@ export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = 
       return shows(all, 'our request', 'connection') ? 'connections' : 'not tested'
     const isSeen: boolean =
       shows(ofServices, 'real clients', 'answer') &&
-      services.every(each => onlyRedirects(each) || showsAllClients(evidence.ofService(each.key)))
+      services.every(service => onlyRedirects(service) || showsAllClients(evidence.ofService(service.key)))
     return isSeen && !hasDoubt && uncheckedWebsites.length === 0 ? 'served' : 'own requests'
   }
   const strength: HealthClaim['strength'] = findStrength()
@@ -50,18 +50,18 @@ function shows(
   layer: EvidenceEntry['covers']['layer'],
 ): boolean {
   return entries.some(
-    each =>
-      each.source === source &&
-      each.result === 'works' &&
-      each.covers.path === 'VIP' &&
-      each.covers.layer === layer,
+    entry =>
+      entry.source === source &&
+      entry.result === 'works' &&
+      entry.covers.path === 'VIP' &&
+      entry.covers.layer === layer,
   )
 }
 
 function showsAllClients(entries: readonly EvidenceEntry[]): boolean {
   return (
     shows(entries, 'real clients', 'answer') &&
-    !entries.some(each => each.source === 'real clients' && each.reason === 'no result')
+    !entries.some(entry => entry.source === 'real clients' && entry.reason === 'no result')
   )
 }
 

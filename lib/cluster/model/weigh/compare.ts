@@ -72,22 +72,22 @@ function compareClaim(problem: Problem, basis: EvidenceBasis, facts: Facts): Evi
   if (
     problem.isAssumed &&
     fails.length === 0 &&
-    all.every(each => typeof each === 'string' || each.test === 'none')
+    all.every(target => typeof target === 'string' || target.test === 'none')
   )
     return { support: 'contradicts', targets: all, against }
   const support: EvidenceSupport =
     fails.length > 0 ? 'agrees' : against ? rateAnswers(problem, basis, facts) : 'none'
   if (problem.services === undefined && !problem.vips?.size) {
     // The evidence shows which services a problem of a whole host reaches.
-    const failing: ClientTarget[] = all.filter(each => hasFailure(each, facts))
+    const failing: ClientTarget[] = all.filter(target => hasFailure(target, facts))
     return { support, against, targets: failing.length > 0 ? failing : all }
   }
   if (support === 'none') return { support, targets: all }
-  const others: ClientTarget[] = all.filter(each => entries.get(each)?.result !== 'works')
+  const others: ClientTarget[] = all.filter(target => entries.get(target)?.result !== 'works')
   if (support === 'agrees') return { support, targets: problem.clients === 'all fail' ? others : all }
   // One response covers a claim about its whole VIP, but not one about another service.
   const answered = new Set(problem.services?.size ? [] : works.map(vipOf))
-  const open: ClientTarget[] = others.filter(each => !answered.has(vipOf(each)))
+  const open: ClientTarget[] = others.filter(other => !answered.has(vipOf(other)))
   return open.length > 0 ? { support: 'none', targets: open } : { support, against, targets: all }
 }
 
@@ -158,15 +158,15 @@ function findDecisive(target: ClientTarget, problem: Problem, facts: Facts): Evi
   // A tracked script may test more than a connection.
   const isDeepEnough = ({ result, covers }: EvidenceEntry): boolean =>
     result === 'fails' || covers.layer === 'answer' || problem.shows !== 'tracker'
-  const own: EvidenceEntry[] = known.filter(
-    each => each.source === 'our request' && each.covers.path === 'VIP' && isDeepEnough(each),
+  const entries: EvidenceEntry[] = known.filter(
+    entry => entry.source === 'our request' && entry.covers.path === 'VIP' && isDeepEnough(entry),
   )
   return (
     // If IPVS does not forward, a response comes from another program.
     known.find(({ source, result }) => source === 'kernel' && result === 'fails') ??
     known.find(losesMostClients) ??
-    own.find(({ result }) => result === 'works') ??
-    own[0] ??
+    entries.find(({ result }) => result === 'works') ??
+    entries[0] ??
     known.find(({ source, covers }) => source === 'real clients' && covers.layer === 'answer') ??
     evidence.ofVip(target.vip ?? '').find(({ result }) => result === 'fails')
   )
@@ -193,7 +193,7 @@ function findForVip(vip: string, problem: Problem, facts: Facts): EvidenceEntry 
   const entries = [...facts.gateways]
     .filter(([, own]) => own.includes(vip))
     .map(([service]) => findDecisive(service, problem, facts))
-  return entries.every(each => each?.result === 'works') ? entries[0] : undefined
+  return entries.every(entry => entry?.result === 'works') ? entries[0] : undefined
 }
 
 /**
@@ -205,7 +205,8 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
   if (role !== 'standby' || !services?.size) return false
   const lacksSocket: boolean = hasTrait(reason, 'no socket')
   const ofVipOwner: Problem[] = facts.findings.filter(
-    each => each.rule === reason && each.values.role === 'holder' && each.values.filterRule === filterRule,
+    finding =>
+      finding.rule === reason && finding.values.role === 'holder' && finding.values.filterRule === filterRule,
   )
   const isHarmless = (same: Problem, service: Service): boolean => {
     const { support } = compareWithEvidence({ ...same, services: new Set([service]) }, findBasis(same), facts)
@@ -214,9 +215,11 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
   const isOwnAnswer = ({ source, result, covers }: EvidenceEntry): boolean =>
     source === 'our request' && result === 'works' && covers.director === host
   const isHidden = ({ key }: Service): boolean =>
-    facts.directors.some(({ sockets }) => sockets.some(each => each.key === key && each.socket === 'hidden'))
+    facts.directors.some(({ sockets }) =>
+      sockets.some(socket => socket.key === key && socket.socket === 'hidden'),
+    )
   const works = (service: Service): boolean =>
-    ofVipOwner.some(each => each.services?.has(service) && isHarmless(each, service)) ||
+    ofVipOwner.some(problem => problem.services?.has(service) && isHarmless(problem, service)) ||
     (lacksSocket && isHidden(service)) ||
     (lacksSocket && hasTrait(reason, 'absence') && facts.evidence.ofService(service.key).some(isOwnAnswer))
   return services.values().every(works)
@@ -241,7 +244,7 @@ function findServedClients(problem: Problem, facts: Facts): EvidenceEntry | unde
   )
   const entries: EvidenceEntry[] = records.flat()
   if (entries.some(({ result, reason }) => result === 'fails' || reason === 'some fail')) return undefined
-  const served = records.map(own => own.find(({ result }) => result === 'works'))
+  const served = records.map(entries => entries.find(({ result }) => result === 'works'))
   // The test request may have reached a server whose log is not read.
   const isComplete: boolean = entries.every(
     ({ result, reason }) => result === 'works' || reason === 'no visitors',
@@ -315,12 +318,14 @@ function listAffected({ services, servers, vips, place, breaks }: Problem, parts
   const ofServers: Service[] =
     servers === undefined || isOfVip || directors.some(({ name }) => servers.has(name))
       ? []
-      : parts.services.filter(each => each.servers.some(({ address }) => servers.has(index.nameOf(address))))
+      : parts.services.filter(service =>
+          service.servers.some(({ address }) => servers.has(index.nameOf(address))),
+        )
   if (!vips?.size) return ofServers
   const isOnVip = ({ vip }: Service): boolean => vip === undefined || vips.has(vip)
   if (ofServers.length > 0) return ofServers.filter(isOnVip)
   const usesVrrp: boolean = directors.some(({ model }) =>
-    model.instances.some(each => each.vips.some(({ address }) => vips.has(address))),
+    model.instances.some(instance => instance.vips.some(({ address }) => vips.has(address))),
   )
   return usesVrrp ? [] : parts.services.filter(isOnVip)
 }

@@ -75,7 +75,7 @@ export function findChosenState(
   return (
     states?.get(rule) ??
     states?.get(reportedRule) ??
-    report?.states?.findLast(each => each.rule === rule)?.state
+    report?.states?.findLast(state => state.rule === rule)?.state
   )
 }
 
@@ -157,7 +157,9 @@ function postpone(problem: Problem, _: EvidenceComparison, { findDirector }: Clu
 /** Lowers a problem of unused services to WARNING at most. It affects no client, so the first step is to remove these services. */
 function retire(problem: Problem, { targets }: EvidenceComparison): Problem {
   const { state, actions } = problem
-  const names: string[] = targets.map(each => (typeof each === 'string' ? each : shortenKey(each.key)))
+  const names: string[] = targets.map(target =>
+    typeof target === 'string' ? target : shortenKey(target.key),
+  )
   const it: string = plural(names.length, 'it', 'them')
   const remove: Action = fix(
     `The checks have seen no client of ${joinWords(names, 3)}. If nobody needs ${it}, remove ${it} from the IPVS table`,

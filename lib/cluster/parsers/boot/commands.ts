@@ -63,7 +63,7 @@ const forms: readonly (readonly [RegExp, (...parts: string[]) => BootChange[]])[
 export function parseBootCommand(command: string): BootChange[] {
   for (const [pattern, read] of command.length > 500 ? [] : forms) {
     const parts = pattern.exec(command)
-    if (parts !== null) return read(...parts.slice(1).map(each => each ?? ''))
+    if (parts !== null) return read(...parts.slice(1).map(part => part ?? ''))
   }
   return []
 }
@@ -88,7 +88,7 @@ export function addGateway(text: string): BootChange[] {
 
 /** Adds a gateway as uncertain, because the command fails if it runs before the interface has its address. */
 function tryGateway(text: string): BootChange[] {
-  return addGateway(text).map(each => ({ ...each, isUnsure: true }))
+  return addGateway(text).map(change => ({ ...change, isUnsure: true }))
 }
 
 export function loadModule(name: string): BootChange {

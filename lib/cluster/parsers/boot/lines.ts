@@ -41,7 +41,7 @@ export function listEntries(lines: readonly BootFileLine[]): SystemdEntry[] {
 
 /** Returns the entries of a key that are in effect. An empty value removes the earlier ones. */
 export function selectEntries(entries: readonly SystemdEntry[], key: string): SystemdEntry[] {
-  const all: SystemdEntry[] = entries.filter(each => each.key === key)
+  const all: SystemdEntry[] = entries.filter(entry => entry.key === key)
   return all.slice(all.findLastIndex(({ value }) => value === '') + 1)
 }
 

@@ -38,7 +38,7 @@ export function listStanzas(lines: readonly BootFileLine[]): Stanza[] | undefine
     if (keyword === 'auto' || keyword === 'allow-auto') for (const name of words) starts.set(name, 'auto')
     if (keyword === 'allow-hotplug') for (const name of words) starts.getOrInsert(name, keyword)
   }
-  return stanzas.map(each => ({ ...each, start: starts.get(each.name) }))
+  return stanzas.map(stanza => ({ ...stanza, start: starts.get(stanza.name) }))
 }
 
 /** The fields of `nmcli -t connection show` that parseConnections() needs. */
@@ -84,13 +84,15 @@ export function parseNetworkd(text: string): BootChange[] | undefined {
       if (typeof NetworkFile !== 'string' || !NetworkFile.includes('-netplan-')) return []
       const isStatic = ({ ConfigSource }: NetworkdEntry): boolean => ConfigSource === 'static'
       const defaults: NetworkdEntry[] = Routes.filter(
-        each => isStatic(each) && each.DestinationPrefixLength === 0,
+        route => isStatic(route) && route.DestinationPrefixLength === 0,
       )
       const isLeased: boolean = Addresses.some(({ ConfigSource }) => ConfigSource === 'DHCPv4')
       return [
         { kind: 'interface', name: `${Name}` },
-        ...Addresses.filter(isStatic).flatMap(each => addAddress(formatBytes(each.Address ?? []), `${Name}`)),
-        ...defaults.flatMap(each => addGateway(formatBytes(each.Gateway ?? []))),
+        ...Addresses.filter(isStatic).flatMap(address =>
+          addAddress(formatBytes(address.Address ?? []), `${Name}`),
+        ),
+        ...defaults.flatMap(entry => addGateway(formatBytes(entry.Gateway ?? []))),
         ...(isLeased ? [{ kind: 'lease' as const, name: `${Name}` }] : []),
       ]
     })

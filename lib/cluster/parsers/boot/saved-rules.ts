@@ -30,7 +30,7 @@ export function joinSavedIptables(texts: readonly string[], family: 4 | 6): Rule
   const tables: Tables = new Map()
   for (const text of texts) {
     let open: string | undefined
-    for (const raw of text.split('\n').map(each => each.trim().replace(/^\[\d+:\d+\] /, ''))) {
+    for (const raw of text.split('\n').map(line => line.trim().replace(/^\[\d+:\d+\] /, ''))) {
       if (raw === '' || raw.startsWith('#')) continue
       if (raw.startsWith('*')) {
         open = raw.slice(1)
@@ -127,7 +127,7 @@ function listStatements(text: string): string[] {
     .replaceAll('\0', '{')
     .replaceAll('}', '\n}\n')
     .split(/[;\n]/)
-    .map(each => each.replace(/ +/g, ' ').trim())
+    .map(line => line.replace(/ +/g, ' ').trim())
     .filter(Boolean)
 }
 

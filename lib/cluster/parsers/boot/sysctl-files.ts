@@ -51,9 +51,9 @@ export function findAssignment(
   }
   // A pattern that is repeated with the same value keeps its first position.
   const patterns = new Map<string, SysctlAssignment>()
-  for (const each of all.filter(one => /[*?[]/.test(one.key) && fits(one))) {
-    if (patterns.get(each.key)?.value !== each.value) patterns.delete(each.key)
-    patterns.set(each.key, each)
+  for (const assignment of all.filter(one => /[*?[]/.test(one.key) && fits(one))) {
+    if (patterns.get(assignment.key)?.value !== assignment.value) patterns.delete(assignment.key)
+    patterns.set(assignment.key, assignment)
   }
   return [...patterns.values()].findLast(({ value }) => value !== undefined)
 }

@@ -24,7 +24,7 @@ const plainSettings =
 export function makeUnitFile(written: readonly SystemdEntry[], name: string): UnitFile {
   const [, stem = '', type] = /^(.*)\.(\w+)$/.exec(name) ?? []
   const instance: string = stem.split('@')[1] ?? ''
-  const entries = written.map(each => ({ ...each, value: each.value.replace(/%i/gi, () => instance) }))
+  const entries = written.map(entry => ({ ...entry, value: entry.value.replace(/%i/gi, () => instance) }))
   const listNames = (...keys: string[]): string[] =>
     entries.flatMap(({ key, value }) => (keys.includes(key) ? value.split(' ').filter(Boolean) : []))
   const triggered: string = listNames('Socket.Service', 'Timer.Unit', 'Path.Unit').at(-1) ?? `${stem}.service`

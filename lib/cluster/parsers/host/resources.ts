@@ -10,12 +10,12 @@ const localDisk: RegExp = /^(?:\S+ ){5}rw\b.* - (?:ext[234]|xfs|btrfs|zfs|f2fs|o
 export function parseWritableMounts(text: string): Mount[] {
   const lines: string[] = text.split('\n', 2_000).map(line => line.slice(0, 2_000))
   const all: Mount[] = parseMounts(lines.join('\n'))
-  const own: Mount[] = parseMounts(lines.filter(line => localDisk.test(line)).join('\n'))
+  const mounts: Mount[] = parseMounts(lines.filter(line => localDisk.test(line)).join('\n'))
     .filter(
       ({ place }) => !/^\/(?:proc|sys|dev(?!\/shm$)|run\/(?:user|credentials|lock))(?:\/|$)/.test(place),
     )
     .toSorted((one, other) => one.place.length - other.place.length)
-  return groupAlike(own, ({ device }) => device)
+  return groupAlike(mounts, ({ device }) => device)
     .slice(0, 30)
     .flatMap(same => same.slice(0, 5).find(({ id, place }) => findMount(place, all)?.id === id) ?? [])
 }

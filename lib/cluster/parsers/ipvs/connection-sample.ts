@@ -46,24 +46,25 @@ const maxFingerprints = 1_000
 /** Returns what is needed to compare the connections of two directors, from the text of `/proc/net/ip_vs_conn_sync`. */
 export function summarizeConnections(
   text: string,
-  own: readonly IpvsConnection[] = parseConnections(text),
+  connections: readonly IpvsConnection[] = parseConnections(text),
 ): ConnectionSample {
   // A copy stays marked as one after a failover, although this director forwards it.
   const copies = parseConnections(text, 'SYNC')
-  const all = [...own, ...copies]
+  const all = [...connections, ...copies]
   const silenceOf = measureSilence(all)
   const { established = [], closed = [] } = Object.groupBy(all, ({ state }) =>
     state === 'ESTABLISHED' ? 'established' : closing.has(state) ? 'closed' : 'other',
   )
-  const isIdle = (each: IpvsConnection) => silenceOf(each) >= settlingSeconds
+  const isIdle = (connection: IpvsConnection) => silenceOf(connection) >= settlingSeconds
   const recent = closed.filter(each => silenceOf(each) < maxReadLagSeconds)
   // The copy of an entry that ends soon may be gone when the other agent reads its list.
-  const hasEnded = (each: IpvsConnection) => closing.has(each.state) && each.left > maxReadLagSeconds
-  const print = (each: IpvsConnection, kind: ConnectionFingerprint['kind']): ConnectionFingerprint => ({
-    virtual: formatHexEndpoint(each.virtual),
-    server: formatHexEndpoint(each.server),
+  const hasEnded = (connection: IpvsConnection) =>
+    closing.has(connection.state) && connection.left > maxReadLagSeconds
+  const print = (connection: IpvsConnection, kind: ConnectionFingerprint['kind']): ConnectionFingerprint => ({
+    virtual: formatHexEndpoint(connection.virtual),
+    server: formatHexEndpoint(connection.server),
     kind,
-    fingerprint: makeFingerprint(each),
+    fingerprint: makeFingerprint(connection),
   })
   return {
     prints:
@@ -74,9 +75,9 @@ export function summarizeConnections(
             ...recent.map(each => print(each, 'closed')),
           ],
     idleShare: Math.floor((100 * established.filter(isIdle).length) / Math.max(1, established.length)) / 100,
-    ended: own.filter(each => hasEnded(each) && isIdle(each)).length,
+    ended: connections.filter(connection => hasEnded(connection) && isIdle(connection)).length,
     endedCopies: copies.filter(({ state }) => closing.has(state)).length,
-    flows: [...Map.groupBy(parseFlows(text), each => each)].map(([server, own]) => [
+    flows: [...Map.groupBy(parseFlows(text), flow => flow)].map(([server, own]) => [
       formatHexEndpoint(server),
       own.length,
     ]),
@@ -101,7 +102,7 @@ const usualTimeouts: Readonly<Record<string, number>> = { ESTABLISHED: 900, FIN_
  */
 function measureSilence(all: readonly IpvsConnection[]): (connection: IpvsConnection) => number {
   const timeouts = new Map<string, number>()
-  for (const [state, own] of Map.groupBy(all, each => each.state)) {
+  for (const [state, own] of Map.groupBy(all, connection => connection.state)) {
     const max = own.reduce((longest, { left }) => Math.max(longest, left), 0)
     const usual = Object.hasOwn(usualTimeouts, state) ? (usualTimeouts[state] ?? 0) : 0
     timeouts.set(state, max > 0.85 * usual && max <= usual ? usual : Math.ceil(max / 10) * 10)

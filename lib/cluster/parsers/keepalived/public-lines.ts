@@ -41,8 +41,10 @@ const withNames: ReadonlySet<string> = new Set(
 const shared = /^(?:(?:vrrp_)?track_file|bfd_instance)$/
 
 export function listPublicLines({ parent, vrrp, checker }: ParsedSyntax['trees']): PublicLine[] {
-  const own = checker.statements.filter(({ keyword }) => !shared.test(keyword))
-  return [...parent.statements, ...vrrp.statements, ...own].flatMap(each => readStatement(each, false))
+  const statements = checker.statements.filter(({ keyword }) => !shared.test(keyword))
+  return [...parent.statements, ...vrrp.statements, ...statements].flatMap(statement =>
+    readStatement(statement, false),
+  )
 }
 
 function readStatement({ keyword, words, raw, block }: Statement, isInSecret: boolean): PublicLine[] {
@@ -51,11 +53,16 @@ function readStatement({ keyword, words, raw, block }: Statement, isInSecret: bo
   // The model has the checksum of the same characters, so another one reveals nothing more.
   const whole =
     keyword === 'auth_pass' ? (words[1]?.text ?? '').slice(0, passwordLength) : textOf(words.slice(1))
-  const lines = block?.statements.flatMap((each): PublicLine[] => {
-    if (block.kind === 'statements') return readStatement(each, isSecret)
-    const line: string = textOf(each.words)
+  const lines = block?.statements.flatMap((statement): PublicLine[] => {
+    if (block.kind === 'statements') return readStatement(statement, isSecret)
+    const line: string = textOf(statement.words)
     return [
-      { keyword: '', whole: line, shown: findPublic(keyword, line, each.raw), mark: each.words[0].mark },
+      {
+        keyword: '',
+        whole: line,
+        shown: findPublic(keyword, line, statement.raw),
+        mark: statement.words[0].mark,
+      },
     ]
   })
   const shown: string = isSecret ? '' : findPublic(keyword, whole, raw)

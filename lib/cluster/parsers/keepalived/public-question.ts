@@ -32,7 +32,7 @@ export function findPublicQuestion(question: HealthCheckRequest | undefined): Pu
 }
 
 function isPublic(hex: string): boolean {
-  if (standardRequests.some(each => each.test(hex))) return true
+  if (standardRequests.some(request => request.test(hex))) return true
   const unknown: string = Buffer.from(hex, 'hex')
     .toString('latin1')
     .replace(usualWords, '')

@@ -28,7 +28,10 @@ export function withoutSecrets(model: DescribedModel): DescribedModel {
       ...block,
       realServers: block.realServers.map(server => ({
         ...server,
-        checkers: server.checkers.map(each => ({ ...hideInChecker(each), edition: makeEdition(each) })),
+        checkers: server.checkers.map(checker => ({
+          ...hideInChecker(checker),
+          edition: makeEdition(checker),
+        })),
       })),
     })),
   })

@@ -125,7 +125,7 @@ interface Move {
 
 /** Returns, for each name, the setting that has moved furthest. */
 function findMoves(pairs: readonly Pair[], before: readonly Setting[], after: readonly Setting[]): Move[] {
-  const partners = new Map(pairs.flatMap(each => (each.after.isOrdered ? [[each.before, each.after]] : [])))
+  const partners = new Map(pairs.flatMap(pair => (pair.after.isOrdered ? [[pair.before, pair.after]] : [])))
   const paired = new Set(partners.values())
   const positions = new Map<Setting, number>()
   const inOldOrder: Setting[] = before.flatMap(each => partners.get(each) ?? [])
@@ -136,7 +136,7 @@ function findMoves(pairs: readonly Pair[], before: readonly Setting[], after: re
   return [...Map.groupBy(inNewOrder, ({ name }) => name).values()].flatMap(same =>
     same
       .map((setting, at): Move => ({ setting, from: positions.get(setting) ?? 0, to: at + 1 }))
-      .filter(each => measure(each) > 0)
+      .filter(move => measure(move) > 0)
       .sort(
         (one, other) => measure(other) - measure(one) || one.setting.value.localeCompare(other.setting.value),
       )

@@ -32,10 +32,10 @@ export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]
     if (managed.test(`${chain.table} ${chain.name}`)) return []
     const name: string = nameChain(chain)
     const isList: boolean =
-      chain.rules.filter(dropsSenders).flatMap(each => listValues(each.conditions, 'source')).length > fewBans
+      chain.rules.filter(dropsSenders).flatMap(rule => listValues(rule.conditions, 'source')).length > fewBans
     const rules = chain.rules.flatMap((rule): Setting | [] => {
       const kept: Rule | undefined = withoutBans(rule, near, isList)
-      const isManaged: boolean = rule.actions.some(each => 'chain' in each && managed.test(each.chain))
+      const isManaged: boolean = rule.actions.some(action => 'chain' in action && managed.test(action.chain))
       if (kept === undefined || isManaged || rule.text === '') return []
       return {
         name: `${name} rule`,
@@ -62,7 +62,7 @@ function labelSnat({ conditions, actions }: Rule): string | undefined {
   const isGeneral: boolean = conditions.every(({ on, not }) =>
     not ? on !== 'source' : ['source', 'in', 'out', 'family'].includes(on),
   )
-  return isGeneral && actions.some(each => each.do === 'source')
+  return isGeneral && actions.some(action => action.do === 'source')
     ? ['SNAT', ...listValues(conditions, 'source')].join(' ')
     : undefined
 }
@@ -82,7 +82,9 @@ function nameChain({ table, name }: Chain): string {
 }
 
 function dropsSenders({ conditions, actions }: Rule): boolean {
-  return actions.some(each => each.do === 'drop') && conditions.some(({ on, not }) => on === 'source' && !not)
+  return (
+    actions.some(action => action.do === 'drop') && conditions.some(({ on, not }) => on === 'source' && !not)
+  )
 }
 
 /**
@@ -93,11 +95,11 @@ function withoutBans(rule: Rule, near: readonly AddressRange[], isList: boolean)
   if (!dropsSenders(rule)) return rule
   const values: string[] = listValues(rule.conditions, 'source').filter(value => {
     const span: AddressRange = parseAddressRange(value)
-    return (!isList && span.first !== span.last) || near.some(each => overlaps(each, span))
+    return (!isList && span.first !== span.last) || near.some(range => overlaps(range, span))
   })
   if (values.length === 0) return undefined
-  const conditions = rule.conditions.map(each =>
-    each.on === 'source' && !each.not ? { ...each, values } : each,
+  const conditions = rule.conditions.map(condition =>
+    condition.on === 'source' && !condition.not ? { ...condition, values } : condition,
   )
   return { ...rule, conditions }
 }
@@ -109,7 +111,8 @@ function formatRule(rule: Rule, { table }: Chain): string {
   // These programs only show a handle, which changes with each reload.
   if (/^(?:nft|tc) /.test(table)) {
     const words: string = describeRule(rule)
-    const isComplete: boolean = !words.includes(omission) && !rule.actions.some(each => each.do === 'mark')
+    const isComplete: boolean =
+      !words.includes(omission) && !rule.actions.some(action => action.do === 'mark')
     return isComplete ? words : withChecksum(words, JSON.stringify([rule.conditions, rule.actions]))
   }
   const whole: string = rule.text

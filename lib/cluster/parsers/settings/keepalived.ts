@@ -10,17 +10,17 @@ export function listKeepalivedSettings({ parsed }: ReadConfig, sources: Sources)
   return [...listPublicLines(parsed.trees).flatMap(toSettings), ...listUnknownLines(parsed, sources)]
 }
 
-function toSettings(own: PublicLine): Setting[] {
-  const { keyword: name, shown, whole, mark, block } = own
+function toSettings(line: PublicLine): Setting[] {
+  const { keyword: name, shown, whole, mark, block } = line
   // The lines of a list get its keyword. keepalived joins all blocks of global_defs.
   if (shown === '' && block !== undefined && (name === 'global_defs' || block[0]?.keyword === ''))
-    return block.flatMap(each => toSettings({ ...each, keyword: each.keyword || name }))
+    return block.flatMap(publicLine => toSettings({ ...publicLine, keyword: publicLine.keyword || name }))
   const value: string = shown === whole ? joinEndpoint(name, shown) : withChecksum(shown + omission, whole)
   return [
     {
       name,
       value,
-      label: name === 'virtual_server' ? value + describeProtocol(own) : undefined,
+      label: name === 'virtual_server' ? value + describeProtocol(line) : undefined,
       block: block?.flatMap(toSettings),
       file: mark.file,
       line: mark.line,

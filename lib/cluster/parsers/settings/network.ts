@@ -96,7 +96,7 @@ export function parseRouteSettings(text: string, networks: readonly string[]): S
     const followsAddress: boolean = / table local .*proto kernel|^fe80::/.test(line)
     const [, dropped] = /^(?:blackhole|unreachable|prohibit) ([\da-f.:]+)(?: |$)/.exec(line) ?? []
     const isBan: boolean =
-      dropped !== undefined && !near.some(each => overlaps(each, parseAddressRange(dropped)))
+      dropped !== undefined && !near.some(range => overlaps(range, parseAddressRange(dropped)))
     if (followsAddress || isBan || ofDaemon.test(line) || isOfTransientInterface(line)) return []
     const steady: string = line.replace(
       / (?:expires \S+|linkdown|dead|pref medium|rt_\w+|proto \w+|nhid \d+)/g,

@@ -47,7 +47,7 @@ export function describeDifferences(moves: readonly Move[], cluster: Cluster): s
       .differences.filter(({ kind }) => kind !== 'ipvs')
     const lines = all
       .slice(0, maxShown)
-      .map(each => `a difference: ${describeDifference(each, holder, host, ended)}`)
+      .map(difference => `a difference: ${describeDifference(difference, holder, host, ended)}`)
     const rest: string = `${count(all.length - maxShown, 'more difference')}: ${writeCommandLine('diff', naming)}`
     return all.length > maxShown ? [...lines, rest] : lines
   })
@@ -59,7 +59,7 @@ export function judgeGateway(moves: readonly Move[], cluster: Cluster): Concern[
     // A notify script may set up the gateway. The rule for NAT of IPVS knows more.
     const isScripted = cluster.findDirector(host)?.model.instances.some(({ candidate }) => candidate?.notify)
     const isReported: boolean = cluster.problems.some(
-      each => each.host === host && each.rule === 'ip-forward-off',
+      problem => problem.host === host && problem.rule === 'ip-forward-off',
     )
     const lack = isScripted || isReported ? undefined : findLack(handover, cluster)
     if (lack === undefined) return []

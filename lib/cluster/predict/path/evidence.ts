@@ -207,10 +207,10 @@ export function checkServer(visit: HopContext, course: PredictedServiceImpact | 
 function checkPools({ cluster, director: { name, programs }, from }: HopContext, service: Service): Hop {
   if (from.includes(name) || cluster.isFilesOnly) return yes
   const pools: readonly Pool[] = service.branches.find(({ director }) => director === name)?.pools ?? []
-  const open: string[] = pools.flatMap(each =>
-    hasServer(each) === 'unknown' && !cluster.unusedPools.includes(each.name) ? each.name : [],
+  const open: string[] = pools.flatMap(pool =>
+    hasServer(pool) === 'unknown' && !cluster.unusedPools.includes(pool.name) ? pool.name : [],
   )
-  const unread = programs.find(each => each.hasUnknownPools && each.services.includes(service.key))
+  const unread = programs.find(program => program.hasUnknownPools && program.services.includes(service.key))
   if (
     unread === undefined &&
     (open.length === 0 || (pools.length === 1 && !service.onlyConnects && hasAnswered(service, name)))
@@ -242,7 +242,7 @@ function lacksGateway({ cluster, director, after, from }: HopContext, { key, ser
 function mayNeedSnat({ cluster, director, after, from }: HopContext, service: Service): boolean {
   if (from.includes(director.name) || !gatewaysOf(after.model).has(service.key)) return false
   const names: string[] = cluster.index.serversOf(service)
-  return cluster.realServers.some(each => names.includes(each.name) && !each.usesGatewayVip.or(true))
+  return cluster.realServers.some(server => names.includes(server.name) && !server.usesGatewayVip.or(true))
 }
 
 /**
@@ -276,7 +276,7 @@ function findOutcome(
   if (course !== undefined) return course.outcome
   if (pool !== undefined) return predictOutcome(pool).outcome
   // The kernel also serves a virtual server that the file lacks.
-  const row = findTable(director, after, service)?.find(each => each.key === key)
+  const row = findTable(director, after, service)?.find(row => row.key === key)
   if (row === undefined) return 'missing'
   return row.servers.some(([, , , weight]) => weight > 0) ? 'served' : 'no server'
 }

@@ -64,8 +64,8 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
   const objections = listObjections(cluster, afterEvent)
   const findObjection = indexObjections(objections)
   const { after: situation = cluster.situation, vips: moves = [], services = [] } = afterEvent ?? {}
-  const moveOf = new Map<string | undefined, Move>(moves.flatMap(each => each.vips.map(vip => [vip, each])))
-  const courseOf = new Map(services.map(each => [each.key, each]))
+  const moveOf = new Map<string | undefined, Move>(moves.flatMap(move => move.vips.map(vip => [vip, move])))
+  const courseOf = new Map(services.map(service => [service.key, service]))
   const files: Hop = afterEvent ? checkFiles(cluster, situation) : yes
   const unmanaged: Hop = afterEvent ? checkUnmanaged(cluster, afterEvent) : yes
   const usual: readonly string[] = findUsualVipOwner(cluster, afterEvent)
@@ -113,7 +113,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
       objected(hop) ??
       evidence.find(({ is }) => is === 'no') ??
       evidence
-        .map(each => applyPastFailover(vouch(each, cluster, service, vip), visit, handovers.get(vip)))
+        .map(hop => applyPastFailover(vouch(hop, cluster, service, vip), visit, handovers.get(vip)))
         .find(({ is }) => is !== 'yes') ??
       yes
     return {
@@ -144,7 +144,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
 /** Returns the hop at which a path ends: the first no, or else the first unknown. Returns undefined if each is a yes. */
 export function findEnd({ hops }: ServicePath): HopName | undefined {
   const isFinal = (hop: Hop): boolean => hop.is === 'no' && hop !== alreadyFailing
-  return hopNames.find(each => isFinal(hops[each])) ?? hopNames.find(each => hops[each].is !== 'yes')
+  return hopNames.find(name => isFinal(hops[name])) ?? hopNames.find(name => hops[name].is !== 'yes')
 }
 
 type Objections = Partial<Record<HopName, readonly Concern[]>>
@@ -308,7 +308,7 @@ function judgeStaleDrops(moves: readonly Move[], after: SimulatedCluster, { situ
     const [dropped, stillDropped] = [findDrops(situation, host), findDrops(after, host)]
     if (dropped.size === 0) return []
     const vips = moves
-      .flatMap(each => (each.before.includes(host) && each.after.includes(host) ? each.vips : []))
+      .flatMap(move => (move.before.includes(host) && move.after.includes(host) ? move.vips : []))
       .filter(vip => dropped.has(vip) && !stillDropped.has(vip))
     if (vips.length === 0) return []
     const because =

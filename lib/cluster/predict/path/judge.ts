@@ -20,7 +20,7 @@ export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent)
     ends,
     ({ is, reason }) => `${is} ${reason.host} ${reason.because} ${reason.describe('')}`,
   )
-  const own = alike.map((same): Concern => {
+  const concerns = alike.map((same): Concern => {
     const [{ hop, is, reason }] = same
     const { id, host, because, location, isByDesign, isOfVip, isUntestable } = reason
     const vips = unique(same.flatMap(({ vip }) => vip ?? []))
@@ -38,7 +38,7 @@ export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent)
       values: { reason: id, director: host, hop },
     }
   })
-  return [...objections, ...own]
+  return [...objections, ...concerns]
 }
 
 const maxListed: number = 4

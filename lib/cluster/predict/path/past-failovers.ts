@@ -64,13 +64,15 @@ export function applyPastFailover(
   const services: Service[] = service
     ? [service]
     : [...cluster.gateways].flatMap(([each, vips]) => (vips.includes(vip) ? each : []))
-  const found: PastFailover[] = services.flatMap(each => cluster.evidence.ofFailover(each, handover) ?? [])
+  const found: PastFailover[] = services.flatMap(
+    service => cluster.evidence.ofFailover(service, handover) ?? [],
+  )
   if (found.some(({ flaw }) => flaw === undefined)) return yes
   const [first] = found
   const because: string = first
     ? `${reason.because}. The failover of ${formatDay(first.time)} does not count: ${first.flaw}`
     : reason.because
-  const test: string | undefined = services.some(each => each.test === 'asked')
+  const test: string | undefined = services.some(service => service.test === 'asked')
     ? 'Test this failover once, while the checks run. If it works but does not count'
     : undefined
   return { is, reason: { test, ...reason, because } }

@@ -20,15 +20,15 @@ const onThePath: ReadonlySet<ClusterComponent> = new Set(['arrival', 'forwarding
 
 /** Returns the VIPs that move to each director. */
 export function groupArrivals(moves: readonly Move[]): Map<string, ReadonlySet<string>> {
-  const arrived = moves.filter(each => hasMoved(each) && each.after.length === 1 && !each.doubt)
+  const arrived = moves.filter(move => hasMoved(move) && move.after.length === 1 && !move.doubt)
   const groups = groupAlike(arrived, ({ after }) => after[0])
-  return new Map(groups.map(own => [own[0].after.join(), new Set(own.flatMap(({ vips }) => vips))]))
+  return new Map(groups.map(moves => [moves[0].after.join(), new Set(moves.flatMap(({ vips }) => vips))]))
 }
 
 export function judgeStandbyFaults(moves: readonly Move[], cluster: Cluster): Concern[] {
   if (cluster.problems.length === 0) return []
   const arrivals = groupArrivals(moves)
-  return cluster.problems.flatMap(each => judgeStandbyFault(each, arrivals.get(each.host), cluster))
+  return cluster.problems.flatMap(problem => judgeStandbyFault(problem, arrivals.get(problem.host), cluster))
 }
 
 function isStandbyFault(problem: Problem): boolean {
@@ -44,7 +44,7 @@ function isStandbyFault(problem: Problem): boolean {
     !breaks.includes('interface') &&
     !breaks.includes('keepalived') &&
     rule !== 'sync-group-torn' &&
-    breaks.some(each => onThePath.has(each))
+    breaks.some(component => onThePath.has(component))
   )
 }
 
@@ -56,7 +56,7 @@ function judgeStandbyFault(
   if (arrived === undefined || !isStandbyFault(problem)) return []
   const { host, rule, services, values } = problem
   const concerned = [...(services ?? [])].filter(({ vip }) => vip === undefined || arrived.has(vip))
-  const vips = [...(problem.vips ?? arrived)].filter(each => arrived.has(each))
+  const vips = [...(problem.vips ?? arrived)].filter(vip => arrived.has(vip))
   if (vips.length === 0 || (services?.size && concerned.length === 0)) return []
   const names = joinWords(
     problem.about.websites ?? (concerned.length > 0 ? concerned.map(nameService) : vips),
@@ -77,7 +77,7 @@ function judgeStandbyFault(
       rule === 'standby-unready' && values.symptom
         ? `on ${host}, ${values.symptom}`
         : describeProblem(problem, cluster, 'short'),
-    actions: problem.actions.map(each => addHost(each, host)),
+    actions: problem.actions.map(action => addHost(action, host)),
     about: { host, vips, services: concerned.map(({ key }) => key) },
     values: { reason: rule, director: host },
   }
@@ -113,7 +113,7 @@ function findFailing(
   const { state, clients } = findRule(check, rule) ?? {}
   if (state === 'CRITICAL') return 'all'
   // If the VIP owner has the same problem, a failover makes nothing worse.
-  if (weighed.some(each => each.rule === rule && each.host !== host)) return 'none'
+  if (weighed.some(problem => problem.rule === rule && problem.host !== host)) return 'none'
   if (rule === 'real-server-stray' || rule === 'port-differs') return 'unknown'
   return clients === 'some fail' && check === 'check_lvs_director' ? 'some' : 'none'
 }
@@ -127,10 +127,10 @@ export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Co
   return [...groupArrivals(moves)].flatMap(([host, arrived]) =>
     fixed.flatMap((problem): Concern | [] => {
       const services = cluster.services.filter(
-        each =>
-          arrived.has(each.vip ?? '') &&
-          !cluster.findVip(each.vip).holders.includes(host) &&
-          each.servers.some(
+        service =>
+          arrived.has(service.vip ?? '') &&
+          !cluster.findVip(service.vip).holders.includes(host) &&
+          service.servers.some(
             ({ method, address }) => method === 'NAT' && cluster.index.nameOf(address) === problem.host,
           ),
       )
@@ -155,7 +155,7 @@ export function judgeNotifyScripts(
   cluster: Cluster,
 ): Concern[] {
   const found = moves
-    .filter(each => hasMoved(each) && !each.doubt)
+    .filter(move => hasMoved(move) && !move.doubt)
     .flatMap(move => {
       const [host = ''] = move.after
       const own = findSimulated(after, host)?.model.instances.find(
@@ -192,16 +192,16 @@ export function* listScripts(
   for (const [host, vips] of groupArrivals(moves)) {
     const { instances = [] } = findSimulated(cluster.situation, host)?.model ?? {}
     const names = new Set(
-      moves.flatMap(each => (hasMoved(each) && each.after.includes(host) ? each.instance : [])),
+      moves.flatMap(move => (hasMoved(move) && move.after.includes(host) ? move.instance : [])),
     )
-    const [script] = instances.flatMap(each =>
-      names.has(each.name) || each.vips.some(({ address }) => vips.has(address))
-        ? (each.candidate?.notify ?? [])
+    const [script] = instances.flatMap(instance =>
+      names.has(instance.name) || instance.vips.some(({ address }) => vips.has(address))
+        ? (instance.candidate?.notify ?? [])
         : [],
     )
     const isTested = (): boolean =>
       [...vips, ...cluster.services.filter(({ vip = '' }) => vips.has(vip))].some(cluster.isVouched)
-    if (script === undefined || isTested() || proven.some(each => each.host === host)) continue
+    if (script === undefined || isTested() || proven.some(failover => failover.host === host)) continue
     const subject: string = `what ${script.keyword} ${script.program} does on ${host}`
     yield makeGap(subject, 'that only shows when it becomes MASTER', fix('Test a failover at a quiet time'))
   }

@@ -119,7 +119,7 @@ function describePath(
   const ofVip = model.instances.flatMap(instance =>
     instance.vips.flatMap(each => (each.address === vip && findDevice(instance, each)) || []),
   )
-  const ofServers: string[] = servers.flatMap(each => settings.findOwnSubnet(host, each)?.device ?? [])
+  const ofServers: string[] = servers.flatMap(server => settings.findOwnSubnet(host, server)?.device ?? [])
   const filtersSenders: boolean = settings
     .list(host, 'sysctl')
     .some(
@@ -127,7 +127,7 @@ function describePath(
         value !== '0' && ['all', ...ofVip].some(each => name.endsWith(`.${each}.rp_filter`)),
     )
   const isMarked: boolean = service.key.startsWith('FWM')
-  const isServer: boolean = servers.some(each => addresses.includes(each))
+  const isServer: boolean = servers.some(server => addresses.includes(server))
   return {
     vip,
     servers,
@@ -277,6 +277,6 @@ function mayMatch(
 function includesAny(network: string | undefined, addresses: readonly string[]): boolean {
   return (
     network !== undefined &&
-    addresses.some(each => overlaps(parseAddressRange(network), parseAddressRange(each)))
+    addresses.some(address => overlaps(parseAddressRange(network), parseAddressRange(address)))
   )
 }

@@ -84,7 +84,7 @@ function judgeOthers(
   getsClients: () => boolean,
 ): Judged {
   const file: string | undefined = findRulesFile(description)
-  const own = problems.filter(each => each.host === host && each.check === 'check_ipvs_drift')
+  const own = problems.filter(problem => problem.host === host && problem.check === 'check_ipvs_drift')
   const mistake =
     own.find(({ rule }) => rule === 'rules-file-error') ??
     (file ? own.find(({ rule }) => rule === 'config-error') : undefined)

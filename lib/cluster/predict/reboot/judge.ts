@@ -57,7 +57,7 @@ export function judgeRebootOutcome(
 /** False for an address of a real server that the directors do not use. Its agent cannot know that. */
 function isRelevant({ kind, name }: BootFact, { findDirector, realServers }: Cluster, host: string): boolean {
   if (kind !== 'address' || findDirector(host) !== undefined) return true
-  return realServers.some(each => each.name === host && each.addresses.includes(name))
+  return realServers.some(server => server.name === host && server.addresses.includes(name))
 }
 
 function toChange(fact: BootFact): PredictedChange {
@@ -143,7 +143,9 @@ function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Re
       kind === 'interface' &&
       /^(?:bond|team|bridge)$/.test(type) &&
       // Without the candidates, the description lacks the delays too.
-      model.instances.some(each => each.candidate !== undefined && each.interface?.value === name),
+      model.instances.some(
+        instance => instance.candidate !== undefined && instance.interface?.value === name,
+      ),
   )
   if (link !== undefined)
     yield {
@@ -223,7 +225,7 @@ function isNeededForStart({ kind, name }: BootFact, model: Rebooted['model']): b
   if (kind !== 'interface' || model === undefined || model.global.dynamicInterfaces) return false
   return (
     model.instances.some(
-      each => each.interface?.value === name || each.vips.some(({ device }) => device === name),
+      instance => instance.interface?.value === name || instance.vips.some(({ device }) => device === name),
     ) ||
     [...model.instances, ...model.syncGroups].some(each =>
       each.trackInterfaces.some(({ value }) => value === name),

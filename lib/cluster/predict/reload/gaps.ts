@@ -78,7 +78,7 @@ export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending
 export function judgeScripts({ host, plan, waiting }: PendingReload, { problems }: Cluster): Concern[] {
   if (waiting === undefined || !hasNew(plan.edits, script)) return []
   return problems
-    .filter(each => each.host === host && each.check === 'check_keepalived_config')
+    .filter(problem => problem.host === host && problem.check === 'check_keepalived_config')
     .filter(({ rule }) => hasTrait(rule, 'script cannot run'))
     .map(({ rule, text, actions }) => ({
       rule: 'file-has-mistake',

@@ -43,7 +43,9 @@ export interface HealthCheckTrial {
 
 export function listTrials(pending: PendingReload): HealthCheckTrial[] {
   const servers = new Map(
-    pending.plan.services.flatMap(each => each.servers.map(({ real, untried }) => [real, untried] as const)),
+    pending.plan.services.flatMap(service =>
+      service.servers.map(({ real, untried }) => [real, untried] as const),
+    ),
   )
   const complete = completeCheckers(pending)
   return [...servers].flatMap(([real, untried]) =>
@@ -57,14 +59,14 @@ export function summarizeTrials(
 ): NewCheckResults {
   const failures = new Map<DescribedRealServer, CheckFailure>()
   const [passed, doubts] = [new Set<string>(), new Map<string, Set<string>>()]
-  for (const [real, tried] of Map.groupBy(trials, each => each.real)) {
-    const own = tried.map(({ result }) => result)
-    const failure = own
-      .filter(each => each.kind === 'failed')
+  for (const [real, tried] of Map.groupBy(trials, trial => trial.real)) {
+    const results = tried.map(({ result }) => result)
+    const failure = results
+      .filter(result => result.kind === 'failed')
       .toSorted(orderBy(each => !each.isFromDirector))[0]
     const { text = 'they pass from this host, but were not run on the director' } =
-      own.find(each => each.kind === 'unknown') ?? {}
-    const isCertain = own.every(each => each.kind === 'passed' && each.isFromDirector)
+      results.find(result => result.kind === 'unknown') ?? {}
+    const isCertain = results.every(result => result.kind === 'passed' && result.isFromDirector)
     if (failure !== undefined) failures.set(real, failure)
     else if (isCertain) passed.add(real.address)
     else doubts.getOrInsert(text, new Set()).add(real.address)
@@ -75,7 +77,7 @@ export function summarizeTrials(
       : fix(`Copy the file to ${host}, and run there`, 'check_ipvs_drift -f FILE')
   return {
     failures,
-    passed: [...passed].filter(address => ![...failures.keys()].some(each => each.address === address)),
+    passed: [...passed].filter(address => ![...failures.keys()].some(key => key.address === address)),
     gaps: [...doubts].map(([reason, addresses]) =>
       makeGap(`the new health checks of ${joinWords([...addresses], 3)} on ${host}`, reason, copy),
     ),
@@ -90,7 +92,7 @@ function completeCheckers({
   next: { model, whole },
 }: PendingReload): (checker: KnownChecker) => KnownChecker {
   const list = ({ virtualServers }: typeof model) =>
-    virtualServers.flatMap(each => each.realServers.flatMap(({ checkers }) => checkers))
+    virtualServers.flatMap(server => server.realServers.flatMap(({ checkers }) => checkers))
   const originals = whole === undefined ? [] : list(whole)
   const known = new Map(list(model).map((each, at) => [each, originals[at]]))
   const guess = (checker: KnownChecker, status: CheckerUrl['status']): KnownChecker => {
@@ -100,8 +102,10 @@ function completeCheckers({
   return checker =>
     known.get(checker) ??
     [guess(checker, [[200, 299]]), guess(checker, [[200, 200]])].find(
-      each =>
-        checker.pageCount === 1 && !checker.subject?.endsWith('?') && makeEdition(each) === checker.edition,
+      knownChecker =>
+        checker.pageCount === 1 &&
+        !checker.subject?.endsWith('?') &&
+        makeEdition(knownChecker) === checker.edition,
     ) ??
     checker
 }
@@ -126,7 +130,7 @@ export function findOwnResult(
   { problems }: Cluster,
 ): TrialResult | undefined {
   const found = problems
-    .filter(each => waiting && each.host === host && each.check === 'check_ipvs_drift')
+    .filter(problem => waiting && problem.host === host && problem.check === 'check_ipvs_drift')
     .find(
       ({ about, values }) =>
         values.failure !== undefined && values.passing === undefined && about.realServers?.join() === address,

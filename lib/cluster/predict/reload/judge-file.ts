@@ -32,7 +32,7 @@ export function judgeRejection(
   const refusal = { rule: 'reload-would-be-refused', state: 'WARNING', text, about: { host } } as const
   if (plan.result === 'fatal') return fatal.map(each => reportFatal(each, host, held))
   if (plan.result === 'refused') {
-    const settings = plan.edits.flatMap(each => (each.effect === 'refused' ? keywordOf(each) : []))
+    const settings = plan.edits.flatMap(edit => (edit.effect === 'refused' ? keywordOf(edit) : []))
     const because = `a reload cannot change ${joinWords(settings)}`
     const actions = [
       fix('Undo this change'),
@@ -57,13 +57,18 @@ export function judgeRejection(
 }
 
 export function judgeMistakes({ host, loaded, mistakes }: PendingReload): Concern[] {
-  return mistakes.flatMap((each): Concern | [] => {
-    const rule = findConfigRule(each.rule)
-    if (each.isFatal || rule?.state === 'OK' || rule?.state === 'advice' || each.rule === 'include-not-seen')
+  return mistakes.flatMap((mistake): Concern | [] => {
+    const rule = findConfigRule(mistake.rule)
+    if (
+      mistake.isFatal ||
+      rule?.state === 'OK' ||
+      rule?.state === 'advice' ||
+      mistake.rule === 'include-not-seen'
+    )
       return []
     const state: State = rule?.state === 'CRITICAL' && isRuinous(rule) ? 'CRITICAL' : 'WARNING'
     const text = `keepalived loads a file with a ${loaded.mistakes === undefined ? '' : 'new '}mistake`
-    return { rule: 'file-has-mistake', state, text, ...explain(each, host) }
+    return { rule: 'file-has-mistake', state, text, ...explain(mistake, host) }
   })
 }
 
@@ -125,10 +130,10 @@ function judgeDefects({ host, plan, loaded }: PendingReload): Concern[] {
  */
 function* judgeIgnored({ host, plan }: PendingReload): Generator<Concern> {
   const edits = plan.edits.filter(
-    each => each.effect === 'ignored until a restart' && keywordOf(each) !== 'state',
+    edit => edit.effect === 'ignored until a restart' && keywordOf(edit) !== 'state',
   )
   if (edits.length === 0) return
-  const details = edits.map(each => describeEdit(each).detail ?? '')
+  const details = edits.map(edit => describeEdit(edit).detail ?? '')
   yield {
     rule: 'change-needs-restart',
     state: 'OK',

@@ -22,9 +22,11 @@ export function judgeNewAddresses(
   // Another program or a script may add the address.
   if (own.length === 0 || instances.length === 0 || findScript(instances) !== undefined) return []
   if (next.outline?.entries.some(([keyword]) => keyword === 'static_ipaddress')) return []
-  const moved = [...vips, ...instances.flatMap(each => each.vips)].map(({ address }) => address)
+  const moved = [...vips, ...instances.flatMap(instance => instance.vips)].map(({ address }) => address)
   const known = new Set<string | undefined>([undefined, ...own, ...moved])
-  const services = plan.services.filter(each => !each.before && !known.has(each.vip) && isActive(each))
+  const services = plan.services.filter(
+    service => !service.before && !known.has(service.vip) && isActive(service),
+  )
   if (services.length === 0) return []
   const about = aboutServices(services, host)
   const names: string = joinWords(about.vips ?? [], 3)

@@ -62,7 +62,7 @@ function judgeProblems(all: readonly Readiness[], loader: ReloadingDirector): Co
       state: affects && delay === '' ? 'CRITICAL' : 'WARNING',
       text,
       because: describeProblem(problem, name),
-      actions: listFixes(problem).map((each, at) => (at === 0 ? moveTo(name, each) : elsewhere(each))),
+      actions: listFixes(problem).map((fix, at) => (at === 0 ? moveTo(name, fix) : elsewhere(fix))),
       about: aboutServices(services, loader.host, unique(same.map(({ server }) => server.address))),
       values: { rule: problem.rule },
     }
@@ -82,8 +82,8 @@ function findDelay({ service, member }: NewServer, { host, isActive, health }: R
 function describeProblem({ phrase, text }: SentProblem, name: string): string {
   const whole = phrase ?? text
   const namesHost: boolean = typeof whole === 'object' && whole.parts.some(part => Object(part).of === 'host')
-  const words: string = formatPhrase(whole, each =>
-    each.of === 'host' ? name : each.of === 'forecast' ? '' : each.text,
+  const words: string = formatPhrase(whole, placeholder =>
+    placeholder.of === 'host' ? name : placeholder.of === 'forecast' ? '' : placeholder.text,
   )
   return namesHost ? words : `on ${name}, ${words}`
 }
@@ -95,7 +95,7 @@ function describeProblem({ phrase, text }: SentProblem, name: string): string {
 function listFixes({ rule, actions = [] }: SentProblem): readonly Action[] {
   if (rule !== 'drained') return actions
   const text: string = 'Run this, then start the service'
-  return actions.flatMap(each => (each.isLasting ? each : each.command ? { ...each, text } : []))
+  return actions.flatMap(action => (action.isLasting ? action : action.command ? { ...action, text } : []))
 }
 
 function moveTo(name: string, action: Action): Action {

@@ -62,7 +62,7 @@ export function judgeServices(setting: ReloadContext): Concern[] {
     judgeManualChanges,
   ]
   const findings = setting.plan.services.flatMap(service =>
-    judges.flatMap(judge => [...judge(service, setting)].map(each => ({ ...each, service }))),
+    judges.flatMap(judge => [...judge(service, setting)].map(concern => ({ ...concern, service }))),
   )
   return groupAlike(findings, ({ rule, state, kind }) => JSON.stringify([rule, state, kind])).map(all => {
     const [{ rule, state, mark, describe }] = all
@@ -212,8 +212,8 @@ function* judgeAdmission(service: ServicePlan, { isActive }: ReloadContext): Sha
 function* judgeDeparture(service: ServicePlan, { isActive, isLive }: ReloadContext): SharedConcerns {
   // A UDP flow is never established.
   const isUdp = service.before !== undefined && hasFlows(service.before) && !isDnsServiceKey(service.key)
-  const removed = isUdp ? service.removed.map(each => ({ ...each, open: undefined })) : service.removed
-  const members = removed.filter(each => (isLive ? (each.open ?? each.entries) > 0 : isServing(each)))
+  const removed = isUdp ? service.removed.map(server => ({ ...server, open: undefined })) : service.removed
+  const members = removed.filter(server => (isLive ? (server.open ?? server.entries) > 0 : isServing(server)))
   if (members.length === 0 || !isActive(service)) return
   const describe = ({ services, servers, members: all }: Group) => ({
     text: `${isLive ? describeUse(all) : 'any open connections'} to ${servers} ${isLive && countUse(all) === 1 ? 'breaks' : 'break'}`,

@@ -66,7 +66,7 @@ export function listNewServers(
   return plan.services.flatMap(({ key, vip, before, after }) => {
     const members: SimulatedServer[] = after === undefined ? [] : listNewMembers(after, before, pending)
     if (after === undefined || members.length === 0) return []
-    const known = vip === undefined ? cluster.services.find(each => each.key === key) : undefined
+    const known = vip === undefined ? cluster.services.find(service => service.key === key) : undefined
     const { address = known?.vip, port = known?.port } = named[toSiteKey(key)] ?? {}
     const vips: string[] = [vip ?? address ?? guessVips(key, next.model)].flat()
     const protocol = known?.isUdpMark ? 'UDP' : 'TCP'
@@ -76,8 +76,8 @@ export function listNewServers(
       if (entry === undefined || (entry.method === 'NAT' && isLoopbackAddress(entry.address))) return []
       const { address, method } = entry
       const isRetunnelled: boolean = changesTunnel(entry, after, pending)
-      const isSame = (each: UsedServer): boolean =>
-        method === 'NAT' || each.key === key || (vips.length === 1 && each.vip === vips[0])
+      const isSame = (server: UsedServer): boolean =>
+        method === 'NAT' || server.key === key || (vips.length === 1 && server.vip === vips[0])
       return {
         service: { key, vip },
         address,
@@ -85,7 +85,7 @@ export function listNewServers(
         method,
         member,
         vips,
-        ports: portsOf(after.block, entry, toService(after), markPorts).flatMap(each => each ?? []),
+        ports: portsOf(after.block, entry, toService(after), markPorts).flatMap(port => port ?? []),
         gateways: method === 'NAT' ? listGateways(key, address, next.model, cluster) : [],
         tunnel: method === 'TUN' ? findTunnel(member, after, pending) : undefined,
         servesAlready: !isRetunnelled && (used.get(`${method} ${address}`) ?? []).some(isSame),
@@ -107,8 +107,8 @@ function listNewMembers(
   // With weight 0 in the table, somebody has drained it with ipvsadm.
   const hadClients = (member: SimulatedServer): boolean =>
     mayGetClients(member) && !(member.weight === 0 && member.real?.inhibitOnFailure === false)
-  const old = new Set(before?.members.filter(hadClients).map(each => identify(each, before)))
-  const drained = new Set(before?.members.flatMap(each => (each.weight === 0 ? each.address : [])))
+  const old = new Set(before?.members.filter(hadClients).map(member => identify(member, before)))
+  const drained = new Set(before?.members.flatMap(member => (member.weight === 0 ? member.address : [])))
   return after.members.filter(member => {
     const entry: Entry | undefined = findEntry(member, after)
     if (entry === undefined || !mayGetClients(member)) return false
@@ -197,7 +197,7 @@ export function listUsedServers(cluster: Cluster): UsedServer[] {
     const isActive = (vip = ''): boolean =>
       moved.has(vip) ? held.has(vip) : held.size > 0 || moved.size === 0
     return listServing(director)
-      .map(each => ({ ...each, vip: parseKey(each.key)?.host ?? markVips.get(each.key) }))
+      .map(server => ({ ...server, vip: parseKey(server.key)?.host ?? markVips.get(server.key) }))
       .filter(({ vip }) => isActive(vip))
   })
 }

@@ -80,7 +80,7 @@ export function findPending(
   if (loaded === undefined)
     return obscure(describeSilence(host, silence), silence?.hint ?? [findCause], given)
   const next = given ?? (onDisk && toSide(onDisk, host)) ?? loaded
-  const hole = next.mistakes?.find(each => isHole(each, loaded))
+  const hole = next.mistakes?.find(mistake => isHole(mistake, loaded))
   if (hole !== undefined) return obscure(hole.text, hole.actions, undefined, hole.place)
   const compared = compareSides(loaded, next, findSimulated(cluster.situation, host))
   if (description?.loaded === 'no' && description.edited === undefined) {
@@ -126,7 +126,7 @@ function toSide({ model, outline, mistakes }: Description, host: string): Reload
   return {
     model,
     outline: outline === undefined ? undefined : unpackOutline(outline),
-    mistakes: mistakes?.map(each => ({ ...each, place: each.place && `${host}:${each.place}` })),
+    mistakes: mistakes?.map(mistake => ({ ...mistake, place: mistake.place && `${host}:${mistake.place}` })),
   }
 }
 
@@ -136,7 +136,7 @@ function toSide({ model, outline, mistakes }: Description, host: string): Reload
  */
 function isHole({ rule }: Mistake, loaded: ReloadSide): boolean {
   if (rule !== 'include-not-seen') return findConfigRule(rule)?.state === 'UNKNOWN'
-  return !loaded.mistakes?.some(each => each.rule === rule || each.rule === 'include-no-match')
+  return !loaded.mistakes?.some(mistake => mistake.rule === rule || mistake.rule === 'include-no-match')
 }
 
 /**

@@ -43,14 +43,14 @@ export function predictReloads(
   const others = cluster.directors.flatMap(({ name }) => (hosts.includes(name) ? [] : name))
   return [
     ...obscure.map(reportUnpredictable),
-    ...arrived.map(each => confirmAlreadyLoaded(each, cluster)),
+    ...arrived.map(reload => confirmAlreadyLoaded(reload, cluster)),
     ...predictSequence(reloads, { ...cluster, ownFiles: new Set(reloads.flatMap(listOwnFiles)) }, others),
   ]
 }
 
 function listOwnFiles({ host, file, next: { whole, model } }: PlannedReload): string[] {
   const files = whole === undefined ? [] : [file, ...model.instances.map(({ mark }) => mark.file)]
-  return files.map(each => `${host}:${each}`)
+  return files.map(file => `${host}:${file}`)
 }
 
 /**
@@ -58,7 +58,7 @@ function listOwnFiles({ host, file, next: { whole, model } }: PlannedReload): st
  * A fatal mistake is still reported, because it is fatal whatever is loaded.
  */
 function reportUnpredictable({ host, concern, mistakes = [] }: UnpredictableReload): Prediction {
-  const fatal = mistakes.flatMap(each => (each.isFatal ? reportFatal(each, host) : []))
+  const fatal = mistakes.flatMap(mistake => (mistake.isFatal ? reportFatal(mistake, host) : []))
   return makePrediction({ kind: 'reload', host }, { outcome: concern.text, concerns: [...fatal, concern] })
 }
 
@@ -81,15 +81,15 @@ function predictSequence(
   const end = detour?.last ?? (isUsable && isLoaded ? last : undefined)
   const later = end === undefined ? [] : judgeLaterFailures(cluster, end.after, others.length > 0)
   const isMismatch = later.length > 0 || last.concerns.some(({ rule }) => rule === 'vip-would-split')
-  const addAll = others.map(each => `--reload ${each}=FILE`).join(' ')
+  const addAll = others.map(other => `--reload ${other}=FILE`).join(' ')
   const notes = describeOrder(orders, detour !== undefined)
   if (isMismatch && others.length > 0)
     notes.push(`${withVerb(others, 'keeps its', 'keep their')} file. To change all directors, add ${addAll}`)
   const steps = detour?.steps ?? (isUsable && isLoaded && isCorrect ? listSteps(best, cluster) : undefined)
-  const advise = (each: Concern) =>
-    detour && each.rule === 'vip-would-split'
-      ? { ...each, actions: [detour.action], location: undefined }
-      : each
+  const advise = (concern: Concern) =>
+    detour && concern.rule === 'vip-would-split'
+      ? { ...concern, actions: [detour.action], location: undefined }
+      : concern
   return best.played.map(played => {
     const concerns = played.concerns.map(advise)
     if (played !== last) return { ...played, concerns }
@@ -125,7 +125,9 @@ function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean)
  * Every change begins that way, so a slight difference is then only advice.
  */
 function judgeLaterFailures(cluster: Cluster, after: SimulatedCluster, isPartial: boolean): Concern[] {
-  const now = new Map(predictFailures(cluster).map(each => [JSON.stringify(each.question), each]))
+  const now = new Map(
+    predictFailures(cluster).map(prediction => [JSON.stringify(prediction.question), prediction]),
+  )
   const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
     const before = now.get(JSON.stringify(prediction.question))
     // It is unknown whether it gets worse.
@@ -134,9 +136,11 @@ function judgeLaterFailures(cluster: Cluster, after: SimulatedCluster, isPartial
     const isNew = ({ rule, state, isByDesign }: Concern) =>
       before === undefined
         ? !isByDesign
-        : !before.concerns.some(each => each.rule === rule && severity(each.state) <= severity(state))
+        : !before.concerns.some(
+            concern => concern.rule === rule && severity(concern.state) <= severity(state),
+          )
     return prediction.concerns
-      .filter(each => (each.state === 'CRITICAL' || each.state === 'WARNING') && isNew(each))
+      .filter(concern => (concern.state === 'CRITICAL' || concern.state === 'WARNING') && isNew(concern))
       .map(concern => ({ condition: prediction.condition, concern }))
   })
   const alike = groupAlike(
@@ -182,17 +186,17 @@ function permute<Item>(items: readonly Item[]): Item[][] {
 
 function playOrder(reloads: readonly PlannedReload[], cluster: Cluster): Sequence {
   const played: SimulatedPrediction[] = []
-  for (const each of reloads) {
+  for (const reload of reloads) {
     const situation = played.at(-1)?.after ?? cluster.situation
     const earlier = played.map(({ question }) => question.host)
-    played.push(simulateReload(each, { ...cluster, situation }, earlier))
+    played.push(simulateReload(reload, { ...cluster, situation }, earlier))
   }
   return { reloads, played, concerns: played.flatMap(({ concerns }) => concerns) }
 }
 
 function compare(one: Sequence, other: Sequence): number {
   const countMoves = ({ played }: Sequence) =>
-    played.flatMap(({ vips }) => vips.filter(each => hasMoved(each) || each.vacant)).length
+    played.flatMap(({ vips }) => vips.filter(vip => hasMoved(vip) || vip.vacant)).length
   return severity(stateOf(other)) - severity(stateOf(one)) || countMoves(one) - countMoves(other)
 }
 
@@ -217,11 +221,11 @@ function findDetour(
   if (!isAllowed(stopped) || !isAllowed(rest)) return undefined
   const names = joinWords(standbys.map(({ host }) => host))
   const steps = [
-    ...standbys.map(each => ({ action: command('stop', each, cluster) })),
-    ...rest.reloads.map((each, at) => {
+    ...standbys.map(standby => ({ action: command('stop', standby, cluster) })),
+    ...rest.reloads.map((reload, at) => {
       const gap = formatLongestOutage(rest.played[at]?.vips ?? [])
       const detail = gap && `clients get no answer for up to ${gap}`
-      return { action: command(at === 0 ? 'reload' : 'start', each, cluster), detail }
+      return { action: command(at === 0 ? 'reload' : 'start', reload, cluster), detail }
     }),
   ]
   const action = elsewhere(
@@ -231,9 +235,9 @@ function findDetour(
 }
 
 function listSteps({ reloads }: Sequence, cluster: Cluster): WorkStep[] {
-  const load = (each: PlannedReload) =>
-    command(isStopped(cluster, each.host) ? 'start' : 'reload', each, cluster)
-  const steps = reloads.map(each => ({ action: load(each) }))
+  const load = (reload: PlannedReload) =>
+    command(isStopped(cluster, reload.host) ? 'start' : 'reload', reload, cluster)
+  const steps = reloads.map(reload => ({ action: load(reload) }))
   return finishSteps(steps, reloads, cluster)
 }
 

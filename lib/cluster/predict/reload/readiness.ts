@@ -60,9 +60,9 @@ export function findReadiness(
   working: readonly CheckResult[],
 ): Readiness {
   const { name, isConfirmed } = evidence
-  const results = evidence.results.filter(each => listChecked(server, each).length > 0)
+  const results = evidence.results.filter(result => listChecked(server, result).length > 0)
   const found: SentProblem[] = correctTunnel(
-    results.flatMap(result => result.problems.filter(each => isAbout(server, each, result))),
+    results.flatMap(result => result.problems.filter(problem => isAbout(server, problem, result))),
     server,
     evidence,
   )
@@ -88,7 +88,7 @@ function holdsVip({ method, vips }: NewServer, { held }: NewServerEvidence): boo
 
 function listChecked({ method, vips }: NewServer, { observed }: CheckResult): CheckedVip[] {
   return (observed?.checked ?? []).filter(
-    each => each.method === method && (method === 'NAT' || vips.includes(each.vip ?? '')),
+    vip => vip.method === method && (method === 'NAT' || vips.includes(vip.vip ?? '')),
   )
 }
 
@@ -106,7 +106,7 @@ function isAbout(server: NewServer, problem: SentProblem, result: CheckResult): 
   if (about.services !== undefined) return about.services.some(key => keys.includes(key))
   const own: string[] = listPorts(ports)
   if (values.ports !== undefined) return `${values.ports}`.split(' ').some(port => own.includes(port))
-  return listChecked(server, result).every(each => each.ports.every(port => own.includes(port)))
+  return listChecked(server, result).every(vip => vip.ports.every(port => own.includes(port)))
 }
 
 /** Judges the tunnel again with its real type and address, which the options of the check do not name. */
@@ -120,8 +120,8 @@ function correctTunnel(
   const { devices, ports } = tunnelEnds
   const sent = { tunnel, inner: familyOf(vips[0] ?? rip), outer: familyOf(rip), rip, vips, about: { vips } }
   return [
-    ...problems.filter(each => !dependsOnTunnelType(each, devices)),
-    ...judgeUnpacking(sent, devices, ports).flatMap(each => summarize(each).problems),
+    ...problems.filter(problem => !dependsOnTunnelType(problem, devices)),
+    ...judgeUnpacking(sent, devices, ports).flatMap(finding => summarize(finding).problems),
   ]
 }
 
@@ -145,8 +145,8 @@ function findUnchecked(
   const { method, vips, service } = server
   if (method !== 'NAT' && vips.length === 0)
     return `the site file does not name the address of ${service.key}`
-  const checked: CheckedVip[] = results.flatMap(each => listChecked(server, each))
-  const missing: string[] = vips.filter(vip => !checked.some(each => each.vip === vip))
+  const checked: CheckedVip[] = results.flatMap(result => listChecked(server, result))
+  const missing: string[] = vips.filter(vip => !checked.some(checkedVip => checkedVip.vip === vip))
   if (method === 'NAT' ? checked.length === 0 : missing.length > 0) {
     if (isComplete && method !== 'NAT') return `its agent has not found ${joinWords(missing, 3)} on lo`
     return silence ?? 'its agent has only checked other services'
@@ -166,8 +166,8 @@ function listClosedPorts(
   { results, isComplete }: NewServerEvidence,
 ): ServicePort[] {
   if (!isComplete || isLocal) return []
-  const checked = new Set(results.flatMap(each => each.observed?.checked ?? []).flatMap(each => each.ports))
-  return ports.filter(port => listPorts([port]).some(each => !checked.has(each)))
+  const checked = new Set(results.flatMap(result => result.observed?.checked ?? []).flatMap(vip => vip.ports))
+  return ports.filter(port => listPorts([port]).some(port => !checked.has(port)))
 }
 
 /** Reports the VIPs and ports that the host lacks. An agent that chooses its own calls does not check those. */
@@ -178,7 +178,7 @@ function judgeAbsence(server: NewServer, evidence: NewServerEvidence): SentProbl
     !accepted.some(each => isInSubnet(vip, each.address, each.prefix))
   const vips: string[] = server.method === 'NAT' ? [] : server.vips.filter(isMissing)
   const closed: ServicePort[] = listClosedPorts(server, evidence)
-  return judgeUnprepared(vips, closed).flatMap(each => summarize(each).problems)
+  return judgeUnprepared(vips, closed).flatMap(finding => summarize(finding).problems)
 }
 
 /**
@@ -197,13 +197,17 @@ function judgeReturnPath(
       .filter(each => familyOf(each) === familyOf(address))
   const [[own], others] = [listUsed(results), listUsed(working)]
   const mayUseSnat = ({ rule, clients }: SentProblem): boolean => rule === 'gateway' && clients === 'unknown'
-  const certain: SentProblem[] = problems.filter(each => !mayUseSnat(each))
+  const certain: SentProblem[] = problems.filter(problem => !mayUseSnat(problem))
   const isRouted: boolean =
     results.some(({ observed }) => observed?.usesGatewayVip) ||
     (own !== undefined && [...gateways, ...others].includes(own))
   if (isRouted || certain.some(({ rule }) => rule === 'gateway')) return { problems: certain }
-  if (problems.some(mayUseSnat) && others.length > 0 && others.every(each => gateways.includes(each)))
-    return { problems: problems.map(each => (mayUseSnat(each) ? { ...each, clients: 'some fail' } : each)) }
+  if (problems.some(mayUseSnat) && others.length > 0 && others.every(other => gateways.includes(other)))
+    return {
+      problems: problems.map(problem =>
+        mayUseSnat(problem) ? { ...problem, clients: 'some fail' } : problem,
+      ),
+    }
   const found: string =
     own === undefined ? 'its agent has not shown a default route' : `its default route leads to ${own}`
   const expected: string = gateways.length === 0 ? 'the director' : joinWords(gateways, 3)

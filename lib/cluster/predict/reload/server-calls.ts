@@ -13,7 +13,7 @@ export interface ServerCall {
 export function listServerCalls(servers: readonly NewServer[]): ServerCall[] {
   const uses = servers.flatMap(server => {
     const vips: readonly string[] = server.vips
-    return (vips.length === 0 ? [[]] : vips.map(each => [each])).map(vip => ({ ...server, vip }))
+    return (vips.length === 0 ? [[]] : vips.map(vip => [vip])).map(vip => ({ ...server, vip }))
   })
   const calls = groupAlike(uses, ({ method, vip, gateways }) => `${method} ${vip} ${gateways}`).map(same => {
     const [{ method, vip, gateways: gateway }] = same

@@ -56,7 +56,7 @@ export function simulateReload(
   const played = result === 'loaded' ? playLoad(known, cluster) : playRejection(known, cluster)
   const mistakes = judgeMistakes(reload).filter(
     ({ values }) =>
-      !played.concerns.some(each => (each.values?.rule ?? each.values?.reason) === values?.rule),
+      !played.concerns.some(concern => (concern.values?.rule ?? concern.values?.reason) === values?.rule),
   )
   return {
     ...played,
@@ -161,7 +161,7 @@ function findActive(
   const isHeld = ({ before, after }: VipFailoverResult) =>
     after.includes(host) || (after.length === 0 && before.includes(host))
   const held = new Map(
-    courses.flatMap(each => [each.instance, ...each.vips].map(name => [name, isHeld(each)] as const)),
+    courses.flatMap(course => [course.instance, ...course.vips].map(name => [name, isHeld(course)] as const)),
   )
   const mayHold = courses.length === 0 || courses.some(isHeld)
   return ({ key, vip }) => held.get(leaders.get(key) ?? vip ?? '') ?? mayHold
@@ -192,9 +192,11 @@ function judgeIntended(
   const { vips = [] } = concern.about
   if (concern.rule !== 'vip-would-vanish' || vips.length === 0) return concern
   const has = ({ instances }: DescribedModel, vip: string) =>
-    instances.some(each => each.vips.some(({ address }) => address === vip))
+    instances.some(instance => instance.vips.some(({ address }) => address === vip))
   const names = joinWords(vips, 3)
-  const wasHeld = courses.some(each => each.before.length > 0 && each.vips.some(vip => vips.includes(vip)))
+  const wasHeld = courses.some(
+    course => course.before.length > 0 && course.vips.some(vip => vips.includes(vip)),
+  )
   if (!wasHeld && vips.every(vip => has(next.model, vip) && !has(loaded.model, vip)))
     return {
       ...concern,

@@ -40,7 +40,7 @@ export function judgeLosses(
   const keyOf = ({ loss, from }: PredictedServiceImpact) => loss && `${loss} ${from}`
   const concerns = judgeGroups(moved, keyOf, group => {
     const [{ director, from = '', loss = 'no sync' }] = group
-    const broken = sumOf(group, each => each.broken ?? 0)
+    const broken = sumOf(group, impact => impact.broken ?? 0)
     if (loss !== 'sync fails' && !(isPlanned && broken > 0)) return undefined
     const problem = loss === 'sync fails' ? findBrokenSync(cluster, [director, from]) : undefined
     const [because, ...actions] = describeLoss(loss, from, director, cluster)
@@ -135,15 +135,15 @@ export function reportUncounted(
  * That is only advice: a busy cluster always has some, so waiting would not help.
  */
 function adviseYoung(courses: readonly PredictedServiceImpact[]): Concern[] {
-  const own = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
-  const young = sumOf(own, each => each.young ?? 0)
-  return own.slice(0, 1).map(({ director }) => ({
+  const impacts = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
+  const young = sumOf(impacts, impact => impact.young ?? 0)
+  return impacts.slice(0, 1).map(({ director }) => ({
     rule: 'connections-may-break',
     state: 'OK',
     text: `${count(young, 'open connection')} may break`,
     because: `${director} has no copy of ${plural(young, 'it', 'them')} yet. The copy of a new connection needs up to 3 s`,
     actions: [],
-    about: aboutServices(own, director),
+    about: aboutServices(impacts, director),
     values: { young },
   }))
 }
@@ -217,7 +217,7 @@ function judgeOtherTables(
     const isIdle = (key: string): boolean => loads !== undefined && !busy.has(key)
     // A firewall mark may stand for any VIP.
     const mayLeave = ({ vip }: Service): boolean => vip === undefined || vips.has(vip)
-    return others.flatMap(each => (mayLeave(each) && !isIdle(each.key) ? { ...each, host } : []))
+    return others.flatMap(other => (mayLeave(other) && !isIdle(other.key) ? { ...other, host } : []))
   })
   if (used[0] === undefined) return { broken: 0, concerns: [], notes: [] }
   const text: string = `open connections to ${joinServices(used)} may break`

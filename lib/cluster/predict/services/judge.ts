@@ -37,11 +37,11 @@ export function judgeServices(
   return [
     ...judgeOutcomes(
       cluster,
-      courses.filter(each => !awaitsScript(each)),
+      courses.filter(course => !awaitsScript(course)),
     ),
     ...judgeServed(judgeUnchecked, ({ cause, wrong }) => cause && `${cause} ${wrong === undefined}`),
     ...judgeServed(judgeDrained, ({ cause, wrong }) => wrong && !cause && 'drained'),
-    ...judgeServed(judgeFewer, each => listLacking(each).length > 0 && 'fewer'),
+    ...judgeServed(judgeFewer, impact => listLacking(impact).length > 0 && 'fewer'),
     ...judgeLosses(cluster, courses, isPlanned),
   ]
 }

@@ -54,10 +54,10 @@ export function simulateServerLoss(cluster: Cluster, subject: ServerOrHost): Pre
       new Set(subject.addresses),
       member => findBrokenCheck(cluster, place.director.name, place.pool.key, member) !== undefined,
     )
-    const own = memberships.find(
+    const membership = memberships.find(
       ({ tree, pool }) => tree.director === course.director && pool.services.includes(course.key),
     )
-    return own === undefined ? course : awaitLeader(course, own.pool, isGone)
+    return membership === undefined ? course : awaitLeader(course, membership.pool, isGone)
   }
   const simulated = groupActivePlaces(cluster, subject).map(([busiest, ...rest]): PredictedServiceImpact => {
     const first: PredictedServiceImpact = play(busiest)
@@ -65,10 +65,10 @@ export function simulateServerLoss(cluster: Cluster, subject: ServerOrHost): Pre
     const worst: PredictedServiceImpact = all.find(({ outcome }) => outcome !== 'served') ?? first
     return { ...worst, broken: addUpKnown(all.map(({ broken }) => broken)) }
   })
-  const others = memberships.flatMap(each =>
-    each.tree.balancer.proxy ? playPool(each, isGone, cluster) : [],
+  const others = memberships.flatMap(membership =>
+    membership.tree.balancer.proxy ? playPool(membership, isGone, cluster) : [],
   )
-  return [...simulated, ...others].map(each => doubtEtcd(each, cluster))
+  return [...simulated, ...others].map(impact => doubtEtcd(impact, cluster))
 }
 
 /**
@@ -91,7 +91,7 @@ function playPool(
   const before: string[] = namesOf(listServing(pool))
   const after: string[] = namesOf(listServing(pool, isGone))
   const wrong: string[] = namesOf(
-    listChosen(pool, isGone).filter(each => isGone(each) && each.alive !== 'no'),
+    listChosen(pool, isGone).filter(server => isGone(server) && server.alive !== 'no'),
   )
   const was = hasServer(pool) === 'no' ? 'no server' : 'served'
   const findOutcome = (): Pick<PredictedServiceImpact, 'outcome' | 'cause' | 'wrong'> & Delay => {
@@ -99,7 +99,7 @@ function playPool(
       own.every(({ inUse, whyUnused, alive }) => alive === 'no' || (inUse === 'no' && whyUnused !== 'backup'))
     )
       return { outcome: was }
-    if (wrong.length > 0 && pool.servers.some(each => !isGone(each) && isUsable(each)))
+    if (wrong.length > 0 && pool.servers.some(server => !isGone(server) && isUsable(server)))
       return { outcome: 'some fail', cause: 'no health check', wrong }
     const left = hasServer(pool, isGone)
     if (left === 'yes')
@@ -141,7 +141,7 @@ function awaitLeader(
 ): PredictedServiceImpact {
   const isLost: boolean =
     course.outcome !== course.was && (course.outcome === 'no server' || course.outcome === 'sorry server')
-  const hasFollower: boolean = servers.some(each => each.whyUnused === 'other role' && !isGone(each))
+  const hasFollower: boolean = servers.some(server => server.whyUnused === 'other role' && !isGone(server))
   return needs === 'leader' && isLost && hasFollower
     ? { ...course, outcome: 'unknown', cause: 'leader' }
     : course
@@ -152,7 +152,7 @@ export function findTreePool(
   { index }: Cluster,
   { key, director, pool: name = '' }: PredictedServiceImpact,
 ): { readonly balancer: Balancer; readonly pool: Pool } | undefined {
-  const branch = index.findServices(key)[0]?.branches.find(each => each.director === director)
-  const pool: Pool | undefined = branch?.pools.find(each => each.name === name)
+  const branch = index.findServices(key)[0]?.branches.find(branch => branch.director === director)
+  const pool: Pool | undefined = branch?.pools.find(pool => pool.name === name)
   return branch && pool && { balancer: branch.balancer, pool }
 }

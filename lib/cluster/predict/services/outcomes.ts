@@ -131,7 +131,10 @@ export function judgeGroups(
   keyOf: (course: PredictedServiceImpact) => string | false | undefined,
   judge: (group: CourseGroup) => Concern | undefined,
 ): Concern[] {
-  const alike = groupAlike(courses.filter(keyOf), each => `${each.director} ${keyOf(each)} ${each.mayStay}`)
+  const alike = groupAlike(
+    courses.filter(keyOf),
+    course => `${course.director} ${keyOf(course)} ${course.mayStay}`,
+  )
   return alike.flatMap(group => {
     const concern = judge(group)
     if (concern === undefined || !group[0].mayStay) return concern ?? []
@@ -152,7 +155,7 @@ export function aboutCourses(
   if (pool === undefined) return aboutServices(group, director, servers)
   const backends: readonly string[] = servers.length > 0 || subject === undefined ? servers : [subject]
   const { websites, pools } = joinAbout(
-    group.map(each => ({ websites: each.websites, pools: [each.pool ?? ''] })),
+    group.map(impact => ({ websites: impact.websites, pools: [impact.pool ?? ''] })),
   )
   return { ...aboutServices(group, director), backEnds: backends, websites, pools }
 }

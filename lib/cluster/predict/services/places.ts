@@ -36,7 +36,7 @@ export function findServerOn(
     model.virtualServers.some(block => serversOf(block).some(({ address }) => isOwn(address))),
   )
   return (
-    realServers.find(each => each.name === name || each.addresses.some(isOwn)) ??
+    realServers.find(server => server.name === name || server.addresses.some(isOwn)) ??
     (isUsed ? director : undefined)
   )
 }
@@ -46,9 +46,9 @@ export function findUsedServer(director: string, cluster: Cluster): ServerOrHost
   const host: ClusterRealServer | undefined =
     findServerOn(director, cluster) ?? cluster.findDirector(director)
   const subject: ServerOrHost | undefined = host && { ...host, host: director }
-  const isUsed = (each: ServerOrHost): boolean =>
-    listPlaces(cluster, each).length > 0 ||
-    listMemberships(cluster, each).some(({ tree }) => tree.balancer.proxy)
+  const isUsed = (host: ServerOrHost): boolean =>
+    listPlaces(cluster, host).length > 0 ||
+    listMemberships(cluster, host).some(({ tree }) => tree.balancer.proxy)
   return subject && isUsed(subject) ? subject : undefined
 }
 

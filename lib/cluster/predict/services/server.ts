@@ -93,7 +93,7 @@ export function predictServerStop(cluster: Cluster, host: ServerOrHost): Predict
       ...doubts,
       ...judgeOrder(progress),
       ...judgeLeading(progress),
-      ...concerns.filter(each => !isJudgedAgain(each, progress)),
+      ...concerns.filter(concern => !isJudgedAgain(concern, progress)),
       // The advice of `judgeWeights` to drain first would cause an outage.
       ...(progress.leading.some(({ isCertain }) => isCertain) ? [] : judgeWeights(progress, services)),
       ...(isFilesOnly ? [] : judgeClients(progress)),
@@ -171,10 +171,10 @@ function describeRemoval(
   services: readonly PredictedServiceImpact[],
   { name, addresses }: ServerOrHost,
 ): string {
-  const own = services.filter(({ before }) => before.some(each => addresses.includes(each)))
-  if (own.length === 0) return `${name} gets no new clients anyway`
-  const seconds: number = findLongestNotice(own)
-  const counts = own.map(({ after, outcome }) => (outcome === 'sorry server' ? 0 : after.length))
+  const impacts = services.filter(({ before }) => before.some(each => addresses.includes(each)))
+  if (impacts.length === 0) return `${name} gets no new clients anyway`
+  const seconds: number = findLongestNotice(impacts)
+  const counts = impacts.map(({ after, outcome }) => (outcome === 'sorry server' ? 0 : after.length))
   const min = counts.reduce((one, other) => Math.min(one, other))
   const each = counts.some(number => number > min) ? (min > 0 ? 'at least ' : undefined) : ''
   const rest =

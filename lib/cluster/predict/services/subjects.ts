@@ -61,7 +61,7 @@ function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, reado
 export function listSubjects(cluster: Cluster): ServerOrHost[] {
   const { directors, realServers } = cluster
   const known = new Set<string | undefined>([...directors, ...realServers].map(({ name }) => name))
-  const servers = listProxyTrees(cluster).flatMap(({ pools }) => pools.flatMap(each => each.servers))
+  const servers = listProxyTrees(cluster).flatMap(({ pools }) => pools.flatMap(pool => pool.servers))
   const shared = [...Map.groupBy(servers, ({ host }) => host)].flatMap(([host = '', same]) =>
     new Set(namesOf(same)).size > 1 ? host : [],
   )
@@ -113,9 +113,9 @@ export function listMemberships(
         return !shown.includes(vipOwners[0] ?? '') && shown[0] === tree.director ? 'unseen' : 'idle'
       }
       const { active = [], unseen = [] } = Object.groupBy(pool.services, findRole)
-      const own: Server[] = pool.servers.filter(isOwn)
-      return own.length > 0 && (isRunning(tree.director) || unseen.length > 0)
-        ? { tree, pool, own, active, unseen }
+      const servers: Server[] = pool.servers.filter(isOwn)
+      return servers.length > 0 && (isRunning(tree.director) || unseen.length > 0)
+        ? { tree, pool, own: servers, active, unseen }
         : []
     },
   )

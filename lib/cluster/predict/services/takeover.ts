@@ -24,7 +24,7 @@ import { findWebsites, listActive } from './subjects.ts'
 export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Concern[] {
   if (listProxyTrees(cluster).length === 0) return []
   const moved = new Map(
-    moves.flatMap(each => (hasMoved(each) && !each.doubt ? each.vips.map(vip => [vip, each] as const) : [])),
+    moves.flatMap(move => (hasMoved(move) && !move.doubt ? move.vips.map(vip => [vip, move] as const) : [])),
   )
   const courses = cluster.services.flatMap(service => {
     const { before: [from] = [], after: [to] = [] } = moved.get(service.vip ?? '') ?? {}
@@ -36,7 +36,7 @@ export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Concern
     ...judgeGroups(courses, ({ outcome }) => outcome === 'missing' && outcome, reportMissing),
     ...judgeGroups(
       courses,
-      each => each.after.length > 0 && listLacking(each).join(),
+      course => course.after.length > 0 && listLacking(course).join(),
       group => judgeFewer(group, cluster),
     ),
   ]
@@ -50,9 +50,9 @@ function compareTrees(
 ): PredictedServiceImpact[] {
   const { key, vip, branches } = service
   const common = { key, vip, director, from }
-  const now: Tree = branches.find(each => each.director === from) ?? { websites: [], pools: [] }
+  const now: Tree = branches.find(branch => branch.director === from) ?? { websites: [], pools: [] }
   const next = new Map(
-    branches.find(each => each.director === director)?.pools.map(each => [each.name, each]),
+    branches.find(branch => branch.director === director)?.pools.map(pool => [pool.name, pool]),
   )
   const listNames = (pool: Pool): string[] => namesOf(listServing(pool))
   const smaller = now.pools.flatMap((pool): PredictedServiceImpact | [] => {
@@ -74,7 +74,7 @@ function compareTrees(
 
 function reportMissing(group: CourseGroup): Concern {
   const [{ director, from }] = group
-  const websites: string[] = unique(group.flatMap(each => each.websites ?? []))
+  const websites: string[] = unique(group.flatMap(impact => impact.websites ?? []))
   const these: string = plural(websites.length, 'this website', 'these websites')
   return {
     rule: 'service-would-be-missing',
@@ -95,7 +95,7 @@ export function judgeUnknownPools(cluster: Cluster, host: string): Concern[] {
         : []
       const open = keys
         .flatMap(key => cluster.index.findServices(key))
-        .filter(each => !cluster.isVouched(each))
+        .filter(service => !cluster.isVouched(service))
       if (open.length === 0) return []
       const gap = findProxyGap(name, cluster)
       return cannotPredict(`${program.name} on ${name} has not shown all its pools`, gap?.actions ?? [], {

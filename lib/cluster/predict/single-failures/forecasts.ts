@@ -19,14 +19,15 @@ export function listForecasts(cluster: Cluster): Forecast[] {
   const present: Prediction | undefined = all.find(({ question }) => question.host === '')
   const identify = ({ rule, state, about }: Concern): string => JSON.stringify([rule, state, about])
   const known = new Set(present?.concerns.filter(({ values }) => !values?.isPresent).map(identify))
-  const isNew = (each: Concern): boolean =>
-    each.state === 'UNKNOWN' || !(each.values?.isPresent || (known.size > 0 && known.has(identify(each))))
-  const withoutPresent = (each: Prediction): Prediction => ({
-    ...each,
-    concerns: each.concerns.filter(isNew),
+  const isNew = (concern: Concern): boolean =>
+    concern.state === 'UNKNOWN' ||
+    !(concern.values?.isPresent || (known.size > 0 && known.has(identify(concern))))
+  const withoutPresent = (prediction: Prediction): Prediction => ({
+    ...prediction,
+    concerns: prediction.concerns.filter(isNew),
   })
   const { own = [], repeated = [] } = Object.groupBy(
-    all.filter(each => each !== present),
+    all.filter(prediction => prediction !== present),
     each => (stateOf(withoutPresent(each)) === stateOf(each) ? 'own' : 'repeated'),
   )
   return [...groupForecasts(own.map(withoutPresent), cluster), ...groupRepeated(repeated)]
@@ -34,29 +35,32 @@ export function listForecasts(cluster: Cluster): Forecast[] {
 
 /** Groups the failures that are only unsafe because of a present fault. */
 function groupRepeated(predictions: readonly Prediction[]): Forecast[] {
-  return groupAlike(predictions, each => `${stateOf(each)} ${each.concerns[0]?.text}`).map(same => ({
-    condition: describeConditions(same),
-    failures: same.length,
-    state: stateOf(same[0]),
-    result: same[0].concerns[0]?.text ?? '',
-    isAsNow: true,
-  }))
+  return groupAlike(predictions, prediction => `${stateOf(prediction)} ${prediction.concerns[0]?.text}`).map(
+    same => ({
+      condition: describeConditions(same),
+      failures: same.length,
+      state: stateOf(same[0]),
+      result: same[0].concerns[0]?.text ?? '',
+      isAsNow: true,
+    }),
+  )
 }
 
 function groupForecasts(predictions: readonly Prediction[], cluster: Cluster): Forecast[] {
   const directors = new Set(namesOf(cluster.situation.directors))
   const kind: string = `${chooseServerNoun(cluster.trees)}s`
   const isOfServer = ({ question: { host } }: Prediction): boolean => !directors.has(host)
-  const identify = (each: Prediction): string => {
-    const state = stateOf(each)
-    if (!isOfServer(each)) return JSON.stringify([each.question.host, state, describeDirectorResult(each)])
-    const { rule, isByDesign } = each.concerns[0] ?? {}
+  const identify = (prediction: Prediction): string => {
+    const state = stateOf(prediction)
+    if (!isOfServer(prediction))
+      return JSON.stringify([prediction.question.host, state, describeDirectorResult(prediction)])
+    const { rule, isByDesign } = prediction.concerns[0] ?? {}
     return JSON.stringify(state === 'OK' ? [] : [state, rule, isByDesign])
   }
   return groupAlike(predictions, identify).map((same): Forecast => {
     const [first] = same
     const state = stateOf(first)
-    const problems = first.concerns.filter(each => each.state !== 'OK')
+    const problems = first.concerns.filter(concern => concern.state !== 'OK')
     return {
       condition: isOfServer(first) ? describeServers(same, kind) : describeConditions(same),
       failures: same.length,
@@ -84,7 +88,7 @@ function describeServers(same: readonly Prediction[], kind: string): string {
 function describeDirectorResult(prediction: Prediction): string {
   const { vips, concerns } = prediction
   if (stateOf(prediction) !== 'OK') return concerns[0]?.text ?? ''
-  const vipOwners = new Set(vips.filter(hasMoved).flatMap(each => nameVipOwners(each) ?? []))
+  const vipOwners = new Set(vips.filter(hasMoved).flatMap(vip => nameVipOwners(vip) ?? []))
   if (vipOwners.size === 0) return prediction.outcome
   const gap = formatLongestOutage(vips)
   return `${withVerb([...vipOwners], 'takes', 'take', maxNames)} over${gap === undefined ? '' : ` within ${gap}`}`

@@ -43,18 +43,18 @@ export function makeOutlook(
   // The present state is not a failure.
   const played = predictions.filter(({ question }) => question.host !== '')
   const countFailures = (states: readonly string[]) =>
-    played.filter(each =>
-      each.concerns.some(one => states.includes(one.state) && !one.isByDesign && !isPlanned(one)),
+    played.filter(prediction =>
+      prediction.concerns.some(one => states.includes(one.state) && !one.isByDesign && !isPlanned(one)),
     ).length
   const gaps = predictions.flatMap(({ vips }) =>
-    vips.flatMap(each => (each.doubt ? [] : (findOutageSeconds(each)?.most ?? []))),
+    vips.flatMap(vip => (vip.doubt ? [] : (findOutageSeconds(vip)?.most ?? []))),
   )
   const worstFirst = occurrences.toSorted(orderBy(each => severity(each.concern.state)))
   return {
     failures: played.length,
     unsafe: countFailures(['WARNING', 'CRITICAL']),
     unknown: countFailures(['UNKNOWN']),
-    longestGap: gaps.length === 0 ? undefined : gaps.reduce((max, each) => Math.max(max, each)),
+    longestGap: gaps.length === 0 ? undefined : gaps.reduce((max, gap) => Math.max(max, gap)),
     weaknesses: groupAlike(worstFirst, identify).map(join),
     unseen: listUnseen(predictions).slice(0, gapLimit),
   }
@@ -153,12 +153,12 @@ export function simulateFailures(cluster: Cluster): FailoverOutlook {
     situation: simulateHealthyStart(cluster.situation.directors).after,
     problems: [],
     trees: [],
-    services: cluster.services.map(each => ({ ...each, branches: [] })),
+    services: cluster.services.map(service => ({ ...service, branches: [] })),
   }
   const lasting = makeOutlook(
-    predictFailures(healthy).map(each => ({
-      ...each,
-      concerns: each.concerns.filter(
+    predictFailures(healthy).map(prediction => ({
+      ...prediction,
+      concerns: prediction.concerns.filter(
         concern => isProblem(concern) && concern.state !== 'UNKNOWN' && !shown.has(keyOf(concern)),
       ),
     })),
@@ -186,7 +186,7 @@ function matchPlanned(cluster: Cluster): ((concern: Concern) => boolean) | undef
     for (const { name } of servers.filter(isPaused)) paused.add(name)
   if (paused.size === 0) return undefined
   if (directors.some(({ isPlanned }) => isPlanned)) return () => true
-  const addresses = new Set(realServers.flatMap(each => (each.isPlanned ? each.addresses : [])))
+  const addresses = new Set(realServers.flatMap(server => (server.isPlanned ? server.addresses : [])))
   const keys = new Set(
     services.flatMap(({ key, servers, branches }) =>
       servers.some(({ address }) => addresses.has(address)) ||

@@ -68,7 +68,7 @@ export async function readBoot(known: KnownBootInputs, probes: Probes, deadline:
     const environment = new Map([['PATH', usualPath]])
     return { task, place: task, isSure: services.hasSystemd, obstacle, environment, depth: 0 }
   }
-  for (const path of (await Promise.all(otherFiles.map(each => files.expand(each)))).flat())
+  for (const path of (await Promise.all(otherFiles.map(file => files.expand(file)))).flat())
     programs.effects.mentionFile(
       (await files.read(path, path.includes('netplan') ? 'network' : undefined)) ?? '',
       path,
@@ -163,7 +163,7 @@ async function runCronJobs(
     about.value.owner === 0 &&
     (about.value.mode & (isShared ? 0o22 : 0o177)) === 0 &&
     text.endsWith('\n') &&
-    lines.every(each => /^\w+ ?=|^(?:@[a-z]+|(?:[\d*,/-]+ ){3}\S+ \S+) \S+/.test(each.text))
+    lines.every(line => /^\w+ ?=|^(?:@[a-z]+|(?:[\d*,/-]+ ){3}\S+ \S+) \S+/.test(line.text))
   const environment = new Map([['PATH', '/usr/bin:/bin']])
   for (const { text: line, place } of lines) {
     const [, name, value = ''] = /^(\w+) ?= ?["']?([^"']*)/.exec(line) ?? []

@@ -40,9 +40,9 @@ export class BootEffects {
   readonly all: BootEffect[] = []
 
   add(changes: readonly BootChange[], { task, place, isSure, obstacle }: BootOrigin): void {
-    for (const each of changes)
-      if (each.kind !== 'mention' || this.all.length < maxEffects)
-        this.all.push({ ...each, task, place, isSure: isSure && !each.isUnsure, obstacle })
+    for (const change of changes)
+      if (change.kind !== 'mention' || this.all.length < maxEffects)
+        this.all.push({ ...change, task, place, isSure: isSure && !change.isUnsure, obstacle })
   }
 
   /** Records the words of a command or a setting whose effect is unknown. */

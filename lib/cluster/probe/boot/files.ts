@@ -72,8 +72,8 @@ export class BootFiles {
     if (text.ok && text.value !== undefined) this.#distrust ??= await checkPathTrust(path, this.probes)
     if (!text.ok) this.#note(path, topic, text)
     if (!text.ok || text.value === undefined) return undefined
-    for (const each of listPastedLines(decodeBytes(text.value)))
-      if (this.pasted.size < max.files) this.pasted.set(`${path}:${each.line}`, each)
+    for (const line of listPastedLines(decodeBytes(text.value)))
+      if (this.pasted.size < max.files) this.pasted.set(`${path}:${line.line}`, line)
     // Each use makes an object for each line.
     this.#bytes += text.value.length + bytesOfLine * text.value.split('\n').length
     return text.value

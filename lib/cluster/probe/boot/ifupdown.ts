@@ -1,4 +1,4 @@
-/** Follows what ifupdown does at boot: the stanzas of /etc/network/interfaces and their scripts. */
+/** Follows what ifupdown does at boot: the stanzas of its interfaces file and their scripts. */
 
 import { posix } from 'node:path'
 import { networkDirectories } from '@lvs/checks/core'

@@ -87,8 +87,8 @@ export async function startNetworkd(
     isGenerated && closed.some(path => path.startsWith('/run/'))
       ? await files.ask('networkctl', '--json=short', 'list')
       : ''
-  for (const each of parseNetworkd(shown ?? '') ?? [])
-    programs.apply([each], { ...service, place: networkDirectories.netplan })
+  for (const change of parseNetworkd(shown ?? '') ?? [])
+    programs.apply([change], { ...service, place: networkDirectories.netplan })
   if (isGenerated && shown !== undefined) for (const path of closed) files.unread.delete(path)
 }
 
@@ -98,8 +98,8 @@ export async function startNetworkd(
  */
 export async function isNetplanApplied(files: BootFiles): Promise<boolean> {
   const listTimes = async (...paths: string[]): Promise<number[]> =>
-    (await Promise.all(paths.map(path => files.describe(path)))).map(each =>
-      each.ok ? each.value.modified : Number.NaN,
+    (await Promise.all(paths.map(path => files.describe(path)))).map(outcome =>
+      outcome.ok ? outcome.value.modified : Number.NaN,
     )
   const generated = await listTimes(...(await files.expand('/run/systemd/network/*-netplan-*')))
   const written = await listTimes(
@@ -117,12 +117,12 @@ function fits(entries: readonly SystemdEntry[], { name, mac = '', kind }: Interf
   )
   const results = [...conditions].map(([key, own]) => {
     const patterns: string[] = own.flatMap(({ value }) => value.split(' '))
-    if (key === 'Match.MACAddress') return patterns.some(each => each.toLowerCase() === mac)
+    if (key === 'Match.MACAddress') return patterns.some(pattern => pattern.toLowerCase() === mac)
     // systemd ships such a file, and no cluster runs on Wi-Fi.
     if (key === 'Match.WLANInterfaceType') return false
-    if (key === 'Match.Kind') return patterns.some(each => matches(each, kind ?? ''))
+    if (key === 'Match.Kind') return patterns.some(pattern => matches(pattern, kind ?? ''))
     return key === 'Match.Name' && !patterns.join().includes('!')
-      ? patterns.some(each => matches(each, name))
+      ? patterns.some(pattern => matches(pattern, name))
       : undefined
   })
   return results.length > 0 && allHold(results)
@@ -167,11 +167,11 @@ export async function startNetworkManager(service: BootOrigin, programs: Program
   const fields =
     'connection.interface-name,ipv4.method,ipv4.addresses,ipv6.addresses,ipv4.gateway,ipv6.gateway'
   const profiles = []
-  for (const each of all.slice(0, maxProfiles)) {
+  for (const profile of all.slice(0, maxProfiles)) {
     const shown: string =
-      (await files.ask('nmcli', '-e', 'no', '-g', fields, 'connection', 'show', each.uuid)) ?? ''
+      (await files.ask('nmcli', '-e', 'no', '-g', fields, 'connection', 'show', profile.uuid)) ?? ''
     const [name, method, ...values] = shown.split('\n')
-    profiles.push({ ...each, name: name || each.device, method, values })
+    profiles.push({ ...profile, name: name || profile.device, method, values })
   }
   for (const { uuid, isAutomatic, device, file, name, method, values } of profiles) {
     // Of two profiles for one interface, a boot activates only one.
@@ -188,9 +188,9 @@ export async function startNetworkManager(service: BootOrigin, programs: Program
     const changes: BootChange[] = [
       { kind: 'interface', name },
       ...(method === 'auto' ? [{ kind: 'lease' as const, name }] : []),
-      ...addresses.flatMap(each => addAddress(each, name)),
+      ...addresses.flatMap(address => addAddress(address, name)),
       ...values.slice(2).flatMap(addGateway),
     ]
-    for (const each of changes) programs.apply([each], origin)
+    for (const change of changes) programs.apply([change], origin)
   }
 }

@@ -62,7 +62,7 @@ export class KnownPrograms implements Programs {
     if (name === 'echo' && call.output?.startsWith('/proc/sys/'))
       return this.#write(
         call.output.slice('/proc/sys/'.length),
-        words.filter(each => each !== '-n').join(' '),
+        words.filter(word => word !== '-n').join(' '),
         call,
       )
     if (name === 'false' || harmless.test(name)) return name !== 'false'
@@ -117,7 +117,7 @@ export class KnownPrograms implements Programs {
 
   async #test(words: readonly string[]): Promise<BootCommandStatus> {
     const [first = '', second = '', third] = words
-    if (words.some(each => each.includes(unknown))) return undefined
+    if (words.some(word => word.includes(unknown))) return undefined
     if (first === '!') return this.#test(words.slice(1)).then(holds => (holds === undefined ? holds : !holds))
     if (words.length === 3) return /^!?=$/.test(second) ? (first === third) === (second === '=') : undefined
     if (words.length !== 2) return undefined
@@ -127,7 +127,9 @@ export class KnownPrograms implements Programs {
   /** Finds the path of a program. Returns false if it does not exist. */
   async #find(program: string, { environment }: BootCall): Promise<string | false | undefined> {
     const directories: string[] = (environment.get('PATH') ?? '').split(':').slice(0, 20)
-    for (const path of program.includes('/') ? [program] : directories.map(each => `${each}/${program}`)) {
+    for (const path of program.includes('/')
+      ? [program]
+      : directories.map(directory => `${directory}/${program}`)) {
       const exists: BootCommandStatus = await this.testFile('-f', path)
       if (exists !== false) return exists && path
     }
@@ -156,13 +158,13 @@ export class KnownPrograms implements Programs {
     const [, verb = 'start', units = /^service (\S+) (?:re)?start$/.exec(line)?.[1]] =
       /^systemctl (?:--no-block |-q )*(start|restart|stop) ([\w@. -]+)$/.exec(line) ?? []
     if (units !== undefined) {
-      for (const unit of units.split(' ').map(each => each.replace(/(?<!\.service|\.socket)$/, '.service')))
+      for (const unit of units.split(' ').map(part => part.replace(/(?<!\.service|\.socket)$/, '.service')))
         if (verb === 'stop') this.effects.add([{ kind: 'service', name: unit, isUndone: true }], call)
         else if (!this.services.started.has(unit)) await startUnit(unit, call, this)
       return { status: undefined }
     }
     if (!shells.test(name)) return undefined
-    const at: number = words.findIndex(each => !each.startsWith('-'))
+    const at: number = words.findIndex(word => !word.startsWith('-'))
     const [shell, [script = '', ...rest]] = [[name, ...words.slice(0, at)].join(' '), words.slice(at)]
     if (!/ -\w*c/.test(shell)) return this.#runScript(script, rest, call, 'shell', shell)
     return { status: await new BootScript(this, call, shell, rest.slice(1)).follow(script) }
@@ -201,16 +203,16 @@ export class KnownPrograms implements Programs {
   }
 
   async #runSysctl(words: readonly string[], call: BootCall): Promise<BootCommandStatus> {
-    const names: string[] = words.filter(each => !each.startsWith('-'))
+    const names: string[] = words.filter(word => !word.startsWith('-'))
     if (words.includes('--system'))
       return this.assign([...this.#kernel.assignments, ...this.#kernel.ofSysctlConf], call)
-    if (words.some(each => /^-[qe]*p$/.test(each))) {
+    if (words.some(word => /^-[qe]*p$/.test(word))) {
       const [path = sysctlConf] = names
       return this.assign(parseSysctlFile((await this.readLasting(path, call)) ?? '', path), call)
     }
-    const isSure: boolean = call.isSure && words.every(each => /^-[qwe]+$|^[^-]/.test(each))
-    const statuses = names.map(each => {
-      const [, key = '', value = ''] = /^(.+?)=(.+)/.exec(each) ?? []
+    const isSure: boolean = call.isSure && words.every(word => /^-[qwe]+$|^[^-]/.test(word))
+    const statuses = names.map(name => {
+      const [, key = '', value = ''] = /^(.+?)=(.+)/.exec(name) ?? []
       return this.#write(toPath(key), value, { ...call, isSure })
     })
     return statuses.every(Boolean) || undefined

@@ -35,7 +35,7 @@ export async function loadRules(
   else {
     const plugins = await programs.files.list('/usr/share/netfilter-persistent/plugins.d')
     for (const { program, version } of families)
-      if (plugins.some(each => each.endsWith(`-ip${version}tables`)))
+      if (plugins.some(plugin => plugin.endsWith(`-ip${version}tables`)))
         await loadFile(program, `/etc/iptables/rules.v${version}`, call, programs)
   }
   return { status: tool === 'nft' ? undefined : true }

@@ -88,8 +88,8 @@ export class BootScript {
         const bodies: Statement[] = statement.arms.map(([, body]) => body)
         if (word.includes(unknown)) return this.#mayRun(bodies, isTested)
         for (const [patterns, body] of statement.arms)
-          for (const each of patterns)
-            if (matches(await this.#join(each), word)) return this.#run(body, isTested)
+          for (const pattern of patterns)
+            if (matches(await this.#join(pattern), word)) return this.#run(body, isTested)
         return true
       }
       case 'for': {
@@ -147,9 +147,9 @@ export class BootScript {
     if (this.#end !== undefined) return undefined
     let staysSure: boolean = this.#isSure
     let status: BootCommandStatus
-    for (const each of statements) {
+    for (const statement of statements) {
       this.#isSure = false
-      status = await this.#run(each, isTested)
+      status = await this.#run(statement, isTested)
       if (this.#end === 'exit') this.#mayHaveExited = true
       if (this.#end !== undefined || this.#mayHaveExited) staysSure = false
       this.#end = undefined

@@ -86,7 +86,7 @@ async function runCommands(
 ): Promise<BootCommandStatus> {
   const isOneshot: boolean = findValue(unit.entries, 'Service.Type') === 'oneshot'
   let all: BootCommandStatus = true
-  for (const { key, value, place } of keys.flatMap(each => selectEntries(unit.entries, `Service.${each}`))) {
+  for (const { key, value, place } of keys.flatMap(key => selectEntries(unit.entries, `Service.${key}`))) {
     const [, signs = '', line = ''] = /^([-@:+!]*)(.*)/.exec(value) ?? []
     // systemd replaces these in ways that the agent does not follow.
     const isSure: boolean = call.isSure && all === true && !/[@:]/.test(signs) && !/[%\\]|\$\$/.test(line)

@@ -110,12 +110,12 @@ export class Services {
     if (type !== 'file' || size === 0)
       return { name, path, identity: name, isMasked: true, ...makeUnitFile([], name) }
     const dropIns: string[] = await files.listMerged(
-      await this.#locate(names.map(each => `${each}.d`)),
+      await this.#locate(names.map(name => `${name}.d`)),
       'units',
     )
     const { starts, ...rest } = makeUnitFile(await files.readEntries([path, ...dropIns], 'units'), name)
     const linking = await this.#locate(
-      names.flatMap(each => [`${each}.wants`, `${each}.requires`, `${each}.upholds`]),
+      names.flatMap(name => [`${name}.wants`, `${name}.requires`, `${name}.upholds`]),
     )
     const linked = await Promise.all(linking.map(directory => files.list(directory, 'units')))
     const identity: string = name.includes('@') ? name : `${inode} ${size}`
@@ -138,7 +138,7 @@ export class Services {
       const unit = await this.load(name)
       if (unit === undefined || unit.isMasked) continue
       this.started.set(name, unit)
-      for (const each of unit.starts) queue.add(each)
+      for (const start of unit.starts) queue.add(start)
       if (unit.triggers !== undefined) this.possible.add(unit.triggers)
     }
     for (const directory of await this.#files.expand('/etc/systemd/system/*.*.*s', 'units'))

@@ -54,7 +54,7 @@ export function listClusterSamples(summary: Summary): ClusterSample[] {
       return listSamples('lvs_check', report, { host, check, target, ...(protocol && { protocol }) })
     }),
   ]
-  return samples.map(each => ({ ...each, labels: { cluster: cluster.name, ...each.labels } }))
+  return samples.map(sample => ({ ...sample, labels: { cluster: cluster.name, ...sample.labels } }))
 }
 
 function listVerdictSamples(summary: Summary, forAlerts: Summary): ClusterSample[] {
@@ -90,7 +90,7 @@ function listVerdictSamples(summary: Summary, forAlerts: Summary): ClusterSample
 
 function listVrrpSamples(cluster: Cluster): ClusterSample[] {
   const all = cluster.directors.flatMap(({ name: host, instances }) =>
-    instances.or([]).map(each => ({ host, ...each, role: findRole(each) })),
+    instances.or([]).map(instance => ({ host, ...instance, role: findRole(instance) })),
   )
   const ofDirectors = all.flatMap(({ host, name, role, standing }) => {
     const { priority, effectivePriority, trackers = [] } = standing ?? {}

@@ -65,7 +65,11 @@ function listWebsiteSamples(
     const isUp: YesNoUnknown = own.includes('no') ? 'no' : own.includes('unknown') ? 'unknown' : 'yes'
     return [
       ...listKnown({ ...labels, website }, { lvs_website_up: numbers[isUp] }),
-      ...listRateSamples('website', { ...labels, website }, same.map(each => rates.get(each)).find(Boolean)),
+      ...listRateSamples(
+        'website',
+        { ...labels, website },
+        same.map(website => rates.get(website)).find(Boolean),
+      ),
       ...names.flatMap(pool => listKnown({ ...labels, website, pool }, { lvs_website_pool_info: 1 })),
     ]
   })
@@ -86,7 +90,7 @@ function listPoolSamples(
   })
   // A sorry server may have the address of a real server.
   const servers = hasServers
-    ? uniqueBy(pool.servers.toReversed(), each => `${each.name} ${each.address}`)
+    ? uniqueBy(pool.servers.toReversed(), server => `${server.name} ${server.address}`)
     : []
   return [
     ...ofPool,

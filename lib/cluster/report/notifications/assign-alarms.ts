@@ -166,7 +166,7 @@ function followSharedCauses(
     faults.flatMap(({ fault, levels }) => [...levels.keys()].map(key => ({ key, fault }))),
     ({ key }) => key,
   )
-  const known = new Map(before.map(each => [each.key, each]))
+  const known = new Map(before.map(key => [key.key, key]))
   const repaired = new Set(before.flatMap(({ key, part }) => (owners.has(key) ? [] : (part ?? []))))
   const all: AlarmLevels = joinLevels(notified)
   const lost = new Map<string, LostKey>()
@@ -212,12 +212,12 @@ function identifyPart({ shared }: Fault): string | undefined {
  * Any other failure counts after `maxLagMs`, because its recovery may only be late.
  */
 function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], now: number): boolean {
-  if (hasTrait(cause.rule, 'of traffic') || !traces.some(each => each?.began !== undefined)) return false
+  if (hasTrait(cause.rule, 'of traffic') || !traces.some(trace => trace?.began !== undefined)) return false
   const location = findFailureLocation(cause)
   const answers: boolean =
     (location === 'port' || location === 'program' || cause.rule === 'service-down') &&
     cause.values.defect !== 'recovering'
-  return traces.every(each => each?.left !== undefined && (answers || now - each.left >= maxLagMs))
+  return traces.every(trace => trace?.left !== undefined && (answers || now - trace.left >= maxLagMs))
 }
 
 /**

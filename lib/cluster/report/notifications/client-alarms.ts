@@ -129,7 +129,7 @@ function levelsOfImpact({ target, state, part, problem, isSeen }: ClientImpact):
   const isTotal: boolean =
     isSeen && clients === 'all fail' && !hasTrait(values.reason, 'certificate') && !isOfWebsite(problem)
   const parts = part?.websites ?? part?.pools?.map(name => `the pool ${name}`) ?? []
-  const ofParts: string[] = parts.slice(0, maxParts).map(each => key + forPart + each)
+  const ofParts: string[] = parts.slice(0, maxParts).map(part => key + forPart + part)
   return toLevels([key, ...(isTotal ? [key + forAll] : []), ...ofParts], state)
 }
 

@@ -42,11 +42,11 @@ export function fitNotification(lines: readonly OutputLine[]): string[] {
     'evidence',
     after.standalone ? [sanitizeForNotification(after.standalone)] : [],
   )
-  return fitNotification([...lines.filter(each => each !== after), ...moved])
+  return fitNotification([...lines.filter(line => line !== after), ...moved])
 }
 
 export function writeStepLines(steps: readonly NextStep[], status: string): OutputLine[] {
-  return listStepLines(steps, each => writeLabelledStep(each, status))
+  return listStepLines(steps, step => writeLabelledStep(step, status))
 }
 
 /** Writes an action so that its commands arrive unchanged. `status` is the command that shows all actions in a terminal. */

@@ -20,7 +20,7 @@ export function handOver(finding: Finding, cluster: Cluster, { about, handover }
   const visits: readonly WebsiteRequest[] = websites?.visits ?? []
   const packed: string = packHandover({
     sightings: sightings
-      .filter(each => isNeeded(each, about) && (each.observer ?? observer) === observer)
+      .filter(sighting => isNeeded(sighting, about) && (sighting.observer ?? observer) === observer)
       .toSorted((one, other) => other.last - one.last),
     answers: visits.filter(makeBadTest(visits, ended)).flatMap(toEntry),
     usedPools,

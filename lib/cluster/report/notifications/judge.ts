@@ -92,7 +92,7 @@ function reportCalm(writer: AlarmContext, isAboutClients: boolean): Finding {
 /** Lists the faults that cause no alarm. */
 function listFaultsWithoutAlarm({ summary, held = [], traces = [], isNotification }: AlarmContext): string[] {
   return [
-    ...summary.planned.slice(0, maxListed).map(each => `planned: ${summary.explain(each).reason[0]}`),
+    ...summary.planned.slice(0, maxListed).map(fault => `planned: ${summary.explain(fault).reason[0]}`),
     ...[...held, ...(isNotification ? [] : traces)].slice(0, maxListed),
   ]
 }
@@ -164,7 +164,7 @@ function reportAlarms(
     const change: string[] = lead === undefined || isShown ? [] : [sanitizeForNotification(lead.text)]
     const isRepeated = ({ isUndo }: NextStep): boolean => Boolean(isUndo && words.steps[0]?.isUndo)
     const needed: readonly NextStep[] =
-      change.length > 0 ? own.steps : steps.filter(each => !isRepeated(each))
+      change.length > 0 ? own.steps : steps.filter(step => !isRepeated(step))
     const lines: OutputLine[] = writeStepLines(needed, writer.status)
     return { ...finding, explanation: [...change, ...listTexts(lines.slice(0, 1))] }
   }
@@ -187,7 +187,7 @@ function reportAlarms(
   const facts: OutputLine[] = [...makeCauseLines(rest, comparison), ...words.background]
   const children: Finding[] = others.slice(0, maxListed).map(reportOther)
   if (writer.isNotification) {
-    const protect = (each: OutputLine): OutputLine => ({ ...each, text: sanitizeForNotification(each.text) })
+    const protect = (line: OutputLine): OutputLine => ({ ...line, text: sanitizeForNotification(line.text) })
     const lines: OutputLine[] = [
       ...[
         ...facts,
@@ -210,7 +210,7 @@ function reportAlarms(
       ? []
       : [sanitizeForNotification(`the checks report: ${reason[0]}`)],
     children: [
-      ...more.map(each => state(each.state, sanitizeForNotification(each.text))),
+      ...more.map(sentence => state(sentence.state, sanitizeForNotification(sentence.text))),
       ...children,
       ...listFaultsWithoutAlarm(writer).map(each => state('OK', sanitizeForNotification(each))),
     ],
@@ -225,7 +225,7 @@ function focus(cause: Cause | undefined, impacts: readonly ClientImpact[], summa
   const whole: CauseWords = explainCause(cause, summary)
   if (!isFault(cause) || cause.shared) return whole
   const shown = new Set(impacts.map(({ problem }) => problem))
-  const alike = cause.alike.filter(each => each.place === 'service' && shown.has(each))
+  const alike = cause.alike.filter(problem => problem.place === 'service' && shown.has(problem))
   const [first] = alike
   if (first === undefined || alike.length === cause.alike.length) return whole
   return explainFault({ ...cause, cause: first, alike }, summary.cluster, whole.details)

@@ -31,7 +31,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   const ofClients = listClientAlarms(summary)
   const named = new Set<Cause>(causes.filter(({ harms }) => harms.length > 0))
   const lacksTakeover = causes.some(
-    each => named.has(each) && each.alike.some(({ rule }) => rule === 'no-takeover'),
+    cause => named.has(cause) && cause.alike.some(({ rule }) => rule === 'no-takeover'),
   )
   const isFelt = (fault: Fault) => {
     const { cause } = fault
@@ -46,23 +46,25 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   }
   const felt = new Set(causes.filter(isFelt))
   const traces = new Set(
-    causes.filter(each => cluster.isForNotification && belongsToEarlierIncident(each, cluster)),
+    causes.filter(cause => cluster.isForNotification && belongsToEarlierIncident(cause, cluster)),
   )
   const waiting = new Set(
-    causes.filter(each => cluster.isForNotification && !felt.has(each) && mayWait(each, cluster, notified)),
+    causes.filter(
+      cause => cluster.isForNotification && !felt.has(cause) && mayWait(cause, cluster, notified),
+    ),
   )
   const levelsOf = (fault: Fault): AlarmLevels =>
     joinLevels(
-      listFaults(fault).map(each =>
-        listFaultKeys(findOriginalProblem(each, cluster, notified), notified).flatMap(key => {
-          const level = felt.has(fault) ? notified.get(key) : each.state
+      listFaults(fault).map(problem =>
+        listFaultKeys(findOriginalProblem(problem, cluster, notified), notified).flatMap(key => {
+          const level = felt.has(fault) ? notified.get(key) : problem.state
           return level === undefined ? [] : [[key, level] as const]
         }),
       ),
     )
-  const due: Fault[] = causes.filter(each => !traces.has(each) && !waiting.has(each))
+  const due: Fault[] = causes.filter(cause => !traces.has(cause) && !waiting.has(cause))
   const alarms: LevelsByCause = dropEmpty([
-    ...due.map(each => [each, levelsOf(each)] as const),
+    ...due.map(fault => [fault, levelsOf(fault)] as const),
     ...listFailoverRisks(summary, notified),
   ])
   const unchecked = mentionUnchecked(cluster, outlook?.unseen)
@@ -90,10 +92,10 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     held: [
       ...(outlook?.weaknesses ?? [])
         .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
-        .map(each => `no alarm yet: ${describeFailoverRisk(each)}`),
-      ...[...waiting].map(each => `no alarm yet: ${explain(each).reason[0]}`),
+        .map(weakness => `no alarm yet: ${describeFailoverRisk(weakness)}`),
+      ...[...waiting].map(fault => `no alarm yet: ${explain(fault).reason[0]}`),
     ],
-    traces: [...traces].map(each => `part of an earlier incident: ${explain(each).reason[0]}`),
+    traces: [...traces].map(trace => `part of an earlier incident: ${explain(trace).reason[0]}`),
     levels: listLevels(alarms),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || [...silent, ...withoutHelper].includes(hostOfFault(key)),
@@ -139,12 +141,12 @@ function emptiesPool({ rule, shows }: Problem): boolean {
 function isBehindOutage(fault: Fault, all: readonly Fault[]): boolean {
   const { cause } = fault
   if (!emptiesPool(cause) && listLostServers(cause).length === 0) return false
-  const impacts = all.flatMap(each => each.harms)
+  const impacts = all.flatMap(fault => fault.harms)
   const dead = new Set(
     impacts.flatMap(({ problem, part, target }) => (problem.clients === 'all fail' && !part ? target : [])),
   )
   return problemsOf(fault).some(
-    each => emptiesPool(each) && each.services?.size && each.services.isSubsetOf(dead),
+    problem => emptiesPool(problem) && problem.services?.size && problem.services.isSubsetOf(dead),
   )
 }
 
@@ -162,7 +164,7 @@ function mayWait(fault: Fault, cluster: Cluster, notified: AlarmLevels): boolean
   }
   return (
     !problemsOf(fault).some(emptiesPool) &&
-    listFaults(fault).every(each => isNewLoss(each) || isNewPause(each, cluster, notified))
+    listFaults(fault).every(fault => isNewLoss(fault) || isNewPause(fault, cluster, notified))
   )
 }
 
@@ -190,13 +192,13 @@ function listFailoverRisks({ outlook, cluster }: Summary, notified: AlarmLevels)
   const { weaknesses: risks, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
   const found = risks
     .filter(({ keys }) => keys.some(key => isDue(key, outlook, notified)))
-    .map((each): [Cause, AlarmLevels] => {
-      const keys: string[] = each.keys
+    .map((risk): [Cause, AlarmLevels] => {
+      const keys: string[] = risk.keys
         .filter(key => isDue(key, outlook, notified))
         .map(key => ofFailoverRisk + key)
-      const actions: Action[] = adviseOnFailoverRisk(each, command)
+      const actions: Action[] = adviseOnFailoverRisk(risk, command)
       return [
-        { ...each, state: 'WARNING', text: describeFailoverRisk(each), actions },
+        { ...risk, state: 'WARNING', text: describeFailoverRisk(risk), actions },
         toLevels(keys, 'WARNING'),
       ]
     })
@@ -239,8 +241,10 @@ function keyOfAbsence(host: string): string {
  * A lost source and an absorbed fault keep their keys, so that their alarms do not end.
  */
 function listFaults({ alike, consequences, absorbed = [] }: Fault): Problem[] {
-  const own: Problem[] = consequences.filter(each => isDeadOnDirector(each) || each.rule === 'source-lost')
-  return [...alike, ...own, ...absorbed.flatMap(listFaults)]
+  const problems: Problem[] = consequences.filter(
+    consequence => isDeadOnDirector(consequence) || consequence.rule === 'source-lost',
+  )
+  return [...alike, ...problems, ...absorbed.flatMap(listFaults)]
 }
 
 function isDeadOnDirector({ rule, place, values }: Problem): boolean {
@@ -266,7 +270,7 @@ function listFaultKeys(problem: Problem, notified: AlarmLevels): string[] {
   if (hasTrait(rule, 'absence') && place !== 'service') return [keyOfAbsence(host)]
   const kind = shows === 'tracker' ? shows : rule
   const subjects = place === 'service' ? [...services].map(({ key }) => key) : [...(servers ?? [])]
-  return subjects.length === 0 ? [`${host}\t${kind}`] : subjects.map(each => `${host}\t${kind} ${each}`)
+  return subjects.length === 0 ? [`${host}\t${kind}`] : subjects.map(subject => `${host}\t${kind} ${subject}`)
 }
 
 function hostOfFault(key: string): string {

@@ -89,7 +89,7 @@ function nameImpact(impacts: readonly ClientImpact[], asked: readonly ClientImpa
   const lost = new Set(
     seen.flatMap(({ problem, target }) => (problem.clients === 'all fail' ? [target] : [])),
   )
-  return asked.every(each => lost.has(each)) ? 'Clients are not served' : 'Some requests fail'
+  return asked.every(target => lost.has(target)) ? 'Clients are not served' : 'Some requests fail'
 }
 
 function judgeRedundancy(
@@ -135,7 +135,7 @@ function judgeRedundancy(
     return say('Redundancy is not tested', answer.allClear)
   if ((outlook === undefined || outlook.isChanging) && hasConfiguration(cluster))
     return say('Redundancy is not tested', `${answer.allClear}, but a director is changing`)
-  const harmful = sumOf(forecasts, each => (each.state === 'CRITICAL' ? each.failures : 0))
+  const harmful = sumOf(forecasts, forecast => (forecast.state === 'CRITICAL' ? forecast.failures : 0))
   const rest =
     harmful === 0
       ? answer.allClear
@@ -148,14 +148,14 @@ function listStandbys({ directors, problems, services }: Cluster): string[] {
   return directors.flatMap(({ name, instances, isPlanned }) => {
     const roles = instances.or([]).map(findRole)
     const isUnready = problems.some(
-      each =>
-        each.host === name &&
-        (hasTrait(each.rule, 'cannot take over') || lacksPool(each) || each.values.isHarmful),
+      problem =>
+        problem.host === name &&
+        (hasTrait(problem.rule, 'cannot take over') || lacksPool(problem) || problem.values.isHarmful),
     )
     const fails = services.some(
-      each =>
-        (each.direct.length > 0 && !each.answersOn(name).or(true) && !failsAlike(each, name)) ||
-        listMissingWebsites(each, name, directors).length > 0,
+      service =>
+        (service.direct.length > 0 && !service.answersOn(name).or(true) && !failsAlike(service, name)) ||
+        listMissingWebsites(service, name, directors).length > 0,
     )
     return roles.includes('BACKUP') && !roles.includes('FAULT') && !isPlanned && !isUnready && !fails
       ? name
@@ -165,6 +165,6 @@ function listStandbys({ directors, problems, services }: Cluster): string[] {
 
 /** True if the request fails on the MASTER too, because it lacks the same pool as the standby. */
 function failsAlike({ answers, branches }: Service, standby: string): boolean {
-  const hasEmptyPool = ({ pools }: ServiceBranch): boolean => pools.some(each => hasServer(each) === 'no')
-  return !answers.or(true) && branches.some(each => each.director === standby && hasEmptyPool(each))
+  const hasEmptyPool = ({ pools }: ServiceBranch): boolean => pools.some(pool => hasServer(pool) === 'no')
+  return !answers.or(true) && branches.some(branch => branch.director === standby && hasEmptyPool(branch))
 }

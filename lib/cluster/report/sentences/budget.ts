@@ -92,5 +92,5 @@ export function fitLines(lines: readonly OutputLine[], maxLines: number): Output
   const ranked: OutputLine[] = priorities.flatMap(kind => queues.get(kind)?.shift() ?? [])
   const needed: OutputLine[] = [...ranked.slice(0, 1), ...distinct.filter(({ isForStep }) => isForStep)]
   const kept = new Set(unique([...needed, ...ranked, ...distinct]).slice(0, maxLines))
-  return distinct.filter(each => kept.has(each))
+  return distinct.filter(line => kept.has(line))
 }

@@ -49,7 +49,7 @@ function describeTersely({ cause, alike }: Fault): string | undefined {
   if (rule === 'not-accepted' && Number(values.waiting) > 0)
     return `the service on ${hosts} hangs or is overloaded`
   if (rule === 'no-back-end' && names.length > 0 && values.summary !== undefined) {
-    const same: string[] = hostsOf(alike.filter(each => each.values.cause === values.cause))
+    const same: string[] = hostsOf(alike.filter(problem => problem.values.cause === values.cause))
     return `${joinWords(same, 3)} cannot use ${plural(names.length, 'backend', 'backends')} ${joinWords(names, 3)}: ${values.summary}`
   }
   if (rule === 'several-leaders')
@@ -57,7 +57,7 @@ function describeTersely({ cause, alike }: Fault): string | undefined {
   if (
     (values.reason ?? rule) === 'service-down' &&
     values.unit &&
-    alike.every(each => each.values.unit === values.unit)
+    alike.every(problem => problem.values.unit === values.unit)
   )
     return `${values.unit} is not running on ${values.role === 'standby' ? 'the standby ' : ''}${hosts}`
   if (rule === 'standby-failed' && values.symptom) return `the standby ${cause.host} fails: ${values.symptom}`
@@ -117,7 +117,7 @@ function listAdditions({ rule, values }: Problem, whole: string): string[] {
 /** Describes a fault that only shows in the connections to a service. */
 function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string {
   const { host, values } = cause
-  const servers = unique(alike.flatMap(each => [...(each.servers ?? [])]))
+  const servers = unique(alike.flatMap(problem => [...(problem.servers ?? [])]))
   if (servers.length > 0 && values.reason === 'slow')
     return `${withVerb(servers, 'is', 'are', 3)} also slow without the director`
   if (servers.length > 0)
@@ -131,7 +131,7 @@ function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string 
     const behind =
       service?.branches
         .find(({ director }) => director === holders[0])
-        ?.pools.flatMap(each => listServing(each)) ?? []
+        ?.pools.flatMap(pool => listServing(pool)) ?? []
     // A proxy only passes on the error message of a database.
     const failing: string[] =
       values.namesCause && behind.length === 1 ? namesOf(behind) : unique([...holders, ...(same ?? [])])
@@ -155,7 +155,7 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Senten
   if (hosts.length === 1) return text
   const all = { ...cause, host: joinWords(hosts, 3) }
   const factsOf = ({ about, values }: Problem) => JSON.stringify([about, { ...values, seconds: 0 }])
-  const isSame = alike.every(each => factsOf(each) === factsOf(cause))
+  const isSame = alike.every(problem => factsOf(problem) === factsOf(cause))
   const isShared = ({ values }: Problem) =>
     values.cause === cause.values.cause && values.unit === cause.values.unit
   const isOfAll: boolean =
@@ -169,7 +169,7 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Senten
 export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
   const { cause, consequences, hasOtherFaultOnPath } = fault
   const { values, servers, services: [service] = [] } = cause
-  const numbers: string[] = problemsOf(fault).flatMap(each => each.values.numbers ?? [])
+  const numbers: string[] = problemsOf(fault).flatMap(problem => problem.values.numbers ?? [])
   if (numbers.length > 0) return numbers.slice(0, 1)
   const doubt: string[] = hasOtherFaultOnPath
     ? ['Its cause is unknown, but other faults lie on its path']
@@ -201,7 +201,10 @@ export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
   const all: Problem[] = problemsOf(fault)
   const named: string[] = all.flatMap(({ servers = [] }) => [...servers])
   const behind: string[] = all.flatMap(({ services = [] }) =>
-    [...services].flatMap(each => [...cluster.index.serversOf(each), ...cluster.findVip(each.vip).holders]),
+    [...services].flatMap(service => [
+      ...cluster.index.serversOf(service),
+      ...cluster.findVip(service.vip).holders,
+    ]),
   )
   const suspects = new Set([cause.host, ...(named.length > 0 ? named : behind)])
   return [...cluster.realServers, ...cluster.directors]

@@ -38,16 +38,18 @@ export function describeImpacts(impacts: readonly ClientImpact[]): ClientSentenc
   )
   const identify = (impact: ClientImpact) =>
     isTotalAndShared(impact) ? impact.allWebsites : `${describeEffect(impact)} ${impact.part === undefined}`
-  return groupAlike(ranked, identify).map(own => {
-    const isPlain: boolean = own.every(each => !each.part && describeEffect(each) === describeEffect(own[0]))
-    if (own.length > 1 && isTotalAndShared(own[0]) && !isPlain) return describeSharedImpacts(own)
-    const targets: ClientTarget[] = unique(own.map(({ target }) => target))
-    const effect: string = describeEffect(own[0])
-    const { websites = [], pools = [] } = joinAbout(own.map(({ part }) => part))
-    const { state, problem } = own[0]
+  return groupAlike(ranked, identify).map(impacts => {
+    const isPlain: boolean = impacts.every(
+      impact => !impact.part && describeEffect(impact) === describeEffect(impacts[0]),
+    )
+    if (impacts.length > 1 && isTotalAndShared(impacts[0]) && !isPlain) return describeSharedImpacts(impacts)
+    const targets: ClientTarget[] = unique(impacts.map(({ target }) => target))
+    const effect: string = describeEffect(impacts[0])
+    const { websites = [], pools = [] } = joinAbout(impacts.map(({ part }) => part))
+    const { state, problem } = impacts[0]
     if (isMeasured(problem)) return { state, text: effect }
     if (websites.length > 0) {
-      const first: string | undefined = websites.find(each => !each.includes('*')) ?? websites[0]
+      const first: string | undefined = websites.find(website => !website.includes('*')) ?? websites[0]
       const brief = websites.length > 1 ? `${effect} ${first} and ${websites.length - 1} more` : undefined
       return { state, text: `${effect} ${joinWords(websites, 2)}`, brief }
     }
@@ -98,7 +100,7 @@ function describeSharedImpacts(impacts: NonEmpty<ClientImpact>): ClientSentence 
   )
   const isPathOfOther = (name: string): boolean =>
     name.includes('/') && names.has(name.split('/', 1)[0] ?? '')
-  const parts: string[] = [...names].filter(each => !isPathOfOther(each))
+  const parts: string[] = [...names].filter(name => !isPathOfOther(name))
   const counted: string = `${isAll && parts.length > 2 ? 'all ' : ''}${count(parts.length, allWebsites.size > 0 ? 'website' : 'pool')}`
   const named: string[] = parts.length <= 2 ? parts : [isAll ? counted : joinWords(parts, 2)]
   const plain: ClientImpact | undefined = impacts.find(({ problem }) => !isMeasured(problem))
@@ -115,7 +117,7 @@ function describeSharedImpacts(impacts: NonEmpty<ClientImpact>): ClientSentence 
 }
 
 function nounOf(targets: readonly ClientTarget[]): string {
-  return targets.every(each => typeof each === 'string') ? 'VIP' : 'service'
+  return targets.every(target => typeof target === 'string') ? 'VIP' : 'service'
 }
 
 /** True if the problem was measured in client traffic. Its own text then has the share or the time. */
@@ -143,8 +145,12 @@ function describeEffect({ problem, isSeen, part }: ClientImpact): string {
 /** Names services or VIPs briefly: `192.0.2.10:80 and :443`, `7 services on 192.0.2.10`. */
 export function listTargets(targets: readonly ClientTarget[]): string {
   const distinct = unique(targets)
-  const byVip = Map.groupBy(distinct, each => (typeof each === 'string' ? each : (each.vip ?? each.key)))
-  const names = [...byVip.values()].flatMap(own => own.map((each, at) => nameTarget(each, at > 0)))
+  const byVip = Map.groupBy(distinct, target =>
+    typeof target === 'string' ? target : (target.vip ?? target.key),
+  )
+  const names = [...byVip.values()].flatMap(targets =>
+    targets.map((target, at) => nameTarget(target, at > 0)),
+  )
   const vips = [...byVip.keys()]
   const noun = nounOf(distinct)
   const choices = [
@@ -206,12 +212,12 @@ export function describePendingImpact({ brief = [] }: Cluster): string | undefin
 
 /** Describes the results of the test requests, which are the evidence for `describeServed`. */
 export function describeTestResults({ services: all, problems }: Cluster): string {
-  const services: Service[] = all.filter(each => !isLeftOver(each))
+  const services: Service[] = all.filter(service => !isLeftOver(service))
   if (services.length === 0) return 'The site file names no service, so only the VIPs are checked'
   const { asked, none, unconfirmed } = Object.groupBy(services, ({ test }) => test)
   const isExcused = (service: Service): boolean =>
     !service.answers.or(true) &&
-    problems.some(each => each.values.downtime === 'website' && each.services?.has(service))
+    problems.some(problem => problem.values.downtime === 'website' && problem.services?.has(service))
   const { open, answering, excused } = Object.groupBy(asked ?? [], each =>
     isExcused(each) ? 'excused' : each.onlyConnects ? 'open' : 'answering',
   )

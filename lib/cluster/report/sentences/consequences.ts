@@ -109,8 +109,8 @@ export function summarizeConsequences(problems: readonly Problem[], cluster: Clu
   const findKind = (problem: Problem) => kinds.find(({ is }) => is(problem))
   const rankOf = ({ kind }: { kind?: ConsequenceKind }) =>
     kind === undefined ? kinds.length : kinds.indexOf(kind)
-  return groupAlike(problems, each => findKind(each) ?? each.rule)
-    .map(own => ({ own, kind: findKind(own[0]) }))
+  return groupAlike(problems, problem => findKind(problem) ?? problem.rule)
+    .map(problems => ({ own: problems, kind: findKind(problems[0]) }))
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .map(({ own, kind }) => ({
       text:

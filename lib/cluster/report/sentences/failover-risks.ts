@@ -29,7 +29,7 @@ export function describeFailoverRisks(
     // Without an action, the reason is a fault or planned work, which the reader has just seen.
     if (actions.length === 0) return faults.length === 0
     const isListed: boolean =
-      gaps.some(each => formatHint(each.actions) === formatHint(actions)) ||
+      gaps.some(gap => formatHint(gap.actions) === formatHint(actions)) ||
       directors.some(({ filterGrant }) => filterGrant && filterGrant === actions[0]?.command)
     return !isListed && !faults.some(({ hurtsUsers }) => hurtsUsers)
   }

@@ -29,7 +29,7 @@ export function writeFirstLine(
   const [whole, ...shorter] = cause
   const { length } = splitSentences(whole)[0] ?? ''
   const shortest: number = (who.at(-1)?.length ?? -2) + 2 + length
-  const end: string = ends.find(each => shortest + each.length <= capacity) ?? ends.at(-1) ?? ''
+  const end: string = ends.find(end => shortest + end.length <= capacity) ?? ends.at(-1) ?? ''
   const start: string | undefined =
     who.find(each => each.length + 2 + length + end.length <= capacity) ?? who.at(-1)
   const left: number = capacity - end.length - (start === undefined ? 0 : start.length + 2)

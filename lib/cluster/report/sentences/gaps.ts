@@ -64,7 +64,7 @@ export function listHiddenTraffic({ services, evidence }: Cluster): Gap[] {
   const failures = services
     .flatMap(({ key }) => evidence.ofService(key))
     .flatMap(({ reason, failure }) => (reason === 'source failed' && failure?.hidesRequests ? failure : []))
-  return groupAlike(unique(failures), each => `${each.name} ${each.reason}`).map(same => {
+  return groupAlike(unique(failures), failure => `${failure.name} ${failure.reason}`).map(same => {
     const [{ name, reason = '', actions = [] }] = same
     const hosts: string[] = same.map(({ host }) => host)
     return { subject: `${name} on ${joinWords(hosts, 3)}`, reason, actions }
@@ -111,7 +111,7 @@ export function describeOrigins(origins: readonly ConfigurationOrigin[]): string
   const own = origins.flatMap(origin => describeOrigin(origin) ?? [])
   if (origins[0]?.isAlone)
     return [...own, 'only one director is known: name the others too, so that they are checked']
-  const strangers = unique(origins.flatMap(each => each.strangers ?? []))
+  const strangers = unique(origins.flatMap(origin => origin.strangers ?? []))
   const peers = `${plural(strangers.length, 'peer', 'peers')} ${joinWords(strangers)}`
   return strangers.length === 0 ? own : [...own, `no known director has the unicast ${peers}`]
 }

@@ -30,7 +30,8 @@ function listUntested(cluster: Cluster): UntestedStandby[] {
   const { directors, realServers, problems, index, isVouched } = cluster
   const isUnready = (host: string, key: string) =>
     problems.some(
-      each => each.host === host && each.values.role === 'standby' && each.about.services?.includes(key),
+      problem =>
+        problem.host === host && problem.values.role === 'standby' && problem.about.services?.includes(key),
     )
   const failing = new Set(
     problems.flatMap(({ place, services = [] }) => (place === 'service' ? [...services] : [])),
@@ -52,7 +53,7 @@ export function listTestedStandbys({ directors, services, findVip }: Cluster): s
   const local = services.filter(({ scheduler }) => scheduler === undefined)
   return directors.flatMap(({ name }) => {
     const waiting = local.filter(({ vip }) => !findVip(vip).holders.includes(name))
-    return waiting.length > 0 && waiting.every(each => each.answersOn(name).or(false)) ? name : []
+    return waiting.length > 0 && waiting.every(service => service.answersOn(name).or(false)) ? name : []
   })
 }
 

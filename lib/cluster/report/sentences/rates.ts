@@ -61,11 +61,11 @@ function describeTree(tree: DirectorTree, findSharing: (pool: Pool) => readonly 
       const more: string = sharing.length > 2 ? ` and ${sharing.length - 2} more` : ''
       return [
         ...write(`  ${namePool(pool)}${other ? `, together with ${namePool(other)}${more}` : ''}`, rates),
-        ...pool.servers.flatMap(each => write(`    ${each.name}`, measureTraffic(each))),
+        ...pool.servers.flatMap(server => write(`    ${server.name}`, measureTraffic(server))),
       ]
     })
-  const ofWebsites: string[] = tree.websites.flatMap(each =>
-    write(`  website ${each.names[0] ?? 'without a name'}`, measureTraffic(each)),
+  const ofWebsites: string[] = tree.websites.flatMap(website =>
+    write(`  website ${website.names[0] ?? 'without a name'}`, measureTraffic(website)),
   )
   const lines: string[] = [...write('  all', measureTraffic(tree)), ...ofPools, ...new Set(ofWebsites)]
   return lines.length === 0 ? [] : [`traffic of ${tree.balancer.name} on ${tree.director}:`, ...lines]

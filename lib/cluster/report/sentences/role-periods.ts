@@ -26,8 +26,8 @@ export function listRolePeriods({ directors, ended }: Cluster, start: number): R
     const from = history.begins === undefined ? start : Math.max(start, history.begins - clock.ahead)
     return instances
       .or([])
-      .flatMap(each => followInstance(each, host, events, ended))
-      .flatMap(each => (each.to > from ? { ...each, from: Math.max(from, each.from) } : []))
+      .flatMap(instance => followInstance(instance, host, events, ended))
+      .flatMap(period => (period.to > from ? { ...period, from: Math.max(from, period.from) } : []))
   })
 }
 

@@ -32,7 +32,7 @@ export function describeShared(
     return [whole + since, brief + since]
   }
   if (blamesDirector(cause)) return undefined
-  const defect = servers.find(each => each.defect?.kind === cause.values.defect)?.defect
+  const defect = servers.find(server => server.defect?.kind === cause.values.defect)?.defect
   const reason: string = defect && kind !== 'resolver' ? `: ${describeDefect(defect)}` : ''
   const witnesses: string[] = cause.values.witnesses?.split(' ') ?? []
   const contrast: string =
@@ -58,7 +58,7 @@ function describeLoss(
       return [`${cannot} the names of ${count(servers.length, noun)}`, brief]
     default: {
       const names: string[] = namesOf(servers)
-      const [host = '', other] = new Set(servers.map(each => each.host))
+      const [host = '', other] = new Set(servers.map(server => server.host))
       const place: string = other !== undefined || names[0]?.startsWith(host) ? '' : ` on ${host}`
       return [`${cannot} ${plural(names.length, noun, `${noun}s`)} ${joinWords(names, 3)}${place}`, brief]
     }
@@ -81,7 +81,7 @@ function chooseAction({ kind, name, servers }: SharedCause): Action {
   const hosts: string[] = servers.flatMap(({ address }) => splitAddress(address).host || [])
   if (kind === 'resolver')
     return inspect('Check the name servers of the proxy', hosts[0] && `getent hosts ${quoteWord(hosts[0])}`)
-  const address: string | undefined = hosts.find(each => parseAddress(each))
+  const address: string | undefined = hosts.find(host => parseAddress(host))
   return inspect(
     'If the servers are running, check the firewall, the link and the route',
     address && `ip route get ${quoteWord(address)}`,

@@ -71,7 +71,8 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   if (ofSource !== undefined) return [ofSource]
   const steps = listOwnSteps(fault, cluster)
   const open = consequences.filter(
-    each => uncertain.has(each) && (each.place === 'service' || each.place === 'VIP'),
+    consequence =>
+      uncertain.has(consequence) && (consequence.place === 'service' || consequence.place === 'VIP'),
   )
   return [
     ...steps,
@@ -144,30 +145,37 @@ function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, clus
     cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
   const isLocal: boolean = isOnItsHost(cause, cluster)
   // A standby with the same change needs the same repair.
-  const ofStandbys: Problem[] = absorbed.flatMap(each =>
-    each.cause.values.reason === cause.rule ? each.alike : [],
+  const ofStandbys: Problem[] = absorbed.flatMap(fault =>
+    fault.cause.values.reason === cause.rule ? fault.alike : [],
   )
   const same = [
     cause,
-    ...[...alike, ...ofStandbys].filter(each => isLocal && each !== cause && isOnItsHost(each, cluster)),
+    ...[...alike, ...ofStandbys].filter(
+      problem => isLocal && problem !== cause && isOnItsHost(problem, cluster),
+    ),
   ]
   const hints = [...Map.groupBy(same, ({ host }) => host)].map(([host, own]) => {
     // A tracked script only shows that a program does not run. Its unit shows why a plain start would fail.
     const ofUnit = consequences.find(
-      each => cause.shows === 'tracker' && each.host === host && each.values.unit && each.values.error,
+      consequence =>
+        cause.shows === 'tracker' &&
+        consequence.host === host &&
+        consequence.values.unit &&
+        consequence.values.error,
     )
     const all: Hint =
-      ofUnit?.actions ?? mergeHints(own.map(each => adviseOnAbsentVip(each, cluster) ?? each.actions))
+      ofUnit?.actions ??
+      mergeHints(own.map(problem => adviseOnAbsentVip(problem, cluster) ?? problem.actions))
     const useful: Hint = all.filter(({ isComparison }) => !(isComparison && areCompared))
     return { host, actions: fitRollout(useful.length > 0 ? useful : all, cause.about, cluster) }
   })
   const groups = groupAlike(hints, ({ actions }) => actions.map(({ command }) => command).join())
   const isRepair = ({ kind, command, isElsewhere }: Action) => kind === 'fix' && command && !isElsewhere
   return groups.slice(0, maxGroups).flatMap((group, number) => {
-    const own: Hint = group[0].actions
-    if (number > 0 && !own.some(isRepair)) return []
+    const actions: Hint = group[0].actions
+    if (number > 0 && !actions.some(isRepair)) return []
     const where = isLocal ? ` on ${joinWords(group.map(({ host }) => host))}` : ''
-    return (own.length > 0 ? own : adviseOnPing(cause, cluster)).map((action, at) => {
+    return (actions.length > 0 ? actions : adviseOnPing(cause, cluster)).map((action, at) => {
       if (at > 0) return makeStep(labelLaterStep(action), action, false)
       const place = action.isElsewhere ? '' : where
       return makeStep(`${action.kind === 'look' ? 'next step' : 'fix it'}${place}`, action, place !== '')
@@ -242,7 +250,7 @@ function adviseOnSource(cause: Problem, { index, directors }: Cluster): NextStep
   const { host: vip, servers, services: [service] = [] } = cause
   if (servers === undefined || service === undefined) return undefined
   const hosts = [...servers].map(
-    each => directors.find(({ addresses }) => addresses.includes(each))?.name ?? each,
+    server => directors.find(({ addresses }) => addresses.includes(server))?.name ?? server,
   )
   const isNat = service.servers.some(
     ({ address, method }) => method === 'NAT' && servers.has(index.nameOf(address)),
@@ -315,7 +323,7 @@ function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, firs
   const holding = findVip(vip).holders
   const directors = holding.length > 0 ? holding : namesOf(cluster.directors)
   const servers = unique(
-    failing.flatMap(({ services = [] }) => [...services].flatMap(each => index.serversOf(each))),
+    failing.flatMap(({ services = [] }) => [...services].flatMap(service => index.serversOf(service))),
   )
   const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`
   const isLocal = service !== undefined && service.scheduler === undefined
@@ -324,13 +332,13 @@ function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, firs
     failing[0]?.values.reason === 'no-answer' &&
     failing[0].values.isConnected !== true &&
     service?.servers.some(
-      each => index.nameOf(each.address) === name && service.findDirect(each)?.answers,
+      server => index.nameOf(server.address) === name && service.findDirect(server)?.answers,
     ) === true
   const serving = isLocal ? directors : servers.filter(name => !isCleared(name))
   const sockets = service && chooseSsCommand(service) + (isLocal ? ` sport = :${service.port}` : '')
   const own = cluster
     .findDirector(directors[0])
-    ?.programs.find(each => service && each.services.includes(service.key))
+    ?.programs.find(program => service && program.services.includes(service.key))
   const log: string | undefined = own && formatLogCommand(own)
   const program: PlaceToInspect[] =
     log !== undefined
@@ -379,7 +387,7 @@ function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }
   const isForbidden = (vip: string): boolean =>
     sysctls.some(({ name, value }) => name === `net.ipv${familyOf(vip)}.ip_nonlocal_bind` && value === '0')
   const vips: string[] = [...services].flatMap(({ key, vip }) => {
-    const held = findDirector(findVip(vip).holders[0])?.sockets.find(each => each.key === key)
+    const held = findDirector(findVip(vip).holders[0])?.sockets.find(socket => socket.key === key)
     return vip !== undefined && held?.socket === 'VIP only' && isForbidden(vip) ? vip : []
   })
   return vips.length === 0 ? undefined : addLastingSteps([adviseNonlocalBind(vips, undefined)])

@@ -52,7 +52,7 @@ export function describeUnchanged(
 /** Returns what the first line says in place of a weak suspect. */
 export function describeLead({ suspects }: SuspectSelection): string {
   const changes: Suspect[] = suspects.filter(({ found }) => found === 'changed' || found === 'earlier')
-  const hosts: string = joinWords(unique(changes.flatMap(each => each.hosts)), 3)
+  const hosts: string = joinWords(unique(changes.flatMap(change => change.hosts)), 3)
   return changes.length === 0
     ? 'the cause is unknown'
     : `${plural(changes.length, 'A setting has', 'Settings have')} changed on ${hosts}`
@@ -76,7 +76,7 @@ export function adviseOnLead(inquiry: SuspectSelection, cluster: Cluster): NextS
   const { suspects, isLead } = inquiry
   const edit: Suspect | undefined = findEdit(inquiry)
   const pending: Suspect | undefined = suspects.find(
-    (each, at) => isLead && each.found === 'not loaded' && (at === 0 || each.kind === 'name'),
+    (suspect, at) => isLead && suspect.found === 'not loaded' && (at === 0 || suspect.kind === 'name'),
   )
   return [
     ...(edit ? [{ ...adviseUndo(edit, inquiry, cluster), isUndo: true }] : []),
@@ -182,7 +182,7 @@ export function describeRecent(cluster: Cluster): string[] {
   const changes = listChanges(settings.listHosts(), ended - maxImpactDelayMs, cluster)
     .filter(({ kind, name }) => kind !== 'listener' && name !== 'start')
     .sort((one, other) => other.until - one.until)
-  const lines: string[] = changes.slice(0, maxRecent).map(each => describeChange(each, ended))
+  const lines: string[] = changes.slice(0, maxRecent).map(change => describeChange(change, ended))
   const command: string = writeCommandLine('diff', [...naming, '--since', recently])
   return changes.length > maxRecent
     ? [...lines, `${count(changes.length - maxRecent, 'more change')}: ${command}`]

@@ -62,7 +62,7 @@ export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
     time: burst.time,
     text: describeBurst(burst, bursts, masters, directors),
   }))
-  const remarks = directors.flatMap(each => remarkOn(each, since, began))
+  const remarks = directors.flatMap(director => remarkOn(director, since, began))
   if (directors.length === 0) return { moments: [], remarks: ['--since only reads the logs of directors'] }
   const all: TimelineEntry[] = [...moments.filter(({ time }) => time >= since), ...listEdits(since, cluster)]
   return { moments: all.sort((one, other) => one.time - other.time), remarks }
@@ -93,7 +93,11 @@ function listEdits(since: number, cluster: Cluster): TimelineEntry[] {
 export function listEvents(directors: readonly Director[]): (LogEvent & { readonly host: string })[] {
   return directors
     .flatMap(({ name: host, history, clock }) =>
-      (history.or(undefined)?.events ?? []).map(each => ({ ...each, host, time: each.time - clock.ahead })),
+      (history.or(undefined)?.events ?? []).map(event => ({
+        ...event,
+        host,
+        time: event.time - clock.ahead,
+      })),
     )
     .toSorted((one, other) => one.time - other.time)
 }

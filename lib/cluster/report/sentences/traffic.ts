@@ -40,7 +40,7 @@ export function describeTrafficEvidence(cluster: Cluster, isLimitKnown: boolean 
   const hasClients: boolean = requests.requests > (isOwn ? testRequestsPerRun : 0)
   const covered = new Set(hasClients ? ofAnswers.flatMap(({ services }) => services) : [])
   const unseen: Service[] = listTestedServices(cluster).filter(
-    each => !covered.has(each.key) && !(hasClients && onlyRedirects(each)),
+    service => !covered.has(service.key) && !(hasClients && onlyRedirects(service)),
   )
   const lone: number = sumOf(ofAnswers, ({ traffic }) => traffic.lone ?? 0)
   const servers: string[] = unique(
@@ -84,8 +84,10 @@ function findSilence(parts: ClusterParts): ClientSilence | undefined {
       return seconds === 0 ? [] : { seconds, names: nameWebsites(websites, new Set([pool.name])) }
     }),
   )
-  const names: string[] = unique(silent.flatMap(each => each.names))
-  return names.length === 0 ? undefined : { seconds: Math.min(...silent.map(each => each.seconds)), names }
+  const names: string[] = unique(silent.flatMap(silence => silence.names))
+  return names.length === 0
+    ? undefined
+    : { seconds: Math.min(...silent.map(silence => silence.seconds)), names }
 }
 
 function describeSilence({ seconds, names }: ClientSilence): string {
@@ -120,7 +122,7 @@ function describeRequests(whole: TimeBucket, all: readonly ServiceTraffic[]): st
   if (rejected.length > 0)
     return [failed === 0 ? amount : `${amount}, ${formatCount(failed)} failed`, ...rejected]
   const numbers: string = `${amount}, ${failed === 0 ? 'none' : formatCount(failed)} failed`
-  const ends = all.flatMap(({ traffic }) => traffic.stretches.find(each => each.failed > 0)?.age ?? [])
+  const ends = all.flatMap(({ traffic }) => traffic.stretches.find(stretch => stretch.failed > 0)?.age ?? [])
   const since: number = Math.min(...ends)
   return [failed > 1 && since >= 2 ? `${numbers}, but none ${describeWindow(since)}` : numbers]
 }

@@ -33,7 +33,7 @@ const maxRemarks: number = 5
 /** Says how old the oldest response is. Returns undefined if all responses are from this run. */
 function describeOldest(visits: readonly WebsiteRequest[], { began, ended }: Cluster): string | undefined {
   const oldest: number = visits.reduce(
-    (time, each) => Math.min(time, (!each.isPaused && (each.answer?.page ?? each.answer)?.time) || time),
+    (time, visit) => Math.min(time, (!visit.isPaused && (visit.answer?.page ?? visit.answer)?.time) || time),
     began,
   )
   return oldest < began ? `the oldest answer is ${describeAge((ended - oldest) / 1000)} old` : undefined
@@ -51,7 +51,7 @@ export function countAnswering(
   const { visits = [], ofServices = [] } = cluster.websites ?? {}
   const excluded = new Set([...uncheckedWebsites, ...inDowntime])
   const good: WebsiteRequest[] = visits.filter(
-    each => !each.standby && !each.isPaused && ratePage(each) === 'good' && !excluded.has(each.name),
+    visit => !visit.standby && !visit.isPaused && ratePage(visit) === 'good' && !excluded.has(visit.name),
   )
   const open: number = uncheckedWebsites.length
   if (good.length === 0)

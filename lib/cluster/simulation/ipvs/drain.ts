@@ -14,8 +14,8 @@ export function canDrain(
   const { persistence, quorum, hysteresis } = pool.block
   // Each connection renews the entry of its client, so an active client never leaves.
   if (persistence !== undefined && settings.expire_quiescent_template !== 1) return false
-  const members: SimulatedServer[] = pool.members.map(each =>
-    isLeaving(each) ? { ...each, weight: 0, hadWeight: true } : each,
+  const members: SimulatedServer[] = pool.members.map(member =>
+    isLeaving(member) ? { ...member, weight: 0, hadWeight: true } : member,
   )
   const drained: SimulatedPool = { ...pool, members }
   const weight: number = sumOf(members.filter(isServing), ({ real }) => real?.weight ?? 0)

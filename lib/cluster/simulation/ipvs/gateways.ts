@@ -29,10 +29,10 @@ function findGateways(model: DescribedModel): Map<string, readonly string[]> {
       isGuess: vip.family === 4 && vip.prefix === 32,
     }))
   const networks = Map.groupBy(vips, ({ address, prefix }) => `${networkOf(address, prefix)} ${prefix}`)
-  const sizes = uniqueBy(vips, each => `${each.family} ${each.prefix}`)
+  const sizes = uniqueBy(vips, vip => `${vip.family} ${vip.prefix}`)
   const gateways = new Map<string, readonly string[]>()
   for (const { key, members } of poolsOf({ model }).values()) {
-    const real = members.find(each => each.real?.method === 'NAT')?.real
+    const real = members.find(member => member.real?.method === 'NAT')?.real
     if (real === undefined) continue
     const near = sizes
       .filter(({ family }) => family === real.family)

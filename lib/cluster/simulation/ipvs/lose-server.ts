@@ -27,7 +27,7 @@ export function loseServer(
   const lost = pool.members.filter(isLost)
   const serving = lost.filter(isServing)
   const { after: before, outcome: was } = predictOutcome(pool)
-  const { pool: rest, quorum } = failChecks(pool, each => isLost(each) && isChecked(each))
+  const { pool: rest, quorum } = failChecks(pool, server => isLost(server) && isChecked(server))
   const result = predictOutcome(rest)
   const course: PredictedServiceImpact = {
     key: pool.key,
@@ -42,7 +42,7 @@ export function loseServer(
   }
   const flows = findFlows(placed, lost)
   // A sorry server has no health check either.
-  const unnoticed = rest.members.filter(each => isLost(each) && isServing(each))
+  const unnoticed = rest.members.filter(member => isLost(member) && isServing(member))
   if (unnoticed.length > 0) {
     const after = result.after.filter(each => !addresses.has(each))
     const outcome = after.length > 0 ? 'some fail' : 'no server'
@@ -76,8 +76,9 @@ function findFlows(
   const isMarked = ({ address, entries }: SimulatedServer) =>
     pool.vip === undefined && entries > 0 && kernel?.sample?.flows.some(([each]) => each === address)
   const used = lost.filter(
-    each =>
-      (hasFlows(pool) || isMarked(each)) && (isServing(each) || (each.entries > 0 && !isDown(each, pool))),
+    server =>
+      (hasFlows(pool) || isMarked(server)) &&
+      (isServing(server) || (server.entries > 0 && !isDown(server, pool))),
   )
   if (used.length === 0) return undefined
   if (used.some(({ real }) => real?.inhibitOnFailure)) return 'stay'

@@ -49,7 +49,7 @@ export function moveServices(
   course: FailoverResult,
   leaders: ServiceAnchors = new Map(),
 ): PredictedServiceImpact[] {
-  const moves = course.vips.flatMap(each => findMove(each, before, course.after) ?? [])
+  const moves = course.vips.flatMap(vip => findMove(vip, before, course.after) ?? [])
   if (moves.length === 0) return []
   const found = new Map<string, PredictedServiceImpact>()
   const add = (key: string, move: Move, mayStay?: true) => {
@@ -65,7 +65,7 @@ export function moveServices(
     for (const leader of [...vips, instance])
       for (const key of led.get(leader) ?? []) if (pools.has(key)) add(key, move)
   }
-  for (const [from, own] of Map.groupBy(moves, each => each.from)) {
+  for (const [from, own] of Map.groupBy(moves, move => move.from)) {
     const [move] = own
     if (move === undefined) continue
     const keeps = course.vips.some(({ after }) => from !== undefined && after.includes(from.name))
@@ -85,8 +85,8 @@ function findMove(
 ): Move | undefined {
   const name = course.after.find(each => !course.before.includes(each))
   if (name === undefined) return undefined
-  const to = after.directors.find(each => each.name === name)
-  const from = before.directors.find(each => course.before.includes(each.name))
+  const to = after.directors.find(director => director.name === name)
+  const from = before.directors.find(director => course.before.includes(director.name))
   return to && { from, to, course }
 }
 
@@ -137,13 +137,13 @@ function listSeparatedFromGateway(
   moved: ReadonlyMap<string, PredictedServiceImpact>,
 ): PredictedServiceImpact[] {
   if (after.directors.every(({ model }) => gatewaysOf(model).size === 0)) return []
-  const courseOf = new Map(vips.flatMap(each => [each.instance, ...each.vips].map(name => [name, each])))
+  const courseOf = new Map(vips.flatMap(vip => [vip.instance, ...vip.vips].map(name => [name, vip])))
   return after.directors.flatMap(director =>
     [...gatewaysOf(director.model)].flatMap(([key, gateways]) => {
       const pool = poolsOf(director).get(key)
-      const own = courseOf.get(leaders.get(key) ?? pool?.vip ?? '')
-      if (pool === undefined || own?.after.length !== 1 || own.after[0] !== director.name) return []
-      const gateway = findGateway(own, gateways, courseOf)
+      const result = courseOf.get(leaders.get(key) ?? pool?.vip ?? '')
+      if (pool === undefined || result?.after.length !== 1 || result.after[0] !== director.name) return []
+      const gateway = findGateway(result, gateways, courseOf)
       return gateway === undefined ? [] : cutOff(pool, director.name, gateway, moved.get(key))
     }),
   )
@@ -154,15 +154,15 @@ function listSeparatedFromGateway(
  * Of several addresses, the real servers use one that was with the VIP before.
  */
 function findGateway(
-  own: VipFailoverResult,
+  result: VipFailoverResult,
   gateways: readonly string[],
   courseOf: ReadonlyMap<string, VipFailoverResult>,
 ): PredictedServiceImpact['gateway'] {
   let parted: PredictedServiceImpact['gateway']
   for (const address of gateways) {
     const { before = [], after = [] } = courseOf.get(address) ?? {}
-    if (own.before.length > 0 && !before.some(name => own.before.includes(name))) continue
-    if (after.some(name => own.after.includes(name))) return undefined
+    if (result.before.length > 0 && !before.some(name => result.before.includes(name))) continue
+    if (after.some(name => result.after.includes(name))) return undefined
     if (after[0] !== undefined) parted ??= { address, director: after[0] }
   }
   return parted
@@ -226,7 +226,7 @@ function findUndrainedServers(old: SimulatedPool | undefined, pool: SimulatedPoo
     old !== undefined && member.real !== undefined && member.weight === 0 && !isDown(member, old)
   const drained = new Set(addressesOf(old?.members.filter(isDrained) ?? []))
   for (const { address } of old?.members.filter(isServing) ?? []) drained.delete(address)
-  const wrong = addressesOf(pool.members.filter(each => isServing(each) && drained.has(each.address)))
+  const wrong = addressesOf(pool.members.filter(member => isServing(member) && drained.has(member.address)))
   return { pool, wrong: wrong.length > 0 ? wrong : undefined }
 }
 
@@ -241,20 +241,20 @@ function beginChecks(
 ): PoolAtTakeover {
   const configured = poolsOf({ model: next.director.model }).get(next.pool.key) ?? next.pool
   if (next.pool.isMissing && started === undefined) return { pool: next.pool }
-  const dead = new Set(old && addressesOf(old.members.filter(each => isDown(each, old))))
+  const dead = new Set(old && addressesOf(old.members.filter(member => isDown(member, old))))
   const isDead = (member: SimulatedServer) => dead.has(member.address) && hasHealthCheck(member)
   const settled = failChecks(configured, isDead)
   const isAdmitted = (member: SimulatedServer) => !hasAlpha(member)
   const isGuessed = started !== undefined || next.director.table === undefined
   const early = (isGuessed ? configured.members.filter(isAdmitted) : next.pool.members).filter(
-    each => isServing(each) && !each.isSorry,
+    server => isServing(server) && !server.isSorry,
   )
   // With ha_suspend, the checks only begin with the VIP.
   const isSuspended = next.pool.block.haSuspend
   const [first, lead] = isSuspended ? (['delayLoop', 0] as const) : (['warmup', started?.least ?? 0] as const)
   const cause = isSuspended ? 'ha_suspend' : 'start'
   const wrong = early.filter(isDead)
-  const waiting = settled.pool.members.filter(each => isServing(each) && !each.isSorry)
+  const waiting = settled.pool.members.filter(member => isServing(member) && !member.isSorry)
   const isEmpty = early.length === 0 && waiting.length > 0
   if (wrong.length === 0 && !isEmpty) return settled
   const time = isEmpty ? timeToAdmit(waiting, first) : timeToNotice(wrong, first)
@@ -279,7 +279,7 @@ function countLosses(old: DirectorPool, next: DirectorPool, isStarting: boolean)
   const isLeft = ({ address, real }: SimulatedServer): boolean =>
     isLoopbackAddress(address) ||
     ((old.director.addresses.includes(address) || real?.notifiesDown === true) &&
-      next.pool.members.every(each => each.address !== address))
+      next.pool.members.every(member => member.address !== address))
   const left = (old.director.kernel?.services && countOpen(old.pool.members.filter(isLeft))) ?? 0
   return left > 0 && left >= (uncopied.broken ?? 0) ? { broken: left, loss: 'own server' } : uncopied
 }
@@ -357,7 +357,7 @@ function compareCounters(
 function isHashed({ scheduler, members }: SimulatedPool): boolean {
   return (
     findScheduler(scheduler).hashes !== undefined ||
-    members.filter(each => each.weight !== undefined).length === 1
+    members.filter(member => member.weight !== undefined).length === 1
   )
 }
 

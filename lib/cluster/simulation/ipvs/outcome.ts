@@ -58,7 +58,7 @@ export function isOverloaded(pool: SimulatedPool, load: SimulatedPool): boolean 
   if (!lacksFallback(pool)) return entries >= sumOf(serving, limitOf)
   const shareOf = ({ weight = 0 }: SimulatedServer) =>
     hashes === 'client' ? weight / weights : pool.vip === undefined ? 1 / serving.length : 1
-  return serving.some(each => entries * shareOf(each) >= limitOf(each))
+  return serving.some(server => entries * shareOf(server) >= limitOf(server))
 }
 
 export function countEntries({ members }: SimulatedPool): number {
@@ -78,12 +78,12 @@ export function failChecks(
     hadWeight: isServing(member) || member.hadWeight,
     weight: member.real?.inhibitOnFailure && member.weight !== undefined ? 0 : undefined,
   })
-  const members = pool.members.map(each => (each.real && isFailing(each) ? withdraw(each) : each))
+  const members = pool.members.map(member => (member.real && isFailing(member) ? withdraw(member) : member))
   const needed = Math.max(1, pool.block.quorum - pool.block.hysteresis)
   const weight = weigh(members)
   if (weight >= needed || weigh(pool.members) < needed) return { pool: { ...pool, members } }
-  const replaced = members.map(each =>
-    each.isSorry ? { ...each, weight: 1 } : each.real ? withdraw(each) : each,
+  const replaced = members.map(member =>
+    member.isSorry ? { ...member, weight: 1 } : member.real ? withdraw(member) : member,
   )
   return {
     pool: { ...pool, members: pool.block.sorryServer === undefined ? members : replaced },

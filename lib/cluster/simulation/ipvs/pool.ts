@@ -89,7 +89,9 @@ function makePools(
       if (pools.has(key)) continue
       const [row, load] = [rows.get(key) ?? findEmptyMark(key, rows), loadOf.get(key)]
       // Only a tunnel leads to the other family.
-      const reals = block.realServers.filter(each => each.family === service.family || each.method === 'TUN')
+      const reals = block.realServers.filter(
+        server => server.family === service.family || server.method === 'TUN',
+      )
       pools.set(key, {
         key,
         vip: service.kind === 'address' ? service.address : undefined,
@@ -195,7 +197,7 @@ export function isServing({ weight = 0 }: SimulatedServer): boolean {
 export function isDown({ real, weight }: SimulatedServer, pool: SimulatedPool): boolean {
   if (real === undefined || real.checkers.length === 0 || pool.isMissing) return false
   // The sorry server replaces healthy real servers too.
-  if (weight === undefined) return !pool.members.some(each => each.isSorry && isServing(each))
+  if (weight === undefined) return !pool.members.some(member => member.isSorry && isServing(member))
   return weight === 0 && real.weight > 0 && real.inhibitOnFailure === true
 }
 

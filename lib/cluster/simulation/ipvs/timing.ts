@@ -15,10 +15,10 @@ export function timeToNotice(
 ): SecondsRange | undefined {
   let last: SecondsRange | undefined
   for (const { real } of members) {
-    const times = (real?.checkers ?? []).flatMap(each => timeToFail(each, each[first]) ?? [])
+    const times = (real?.checkers ?? []).flatMap(checker => timeToFail(checker, checker[first]) ?? [])
     if (times.length === 0) return undefined
-    const min = times.reduce((all, each) => Math.min(all, each.least), Infinity)
-    const max = times.reduce((all, each) => Math.min(all, each.most), Infinity)
+    const min = times.reduce((all, time) => Math.min(all, time.least), Infinity)
+    const max = times.reduce((all, time) => Math.min(all, time.most), Infinity)
     if (last === undefined || max > last.most) last = { least: min, most: max }
   }
   return last
@@ -36,7 +36,7 @@ export function timeToAdmit(
   first: 'delayLoop' | 'warmup',
 ): SecondsRange | undefined {
   const max = members.reduce((soonest, { real }) => {
-    const wait = (real?.checkers ?? []).reduce((all, each) => Math.max(all, each[first] ?? Infinity), 0)
+    const wait = (real?.checkers ?? []).reduce((all, checker) => Math.max(all, checker[first] ?? Infinity), 0)
     return Math.min(soonest, wait)
   }, Infinity)
   return Number.isFinite(max) ? { least: 0, most: max } : undefined

@@ -50,8 +50,8 @@ interface VipOwners {
 
 export function indexVipOwners({ directors }: SimulatedCluster): VipOwners {
   const alive = directors.filter(({ keepalived }) => keepalived === 'running' || keepalived === 'unknown')
-  const held = new Map(alive.map(each => [each, listHeld(each)]))
-  return { alive, held, find: leader => alive.filter(each => held.get(each)?.has(leader)) }
+  const held = new Map(alive.map(director => [director, listHeld(director)]))
+  return { alive, held, find: leader => alive.filter(director => held.get(director)?.has(leader)) }
 }
 
 /** Lists the instances in which the director is MASTER, and their VIPs. */

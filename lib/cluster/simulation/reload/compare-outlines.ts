@@ -50,7 +50,7 @@ function compareGroups(old: Groups, current: Groups, within: readonly OutlineEnt
     const isOnBothSides = before.length > 0 && after.length > 0
     if (block === undefined || !(isOnBothSides || (name === '' && collection.test(keyword))))
       return [{ within, before, after }]
-    const open = (entries: readonly OutlineEntry[]) => groupEntries(entries.flatMap(each => each[3] ?? []))
+    const open = (entries: readonly OutlineEntry[]) => groupEntries(entries.flatMap(entry => entry[3] ?? []))
     return compareGroups(open(before), open(after), [...within, head])
   })
 }

@@ -23,7 +23,8 @@ interface ReloadDefect {
 export const defects = {
   'persistence stays': {
     fixedIn: '2.1.0',
-    isMet: ({ differences }) => differences.some(each => keywordOf(each).startsWith('persistence_')),
+    isMet: ({ differences }) =>
+      differences.some(difference => keywordOf(difference).startsWith('persistence_')),
   },
   'weight 0 is 1': {
     fixedIn: '2.2.0',
@@ -37,7 +38,9 @@ export const defects = {
     since: '2.2.0',
     fixedIn: '2.2.2',
     isMet: ({ differences }) =>
-      differences.some(each => keywordOf(each) === 'weight' && each.within[0]?.[0] === 'virtual_server'),
+      differences.some(
+        difference => keywordOf(difference) === 'weight' && difference.within[0]?.[0] === 'virtual_server',
+      ),
   },
   'new script fails': {
     fixedIn: '2.2.5',
@@ -51,7 +54,8 @@ export const defects = {
           ({ real, isAlive, address }) =>
             !isAlive &&
             before?.members.some(
-              each => each.address === address && each.real?.inhibitOnFailure === !real.inhibitOnFailure,
+              member =>
+                member.address === address && member.real?.inhibitOnFailure === !real.inhibitOnFailure,
             ),
         ),
       ),

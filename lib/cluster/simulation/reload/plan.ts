@@ -101,9 +101,9 @@ export function planReload(
  */
 function matchInstances(loaded: DescribedModel, next: DescribedModel): InstanceMatch[] {
   const identify = (instance: DescribedInstance) => identifyInstance(instance, loaded.global.version)
-  const known = new Map(loaded.instances.map(each => [identify(each), each]))
+  const known = new Map(loaded.instances.map(instance => [identify(instance), instance]))
   const kept = new Set(next.instances.map(identify))
-  const free = new Set(loaded.instances.filter(each => !kept.has(identify(each))))
+  const free = new Set(loaded.instances.filter(instance => !kept.has(identify(instance))))
   const byName = new Map(free.values().map(each => [each.name, each]))
   const byVip = new Map(
     free.values().flatMap(each => each.vips.map(({ address }) => [address, each] as const)),
@@ -132,7 +132,7 @@ function listMovedVips(successions: readonly InstanceMatch[]): MovedVip[] {
       const isKept =
         owner === undefined ||
         owner.instance === instance ||
-        owner.instance.vips.some(each => each.address === address)
+        owner.instance.vips.some(vip => vip.address === address)
       return isKept ? [] : { address, from: owner.predecessor.name, to: instance }
     }),
   )
@@ -156,15 +156,21 @@ function* listEdits(
 ): Generator<Edit> {
   const remade = new Set(instances.flatMap(({ instance, isRemade }) => (isRemade ? instance.name : [])))
   const explained = new Set<string>()
-  const resent = new Set(differences.flatMap(each => (isSending(each) ? each.within.slice(-1) : [])))
-  for (const each of differences) {
-    const [kind, name = ''] = each.within[0] ?? []
+  const resent = new Set(
+    differences.flatMap(difference => (isSending(difference) ? difference.within.slice(-1) : [])),
+  )
+  for (const difference of differences) {
+    const [kind, name = ''] = difference.within[0] ?? []
     const isRemade = kind === 'vrrp_instance' && remade.has(name)
     if (isRemade) explained.add(name)
-    const owner = each.within.at(-1)
-    const isUnsent = hasKeyword(each, /^[lu]threshold$/) && owner !== undefined && !resent.has(owner)
-    const effect = isRemade ? 'made again' : isUnsent ? 'ignored until a restart' : findEffect(each, version)
-    yield { ...each, effect }
+    const owner = difference.within.at(-1)
+    const isUnsent = hasKeyword(difference, /^[lu]threshold$/) && owner !== undefined && !resent.has(owner)
+    const effect = isRemade
+      ? 'made again'
+      : isUnsent
+        ? 'ignored until a restart'
+        : findEffect(difference, version)
+    yield { ...difference, effect }
   }
   for (const { instance, predecessor, isRemade } of instances) {
     const head = (name: string) => ['vrrp_instance', name, ''] as const
@@ -225,8 +231,8 @@ function outlineModel({ global, instances, syncGroups, virtualServers }: Describ
       }),
     ),
     ...instances.map(outlineInstance),
-    ...syncGroups.map(each =>
-      toBlock('vrrp_sync_group', each.name, [toList('group', each.members), ...outlineTrackers(each)]),
+    ...syncGroups.map(group =>
+      toBlock('vrrp_sync_group', group.name, [toList('group', group.members), ...outlineTrackers(group)]),
     ),
     ...virtualServers.map(outlineServer),
   ]
@@ -266,9 +272,11 @@ function outlineTrackers(owner: Pick<DescribedInstance, 'trackScripts' | 'trackI
 
 function outlineServer(block: DescribedVirtualServer): OutlineEntry {
   const { persistence, sorryServer: sorry } = block
-  const targets = block.targets.map(each => ({
+  const targets = block.targets.map(target => ({
     value:
-      each.kind === 'fwmark' ? `fwmark ${each.fwmark}` : join(...new Set([each.first, each.last]), each.port),
+      target.kind === 'fwmark'
+        ? `fwmark ${target.fwmark}`
+        : join(...new Set([target.first, target.last]), target.port),
   }))
   return toBlock('virtual_server', block.name, [
     ...toLines({
@@ -321,5 +329,5 @@ function toLines(settings: Readonly<Record<string, Value>>): OutlineEntry[] {
 }
 
 function join(...words: readonly Value[]): string {
-  return words.filter(each => each !== undefined).join(' ')
+  return words.filter(word => word !== undefined).join(' ')
 }

@@ -54,7 +54,7 @@ export function planServer(
       untried: checkers,
     }
   const { member, loaded, isDown, isReplaced } = former
-  const untried = checkers.filter(each => !loaded.checkers.some(old => isSameCheck(old, each)))
+  const untried = checkers.filter(checker => !loaded.checkers.some(old => isSameCheck(old, checker)))
   const same = { ...member, hadWeight: isServing(member) || member.hadWeight, real, untried, isNew: !isKnown }
   if (isDown || isReplaced) {
     const returns = findReturn(isKnown ? loaded.checkers : [], checkers)

@@ -56,7 +56,7 @@ export function planServices(
 function identifyBlocks({ virtualServers }: DescribedModel): ReadonlyMap<DescribedVirtualServer, string> {
   const groups = Map.groupBy(virtualServers, ({ name }) => (name.startsWith('group ') ? name : ''))
   return new Map(
-    [...groups].flatMap(([name, blocks]) => blocks.map((each, at) => [each, name && `${name} ${at}`])),
+    [...groups].flatMap(([name, blocks]) => blocks.map((block, at) => [block, name && `${name} ${at}`])),
   )
 }
 
@@ -68,7 +68,7 @@ function planService(
   const { key, vip, block } = configured
   const keyOf = ({ address, port }: DescribedRealServer) =>
     `${address} ${port ?? key.slice(key.lastIndexOf(':') + 1)}`
-  const formers = new Map(listFormers(before).map(each => [keyOf(each.loaded), each]))
+  const formers = new Map(listFormers(before).map(former => [keyOf(former.loaded), former]))
   const reals = configured.members.flatMap(({ real }) => real ?? [])
   const kept = new Set(reals.map(keyOf))
   const addresses = new Set(reals.map(({ address }) => address))
@@ -79,11 +79,11 @@ function planService(
   )
   const hadQuorum = isKnown && before !== undefined && hasQuorum(before)
   const needed = Math.max(1, block.quorum + (hadQuorum ? -block.hysteresis : block.hysteresis))
-  const weight = sumOf(servers, each => (each.isAlive ? each.real.weight : 0))
+  const weight = sumOf(servers, server => (server.isAlive ? server.real.weight : 0))
   const isSorry = weight < needed && block.sorryServer !== undefined
-  const withdraw = (each: ServerPlan) => ({ ...each, weight: each.real.inhibitOnFailure ? 0 : undefined })
-  const sorry = configured.members.flatMap(each =>
-    each.isSorry ? { ...each, weight: isSorry ? 1 : idleWeightOfSorry(block) } : [],
+  const withdraw = (plan: ServerPlan) => ({ ...plan, weight: plan.real.inhibitOnFailure ? 0 : undefined })
+  const sorry = configured.members.flatMap(member =>
+    member.isSorry ? { ...member, weight: isSorry ? 1 : idleWeightOfSorry(block) } : [],
   )
   const isMissing = isKnown && before?.isMissing === true
   return {
@@ -120,12 +120,12 @@ function listFormers(pool: SimulatedPool | undefined): ServerBeforeReload[] {
 }
 
 export function isReplacedBySorry({ members }: SimulatedPool): boolean {
-  return members.some(each => each.isSorry && isServing(each))
+  return members.some(member => member.isSorry && isServing(member))
 }
 
 function hasQuorum(pool: SimulatedPool): boolean {
   const { quorum, hysteresis } = pool.block
-  const alive = pool.members.filter(each => each.real !== undefined && !isDown(each, pool))
+  const alive = pool.members.filter(member => member.real !== undefined && !isDown(member, pool))
   const weight = sumOf(alive, ({ real }) => real?.weight ?? 0)
   return !isReplacedBySorry(pool) && weight >= Math.max(1, quorum - hysteresis)
 }

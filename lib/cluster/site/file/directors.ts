@@ -99,7 +99,9 @@ export function nameDirectors(
     const unicast = copy?.model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? [])
     // Of a pair, each knows the address of the other.
     const partner = copy !== undefined && others.length === 1 ? others[0]?.copy : undefined
-    const peers = partner?.model.instances.flatMap(each => each.unicastPeers.map(({ value }) => value))
+    const peers = partner?.model.instances.flatMap(instance =>
+      instance.unicastPeers.map(({ value }) => value),
+    )
     const address = given.address ?? unicast?.[0] ?? peers?.[0] ?? name
     // With a copy, a real server at another address has a host of its own, and the names of hosts must stay.
     const own = copy === undefined ? (description?.addresses ?? []) : []
@@ -197,7 +199,8 @@ export function listVirtualServices(directors: readonly ConfiguredDirector[]): C
 export function lacksQuestions({ realServers }: ConfiguredService['block']): boolean {
   return realServers.some(({ checkers }) =>
     checkers.some(
-      each => /^(?:DNS|UDP)_CHECK$/.test(each.type) && !('question' in each) && !each.publicQuestion,
+      checker =>
+        /^(?:DNS|UDP)_CHECK$/.test(checker.type) && !('question' in checker) && !checker.publicQuestion,
     ),
   )
 }

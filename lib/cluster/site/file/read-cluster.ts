@@ -174,7 +174,7 @@ function adviseWord(word: string): string | undefined {
  */
 function addLogins(site: Site, words: readonly TypedDirector[]): Site {
   const hosts: TypedHost[] = words.flatMap(({ typed }) => typed ?? [])
-  const [user = site.ssh.user, other] = new Set(hosts.flatMap(each => each.user ?? []))
+  const [user = site.ssh.user, other] = new Set(hosts.flatMap(host => host.user ?? []))
   if (other !== undefined)
     throw new UserError(`all directors need the same user for ssh, not ${user} and ${other}`, [
       fix('Remove the users, and give each host its User in ~/.ssh/config'),

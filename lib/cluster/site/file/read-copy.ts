@@ -27,7 +27,7 @@ export async function readCopy(
   const read = await parseCompleteConfig(files.value)
   if (!read.ok) return read
   const { model, parsed } = read.value
-  const ids = unique(parsed.conditions.keys().map(each => each.replace(/^@\^?/, '')))
+  const ids = unique(parsed.conditions.keys().map(key => key.replace(/^@\^?/, '')))
   if (given === undefined && ids.length > 0) {
     const id = concludeId(director, ids, files.value.configId)
     return readCopy(path, { ...director, 'config-id': id }, probes, deadline)
@@ -109,7 +109,11 @@ function listOfServer(block: DescribedVirtualServer): ComparedValue[] {
     ...realServers.map(
       ({ address, port, method, weight, checkers }): ComparedValue => [
         `real server ${formatEndpoint(address, port)} of ${subject}`,
-        [method, weight, checkers.map(each => [each.type, each.port, each.subject, each.virtualHost])],
+        [
+          method,
+          weight,
+          checkers.map(checker => [checker.type, checker.port, checker.subject, checker.virtualHost]),
+        ],
       ],
     ),
   ]

@@ -69,7 +69,7 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
   const pasted: PlacedMistake[] = findPasted(yaml, lines.lineStarts)
   const causes: PlacedMistake[] = [...mistyped, ...pasted]
   const refuse = (mistake: PlacedMistake): UserError =>
-    locate(causes.find(each => lineOf(each) === lineOf(mistake)) ?? mistake)
+    locate(causes.find(cause => lineOf(cause) === lineOf(mistake)) ?? mistake)
   const place = (path: Path, problem: string): PlacedMistake => ({
     at: placeOf(document, path),
     problem: `${nameOf(path)}: ${problem}`,
@@ -97,7 +97,7 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
   })
   const { site, skipped } = validate(value, issue => refuse(explainIssue(issue, document, value)))
   const notes: string[] = [
-    ...skipped.map(each => `the checks ignore this setting: ${formatNote(each)}`),
+    ...skipped.map(error => `the checks ignore this setting: ${formatNote(error)}`),
     ...doubts.map(refuse).map(formatNote),
   ]
   const hasSshOption: boolean = site.transport === 'nrpe' && site.options.check_lvs_cluster?.ssh === true

@@ -65,9 +65,9 @@ export function coerceSiteValue(
 /** Splits `admins, ops` into two items, unless an item may contain a comma. */
 function splitItems(item: unknown, { pattern, allOf = [] }: SiteSchemaNode = {}): unknown[] {
   if (typeof item !== 'string' || !item.includes(',')) return [item]
-  const patterns: string[] = [pattern, ...allOf.map(each => each.pattern)].flatMap(each => each ?? [])
-  if (patterns.every(each => new RegExp(each).test('a=b,c'))) return [item]
-  return item.split(',').map(each => each.trim())
+  const patterns: string[] = [pattern, ...allOf.map(node => node.pattern)].flatMap(each => each ?? [])
+  if (patterns.every(pattern => new RegExp(pattern).test('a=b,c'))) return [item]
+  return item.split(',').map(part => part.trim())
 }
 
 function adaptText(

@@ -110,7 +110,7 @@ export function findSkippable(issue: z.core.$ZodIssue, whole: SiteSchemaNode): P
     issue.code === 'unrecognized_keys'
       ? issue.keys.map(key => (isHarmless(key, issue.path, whole) ? [...issue.path, key] : undefined))
       : [findSetting(issue.path)]
-  return found.every(each => each !== undefined) ? found : undefined
+  return found.every(path => path !== undefined) ? found : undefined
 }
 
 function findSetting(path: Path): Path | undefined {

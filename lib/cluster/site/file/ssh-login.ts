@@ -14,7 +14,7 @@ export const setupUser = 'lvs-checks'
 /** Returns the value of an ssh option of the site. ssh uses the first value of each option. */
 function findOption(name: string, { ssh }: Site): string | undefined {
   const pattern = new RegExp(`^\\s*${name}[\\s=]+(\\S+)`, 'i')
-  return ssh.options.map(each => pattern.exec(each)?.[1]).find(value => value !== undefined)
+  return ssh.options.map(option => pattern.exec(option)?.[1]).find(value => value !== undefined)
 }
 
 /** Returns the ssh user, or undefined if the configuration of ssh decides. */

@@ -92,7 +92,7 @@ export function readCall(check: CallableCheck, argv: readonly string[]): CheckCa
 }
 
 export function modeOf(check: CallableCheck, flag: string | undefined): AnyMode {
-  const mode = flag === undefined ? check.modes[0] : check.modes.find(each => each.flag === flag)
+  const mode = flag === undefined ? check.modes[0] : check.modes.find(mode => mode.flag === flag)
   if (mode === undefined) throw new RangeError(`${check.name} has no mode --${flag}`)
   return mode
 }

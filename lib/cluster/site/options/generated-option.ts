@@ -28,7 +28,7 @@ export function writeGenerated(format: GeneratedFingerprint['format'], layout: L
 
 export function readGenerated(text: string): GeneratedFingerprint | undefined {
   const [, name, hashes = ''] = /^(\w+):(-?(?:[\da-z]{4})*)$/.exec(text) ?? []
-  const format = monitoringSystems.find(each => each === name)
+  const format = monitoringSystems.find(system => system === name)
   return format && { format, hashes }
 }
 
@@ -45,7 +45,7 @@ export function compareGenerated(
   const known = new Set(hashes.match(/.{4}/g))
   const parts = listParts(layout)
   return {
-    added: parts.filter(each => !known.has(hash(each))),
+    added: parts.filter(part => !known.has(hash(part))),
     removed: known.difference(new Set(parts.map(hash))).size,
   }
 }

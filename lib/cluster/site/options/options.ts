@@ -43,9 +43,9 @@ const hostsInDowntime: OptionValueType<readonly string[]> = {
   example: '1,0 lvs1,lvs2',
   parse(text) {
     if (text === '') return []
-    const [depths = [], hosts = [], rest] = text.split(' ', 3).map(each => each.split(','))
+    const [depths = [], hosts = [], rest] = text.split(' ', 3).map(part => part.split(','))
     const isValid =
-      rest === undefined && depths.length === hosts.length && depths.every(each => /^-?\d+$/.test(each))
+      rest === undefined && depths.length === hosts.length && depths.every(depth => /^-?\d+$/.test(depth))
     return isValid ? hosts.filter((_, at) => Number(depths[at]) > 0) : undefined
   },
 }

@@ -44,8 +44,10 @@ function readAge(text: string): TimeResolver | undefined {
 function findSpan({ clock, hasSeconds, offset, day: named }: PastedTime, now: number): TypedTimeSpan {
   const offsetAt = offset === undefined ? localOffset : () => offset
   const today: number = Math.floor((now + offsetAt(now)) / day) * day
-  const times: number[] = listMidnights(named, today).flatMap(each => listInstants(each + clock, offsetAt))
-  const from: number = times.findLast(each => each <= now) ?? Math.min(...times)
+  const times: number[] = listMidnights(named, today).flatMap(midnight =>
+    listInstants(midnight + clock, offsetAt),
+  )
+  const from: number = times.findLast(time => time <= now) ?? Math.min(...times)
   return { from, to: from + (hasSeconds ? 1000 : 60_000) }
 }
 
@@ -56,7 +58,7 @@ function listMidnights(named: PastedTime['day'], today: number): number[] {
   // The last 29 February may be years ago.
   const year: number = new Date(today).getUTCFullYear()
   const years: number[] = named.year === undefined ? [4, 3, 2, 1, 0].map(ago => year - ago) : [named.year]
-  return years.flatMap(each => findMidnight(named, each) ?? [])
+  return years.flatMap(year => findMidnight(named, year) ?? [])
 }
 
 function localOffset(time: number): number {
@@ -66,14 +68,14 @@ function localOffset(time: number): number {
 /** Lists the instants at which a wall clock shows this time. That happens twice when summer time ends, or never when it begins. */
 function listInstants(wall: number, offsetAt: (time: number) => number): number[] {
   const guesses = [wall - offsetAt(wall - day), wall - offsetAt(wall + day)]
-  const right = guesses.filter(each => each + offsetAt(each) === wall)
+  const right = guesses.filter(guess => guess + offsetAt(guess) === wall)
   return right.length > 0 ? right : guesses.slice(0, 1)
 }
 
 /** Formats a time as one word for `--at`: `2026-12-29T03:12:10`. It is in UTC if the local time occurs twice. */
 export function writeMoment(time: number): string {
   const wall = time + localOffset(time)
-  const isUnique = listInstants(wall, localOffset).every(each => each === time)
+  const isUnique = listInstants(wall, localOffset).every(instant => instant === time)
   return new Date(isUnique ? wall : time).toISOString().slice(0, 19) + (isUnique ? '' : 'Z')
 }
 
@@ -85,7 +87,7 @@ export function formatSpan({ from, to }: TypedTimeSpan): string {
 
 /** Joins the words of an unquoted time, as in `--at yesterday 23:50`. Otherwise the second word would be the name of a director. */
 export function joinMoment(words: readonly string[], name: string = '--at'): readonly string[] {
-  const option = words.findIndex(each => each === name || each.startsWith(`${name}=`))
+  const option = words.findIndex(word => word === name || word.startsWith(`${name}=`))
   if (option < 0) return words
   const at = words[option] === name ? option + 1 : option
   for (const length of [7, 6, 5, 4, 3, 2]) {

@@ -28,7 +28,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     const { directors, realServers, vips, services } = layout
     // Directors may be real servers. A service may name only the one that has its VIP.
     const used = new Set(services.flatMap(({ servers }) => addressesOf(servers)))
-    const areServers = directors.some(({ addresses }) => addresses.some(each => used.has(each)))
+    const areServers = directors.some(({ addresses }) => addresses.some(address => used.has(address)))
     const hosts = [...(areServers ? directors : []), ...realServers]
     this.#names = new Map(hosts.flatMap(({ name, addresses }) => addresses.map(address => [address, name])))
     this.#vips = new Set(vips)
@@ -80,7 +80,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
    * Agents before 0.10.0 only send the addresses in their sentences.
    */
   readMentions(mentions: readonly string[]): ProblemSubjects {
-    const endpoints = mentions.map(each => each.split(' '))
+    const endpoints = mentions.map(mention => mention.split(' '))
     const addresses = endpoints.map(([address = '']) => address)
     const keys = endpoints.flatMap(([address = '', port], at) => {
       if (address === 'FWM') return mentions.slice(at, at + 1)
@@ -88,9 +88,9 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
       return ['TCP', 'UDP', 'SCTP'].map(protocol => `${protocol} ${formatEndpoint(address, Number(port))}`)
     })
     return {
-      vips: addresses.filter(each => this.isVip(each)),
+      vips: addresses.filter(address => this.isVip(address)),
       services: keys.filter(key => this.findServices(key).length > 0),
-      realServers: addresses.filter(each => this.#names.has(each)),
+      realServers: addresses.filter(address => this.#names.has(address)),
     }
   }
 
@@ -105,7 +105,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
       return {
         ...named,
         vips: new Set([report.host]),
-        services: new Set([this.serviceOf(report)].filter(each => each !== undefined)),
+        services: new Set([this.serviceOf(report)].filter(service => service !== undefined)),
       }
     const services = about.services?.flatMap(key => this.findServices(key))
     const vips = setOf(about.vips) ?? setOf(services?.flatMap(({ vip }) => vip ?? []))

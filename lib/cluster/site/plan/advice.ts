@@ -29,7 +29,7 @@ export function adviseServices(
   const vips = directors.flatMap(listOwnVips)
   const keys = new Set(services.map(({ key }) => key))
   const free = vips.filter(vip => !keys.has(formatEndpoint(vip, 80)))
-  const advice = unchecked.map(each => adviseUnchecked(each, free))
+  const advice = unchecked.map(service => adviseUnchecked(service, free))
   // The other VIPs may be those of the firewall marks.
   return unchecked.some(({ service }) => service.kind === 'fwmark')
     ? advice
@@ -70,7 +70,7 @@ function adviseVip(vip: string): Advice {
 function adviseUnchecked(virtual: ConfiguredService, vips: readonly string[]): Advice {
   const { key, service, block } = virtual
   if (service.kind === 'fwmark') {
-    const vip = vips.find(each => familyOf(each) === service.family) ?? 'VIP'
+    const vip = vips.find(vip => familyOf(vip) === service.family) ?? 'VIP'
     const isDns = block.realServers.some(({ checkers }) => checkers.some(({ type }) => type === 'DNS_CHECK'))
     return {
       section: 'services',

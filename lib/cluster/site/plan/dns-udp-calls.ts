@@ -47,8 +47,8 @@ export function makeDnsOrUdpCall(
   const isUdp: boolean = service.kind === 'fwmark' ? usesUdp(given) : service.protocol === 'UDP'
   // If the site file names the mode, a health check on another port helps too.
   const known: PublicQuestion[] = listQuestions(virtual, given.check === undefined ? port : undefined)
-  const dns = known.find(each => each.kind === 'dns')
-  const udp = known.find(each => each.kind === 'udp')
+  const dns = known.find(question => question.kind === 'dns')
+  const udp = known.find(question => question.kind === 'udp')
   const own: Options = dropSwitchedOff({
     ...Object.fromEntries(Object.entries(general).filter(([name]) => !needsTcp(name))),
     hostname: vip,

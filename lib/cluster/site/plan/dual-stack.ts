@@ -11,10 +11,10 @@ type AddressPair = readonly [ipv4: string, ipv6: string]
  * and number of real servers, all addresses end alike, as 192.0.2.21 and 2001:db8::21 do, and no other service contradicts it.
  */
 export function joinAddresses(services: readonly ConfiguredService[]): AddressPair[] {
-  const pairs = groupAlike(services, each => `${signatureOf(each)} ${endOf(vipOf(each))}`)
+  const pairs = groupAlike(services, service => `${signatureOf(service)} ${endOf(vipOf(service))}`)
     .filter(alike => alike.length === 2)
     .flatMap(pairServers)
-    .filter(own => own.every(pair => endOf(pair[0]) === endOf(pair[1])))
+    .filter(pairs => pairs.every(pair => endOf(pair[0]) === endOf(pair[1])))
     .flat()
   const partners = Map.groupBy(
     [...pairs, ...pairs.map(([ipv4, ipv6]) => [ipv6, ipv4] as const)],
@@ -28,9 +28,9 @@ export function joinAddresses(services: readonly ConfiguredService[]): AddressPa
 export function guessAddresses(services: readonly ConfiguredService[]): AddressPair[] {
   return groupAlike(services, signatureOf)
     .flatMap(pairServers)
-    .flatMap(own =>
-      own.map(([ipv4, ipv6]) => {
-        const [, alike] = own.find(([, other]) => endOf(other) === endOf(ipv4)) ?? []
+    .flatMap(pairs =>
+      pairs.map(([ipv4, ipv6]) => {
+        const [, alike] = pairs.find(([, other]) => endOf(other) === endOf(ipv4)) ?? []
         return [ipv4, alike ?? ipv6] as const
       }),
     )
@@ -51,7 +51,9 @@ function pairServers(alike: readonly ConfiguredService[]): AddressPair[][] {
 
 function signatureOf({ service, block }: ConfiguredService): string {
   const front = service.kind === 'fwmark' ? `mark ${service.mark}` : `${service.protocol} ${service.port}`
-  const names = block.realServers.map(({ checkers }) => checkers.flatMap(each => each.virtualHost ?? []))
+  const names = block.realServers.map(({ checkers }) =>
+    checkers.flatMap(checker => checker.virtualHost ?? []),
+  )
   return `${front} ${JSON.stringify(names)}`
 }
 

@@ -92,7 +92,7 @@ export function listVips(
   site: Site,
 ): string[] {
   const balanced = services.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))
-  const asked = services.flatMap(each => findAskedVip(each, site) ?? [])
+  const asked = services.flatMap(service => findAskedVip(service, site) ?? [])
   // If the directors lose a VIP by mistake, its clients get no answer.
   const named = [...indexVips(site)].flatMap(([key, { ping = true }]) =>
     ping && parseAddress(key) ? key : [],
@@ -113,7 +113,7 @@ export function listInnerGateways(
   services: readonly ConfiguredService[],
   site: Site,
 ): Set<string> {
-  const used = new Set(services.map(each => findAskedVip(each, site)))
+  const used = new Set(services.map(service => findAskedVip(service, site)))
   // A firewall mark without an address may stand for any VIP.
   if (used.has(undefined)) return new Set()
   const settings = indexVips(site)
@@ -186,7 +186,7 @@ export function planHosts(
       .flatMap(({ method, address }) => (method === 'NAT' ? [] : address)),
   )
   const settings = indexVips(site)
-  const byVip = Map.groupBy(services, each => findAskedVip(each, site))
+  const byVip = Map.groupBy(services, service => findAskedVip(service, site))
   const hosts = [
     ...directors.map(({ name, address, addresses, given }) => ({
       ...host('director', name, addresses, [], {
@@ -208,7 +208,7 @@ export function planHosts(
           ? { hostname, state: acceptSilence }
           : { ...dropSwitchedOff(site['host-check']), hostname }
         // With NAT only, a real server is in a network behind the directors.
-        const behind = addresses.some(each => direct.has(each)) ? [] : parents
+        const behind = addresses.some(address => direct.has(address)) ? [] : parents
         const call: CheckCall = { check: 'check_lvs_realserver', options }
         const planned = host('real server', name, addresses, behind, call)
         return isUnreachable ? { ...planned, isRedundant: true } : planned

@@ -55,7 +55,7 @@ function listServers(
 
 /** The instances of a director, each with all that can put it into FAULT state. */
 export function listConfiguredInstances({ instances, syncGroups }: DescribedModel): ConfiguredInstance[] {
-  const byName = new Map(instances.map(each => [each.name, each]))
+  const byName = new Map(instances.map(instance => [instance.name, instance]))
   const groups = new Map(
     syncGroups.flatMap(group => group.members.map(({ value }) => [value, group] as const)),
   )

@@ -39,7 +39,7 @@ export function listLocalPorts(
 ): LocalPort[] {
   const byAddress = Map.groupBy(listeners, ({ address }) => address)
   const portsAt = (...addresses: string[]): Set<number> =>
-    new Set(addresses.flatMap(each => byAddress.get(each) ?? []).map(({ port }) => port))
+    new Set(addresses.flatMap(address => byAddress.get(address) ?? []).map(({ port }) => port))
   // A socket on :: usually accepts IPv4 too.
   const everywhere = { 4: portsAt('0.0.0.0', '::'), 6: portsAt('::') }
   return vips.flatMap(vip => {

@@ -45,7 +45,7 @@ export function addLocalCalls(
     const isAsked = given?.['ask-real-servers'] !== false && call?.options['no-reply-needed'] === undefined
     return { ...endpoint, key: service.key, call: isAsked ? call : undefined }
   })
-  const vipsBy = new Map(directors.map(each => [each, new Set(listOwnVips(each))]))
+  const vipsBy = new Map(directors.map(director => [director, new Set(listOwnVips(director))]))
   // Of three directors, only two may share a VIP.
   const mayHold = (director: ConfiguredDirector, vip: string): boolean =>
     vipsBy.get(director)?.has(vip) === true ||
@@ -102,7 +102,7 @@ export function listBoundPorts(sources: readonly DirectorSource[]): string[][] {
   const proxied = sources.flatMap(
     ({ model, description }) => (model.virtualServers.length === 0 && description?.proxied) || [],
   )
-  return sources.map(each => listBoundServices(listOwnVips(each), listeners, proxied))
+  return sources.map(source => listBoundServices(listOwnVips(source), listeners, proxied))
 }
 
 /** Lets the agents check the services that the sockets of the directors show. No request is sent, because its form is unknown. */
@@ -111,7 +111,7 @@ export function addBoundServices(plan: Plan, sources: readonly DirectorSource[],
   const bound = listBoundPorts(sources)
   const hosts = plan.hosts.map((host, at) => {
     const source = sources[at]
-    const keys = (bound[at] ?? []).filter(key => balanced.every(each => each.key !== key))
+    const keys = (bound[at] ?? []).filter(key => balanced.every(service => service.key !== key))
     if (source === undefined || keys.length === 0) return host
     return { ...host, local: { keys, call: callLocalServices(keys, source, site), requests: [] } }
   })

@@ -79,8 +79,8 @@ export function makePlan(
   const inner: ReadonlySet<string> = isForRun
     ? new Set()
     : listInnerGateways(directors, virtualServices, site)
-  const hosts = planHosts(directors, realServers, virtualServices, site).map(each =>
-    each.kind === 'VIP' && inner.has(each.address) ? { ...each, call: acceptUnreached(each.call) } : each,
+  const hosts = planHosts(directors, realServers, virtualServices, site).map(host =>
+    host.kind === 'VIP' && inner.has(host.address) ? { ...host, call: acceptUnreached(host.call) } : host,
   )
   const vips = hosts.filter(({ kind }) => kind === 'VIP')
   const mismatches = findMismatches(directors, configured, lost, hosts, site)
@@ -96,12 +96,14 @@ export function makePlan(
     const planned = servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site)
     // NRPE would need a new command.
     if (planned.length === 0 && isForRun && site.transport === 'ssh')
-      return directors.flatMap(each => (each.name === server.name ? checkMarks(each, site) : []))
-    return planned.map(each => (own === undefined ? each : allowStandby(each, own.director, site)))
+      return directors.flatMap(director => (director.name === server.name ? checkMarks(director, site) : []))
+    return planned.map(service => (own === undefined ? service : allowStandby(service, own.director, site)))
   }
   // findOverridden() compares these options with each service.
   const mayWait: boolean = isForRun && site.options.check_lvs_realserver === undefined
-  const later = new Map(realServers.flatMap(each => (mayWait && !each.isDirector ? [[each.name, each]] : [])))
+  const later = new Map(
+    realServers.flatMap(server => (mayWait && !server.isDirector ? [[server.name, server]] : [])),
+  )
   const planLater: Plan['planLater'] = host => {
     const server = later.get(host)
     return server && planServer(server).map(service => completeService(service, site))
@@ -115,11 +117,9 @@ export function makePlan(
     ),
     ...directors.flatMap((director, at) => compareCopies(director, directors.slice(at + 1), site)),
     ...realServers.filter(({ name }) => !later.has(name)).flatMap(planServer),
-    ...vips
-      .filter(({ address }) => vipSettings.get(address)?.ping !== false)
-      .map(each => pingVip(each, inner)),
+    ...vips.filter(({ address }) => vipSettings.get(address)?.ping !== false).map(vip => pingVip(vip, inner)),
   ]
-  const unreachable = new Set(realServers.flatMap(each => (each.isUnreachable ? each.addresses : [])))
+  const unreachable = new Set(realServers.flatMap(server => (server.isUnreachable ? server.addresses : [])))
   const unchecked: ConfiguredService[] = []
   const incomplete: Advice[] = []
   const notes: string[] = []
@@ -164,7 +164,9 @@ export function makePlan(
       ...adviseJoins(virtualServices, realServers),
       ...incomplete,
     ],
-    unasked: Object.fromEntries(unchecked.filter(isUdp).map(each => [each.key, findWhyUnasked(each)])),
+    unasked: Object.fromEntries(
+      unchecked.filter(isUdp).map(service => [service.key, findWhyUnasked(service)]),
+    ),
     whole,
     standby: whole && planStandby(whole, serving, site),
     failover: whole && failover && completeService({ ...failover, host: whole.host }, site),

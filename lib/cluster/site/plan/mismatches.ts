@@ -48,8 +48,8 @@ export function findMismatches(
       : { ...mismatch, refusal: new UserError(mismatch.refusal.message, hint), mayFloat: true }
   const namedServers = toAddresses(Object.values(site['real-servers']).flat())
   const hostNames = namesOf(hosts)
-  const serverNames = hosts.flatMap(each =>
-    each.kind === 'real server' ? [each.name, ...each.addresses] : [],
+  const serverNames = hosts.flatMap(host =>
+    host.kind === 'real server' ? [host.name, ...host.addresses] : [],
   )
   const aboutNames = { isAboutNames: true } as const
   return [
@@ -110,7 +110,7 @@ function refuseUnclearFloating(directors: readonly ConfiguredDirector[], site: S
   const instances = directors.flatMap(({ model }) => model.instances)
   const names = namesOf(instances)
   for (const { address, instance } of listFloating(site)) {
-    const owner = instances.find(each => vipsOf(each).includes(address))
+    const owner = instances.find(instance => vipsOf(instance).includes(address))
     if (owner !== undefined)
       throw new UserError(`vips: ${address} is not floating, but a VIP of ${owner.name}`, [
         fix('Remove floating: true'),
@@ -131,7 +131,9 @@ function adviseFloating(
   address: string | undefined,
   directors: readonly ConfiguredDirector[],
 ): Hint | undefined {
-  const isScripted = directors.some(({ model }) => model.instances.some(each => each.vips.length === 0))
+  const isScripted = directors.some(({ model }) =>
+    model.instances.some(instance => instance.vips.length === 0),
+  )
   if (address === undefined || !isScripted) return undefined
   return [
     fix(`If a script moves this address, write in the site file: vips: { "${address}": { floating: true } }`),
@@ -154,8 +156,9 @@ function refuseUnknownPreferences(
 ): void {
   const candidates = directors.flatMap(({ model }) => model.instances.map(({ candidate }) => candidate))
   // A silent director may have the tracker, and an agent before 0.10.0 does not describe its trackers.
-  if (directors.some(each => !each.description && !each.copy) || candidates.includes(undefined)) return
-  const trackers = candidates.flatMap(each => each?.conduct?.watches ?? each?.trackers ?? [])
+  if (directors.some(director => !director.description && !director.copy) || candidates.includes(undefined))
+    return
+  const trackers = candidates.flatMap(candidate => candidate?.conduct?.watches ?? candidate?.trackers ?? [])
   const unknown = names.find(each => !trackers.some(({ name }) => name === each))
   if (unknown === undefined) return
   const weighted = unique(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))
@@ -170,10 +173,10 @@ function refuseUnknownScripts(
   scripts: readonly string[],
   setting: string,
 ): void {
-  if (scripts.length === 0 || directors.some(each => !each.description && !each.copy)) return
+  if (scripts.length === 0 || directors.some(director => !director.description && !director.copy)) return
   const blocks = directors.flatMap(({ model }) => [...model.instances, ...model.syncGroups])
   const tracked = unique(blocks.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))
-  const unknown = scripts.find(each => !tracked.includes(each))
+  const unknown = scripts.find(script => !tracked.includes(script))
   if (unknown === undefined) return
   const advice = tracked.length === 0 ? '' : `, ${advise(unknown, tracked)}`
   throw new UserError(`${setting}: no director tracks the script ${quote(unknown)}${advice}`, [

@@ -40,7 +40,7 @@ export function selectOtherServers(
     // Beside a file, check_ipvs_drift reports an entry that nobody needs.
     const isNeedless: boolean = isUnused && (hasFile || block.gone !== undefined)
     if (given === undefined && (isIgnored || isNeedless || !stays(block))) return []
-    const realServers = block.realServers.filter(each => stays(each) || named.has(each.address))
+    const realServers = block.realServers.filter(server => stays(server) || named.has(server.address))
     return [{ ...block, isUnused: isUnused || undefined, realServers }]
   }
   return models.map(model => {
@@ -48,7 +48,7 @@ export function selectOtherServers(
     if (otherServers === undefined) return model
     const hasFile: boolean =
       virtualServers.length > 0 || otherServers.some(({ origin }) => origin === 'rules file')
-    return { ...model, otherServers: otherServers.flatMap(each => select(each, hasFile)) }
+    return { ...model, otherServers: otherServers.flatMap(server => select(server, hasFile)) }
   })
 }
 

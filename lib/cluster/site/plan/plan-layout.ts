@@ -120,7 +120,7 @@ function addRequests(
     const all = (blocks.get(service.key) ?? []).map(each => described.getOrInsertComputed(each, listChecks))
     const servers = service.servers.map(server => {
       const [checks, ...others] = all.map(each => each.get(server.address))
-      const isCommon = others.every(each => JSON.stringify(each) === JSON.stringify(checks))
+      const isCommon = others.every(other => JSON.stringify(other) === JSON.stringify(checks))
       return isCommon ? { ...server, checks } : server
     })
     if (isDnsOrUdpCall(call)) return { ...service, servers, question: describeQuestion(call) }

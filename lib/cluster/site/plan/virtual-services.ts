@@ -81,7 +81,7 @@ export function callOverTcp(
   const how = given.check ?? (has('SSL_GET') ? 'https' : isPlainWeb ? 'http' : usual)
   const options = chooseTargets(service, endpoint, given)
   const check = 'check_vip_service'
-  const protocol = protocols.find(each => each === how)
+  const protocol = protocols.find(protocol => protocol === how)
   // With TCP alone, hostname is the address, and not a name that the request contains.
   if (how === 'tcp' || protocol !== undefined)
     return {
@@ -97,7 +97,7 @@ export function callOverTcp(
     }
   // The query may contain a token, and everybody can read the generated files and the command lines.
   const url = findPath(block)?.replace(/[?#;].*/s, '')
-  const hostname = checkers.map(each => each.virtualHost).find(each => findHostName(each) !== undefined)
+  const hostname = checkers.map(checker => checker.virtualHost).find(each => findHostName(each) !== undefined)
   const own: SiteOptions = {
     ...(hostname === undefined ? {} : { hostname }),
     ...general,
@@ -138,7 +138,7 @@ function acceptErrors(block: ConfiguredService['block'], own: SiteOptions): Chec
 /** Whether a health check asks the port of the service for a page. A database may have its page on another port. */
 export function asksForPage({ block }: ConfiguredService, usual: number): boolean {
   return block.realServers.some(({ port = usual, checkers }) =>
-    checkers.some(each => /^(?:HTTP|SSL)_GET$/.test(each.type) && (each.port ?? port) === port),
+    checkers.some(checker => /^(?:HTTP|SSL)_GET$/.test(checker.type) && (checker.port ?? port) === port),
   )
 }
 
@@ -178,7 +178,9 @@ function areReachable(servers: readonly DescribedRealServer[]): boolean {
     servers.every(
       ({ method, address, port, checkers }) =>
         method !== 'NAT' &&
-        checkers.every(each => (each.address ?? address) === address && (each.port ?? port) === port),
+        checkers.every(
+          checker => (checker.address ?? address) === address && (checker.port ?? port) === port,
+        ),
     )
   )
 }

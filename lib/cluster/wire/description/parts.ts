@@ -54,7 +54,7 @@ export function packParts(model: DescribedModel): Parts {
   ])
   const known = new Map<string, number>()
   const keys = Object.keys(setting.shape)
-  const numbers = settings.map(each => known.getOrInsert(JSON.stringify(each, keys), known.size))
+  const numbers = settings.map(setting => known.getOrInsert(JSON.stringify(setting, keys), known.size))
   return {
     model: packBlocks(model, 'in order', ofAdditions),
     candidates: packBlocks(keepDeclared(candidatesSchema, { ...global, instances }), 'by kind'),

@@ -30,7 +30,7 @@ function packDescription({ lines, ...own }: OwnDescription): object {
     { balancing },
     { mistakes },
     { interfaces },
-    ...outlines.map(each => ({ outline: each })).toReversed(),
+    ...outlines.map(outline => ({ outline })).toReversed(),
   ]
   const measure = (content: object) => Buffer.byteLength(JSON.stringify(content))
   const needsSsh = measure(needed) > 2 ** 16

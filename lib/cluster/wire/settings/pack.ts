@@ -44,7 +44,7 @@ export function packSettings(settings: readonly Setting[]): string | undefined {
     lastLine = line ?? lastLine
     for (const each of block) add(each, depth + 1)
   }
-  for (const each of settings) add(each, 0)
+  for (const setting of settings) add(setting, 0)
   return packRows(rows)
 }
 

@@ -52,7 +52,7 @@ export async function readSection(
   const refuse = (line: number, problem?: string): IniFailure =>
     failure(`${quote(file)}, line ${line}: ${explainPastedSyntax(lines[line - 1]) ?? problem}`)
   if (!ini.ok) return refuse(ini.line, `expected a section such as ${expected}`)
-  const [name, replaced] = names.filter(each => ini.sections.has(each))
+  const [name, replaced] = names.filter(name => ini.sections.has(name))
   const entries = name === undefined ? undefined : ini.sections.get(name)
   if (entries === undefined) {
     const at: number = lines.findIndex(line => toAscii(line).trim() === `[${names[0]}]`)

@@ -40,14 +40,14 @@ export function compileFormat(written: LogFormat): LineFormat | FormatProblem {
   const groups: Partial<Record<Field, number>> = {}
   const ambiguous: string[] = []
   for (const field of Object.keys(fields) as Field[]) {
-    const own: LogFormatPart[] = fields[field].flatMap(name =>
-      layout.parts.filter(each => each.name === name),
+    const parts: LogFormatPart[] = fields[field].flatMap(name =>
+      layout.parts.filter(part => part.name === name),
     )
-    const best: LogFormatPart | undefined = own.find(each => clear.includes(each))
+    const best: LogFormatPart | undefined = parts.find(part => clear.includes(part))
     if (best) groups[field] = best.group
     else if (field === 'time' || field === 'status')
-      return { cause: own[0] ? 'ambiguous' : 'missing', variable: own[0]?.name ?? fields[field][0] }
-    else if (own[0] && !minor.has(field)) ambiguous.push(own[0].name)
+      return { cause: parts[0] ? 'ambiguous' : 'missing', variable: parts[0]?.name ?? fields[field][0] }
+    else if (parts[0] && !minor.has(field)) ambiguous.push(parts[0].name)
   }
   const needed = new Set<number>(Object.values(groups))
   const runs = layout.runs.filter(run => run.some(({ group }) => needed.has(group)))
@@ -82,7 +82,7 @@ function selectClear(
     // A request that passes two pools is rare. It must count, but it may lack its server.
     return format === redirected ? lost.filter(({ needsProof, shape }) => needsProof && !shape?.isList) : lost
   })
-  return parts.filter(each => !unclear.includes(each))
+  return parts.filter(part => !unclear.includes(part))
 }
 
 function joinServers(separator: string): (part: LogFormatPart) => string {

@@ -178,7 +178,7 @@ function planMore(ends: readonly LogEnd[], now: number): number[] {
     return (rates[at] ?? 0) * (failed > (lines.length * defaultFailureThreshold) / 2 ? reach.most : usual)
   })
   const part: number = Math.min(1, limits.requestLog / sum(wishes))
-  return wishes.map(each => Math.floor(each * part))
+  return wishes.map(wish => Math.floor(wish * part))
 }
 
 /** Reads the last `bytes` of a log, continuing in its previous file. The result is empty if no line has the format of the log. */

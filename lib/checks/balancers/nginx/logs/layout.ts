@@ -41,7 +41,7 @@ export function compileLayout({ text, escaping }: LogFormat): LogLineLayout {
     const own: LogFormatPart[] = listParts(rest, parts.length + 1)
     const run: AdjacentVariables = findRun(own)
     parts.push(...own)
-    if (run.length > 1) runs.push(run.map(each => (each === run.at(-1) ? { ...each, after: '' } : each)))
+    if (run.length > 1) runs.push(run.map(part => (part === run.at(-1) ? { ...part, after: '' } : part)))
     const groups: string[] = own.map(part => {
       const after: string = RegExp.escape(part.after)
       if (run.length > 1 && run.includes(part))

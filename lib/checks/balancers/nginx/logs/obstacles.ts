@@ -58,7 +58,7 @@ export function explainFormat(format: LogFormat): Failure | undefined {
 }
 
 export function explainAmbiguous(format: LogFormat, variables: readonly string[]): Failure {
-  const names: string = joinWords(variables.map(each => `$${each}`))
+  const names: string = joinWords(variables.map(variable => `$${variable}`))
   return describe(
     `${nameFormat(format)} does not separate ${names} from the other values`,
     `Put ${names} in double quotes${format.escaping === 'none' ? ', and remove escape=none' : ''}`,

@@ -52,7 +52,7 @@ export function preparePaths<Result>(
     const named: readonly NginxSite[] = findSites(line)
     const scope: Scope<Result> = scopes
       .getOrInsertComputed(named, () => new Map())
-      .getOrInsertComputed(port, () => makeScope(narrow(named, each => listensOn(each, port))))
+      .getOrInsertComputed(port, () => makeScope(narrow(named, site => listensOn(site, port))))
     const path: string | undefined = line.path === undefined ? undefined : shortenPath(line.path, scope)
     const key: string = `${status} ${upstream} ${proxyHost} ${path}`
     const known: Result | undefined = scope.results.get(key)
@@ -60,7 +60,7 @@ export function preparePaths<Result>(
     work += scope.sites.length
     if (work > maxWork) return undefined
     const ofPath = (own: string | undefined): RequestPath[] =>
-      scope.ways.getOrInsertComputed(`${own}`, () => scope.sites.flatMap(each => listRequestPaths(each, own)))
+      scope.ways.getOrInsertComputed(`${own}`, () => scope.sites.flatMap(site => listRequestPaths(site, own)))
     return scope.results.getOrInsert(key, conclude(narrowPaths(ofPath, path, line, poolNames), line))
   }
 }
@@ -90,10 +90,10 @@ function findByName(written: string, byName: ReadonlyMap<string, NginxSite[]>): 
   const endings: string[] = labels.slice(1).map((_, at) => labels.slice(at + 1).join('.'))
   const names: string[] = [
     labels.join('.'),
-    ...endings.map(each => `*.${each}`),
+    ...endings.map(ending => `*.${ending}`),
     ...endings.map((_, at) => `${labels.slice(0, -at - 1).join('.')}.*`),
   ]
-  return byName.get(names.find(each => byName.has(each)) ?? '')
+  return byName.get(names.find(name => byName.has(name)) ?? '')
 }
 
 export function listensOn({ listens }: NginxSite, port: string | undefined): boolean {
@@ -107,7 +107,7 @@ function narrow<Each>(all: readonly Each[], fits: (each: Each) => boolean): read
 }
 
 function makeScope<Result>(sites: readonly NginxSite[]): Scope<Result> {
-  const places: NginxLocation[] = [...new Set(sites.map(each => each.places))].flat()
+  const places: NginxLocation[] = [...new Set(sites.map(site => site.places))].flat()
   const { exact = [], others = [] } = Object.groupBy(places, ({ match }) =>
     match === 'exact' ? match : 'others',
   )
@@ -129,7 +129,7 @@ function shortenPath(written: string, { exact, beginnings, lengths }: Scope<unkn
     ? posix.normalize(written.replace(/%[\da-f]{2}/gi, decode))
     : written
   if (exact.has(path)) return path
-  const length = lengths.find(each => each <= path.length && beginnings.has(path.slice(0, each)))
+  const length = lengths.find(length => length <= path.length && beginnings.has(path.slice(0, length)))
   return `${path.slice(0, length ?? 0)}\0`
 }
 
@@ -142,8 +142,8 @@ function listRequestPaths(site: NginxSite, path: string | undefined): RequestPat
 }
 
 function listPlaces({ places, pools }: NginxSite, path: string): NginxLocation[] {
-  const fitting: NginxLocation[] = places.filter(each =>
-    each.match === 'exact' ? each.path === path : path.startsWith(each.path),
+  const fitting: NginxLocation[] = places.filter(place =>
+    place.match === 'exact' ? place.path === path : path.startsWith(place.path),
   )
   const { pattern = [], name = [] } = Object.groupBy(fitting, ({ match }) => match)
   const rank = ({ match, path: own }: NginxLocation): number => own.length + Number(match === 'exact')
@@ -165,7 +165,7 @@ function narrowPaths(
   const paths = narrow(ofPath(path), ({ place: { returns } }) => (returns ?? status) === status)
   const names: string[] = [upstream, proxyHost].flatMap(each => (each && each !== '-' ? each : []))
   if (names.length === 0) return paths
-  const isNamed = ({ pool = '' }: RequestPath): boolean => names.every(each => poolNames.get(pool)?.has(each))
+  const isNamed = ({ pool = '' }: RequestPath): boolean => names.every(name => poolNames.get(pool)?.has(name))
   // A rewrite may have led the request to another location.
   const named = [paths, ofPath(undefined)].map(each => each.filter(isNamed)).find(({ length }) => length > 0)
   return named ?? narrow(paths, ({ pool }) => pool !== undefined)

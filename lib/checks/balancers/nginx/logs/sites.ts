@@ -101,14 +101,17 @@ export function preparePlaces(
       const logs = (settings.get('access_log') ?? []).map(({ words }) => findLog(words, serverName))
       const place: NginxLocation = {
         ...readLocation(location, nested.length > 0),
-        logs: logs.includes('off') ? [] : logs.filter(each => typeof each !== 'string'),
-        obstacle: logs.includes('off') ? 'off' : logs.find(each => typeof each === 'string'),
+        logs: logs.includes('off') ? [] : logs.filter(log => typeof log !== 'string'),
+        obstacle: logs.includes('off') ? 'off' : logs.find(log => typeof log === 'string'),
         returns,
         mayReturn: [...ofServer, ...listConditional(block)],
         ...readLimits(settings, sharedZones),
       }
       if (block === server && returns !== undefined) return [place]
-      return [place, ...nested.flatMap(each => list(each.block ?? [], each.words.slice(1), settings))]
+      return [
+        place,
+        ...nested.flatMap(directive => list(directive.block ?? [], directive.words.slice(1), settings)),
+      ]
     }
     return list(server, [], outer)
   }
@@ -119,8 +122,10 @@ export function findServerName(server: readonly Directive[]): string {
 }
 
 function inherit(outer: Settings, block: readonly Directive[]): Settings {
-  const own: Directive[] = block.filter(({ words: [key = ''] }) => inherited.test(key))
-  return own.length === 0 ? outer : new Map([...outer, ...Map.groupBy(own, ({ words }) => words[0])])
+  const directives: Directive[] = block.filter(({ words: [key = ''] }) => inherited.test(key))
+  return directives.length === 0
+    ? outer
+    : new Map([...outer, ...Map.groupBy(directives, ({ words }) => words[0])])
 }
 
 /** Returns a function that finds the log of an `access_log` line. It gives the same object for the same log. */
@@ -130,21 +135,23 @@ function prepareLogs(
 ): (words: readonly string[], serverName: string) => AccessLog | AccessLogObstacle {
   const formats = new Map(select(http, 'log_format').map(({ words }) => [words[1], readFormat(words)]))
   formats.set('combined', { name: 'combined', text: combined, escaping: 'default' })
-  const harmless = new Set(select(http, 'map').flatMap(each => (skipsFew(each) ? `if=${each.words[2]}` : [])))
+  const harmless = new Set(
+    select(http, 'map').flatMap(directive => (skipsFew(directive) ? `if=${directive.words[2]}` : [])),
+  )
   const known = new Map<string, AccessLog>()
   return ([, written = '', name = 'combined', ...options], serverName) => {
     const path: string = posix.resolve(prefix, written.replace(/\$\{?server_name\b\}?/, serverName))
     const format: LogFormat | undefined = formats.get(name)
     const isUsable = (option: string): boolean => /^(?:buffer|flush)=/.test(option) || harmless.has(option)
-    const others: string[] = options.filter(each => !isUsable(each))
+    const others: string[] = options.filter(option => !isUsable(option))
     if (written === 'off') return 'off'
     if (written.startsWith('syslog:')) return 'syslog'
     if (/^\/(?:dev|proc|sys)\//.test(path)) return 'device'
     if (path.includes('$')) return 'variable'
-    if (others.some(each => each.startsWith('gzip'))) return 'gzip'
-    if (others.some(each => each.startsWith('if='))) return 'condition'
+    if (others.some(other => other.startsWith('gzip'))) return 'gzip'
+    if (others.some(other => other.startsWith('if='))) return 'condition'
     if (format === undefined || others.length > 0) return 'unknown'
-    const isBuffered: boolean = options.some(each => each.startsWith('buffer='))
+    const isBuffered: boolean = options.some(option => option.startsWith('buffer='))
     const isDelayed: boolean = isBuffered && !options.some(flushesSoon)
     return known.getOrInsert(`${path} ${name}`, {
       path,

@@ -49,9 +49,9 @@ export function reportUnlogged(
 ): SourceReport[] {
   if (sites.length === 0) return []
   const name: string = 'the access log of nginx'
-  const logged = new Set<NginxSite>(logs.flatMap(each => each.sites))
+  const logged = new Set<NginxSite>(logs.flatMap(log => log.sites))
   const unlogged: NginxSite[] = sites.filter(
-    each => !logged.has(each) && listPoolNames([each.website]).length > 0,
+    site => !logged.has(site) && listPoolNames([site.website]).length > 0,
   )
   if (logs.length > 0 && unlogged.length === 0) return [reportSource(name)]
   const causes = (unlogged.length > 0 ? unlogged : sites).map(findCause)
@@ -76,5 +76,5 @@ export function reportUnlogged(
 /** Returns why a website has no usable log. A location for images often has no log on purpose, so any other cause comes first. */
 function findCause({ places }: NginxSite): LogFormat | AccessLogObstacle {
   const causes = places.map(({ logs, obstacle }) => logs[0]?.format ?? obstacle)
-  return causes.find(each => each !== 'off') ?? 'off'
+  return causes.find(cause => cause !== 'off') ?? 'off'
 }

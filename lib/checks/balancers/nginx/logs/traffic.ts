@@ -51,7 +51,7 @@ function keyOfWebsite(website: Pick<Website, 'names' | 'routes'>): string {
 function matchSites(entrances: readonly ProxyListener[]): (site: NginxSite) => boolean {
   const format = ({ address, ports }: NginxSite['listens'][number]): string => `${address} ${ports}`
   const reached = new Set<string>(entrances.map(format))
-  return ({ listens }) => listens.some(each => reached.has(format(each)))
+  return ({ listens }) => listens.some(listen => reached.has(format(listen)))
 }
 
 function formatUpstream({ address }: ConfiguredBackend): string {
@@ -90,11 +90,11 @@ export async function addTraffic(
   const servers = new Map<string | undefined, ReadonlyMap<string, string>>(
     pools.map(pool => [
       pool.name,
-      new Map(pool.servers.map(each => [format(each), keyOfServer(pool.name, each.name)])),
+      new Map(pool.servers.map(server => [format(server), keyOfServer(pool.name, server.name)])),
     ]),
   )
-  const siteKeys = new Map<NginxSite, string>(sites.map(each => [each, keyOfWebsite(each.website)]))
-  const logs: UsableLog[] = chooseLogs(sites, each => own.has(each))
+  const siteKeys = new Map<NginxSite, string>(sites.map(site => [site, keyOfWebsite(site.website)]))
+  const logs: UsableLog[] = chooseLogs(sites, site => own.has(site))
   reportUnlogged([...own], logs).forEach(noteSource)
   noteAmbiguous(logs, probes)
   const request: LogRequest = {
@@ -107,10 +107,10 @@ export async function addTraffic(
     readErrors: async () => errors,
     listKeys(paths, { upstream = '' }) {
       if (!paths.some(({ site }) => own.has(site))) return []
-      const pool: string | undefined = findOnly(paths.map(each => each.pool))
+      const pool: string | undefined = findOnly(paths.map(path => path.pool))
       const website: string | undefined = findOnly(paths.map(({ site }) => siteKeys.get(site)))
       const keys = [keyOfAll, website, servers.has(pool) ? pool : undefined, servers.get(pool)?.get(upstream)]
-      return keys.filter(each => each !== undefined)
+      return keys.filter(key => key !== undefined)
     },
     listSiblings: key => (key.includes('\n') ? [...(servers.get(key.split('\n')[0])?.values() ?? [])] : []),
   }
@@ -129,7 +129,7 @@ export async function readPortsTraffic(
   deadline: Deadline,
 ): Promise<PortsTraffic[]> {
   const { sites = [] }: NginxConfig = config
-  const reached = ports.map(each => ({ ...each, sites: new Set(sites.filter(matchSites(each.entrances))) }))
+  const reached = ports.map(port => ({ ...port, sites: new Set(sites.filter(matchSites(port.entrances))) }))
   const logs: UsableLog[] = chooseLogs(sites, site => reached.some(each => each.sites.has(site)))
   reportUnlogged(
     reached.flatMap(each => [...each.sites]),
@@ -141,7 +141,7 @@ export async function readPortsTraffic(
     reached.map(({ key, port, sites: own }) => ({
       keys: [key],
       records: new Set(
-        logs.flatMap(log => (log.sites.some(each => own.has(each)) ? nameLines(log, port) : [])),
+        logs.flatMap(log => (log.sites.some(site => own.has(site)) ? nameLines(log, port) : [])),
       ),
     })),
   )
@@ -200,7 +200,7 @@ async function followLogs(
 ): Promise<Map<string, Traffic>> {
   const { name, config, isOfRealServer, logs } = request
   const earlier: EarlierVisits = await loadVisits(
-    { name, isDelayed: logs.some(each => each.isDelayed) },
+    { name, isDelayed: logs.some(log => log.isDelayed) },
     probes,
     deadline,
   )
@@ -217,7 +217,7 @@ async function followLogs(
   const since = new Map<string, number>([...bySubject].map(([key, own]) => [key, findStart(own)]))
   // An outage causes silence, so earlier failures stay visible in an idle log.
   const affected = new Set(isReadable ? earlier.visits.filter(isAffected).flatMap(({ keys }) => keys) : [])
-  const ofIdle: number = Math.max(earlier.start, ...ends.map(each => each.since))
+  const ofIdle: number = Math.max(earlier.start, ...ends.map(end => end.since))
   for (const key of affected)
     for (const each of [key, ...request.listSiblings(key)]) since.getOrInsert(each, ofIdle)
   if (since.size === 0) return new Map()
@@ -281,7 +281,7 @@ function listEntries(
   const shown = new Set<string>()
   const assign = preparePaths(log.sites, poolNames, (paths, line): Assigned => {
     // An error page has the log of its own location, which then only gets the failures of an unlogged one.
-    const isLogged: boolean = paths.some(({ place }) => place.logs.some(each => read.has(each)))
+    const isLogged: boolean = paths.some(({ place }) => place.logs.some(log => read.has(log)))
     const keys: readonly string[] = isLogged ? listKeys(paths, line, log) : []
     for (const key of keys) shown.add(key)
     return { ways: paths, keys, hasPool: paths.some(({ pool }) => pool !== undefined) }

@@ -47,9 +47,11 @@ function findDenials(pages: readonly LoggedPage[], served: readonly LoggedReques
   const looping: ReadonlySet<LoggedRequest> = findLooping(pages, served)
   const regulars = collectClients([...served, ...looping])
   return pages.flatMap(page => {
-    const own: LoggedRequest[] = page.unserved.filter(each => isRejected(each) || looping.has(each))
-    if (own.length === 0 || universalPaths.test(page.name)) return []
-    return groupAlike(own, placeOf).flatMap(each => listDenials(page, each, regulars, now))
+    const requests: LoggedRequest[] = page.unserved.filter(
+      request => isRejected(request) || looping.has(request),
+    )
+    if (requests.length === 0 || universalPaths.test(page.name)) return []
+    return groupAlike(requests, placeOf).flatMap(each => listDenials(page, each, regulars, now))
   })
 }
 
@@ -83,13 +85,16 @@ function placeOf({ keys }: LoggedRequest): string | undefined {
  */
 function findLooping(pages: readonly LoggedPage[], served: readonly LoggedRequest[]): Set<LoggedRequest> {
   const listRepeated = (some: readonly LoggedRequest[]): LoggedRequest[] => {
-    const bursts = groupAlike(some, each => `${each.client} ${each.path} ${Math.floor(each.time / loop.ms)}`)
+    const bursts = groupAlike(
+      some,
+      request => `${request.client} ${request.path} ${Math.floor(request.time / loop.ms)}`,
+    )
     return bursts.filter(({ length }) => length >= loop.requests).flat()
   }
   const repeated: LoggedRequest[] = pages.flatMap(({ unserved }) => {
     const redirects = unserved.filter(({ status = 0 }) => status > 300 && status < 400 && status !== 304)
-    const own: LoggedRequest[] = redirects.length < loop.requests ? [] : listRepeated(redirects)
-    return own.length > redirects.length / 2 ? own : []
+    const requests: LoggedRequest[] = redirects.length < loop.requests ? [] : listRepeated(redirects)
+    return requests.length > redirects.length / 2 ? requests : []
   })
   return new Set(repeated.length > 0 && repeated.length > 4 * listRepeated(served).length ? repeated : [])
 }
@@ -111,7 +116,7 @@ function listDenials(
   // A size limit needs no history. A standby has none when it takes over.
   if (!isAtHome && findMissedScope({ page, request: newest }) === undefined && !tooLarge.has(newest.status))
     return []
-  const here = isAtHome ? served.filter(each => placeOf(each) === placeOf(newest)) : served
+  const here = isAtHome ? served.filter(request => placeOf(request) === placeOf(newest)) : served
   const last: number = here.at(-1)?.time ?? 0
   const isOverdue: boolean = isSuccessOverdue(page, here, now)
   const isSudden: boolean = beganAfter(rejected, last)
@@ -127,7 +132,7 @@ function listDenials(
     return []
   const since: LoggedRequest[] = rejected.filter(({ time }) => time > last)
   const begin: number = (since[0]?.time ?? 0) + logDisorderMs
-  const lucky = collectClients(served.filter(each => each.time > begin && scopeOf(each) === scope))
+  const lucky = collectClients(served.filter(request => request.time > begin && scopeOf(request) === scope))
   return since.map(request => ({
     page,
     request,
@@ -172,10 +177,10 @@ export function findLostPageRequests(pages: readonly LoggedPage[], now: number):
   const denials: Denial[] = findDenials(pages, served, now)
   const byHome = Map.groupBy(
     withoutRenamed(denials, pages),
-    each => findMissedScope(each) ?? placeOf(each.request),
+    denial => findMissedScope(denial) ?? placeOf(denial.request),
   )
   const servedByHome = new Map([...byHome.keys()].map(home => [home, [] as LoggedRequest[]]))
-  for (const each of served) for (const key of each.keys) servedByHome.get(key)?.push(each)
+  for (const request of served) for (const key of request.keys) servedByHome.get(key)?.push(request)
   const proven = [...byHome].flatMap(([home, own]) => selectProven(own, servedByHome.get(home) ?? []))
   return [...proven, ...listThrottled(pages, served)]
 }
@@ -239,26 +244,28 @@ function selectProven(denials: readonly Denial[], served: readonly LoggedRequest
   if (isOutage(denials, served) || lacksManyPages(denials, served)) return denials
   // Another website may never have had a rare page.
   const suspects = denials.filter(
-    each => each.isOverdue || each.request.keys.length === 0 || !findMissedScope(each),
+    denial => denial.isOverdue || denial.request.keys.length === 0 || !findMissedScope(denial),
   )
   const isMany: boolean = countPaths(suspects.filter(({ isOverdue }) => isOverdue)) >= minPaths
-  const all = groupAlike(suspects, ({ page }) => page).flatMap(own => {
-    const isBusy: boolean = own.some(({ isOverdue }) => isOverdue)
+  const all = groupAlike(suspects, ({ page }) => page).flatMap(denials => {
+    const isBusy: boolean = denials.some(({ isOverdue }) => isOverdue)
     // Several numbers of one page, such as /orders/17, only vanish together with their route.
-    if (isBusy && (isMany || countPaths(own) >= minNumbers)) return own
+    if (isBusy && (isMany || countPaths(denials) >= minNumbers)) return denials
     const isMain: boolean =
-      isBusy && countClients(own) >= main.clients && own.length >= main.share * countSince(own, served)
-    return withoutScanners(own).filter(each => isMany || !mayBeIntended(each, isMain))
+      isBusy &&
+      countClients(denials) >= main.clients &&
+      denials.length >= main.share * countSince(denials, served)
+    return withoutScanners(denials).filter(denial => isMany || !mayBeIntended(denial, isMain))
   })
   const isWide: boolean = countClients(all) >= minClients
-  return isWide ? all : all.filter(each => each.worksElsewhere || wasLost(each))
+  return isWide ? all : all.filter(denial => denial.worksElsewhere || wasLost(denial))
 }
 
 /** True if the place hardly serves anything any more. Its clients then get no page, so they look like scanners. */
 function isOutage(denials: readonly Denial[], served: readonly LoggedRequest[]): boolean {
   const isMost: boolean = denials.length > 2 * countSince(denials, served)
   // A proven outage needs no new proof when the traffic becomes thin.
-  if (denials.some(each => wasLost(each) && (isMost || findMissedScope(each)))) return true
+  if (denials.some(denial => wasLost(denial) && (isMost || findMissedScope(denial)))) return true
   const sudden: Denial[] = denials.filter(({ isSudden }) => isSudden)
   const isAway: boolean = sudden.every(findMissedScope)
   // Test requests may still reach a pool that has lost its route.

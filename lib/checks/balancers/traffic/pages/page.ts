@@ -61,10 +61,10 @@ export function listPages(
   known: readonly SavedPage[],
   config?: LoadedConfig,
 ): LoggedPage[] {
-  const byChecksum = new Map(known.map(each => [each.checksum, each]))
+  const byChecksum = new Map(known.map(page => [page.checksum, page]))
   const hasFewer = (part: keyof LoadedConfig['size'], page: SavedPage | undefined): boolean =>
     Number(config?.size[part]) < Number(page?.size?.[part])
-  const hasShrunk: boolean = known.some(each => hasFewer('pools', each) || hasFewer('websites', each))
+  const hasShrunk: boolean = known.some(page => hasFewer('pools', page) || hasFewer('websites', page))
   const usable = requests.filter(({ failure }) => !failure).sort((one, other) => one.time - other.time)
   return [...Map.groupBy(usable, namePage)].map(([name, own]) => {
     const served: LoggedRequest[] = own.filter(isServed)
@@ -76,7 +76,7 @@ export function listPages(
     const begin: number = earlier || hasShrunk ? (config?.time ?? 0) : 0
     const present: string[] = served.filter(({ time }) => time >= begin).map(scopeOf)
     const scopes: string[] = [...new Set([...present, ...(isRemoved ? [] : (earlier?.scopes ?? []))])]
-    return { name, served, unserved: own.filter(each => !isServed(each)), scopes, known: earlier }
+    return { name, served, unserved: own.filter(request => !isServed(request)), scopes, known: earlier }
   })
 }
 
@@ -142,7 +142,7 @@ export function selectPagesToSave(
     .filter(works)
     .sort((one, other) => other.served.length - one.served.length)
   const all: SavedPage[] = [...[...affected, ...working].slice(0, max.pages / 2).map(describe), ...known]
-  return groupAlike(all, each => each.checksum)
+  return groupAlike(all, page => page.checksum)
     .map(([first]) => first)
     .slice(0, max.pages)
 }

@@ -59,8 +59,8 @@ export function findSlowResponses(pages: readonly LoggedPage[], hasQuickPast: bo
       const { late = 0, quick = 0 } = places.get(series.place) ?? {}
       const isGeneral: boolean = late > Math.max(maxSlowByDesign, quick)
       const isAllThereIs: boolean = !hasQuickPage && (wasQuick === undefined || !hasQuickPast)
-      if (wasQuick || isGeneral || isAllThereIs) for (const each of series.late) slow.add(each)
-      if (wasQuick) for (const each of series.late) slowed.add(each)
+      if (wasQuick || isGeneral || isAllThereIs) for (const request of series.late) slow.add(request)
+      if (wasQuick) for (const request of series.late) slowed.add(request)
     }
     const next: boolean | undefined = slow.size > before ? wasQuick : (wasQuick ?? false)
     if (next !== undefined) isQuick.set(page, next)
@@ -110,7 +110,7 @@ function listSeries(page: LoggedPage): Series[] {
  * Each page is slow now and then, so one only counts if most around it are slow too, or if all since it are.
  */
 function selectLate(answers: readonly LoggedRequest[]): LoggedRequest[] {
-  const lastQuick: number = answers.findLastIndex(each => !isLate(each))
+  const lastQuick: number = answers.findLastIndex(answer => !isLate(answer))
   return answers.filter((answer, at) => {
     if (!isLate(answer)) return false
     if (at > lastQuick && answers.length - lastQuick > minInRow) return true
@@ -129,23 +129,23 @@ function selectLate(answers: readonly LoggedRequest[]): LoggedRequest[] {
  * True if a page was fast before its slow responses, or is fast on another server. undefined if that is unclear: a long poll
  * has fast responses between slow ones.
  */
-function wasPageFast({ known }: LoggedPage, own: readonly Series[]): boolean | undefined {
-  const earlier: LoggedRequest[] = own.flatMap(({ answers, late: [first] }) =>
+function wasPageFast({ known }: LoggedPage, series: readonly Series[]): boolean | undefined {
+  const earlier: LoggedRequest[] = series.flatMap(({ answers, late: [first] }) =>
     first ? answers.slice(0, answers.indexOf(first)) : answers,
   )
   const isClear: boolean = earlier.length >= minRequestsOfBusyPage
   const isQuick: boolean = earlier.filter(isLate).length <= earlier.length / 10
   // A lasting fault must not become normal.
   if (known?.isQuick || (known?.isSlowByDesign && !isClear)) return known.isQuick === true
-  const isMixed: boolean = own.some(
+  const isMixed: boolean = series.some(
     ({ answers, late: [first] }) => first && !answers.slice(answers.indexOf(first)).every(isLate),
   )
   return earlier.length === 0 || (isMixed && !isClear) ? undefined : isQuick
 }
 
 /** Counts the kinds of pages that are late on one server, and those that have been quick meanwhile. A cache may keep the start page quick. */
-function countKinds(own: readonly Series[]): { readonly late: number; readonly quick: number } {
-  const { late = [], quick = [] } = Object.groupBy(own, each => (each.late.length > 0 ? 'late' : 'quick'))
+function countKinds(series: readonly Series[]): { readonly late: number; readonly quick: number } {
+  const { late = [], quick = [] } = Object.groupBy(series, each => (each.late.length > 0 ? 'late' : 'quick'))
   const first: number = late.reduce(
     (min, each) => Math.min(min, Number(each.late[0]?.time)),
     Number.POSITIVE_INFINITY,

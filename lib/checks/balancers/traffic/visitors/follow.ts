@@ -61,7 +61,7 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
   )
   const pages: AffectedPage[] = countImpacts(
     earlier.pages,
-    requests.filter(each => each.failure || slow.has(each)),
+    requests.filter(request => request.failure || slow.has(request)),
   )
   const fresh: FreshVisit[] = listVisits(log, matchBroken(pages), now)
   const all: Visit[] = [...addMinutes(fresh), ...older].sort((one, other) => other.time - one.time)
@@ -71,9 +71,11 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
   if (byKey.has(keyOfAll)) byKey.set(keyOfAll, all)
   const strangers: SuspectedCrawlers = findSuspectedCrawlers(fresh)
   const hasBrokenPages: boolean = now - findLastBreak(pages) < maxImpactAge * 1000
-  const findShares = memoizeByItems((own: readonly Visit[]) => findMainAddresses(own, strangers, hasOwn))
-  const count = memoizeByItems((own: readonly Visit[], main: MainAddressShares | undefined) =>
-    countVisits(own, { main: main ?? new Map(), hasBrokenPages }, now),
+  const findShares = memoizeByItems((visits: readonly Visit[]) =>
+    findMainAddresses(visits, strangers, hasOwn),
+  )
+  const count = memoizeByItems((visits: readonly Visit[], main: MainAddressShares | undefined) =>
+    countVisits(visits, { main: main ?? new Map(), hasBrokenPages }, now),
   )
   return new Map(
     byKey.entries().map(([key, own]) => {
@@ -96,7 +98,7 @@ function listVisits(
   const ofWorking = new Set(pages.flatMap(({ scopes, unserved }) => (scopes.length > 0 ? unserved : [])))
   const working = new Set(pages.flatMap(({ name, served }) => (served.length > 0 ? name : [])))
   const old = new Set(
-    known.flatMap(each => (now - (each.first ?? 0) > 2 * bucketRangeSeconds * 1000 ? each.checksum : [])),
+    known.flatMap(page => (now - (page.first ?? 0) > 2 * bucketRangeSeconds * 1000 ? page.checksum : [])),
   )
   const visitors = new Map<string | undefined, number>()
   const visits: FreshVisit[] = []
@@ -235,10 +237,10 @@ class VisitorTally {
   }
 
   #rateEqually(): VisitorCounts['equal'] {
-    const shares: number[] = this.#hurt.map(each => each.harmed / each.requests)
+    const shares: number[] = this.#hurt.map(vote => vote.harmed / vote.requests)
     const highest: number | undefined = new Float64Array(shares).sort().at(-1 - maxLone)
     if (highest === undefined) return undefined
-    const sum: number = shares.reduce((total, each) => total + Math.min(each, highest), 0)
+    const sum: number = shares.reduce((total, share) => total + Math.min(share, highest), 0)
     return toSample(sum, this.#count, this.#variance)
   }
 
@@ -273,13 +275,13 @@ function countVisits(visits: readonly Visit[], context: CountContext, now: numbe
   const ofFailures = new VisitorTally('failed', slots, context)
   const ofWaits = new VisitorTally('slow', slots, context)
   const hasTimes: boolean = visits.some(isTimed)
-  return slots.map(own => {
-    for (const visit of own) {
+  return slots.map(visits => {
+    for (const visit of visits) {
       ofFailures.add(visit)
       if (isTimed(visit)) ofWaits.add(visit)
     }
     return {
-      ...sumVisits(own, now),
+      ...sumVisits(visits, now),
       visitors: ofFailures.summarize(),
       waiting: hasTimes ? ofWaits.summarize() : undefined,
     }
@@ -295,20 +297,20 @@ function isTimed({ outcome }: Visit): boolean {
  * These have shorter buckets than the state file, so that a change shows soon.
  */
 function findBorder(time: number, now: number): number | undefined {
-  const age: number | undefined = bucketBorders.find(each => each > Math.max(0, now - time) / 1000)
+  const age: number | undefined = bucketBorders.find(border => border > Math.max(0, now - time) / 1000)
   return age && now - 1000 * age + 1
 }
 
-function sumVisits(own: readonly Visit[], now: number): HistoryBucket {
-  const newest: number = Math.min(now, own[0]?.time ?? now)
-  const timed: Visit[] = own.filter(isTimed).sort((one, other) => other.ms - one.ms)
+function sumVisits(visits: readonly Visit[], now: number): HistoryBucket {
+  const newest: number = Math.min(now, visits[0]?.time ?? now)
+  const timed: Visit[] = visits.filter(isTimed).sort((one, other) => other.ms - one.ms)
   const late: number = countRequests(timed.filter(({ outcome }) => outcome === 'slow'))
-  const failures: Visit[] = own.filter(each => each.failure)
+  const failures: Visit[] = visits.filter(visit => visit.failure)
   const count: number = countRequests(timed)
   return {
     age: roundSeconds((now - newest) / 1000),
-    seconds: roundSeconds(Math.max(0, newest - Number(own.at(-1)?.time)) / 1000),
-    requests: countRequests(own),
+    seconds: roundSeconds(Math.max(0, newest - Number(visits.at(-1)?.time)) / 1000),
+    requests: countRequests(visits),
     failed: countRequests(failures),
     failure: findMostFrequentFailure(
       failures.map(({ failure, requests }) => ({ failure, failed: requests })),

@@ -59,21 +59,21 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
   const affectedSince = new Map<number, number>()
   const affected = collectAffected(visits)
   const ofAffected: Visit[] = visits.filter(({ visitor }) => affected.has(visitor))
-  for (const [visitor, own] of Map.groupBy(ofAffected, each => each.visitor)) {
+  for (const [visitor, own] of Map.groupBy(ofAffected, visit => visit.visitor)) {
     const impacts: Visit[] = own.filter(isAffected)
     if (impacts.length < defaultFailureThreshold * own.length) continue
     const first: number = impacts.reduce((min, { time }) => Math.min(min, time), Number.POSITIVE_INFINITY)
     const hadPast: boolean = own.filter(({ time }) => time < first).length >= minFailures
     affectedSince.set(visitor, hadPast ? first : 0)
   }
-  const isHealthy = (each: Visit): boolean =>
-    isServed(each) && each.time < (affectedSince.get(each.visitor) ?? Number.POSITIVE_INFINITY)
+  const isHealthy = (visit: Visit): boolean =>
+    isServed(visit) && visit.time < (affectedSince.get(visit.visitor) ?? Number.POSITIVE_INFINITY)
   return groupAlike(visits, scopeOf)
-    .flatMap(own => groupAlike(own, ({ time }) => Math.floor(time / minSlotMs)))
+    .flatMap(visits => groupAlike(visits, ({ time }) => Math.floor(time / minSlotMs)))
     .flatMap(slot => {
       const minutes: number = minSlotMs / 60_000 / slot.length
-      return slot.map(each =>
-        isHealthy(each) ? { ...each, minutes: minutes * (each.isUsual ? 1 : unusualPart) } : each,
+      return slot.map(visit =>
+        isHealthy(visit) ? { ...visit, minutes: minutes * (visit.isUsual ? 1 : unusualPart) } : visit,
       )
     })
 }
@@ -83,8 +83,8 @@ export function findSuspectedCrawlers(visits: readonly FreshVisit[]): SuspectedC
   const strangers = new Set<number>()
   if (affected.size > maxJudged) return strangers
   for (const [visitor, own] of Map.groupBy(
-    visits.filter(each => affected.has(each.visitor)),
-    each => each.visitor,
+    visits.filter(visit => affected.has(visit.visitor)),
+    visit => visit.visitor,
   )) {
     if (own.filter(({ isUsual }) => isUsual).length >= own.length / 2) continue
     const paths = new Set(own.map(({ path }) => path))
@@ -152,7 +152,7 @@ function selectSinceMove(visits: readonly Visit[]): readonly Visit[] {
   const before = new Set(
     visits
       .slice(end)
-      .filter(each => time - each.time < span)
+      .filter(visit => time - visit.time < span)
       .map(({ visitor }) => visitor),
   )
   const after: Visit[] = visits.slice(0, end).filter(({ visitor }) => !before.has(visitor))
@@ -171,7 +171,7 @@ function findSoleVisitors(
   const newest: number = visits[0]?.time ?? 0
   const recent: Visit[] = visits.filter(({ time }) => newest - time < bucketRangeSeconds * 1000)
   const affected = collectAffected(recent)
-  const others: Visit[] = recent.filter(each => isServed(each) && !affected.has(each.visitor))
+  const others: Visit[] = recent.filter(visit => isServed(visit) && !affected.has(visit.visitor))
   const ofAffected: Visit[] = recent.filter(({ visitor }) => affected.has(visitor))
   const requests: number = countRequests(ofAffected)
   const { size } = new Set(visits.filter(isServed).map(({ visitor }) => visitor)).difference(affected)
@@ -186,7 +186,7 @@ function findSoleVisitors(
     countRequests(others) <= monitors.maxShare * requests + (hasOwn ? testRequestsPerRun : 0)
   if (!isSole) return []
   // A CDN only requests the pages that its cache lacks, and an API may have one path. So both may look like crawlers.
-  return [...Map.groupBy(ofAffected, each => each.visitor)]
+  return [...Map.groupBy(ofAffected, visit => visit.visitor)]
     .filter(([visitor]) => !strangers.has(visitor) || (isAlone && isBusy))
     .map(([visitor, own]) => [visitor, countRequests(own) / requests])
 }

@@ -77,7 +77,7 @@ export function identifyVisitor(address: string | undefined): number {
 }
 
 export function countRequests(visits: readonly Visit[]): number {
-  return visits.reduce((sum, each) => sum + each.requests, 0)
+  return visits.reduce((sum, visit) => sum + visit.requests, 0)
 }
 
 export function isAffected({ outcome }: Pick<Visit, 'outcome'>): boolean {
@@ -160,19 +160,19 @@ export async function saveVisits(
 ): Promise<void> {
   // The small pools come first, and leave their unused rows to the others.
   const pools: Visit[][] = groupAlike(visits, scopeOf).sort((one, other) => one.length - other.length)
-  const weigh = (own: readonly Visit[]): number => (own.some(isAffected) ? weightOfImpact : 1)
-  let weights: number = pools.reduce((sum, own) => sum + weigh(own), 0)
+  const weigh = (visits: readonly Visit[]): number => (visits.some(isAffected) ? weightOfImpact : 1)
+  let weights: number = pools.reduce((sum, visits) => sum + weigh(visits), 0)
   const kept: Visit[] = []
-  for (const own of pools) {
-    const rows: number = ((maxRows.ofLog - kept.length) * weigh(own)) / weights
-    kept.push(...condense(own, Math.min(maxRows.ofPool, rows), now))
-    weights -= weigh(own)
+  for (const visits of pools) {
+    const rows: number = ((maxRows.ofLog - kept.length) * weigh(visits)) / weights
+    kept.push(...condense(visits, Math.min(maxRows.ofPool, rows), now))
+    weights -= weigh(visits)
   }
   const groups = new Map<string | undefined, Group[]>()
   for (const visit of kept) {
     const { keys, outcome, failure, isOfBrokenPage } = visit
     const own: Group[] = groups.getOrInsert(keys.at(-1), [])
-    const group: Group | undefined = own.find(each => isSameKind(each, visit))
+    const group: Group | undefined = own.find(group => isSameKind(group, visit))
     if (group === undefined) own.push({ keys, outcome, failure, isOfBrokenPage, rows: [toRow(visit)] })
     else group.rows.push(toRow(visit))
   }
@@ -202,7 +202,7 @@ function condense(visits: readonly Visit[], maxCount: number, now: number): Visi
     const placesOf = new Map<number, number[]>()
     for (const visit of slot) {
       const places: number[] = placesOf.getOrInsert(visit.visitor, [])
-      const at: number = places.find(each => isSameKind(kept[each] as Visit, visit)) ?? kept.length
+      const at: number = places.find(place => isSameKind(kept[place] as Visit, visit)) ?? kept.length
       if (at >= maxCount) return kept.slice(0, before)
       const newer: Visit | undefined = kept[at]
       if (newer === undefined) places.push(at)

@@ -25,7 +25,9 @@ export function judgeServers(
   thresholds: Thresholds,
   canRepair: boolean,
 ): Finding[] {
-  const problems = servers.flatMap(each => each.pair.differences.map(difference => ({ ...each, difference })))
+  const problems = servers.flatMap(server =>
+    server.pair.differences.map(difference => ({ ...server, difference })),
+  )
   return groupAlike(problems, ({ difference }) => JSON.stringify(difference)).flatMap(group => {
     const spread = findSpread(group)
     const places = groupAlike(group, ({ pair, drift }) => (spread.has(hostOf(pair)) ? hostOf(pair) : drift))

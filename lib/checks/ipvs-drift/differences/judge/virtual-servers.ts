@@ -65,16 +65,16 @@ export function judgeStrayServers(services: readonly ServiceDrift[], canRepair: 
     const subject = isOne
       ? `${nameService(expected.service)} has`
       : `${count(same.length, 'virtual server')} have`
-    const names = strays.map(each =>
-      isOne ? say`${hostAt(each.address, nameOf(each))} (weight ${each.weight})` : hostAt(each.address),
+    const names = strays.map(stray =>
+      isOne ? say`${hostAt(stray.address, nameOf(stray))} (weight ${stray.weight})` : hostAt(stray.address),
     )
     const { mark } = expected.block
     const place = isOne
       ? `${mark.line > 0 ? 'at' : 'in'} ${placeOf(mark)}`
       : `in ${listSome(nameServices(same))}`
     const text = say`${subject} ${count(strays.length, 'real server')} too many: ${serversWithVerb(names)} not configured ${place}`
-    const commands = same.flatMap(each =>
-      each.strays.map(server => removeServer(each.expected.service, server)),
+    const commands = same.flatMap(drift =>
+      drift.strays.map(server => removeServer(drift.expected.service, server)),
     )
     const actions = canRepair ? adviseUndo(...commands) : undefined
     const addresses = addressesOf(strays)
@@ -151,7 +151,9 @@ export function blameOwner(
   if (finding.rule !== 'virtual-server-missing' || owner === undefined || option === undefined) return finding
   const { program } = owner
   const networks = new Set(
-    all.flatMap(each => (each.kind === 'address' ? `${each.address}/${hostPrefixLength(each.address)}` : [])),
+    all.flatMap(serviceId =>
+      serviceId.kind === 'address' ? `${serviceId.address}/${hostPrefixLength(serviceId.address)}` : [],
+    ),
   )
   const vips: string =
     networks.size > 0 && networks.size <= maxNamed ? [...networks].join() : 'the networks of all VIPs'
@@ -176,7 +178,7 @@ function adviseOnStrays(
   const isUsed: boolean = strays.some(hasConnections)
   // So many entries, or a whole table, are the work of a program. A restart would not remove them.
   const isOfProgram: boolean = strays.length > commandLimit || configured.length === 0
-  if (!isUsed && !isOfProgram && !strays.some(each => mayFollowScript(each, configured)))
+  if (!isUsed && !isOfProgram && !strays.some(stray => mayFollowScript(stray, configured)))
     return adviseReloadOrUndo(removals)
   const it: string = plural(strays.length, 'it', 'them')
   const keep: string = `add ${it} to ${config}, or use --ignore if a script or another program manages ${it}`
@@ -200,8 +202,8 @@ function hasConnections({ servers }: TableService): boolean {
  */
 function mayFollowScript({ service, servers }: TableService, configured: readonly ServiceDrift[]): boolean {
   return configured.some(({ expected }) => {
-    const own = expected.service
-    const hasSameVip = own.kind === 'address' && service.kind === 'address' && own.address === service.address
+    const id = expected.service
+    const hasSameVip = id.kind === 'address' && service.kind === 'address' && id.address === service.address
     return expected.servers.some(
       ({ real }) =>
         real.notifiesDown && (hasSameVip || servers.some(({ address }) => address === real.address)),

@@ -13,7 +13,7 @@ import { adviseUndo } from '../../undo.ts'
  */
 export function judgeGlobals(expected: ExpectedTableFacts, table: TableFacts): Finding[] {
   const { syncDaemon } = expected
-  const daemons = syncDaemon && table.daemons?.flatMap(each => judgeDaemon(syncDaemon, each))
+  const daemons = syncDaemon && table.daemons?.flatMap(daemon => judgeDaemon(syncDaemon, daemon))
   return [...judgeTimeouts(expected, table), ...(daemons ?? [])]
 }
 

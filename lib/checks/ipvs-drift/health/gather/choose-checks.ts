@@ -49,15 +49,15 @@ export function chooseChecks(
   ])
   // The first of each virtual server, then the second of each, and so on.
   const inTurns = down
-    .flatMap(own => [...own.entries()])
+    .flatMap(candidates => [...candidates.entries()])
     .sort(([one], [other]) => one - other)
     .map(([, candidate]) => candidate)
   const start = turn(services.length)
   const up = [...services.slice(start), ...services.slice(0, start)]
     .slice(0, sampledServices)
     .flatMap(drift => {
-      const own = drift.pairs.filter(pair => pair.status === 'up' && !mayBeSorryEntry(drift, pair))
-      const pair = own[turn(own.length)]
+      const pairs = drift.pairs.filter(pair => pair.status === 'up' && !mayBeSorryEntry(drift, pair))
+      const pair = pairs[turn(pairs.length)]
       const candidate = pair && pickCheck(drift, pair, drift.pairs.indexOf(pair), turn, runsScripts)
       return candidate === undefined || !isQuick(candidate.checker) ? [] : [candidate]
     })
@@ -73,8 +73,8 @@ export function keyOf({ checker }: CheckCandidate): string {
 
 function limitTo(limit: number, candidates: readonly CheckCandidate[]): CheckCandidate[] {
   const keys = new Set<string>()
-  return candidates.filter(each => {
-    const key = keyOf(each)
+  return candidates.filter(candidate => {
+    const key = keyOf(candidate)
     if (keys.size >= limit && !keys.has(key)) return false
     keys.add(key)
     return true
@@ -87,10 +87,10 @@ function mayBeSorryEntry({ twin, expected }: ServiceDrift, pair: ServerPair): bo
 
 /** Returns all checks of a real server whose entry may be that of the sorry server. Each of them can have removed it. */
 function listTwinChecks(drift: ServiceDrift, runsScripts: boolean): CheckCandidate[] {
-  const pair = drift.pairs.find(each => mayBeSorryEntry(drift, each))
+  const pair = drift.pairs.find(pair => mayBeSorryEntry(drift, pair))
   if (pair === undefined) return []
   const all = listChecks(pair)
-  const able = all.filter(each => canRepeat(each, runsScripts))
+  const able = all.filter(checker => canRepeat(checker, runsScripts))
   const twin = { isUp: false, isOnly: able.length === all.length, isTwin: true } as const
   return able
     .flatMap(checker => toCandidate(drift, pair, checker) ?? [])
@@ -113,9 +113,9 @@ function pickCheck(
   turn: RotatingIndex,
   runsScripts: boolean,
 ): CheckCandidate | undefined {
-  const able = listChecks(pair).filter(each => canRepeat(each, runsScripts))
+  const able = listChecks(pair).filter(check => canRepeat(check, runsScripts))
   // Only this check shows that a server is a standby, so each run needs it.
-  const ofRole = isFailed(pair) ? able.find(each => findRoleQuestion(each).asksRole) : undefined
+  const ofRole = isFailed(pair) ? able.find(checker => findRoleQuestion(checker).asksRole) : undefined
   const checker = ofRole ?? able[(turn(able.length) + position) % able.length]
   return checker && toCandidate(drift, pair, checker)
 }

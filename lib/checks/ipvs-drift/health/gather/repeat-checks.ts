@@ -58,12 +58,12 @@ export async function repeatChecks(
   const clients = await readSyncedConnections(chosen, pid, probes)
   const hasCertificate = facts.expected.ok && facts.expected.value.hasClientCertificate
   const repeat = async (candidates: readonly CheckCandidate[]) =>
-    (await runHealthChecks(candidates, probes, deadline)).map(each =>
-      hasCertificate ? ignoreMissingClientCertificate(each) : each,
+    (await runHealthChecks(candidates, probes, deadline)).map(result =>
+      hasCertificate ? ignoreMissingClientCertificate(result) : result,
     )
   const repeated = keepWorst(await repeat(chosen))
   if (!isTrusted(repeated)) return facts
-  const answers = await Promise.all(repeated.map(each => examineStandby(each, probes, deadline)))
+  const answers = await Promise.all(repeated.map(result => examineStandby(result, probes, deadline)))
   const reached = await findReached(
     answers,
     clients,
@@ -81,14 +81,14 @@ export async function repeatChecks(
   const doubtful = answers.filter(contradictsTable)
   const seconds = Math.max(0, ...doubtful.map(reactionTime))
   const neededProbes = doubtful.some(isUnreached)
-    ? Math.max(...doubtful.map(each => healthCheckTimeoutOf(each.candidate)))
+    ? Math.max(...doubtful.map(result => healthCheckTimeoutOf(result.candidate)))
     : 1
   const needed = (seconds + neededProbes) * 1000 + reserve
   if (doubtful.length === 0 || needed > remaining(deadline)) {
     const needs = Math.ceil((deadline.elapsed() + needed) / 5000) * 5
     return {
       ...facts,
-      health: answers.map(each => ({ ...toFact(each), ...(contradictsTable(each) && { needs }) })),
+      health: answers.map(answer => ({ ...toFact(answer), ...(contradictsTable(answer) && { needs }) })),
     }
   }
   await pause(seconds * 1000, deadline)
@@ -104,7 +104,7 @@ export async function repeatChecks(
   const ignored = findIgnored(doubtful, later)
   // Each service gets one connection. So only those are tested again that have not accepted one.
   const closed = ignored.filter(isUnconnected).map(({ candidate }) => candidate)
-  const open = ignored.filter(each => !isUnconnected(each))
+  const open = ignored.filter(result => !isUnconnected(result))
   const again = await repeat(closed)
   const health = [
     ...[...new Set(answers).difference(new Set(ignored))].map(toFact),
@@ -225,7 +225,9 @@ export async function findOwners(
   const reached = new Set(others.map(({ device, address }) => linkOf(device, address)))
   const mayBeGone = ({ address, device }: Neighbour) =>
     silent.has(address) && reached.has(linkOf(device, address))
-  const absent = neighbours.value.filter(each => mayBeGone(each) && /FAILED|INCOMPLETE/.test(each.state))
+  const absent = neighbours.value.filter(
+    neighbour => mayBeGone(neighbour) && /FAILED|INCOMPLETE/.test(neighbour.state),
+  )
   // If the address is silent on another interface, a route may lead there.
   const lost = new Set(neighbours.value.flatMap(({ address, mac }) => (mac === undefined ? [address] : [])))
   const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))

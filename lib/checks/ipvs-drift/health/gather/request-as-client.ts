@@ -34,9 +34,9 @@ export async function requestAsClient(
 ): Promise<ReadonlyMap<string, ClientFact | undefined>> {
   // A replica also serves clients, but that is no reason to suspect a health check that tests for the primary.
   const failed = answers.filter(
-    each => !each.candidate.isUp && !each.candidate.asksRole && listTrials(each).length > 0,
+    answer => !answer.candidate.isUp && !answer.candidate.asksRole && listTrials(answer).length > 0,
   )
-  const distinct = [...new Map(failed.map(each => [keyOfClient(each.candidate), each]))].slice(0, limit)
+  const distinct = [...new Map(failed.map(result => [keyOfClient(result.candidate), result]))].slice(0, limit)
   const left = remaining(deadline) / 1000 - reserve
   if (distinct.length === 0 || left < 1) return new Map()
   const { repeatCheck } = await import('#probe/host/health/repeat.ts')
@@ -50,7 +50,7 @@ export async function requestAsClient(
       const verdict = await repeatCheck(checker, Math.min(seconds, left), probes, deadline)
       return verdict.result === 'passed' ? describeClient(checker, differences) : undefined
     })
-    return [key, (await Promise.all(trials)).find(each => each !== undefined)]
+    return [key, (await Promise.all(trials)).find(fact => fact !== undefined)]
   })
   return new Map(await Promise.all(found))
 }
@@ -73,14 +73,17 @@ function listTrials({ candidate: { checker, served }, verdict }: RepeatedCheckRe
   const source: CheckChange[] =
     checker.source?.address === undefined
       ? []
-      : [['source address', each => ({ ...each, source: undefined })]]
+      : [['source address', checker => ({ ...checker, source: undefined })]]
   const isAsked = page !== undefined && (isConnected || place.length > 0)
   const request = [...source, ...(isAsked ? listRequestChanges(checker, page, verdict) : [])]
   const tls: CheckChange = [
     'TLS',
-    each => ({ ...each, type: each.type === 'SSL_GET' ? 'HTTP_GET' : 'SSL_GET' }),
+    checker => ({ ...checker, type: checker.type === 'SSL_GET' ? 'HTTP_GET' : 'SSL_GET' }),
   ]
-  const timeout: CheckChange = ['timeout', each => ({ ...each, timeout: (each.timeout ?? 5) + extraTime })]
+  const timeout: CheckChange = [
+    'timeout',
+    checker => ({ ...checker, timeout: (checker.timeout ?? 5) + extraTime }),
+  ]
   const isLate = verdict.kind === 'timeout' && isConnected
   // A web server answers plain HTTP on a port for TLS with 400.
   const mayNeedTls = isAsked && !isLate && (verdict.status ?? 400) === 400 && verdict.isOtherPage !== true
@@ -111,7 +114,7 @@ function listRequestChanges(
     isOld && [400, 403, 426, 505].includes(status) && ['HTTP version', useHttp11],
     path !== '/' && ['path', changePage(startPage)],
   ]
-  return changes.filter(each => each !== false)
+  return changes.filter(change => change !== false)
 }
 
 function listPlaceChanges(
@@ -119,12 +122,12 @@ function listPlaceChanges(
   { address, port }: NonNullable<CheckCandidate['served']>,
 ): CheckChange[] {
   if (checker.type === 'PING_CHECK')
-    return [['ping', each => ({ ...each, type: 'TCP_CHECK', address, port })]]
+    return [['ping', checker => ({ ...checker, type: 'TCP_CHECK', address, port })]]
   const changes: readonly (CheckChange | false)[] = [
-    checker.address !== address && ['address', each => ({ ...each, address })],
-    checker.port !== port && ['port', each => ({ ...each, port })],
+    checker.address !== address && ['address', checker => ({ ...checker, address })],
+    checker.port !== port && ['port', checker => ({ ...checker, port })],
   ]
-  return changes.filter(each => each !== false)
+  return changes.filter(change => change !== false)
 }
 
 function changePage(change: Partial<CheckerUrl>): CheckChange[1] {

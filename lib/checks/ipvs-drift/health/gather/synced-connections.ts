@@ -38,7 +38,7 @@ function findAnswering(
   const known = new Set(before.map(keyOf))
   // The end of a long list may be cut at another place than before: entries there are not new.
   const certain = after.length < whole ? after : after.slice(0, after.length * 0.9)
-  const fresh = certain.filter(each => each.state !== 'SYN_RECV' && !known.has(keyOf(each)))
+  const fresh = certain.filter(connection => connection.state !== 'SYN_RECV' && !known.has(keyOf(connection)))
   return new Set(fresh.length < enough ? [] : fresh.map(({ server }) => formatHexEndpoint(server)))
 }
 

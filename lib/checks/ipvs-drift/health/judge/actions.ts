@@ -20,11 +20,11 @@ export function adviseDown(down: readonly ServerInService[], canRepair: boolean)
   const [failed] = failures
   const missing = having('missing')
   if (failed !== undefined) {
-    const own = failures.find(({ pair }) => isOwnFault(pair))
+    const service = failures.find(({ pair }) => isOwnFault(pair))
     const served = failures.find(({ pair }) => pair.health?.client !== undefined)
     // A dead primary matters more than the answer of its standby.
     const broken = failures.find(({ pair }) => pair.health === undefined || !hasOtherRole(pair.health))
-    const cause = adviseCause((own ?? served ?? broken ?? failed).pair)
+    const cause = adviseCause((service ?? served ?? broken ?? failed).pair)
     if (cause !== undefined) return cause
     const refused = missing.find(isRefusedWithSync)
     if (refused !== undefined) {

@@ -33,7 +33,7 @@ function describeClient(
   checkers: readonly Checker[],
 ): readonly [one: string, several: string, rest: string] {
   const checker = checkers.find(({ type }) => type === health.check)
-  const difference = joinWords(differences.map(each => describeDifference(each, health, checker)))
+  const difference = joinWords(differences.map(difference => describeDifference(difference, health, checker)))
   const blame = reportsFaultOnHealthPage(health)
     ? `: the health check ${difference}`
     : `, so suspect the health check: it ${difference}`

@@ -19,12 +19,12 @@ export function attachHealth(
   if (health.length === 0) return services
   // A firewall mark has no port. That of its health check only matters if nothing else fails.
   const isMark = ({ service }: HealthFact) => service.startsWith('FWM')
-  const isAlone = health.every(each => isMark(each) || each.verdict.result !== 'failed')
-  const shown = health.map(each => (isMark(each) && !isAlone ? { ...each, port: undefined } : each))
+  const isAlone = health.every(fact => isMark(fact) || fact.verdict.result !== 'failed')
+  const shown = health.map(fact => (isMark(fact) && !isAlone ? { ...fact, port: undefined } : fact))
   const running = new Set(
-    health.flatMap(each => (each.verdict.result === 'passed' && !each.elsewhere ? addressOf(each) : [])),
+    health.flatMap(fact => (fact.verdict.result === 'passed' && !fact.elsewhere ? addressOf(fact) : [])),
   )
-  const facts = new Map(shown.map(each => [`${each.service} ${each.server}`, refineFailure(each, running)]))
+  const facts = new Map(shown.map(fact => [`${fact.service} ${fact.server}`, refineFailure(fact, running)]))
   return services.map(drift => {
     const service = formatService(drift.expected.service)
     const pairs = drift.pairs.map(pair => ({
@@ -141,8 +141,8 @@ export function describeReason(
  * If this host cannot connect, that explains the others.
  */
 export function listReasons(pairs: readonly ServerPair[]): Phrase | undefined {
-  const own = pairs.find(isOwnFault)
-  const reasons = groupByReason(own === undefined ? pairs : [own]).map(([reason]) => describeReason(reason))
+  const pair = pairs.find(isOwnFault)
+  const reasons = groupByReason(pair === undefined ? pairs : [pair]).map(([reason]) => describeReason(reason))
   if (reasons.length === 0) return undefined
   return reasons.length > 3 ? listPhrases(reasons, 2) : joinPhrases(reasons, ', ')
 }
@@ -173,7 +173,7 @@ export function valuesOf(pairs: readonly ServerPair[]): HealthValues {
   const tally = (test: (pair: ServerPair) => unknown) => pairs.filter(test).length || undefined
   const failures = pairs.flatMap(pair => failureOf(pair) ?? [])
   const list = (of: (failure: FailedVerdict) => string | number | undefined) =>
-    [...new Set(failures.flatMap(each => of(each) ?? []))].slice(0, 10).join() || undefined
+    [...new Set(failures.flatMap(failure => of(failure) ?? []))].slice(0, 10).join() || undefined
   return {
     missing: tally(({ status }) => status === 'missing'),
     weightless: tally(({ found }) => found?.weight === 0),

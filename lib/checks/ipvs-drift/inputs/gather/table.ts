@@ -169,8 +169,8 @@ async function readProc({ pid, isElsewhere }: TablePlace, probes: Probes): Promi
     if (theirs.ok) return success({ found: theirs.value, pid })
     if (isElsewhere || theirs.kind === 'malformed') return theirs
   }
-  const own = await readProcTable(undefined, probes)
-  return own.ok ? success({ found: own.value }) : own
+  const outcome = await readProcTable(undefined, probes)
+  return outcome.ok ? success({ found: outcome.value }) : outcome
 }
 
 function toFacts(
@@ -183,18 +183,20 @@ function toFacts(
 /** Adds what only `ipvsadm -Sn` shows to the table of /proc, which alone has the connections. */
 function addSaved(table: TableFacts, { services: saved }: Table): TableFacts {
   let { hz } = table
-  const services = table.services.map((own): TableService => {
-    const other = own.familyAssumed ? saved.get(formatService({ ...own.service, family: 6 })) : undefined
-    const more = saved.get(formatService(own.service)) ?? other
+  const services = table.services.map((service): TableService => {
+    const other = service.familyAssumed
+      ? saved.get(formatService({ ...service.service, family: 6 }))
+      : undefined
+    const more = saved.get(formatService(service.service)) ?? other
     // The table may have changed between the two readings.
-    if (more?.scheduler !== own.scheduler) return own
-    const rate = (own.persistence?.timeout ?? 0) / (more.persistence?.timeout ?? 0)
+    if (more?.scheduler !== service.scheduler) return service
+    const rate = (service.persistence?.timeout ?? 0) / (more.persistence?.timeout ?? 0)
     if (Number.isInteger(rate) && rate > 0) hz ??= rate
-    const tunnels = new Map(more.servers.map(each => [nameOf(each), each.tunnel]))
+    const tunnels = new Map(more.servers.map(server => [nameOf(server), server.tunnel]))
     return {
       ...more,
-      persistence: own.persistence && { ...own.persistence, engine: more.persistence?.engine },
-      servers: own.servers.map(each => ({ ...each, tunnel: tunnels.get(nameOf(each)) })),
+      persistence: service.persistence && { ...service.persistence, engine: more.persistence?.engine },
+      servers: service.servers.map(server => ({ ...server, tunnel: tunnels.get(nameOf(server)) })),
     }
   })
   return { ...table, services, hz }
@@ -223,9 +225,12 @@ async function addLimits(
     syncDaemon && ask('syncDaemons'),
   ])
   const thresholds = parseThresholds(limits ?? '')
-  const services = table.services.map(each => {
-    const own = thresholds.get(formatService(each.service))
-    return { ...each, servers: each.servers.map(server => ({ ...server, ...own?.get(nameOf(server)) })) }
+  const services = table.services.map(service => {
+    const own = thresholds.get(formatService(service.service))
+    return {
+      ...service,
+      servers: service.servers.map(server => ({ ...server, ...own?.get(nameOf(server)) })),
+    }
   })
   return {
     ...table,

@@ -14,7 +14,7 @@ export function noteUnchecked(facts: DriftFacts, options: DriftOptions, probes: 
   if (!facts.expected.ok || !facts.table.ok || facts.table.value.services.length === 0) return
   const expected = facts.expected.value
   const table = facts.table.value
-  const services = compareFacts(facts).filter(each => isSelected(each.expected.service, options))
+  const services = compareFacts(facts).filter(drift => isSelected(drift.expected.service, options))
   const isWhole = isWholeTable(options) && !table.saved
   const settings = new Set(services.flatMap(listUnseen))
   if (isWhole && expected.timeouts && !table.timeouts) settings.add('lvs_timeouts')

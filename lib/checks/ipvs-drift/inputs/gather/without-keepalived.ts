@@ -43,7 +43,7 @@ export function expectRules(
 /** Expects each entry as it is. Each still needs a usable real server. */
 function expectEntries(entries: readonly TableService[], { from }: TableFacts): ExpectedTableFacts {
   return expectServers(
-    entries.map(each => toVirtualServer(each, 'table', from)),
+    entries.map(entry => toVirtualServer(entry, 'table', from)),
     'table',
   )
 }
@@ -103,9 +103,9 @@ function selectPresent(known: readonly SavedIpvsEntry[], now: number): SavedIpvs
  */
 async function selectLost(known: readonly SavedIpvsEntry[], probes: Probes): Promise<SavedIpvsEntry[]> {
   const vipOf = ({ service }: SavedIpvsEntry): string => (service.kind === 'address' ? service.address : '')
-  const used: SavedIpvsEntry[] = known.filter(each => each.isUsed && vipOf(each) !== '')
+  const used: SavedIpvsEntry[] = known.filter(entry => entry.isUsed && vipOf(entry) !== '')
   const held = new Set(await selectLocal(used.map(vipOf), probes))
-  return used.filter(each => held.has(vipOf(each)))
+  return used.filter(entry => held.has(vipOf(entry)))
 }
 
 /** Adds the entries of the table for which a script of keepalived.conf runs ipvsadm. They are there on purpose. */

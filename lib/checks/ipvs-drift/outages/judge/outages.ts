@@ -96,14 +96,14 @@ export function judgeOutages(
       ([, kind]) => kind,
     )
     const [worst = [], ...others] = kinds
-    const findings = kinds.map(each => reportOutages(each, hosts, canRepair))
+    const findings = kinds.map(kind => reportOutages(kind, hosts, canRepair))
     const [first, ...children] = findings
     // The worst outage explains the others if it names all their hosts.
     const isExplained = listHosts(others.flat()).isSubsetOf(listHosts(worst))
     if (first === undefined || !isExplained) return findings
-    const about = joinAbout(findings.map(each => each.about))
-    const clients = children.every(each => each.clients === first.clients) ? first.clients : 'some fail'
-    return [{ ...first, about, clients, children: children.map(each => ({ ...each, actions: [] })) }]
+    const about = joinAbout(findings.map(finding => finding.about))
+    const clients = children.every(child => child.clients === first.clients) ? first.clients : 'some fail'
+    return [{ ...first, about, clients, children: children.map(child => ({ ...child, actions: [] })) }]
   })
 }
 

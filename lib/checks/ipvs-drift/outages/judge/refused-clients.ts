@@ -29,13 +29,13 @@ export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
   return groupAlike(refusals, causeOf).map(same => {
     const [{ drift, scheduler, fallback, refusing }] = same
     const { block, service } = drift.expected
-    const drifts = same.map(each => each.drift)
+    const drifts = same.map(service => service.drift)
     const addresses = addressesOf(refusing)
     const isOne = same.length === 1
     const subject = isOne
       ? `${nameService(service)} refuses`
       : `${count(same.length, 'virtual server')} refuse`
-    const names = refusing.map(each => hostAt(each.address, isOne ? nameOf(each) : undefined))
+    const names = refusing.map(server => hostAt(server.address, isOne ? nameOf(server) : undefined))
     const list = isOne ? '' : `: ${listSome(nameServices(drifts))}`
     const text = say`${subject} some clients: ${scheduler} sends them to ${listPhrases(names)}, which ${plural(names.length, 'has', 'have')} weight 0, because ${fallback} is not set${list}`
     // Another scheduler or a missing flag is a difference, with its own hint.
@@ -64,7 +64,7 @@ function findRefusal(drift: ServiceDrift): RefusingService | undefined {
   const flags = found.flags ?? (block.scheduler === found.scheduler ? block.flags : undefined)
   if (flags === undefined || flags.includes(fallback)) return undefined
   const hashed = pairs.filter(({ status }) => !skipsUnused || status !== 'drained')
-  const servers = [...hashed.map(pair => pair.found), ...strays, sorry].filter(each => each !== undefined)
+  const servers = [...hashed.map(pair => pair.found), ...strays, sorry].filter(server => server !== undefined)
   const refusing = servers.filter(({ weight }) => weight === 0)
   // If all have weight 0, that is another problem.
   if (refusing.length === 0 || refusing.length === servers.length) return undefined

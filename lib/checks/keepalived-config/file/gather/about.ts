@@ -34,7 +34,7 @@ export function addAbout(
   configs: readonly Pick<Config, 'read'>[],
 ): ConfigDiagnostic[] {
   if (diagnostics.length === 0) return []
-  const marks = diagnostics.flatMap(each => [each.mark ?? [], listAffected(each)].flat())
+  const marks = diagnostics.flatMap(diagnostic => [diagnostic.mark ?? [], listAffected(diagnostic)].flat())
   const find = indexNestings(configs, marks, listLimit + 1)
   const known = new Map<LineMark, DefinedObjects>()
   for (const { read } of configs) indexModel(read.model, known)
@@ -48,7 +48,7 @@ export function addAbout(
       .flatMap(each => (each.length === 0 ? [[]] : each))
       .take(listLimit + 1)
       .toArray()
-    const defined = nestings.map(each => findDefined(each, known))
+    const defined = nestings.map(nesting => findDefined(nesting, known))
     const lists = defined.length > listLimit ? {} : listNames(defined, budget)
     return {
       ...diagnostic,
@@ -74,9 +74,9 @@ function indexModel(
 ): void {
   const define = (members: readonly VrrpInstance[]) => ({
     instances: members,
-    vips: members.flatMap(each => each.vips),
+    vips: members.flatMap(member => member.vips),
   })
-  const byName = new Map(instances.map(each => [each.name, each]))
+  const byName = new Map(instances.map(instance => [instance.name, instance]))
   for (const { mark, members } of syncGroups)
     known.set(mark, define(members.flatMap(({ value }) => byName.get(value) ?? [])))
   for (const instance of instances) {
@@ -147,8 +147,8 @@ function listNames(all: readonly DefinedObjects[], budget: { names: number }): P
 
 /** Returns the keyword at a position. The trees contain only keywords that keepalived knows, so none of them is a secret. */
 function findKeyword({ line, column }: LineMark, nestings: readonly Nesting[]): Values | undefined {
-  const found = nestings.find(each =>
-    each.at(-1)?.words.some(({ mark }) => mark.line === line && mark.column === column),
+  const found = nestings.find(nesting =>
+    nesting.at(-1)?.words.some(({ mark }) => mark.line === line && mark.column === column),
   )
   const isValue = (found?.at(-2)?.block?.kind ?? 'statements') !== 'statements'
   return found && { keyword: found.at(isValue ? -2 : -1)?.keyword }

@@ -37,7 +37,7 @@ export function toReading(
     lines: parsed.lines,
     instances: model.instances.length,
     virtualServers: model.virtualServers.length,
-    realServers: sumOf(model.virtualServers, each => each.realServers.length),
+    realServers: sumOf(model.virtualServers, server => server.realServers.length),
     ...toRemarks([...diagnostics, ...more], [{ files, read }]),
   }
 }
@@ -53,7 +53,7 @@ export function toRemarks(
   const lines = linesOf(configs, diagnostics)
   const shown = addRollout(ordered.slice(0, remarkLimit), configs, lines)
   return {
-    remarks: addAbout(shown, configs).map(each => toRemark(each, lines)),
+    remarks: addAbout(shown, configs).map(diagnostic => toRemark(diagnostic, lines)),
     omitted,
   }
 }

@@ -47,7 +47,7 @@ export async function lintAccounts(model: Model, has: HasAccount): Promise<HostD
         : [user, { ...user, table: 'group', name: account.group } as const]
     })
   const groups = groupAlike(uses, ({ table, name }) => `${table} ${name}`)
-  return (await Promise.all(groups.map(each => lintAccount(each, has)))).flat()
+  return (await Promise.all(groups.map(group => lintAccount(group, has)))).flat()
 }
 
 interface AccountUse {
@@ -63,8 +63,8 @@ async function lintAccount(uses: NonEmpty<AccountUse>, has: HasAccount): Promise
   const subject = `${noun} ${quote(name)}`
   const found = await has(table, name)
   const mark = account.mark ?? script.mark
-  const keywords: string = listKeywords(uses.map(each => each.script))
-  const facts = { mark, affected: uses.map(each => each.script.mark), values: { [noun]: name, keywords } }
+  const keywords: string = listKeywords(uses.map(use => use.script))
+  const facts = { mark, affected: uses.map(use => use.script.mark), values: { [noun]: name, keywords } }
   if (!found.ok) {
     const text = `cannot find out whether ${subject} exists: ${found.text}`
     return [{ rule: 'script-user-unseen', text, ...facts }]
@@ -74,9 +74,9 @@ async function lintAccount(uses: NonEmpty<AccountUse>, has: HasAccount): Promise
   const scripts =
     uses.length === 1 ? `the script ${program}` : `${uses.length} scripts (${program} and others)`
   const related = uses
-    .filter(each => each.script.mark !== mark)
+    .filter(use => use.script.mark !== mark)
     .slice(0, 5)
-    .map(each => ({ mark: each.script.mark, text: 'keepalived does not run this script' }))
+    .map(use => ({ mark: use.script.mark, text: 'keepalived does not run this script' }))
   const text = `${subject} does not exist: keepalived does not run ${scripts}`
   return [{ rule: 'script-user-missing', text, hint: [suggestAccount(noun, name)], related, ...facts }]
 }

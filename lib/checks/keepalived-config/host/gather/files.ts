@@ -46,10 +46,10 @@ export async function lintFiles(
     noteGap(containerGap, failure('denied', 'this user may not look into it', hint), probes)
   }
   const pid = place.split('/')[2] ?? ''
-  return seen.map(each => ({
-    ...each,
-    text: say`${each.text} (in the container)`,
-    hint: each.hint?.map(action => ({
+  return seen.map(diagnostic => ({
+    ...diagnostic,
+    text: say`${diagnostic.text} (in the container)`,
+    hint: diagnostic.hint?.map(action => ({
       ...action,
       command: action.command && runInside(pid, action.command),
     })),
@@ -64,7 +64,7 @@ export function keepCertain(
 ): HostDiagnostic[] {
   const keyOf = ({ rule, mark }: HostDiagnostic) => `${rule} ${mark?.file} ${mark?.line}`
   const known = new Set(onHost.map(keyOf))
-  const certain = inContainer.filter(each => known.has(keyOf(each)))
+  const certain = inContainer.filter(diagnostic => known.has(keyOf(diagnostic)))
   if (certain.length < inContainer.length) {
     const text = 'they differ from those of the host, and this file may be for either'
     const hint = [fix('If it is for the container, check it again after keepalived has loaded it')]
@@ -176,7 +176,7 @@ export async function lintSecurity(
       hint: [restrictToRoot(path, changeable)],
       affected: [first, ...others].map(each => each.script.mark),
       values: { script: path },
-      related: others.slice(0, 5).map(each => ({ mark: each.script.mark, text: 'the same program' })),
+      related: others.slice(0, 5).map(other => ({ mark: other.script.mark, text: 'the same program' })),
     }
   })
 }
@@ -187,8 +187,8 @@ async function findReallyChangeable(
   { hasMembers }: PrivilegeQueries,
 ): Promise<NonRootWritablePath | undefined> {
   const found = await describeFile(path)
-  for (const each of found.ok ? found.value.changeable : []) {
-    if (each.group === undefined || (await hasMembers(each.group))) return each
+  for (const path of found.ok ? found.value.changeable : []) {
+    if (path.group === undefined || (await hasMembers(path.group))) return path
   }
   return undefined
 }

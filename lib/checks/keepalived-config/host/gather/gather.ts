@@ -57,7 +57,7 @@ export function lintUnicast({ instances }: Model, here: Outcome<readonly Interfa
   }
   return instances
     .filter(({ unicastPeers }) => unicastPeers.length > 0)
-    .flatMap(each => lintInstance(each, here.value))
+    .flatMap(instance => lintInstance(instance, here.value))
 }
 
 function lintInstance(
@@ -104,7 +104,7 @@ function listAddresses(here: readonly Interface[]): string {
 function listForeignSources({ instances, virtualServers, global }: Model): readonly Checker[] {
   if (global.netNamespace !== undefined || global.ipvsNamespace !== undefined) return []
   const vips = new Set(vipsOf(instances))
-  const checkers = virtualServers.flatMap(({ realServers }) => realServers.flatMap(each => each.checkers))
+  const checkers = virtualServers.flatMap(({ realServers }) => realServers.flatMap(server => server.checkers))
   return checkers.filter(({ source }) => source?.address !== undefined && !vips.has(source.address))
 }
 
@@ -120,7 +120,7 @@ function lintSources(checkers: readonly Checker[], here: Outcome<readonly Interf
       text: say`bindto ${address} is not an address of ${thisHost}: ${count(same.length, 'health check')} cannot connect`,
       mark: same[0].mark,
       hint: [fix('Write an address of this host, or remove bindto'), useCopy],
-      affected: same.map(each => each.mark),
+      affected: same.map(checker => checker.mark),
       values: { address, healthChecks: same.length },
     }
   })

@@ -27,7 +27,7 @@ export function lintInterfaces(model: Model, here: Outcome<Names> | undefined): 
   const present = here?.value
   const uses = global.dynamicInterfaces ? [] : groupAlike(interfaces, ({ name }) => name)
   const created = new Set(model.instances.flatMap(({ ownInterface }) => ownInterface ?? []))
-  return [...uses.flatMap(each => lintUse(each, present, created)), ...lintSyncInterface(model, present)]
+  return [...uses.flatMap(use => lintUse(use, present, created)), ...lintSyncInterface(model, present)]
 }
 
 /** Checks one interface. It is reported once, with the other places that name it. */
@@ -38,7 +38,7 @@ function lintUse(
 ): HostDiagnostic[] {
   const isMissing = present?.has(name) === false
   const subject = `interface ${quote(name)} (${by})`
-  const related = others.slice(0, 5).map(each => ({ mark: each.mark, text: 'the same interface' }))
+  const related = others.slice(0, 5).map(other => ({ mark: other.mark, text: 'the same interface' }))
   const facts = { mark, related, about: { interfaces: [name] } }
   if (created.has(name)) {
     const rule = isMissing ? 'interface-missing' : 'interface-made-later'

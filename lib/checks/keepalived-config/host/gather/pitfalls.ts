@@ -123,8 +123,8 @@ async function lintSocket(describe: DescribeFile): Promise<HostDiagnostic[]> {
  */
 async function lintFirstLine(path: string, facts: FileFacts, probes: FileProbes): Promise<HostDiagnostic[]> {
   if (!lacksInterpreter(facts)) return []
-  const programs = await Promise.all(installedPrograms.map(each => probes.readFileStart(each, 262_144)))
-  const starts: Buffer[] = programs.flatMap(each => (each.ok ? [each.value] : []))
+  const programs = await Promise.all(installedPrograms.map(program => probes.readFileStart(program, 262_144)))
+  const starts: Buffer[] = programs.flatMap(program => (program.ok ? [program.value] : []))
   const lacksMagic = (start: Buffer): boolean => start.includes('libc.') && !start.includes('libmagic.')
   if (starts.length === 0 || !starts.every(lacksMagic)) return []
   const text = `script ${quote(path)} cannot run: it does not begin with #!`

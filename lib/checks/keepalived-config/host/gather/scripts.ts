@@ -24,7 +24,7 @@ export async function lintScripts(
           scripts.some(({ account = global.scriptUser }) => account?.group === 'root')
         )
       })
-      diagnostics.push(...problems.map(each => atScripts(each, scripts)))
+      diagnostics.push(...problems.map(problem => atScripts(problem, scripts)))
       continue
     }
     const { path, found } = (await searchProgram(program, describeFile)) ?? {}

@@ -103,11 +103,11 @@ function compareGroups(
   const peerOnly = there.filter(group => !ownKeys.has(keyOf(group)))
   return [
     ...ownOnly.map(group => {
-      const other = peerOnly.find(each => overlaps(each, group))
+      const other = peerOnly.find(matchedGroup => overlaps(matchedGroup, group))
       return reportGroups(describeGroup(group, 'own', other), group, other)
     }),
     ...peerOnly
-      .filter(group => !ownOnly.some(each => overlaps(each, group)))
+      .filter(group => !ownOnly.some(matchedGroup => overlaps(matchedGroup, group)))
       .map(group => reportGroups(describeGroup(group, 'peer'), undefined, group)),
   ]
 }
@@ -137,12 +137,12 @@ function describeGroup({ name, names }: MatchedGroup, has: Side, other?: Matched
 
 function reportGroups(
   text: Phrase,
-  own: MatchedGroup | undefined,
+  group: MatchedGroup | undefined,
   peer: MatchedGroup | undefined,
 ): PeerDifference {
   const hint = 'Give both directors the same vrrp_sync_group'
-  const values = { own: own?.name, peer: peer?.name }
-  return difference('pair-sync-group', text, hint, [own?.mark, peer?.mark], values)
+  const values = { own: group?.name, peer: peer?.name }
+  return difference('pair-sync-group', text, hint, [group?.mark, peer?.mark], values)
 }
 
 /** The own addresses of the two directors, as far as they are known. */
@@ -158,7 +158,7 @@ interface NamedTarget {
 /** Compares virtual servers service by service: one director may have them in a group, the other one by one. */
 function compareServers(own: DescribedModel, peer: DescribedModel, addresses: Addresses): PeerDifference[] {
   const twins = new Map(
-    findTwinMarks(own, peer).map(each => [nameMark(each.peer, each.family), nameMark(each.own, each.family)]),
+    findTwinMarks(own, peer).map(mark => [nameMark(mark.peer, mark.family), nameMark(mark.own, mark.family)]),
   )
   const { both, surplus } = pairUp(
     listServices(own),
@@ -199,7 +199,7 @@ function replaceAddress(
   const { realServers, sorryServer } = block
   return {
     ...block,
-    realServers: realServers.map(each => (each.address === old ? { ...each, address } : each)),
+    realServers: realServers.map(server => (server.address === old ? { ...server, address } : server)),
     sorryServer: sorryServer && sorryServer.address === old ? { ...sorryServer, address } : sorryServer,
   }
 }

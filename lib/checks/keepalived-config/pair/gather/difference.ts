@@ -45,7 +45,7 @@ export function difference(
     rule,
     text,
     fixes: [fixes].flat(),
-    hint: [fixes].flat().map(each => elsewhere(fix(formatPhrase(each)))),
+    hint: [fixes].flat().map(phrase => elsewhere(fix(formatPhrase(phrase)))),
     mark: own ?? peer,
     related: own && peer && [{ mark: peer, text: formatPhrase(directors.peer) }],
     values,

@@ -25,13 +25,13 @@ import {
 
 /** Reads the configuration of the other director, and compares it with that of this one. */
 export async function gatherPeer(
-  own: CheckedConfig,
+  config: CheckedConfig,
   path: string,
   { 'peer-id': id, preference }: ConfigGiven,
   probes: Probes,
   deadline: Deadline,
 ): Promise<PeerFacts> {
-  const { version } = own.files
+  const { version } = config.files
   const read = (files: ConfigFiles) => allowForUnknownFiles(readFiles(files), true)
   const ask = (configId: string | undefined) =>
     probes.configFiles(path, configId, deadline, version, 'another host')
@@ -40,20 +40,20 @@ export async function gatherPeer(
   let peer = read(first.value)
   if (id === undefined && peer.read.parsed.conditions.size > 0) {
     // One of the other ids in @ lines is that of the other director.
-    const ids = listIds(peer.read.parsed.conditions.keys()).filter(each => each !== own.files.configId)
+    const ids = listIds(peer.read.parsed.conditions.keys()).filter(each => each !== config.files.configId)
     if (ids.length > 1) return { path, reading: success(toReading(peer, [])), ids }
-    const again = await ask(ids[0] ?? `peer-of-${own.files.configId}`)
+    const again = await ask(ids[0] ?? `peer-of-${config.files.configId}`)
     if (!again.ok) return { path, reading: again }
     peer = read(again.value)
   }
   const reading = success(toReading(peer, []))
-  if (isSame(own, peer)) return { path, reading, same: true }
-  if (!own.readable || !peer.readable) return { path, reading }
-  const all = comparePair(own, peer, preference, probes)
+  if (isSame(config, peer)) return { path, reading, same: true }
+  if (!config.readable || !peer.readable) return { path, reading }
+  const all = comparePair(config, peer, preference, probes)
   // A file that the check does not know may contain what only the other director seems to have.
   const differences =
-    isPartial(own) || isPartial(peer) ? all.filter(({ rule }) => !oneSidedRules.has(rule)) : all
-  return { path, reading, differences: toRemarks(differences, [own, peer]).remarks }
+    isPartial(config) || isPartial(peer) ? all.filter(({ rule }) => !oneSidedRules.has(rule)) : all
+  return { path, reading, differences: toRemarks(differences, [config, peer]).remarks }
 }
 
 function comparePair(
@@ -72,7 +72,7 @@ function comparePair(
   }
   const isPreferred = ({ failure, course }: SimulatedFailure) =>
     course.after.length === 1 && !course.isRestless && preferences.includes(failure?.tracker?.name ?? '')
-  const trials = played.filter(each => !isPreferred(each))
+  const trials = played.filter(failure => !isPreferred(failure))
   const isBroken = (config: CheckedConfig) =>
     toReading(config, []).remarks.some(({ rule }) => stateOf(rule) === 'CRITICAL')
   const flaws = compareFailovers(trials, models)
@@ -148,8 +148,8 @@ function describeFailure(failure: SimulatedFailure['failure']): Phrase {
 function findFlaw(trial: SimulatedFailure): FailoverFlaw | undefined {
   const { failure, course } = trial
   const { instance, after, isRestless, obstacles } = course
-  const group = obstacles.find(each => each.kind === 'sync group')
-  const delay = obstacles.find(each => each.kind === 'preempt delay')
+  const group = obstacles.find(obstacle => obstacle.kind === 'sync group')
+  const delay = obstacles.find(obstacle => obstacle.kind === 'preempt delay')
   const [because = '', hint = 'Find the reason with lvs-checks what-if --files-only FILE1 FILE2'] = group
     ? explainTrial(group, trial)
     : []
@@ -176,7 +176,7 @@ export function compareWeights(trials: readonly SimulatedFailure[], models: Mode
 
 function report(trial: SimulatedFailure, models: Models): PeerDifference | undefined {
   const { failure, course } = trial
-  const obstacle = course.obstacles.find(each => 'holder' in each)
+  const obstacle = course.obstacles.find(obstacle => 'holder' in obstacle)
   const name = failure?.tracker?.name
   if (failure === undefined || name === undefined || obstacle === undefined) return undefined
   const { side } = failure
@@ -189,7 +189,7 @@ function report(trial: SimulatedFailure, models: Models): PeerDifference | undef
     fix,
     mayBeMeant ? 'If its weight is only a preference, name it with --preference' : [],
   ].flat()
-  const mark = place?.mark ?? models[side].instances.find(each => each.name === course.instance)?.mark
+  const mark = place?.mark ?? models[side].instances.find(instance => instance.name === course.instance)?.mark
   return {
     ...difference('pair-weight', text, hints, [mark], { reason, master, backup }),
     about: { instances: [course.instance], vips: course.vips, trackers: [name] },

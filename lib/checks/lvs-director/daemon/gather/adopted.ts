@@ -27,7 +27,7 @@ export async function selectAdopted(
   const drift = compare(model, { source, services: [...services.values()], hz })
   const inconsistent = new Set(drift.inconsistentTimeouts)
   const sound = drift.services.filter(
-    each => hasOwnSettings(each) && !inconsistent.has(each.expected.service),
+    service => hasOwnSettings(service) && !inconsistent.has(service.expected.service),
   )
   const names = new Set(sound.map(({ expected }) => formatLoggedService(expected.service)))
   const areAllSound = sound.length === drift.services.length && !drift.excess

@@ -33,21 +33,21 @@ export async function readExpected(
     configId,
     conditional: parsed.conditions.size > 0,
     newest: await findNewest([...paths], probes),
-    instances: model.instances.map(each => ({
-      name: each.name,
-      interface: each.interface?.value,
-      ownInterface: each.ownInterface,
-      ...(tracked.get(each.name) ?? listTracked([])),
-      advertInterval: each.advertInterval.value,
-      group: each.multicastGroup,
-      ...(each.unicastPeers.length > 0 && { peers: each.unicastPeers.map(({ value }) => value) }),
-      ...(each.unicastSource !== undefined && { source: each.unicastSource.value }),
-      ...(each.authentication?.type === 'AH' && { usesAh: true as const }),
-      ...(each.sendsFromVmac && { usesVmacForAdverts: true as const }),
-      ...(each.useVmac && { usesVmac: true as const }),
-      routerId: each.routerId?.value,
-      candidate: each.candidate,
-      vips: each.vips.map(({ address, device, prefix }) => ({ address, device, prefix })),
+    instances: model.instances.map(instance => ({
+      name: instance.name,
+      interface: instance.interface?.value,
+      ownInterface: instance.ownInterface,
+      ...(tracked.get(instance.name) ?? listTracked([])),
+      advertInterval: instance.advertInterval.value,
+      group: instance.multicastGroup,
+      ...(instance.unicastPeers.length > 0 && { peers: instance.unicastPeers.map(({ value }) => value) }),
+      ...(instance.unicastSource !== undefined && { source: instance.unicastSource.value }),
+      ...(instance.authentication?.type === 'AH' && { usesAh: true as const }),
+      ...(instance.sendsFromVmac && { usesVmacForAdverts: true as const }),
+      ...(instance.useVmac && { usesVmac: true as const }),
+      routerId: instance.routerId?.value,
+      candidate: instance.candidate,
+      vips: instance.vips.map(({ address, device, prefix }) => ({ address, device, prefix })),
     })),
     groups: model.syncGroups.map(({ name, members }) => ({
       name,
@@ -93,16 +93,18 @@ function mapTracked({ instances, syncGroups }: Model) {
     syncGroups.flatMap(group => group.members.map(({ value }) => [value, group] as const)),
   )
   return new Map(
-    [...Map.groupBy(instances, each => groups.get(each.name) ?? each)].flatMap(([owner, members]) => {
-      const tracked = listTracked([...members, owner])
-      return members.map(({ name }) => [name, tracked] as const)
-    }),
+    [...Map.groupBy(instances, instance => groups.get(instance.name) ?? instance)].flatMap(
+      ([owner, members]) => {
+        const tracked = listTracked([...members, owner])
+        return members.map(({ name }) => [name, tracked] as const)
+      },
+    ),
   )
 }
 
 function listTracked(trackers: readonly (VrrpInstance | SyncGroup)[]) {
-  const interfaces = trackers.flatMap(each => each.trackInterfaces).filter(each => each.causesFault)
-  const scripts = trackers.flatMap(each => each.trackScripts).filter(each => !each.isReversed)
+  const interfaces = trackers.flatMap(tracker => tracker.trackInterfaces).filter(link => link.causesFault)
+  const scripts = trackers.flatMap(tracker => tracker.trackScripts).filter(script => !script.isReversed)
   return {
     trackedInterfaces: [...new Set(interfaces.map(({ value }) => value))],
     scripts: [...new Set(scripts.map(({ value }) => value))],
@@ -126,9 +128,9 @@ export async function findNewest(paths: readonly string[], probes: Probes): Prom
  */
 function listLingering(block: VirtualServer) {
   const { name, persistence, realServers } = block
-  const isLingering = persistence !== undefined && realServers.some(each => each.inhibitOnFailure)
+  const isLingering = persistence !== undefined && realServers.some(server => server.inhibitOnFailure)
   if (!isLingering) return []
-  const hasRange = block.targets.some(each => each.kind !== 'fwmark' && each.first !== each.last)
+  const hasRange = block.targets.some(target => target.kind !== 'fwmark' && target.first !== target.last)
   // A range may contain thousands of services.
   const services = hasRange ? undefined : Array.from(servicesOf(block), formatService)
   return [{ name, seconds: persistence.timeout, services }]

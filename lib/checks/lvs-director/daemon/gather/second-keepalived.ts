@@ -29,8 +29,8 @@ export async function findSecondKeepalived(
     const theirs = await readOtherModel(other, probes, deadline)
     if (theirs?.ok !== true) return theirs
     const own = listClaims(model.value, running.arguments.only)
-    const shared = listClaims(theirs.value, other.arguments.only).map((each, kind) =>
-      each.filter(name => own[kind]?.includes(name)),
+    const shared = listClaims(theirs.value, other.arguments.only).map((claim, kind) =>
+      claim.filter(name => own[kind]?.includes(name)),
     )
     // One VIP that both have says more than the VRID that comes with it.
     return success(shared.find(each => each.length > 0) ?? [])

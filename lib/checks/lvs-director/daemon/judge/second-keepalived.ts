@@ -61,7 +61,7 @@ function describe({ pid, startedBy, command }: KeepalivedLaunch): string {
  */
 function hintToStop([kept, ...extra]: readonly KeepalivedLaunch[]): Action[] {
   if (!isService(kept?.startedBy)) {
-    const pids = [kept, ...extra].map(each => each?.pid).join(' ')
+    const pids = [kept, ...extra].map(launch => launch?.pid).join(' ')
     return [
       fix('Stop all of them', disruptiveStep(`kill ${pids}`, 'the director until another one takes over')),
       runAfter('When they have ended,', daemon.start),

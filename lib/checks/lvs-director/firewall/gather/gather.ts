@@ -91,10 +91,10 @@ export async function selectFirewall(
   const { listAdverts, listAdvertsFrom } = await import('../adverts-to-follow.ts')
   const journeys = [
     ...listJourneys(facts, instances),
-    ...instances.flatMap(each => [
-      ...listAdverts(each, 'in', network),
-      ...listAdverts(each, 'out', network),
-      ...listAdvertsFrom(senders, each),
+    ...instances.flatMap(instance => [
+      ...listAdverts(instance, 'in', network),
+      ...listAdverts(instance, 'out', network),
+      ...listAdvertsFrom(senders, instance),
     ]),
     ...listSyncDaemonPackets(syncDaemon),
   ]
@@ -121,7 +121,7 @@ async function placeMarks(
     const isNamed =
       addresses.length > 0 &&
       addresses.length <= maxMarked &&
-      addresses.every(each => /^[\da-f.:/]+$/.test(each))
+      addresses.every(address => /^[\da-f.:/]+$/.test(address))
     const service = isNamed
       ? { ...configured, marked: { addresses, ports: ports === 'any' ? [] : ports } }
       : configured
@@ -156,8 +156,8 @@ async function findOwnSources(ruleset: Ruleset, probes: Pick<Probes, 'readFile'>
   const values = listSources(ruleset, (_, isNegated) => isNegated)
   const excluded = new Set(values.map(value => value.replace(/\/(?:32|128)$/, '')))
   if (excluded.size === 0) return []
-  const own = await readLocalAddresses('/proc/net', probes)
-  return own.ok ? own.value.filter(address => excluded.has(address)) : []
+  const outcome = await readLocalAddresses('/proc/net', probes)
+  return outcome.ok ? outcome.value.filter(address => excluded.has(address)) : []
 }
 
 async function findLinks(
@@ -165,7 +165,7 @@ async function findLinks(
   localServers: readonly string[],
   probes: Pick<Probes, 'readFileStart'>,
 ): Promise<DirectorFirewallFacts['links']> {
-  const servers = [...new Set(services.flatMap(each => addressesOf(each.servers)))]
+  const servers = [...new Set(services.flatMap(service => addressesOf(service.servers)))]
   if (servers.length === 0) return {}
   const findEntry = makeRouter(await readRoutesFor(servers, probes))
   return Object.fromEntries(
@@ -183,5 +183,5 @@ export function usesIpv6({ services = [], instances, syncDaemon }: ExpectedFacts
     ...services.flatMap(({ servers }) => addressesOf(servers)),
     syncDaemon?.group,
   ]
-  return services.some(({ family }) => family === 6) || addresses.some(each => each?.includes(':'))
+  return services.some(({ family }) => family === 6) || addresses.some(address => address?.includes(':'))
 }

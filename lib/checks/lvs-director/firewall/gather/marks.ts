@@ -26,12 +26,12 @@ export async function findMarks(
   const arrivals = mapArrivals(instances)
   const findLinks = (address: string | undefined) => {
     const links = address === undefined ? [...arrivals.values()] : [arrivals.get(address)]
-    return links.includes(undefined) || links.length === 0 ? undefined : links.flatMap(each => each ?? [])
+    return links.includes(undefined) || links.length === 0 ? undefined : links.flatMap(link => link ?? [])
   }
   return Promise.all(
     marked.map(async ({ family, mark, servers }) => {
       const ports = findMarkedPorts(ruleset, family, mark)
-      const checked = servers.find(each => each.checked !== undefined)?.checked
+      const checked = servers.find(server => server.checked !== undefined)?.checked
       const about = {
         family,
         mark,
@@ -78,6 +78,8 @@ async function findForeign(
   const addresses = listValues('address').map(each => each.replace(/\/(?:32|128)$/, ''))
   const mayBeVip = (address: string) => vips.has(address) || /[/-]/.test(address)
   if (vips.size === 0 || addresses.length === 0 || addresses.some(mayBeVip)) return undefined
-  const own = await readLocalAddresses('/proc/net', probes)
-  return own.ok && addresses.every(each => !own.value.includes(each)) ? `address ${addresses[0]}` : undefined
+  const outcome = await readLocalAddresses('/proc/net', probes)
+  return outcome.ok && addresses.every(address => !outcome.value.includes(address))
+    ? `address ${addresses[0]}`
+    : undefined
 }

@@ -75,10 +75,12 @@ export function judgeSenders(
   const view = viewDirector(facts, options)
   return view.instances.flatMap(instance => {
     const { expected } = instance
-    const isKnown = listAdverts(expected, 'in', view.network).some(each => isStopped(each, {}, ruleset))
+    const isKnown = listAdverts(expected, 'in', view.network).some(advert => isStopped(advert, {}, ruleset))
     if (isKnown || receivesAdverts(instance, view)) return []
     const common = { direction: 'in', loss: 'all', isMaster: isMaster(instance) } as const
-    const adverts = listAdvertsFrom(senders, expected).map((each): LostAdvert => ({ ...each, ...common }))
+    const adverts = listAdvertsFrom(senders, expected).map(
+      (journey): LostAdvert => ({ ...journey, ...common }),
+    )
     return findBlockedPackets(ruleset, adverts, ({ packet }) => `${packet.source}`).map(blockade => ({
       instance: expected.name,
       senders: blockade.journeys.flatMap(({ packet }) => packet.source ?? []),
@@ -189,10 +191,10 @@ function hintForAdverts(stop: PacketStop, adverts: NonEmpty<AdvertJourney>, rule
   // One rule must fit all these adverts, and stay right if the addresses of the directors change.
   const { family, protocol } = packet
   const isKnown = isIncoming && peer !== undefined
-  const toAllow = (each: AdvertJourney): Packet => ({
+  const toAllow = (journey: AdvertJourney): Packet => ({
     family,
     protocol,
-    source: isKnown ? each.peer : undefined,
+    source: isKnown ? journey.peer : undefined,
   })
   return hintToPass(stop, [toAllow(adverts[0]), ...adverts.map(toAllow)])
 }
@@ -200,14 +202,14 @@ function hintForAdverts(stop: PacketStop, adverts: NonEmpty<AdvertJourney>, rule
 function findZone({ chain: { table } }: PacketStop, packet: Packet, ruleset: Ruleset): string | undefined {
   const traced = toTracedPacket(packet)
   return ruleset
-    .filter(each => each.table === table && /^(?:filter_)?INPUT_(?:ZONES|POLICIES)$/.test(each.name))
+    .filter(chain => chain.table === table && /^(?:filter_)?INPUT_(?:ZONES|POLICIES)$/.test(chain.name))
     .flatMap(({ rules }) => rules)
     .filter(({ conditions }) => {
       const match = matchAll(conditions, traced)
       return match === 'yes' || (match === 'maybe' && conditions.every(({ on }) => on === 'in'))
     })
     .flatMap(({ actions }) => actions)
-    .map(each => ('chain' in each ? findZoneOf({ name: each.chain }) : undefined))
+    .map(action => ('chain' in action ? findZoneOf({ name: action.chain }) : undefined))
     .find(zone => zone !== undefined)
 }
 

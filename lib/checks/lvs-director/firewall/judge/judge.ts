@@ -43,19 +43,19 @@ export function judgeFirewall(view: DirectorView): Finding[] {
   const { ruleset, gap, doubt } = firewall.value
   const journeys = listJourneys(packetFilter, view.expected?.instances ?? [])
   const blockades = findBlockedPackets(ruleset, journeys, subjectOf)
-  const blocked = new Set(blockades.flatMap(each => each.journeys.map(subjectOf)))
+  const blocked = new Set(blockades.flatMap(blockade => blockade.journeys.map(subjectOf)))
   const others = journeys.filter(
-    each => !isCheck(each) && (blocked.size === 0 || !blocked.has(subjectOf(each))),
+    journey => !isCheck(journey) && (blocked.size === 0 || !blocked.has(subjectOf(journey))),
   )
   const failing = new Set(
-    blockades.flatMap(each => each.journeys.flatMap(one => (isCheck(one) ? [] : one.service))),
+    blockades.flatMap(blockade => blockade.journeys.flatMap(one => (isCheck(one) ? [] : one.service))),
   )
   const working = others.filter(({ service }) => !failing.has(service))
   const found = [
-    ...blockades.map(each => {
-      const isTracking = each.journeys.every(journey => isLostByTracking(ruleset, journey))
-      const hint = isTracking ? hintForTracking(each, ruleset, packetFilter) : undefined
-      return describeBlockade(each, view, hint)
+    ...blockades.map(blockade => {
+      const isTracking = blockade.journeys.every(journey => isLostByTracking(ruleset, journey))
+      const hint = isTracking ? hintForTracking(blockade, ruleset, packetFilter) : undefined
+      return describeBlockade(blockade, view, hint)
     }),
     ...judgeLimits(ruleset, others, nameServices, limited => ({
       about: aboutClients(limited),
@@ -100,7 +100,7 @@ function describeBlockade(
   // keepalived removes a real server whose health checks fail: its clients do not notice it.
   const removed = new Set(checks.map(({ server }) => server?.address))
   const clients = journeys.filter(
-    each => !isCheck(each) && (each.server === undefined || !removed.has(each.server.address)),
+    journey => !isCheck(journey) && (journey.server === undefined || !removed.has(journey.server.address)),
   )
   const [shown = journeys[0]] = clients.length === 0 ? checks : clients
   const facts = {
@@ -154,11 +154,11 @@ function isActive(journeys: readonly DirectorJourney[], view: DirectorView): boo
 /** True if no real server of these services is left. With DR, the packet for one interface stands for the real servers there. */
 function stopsAll(journeys: readonly DirectorJourney[], { facts }: DirectorView): boolean {
   return [...Map.groupBy(journeys, ({ service }) => service)].every(([{ servers }, own]) =>
-    servers.every(each =>
+    servers.every(balancedServer =>
       own.some(({ kind, server, packet }) =>
         server === undefined
-          ? kind !== 'forwarded' || packet.out?.[0] === facts.packetFilter?.links[each.address]
-          : server === each,
+          ? kind !== 'forwarded' || packet.out?.[0] === facts.packetFilter?.links[balancedServer.address]
+          : server === balancedServer,
       ),
     ),
   )

@@ -110,18 +110,18 @@ function findTooWideMark(
       kind === 'first' && service.mark === undefined ? followMark(ruleset, hooks, packet) : undefined
     const other = end && marked.find(({ family, mark }) => family === service.family && mark === end.mark)
     const isForeign = other?.servers.some(({ address }) =>
-      service.servers.every(own => own.address !== address),
+      service.servers.every(server => server.address !== address),
     )
     return end !== undefined && isForeign ? { ...end, service } : []
   })
   return taken.slice(0, 1).map(({ mark, chain, rule }) => {
-    const own = taken.flatMap(each => (each.rule === rule ? each.service : []))
-    const endpoints = own.map(({ address = '', port }) => formatEndpoint(address, port))
+    const services = taken.flatMap(each => (each.rule === rule ? each.service : []))
+    const endpoints = services.map(({ address = '', port }) => formatEndpoint(address, port))
     const removal = removalOf(chain, rule)
     return {
       rule: 'firewall-refuses',
       text: `the firewall also sets mark ${mark} for ${joinWords(endpoints, 3)}, so IPVS sends these clients to the real servers of fwmark ${mark}`,
-      about: joinAbout(own.map(aboutService)),
+      about: joinAbout(services.map(aboutService)),
       values: { mark },
       actions: [
         keepFilterRule(
@@ -147,7 +147,7 @@ function adviseMarks(
   // A mark has neither a protocol nor a port. Only a health check over TCP shows them.
   const rules = marks.map(({ family, mark, checked: port }) => {
     const isTaken = (vip: string) =>
-      services.some(each => each.mark !== mark && each.address === vip && each.port === port)
+      services.some(service => service.mark !== mark && service.address === vip && service.port === port)
     const free = vips.filter(vip => familyOf(vip) === family && !isTaken(vip))
     const match = `-d ${free.join()} -p tcp --dport ${port}`
     const command = `${family === 6 ? 'ip6tables' : 'iptables'} -t mangle -A PREROUTING ${match} -j MARK --set-mark ${mark}`

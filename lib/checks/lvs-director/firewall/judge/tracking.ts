@@ -45,7 +45,10 @@ export function judgeClosing(
   // Connection tracking sees the answers of a service on this host. So at least one real server must be elsewhere.
   const closing = journeys
     .filter(({ kind, service }) => kind === 'next' && listRemote(service, facts).length > 0)
-    .map(each => ({ ...each, packet: { ...each.packet, states: ['invalid'], flags: ['fin', 'ack'] } }))
+    .map(journey => ({
+      ...journey,
+      packet: { ...journey.packet, states: ['invalid'], flags: ['fin', 'ack'] },
+    }))
     .filter(each => isLostByTracking(ruleset, each))
   return findBlockedPackets(ruleset, closing, each => nameServices([each])).map(blockade => {
     const { stop, journeys: stopped } = blockade
@@ -101,7 +104,7 @@ export function hintForTracking(
   }
   const isUfw = isManagedByUfw(stop.chain) || /^ufw6?-/.test(stop.chain.name)
   if (kind === 'answer') {
-    const answers = journeys.flatMap(each => (each.kind === 'answer' ? each.packet : []))
+    const answers = journeys.flatMap(journey => (journey.kind === 'answer' ? journey.packet : []))
     if (!isUfw) return hintToPass({ ...stop, isMissing: true }, [packet, ...answers])
     const rules = answers.map(
       ({ protocol, source, sourcePort }) =>
@@ -111,7 +114,7 @@ export function hintForTracking(
   }
   const targets = groupTargets(services.filter(({ family }) => family === packet.family)).slice(0, maxRules)
   if (isUfw) return [acceptInUfw(packet.family, targets)]
-  const commands = targets.map(each => commandToAccept(stop.chain, each))
+  const commands = targets.map(target => commandToAccept(stop.chain, target))
   return [keepFilterRule(fix('Accept these packets', commands.join(' && ')))]
 }
 
@@ -143,15 +146,19 @@ const tracking: readonly SysctlSetting[] = [['net.ipv4.vs.conntrack', 1]]
  */
 function trackNat(ruleset: Ruleset, services: readonly BalancedService[]): Action {
   const endangered = services.filter(
-    each =>
-      (each.protocol === 'TCP' || each.mark !== undefined) &&
-      each.servers.some(({ method }) => method !== 'NAT'),
+    service =>
+      (service.protocol === 'TCP' || service.mark !== undefined) &&
+      service.servers.some(({ method }) => method !== 'NAT'),
   )
-  if (endangered.some(each => usesNat(each) || (each.mark !== undefined && each.marked === undefined)))
+  if (
+    endangered.some(
+      service => usesNat(service) || (service.mark !== undefined && service.marked === undefined),
+    )
+  )
     return fix(
       'Exempt all services with DR or TUN from connection tracking, and then set net.ipv4.vs.conntrack=1',
     )
-  const targets = groupTargets(endangered).filter(each => !isExempt(ruleset, each))
+  const targets = groupTargets(endangered).filter(match => !isExempt(ruleset, match))
   const exemptions = listExemptions(targets)
   if (targets.length > maxRules)
     return fix(
@@ -183,7 +190,7 @@ function isExempt(ruleset: Ruleset, { family, address, ports }: TcpMatch): boole
 function acceptInUfw(family: 4 | 6, targets: readonly TcpMatch[]): Action {
   const suffix = family === 6 ? '6' : ''
   const edits = targets.map(
-    each => `-e '/^# End required lines/a -A ufw${suffix}-before-input ${acceptInIptables(each)}'`,
+    target => `-e '/^# End required lines/a -A ufw${suffix}-before-input ${acceptInIptables(target)}'`,
   )
   return fix('Accept these packets', `sed -i ${edits.join(' ')} /etc/ufw/before${suffix}.rules && ufw reload`)
 }
@@ -212,7 +219,7 @@ function groupTargets(services: readonly BalancedService[]): TcpMatch[] {
   return groupAlike(services.flatMap(listTargets), ({ address }) => address).flatMap(same => {
     const whole = same.find(({ ports }) => ports.length === 0)
     if (whole !== undefined) return whole
-    const ports = [...new Set(same.flatMap(each => each.ports))].sort(
+    const ports = [...new Set(same.flatMap(match => match.ports))].sort(
       (one, other) => Number.parseInt(one, 10) - Number.parseInt(other, 10),
     )
     const chunks = Map.groupBy(ports, (_, at) => Math.floor(at / maxPorts))
@@ -224,5 +231,5 @@ function listTargets({ family, address, port, marked }: BalancedService): TcpMat
   if (marked === undefined)
     return address === undefined ? [] : [{ family, address, ports: port ? [`${port}`] : [] }]
   const ports = marked.ports.map(([from, to]) => (from === to ? `${from}` : `${from}:${to}`))
-  return marked.addresses.map(each => ({ family, address: each, ports }))
+  return marked.addresses.map(address => ({ family, address, ports }))
 }

@@ -29,13 +29,13 @@ function judgeRoles(view: DirectorView): Finding[] {
     return [report('sync-daemon-missing', text, { case: 'if it is unreadable', actions: syncDaemons.hint })]
   }
   const running = syncDaemons.value
-  const leading = instances.find(each => each.expected.name === daemon.instance)
+  const leading = instances.find(instance => instance.expected.name === daemon.instance)
   // Without an instance both daemons run all the time.
   const needed = daemon.instance === undefined ? (['master', 'backup'] as const) : daemonsOf(leading)
   return needed
     .filter(role => !running.includes(role))
     .map(role => {
-      const other = leading === undefined ? undefined : running.find(each => each !== role)
+      const other = leading === undefined ? undefined : running.find(syncRole => syncRole !== role)
       const problem = other === undefined ? `is not running as ${role}` : `runs as ${other}, expected ${role}`
       const reason = leading === undefined ? '' : ` (${leading.expected.name} is ${leading.role})`
       const text = `the IPVS sync daemon ${problem}${reason}: a failover will break open connections`

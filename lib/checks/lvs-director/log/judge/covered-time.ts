@@ -85,7 +85,7 @@ export function allowForMissingLines(
 ): readonly Finding[] {
   const { silence } = log
   const gap = findRecentGap(view, log)
-  const others = found.filter(each => each.state !== 'OK' || each.advice === true)
+  const others = found.filter(finding => finding.state !== 'OK' || finding.advice === true)
   // The lines that seem to be missing may be among the unclear ones.
   if (gap !== undefined && (silence === undefined || silence.cause === 'no messages')) {
     const actions = [...(gap.hint ?? []), fix('To ignore the log, use --no-log')]

@@ -49,7 +49,7 @@ export function judgeFlappingServers(view: DirectorView): Finding[] {
       ],
       details: often
         .slice(0, shownServers)
-        .map(each => `${formatPhrase(describe(each))}${describeChecks(each, false)}`),
+        .map(server => `${formatPhrase(describe(server))}${describeChecks(server, false)}`),
       children: isHanging ? [reportHanging(first)] : [],
     }),
   ]
@@ -60,17 +60,17 @@ function describeChecks({ address, removals, causes = [] }: FlappingServer, isOn
   const [first] = causes
   if (first === undefined) return ''
   const where = isOneOfMany ? ` on ${address}` : ''
-  const named = causes.map(each => (isOneOfMany ? { ...each, text: `the ${each.name} failed` } : each))
+  const named = causes.map(cause => (isOneOfMany ? { ...cause, text: `the ${cause.name} failed` } : cause))
   if (first.times === removals && !isOneOfMany)
     return `, each time after ${describeCause({ ...first, times: undefined })}`
-  return `, after ${joinClauses(named.map(each => describeCause(each, where)))}`
+  return `, after ${joinClauses(named.map(cause => describeCause(cause, where)))}`
 }
 
 function aboutServers(servers: readonly FlappingServer[]): ProblemSubjects {
   const names = new Set(servers.flatMap(({ virtualServers }) => virtualServers))
   const services = [...names].map(aboutService)
   // The log names a virtual_server_group instead of its services. Then the list would be too short.
-  const areKnown = services.every(each => each.services !== undefined)
+  const areKnown = services.every(service => service.services !== undefined)
   return joinAbout([{ realServers: addressesOf(servers) }, ...(areKnown ? services : [])])
 }
 

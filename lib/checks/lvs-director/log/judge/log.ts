@@ -117,7 +117,7 @@ const listErrors = ({ troubles }: LogFacts) => troubles.filter(({ state }) => st
 /** Returns the metric for the number of errors. Its thresholds decide whether they matter; each log error has its own state. */
 export function errorsMetric({ log, options }: DirectorView): Metric[] {
   if (log === undefined) return []
-  const value = sumOf(listErrors(log), each => each.count)
+  const value = sumOf(listErrors(log), error => error.count)
   return [{ label: 'log_errors', value, unit: '', ...limitsOf('errors', options), min: 0 }]
 }
 
@@ -271,21 +271,23 @@ function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
   const [main] = causes
   const actions = main === undefined ? [findCause, checkAdverts(device)] : adviseOnCause(main, device)
   // The sentence names the worst one.
-  const names = log.instances.flatMap(each =>
-    judgeMetric({ ...metric, value: each.changes }) === 'OK' ? [] : each.instance,
+  const names = log.instances.flatMap(instance =>
+    judgeMetric({ ...metric, value: instance.changes }) === 'OK' ? [] : instance.instance,
   )
   const about = joinAbout([
     { instances: names },
     aboutInstances(instances.filter(({ expected }) => names.includes(expected.name))),
   ])
   const details = [
-    ...log.instances.filter(each => each.changes > 0).map(each => `${each.instance}: ${each.changes}`),
+    ...log.instances
+      .filter(instance => instance.changes > 0)
+      .map(instance => `${instance.instance}: ${instance.changes}`),
     ...(busiest === undefined || changes === 0 ? [] : listSteps(busiest, facts.now)),
   ]
   const values = { instance: busiest?.instance, changes, window, cause: main?.kind }
   const found = report('flapping', text, { metric, about, values, actions, details })
   if (main === undefined) return found
-  return { ...found, text: say`${found.text}: ${joinClauses(causes.map(each => describeCause(each)))}` }
+  return { ...found, text: say`${found.text}: ${joinClauses(causes.map(cause => describeCause(cause)))}` }
 }
 
 /** `5 min ago: VI_1 entered FAULT state after interface eth0 went down` */
@@ -307,7 +309,7 @@ const settling = 5
 function judgePriorities(view: DirectorView): Finding[] {
   // The weights must be those that keepalived uses.
   if (view.keepalived === undefined || view.loaded !== 'yes') return []
-  const found = view.instances.flatMap(each => judgePriority(view, each))
+  const found = view.instances.flatMap(instance => judgePriority(view, instance))
   const keyOf = ({ values }: Finding): string => `${values?.kind} ${values?.tracker}`
   return joinAlike(found, keyOf, number => `the same for ${count(number, 'more instance')}`)
 }
@@ -321,21 +323,24 @@ function judgePriority({ facts, log }: DirectorView, instance: InstanceView): Fi
     kind === 'script' && instance.failedScripts.some(({ subject }) => subject === name)
   const expected = findPriority(candidate, hasFailed)
   if (seconds < settling || priority.to >= expected) return []
-  const weighted = candidate.trackers.filter(each => each.weight !== 0 && each.ignoredFor === undefined)
+  const weighted = candidate.trackers.filter(
+    tracker => tracker.weight !== 0 && tracker.ignoredFor === undefined,
+  )
   const file = files.find(({ offset }) => offset < 0)
   const isLogged = ({ kind, name }: Tracker): boolean =>
     kind === 'file'
       ? name === file?.name
       : (priority.to < priority.from && priority.cause.name === name) ||
         (kind === 'process' &&
-          log?.lasting?.some(each => each.id === 'tracking-lost' && each.subject === name) === true)
+          log?.lasting?.some(error => error.id === 'tracking-lost' && error.subject === name) === true)
   // At a start or reload, keepalived logs only the new priority. Then one weight alone must explain it.
   const fitting = weighted.filter(
     one =>
-      !hasFailed(one) && findPriority(candidate, each => each === one || hasFailed(each)) === priority.to,
+      !hasFailed(one) &&
+      findPriority(candidate, tracker => tracker === one || hasFailed(tracker)) === priority.to,
   )
   const tracker =
-    weighted.find(each => each.kind !== 'script' && isLogged(each)) ??
+    weighted.find(tracker => tracker.kind !== 'script' && isLogged(tracker)) ??
     (fitting.length === 1 ? fitting.find(({ kind }) => kind !== 'script' && kind !== 'file') : undefined)
   // With `reverse`, a low priority is the normal state of one director.
   if (tracker === undefined || (tracker.isReversed && tracker.kind !== 'file')) return []

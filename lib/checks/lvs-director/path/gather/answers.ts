@@ -71,7 +71,7 @@ export async function gatherAnswers(
   const second = await read()
   if (!second.ok) return success(used)
   const halfOpen = first.value.filter(({ state }) => state === 'SYN_RECV')
-  const waiting = new Map(halfOpen.map(each => [keyOf(each), each.left]))
+  const waiting = new Map(halfOpen.map(connection => [keyOf(connection), connection.left]))
   const twoWayNow = await findTwoWayServers(request, second.value, probes)
   const again = countAnswers(second.value, twoWayNow, waiting, findIdleStates(first.value, second.value))
   return success(await markOneWay(selectUsed(again, table), before, request, probes, deadline))
@@ -90,7 +90,7 @@ function mayIdleOnesHide(
 }
 
 function countWaiting(answers: readonly VirtualAnswers[]): number {
-  return sumOf(answers, ({ servers }) => sumOf(servers, each => each.unanswered + each.pending))
+  return sumOf(answers, ({ servers }) => sumOf(servers, server => server.unanswered + server.pending))
 }
 
 /**
@@ -127,7 +127,10 @@ async function markOneWay(
   if (before === undefined || !answers.some(isBehindNat)) return answers
   const leaveOpen = (reason: Failure): readonly VirtualAnswers[] => {
     const silent: string[] = answers
-      .filter(each => isBehindNat(each) && each.isNeverAnswered && (each.provenClients ?? 0) < minUnanswered)
+      .filter(
+        answer =>
+          isBehindNat(answer) && answer.isNeverAnswered && (answer.provenClients ?? 0) < minUnanswered,
+      )
       .map(({ virtual }) => virtual)
     if (silent.length > 0) noteGap(`the half-open connections of ${joinWords(silent, 2)}`, reason, probes)
     return answers
@@ -138,11 +141,11 @@ async function markOneWay(
   const isStill: boolean = now.value.packetsOut === before.value.packetsOut
   const ofServices = isStill ? undefined : await readCounters(pid, isPrivileged, probes, deadline)
   if (ofServices?.ok === false) return leaveOpen(ofServices)
-  return answers.map(each => {
-    if (!isBehindNat(each)) return each
-    const { packetsIn, packetsOut } = ofServices?.value.get(`TCP ${each.virtual}`)?.traffic ?? now.value
-    const isAsked: boolean = (each.retries?.connections ?? 0) >= minUnansweredWithControl
-    return { ...each, isOneWay: (packetsOut === 0 && packetsIn >= minUnanswered) || (isStill && isAsked) }
+  return answers.map(answer => {
+    if (!isBehindNat(answer)) return answer
+    const { packetsIn, packetsOut } = ofServices?.value.get(`TCP ${answer.virtual}`)?.traffic ?? now.value
+    const isAsked: boolean = (answer.retries?.connections ?? 0) >= minUnansweredWithControl
+    return { ...answer, isOneWay: (packetsOut === 0 && packetsIn >= minUnanswered) || (isStill && isAsked) }
   })
 }
 
@@ -173,16 +176,16 @@ function isUndecided(answers: readonly VirtualAnswers[]): boolean {
 function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAnswers[] {
   const services = [...table.services.values()]
   const marked = services.filter(({ service }) => service.kind === 'fwmark')
-  return answers.flatMap(each => {
+  return answers.flatMap(answer => {
     const own =
-      table.services.get(`TCP ${each.virtual}`) ??
-      table.services.get(`TCP ${each.virtual.replace(/:\d+$/, ':0')}`)
+      table.services.get(`TCP ${answer.virtual}`) ??
+      table.services.get(`TCP ${answer.virtual.replace(/:\d+$/, ':0')}`)
     const candidates = own === undefined ? marked : [own]
     const used = new Set(listUsedServerAddresses(candidates))
     const ports = new Map(
       candidates.flatMap(service => service.servers.map(({ address, port }) => [address, port])),
     )
-    const servers = each.servers.flatMap(server =>
+    const servers = answer.servers.flatMap(server =>
       used.has(server.address) ? { ...server, port: ports.get(server.address) } : [],
     )
     if (servers.length === 0) return []
@@ -190,7 +193,7 @@ function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAn
     const usesNat: boolean = candidates
       .flatMap(service => service.servers)
       .every(({ address, forward }) => forward === 'NAT' || !addresses.has(address))
-    return [{ ...each, servers, method: own?.servers[0]?.forward, usesNat }]
+    return [{ ...answer, servers, method: own?.servers[0]?.forward, usesNat }]
   })
 }
 
@@ -208,7 +211,7 @@ export async function findReturnPath(
     ({ method, regular, isOneWay, servers }) =>
       method === 'NAT' &&
       (regular !== undefined || isOneWay) &&
-      servers.every(each => each.unanswered + each.pending > 0),
+      servers.every(server => server.unanswered + server.pending > 0),
   )
   const [client, server] = [silent?.regular ?? silent?.waiting, silent?.servers[0]?.address]
   if (client === undefined || server === undefined) return undefined
@@ -222,7 +225,7 @@ export async function findReturnPath(
   const { gateway = client, device } = route.value
   const neighbours = await readNeighbours(probes, deadline)
   const known = (neighbours.ok ? neighbours.value : []).filter(({ address }) => address === gateway)
-  const isSilent = known.some(each => each.device === device && each.mac === undefined)
+  const isSilent = known.some(neighbour => neighbour.device === device && neighbour.mac === undefined)
   // A client in a network of this host may simply be gone, unless it has answered on another interface.
   const isAstray = gateway !== client || known.some(({ mac }) => mac !== undefined)
   return isSilent && isAstray

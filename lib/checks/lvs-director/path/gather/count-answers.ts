@@ -138,7 +138,7 @@ export function countAnswers(
   }
   return [...Map.groupBy(concerned, ({ virtual }) => virtual)]
     .map(([virtual, own]) => countForOne(nameOf(virtual), own.map(readAttempt), elsewhere, proven))
-    .filter(({ servers }) => servers.some(each => each.unanswered + each.pending > 0))
+    .filter(({ servers }) => servers.some(server => server.unanswered + server.pending > 0))
 }
 
 /**
@@ -214,7 +214,7 @@ function countRetries(
 ): SynRetries | undefined {
   const fresh = attempts.filter(({ packet }) => packet !== undefined)
   const repeated = groupAlike(fresh, ({ client }) => client)
-    .flatMap(own => (own.length > maxPerClient ? [] : own))
+    .flatMap(attempts => (attempts.length > maxPerClient ? [] : attempts))
     .filter(({ packet }) => packet === 'repeated')
   return fresh.length === 0
     ? undefined

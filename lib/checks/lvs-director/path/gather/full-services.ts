@@ -42,7 +42,7 @@ export async function findFullServices(
     const servers: FullServer[] = used.flatMap(server => {
       const limits: ConnectionLimits | undefined = ofKernel
         ? ofKernel.get(key)?.get(formatEndpoint(server.address, server.port))
-        : block?.realServers.find(each => isSame(each, server))
+        : block?.realServers.find(realServer => isSame(realServer, server))
       if (!limits?.upper) return []
       hasLimits = true
       return rateServer(server, limits, ofKernel !== undefined, service)
@@ -63,10 +63,10 @@ export async function findFullServices(
   const earlier: Set<FullServer> = await selectFullEarlier(all.slice(0, maxStored), probes, deadline)
   return candidates.flatMap(({ servers, ...service }) => {
     const sorted: FullServer[] = servers
-      .map((each): FullServer => (earlier.has(each) ? { ...each, state: 'full earlier' } : each))
+      .map((server): FullServer => (earlier.has(server) ? { ...server, state: 'full earlier' } : server))
       .toSorted((one, other) => fullStates.indexOf(one.state) - fullStates.indexOf(other.state))
     // A hash without fallback refuses the clients of each full real server. Other schedulers need just one that is not full.
-    return sorted.slice(service.isHashed ? -1 : 0).map(each => ({ ...each, ...service }))[0] ?? []
+    return sorted.slice(service.isHashed ? -1 : 0).map(server => ({ ...server, ...service }))[0] ?? []
   })
 }
 

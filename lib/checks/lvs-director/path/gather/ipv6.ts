@@ -17,7 +17,7 @@ export async function findIpv6Losses(
   const names = new Set(listIpv6Interfaces(instances))
   // VRRP for IPv6 sends its adverts from the link-local address.
   const suspects = interfaces.filter(
-    each => names.has(each.name) && isRunning(each) && each.addresses.every(({ scope }) => scope !== 'link'),
+    link => names.has(link.name) && isRunning(link) && link.addresses.every(({ scope }) => scope !== 'link'),
   )
   const found = await Promise.all(
     suspects.map(async ({ name, mtu, addresses }): Promise<Ipv6Loss[]> => {
@@ -57,13 +57,13 @@ export function findMisplacedVips(
         family === 6 && scope === 'global' && prefix < 128 && isInSubnet(vip, address, prefix),
     )
   return holdings.flatMap(({ address, interface: name, quiet }) => {
-    const place = interfaces.find(each => each.name === name)
+    const place = interfaces.find(link => link.name === name)
     if (quiet || place === undefined || familyOf(address) === 4 || contains(place, address)) return []
-    const homes = interfaces.filter(each => isRunning(each) && !isLoopback(each) && contains(each, address))
+    const homes = interfaces.filter(link => isRunning(link) && !isLoopback(link) && contains(link, address))
     const [home] = homes
     // A vmac gets the solicitations of the interface below it. For an ipvlan, that interface is unknown.
     const isOnLink: boolean =
-      place.kind === 'ipvlan' || homes.some(each => (each.below ?? each.name) === place.below)
+      place.kind === 'ipvlan' || homes.some(home => (home.below ?? home.name) === place.below)
     return home === undefined || isOnLink ? [] : [{ address, interface: place.name, network: home.name }]
   })
 }

@@ -24,9 +24,9 @@ export async function findOffLink(
   probes: Probes,
   deadline: Deadline,
 ): Promise<OffLink[]> {
-  const own = interfaces.flatMap(each => each.addresses)
-  const networks = new Set(own.map(({ address, prefix }) => networkOf(address, prefix)))
-  const prefixes = [...new Set(own.map(({ prefix }) => prefix))]
+  const addresses = interfaces.flatMap(link => link.addresses)
+  const networks = new Set(addresses.map(({ address, prefix }) => networkOf(address, prefix)))
+  const prefixes = [...new Set(addresses.map(({ prefix }) => prefix))]
   const isNear = (address: string) => prefixes.some(prefix => networks.has(networkOf(address, prefix)))
   const direct = servers.filter(({ method }) => method === 'DR')
   const far = direct.filter(({ address }) => !isNear(address))
@@ -49,11 +49,13 @@ function findDetours(servers: readonly ListedServer[], routes: readonly MatchedR
   const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
   // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
   if (routes.length > max) return []
-  const suspects = routes.filter(route => route.hasGateway && near.some(each => isPartOf(route, each)))
+  const suspects = routes.filter(
+    route => route.hasGateway && near.some(matchedRoute => isPartOf(route, matchedRoute)),
+  )
   const findEntry = makeRouter(routes)
   return suspects.length === 0
     ? []
-    : servers.filter(({ address }) => suspects.some(each => each === findEntry(address)))
+    : servers.filter(({ address }) => suspects.some(suspect => suspect === findEntry(address)))
 }
 
 /**

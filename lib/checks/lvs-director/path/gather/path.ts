@@ -60,14 +60,14 @@ export async function gatherPath(
   // Packets to a real server on this host use no link, although its address is in the network of one.
   const findRoute = (address: string) => (localServers.includes(address) ? undefined : findEntry(address))
   const working = new Set([...used].slice(0, sample).flatMap(address => findRoute(address)?.device ?? []))
-  const links = new Set([...instances.flatMap(each => each.interface ?? []), ...working])
+  const links = new Set([...instances.flatMap(instance => instance.interface ?? []), ...working])
   // judgeVmacs() reports their rp_filter, unless their VIPs have a network of their own.
   const isOnVmac = ({ address, interface: name }: HeldVip) =>
     instances.some(
-      each =>
-        each.usesVmac &&
-        each.ownInterface === name &&
-        findRoute(address)?.device === each.interface &&
+      instance =>
+        instance.usesVmac &&
+        instance.ownInterface === name &&
+        findRoute(address)?.device === instance.interface &&
         findRoute(address)?.hasGateway === false,
     )
   const followLost = async () => {
@@ -131,7 +131,7 @@ async function selectRejections({
   table,
 }: PathRequest): Promise<DirectorPathFacts['rejections']> {
   const own = ((await rejections) ?? [])
-    .map(each => ({ ...each, services: each.services.filter(key => table.services.has(key)) }))
+    .map(rejection => ({ ...rejection, services: rejection.services.filter(key => table.services.has(key)) }))
     .filter(({ services }) => services.length > 0)
   return own.length === 0 ? undefined : own
 }

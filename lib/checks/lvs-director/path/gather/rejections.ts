@@ -57,7 +57,7 @@ export async function watchRejections(probes: Probes, deadline: Deadline): Promi
   const found = families.map(async family => {
     if (!(await hasSentErrors(family, probes, deadline))) return []
     const bottlenecks: Bottleneck[] = await findBottlenecks(family, probes, deadline)
-    return Promise.all(bottlenecks.map(each => sampleRejections(each, probes, deadline)))
+    return Promise.all(bottlenecks.map(bottleneck => sampleRejections(bottleneck, probes, deadline)))
   })
   return (await Promise.all(found)).flat().filter(({ errors }) => errors > 0)
 }
@@ -154,7 +154,9 @@ async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline
     .flatMap(of => of.servers.flatMap(server => (server.active || server.inactive ? { ...server, of } : [])))
   if (busy.length === 0) return []
   const list = await readConnections(undefined, probes)
-  const open = (list.ok ? list.value : []).filter(each => each.state !== 'SYN_RECV' && isRecent(each))
+  const open = (list.ok ? list.value : []).filter(
+    connection => connection.state !== 'SYN_RECV' && isRecent(connection),
+  )
   const used = new Set([...new Set(open.map(({ server }) => server))].map(formatHexEndpoint))
   const ports = new Set(open.map(({ serverPort }) => Number.parseInt(serverPort, 16)))
   const servers: BusyServer[] = busy.filter(
@@ -164,15 +166,15 @@ async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline
   const clients: string[] = [...new Set(open.map(({ client }) => client))]
     .map(formatHexEndpoint)
     .filter(address => behindNat.length > 0 && familyOf(address) === family)
-  const ofRequests = pickSample(servers).map(async own => {
-    const [{ address, forward, family: outer }] = own
+  const ofRequests = pickSample(servers).map(async servers => {
+    const [{ address, forward, family: outer }] = servers
     const path = await readMtu(address, probes, deadline)
     const isTunnel: boolean = forward === 'TUN'
     const inner =
       path && isTunnel
         ? ({ ...path, mtu: path.mtu - tunnelHeaderBytes[outer], setBy: 'tunnel' } as const)
         : path
-    return inner && ({ ...inner, of: 'requests', family, services: nameServices(own) } as const)
+    return inner && ({ ...inner, of: 'requests', family, services: nameServices(servers) } as const)
   })
   const ofAnswers = clients.slice(0, maxRouteLookups.clients).map(async address => {
     const path = await readMtu(address, probes, deadline)

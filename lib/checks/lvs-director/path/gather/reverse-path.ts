@@ -130,8 +130,8 @@ async function watchDrops(
   deadline: Deadline,
 ): Promise<{ readonly all: number; readonly here: number }> {
   // A bond counts the packets of its links again. The same goes for a VLAN or a bridge, and the interface below it.
-  const ignored = new Set(['lo', ...interfaces.flatMap(each => (each.bonded ? each.name : []))])
-  const isStacked = interfaces.some(each => each.name === name && /vlan|bridge/.test(`${each.kind}`))
+  const ignored = new Set(['lo', ...interfaces.flatMap(link => (link.bonded ? link.name : []))])
+  const isStacked = interfaces.some(link => link.name === name && /vlan|bridge/.test(`${link.kind}`))
   const countPackets = async (): Promise<[own: number, others: number]> => {
     const devices = await readDevices('/proc/net', probes)
     const received = new Map(devices.ok ? devices.value : [])
@@ -178,7 +178,7 @@ async function lacksClients(vips: readonly string[], table: Table, probes: Probe
 function findDetour(name: string, routes: readonly MatchedRoute[]): MatchedRoute | undefined {
   const own = routes.filter(({ device, hasGateway, prefix }) => device === name && !hasGateway && prefix < 32)
   const others = routes.filter(({ device }) => device !== undefined && device !== name)
-  const inside = others.find(route => own.some(each => isPartOf(route, each)))
+  const inside = others.find(route => own.some(matchedRoute => isPartOf(route, matchedRoute)))
   return inside ?? (hasDefault(name, routes) ? undefined : others.find(({ prefix }) => prefix === 0))
 }
 
@@ -194,7 +194,7 @@ async function isNeighbourThere(
   const neighbours = await readNeighbours(probes, deadline)
   const [address = '', prefix] = network.split('/')
   const known = (neighbours.ok ? neighbours.value : []).filter(
-    each => each.mac !== undefined && isInSubnet(each.address, address, Number(prefix)),
+    neighbour => neighbour.mac !== undefined && isInSubnet(neighbour.address, address, Number(prefix)),
   )
   return known.some(({ device }) => device === name) && !known.some(({ device }) => device === via)
 }

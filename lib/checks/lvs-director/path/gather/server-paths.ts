@@ -83,7 +83,9 @@ async function readServerPath(
 ): Promise<ServerPathFacts> {
   const route = await readRoute(address, probes, deadline)
   const device = valueIfOk(route)?.device
-  const neighbour = about.neighbours.find(each => each.address === address && each.device === device)
+  const neighbour = about.neighbours.find(
+    neighbour => neighbour.address === address && neighbour.device === device,
+  )
   const isLocal = route.ok && route.value.type === 'local'
   return {
     address,
@@ -110,8 +112,8 @@ function findAnsweringInterface(
   device: string | undefined,
   neighbours: readonly Neighbour[],
 ): string | undefined {
-  const own = neighbours.filter(each => each.address === address && each.mac !== undefined)
-  return own.some(each => each.device === device) ? undefined : own[0]?.device
+  const own = neighbours.filter(neighbour => neighbour.address === address && neighbour.mac !== undefined)
+  return own.some(neighbour => neighbour.device === device) ? undefined : own[0]?.device
 }
 
 /** Finds the interface whose subnet contains the address, regardless of more specific routes. */
@@ -121,9 +123,9 @@ function findNetwork(
   interfaces: readonly Interface[],
 ): ServerPathFacts['network'] {
   const near = interfaces.filter(
-    each =>
-      !isLoopback(each) &&
-      each.addresses.some(own => own.address !== address && isInSubnet(address, own.address, own.prefix)),
+    link =>
+      !isLoopback(link) &&
+      link.addresses.some(own => own.address !== address && isInSubnet(address, own.address, own.prefix)),
   )
   const found = near.find(({ name }) => name === device) ?? near[0]
   if (found === undefined) return undefined
@@ -166,7 +168,7 @@ export async function findSilentLinks(
   )
   const found = [...Map.groupBy(near, ({ network }) => network?.interface ?? '')].map(async ([link, own]) => {
     const backup = expected.instances.find(
-      each => each.interface === link && roleOf(locateVips(each, vips)) === 'BACKUP',
+      instance => instance.interface === link && roleOf(locateVips(instance, vips)) === 'BACKUP',
     )
     const hosts = own.filter(({ address }) => familyOf(address) === 4)
     const wait = 1_500 * (backup?.advertInterval ?? 1)
@@ -210,6 +212,6 @@ export async function findDuplicateAddress(
   const macs = round.ok ? macsOf(round.value) : []
   // This host may receive its own request on another interface.
   const interfaces = macs.length === 0 ? undefined : await readInterfaces(probes, deadline)
-  const mac = macs.find(each => interfaces?.ok && interfaces.value.every(link => link.mac !== each))
+  const mac = macs.find(mac => interfaces?.ok && interfaces.value.every(link => link.mac !== mac))
   return mac === undefined ? undefined : { address: own.address, mac }
 }

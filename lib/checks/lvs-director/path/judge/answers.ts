@@ -33,20 +33,20 @@ export function judgeAnswers({ facts }: DirectorView): Finding[] {
   const lost = findSilentServers(answers)
   const reported = new Set(lost.map(({ server }) => server.address))
   const others = answers.filter(
-    each => isSilent(each) && each.servers.some(({ address }) => !reported.has(address)),
+    answer => isSilent(answer) && answer.servers.some(({ address }) => !reported.has(address)),
   )
   const {
     stopped = [],
     oneWay = [],
     unheard = [],
-  } = Object.groupBy(others, each => (hasStopped(each) ? 'stopped' : each.usesNat ? 'oneWay' : 'unheard'))
+  } = Object.groupBy(others, other => (hasStopped(other) ? 'stopped' : other.usesNat ? 'oneWay' : 'unheard'))
   return [
     judgeReturnPath(facts),
     reportServers(lost),
     reportVirtualServers(stopped, facts),
     reportOneWay(oneWay),
     reportVirtualServers(unheard, facts),
-  ].flatMap(each => each ?? [])
+  ].flatMap(finding => finding ?? [])
 }
 
 /** The connections to real servers that do not answer clients, although others do. */
@@ -73,9 +73,9 @@ const maxFalseAlarmProbability = 1e-6
  * The clients of a scan or a flood never answer, but they are spread over all real servers.
  */
 function isSilentOutlier({ server: own, virtual: { servers } }: Connections): boolean {
-  const others = servers.filter(each => each !== own)
-  const answered = sumOf(others, each => each.answeredClients)
-  const lost = sumOf(others, each => each.lostClients)
+  const others = servers.filter(server => server !== own)
+  const answered = sumOf(others, other => other.answeredClients)
+  const lost = sumOf(others, other => other.lostClients)
   if (own.clients < minClients || answered < minClients) return false
   return ((lost + 1) / (answered + lost + 1)) ** own.clients < maxFalseAlarmProbability
 }
@@ -85,8 +85,8 @@ function isSilent(answers: VirtualAnswers): boolean {
   const { servers, isOneWay } = answers
   return (
     (hasStopped(answers) || isOneWay === true || areClientsRetrying(answers) || areClientsProven(answers)) &&
-    sumOf(servers, each => each.unanswered) >= minUnanswered &&
-    servers.every(each => each.unanswered + each.pending > 0)
+    sumOf(servers, server => server.unanswered) >= minUnanswered &&
+    servers.every(server => server.unanswered + server.pending > 0)
   )
 }
 
@@ -184,7 +184,7 @@ function nameVirtuals(silent: readonly VirtualAnswers[]): string {
 }
 
 function countUnanswered(silent: readonly VirtualAnswers[]): number {
-  return sumOf(silent, ({ servers }) => sumOf(servers, each => each.unanswered))
+  return sumOf(silent, ({ servers }) => sumOf(servers, server => server.unanswered))
 }
 
 function describeSilence(silent: readonly VirtualAnswers[]): string {

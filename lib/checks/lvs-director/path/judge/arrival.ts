@@ -95,10 +95,10 @@ function judgeLoopback(view: DirectorView): Finding | undefined {
 function judgeArp(view: DirectorView): Finding[] {
   const { facts, instances } = view
   return (facts.path?.settings?.arpIgnore ?? []).flatMap(({ interface: device, value }) => {
-    const own = instances.filter(
+    const views = instances.filter(
       ({ expected }) => expected.interface === device && expected.ownInterface === undefined,
     )
-    const silent = own
+    const silent = views
       .flatMap(({ locations }) => heldVipsOf(locations))
       .filter(
         ({ address, interface: name }) =>

@@ -28,12 +28,12 @@ export function judgeMisplacedVips({ network }: DirectorView): Finding[] {
 /** Reports interfaces that have lost IPv6. Their instances are in FAULT state, and often take others with them. */
 export function judgeIpv6(view: DirectorView): Finding[] {
   const { instances, network } = view
-  return [...Map.groupBy(instances, each => each.withoutIpv6)].flatMap(([loss, users]) => {
+  return [...Map.groupBy(instances, instance => instance.withoutIpv6)].flatMap(([loss, users]) => {
     if (loss === undefined) return []
     const names = namesOf(users)
     const own = network?.interfaces.find(({ name }) => name === loss.interface)?.addresses?.[0]?.address
     const { problem, ...repair } = describe(loss, own)
-    const stopped: string[] = namesOf(users.filter(each => !isWorking(each)))
+    const stopped: string[] = namesOf(users.filter(user => !isWorking(user)))
     const text: string =
       stopped.length === 0
         ? `${problem}: a risk for the next start, although ${withVerb(names, 'still works', 'still work')}`

@@ -19,7 +19,7 @@ export function judgePath(view: DirectorView): Finding[] {
     ...judgeServerPaths(view),
     ...(view.facts.path?.slow ?? [])
       .flatMap(judgeSlowLink)
-      .map(each => ({ ...each, clients: ifServing(view, 'slow') })),
+      .map(finding => ({ ...finding, clients: ifServing(view, 'slow') })),
     ...judgePings(view),
     ...judgeRejections(view),
     ...judgeAnswers(view),

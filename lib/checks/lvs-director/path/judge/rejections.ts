@@ -17,14 +17,14 @@ const tunnelMarginBytes = 20
 /** Reports that path MTU discovery fails: connections open and short requests pass, but each large packet is rejected again. */
 export function judgeRejections({ facts }: DirectorView): Finding[] {
   return (facts.path?.rejections ?? [])
-    .filter(each => each.rejected >= minRejectedPackets && isNotResent(each))
+    .filter(rejection => rejection.rejected >= minRejectedPackets && isNotResent(rejection))
     .map(reportRejections)
 }
 
 function reportRejections(rejections: MtuRejections): Finding {
   const { of, family, link, mtu, setBy, services, rejected, passed, seconds } = rejections
   const names: string = joinWords(
-    services.map(each => each.replace(/^TCP /, '')),
+    services.map(service => service.replace(/^TCP /, '')),
     2,
   )
   const isUpload: boolean = of === 'requests'

@@ -162,7 +162,7 @@ export function judgeFullServices(view: DirectorView): Finding[] {
   const rejected = new Set(
     view.log?.troubles
       .filter(({ id, time = 0 }) => id === 'no-destination' && now - time < maxRejectionAge)
-      .flatMap(each => aboutLogError(each).services ?? []),
+      .flatMap(trouble => aboutLogError(trouble).services ?? []),
   )
   // A standby only has copies of the connections, so it reports only what is certain.
   const full = (path?.full ?? []).filter(({ state }) => state === 'full' || holdsVips(view))

@@ -15,7 +15,7 @@ import { report } from '../rules.ts'
  * Settings for `all` break that.
  */
 export function judgeVmacs(view: DirectorView): Finding[] {
-  const instances = new Map(view.instances.map(each => [each.expected.name, each]))
+  const instances = new Map(view.instances.map(instance => [instance.expected.name, instance]))
   return (view.facts.vmacs ?? []).flatMap(vmac => {
     const instance = instances.get(vmac.instance)
     if (instance === undefined) return []

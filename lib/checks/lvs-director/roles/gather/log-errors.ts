@@ -85,11 +85,11 @@ export async function findStoppedPrograms(
     if (unit !== undefined && state?.ok && ['inactive', 'failed'].includes(state.value))
       found.push({ script, program: unit, hasUnit: true })
   }
-  const withUnits = found.map(async each => {
-    const unstarted = each.hasUnit
-      ? await findBootStartBlocker(`${each.program}.service`, false, probes, deadline)
+  const withUnits = found.map(async program => {
+    const unstarted = program.hasUnit
+      ? await findBootStartBlocker(`${program.program}.service`, false, probes, deadline)
       : undefined
-    return { ...each, ...(unstarted && { unstarted }) }
+    return { ...program, ...(unstarted && { unstarted }) }
   })
   return found.length === 0 ? undefined : Promise.all(withUnits)
 }

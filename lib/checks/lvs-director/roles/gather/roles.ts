@@ -100,15 +100,15 @@ async function readOwnNamespace(
   if (!found.ok) return found
   const vips = new Set(vipsOf(instances))
   const names = interfacesOf(instances)
-  const holdings = found.value.flatMap(each =>
-    each.addresses
+  const holdings = found.value.flatMap(link =>
+    link.addresses
       .filter(({ address }) => vips.has(address))
       .map(({ address, prefix, dadFailed }): HeldVip => {
-        const quiet = isLoopback(each) || each.kind === 'dummy'
-        return { address, interface: each.name, prefix, quiet, dadFailed }
+        const quiet = isLoopback(link) || link.kind === 'dummy'
+        return { address, interface: link.name, prefix, quiet, dadFailed }
       }),
   )
-  const interfaces = found.value.filter(({ name }) => names.has(name)).map(each => toFacts(each, vips))
+  const interfaces = found.value.filter(({ name }) => names.has(name)).map(link => toFacts(link, vips))
   const offLink = await findOffLink(servers, found.value, probes, deadline)
   const withoutIpv6 = await findIpv6Losses(instances, found.value, probes)
   const misplaced = findMisplacedVips(holdings, found.value)

@@ -38,7 +38,7 @@ export async function probeAdvertSenders(
           ? undefined
           : await doesSenderHaveVip(instance, address, source, probes, deadline)
       // A BACKUP receives the adverts of its MASTER.
-      const isQuiet = instances.every(each => roleOf(locateVips(each, network.holdings)) === 'MASTER')
+      const isQuiet = instances.every(instance => roleOf(locateVips(instance, network.holdings)) === 'MASTER')
       const sends =
         hasVips === false && isQuiet && familyOf(address) === 4
           ? await detectAdverts(instance.advertInterval ?? 1, probes, deadline)

@@ -50,14 +50,14 @@ export function describeFaults(instances: readonly InstanceView[]): string {
  * `status` then reports how long no director has been MASTER.
  */
 export function describeFaultAge(instances: readonly InstanceView[]): Phrase {
-  const ages = instances.flatMap(each => (isInFault(each) ? (each.lastRole?.seconds ?? []) : []))
+  const ages = instances.flatMap(instance => (isInFault(instance) ? (instance.lastRole?.seconds ?? []) : []))
   return ages.length === 0 ? '' : placeholder('forecast', ` (for ${describeAge(Math.min(...ages))})`)
 }
 
 /** Reports why instances are in FAULT state, each cause once. Tracked scripts have their own findings. */
 export function judgeFaults(view: DirectorView): Finding[] {
-  const others = view.instances.filter(each => isInFault(each) && !hasVisibleCause(each))
-  const causes = Map.groupBy(others, each => findCause(view, each))
+  const others = view.instances.filter(instance => isInFault(instance) && !hasVisibleCause(instance))
+  const causes = Map.groupBy(others, other => findCause(view, other))
   return [
     ...judgeInterfaces(view),
     ...judgeIpv6(view),
@@ -94,7 +94,7 @@ function findCause(
   { log, expected }: DirectorView,
   { expected: { name }, log: logged }: InstanceView,
 ): LogError | undefined {
-  const members = expected?.groups?.find(each => each.members.includes(name))?.members ?? [name]
+  const members = expected?.groups?.find(group => group.members.includes(name))?.members ?? [name]
   const { time: began = 0 } = logged?.last ?? {}
   return log?.lasting?.find(
     ({ id, subject = '', time = 0 }) =>
@@ -110,10 +110,10 @@ function findCause(
 export function judgeStuck({ facts: { stuck = [], now }, instances }: DirectorView): Finding[] {
   return [...Map.groupBy(stuck, ({ device }) => device)].flatMap(([device, same]) => {
     const users = instances.filter(
-      each =>
-        each.role !== 'MASTER' &&
-        !hasVisibleCause(each) &&
-        same.some(({ instance }) => instance === each.expected.name),
+      view =>
+        view.role !== 'MASTER' &&
+        !hasVisibleCause(view) &&
+        same.some(({ instance }) => instance === view.expected.name),
     )
     if (users.length === 0) return []
     const seconds: number = Math.round((now - (same[0]?.deleted ?? now)) / 1000)
@@ -129,12 +129,12 @@ export function judgeStuck({ facts: { stuck = [], now }, instances }: DirectorVi
 }
 
 function judgeInterfaces(view: DirectorView): Finding[] {
-  return [...new Set(view.instances.flatMap(each => each.downInterfaces))].map(device => {
-    const users = view.instances.filter(each => each.downInterfaces.includes(device))
+  return [...new Set(view.instances.flatMap(instance => instance.downInterfaces))].map(device => {
+    const users = view.instances.filter(instance => instance.downInterfaces.includes(device))
     const link = view.network?.interfaces.find(({ name }) => name === device)?.state ?? 'missing'
     const isLoaded = view.loaded === 'yes' || users.some(isInFault)
     // With dont_track_primary, an instance can be MASTER or BACKUP without its interface.
-    const isFault = isLoaded && users.every(each => each.role === 'BACKUP' && !isWorking(each))
+    const isFault = isLoaded && users.every(user => user.role === 'BACKUP' && !isWorking(user))
     const subject = isFault
       ? `${describeFaults(users)}: interface ${device}`
       : `interface ${device} of ${joinWords(namesOf(users))}`
@@ -164,7 +164,7 @@ function adviseRaising(device: string, view: DirectorView): Action[] {
   if (!canStopSafely(view)) return [keepNetwork(runCommand(linkRaising(device))), restoreRoutes]
   // The cluster shows only one of several hints that stop keepalived, so each raises all interfaces.
   const all: string[] = (network?.interfaces ?? []).flatMap(({ name, state }) =>
-    state === 'down' && !isOwn(name) && instances.some(each => each.downInterfaces.includes(name))
+    state === 'down' && !isOwn(name) && instances.some(instance => instance.downInterfaces.includes(name))
       ? name
       : [],
   )

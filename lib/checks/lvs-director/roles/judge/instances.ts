@@ -34,7 +34,7 @@ export function judgeInstances(view: DirectorView): Finding[] {
     const problem = say`the addresses of ${thisHost} are unknown: ${text}`
     return [report('addresses-unreadable', problem, { values: { failure: kind }, actions })]
   }
-  const found = instances.flatMap(each => judgeInstance(view, each))
+  const found = instances.flatMap(instance => judgeInstance(view, instance))
   const isGroupExplained = found.some(({ rule }) => rule !== undefined && splitsGroup.has(rule))
   return [
     ...judgeFaults(view),
@@ -128,7 +128,7 @@ function nameRole(instance: InstanceView): string {
 
 export function vipMetrics({ instances, network, expected, facts }: DirectorView): Metric[] {
   if (network === undefined || expected === undefined) return []
-  const locations = instances.flatMap(each => each.locations)
+  const locations = instances.flatMap(instance => instance.locations)
   const { held = [], missing = [] } = facts.ownVips ?? {}
   const all: number = locations.length + held.length + missing.length
   return [
@@ -146,8 +146,8 @@ interface RoleMismatch {
 /** Returns the role of an instance and the one that --role expects, if they differ and no other finding explains why. */
 function findRoleMismatch(view: DirectorView, instance: InstanceView): RoleMismatch | undefined {
   const { role, log: logged } = instance
-  const named = view.options.role.find(each => each.instance === instance.expected.name)
-  const expected = (named ?? view.options.role.find(each => each.instance === undefined))?.role
+  const named = view.options.role.find(role => role.instance === instance.expected.name)
+  const expected = (named ?? view.options.role.find(role => role.instance === undefined))?.role
   const actual = role === 'unknown' ? logged?.last?.to : role
   if (expected === undefined || actual === expected || actual === 'partly') return undefined
   const isDelayed = findRemainingDelay(view) !== undefined
@@ -157,7 +157,7 @@ function findRoleMismatch(view: DirectorView, instance: InstanceView): RoleMisma
 
 /** Compares the roles with --role. Instances that have moved together have one cause, so they get one finding. */
 function judgeRoles(view: DirectorView): Finding[] {
-  return groupAlike(view.instances, each => JSON.stringify(findRoleMismatch(view, each))).flatMap(
+  return groupAlike(view.instances, instance => JSON.stringify(findRoleMismatch(view, instance))).flatMap(
     instances => {
       const other = findRoleMismatch(view, instances[0])
       return other === undefined ? [] : reportRole(view, instances, other)

@@ -80,6 +80,7 @@ export function listVipsAnsweredBy(
 ): string[] {
   const vips = vipsOf(instances.map(({ expected }) => expected))
   return addressesOf(
-    facts.elsewhere?.filter(each => each.answeredBy === who && vips.includes(each.address)) ?? [],
+    facts.elsewhere?.filter(elsewhere => elsewhere.answeredBy === who && vips.includes(elsewhere.address)) ??
+      [],
   )
 }

@@ -90,7 +90,7 @@ function judgeFailed(
   const stopped = view.facts.stopped?.find(({ script }) => names.includes(script))
   const text = say`${effect}${stopped === undefined ? '' : `${stopped.program} is not running, so `}${why}`
   const details = scripts.map(
-    each => `${formatPhrase(each.text)}, for ${describeAge((now - (each.since ?? now)) / 1000)}`,
+    script => `${formatPhrase(script.text)}, for ${describeAge((now - (script.since ?? now)) / 1000)}`,
   )
   const about = { ...aboutInstances(users), trackers: names }
   const logged = only?.logged?.join(', ')
@@ -129,7 +129,7 @@ function judgeFailed(
       values: { ...values, holder: 'this host' },
     })
   }
-  if (scripts.every(each => isOfLeader(each, users))) {
+  if (scripts.every(script => isOfLeader(script, users))) {
     const standby = `this host is not the leader: ${withVerb(names, 'fails', 'fail')}, as on each standby`
     return state('OK', standby, { details, observed })
   }

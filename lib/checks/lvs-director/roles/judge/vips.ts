@@ -28,11 +28,11 @@ const findRemover = inspect(
  * A killed keepalived leaves them behind, and the other director takes them too.
  */
 export function judgeLeftoverVips({ instances }: DirectorView): Finding[] {
-  const locations = instances.flatMap(each => each.locations)
+  const locations = instances.flatMap(instance => instance.locations)
   const left = heldVipsOf(locations)
   if (left.length === 0) return []
   const text = say`keepalived is not running, but ${thisHost} still answers for ${nameAddresses(left)}`
-  const vipOwners = instances.filter(each => heldVipsOf(each.locations).length > 0)
+  const vipOwners = instances.filter(instance => heldVipsOf(instance.locations).length > 0)
   const about = { instances: namesOf(vipOwners), vips: addressesOf(left) }
   const actions = [
     runCommand(daemon.start, 'Start keepalived'),
@@ -89,7 +89,7 @@ export function judgeDuplicates({ expected, locations }: InstanceView): Finding[
   if (first === undefined) return []
   const device = first.interface ?? expected.interface ?? 'its interface'
   const text = `another host uses ${nameAddresses(refused)} of ${expected.name}, so the kernel disabled ${plural(refused.length, 'it', 'them')} on ${device} (dadfailed)`
-  const interfaces = [...new Set(refused.map(each => each.interface ?? device))]
+  const interfaces = [...new Set(refused.map(vip => vip.interface ?? device))]
   const about = { instances: [expected.name], vips: addressesOf(refused), interfaces }
   const actions = [
     inspect('Find that host', `ndisc6 ${first.address} ${quoteWord(device)}`),

@@ -110,7 +110,7 @@ async function findLoop(
 ): Promise<ForwardingLoop | undefined> {
   const connections = await readConnections(undefined, probes)
   const stuck = (connections.ok ? connections.value : [])
-    .filter(each => each.state === 'SYN_RECV' && isRecent(each))
+    .filter(connection => connection.state === 'SYN_RECV' && isRecent(connection))
     .map(({ client, virtual, server }) => ({
       client: formatHexEndpoint(client),
       vip: formatHexEndpoint(virtual.replace(/ .*/, '')),
@@ -143,7 +143,7 @@ async function findVipsWithUnlistedDirector(
   const addresses: string[] = [...new Set([...servers].flat(2))]
   if (addresses.length === 0 || addresses.length > maxPinged) return []
   // The kernel learns the MAC address even if the host drops ping.
-  await Promise.all(addresses.map(each => probes.ping(singlePing(each), deadline)))
+  await Promise.all(addresses.map(address => probes.ping(singlePing(address), deadline)))
   const neighbours = await readNeighbours(probes, deadline)
   if (!neighbours.ok) return []
   return [...servers].flatMap(([vip, others]) =>

@@ -52,7 +52,7 @@ function listBanned(ruleset: Ruleset, { addresses }: Interface): string[] {
     .flatMap(({ address, prefix }) => networkOf(address, prefix) ?? [])
     .map(parseAddressRange)
   const banned = listSources(ruleset, (value, isNegated, { actions }) => {
-    if (isNegated || !actions.some(each => each.do === 'drop') || !/^[\d.]+(?:\/32)?$/.test(value))
+    if (isNegated || !actions.some(action => action.do === 'drop') || !/^[\d.]+(?:\/32)?$/.test(value))
       return false
     const span = parseAddressRange(value)
     return networks.some(network => contains(network, span))

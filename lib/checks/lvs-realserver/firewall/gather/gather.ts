@@ -39,7 +39,10 @@ export async function selectFirewall(
   const found = findBlockedPackets(trimmed.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
   const redirected = found.flatMap(({ stop, journeys: own }) =>
     stop.how === 'redirected'
-      ? own.map(each => ({ place: parseRedirectEndpoint(stop.to, each), rest: followRedirect(stop, each) }))
+      ? own.map(journey => ({
+          place: parseRedirectEndpoint(stop.to, journey),
+          rest: followRedirect(stop, journey),
+        }))
       : [],
   )
   if (redirected.length === 0) return { firewall, directors, clients, redirects: {} }

@@ -31,7 +31,7 @@ export function chooseClients(
   served: readonly ServedAddress[],
   findRoute: (address: string) => MatchedRoute | undefined,
 ): readonly ChosenClient[] {
-  const places = new Map(served.map(each => [each.address, each]))
+  const places = new Map(served.map(address => [address.address, address]))
   const groups = new Map<string, ChosenClient & { readonly members: Set<string> }>()
   const totals = new Map(served.map(({ address }) => [address, new Set<string>()]))
   for (const { address, served: used, waitsFor } of clients) {

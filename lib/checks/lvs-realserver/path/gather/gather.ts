@@ -71,7 +71,7 @@ export async function gatherPath(
   // Health checks of the directors use the address of the real server.
   const rips = new Set(targets.flatMap(({ method, rip }) => (method === 'NAT' ? [] : (rip ?? []))))
   const checked = [...rips].flatMap((address): ServedAddress[] => {
-    const link = interfaces.find(each => hasAddress(each, address))
+    const link = interfaces.find(link => hasAddress(link, address))
     return link === undefined ? [] : [{ address, link, onlyNear: true }]
   })
   const redirected = targets.flatMap(({ vip = '', method, redirect }): ServedAddress[] => {
@@ -117,7 +117,7 @@ export async function gatherPath(
   const hasDropped = (counter: string): boolean => (first.get(counter) ?? 0) > 0
   const isSuspicious =
     hasDropped('TCPReqQFullDrop') ||
-    beyond.some(each => mayDrop(each, first)) ||
+    beyond.some(mismatch => mayDrop(mismatch, first)) ||
     (hasDropped('IPReversePathFilter') && paths.some(({ arrival }) => arrival?.ok === false))
   if (!waits && !isSuspicious && conntrack === undefined) return facts
   // The check has often taken this time already.
@@ -150,14 +150,14 @@ function listBehindNat({ targets, gateways, interfaces }: PathRequest): BehindNa
   const near = interfaces.flatMap(({ addresses }) =>
     addresses.filter(
       ({ address, prefix, scope }) =>
-        scope === 'global' && gateways.some(each => isInSubnet(each, address, prefix)),
+        scope === 'global' && gateways.some(gateway => isInSubnet(gateway, address, prefix)),
     ),
   )
   const found = new Map<string, BehindNat>()
   for (const { method, vip, rip: named } of targets) {
     const rip = named ?? near.find(({ family }) => family === parseAddress(vip ?? '')?.family)?.address
     if (method !== 'NAT' || rip === undefined || found.has(rip)) continue
-    const link = interfaces.find(each => hasAddress(each, rip))
+    const link = interfaces.find(link => hasAddress(link, rip))
     const isSame = parseAddress(vip ?? '')?.family === parseAddress(rip)?.family
     if (link !== undefined) found.set(rip, { address: rip, link, vip: isSame ? vip : undefined })
   }
@@ -221,7 +221,7 @@ async function findMissingIpv6(
   if (off.length === 0) {
     // IPv6 is on, and the VIP is here: the address of the real server has been lost.
     const bare = links.filter(
-      each => !each.addresses.some(({ family, scope }) => family === 6 && scope === 'global'),
+      link => !link.addresses.some(({ family, scope }) => family === 6 && scope === 'global'),
     )
     const held = likely.filter(vip => findAddressAssignments(vip, interfaces).length > 0)
     const lacking = bare.map(({ name }) => name)
@@ -252,18 +252,18 @@ async function gatherClientPaths(
   // Behind NAT, this host's own connections have the same address.
   // So only clients count that wait, or that a newer route leads to another interface.
   const isTaken = ({ address, served: used }: Client) => {
-    const [route, own] = [routing.find(address), behindNat.find(each => each.address === used)]
+    const [route, own] = [routing.find(address), behindNat.find(nat => nat.address === used)]
     return route !== undefined && route.prefix > 0 && route.device !== own?.link.name
   }
-  const waiting = clients.filter(each => each.waitsFor !== undefined || isTaken(each))
+  const waiting = clients.filter(client => client.waitsFor !== undefined || isTaken(client))
   const nat = [...chooseClients(waiting, behindNat, routing.find), ...listClientsNearVips(behindNat, routing)]
   const questions = [
     ...chooseClients(clients, served, routing.find).filter(
-      each => !hasTrivialPath(each, interfaces, routing),
+      client => !hasTrivialPath(client, interfaces, routing),
     ),
-    ...nat.map(each => ({
-      ...each,
-      special: findSpecificRoute(each.client, routing),
+    ...nat.map(client => ({
+      ...client,
+      special: findSpecificRoute(client.client, routing),
       isBehindNat: true as const,
     })),
   ]
@@ -290,8 +290,9 @@ async function gatherClientPaths(
  */
 function doAllWait(earlier: readonly Client[], all: readonly Client[]): boolean {
   const waits = ({ address, served }: Client) =>
-    all.filter(each => each.address === address && each.served === served && each.waitsFor !== undefined)
-      .length > 1
+    all.filter(
+      client => client.address === address && client.served === served && client.waitsFor !== undefined,
+    ).length > 1
   return earlier.length > 0 && earlier.length <= fewClients && earlier.every(waits)
 }
 
@@ -305,8 +306,9 @@ function hasTrivialPath(
   const isWide = ({ family, prefix, scope }: Interface['addresses'][number]) =>
     scope === 'global' && prefix < (family === 4 ? 32 : 128)
   return !interfaces.some(
-    each =>
-      (each.name === link && each.vrf !== undefined) || (isLoopback(each) && each.addresses.some(isWide)),
+    device =>
+      (device.name === link && device.vrf !== undefined) ||
+      (isLoopback(device) && device.addresses.some(isWide)),
   )
 }
 
@@ -383,7 +385,8 @@ function makePathLookup(
     const find = async (all: ReturnType<typeof readNeighbours>) => {
       const neighbours = await all
       if (!neighbours.ok) return undefined
-      return neighbours.value.find(each => each.address === address && each.device === device)?.state
+      return neighbours.value.find(neighbour => neighbour.address === address && neighbour.device === device)
+        ?.state
     }
     first ??= readNeighbours(probes, deadline)
     const state = await find(first)

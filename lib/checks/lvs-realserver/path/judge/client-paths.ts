@@ -46,7 +46,7 @@ export function judgeClientPaths(paths: readonly ClientPath[]): Finding[] {
         interface: path.link,
       },
       actions: [action],
-      details: others.map(each => formatPhrase(each.problem.text)),
+      details: others.map(other => formatPhrase(other.problem.text)),
     })
   })
 }

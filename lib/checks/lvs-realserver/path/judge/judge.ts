@@ -32,7 +32,7 @@ export function judgePath(
   return {
     arriving: [
       ...(path.ipv6 === undefined ? [] : [judgeIpv6(path.ipv6, targets)]),
-      ...found.filter(each => !isAnswer(each)),
+      ...found.filter(finding => !isAnswer(finding)),
       ...judgeConntrack(path),
     ],
     serving: (path.files ?? []).map(judgeFiles),

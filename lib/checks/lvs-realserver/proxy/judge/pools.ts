@@ -42,8 +42,8 @@ export function judgePools(
   balancer: Balancer,
   circumstances: PoolContext,
 ): Record<'empty' | 'others', Finding[]> {
-  const { empty = [], working = [] } = Object.groupBy(tree.pools, each =>
-    hasServer(each) === 'no' ? 'empty' : 'working',
+  const { empty = [], working = [] } = Object.groupBy(tree.pools, pool =>
+    hasServer(pool) === 'no' ? 'empty' : 'working',
   )
   return {
     empty: judgeEmpty(empty, tree, circumstances),
@@ -112,7 +112,7 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Po
 /** Says which servers get the clients instead: `. app1 serves all clients`. */
 function describeRest(pools: ReadonlySet<Pool>): string {
   const [[left = []] = [], ...others] = groupAlike(
-    [...pools].map(each => listServing(each)),
+    [...pools].map(pool => listServing(pool)),
     each => listNames(each).join(),
   )
   if (others.length > 0 || left.length === 0 || !left.every(isUsable)) return ''
@@ -131,9 +131,9 @@ export function judgeLeaders(
   circumstances: PoolContext,
 ): Finding[] {
   const split: Pool[] = pools.filter(
-    each => new Set(listLeaders(each).map(({ address }) => address)).size > 1,
+    pool => new Set(listLeaders(pool).map(({ address }) => address)).size > 1,
   )
-  return groupAlike(split, each => listNames(listLeaders(each)).join()).map(same => {
+  return groupAlike(split, pool => listNames(listLeaders(pool)).join()).map(same => {
     const leaders: Server[] = listLeaders(same[0])
     const about: ProblemSubjects = describeAbout(same, leaders)
     const hasClients: boolean = isHeld(same, circumstances)
@@ -207,7 +207,7 @@ function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: PoolConte
 
 /** Returns the servers that explain an empty pool. If one is dead, those with another role are not at fault. */
 function listSuspects({ servers }: Pool): readonly Server[] {
-  const hasDead: boolean = servers.some(each => each.alive === 'no' && !isPaused(each))
+  const hasDead: boolean = servers.some(server => server.alive === 'no' && !isPaused(server))
   return hasDead ? servers.filter(({ whyUnused }) => whyUnused !== 'other role') : servers
 }
 
@@ -246,18 +246,18 @@ function reportLoss(loss: EmptyPoolGroup, tree: Tree, circumstances: PoolContext
   const { findDowntime, isLostEverywhere, mayBeAsked = () => true } = circumstances
   const [{ name, servers }] = pools
   const hasClients: boolean = isHeld(pools, circumstances)
-  const isNeeded: boolean = hasClients && !pools.every(each => hasDetour(each, tree))
+  const isNeeded: boolean = hasClients && !pools.every(pool => hasDetour(pool, tree))
   const isOutage: boolean = isNeeded && use === 'used'
   const mayAffect: boolean = isOutage || (isNeeded && use === 'unknown')
   const downtime = findDowntime?.(pools[0])
-  const causes: string[] = listSuspects(pools[0]).map(each => describeCause(each, pools[0]))
-  const dead: Server | undefined = servers.find(each => each.alive === 'no' && !isPaused(each))
+  const causes: string[] = listSuspects(pools[0]).map(suspect => describeCause(suspect, pools[0]))
+  const dead: Server | undefined = servers.find(server => server.alive === 'no' && !isPaused(server))
   const text = say`${nameLoss(loss)} no backend on ${thisHost}: ${describeServers(servers)}${doubts[use] ?? ''}`
   return report('no-back-end', text, {
     about: {
       ...about,
       ...(websites.length > 0 && { websites }),
-      ...(!isWhole && { pools: pools.map(each => each.name) }),
+      ...(!isWhole && { pools: pools.map(pool => pool.name) }),
     },
     variant: pools.some(mayBeAsked) ? undefined : 'unasked',
     case: isOutage ? undefined : 'on a standby, or if no client may use the pool',
@@ -288,22 +288,23 @@ function nameLoss({ pools, about, isWhole, use, websites }: EmptyPoolGroup): str
 
 /** `app1 is down (connection refused), and app2 is in maintenance` */
 function describeServers(servers: readonly Server[]): string {
-  const reasons = groupAlike(servers, each => `${summarizeServer(each)} ${JSON.stringify(each.defect)}`).map(
-    own => {
-      const names: string[] = listNames(own)
-      const state = summarizeServer(own[0])
-      if (state !== 'down' && own[0].whyUnused === 'other role')
-        return `${withVerb(names, 'answers', 'answer', 3)}, but not in the role that the health check asks for`
-      if (state === 'up' || state === 'standby' || state === 'unknown')
-        return `${withVerb(names, 'waits', 'wait', 3)} as a backup`
-      const words = {
-        down: `down (${describeReason(own)})`,
-        draining: 'draining',
-        maintenance: 'in maintenance',
-      }
-      return `${withVerb(names, 'is', 'are', 3)} ${words[state]}`
-    },
-  )
+  const reasons = groupAlike(
+    servers,
+    server => `${summarizeServer(server)} ${JSON.stringify(server.defect)}`,
+  ).map(servers => {
+    const names: string[] = listNames(servers)
+    const state = summarizeServer(servers[0])
+    if (state !== 'down' && servers[0].whyUnused === 'other role')
+      return `${withVerb(names, 'answers', 'answer', 3)}, but not in the role that the health check asks for`
+    if (state === 'up' || state === 'standby' || state === 'unknown')
+      return `${withVerb(names, 'waits', 'wait', 3)} as a backup`
+    const words = {
+      down: `down (${describeReason(servers)})`,
+      draining: 'draining',
+      maintenance: 'in maintenance',
+    }
+    return `${withVerb(names, 'is', 'are', 3)} ${words[state]}`
+  })
   return reasons.slice(0, 2).join(', and ') || 'its pool is empty'
 }
 
@@ -324,7 +325,7 @@ function advise({ pools, use }: EmptyPoolGroup, dead: Server | undefined, tree: 
   const first: Action = dead
     ? adviseOnDefect(
         dead,
-        pools.flatMap(each => each.servers),
+        pools.flatMap(pool => pool.servers),
         tree.pools,
       )
     : otherwise

@@ -59,7 +59,7 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
     const { name: pool, services, queued } = own
     const serving: Server[] = listServing(own)
     if (!queued || serving.length === 0) return []
-    const limit: number = sumOf(serving, each => each.limit ?? 0)
+    const limit: number = sumOf(serving, server => server.limit ?? 0)
     const reason: string = `${withVerb(listNames(serving), 'has', 'have', 3)} reached the limit of ${count(limit, 'connection')} (maxconn)`
     const text = say`${count(queued, 'request')} ${plural(queued, 'waits', 'wait')} in the queue of ${name} on ${thisHost}: ${reason}`
     const actions = [elsewhere(inspect(`Find out why the backends of ${pool} are slow`)), raiseMaxconn]
@@ -85,7 +85,7 @@ function judgeHeadroom({ name, reload, pools, full = [], nearlyFull = [] }: Prog
   const { ofPools = [], ofProxy = [] } = Object.groupBy(nearlyFull, ({ scope }) =>
     scope === 'pool' ? 'ofPools' : 'ofProxy',
   )
-  const queued = new Set(pools.flatMap(each => (each.queued ? each.name : [])))
+  const queued = new Set(pools.flatMap(pool => (pool.queued ? pool.name : [])))
   const news = [
     ...ofProxy.slice(0, full.length > 0 ? 0 : 1),
     ...ofPools.filter(each => !queued.has(each.name)),

@@ -19,7 +19,7 @@ export function describeAbout(
   pools: readonly Pick<Pool, 'services'>[],
   servers: readonly Server[] = [],
 ): ProblemSubjects {
-  const services: string[] = [...new Set(pools.flatMap(each => each.services))]
+  const services: string[] = [...new Set(pools.flatMap(pool => pool.services))]
   const vips: string[] = [...new Set(services.flatMap(key => parseEndpoint(shortenKey(key))?.host ?? []))]
   return { vips, services, ...(servers.length > 0 && { backEnds: listNames(servers) }) }
 }
@@ -36,7 +36,7 @@ export function describeAddresses(servers: readonly Server[]): string {
   const addresses: string[] = [...new Set(addressesOf(servers))]
   const places = addresses.map(splitAddress)
   const host: string | undefined = places[0]?.host
-  const ports: string[] = places.flatMap(each => (each.host === host && each.port ? `${each.port}` : []))
+  const ports: string[] = places.flatMap(place => (place.host === host && place.port ? `${place.port}` : []))
   return ports.length > 1 && ports.length === addresses.length
     ? `${host}, ports ${joinWords(ports, 4)}`
     : joinWords(addresses, 3)
@@ -74,9 +74,13 @@ export function adviseOnDefect(
   const locate = (target: string) =>
     (target.startsWith('/') ? undefined : parseEndpoint(target)) ?? { host: '', port: undefined }
   const { host, port } = locate(address)
-  const alike = all.flatMap(each => (each.defect?.kind === defect?.kind ? locate(each.address) : []))
-  const ports: string[] = [...new Set(alike.flatMap(each => (each.host === host ? `${each.port}` : [])))]
-  const hosts: string[] = [...new Set(alike.flatMap(each => (each.port === port && each.host) || []))]
+  const alike = all.flatMap(server => (server.defect?.kind === defect?.kind ? locate(server.address) : []))
+  const ports: string[] = [
+    ...new Set(alike.flatMap(endpoint => (endpoint.host === host ? `${endpoint.port}` : []))),
+  ]
+  const hosts: string[] = [
+    ...new Set(alike.flatMap(endpoint => (endpoint.port === port && endpoint.host) || [])),
+  ]
   const where: string = `${plural(ports.length, 'port', 'ports')} ${joinWords(ports, 4)}`
   const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))
@@ -98,8 +102,8 @@ export function adviseOnDefect(
       inspect(`Check the replication of ${service}, and that it accepts the password of the health checks`),
     )
   if (failure === 'program') return place(inspect(`Read the log of ${service}`))
-  const passes = (each: Server): boolean =>
-    isUsable(each) && !each.isUnchecked && locate(each.address).host === host
+  const passes = (server: Server): boolean =>
+    isUsable(server) && !server.isUnchecked && locate(server.address).host === host
   if (pools.some(({ servers }) => servers.some(passes)))
     return place(
       inspect(

@@ -52,7 +52,7 @@ export function findRedirect(
 function describeRequest(target: ForwardedService, isLocal: boolean, host: Links): Packet {
   const { method, vip = '', service } = target
   const address = servedAddress(target)
-  const tunnels = interfacesOf(host).flatMap(each => (isTunnel(each) ? each.name : []))
+  const tunnels = interfacesOf(host).flatMap(link => (isTunnel(link) ? link.name : []))
   const links = method === 'TUN' ? tunnels : host.facing[vip]
   const protocol = service?.protocol.toLowerCase() ?? 'tcp'
   return {
@@ -89,7 +89,7 @@ function readDestination(stop: PacketStop, packet: Packet, host: Links): Redirec
   const named = six ?? four ?? to
   const address = named === '' ? packet.address : parseAddress(named)?.text
   const isOwn =
-    address === undefined || isLoopbackAddress(address) || all.some(each => hasAddress(each, address))
+    address === undefined || isLoopbackAddress(address) || all.some(link => hasAddress(link, address))
   return {
     chain,
     address,

@@ -51,7 +51,7 @@ export async function gatherRedirects(
   )
   const lacksVip = ({ method, vip = '' }: ForwardedService): boolean => method !== 'NAT' && absent.has(vip)
   const unserved = targets.filter(
-    each => lacksVip(each) || (sockets !== undefined && !hasSocket(each, sockets)),
+    target => lacksVip(target) || (sockets !== undefined && !hasSocket(target, sockets)),
   )
   if (unserved.length === 0) return { targets }
   const routed = await findPolicyRoutes([...absent], probes, deadline)
@@ -62,7 +62,7 @@ export async function gatherRedirects(
   for (const vip of await selectLocallyRoutedVips(routed, probes, deadline))
     for (const target of unserved) if (target.vip === vip && !found.has(target)) found.set(target, {})
   const rest = unserved
-    .filter(each => !found.has(each))
+    .filter(service => !found.has(service))
     .map(target => ({ target, ...guessSocket(target, sockets ?? [], targets) }))
   const isUnread = rest.length > 0 && !isFullyRead(host.firewall)
   const usual = rest.find(({ isUsual }) => isUsual)?.socket
@@ -126,7 +126,9 @@ function hasSocket(target: ForwardedService, sockets: readonly Socket[]): boolea
   const { service } = target
   const address = servedAddress(target)
   if (service === undefined) return true
-  return sockets.some(each => servesAddress(each, { ...service, address: address ?? each.address }) !== 'no')
+  return sockets.some(
+    socket => servesAddress(socket, { ...service, address: address ?? socket.address }) !== 'no',
+  )
 }
 
 /** Ports that are unlikely targets of a redirect: SSH, DHCP, RPC, NTP, SNMP, and the agents of monitoring systems. */
@@ -141,12 +143,14 @@ function guessSocket(
   sockets: readonly Socket[],
   targets: readonly ForwardedService[],
 ): { readonly socket?: Socket; readonly isUsual: boolean } {
-  const open = sockets.filter(each => each.protocol === service?.protocol && !isLoopbackAddress(each.address))
+  const open = sockets.filter(
+    socket => socket.protocol === service?.protocol && !isLoopbackAddress(socket.address),
+  )
   const named = open.find(({ port }) => port === service?.port) ?? open.find(({ port }) => port === checkPort)
   // A health check on another port shows where the service is, even if it has stopped.
   if (named !== undefined || checkPort !== undefined) return { socket: named, isUsual: named !== undefined }
   const free = open.filter(
-    ({ port }) => !systemPorts.includes(port) && !targets.some(each => each.service?.port === port),
+    ({ port }) => !systemPorts.includes(port) && !targets.some(target => target.service?.port === port),
   )
   const similar = free.find(({ port }) => String(port).endsWith(String(service?.port)))
   return { socket: similar ?? free[0], isUsual: similar !== undefined }

@@ -20,7 +20,7 @@ const placeLimit = 20
 export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Found, lines: Lines): Found {
   const { text, hint, mark, related, about, values } = diagnostic
   const marks = [mark, ...(related ?? []).slice(0, placeLimit).map(each => each.mark)]
-  const found = marks.flatMap(each => (each && lines.find(each)) ?? []).map(listSecretPieces)
+  const found = marks.flatMap(mark => (mark && lines.find(mark)) ?? []).map(listSecretPieces)
   const isSecret = (word: string) =>
     found.some(pieces =>
       word.endsWith('…')
@@ -33,8 +33,8 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
   const hiddenWords = new Set<string>()
   const hideInWord = (word: string) => {
     const pieces = word.match(piece)?.filter(isSecret) ?? []
-    for (const each of pieces) shownBefore.add(each)
-    if (pieces.length === 0 && !lines.secrets.some(each => word.includes(each))) return word
+    for (const piece of pieces) shownBefore.add(piece)
+    if (pieces.length === 0 && !lines.secrets.some(secret => word.includes(secret))) return word
     hiddenWords.add(word)
     // The keyword of `auth_pas=SECRET` stays visible.
     const [start = '', name = ''] = /^([\w.-]+)[:=\s\uff1a\uff1d]/.exec(word) ?? []
@@ -76,10 +76,10 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
   return {
     ...diagnostic,
     text: sentence,
-    hint: hint?.map(each => ({
-      ...each,
-      text: hideInHint(each.text),
-      command: each.command && hideInHint(each.command),
+    hint: hint?.map(action => ({
+      ...action,
+      text: hideInHint(action.text),
+      command: action.command && hideInHint(action.command),
     })),
     // The other lists contain only addresses and ports.
     about: about && {

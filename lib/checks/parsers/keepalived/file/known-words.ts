@@ -13,7 +13,7 @@ export function guessKeyword(written: string, typos?: number): string | undefine
   keywords ??= new Map(
     indexKeywords(rootKeywords)
       .keys()
-      .map(each => [normalize(each), each]),
+      .map(key => [normalize(key), key]),
   )
   const word: string = withoutAccents(written)
   const plain: string = normalize(word)
@@ -21,7 +21,7 @@ export function guessKeyword(written: string, typos?: number): string | undefine
   if (!isUsual && !plain.includes('_')) return undefined
   if (keywords.has(plain) || !/^[a-z_]{3,40}$/.test(plain)) return keywords.get(plain)
   const similar = [...keywords.keys()].filter(
-    each => each[0] === plain[0] && Math.abs(each.length - plain.length) <= 2,
+    key => key[0] === plain[0] && Math.abs(key.length - plain.length) <= 2,
   )
   // Passwords have capitals and hyphens too, so such a word must be closer.
   return keywords.get(nearest(plain, similar, typos ?? (isUsual ? undefined : 2)) ?? '')

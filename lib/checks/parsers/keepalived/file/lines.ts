@@ -47,7 +47,7 @@ export function createLines(
   secrets: readonly string[],
   strangers: readonly LineMark[],
 ): Lines {
-  const unknown = new Map(strangers.map(each => [`${each.line} ${each.file}`, each]))
+  const unknown = new Map(strangers.map(stranger => [`${stranger.line} ${stranger.file}`, stranger]))
   const all = configs.flatMap(({ sources }) => listFiles(sources))
   const texts = new Map(all.map(({ path, text }) => [path, text]))
   const readFile = memoize(path => {
@@ -75,9 +75,9 @@ export function createLines(
     const { places, secretIn } = readExpanded('')
     for (const [index, line] of places.get(place)?.slice(0, repetitionLimit) ?? []) {
       const isInside = secret !== undefined && columnOf(line, 0) > secret.start && !text.includes('~LST')
-      const own = isInside ? { start: 0, end: line.text.length } : secretIn(index)
-      parts.push(split(line.text, own))
-      const start = own === undefined || isInside ? text.length : columnOf(line, own.start) - 1
+      const range = isInside ? { start: 0, end: line.text.length } : secretIn(index)
+      parts.push(split(line.text, range))
+      const start = range === undefined || isInside ? text.length : columnOf(line, range.start) - 1
       if (start < (secret?.start ?? text.length)) secret = { start, end: text.length }
     }
     // A word is only public if it is so after the definitions are replaced.
@@ -130,7 +130,7 @@ export function showLine(mark: LineMark, lines: Lines): readonly string[] {
     comment > 0 &&
     comment < text.length &&
     (mark.column + mark.length <= comment ||
-      lines.secrets.some(each => decodeBytes(text.slice(comment, maxLength)).includes(each)))
+      lines.secrets.some(secret => decodeBytes(text.slice(comment, maxLength)).includes(secret)))
   const secret = isHidden ? { start: comment, end: text.length } : found.secret
   if (secret === undefined) return renderSnippet(text, mark)
   const move = (place: number, inside: number) => {

@@ -82,10 +82,10 @@ function limitPlaces(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const more = diagnostics.length - placesLimit
   return diagnostics
     .slice(0, placesLimit)
-    .map((each, at) =>
+    .map((diagnostic, at) =>
       more > 0 && at === placesLimit - 1
-        ? { ...each, text: `${each.text} (and ${count(more, 'place')} more like it)` }
-        : each,
+        ? { ...diagnostic, text: `${diagnostic.text} (and ${count(more, 'place')} more like it)` }
+        : diagnostic,
     )
 }
 

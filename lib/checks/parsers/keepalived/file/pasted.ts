@@ -121,7 +121,7 @@ function findRanges(file: SourceFile): Map<string, LineRange> {
     if (!/[\x80-\xff]/.test(text)) continue
     const { found, corrected } = findPasted(text)
     const kept: string = corrected + text.slice(findSecret(text)?.start ?? text.length)
-    for (const { bytes } of found.filter(each => !kept.includes(each.bytes))) {
+    for (const { bytes } of found.filter(lookalike => !kept.includes(lookalike.bytes))) {
       const range: LineRange = open.getOrInsert(bytes, [at + 1, 0])
       range[1] = at + 1
       ranges.set(`${at + 1} ${bytes}`, range)
@@ -182,33 +182,37 @@ export function blamePasted(
   const correctedSources: Sources = mapFiles(sources, correct)
   if (suspects.size === 0) return diagnostics
   const placeOf = ({ mark }: Diagnostic): string => `${mark?.file}:${mark?.line}`
-  const remaining = new Set(diagnose(correctedSources).map(each => each.rule + placeOf(each)))
-  const caused = new Set(diagnostics.filter(each => !remaining.has(each.rule + placeOf(each))))
+  const remaining = new Set(
+    diagnose(correctedSources).map(diagnostic => diagnostic.rule + placeOf(diagnostic)),
+  )
+  const caused = new Set(
+    diagnostics.filter(diagnostic => !remaining.has(diagnostic.rule + placeOf(diagnostic))),
+  )
   // A lookalike in a name is probably not the cause, unless a problem points at it.
   const likely = new Set(
     suspects.values().filter(({ pasted }) => pasted.rule ?? isBraceOrCommentSign(pasted)),
   )
-  for (const each of caused) {
-    const suspect: LookalikeSuspect | undefined = suspects.get(placeOf(each))
-    const { column = 0, length = 0 } = each.mark ?? {}
+  for (const diagnostic of caused) {
+    const suspect: LookalikeSuspect | undefined = suspects.get(placeOf(diagnostic))
+    const { column = 0, length = 0 } = diagnostic.mark ?? {}
     if (suspect && suspect.pasted.start + 1 >= column && suspect.pasted.start < column + length)
       likely.add(suspect)
   }
   const causes: LookalikeSuspect[] = [...(likely.size > 0 ? likely : suspects.values())]
-  return diagnostics.map(each => {
-    if (!caused.has(each)) return each
-    const { mark } = each
+  return diagnostics.map(diagnostic => {
+    if (!caused.has(diagnostic)) return diagnostic
+    const { mark } = diagnostic
     // A problem of a whole block, such as a missing brace, has its mark before its cause.
     const cause: LookalikeSuspect | undefined =
       causes.find(({ file, line }) => file.path === mark?.file && line === mark.line) ??
       causes.find(({ file, line }) => file.path === mark?.file && line > mark.line) ??
       causes.at(-1)
-    if (cause === undefined) return each
+    if (cause === undefined) return diagnostic
     const { file, line, pasted } = cause
     const place = `line ${line}${file.path === mark?.file ? '' : ` of ${file.path}`}`
     return {
-      ...each,
-      text: `${place} contains ${pasted.name}: ${each.text}`,
+      ...diagnostic,
+      text: `${place} contains ${pasted.name}: ${diagnostic.text}`,
       hint: [fixPasted(pasted, file, line)],
     }
   })

@@ -170,9 +170,9 @@ export const includeCheck: Value<GlobalDraft> = {
       const hint = `Write one of ${includeChecks.join(', ')}, or nothing for all`
       draft.report('global-value', word.mark, text, hint)
     }
-    for (const each of others) {
-      const text = `keepalived takes one word and ignores ${quoted(each)} (${keyword})`
-      draft.report('global-value', each.mark, text, 'Write a separate line for each')
+    for (const other of others) {
+      const text = `keepalived takes one word and ignores ${quoted(other)} (${keyword})`
+      draft.report('global-value', other.mark, text, 'Write a separate line for each')
     }
   },
 }
@@ -200,7 +200,7 @@ export const umask: Value<GlobalDraft> = {
   expected: 'a number such as 0177, or bits such as IWGRP|IWOTH',
   take: (draft, { keyword, words: [, word, ...others] }) => {
     if (word === undefined) return
-    const text = [word, ...others].map(each => each.text).join('')
+    const text = [word, ...others].map(word => word.text).join('')
     if ((others.length === 0 && isMask(text)) || (!/^\d/.test(text) && bits.test(text))) return
     const problem = `${keyword} ${quote(text, 20)} is not a file mode mask`
     refuseLine(draft, word.mark, problem, 'Write a number such as 0177, or bits such as IWGRP|IWOTH')

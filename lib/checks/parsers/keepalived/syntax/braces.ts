@@ -67,11 +67,11 @@ export function findUnclosedBlocks(
   readings: readonly ProcessParseResult[],
   root: RootKeywords,
 ): SyntaxMistake[] {
-  const unclosed = Math.max(0, ...readings.map(each => each.unclosed))
+  const unclosed = Math.max(0, ...readings.map(reading => reading.unclosed))
   const lost = findLostBlocks(lines, readings, root)
-  const strangers = collectUnknownKeywords(readings).filter(each => each.opens)
+  const strangers = collectUnknownKeywords(readings).filter(line => line.opens)
   if (unclosed === 0 && lost.length === 0 && strangers.length === 0) return []
-  const impact = [...lost, ...strangers.map(each => each.at)]
+  const impact = [...lost, ...strangers.map(stranger => stranger.at)]
   const harmful = findUnclosed(lines, root).filter(
     ({ seen }) => unclosed > 0 || impact.some(at => at >= seen),
   )

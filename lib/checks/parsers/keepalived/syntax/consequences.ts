@@ -52,7 +52,7 @@ export function foldConsequences(
     const isFinal = ofParser.has(diagnostic) && !ignoredLines.includes(rule)
     if (mark === undefined || (isFinal && !repaired.has(diagnostic))) return true
     const isAnywhere = missingRules.has(rule) || repaired.has(diagnostic)
-    const region = isAnywhere ? regions[0] : regions.find(each => isIn(mark, each))
+    const region = isAnywhere ? regions[0] : regions.find(region => isIn(mark, region))
     if (region === undefined) return true
     folded.get(region.cause)?.push({ mark, text })
     return false
@@ -112,8 +112,10 @@ export function findRepaired(
     const isMoved = mark?.file === place.file && mark.line >= place.line
     return `${rule} ${mark?.file}:${isMoved ? mark.line + addedLines : mark?.line}`
   }
-  const keys = new Set(remaining.map(each => keyOf(each, 0)))
-  return new Set(diagnostics.filter(each => !isMissingBrace(each) && !keys.has(keyOf(each, 1))))
+  const keys = new Set(remaining.map(diagnostic => keyOf(diagnostic, 0)))
+  return new Set(
+    diagnostics.filter(diagnostic => !isMissingBrace(diagnostic) && !keys.has(keyOf(diagnostic, 1))),
+  )
 }
 
 function isMissingBrace({ rule }: Diagnostic): boolean {

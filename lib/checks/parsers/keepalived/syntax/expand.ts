@@ -207,14 +207,14 @@ function builtIn(state: ExpansionState, name: string, parameters: string): strin
 function openInclude(state: ExpansionState, line: TextLine): boolean {
   const found = readInclude(line, state.changes)
   if (found === undefined) return false
-  const frame = state.frames.findLast(each => each.kind === 'file')
+  const frame = state.frames.findLast(frame => frame.kind === 'file')
   const request = { folder: frame?.file.folder ?? '', pattern: found.pattern }
   const files = state.sources.includes.get(includeKey(request))
   if (files === undefined) {
     if (spendBudget(state, line, costOfKeeping(line))) state.wanted.set(includeKey(request), request)
     return true
   }
-  const open = new Set(state.frames.flatMap(each => (each.kind === 'file' ? [each.file.identity] : [])))
+  const open = new Set(state.frames.flatMap(frame => (frame.kind === 'file' ? [frame.file.identity] : [])))
   report(state, describeInclude(found, files, open))
   const newFiles = files.filter(file => !open.has(file.identity))
   if (!spendBudget(state, line, 10 * costOfReading('') * files.length)) return true

@@ -17,7 +17,7 @@ import type { ProcessParseResult, UnknownKeywordLine } from './parse-as-process.
 
 /** Returns the unknown keywords that any of keepalived's processes finds, one for each line, in the order of the lines. */
 export function collectUnknownKeywords(readings: readonly ProcessParseResult[]): UnknownKeywordLine[] {
-  const all = readings.flatMap(each => each.strangers)
+  const all = readings.flatMap(reading => reading.strangers)
   return keepFirst(all, ({ at }) => at).sort((a, b) => a.at - b.at)
 }
 

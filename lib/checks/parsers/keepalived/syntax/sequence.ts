@@ -80,8 +80,8 @@ function readLong(text: string): number | undefined {
 /** Reads `NAME,a,b`, or groups in braces: `{A,B},{1,2},{3,4}`. */
 function readList(inside: string, line: TextLine): Sequence | undefined {
   const groups = inside.match(/\{[^{}]*\}|[^,{}]+/g)?.map(part => part.trim()) ?? []
-  const [names, ...values] = groups.map(each =>
-    each
+  const [names, ...values] = groups.map(group =>
+    group
       .replace(/^\{(.*)\}$/s, '$1')
       .split(',')
       .map(part => part.trim()),

@@ -26,8 +26,8 @@ export function explainStructure(
   root: RootKeywords,
 ): Diagnostic[] {
   const strangers = collectUnknownKeywords(readings)
-  const opened = new Set(strangers.filter(each => each.opens).map(each => each.at + 1))
-  const odd = readings.flatMap(each => each.braces)
+  const opened = new Set(strangers.filter(stranger => stranger.opens).map(stranger => stranger.at + 1))
+  const odd = readings.flatMap(reading => reading.braces)
   // Only mistakes need the index, and it takes long to build.
   const places = indexKeywords(strangers.length + odd.length > 0 ? root : {})
   const stray = odd.filter(({ kind, at }) => kind === 'unexpected' && !opened.has(at))
@@ -38,15 +38,18 @@ export function explainStructure(
   ]
   // If a known block is in the wrong place after an earlier mistake, that mistake has displaced it. So the
   // block is not a cause.
-  const unknownBlocks = strangers.filter(each => each.opens && !isDisplaced(each, places))
+  const unknownBlocks = strangers.filter(stranger => stranger.opens && !isDisplaced(stranger, places))
   const first = Math.min(...[...braces, ...unknownBlocks].map(each => each.at))
-  const isCause = (each: UnknownKeywordLine) => each.opens && !(each.at > first && isDisplaced(each, places))
-  const found = [...braces, ...strangers.filter(isCause).map(each => describeUnknownBlock(each, places))]
+  const isCause = (line: UnknownKeywordLine) => line.opens && !(line.at > first && isDisplaced(line, places))
+  const found = [
+    ...braces,
+    ...strangers.filter(isCause).map(stranger => describeUnknownBlock(stranger, places)),
+  ]
   found.sort((a, b) => a.at - b.at)
   const causes = keepFirst(found, ({ diagnostic }) => identifyDiagnostic(diagnostic))
   const loose: Diagnostic[] = []
   const attach = (at: number, diagnostic: Diagnostic) => {
-    const cause = causes.findLast(each => each.at <= at)
+    const cause = causes.findLast(cause => cause.at <= at)
     if (cause === undefined) loose.push(diagnostic)
     else addNote(cause, diagnostic)
   }
@@ -93,12 +96,12 @@ function isRedundant(
   const homes: readonly string[] = places.get(stranger.word.text) ?? []
   if (homes.length === 0) return false
   const listHomes = (statements: readonly Statement[]): Statement[] =>
-    statements.flatMap(each =>
-      homes.includes(each.keyword) ? [each] : listHomes(each.block?.statements ?? []),
+    statements.flatMap(statement =>
+      homes.includes(statement.keyword) ? [statement] : listHomes(statement.block?.statements ?? []),
     )
   const scopes = [
     ...stranger.path.toReversed().map(each => [each]),
-    readings.flatMap(each => each.statements),
+    readings.flatMap(reading => reading.statements),
   ]
   const meant: Statement[] | undefined = scopes
     .values()

@@ -179,7 +179,7 @@ export function splitEscaped(text: string): Words {
     }
   }
   if (word !== undefined) words.push(word)
-  return { words: words.map(each => each.split('\0', 1)[0] ?? '') }
+  return { words: words.map(word => word.split('\0', 1)[0] ?? '') }
 }
 
 const blank = /[ \t\n\v\f\r]/

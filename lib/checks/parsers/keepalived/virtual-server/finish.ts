@@ -210,7 +210,7 @@ function checkPorts(draft: VirtualServerDraft, servers: readonly RealServerDraft
 
   for (const server of servers.filter(differs)) {
     const { port, mark, name, checkers } = server
-    const checked: number[] = checkers.filter(({ kind }) => kind.connects).map(each => each.port.value)
+    const checked: number[] = checkers.filter(({ kind }) => kind.connects).map(checker => checker.port.value)
     // With a check of the clients' port, the server is only in use while that port answers.
     if (front.kind !== 'address' || checked.includes(front.port))
       reportIdlePort('real server', server, removePort)

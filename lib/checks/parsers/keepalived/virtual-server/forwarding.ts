@@ -27,10 +27,12 @@ export function takeMethod(
   { keyword, words: [, word, ...options] }: Statement,
 ): boolean {
   if (word === undefined) return false
-  const method = methods.find(each => each === word.text)
+  const method = methods.find(method => method === word.text)
   if (method === undefined) {
     const upper = word.text.toUpperCase()
-    const hint = methods.some(each => each === upper) ? `Write ${upper} in capitals` : 'Write NAT, DR or TUN'
+    const hint = methods.some(method => method === upper)
+      ? `Write ${upper} in capitals`
+      : 'Write NAT, DR or TUN'
     const text = `${keyword} ${quote(word.text)} is unknown: keepalived uses ${draft.method ?? 'NAT'}${inBlock(draft)}`
     draft.report('unknown-forwarding', word.mark, text, hint)
     return false

@@ -15,7 +15,7 @@ export const groupEntries: Value<CheckerProcessDraft> = {
     const [{ mark }, name, ...first] = statement.words
     if (name === undefined) return
     const owner = `virtual_server_group ${name.text}`
-    const lines = [first, ...(statement.block?.statements.map(each => each.words) ?? [])]
+    const lines = [first, ...(statement.block?.statements.map(statement => statement.words) ?? [])]
     const read = lines.flatMap(words => readEntry(words, { owner, report }) ?? [])
     const entries = report.changes.has('mixesFamilies') ? read : keepFirstFamily(read, { owner, report })
     const [has4 = false, has6 = false] = [4, 6].map(family => entries.some(entry => entry.family === family))

@@ -38,13 +38,15 @@ function reportUnchecked(
   const text = `${which} no check: keepalived sends clients there even when the server is down (${owner})`
   const notes = isAll
     ? []
-    : others.slice(0, 20).map(each => ({ mark: each.mark, text: 'not checked either' }))
+    : others.slice(0, 20).map(other => ({ mark: other.mark, text: 'not checked either' }))
   // Thousands of virtual servers may share a group with thousands of entries.
   const services: string[] = targets
     .slice(0, 20)
-    .map(each =>
+    .map(target =>
       formatService(
-        each.kind === 'fwmark' ? { ...each, mark: each.fwmark } : { ...each, protocol, address: each.first },
+        target.kind === 'fwmark'
+          ? { ...target, mark: target.fwmark }
+          : { ...target, protocol, address: target.first },
       ),
     )
   const hint = `Add ${suggestCheck(services)} to each real_server block`
@@ -58,14 +60,16 @@ function reportUnchecked(
 function reportCopied({ report, owner }: VirtualServerDraft, servers: readonly RealServer[]): void {
   const keyOf = ({ address, port, question }: Checker) => JSON.stringify([address, port, question])
   const elsewhere = servers.filter(({ address, checkers }) =>
-    checkers.every(each => (each.address ?? address) !== address),
+    checkers.every(checker => (checker.address ?? address) !== address),
   )
   if (elsewhere.length === 0) return
   const own = new Set(
-    servers.flatMap(({ address, checkers }) => checkers.filter(each => each.address === address).map(keyOf)),
+    servers.flatMap(({ address, checkers }) =>
+      checkers.filter(checker => checker.address === address).map(keyOf),
+    ),
   )
   const copied = elsewhere.filter(
-    ({ checkers }) => checkers.length > 0 && checkers.every(each => own.has(keyOf(each))),
+    ({ checkers }) => checkers.length > 0 && checkers.every(checker => own.has(keyOf(checker))),
   )
   const check = copied[0]?.checkers[0]
   if (check === undefined) return

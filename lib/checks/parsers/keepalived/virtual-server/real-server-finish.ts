@@ -66,7 +66,7 @@ function describeDynamicWeight(
   { checkers }: RealServerDraft,
   weight: number,
 ): Pick<RealServer, 'dynamicWeight' | 'weightLimit'> {
-  const dynamic: CheckerDraft[] = checkers.filter(each => each.dynamic?.value)
+  const dynamic: CheckerDraft[] = checkers.filter(checker => checker.dynamic?.value)
   if (dynamic.length === 0) return { dynamicWeight: false }
   if (dynamic.some(({ type }) => type !== 'MISC_CHECK')) return { dynamicWeight: true }
   const sum: number = weight + dynamic.length * (maxScriptWeight - weight)
@@ -106,18 +106,18 @@ function finishChecker(checker: CheckerDraft, server: RealServerDraft, outer: Vi
   const named = checker.virtualHost ?? server.virtualHost ?? outer.virtualHost
   const inherited = (pick: (draft: TimingDraft) => Written<number> | undefined) =>
     (pick(checker) ?? pick(server) ?? pick(outer))?.value
-  const delayLoop = inherited(each => each.delayLoop) ?? 60
+  const delayLoop = inherited(draft => draft.delayLoop) ?? 60
   const timeout = connects
-    ? (inherited(each => each.timeout) ?? 5)
+    ? (inherited(draft => draft.timeout) ?? 5)
     : ((checker.timeout ?? outer.delayLoop)?.value ?? 60)
   return {
     ...common,
     virtualHost: page === undefined ? undefined : (page.host ?? named?.value),
     timeout,
     delayLoop,
-    retry: inherited(each => each.retry) ?? retry,
-    delayBeforeRetry: inherited(each => each.delayBeforeRetry) ?? delayBeforeRetry ?? delayLoop,
-    warmup: inherited(each => each.warmup) ?? delayLoop,
+    retry: inherited(draft => draft.retry) ?? retry,
+    delayBeforeRetry: inherited(draft => draft.delayBeforeRetry) ?? delayBeforeRetry ?? delayLoop,
+    warmup: inherited(draft => draft.warmup) ?? delayLoop,
   }
 }
 

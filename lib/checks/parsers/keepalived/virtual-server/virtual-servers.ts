@@ -25,7 +25,10 @@ export interface VirtualServers {
 }
 
 function has({ block }: Statement, keyword: string, words: number): boolean {
-  return block?.statements.some(each => each.keyword === keyword && each.words.length >= words) === true
+  return (
+    block?.statements.some(statement => statement.keyword === keyword && statement.words.length >= words) ===
+    true
+  )
 }
 
 /**
@@ -95,7 +98,7 @@ export function readVirtualServers(
   }
   const scripts = world.virtualServers.flatMap(draft => [
     ...draft.scripts,
-    ...draft.realServers.flatMap(each => each.scripts),
+    ...draft.realServers.flatMap(server => server.scripts),
   ])
   return { virtualServers: mergeDuplicates(made, report), scripts, diagnostics }
 }
@@ -178,7 +181,7 @@ function mergeDuplicates(all: readonly VirtualServer[], report: ReportDiagnostic
     const [first, ...others] = servers
     if (others.length === 0) return first
     for (const server of others) reportDuplicate(server, first, 'is defined twice', report)
-    const realServers = servers.flatMap(each => each.realServers)
+    const realServers = servers.flatMap(server => server.realServers)
     return { ...first, realServers: keepFirst(realServers, identifyRealServer) }
   })
   for (const [first, second] of findOverlaps(kept)) {
@@ -255,7 +258,7 @@ function findTargets(
     const key = `${protocol} ${group.name}`
     const fwmark = pool.taken.getOrInsertComputed(key, () => pool.next++)
     const families = [...(group.has4 ? [4 as const] : []), ...(group.has6 ? [6 as const] : [])]
-    return families.map(each => ({ kind: 'fwmark', family: each, fwmark, mark }))
+    return families.map(family => ({ kind: 'fwmark', family, fwmark, mark }))
   }
   const known = unrolled.getOrInsert(group, {})
   known[family] ??= group.entries.flatMap(entry => unrollEntry(entry, family, draft))

@@ -28,14 +28,16 @@ export function addCandidates(
   linked: readonly LinkedGroup[],
   defaults: ElectionDefaults,
 ): VrrpInstance[] {
-  const groups = new Map(linked.flatMap(each => each.members.map(({ instance }) => [instance, each.group])))
+  const groups = new Map(
+    linked.flatMap(group => group.members.map(({ instance }) => [instance, group.group])),
+  )
   const owned = new Set(
     world.instances.flatMap((draft, at) =>
       instances[at]?.priority.value === addressOwnerPriority ? (groups.get(draft) ?? []) : [],
     ),
   )
   // Of two blocks with one name, the first counts.
-  const scripts = new Map(world.scripts.toReversed().map(each => [each.name, each]))
+  const scripts = new Map(world.scripts.toReversed().map(script => [script.name, script]))
   const addTiming = (watch: DetailedTracker): DetailedTracker => {
     if (watch.kind === 'interface') return { ...watch, ...defaults.interfaceDelays.get(watch.name) }
     const found = watch.kind === 'script' ? scripts.get(watch.name) : undefined
@@ -106,14 +108,14 @@ function listWatches(
   hasOwner: boolean,
 ): DetailedTracker[] {
   const isUnweighted = group !== undefined && group.weighted === undefined
-  const own = listWritten(draft)
+  const trackers = listWritten(draft)
     .filter(({ kind, name }) => kind !== 'interface' || name !== draft.interface?.value)
-    .map(each => dropWeight(each, isOwner, isUnweighted))
+    .map(tracker => dropWeight(tracker, isOwner, isUnweighted))
   const shared = listWritten(group).map(
-    (each): DetailedTracker => ({ ...each, weight: hasOwner ? 0 : each.weight, isOfGroup: true }),
+    (tracker): DetailedTracker => ({ ...tracker, weight: hasOwner ? 0 : tracker.weight, isOfGroup: true }),
   )
   const watches = new Map<string, DetailedTracker>()
-  for (const watch of [...own, ...listImplied(draft), ...shared]) {
+  for (const watch of [...trackers, ...listImplied(draft), ...shared]) {
     const key = `${watch.kind} ${watch.name}`
     // keepalived keeps a tracker without weight. Otherwise the later one counts.
     if (watches.get(key)?.weight !== 0) watches.set(key, watch)

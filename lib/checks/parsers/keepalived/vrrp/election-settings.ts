@@ -80,7 +80,9 @@ export function readElectionSettings(
 }
 
 function listLines(statements: readonly Statement[], block: string): Statement[] {
-  return statements.flatMap(each => (each.keyword === block ? (each.block?.statements ?? []) : []))
+  return statements.flatMap(statement =>
+    statement.keyword === block ? (statement.block?.statements ?? []) : [],
+  )
 }
 
 function readSwitch(lines: readonly Statement[], name: string, isBare: boolean): boolean | undefined {

@@ -134,7 +134,7 @@ function reportOff(
 }
 
 function completeMode({ mode: given, owner, report }: HmacDraft, strict: boolean): Hmac['mode'] {
-  const mode = modes.find(each => each === given?.value) ?? 'enforce'
+  const mode = modes.find(mode => mode === given?.value) ?? 'enforce'
   if (!strict || mode === 'enforce') return mode
   const text = `strict mode does not allow mode ${mode}: keepalived uses enforce (${owner})`
   report('strict-conflict', given?.mark, text, 'Remove strict mode, at least until every director signs')

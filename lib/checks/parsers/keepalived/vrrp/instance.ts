@@ -22,19 +22,19 @@ export function openInstance(world: VrrpProcessDraft, statement: Statement): Ins
 export function closeInstance(draft: InstanceDraft, _world: VrrpProcessDraft, statement: Statement): void {
   const { owner, report, unicastTtl, peers } = draft
   const end = endOf(statement)
-  const own = draft.vmac ?? draft.ipvlan
-  if (draft.unicast !== undefined && own !== undefined) {
+  const written = draft.vmac ?? draft.ipvlan
+  if (draft.unicast !== undefined && written !== undefined) {
     const keyword = draft.vmac === undefined ? 'use_ipvlan' : 'use_vmac'
     if (draft.interface === undefined) {
       const problem = `${keyword} with unicast needs an interface`
-      reportIgnored(draft, 'vmac-conflict', own.mark, problem, 'Write the interface', ...end)
+      reportIgnored(draft, 'vmac-conflict', written.mark, problem, 'Write the interface', ...end)
       draft.vmac = undefined
       draft.ipvlan = undefined
       draft.vmacName = undefined
     } else if (draft.transmitBase === undefined) {
       const text = `${keyword} with unicast needs vmac_xmit_base: keepalived sets it (${owner})`
-      report('vmac-conflict', own.mark, text, 'Add vmac_xmit_base', ...end)
-      draft.transmitBase = own
+      report('vmac-conflict', written.mark, text, 'Add vmac_xmit_base', ...end)
+      draft.transmitBase = written
     }
   }
   if (unicastTtl !== undefined && peers.length === 0) {

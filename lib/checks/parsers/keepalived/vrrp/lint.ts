@@ -111,7 +111,7 @@ export function lintUnusedScripts(
 
 export function lintSyncDaemon({ syncDaemon }: GlobalModel, { instances, report }: VrrpProcessDraft): void {
   const name = syncDaemon?.value.instance
-  if (name === undefined || instances.some(each => each.name === name)) return
+  if (name === undefined || instances.some(instance => instance.name === name)) return
   const text = `lvs_sync_daemon names ${nameOf(name)}, but this vrrp_instance does not exist: no sync daemon runs`
   report('sync-daemon-instance', syncDaemon?.mark, text, 'Write the name of a vrrp_instance')
 }

@@ -61,8 +61,8 @@ export const routes = lines('route', ({ words: [first] }, { found, destination }
 
 export const rules = lines('rule', (line, { found }, report) => {
   const [{ mark }] = line.words
-  const [action, second] = ruleActions.filter(each => found.has(each))
-  const isPreferred = rulePreferences.some(each => found.has(each))
+  const [action, second] = ruleActions.filter(action => found.has(action))
+  const isPreferred = rulePreferences.some(preference => found.has(preference))
   if (action === undefined) {
     const hint = 'Write table and its name'
     report('route-entry', mark, 'the rule has no action: keepalived ignores it', hint)
@@ -89,7 +89,7 @@ export const rules = lines('rule', (line, { found }, report) => {
 })
 
 function numberOf({ words }: Statement, names: readonly string[]): number {
-  const at = words.findIndex(each => names.includes(each.text))
+  const at = words.findIndex(word => names.includes(word.text))
   return Number(words[at + 1]?.text)
 }
 

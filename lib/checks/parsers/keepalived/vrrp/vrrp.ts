@@ -108,8 +108,8 @@ export function readVrrp(tree: SyntaxTree, global: GlobalModel, parent?: SyntaxT
  */
 function interfacesOf({ instances, groups }: VrrpProcessDraft): NamedInterface[] {
   const own = instances.flatMap(({ owner, interface: main, vrf, vips, excluded }) =>
-    [main, vrf, ...[...vips, ...excluded].map(({ device }) => device)].flatMap(each =>
-      each === undefined ? [] : [{ name: each.value, by: owner, mark: each.mark }],
+    [main, vrf, ...[...vips, ...excluded].map(({ device }) => device)].flatMap(written =>
+      written === undefined ? [] : [{ name: written.value, by: owner, mark: written.mark }],
     ),
   )
   const tracked = [...instances, ...groups].flatMap(({ owner, tracks }) =>

@@ -102,7 +102,7 @@ function readOffsets(name: string | undefined, { offsets }: LogClock): readonly 
   if (name === undefined) return offsets
   const meanings = zones[name]
   if (meanings !== undefined) {
-    const local = meanings.filter(each => offsets.includes(each))
+    const local = meanings.filter(meaning => offsets.includes(meaning))
     return local.length > 0 ? local : meanings
   }
   const minutes = Number(name.slice(1, 3)) * 60 + (name.length > 3 ? Number(name.slice(-2)) : 0)

@@ -33,12 +33,12 @@ async function runChecker(
   checker: RepeatableChecker,
   seconds: number,
   probes: NeededProbes,
-  own: Deadline,
+  deadline: Deadline,
 ): Promise<HealthCheckResult> {
   const { type, address, port, question, source } = checker
   if (question?.kind === 'script') {
     const { runScript } = await import('./script.ts')
-    return runScript(question, probes, own)
+    return runScript(question, probes, deadline)
   }
   if (address === undefined || port === undefined) return unknown(`${type} does not connect to a server`)
   if (source?.interface !== undefined || source?.port !== undefined || (source?.fwmark ?? 0) > 0) {
@@ -51,20 +51,22 @@ async function runChecker(
       if (page === undefined) return unknown('the check has no page')
       const { runHttpCheck } = await import('./http.ts')
       const tls = type === 'SSL_GET' ? { serverName: page.tlsName ?? address, verify: false } : undefined
-      return runHttpCheck(page, question.protocol, { ...target, tls }, probes, own)
+      return runHttpCheck(page, question.protocol, { ...target, tls }, probes, deadline)
     }
     case 'smtp':
-      return runSmtpCheck(question.helo, target, probes, own)
+      return runSmtpCheck(question.helo, target, probes, deadline)
     case 'dns':
     case 'udp': {
       const { runDnsCheck, runUdpCheck } = await import('./datagrams.ts')
       const server = { address, port, source: source?.address }
       return question.kind === 'dns'
-        ? runDnsCheck(question, server, probes, own)
-        : runUdpCheck(question, server, probes, own)
+        ? runDnsCheck(question, server, probes, deadline)
+        : runUdpCheck(question, server, probes, deadline)
     }
     default:
-      return type === 'PING_CHECK' ? ping(checker, seconds, probes, own) : connect(target, probes, own)
+      return type === 'PING_CHECK'
+        ? ping(checker, seconds, probes, deadline)
+        : connect(target, probes, deadline)
   }
 }
 

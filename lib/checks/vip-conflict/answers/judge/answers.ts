@@ -166,7 +166,7 @@ function describeWrong(
   owners: readonly MacOwner[],
   expected = 'a director',
 ): Phrase {
-  const right = owners.filter(each => !wrong.includes(each))
+  const right = owners.filter(owner => !wrong.includes(owner))
   const verb = plural(owners.length, 'answers', 'answer')
   const only = right.length === 0 ? '' : 'only '
   return say`${listOwners([...wrong, ...right])} ${verb} for ${vips}, expected ${only}${expected}`

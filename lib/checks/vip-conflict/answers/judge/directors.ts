@@ -22,7 +22,7 @@ import { report } from '../../rules.ts'
 /** Checks that exactly one director responds, and that it is the one of --owner. */
 export function judgeDirectors(asked: ProbedVip): Finding[] {
   const { place, round, owners, foreign, facts, names } = asked
-  const rightful = owners.filter(each => isDirector(each) && !foreign.includes(each))
+  const rightful = owners.filter(owner => isDirector(owner) && !foreign.includes(owner))
   const [holder, ...others] = mergeRouters(rightful, facts)
   if (holder === undefined) return []
   const doubled = rightful.find(({ kind, mac }) => kind === 'virtual' && isAnsweredTwice(round, mac))
@@ -66,7 +66,9 @@ function explainUnexpected(
 /** The director that sends adverts with a virtual MAC, if only one does. */
 function senderOf(mac: string, facts: ConflictFacts): string | undefined {
   const senders = facts.adverts?.flatMap(({ senders: each }) => (each.ok ? each.value : [])) ?? []
-  const sources = new Set(senders.flatMap(each => (each.mac === mac && each.priority > 0 ? each.source : [])))
+  const sources = new Set(
+    senders.flatMap(sender => (sender.mac === mac && sender.priority > 0 ? sender.source : [])),
+  )
   const [source] = sources
   return source === undefined || sources.size > 1 ? undefined : directorAt(source, facts)
 }

@@ -113,24 +113,24 @@ async function readOwn(
 }
 
 function listInstances({ instances, global }: Model): InstanceFacts[] {
-  return instances.flatMap(each => {
-    const excluded = each.vips.filter(vip => vip.excluded)
-    const vips = each.vips.filter(vip => !vip.excluded)
+  return instances.flatMap(instance => {
+    const excluded = instance.vips.filter(vip => vip.excluded)
+    const vips = instance.vips.filter(vip => !vip.excluded)
     const [first] = [...vips, ...excluded]
-    if (first === undefined || each.routerId === undefined) return []
-    const devices = each.vips.flatMap(({ address, device }) =>
-      device === undefined || device === each.interface?.value || device === each.ownInterface
+    if (first === undefined || instance.routerId === undefined) return []
+    const devices = instance.vips.flatMap(({ address, device }) =>
+      device === undefined || device === instance.interface?.value || device === instance.ownInterface
         ? []
         : [[address, device] as const],
     )
     return {
-      name: each.name,
-      interface: each.interface?.value,
+      name: instance.name,
+      interface: instance.interface?.value,
       family: first.family,
-      vrid: each.routerId.value,
-      interval: each.advertInterval.value,
-      unicast: each.unicastPeers.length > 0,
-      group: each.multicastGroup ?? global.multicastGroups?.[first.family],
+      vrid: instance.routerId.value,
+      interval: instance.advertInterval.value,
+      unicast: instance.unicastPeers.length > 0,
+      group: instance.multicastGroup ?? global.multicastGroups?.[first.family],
       vips: addressesOf(vips),
       excluded: addressesOf(excluded),
       ...(devices.length > 0 && { devices: Object.fromEntries(devices) }),

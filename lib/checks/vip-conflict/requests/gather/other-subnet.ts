@@ -33,7 +33,7 @@ export async function searchLinks(
   if (!planRound(outside.length, 1, spare).enough) return { routed: outside, onLink: [] }
   const once: RequestContext = { ...context, options: { ...options, count: 1 } }
   const routers = new Map<string, Promise<readonly string[]>>()
-  const found = await mapVipsInParallel(outside, each => searchLink(each, routers, once))
+  const found = await mapVipsInParallel(outside, vip => searchLink(vip, routers, once))
   return {
     routed: found.filter(each => 'held' in each),
     onLink: found.filter(each => 'place' in each),

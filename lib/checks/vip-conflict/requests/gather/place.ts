@@ -24,7 +24,9 @@ export async function findPlace(
 ): Promise<Outcome<VipPlace>> {
   if (!interfaces.ok) return interfaces
   // The interface that holds the VIP decides, so no program needs to look up the route.
-  const isHeld: boolean = findAddressAssignments(vip, interfaces.value).some(each => usesArp(each.interface))
+  const isHeld: boolean = findAddressAssignments(vip, interfaces.value).some(assignment =>
+    usesArp(assignment.interface),
+  )
   const route: Outcome<Route> = isHeld
     ? success({ type: 'local', device: 'lo', gateway: undefined, source: vip })
     : await readRoute(vip, probes, deadline)
@@ -45,7 +47,7 @@ export function choosePlace(
   route: Outcome<Route>,
 ): Outcome<VipPlace> {
   const holdings = findAddressAssignments(vip, interfaces)
-  const bound = holdings.filter(each => usesArp(each.interface))
+  const bound = holdings.filter(holding => usesArp(holding.interface))
   const isLinkLocal = vip.startsWith('fe80:') && configured !== undefined
   // Another host with the same vmac would not reply to its own MAC. So requests leave by the interface below the vmac.
   const own = bound[0]?.interface
@@ -75,8 +77,8 @@ const onDirector = [
 ]
 const withInterface = [fix('Use -I with the interface in the network of the VIP, for example -I eth0')]
 
-function usesArp(each: Interface): boolean {
-  return !isLoopback(each) && !each.flags.includes('NOARP')
+function usesArp(link: Interface): boolean {
+  return !isLoopback(link) && !link.flags.includes('NOARP')
 }
 
 /**
@@ -90,9 +92,9 @@ function chooseInterface(
   route: Outcome<Route>,
 ): string | undefined {
   const near = interfaces.filter(
-    each =>
-      usesArp(each) &&
-      each.addresses.some(({ address, prefix }) => address !== vip && isInSubnet(vip, address, prefix)),
+    link =>
+      usesArp(link) &&
+      link.addresses.some(({ address, prefix }) => address !== vip && isInSubnet(vip, address, prefix)),
   )
   const running = near.find(isRunning)
   if (near.length > 0 && running === undefined) return near[0]?.name
@@ -137,10 +139,10 @@ export function findRouted(
   // A director that has lost its link or its own address is outside all networks.
   const isConnected = ({ interface: name, family }: InstanceFacts) =>
     interfaces.some(
-      each =>
-        (name === undefined || each.name === name) &&
-        isRunning(each) &&
-        each.addresses.some(({ address }) => familyOf(address) === family && !outside.has(address)),
+      link =>
+        (name === undefined || link.name === name) &&
+        isRunning(link) &&
+        link.addresses.some(({ address }) => familyOf(address) === family && !outside.has(address)),
     )
   const connected = new Set(instances.filter(isConnected).flatMap(allVipsOf))
   return unreachable
@@ -166,7 +168,7 @@ export async function sortOwnVips(
     )
   const { announced = [], others = [] } = Object.groupBy(vips, vip =>
     findAddressAssignments(vip, interfaces.value).some(
-      each => usesArp(each.interface) && isInNetwork(vip, each.interface),
+      assignment => usesArp(assignment.interface) && isInNetwork(vip, assignment.interface),
     )
       ? 'announced'
       : 'others',

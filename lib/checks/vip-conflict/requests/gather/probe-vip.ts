@@ -30,7 +30,9 @@ export async function probeVipOwners(
   const facts = { vip, family: familyOf(vip), place }
   if (!place.ok || !place.value.running) return facts
   const { interface: device, held, onLoopback } = place.value
-  const oldEntry = context.neighbours.find(each => each.address === vip && each.device === device)
+  const oldEntry = context.neighbours.find(
+    neighbour => neighbour.address === vip && neighbour.device === device,
+  )
   const glanced = mayUseQuickRound(total, context)
     ? await beginWithQuickRound(vip, place.value, context)
     : undefined
@@ -138,7 +140,7 @@ async function askKernel(
   const reply = await probes.ping(singlePing(target, maxWait), deadline)
   const table = await readNeighbours(probes, deadline)
   const entry = table.ok
-    ? table.value.find(each => each.address === target && each.device === device)
+    ? table.value.find(neighbour => neighbour.address === target && neighbour.device === device)
     : undefined
   return { answered: reply.ok && reply.value.received > 0, entry }
 }
@@ -160,8 +162,9 @@ function findSender(
   { options, instances, interfaces }: RequestContext,
 ): string | undefined {
   const device = interfaces.ok ? interfaces.value.find(({ name }) => name === place.interface) : undefined
-  const own = device?.addresses.filter(({ family, address }) => family === 4 && address !== vip) ?? []
-  const sender = (own.find(({ address, prefix }) => isInSubnet(vip, address, prefix)) ?? own[0])?.address
+  const addresses = device?.addresses.filter(({ family, address }) => family === 4 && address !== vip) ?? []
+  const sender = (addresses.find(({ address, prefix }) => isInSubnet(vip, address, prefix)) ?? addresses[0])
+    ?.address
   if (sender === undefined || options.hostname.includes(sender)) return undefined
   return instanceOf(sender, instances) === undefined ? sender : undefined
 }
@@ -180,7 +183,7 @@ export async function sendRequests(
   const round = await probeArp(arping.value, request, probes, deadline)
   if (!round.ok || round.value.gap !== 'first-answer') return round
   // On the VIP owner, one reply proves the conflict, unless it comes from another interface of this host.
-  const isOwn = (mac: string) => interfaces.ok && interfaces.value.some(each => each.mac === mac)
+  const isOwn = (mac: string) => interfaces.ok && interfaces.value.some(link => link.mac === mac)
   const sender = findSender(vip, place, context)
   if (sender === undefined || (place.held && !macsOf(round.value).every(isOwn))) return round
   const all = await probeArp(arping.value, { ...request, quiet: false, sender }, probes, deadline)

@@ -48,16 +48,16 @@ export function hideEchoes(secrets: readonly string[]): (text: string) => string
     .map(form => form.toLowerCase().replace(/[^a-z\d]/g, ''))
     .filter(({ length }) => length >= minPartLength)
   const parts = new Set(
-    skeletons.flatMap(each =>
-      Array.from({ length: Math.max(1, each.length - distinctiveLength + 1) }, (_, at) =>
-        each.slice(at, at + distinctiveLength),
+    skeletons.flatMap(skeleton =>
+      Array.from({ length: Math.max(1, skeleton.length - distinctiveLength + 1) }, (_, at) =>
+        skeleton.slice(at, at + distinctiveLength),
       ),
     ),
   )
   const starts = new Set(
-    skeletons.flatMap(each =>
+    skeletons.flatMap(skeleton =>
       Array.from({ length: distinctiveLength - minPartLength }, (_, more) =>
-        each.slice(0, minPartLength + more),
+        skeleton.slice(0, minPartLength + more),
       ),
     ),
   )
@@ -93,7 +93,7 @@ function encode(secret: string): string[] {
     secret,
     clean(secret),
     encodeURIComponent(secret.toWellFormed()),
-    ...encodings.map(each => bytes.toString(each)),
+    ...encodings.map(encoding => bytes.toString(encoding)),
   ]
 }
 

@@ -16,7 +16,7 @@ import { failure, type Outcome, success } from '#probe/outcome.ts'
 export function findSecret(bytes: Buffer, path: string): Outcome<string> {
   const line: string | undefined = decodeSavedText(bytes)
     .split('\n')
-    .map(each => each.trim())
+    .map(line => line.trim())
     .find(each => !/^(?:#\s|#?$)/.test(each))
   if (line === undefined) return failure('malformed', `${quote(path)} is empty, or it has only comments`)
   if (line.includes(undecodable) || line.includes('\0'))

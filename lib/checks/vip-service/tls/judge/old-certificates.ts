@@ -52,7 +52,9 @@ export function judgeCertificates(
 ): Finding | undefined {
   const bad = realServers.filter(hasBadCertificate)
   const good = realServers.filter(({ finding }) => finding.state === 'OK')
-  const isAll = [...vip, ...realServers].every(each => each.finding.state === 'OK' || hasBadCertificate(each))
+  const isAll = [...vip, ...realServers].every(
+    verdict => verdict.finding.state === 'OK' || hasBadCertificate(verdict),
+  )
   if (bad.length === 0 || !isAll) return undefined
   const parts = [...Map.groupBy(bad, describe)].map(
     ([what, alike]) => say`${hasOf(alike, good.length > 0)} ${what}`,
@@ -121,7 +123,9 @@ export function judgeSamples(
   if (samples.length === 0) return answered
   const advice = [limits['on-directors'] ? findProcess : findServer]
   const all = [...asked, ...samples]
-  const text = countCertificates(all.filter(each => each.finding.state === 'OK' || hasBadCertificate(each)))
+  const text = countCertificates(
+    all.filter(verdict => verdict.finding.state === 'OK' || hasBadCertificate(verdict)),
+  )
   const [worstOne] = all
     .filter(hasBadCertificate)
     .toSorted((one, other) => severity(one.finding.state) - severity(other.finding.state))
@@ -132,7 +136,7 @@ export function judgeSamples(
       about: vip.about,
       ...summarizeAttempts(all),
       actions: advice,
-      metrics: answered.metrics.map(each => (each.label === days?.label ? days : each)),
+      metrics: answered.metrics.map(metric => (metric.label === days?.label ? days : metric)),
       children,
     })
   }

@@ -50,8 +50,8 @@ export function judgeConnections(
     const finding = addReason(first.finding, first.reason)
     return actions === undefined || finding.actions?.length ? finding : { ...finding, actions }
   }
-  const tried = verdicts.filter(each => each.finding.state !== 'UNKNOWN')
-  const untried = verdicts.filter(each => each.finding.state === 'UNKNOWN')
+  const tried = verdicts.filter(verdict => verdict.finding.state !== 'UNKNOWN')
+  const untried = verdicts.filter(verdict => verdict.finding.state === 'UNKNOWN')
   const [example] = untried
   if (example === undefined) return judgeShare(vip, tried, options, actions)
   if (tried.length === 0) return example.finding
@@ -63,7 +63,7 @@ export function judgeConnections(
 /** Adds the values `reason` and `symptom` to the finding of a single failed connection. */
 function addReason(finding: Finding, symptom: string): Finding {
   if (finding.kind === 'group')
-    return { ...finding, children: finding.children.map(each => addReason(each, symptom)) }
+    return { ...finding, children: finding.children.map(child => addReason(child, symptom)) }
   return hasFailed(finding)
     ? { ...finding, values: { reason: finding.rule, symptom, ...finding.values } }
     : finding
@@ -88,7 +88,8 @@ export function summarizeAttempts(verdicts: readonly AttemptVerdict[]): {
   const failed = tried
     .map(({ finding }) => worstFirst(statementsOf(finding).filter(hasFailed)))
     .filter(({ length }) => length > 0)
-  const countWith = (impact: Impact) => failed.filter(all => all.some(each => each.clients === impact)).length
+  const countWith = (impact: Impact) =>
+    failed.filter(all => all.some(finding => finding.clients === impact)).length
   const reasons = groupByFrequency(failed, ([first]) => first?.rule)
   const isLimited = isRefusedOverUdp(tried)
   const commonest = isLimited ? reasons.find(([rule]) => rule === 'refused') : reasons[0]
@@ -98,7 +99,7 @@ export function summarizeAttempts(verdicts: readonly AttemptVerdict[]): {
     ({ reason }) => reason,
   )
   const isConnected = commonest?.[1].every(([first]) => first?.values?.isConnected) || undefined
-  const answeredFrom = tried.find(each => each.answeredFrom !== undefined)?.answeredFrom
+  const answeredFrom = tried.find(verdict => verdict.answeredFrom !== undefined)?.answeredFrom
   const namesCause = commonest?.[1].every(([first]) => first?.values?.namesCause) || undefined
   const values = {
     reason: commonest?.[0],
@@ -120,11 +121,11 @@ export function judgeShare(
   options: ServiceOptions,
   actions: readonly Action[] | undefined,
 ): Finding {
-  const failed = tried.filter(each => each.finding.state !== 'OK')
+  const failed = tried.filter(verdict => verdict.finding.state !== 'OK')
   const percent = Math.round((1000 * failed.length) / tried.length) / 10
   const median = findMedianTime(tried)
   // -E and -B show the connection with the median time.
-  const typical = tried.find(each => each.seconds === median)?.finding
+  const typical = tried.find(verdict => verdict.seconds === median)?.finding
   const limits = { warning: options['failed-warning'], critical: options['failed-critical'] }
   const share: Metric = { label: 'failed', value: percent, unit: '%', ...limits, min: 0, max: 100 }
   const text =
@@ -132,7 +133,7 @@ export function judgeShare(
       ? `${vip} answers on all ${tried.length} connections, median ${formatSeconds(median)}`
       : `${describeFailures(vip, tried)}: ${percent} %`
   const measured = measure(text, share)
-  const worstFailure = worst([...failed.map(each => each.finding.state), 'OK'])
+  const worstFailure = worst([...failed.map(verdict => verdict.finding.state), 'OK'])
   // No threshold makes it OK that all connections fail.
   const isBlind: boolean = percent === 100 && measured.state === 'OK'
   return report('connections-failed', measured.text, {
@@ -163,8 +164,8 @@ export function findMedianTime(verdicts: readonly AttemptVerdict[]): number | un
 
 /** Describes the failures: `192.0.2.10:80: 2 of 8 connections failed (connection refused)`. */
 export function describeFailures(vip: string, verdicts: readonly AttemptVerdict[]): string {
-  const tried = verdicts.filter(each => each.finding.state !== 'UNKNOWN')
-  const failed = tried.filter(each => each.finding.state !== 'OK')
+  const tried = verdicts.filter(verdict => verdict.finding.state !== 'UNKNOWN')
+  const failed = tried.filter(verdict => verdict.finding.state !== 'OK')
   const certificates = countCertificates(tried)
   if (certificates !== undefined)
     return `${vip}: ${certificates}, on ${failed.length} of ${tried.length} connections`

@@ -62,7 +62,7 @@ function load(loads: readonly BootEffect[]): Ruleset | undefined {
     joinSavedIptables(textsOf('iptables'), 4),
     joinSavedIptables(textsOf('ip6tables'), 6),
   ]
-  return parts.every(each => each !== undefined) ? parts.flat() : undefined
+  return parts.every(part => part !== undefined) ? parts.flat() : undefined
 }
 
 /** Finds the saved rule that makes `gives` true. If there is none, a rule that works at present exists only at run time. */
@@ -77,7 +77,7 @@ export function findSavedRule(
     return place === undefined ? notFound(topics) : concludeUnparsedPlace(place, topics)
   }
   if (gives(saved)) {
-    const giver = loads.slice(0, 20).find(each => givesAlone([each])) ?? loads[0]
+    const giver = loads.slice(0, 20).find(load => givesAlone([load])) ?? loads[0]
     return { effect: 'restored', place: giver?.place }
   }
   const blocked = Map.groupBy(
@@ -91,7 +91,7 @@ export function findSavedRule(
 }
 
 const isUnknown = ({ conditions, actions }: Rule): boolean =>
-  conditions.some(({ on }) => on === 'unknown') || actions.some(each => each.do === 'unknown')
+  conditions.some(({ on }) => on === 'unknown') || actions.some(action => action.do === 'unknown')
 
 /** True if no rule sets a mark or redirects a packet in a way that the agent does not understand. */
 function isPlain(ruleset: Ruleset): boolean {
@@ -107,7 +107,8 @@ export function makePacket(
   roles: Roles,
 ): Packet {
   const family = familyOf(address)
-  const named: string[] = roles.director?.model.instances.flatMap(each => each.interface?.value ?? []) ?? []
+  const named: string[] =
+    roles.director?.model.instances.flatMap(instance => instance.interface?.value ?? []) ?? []
   const others: string[] = roles.interfaces.flatMap(({ name }) => (name === 'lo' ? [] : name))
   return {
     family,
@@ -125,7 +126,7 @@ export function makePacket(
 
 /** Finds the saved rule that redirects a VIP to this host. The firewall may deliver a VIP that no interface has. */
 export function findRedirect(vip: string, roles: Roles, filters: BootFirewall): BootSearchResult {
-  const service = roles.targets.find(each => each.vip === vip)?.service
+  const service = roles.targets.find(target => target.vip === vip)?.service
   const packet: Packet = makePacket(vip, service?.protocol ?? 'tcp', service?.port, roles)
   return findSavedRule(vip, ruleset => follow(ruleset, ['prerouting'], packet)?.how === 'redirected', filters)
 }
@@ -138,16 +139,18 @@ export function findMarks(roles: Roles, filters: BootFirewall): BootNeedResult[]
   const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
   const vips: string[] = vipsOf(instances)
   const marks = virtualServers.flatMap(({ targets }) =>
-    targets.flatMap(each => (each.kind === 'fwmark' ? each.fwmark : [])),
+    targets.flatMap(target => (target.kind === 'fwmark' ? target.fwmark : [])),
   )
   return unique(marks).map(mark => {
     const listMarked = (ruleset: Ruleset): Packet[] =>
       ruleset
         .flatMap(({ rules }) =>
-          rules.filter(({ actions }) => actions.some(each => each.do === 'mark' && each.value === mark)),
+          rules.filter(({ actions }) =>
+            actions.some(action => action.do === 'mark' && action.value === mark),
+          ),
         )
         .flatMap(({ conditions }) =>
-          conditions.flatMap(each => (each.on === 'port' ? each.ranges.flat() : [])).concat(1),
+          conditions.flatMap(condition => (condition.on === 'port' ? condition.ranges.flat() : [])).concat(1),
         )
         .slice(0, 20)
         .flatMap(port =>

@@ -34,7 +34,8 @@ export function listOwnVips({ targets, director, interfaces }: Roles): string[] 
   ])
   return [...vips].filter(
     vip =>
-      !moved.has(vip) || findAddressAssignments(vip, interfaces).some(each => isLoopback(each.interface)),
+      !moved.has(vip) ||
+      findAddressAssignments(vip, interfaces).some(assignment => isLoopback(assignment.interface)),
   )
 }
 
@@ -44,7 +45,7 @@ export async function findVips(roles: Roles, boot: Boot, filters: BootFirewall):
   return vips.map(vip => {
     const local = routes[familyOf(vip)]
     const route = local?.ok ? localRouteOf(vip, local.value) : undefined
-    const isTunnelled: boolean = roles.targets.some(each => each.vip === vip && each.method === 'TUN')
+    const isTunnelled: boolean = roles.targets.some(target => target.vip === vip && target.method === 'TUN')
     const device: string = route?.device ?? (!isTunnelled ? 'lo' : familyOf(vip) === 4 ? 'tunl0' : 'ip6tnl0')
     const isRedirected: boolean = local?.ok === true && route === undefined
     const found: BootSearchResult = findAddress([vip, route?.address ?? vip], route?.device, boot)
@@ -65,9 +66,11 @@ function findAddress(names: readonly string[], device: string | undefined, boot:
   const isOn = (label: string, name: string): boolean => label === name || label.startsWith(`${name}:`)
   const own = effects
     .filter(
-      ({ name, value }) => name !== '*' || value === undefined || labels.some(each => isOn(each, value)),
+      ({ name, value }) => name !== '*' || value === undefined || labels.some(label => isOn(label, value)),
     )
-    .map(each => (device === undefined || isOn(each.value ?? '', device) ? each : { ...each, isSure: false }))
+    .map(effect =>
+      device === undefined || isOn(effect.value ?? '', device) ? effect : { ...effect, isSure: false },
+    )
   return weighEffects(own, topics)
 }
 
@@ -78,15 +81,15 @@ export function listInterfaces(roles: Roles): Interface[] {
   const names = new Set([
     ...(director?.model.interfaces.map(({ name }) => name) ?? []),
     ...listOwnVips(roles).flatMap(vip =>
-      findAddressAssignments(vip, interfaces).map(each => each.interface.name),
+      findAddressAssignments(vip, interfaces).map(assignment => assignment.interface.name),
     ),
     ...listFacing(roles),
     ...(targets.some(({ method }) => method === 'TUN') ? tunnelNames : []).filter(name =>
-      interfaces.some(each => each.name === name && each.flags.includes('UP')),
+      interfaces.some(link => link.name === name && link.flags.includes('UP')),
     ),
   ])
-  for (const name of names) names.add(interfaces.find(each => each.name === name)?.below ?? name)
-  return interfaces.filter(each => names.has(each.name) && !made.has(each.name) && !isLoopback(each))
+  for (const name of names) names.add(interfaces.find(link => link.name === name)?.below ?? name)
+  return interfaces.filter(link => names.has(link.name) && !made.has(link.name) && !isLoopback(link))
 }
 
 /** Returns the interfaces on which a real server receives packets from the directors. */
@@ -97,10 +100,10 @@ function listFacing({ targets, interfaces, gateways }: Roles): string[] {
 }
 
 export function findInterfaces(roles: Roles, boot: Boot): BootNeedResult[] {
-  const virtual = listInterfaces(roles).filter(each => !isPreexistingInterface(each))
+  const virtual = listInterfaces(roles).filter(link => !isPreexistingInterface(link))
   return virtual.map(({ name, kind: type = '' }) => {
-    const effects = selectBootEffects(boot, 'interface', name).map(each =>
-      bootedKinds.test(type) ? each : { ...each, isSure: false },
+    const effects = selectBootEffects(boot, 'interface', name).map(effect =>
+      bootedKinds.test(type) ? effect : { ...effect, isSure: false },
     )
     return { kind: 'interface', name, type, ...weighEffects(effects, topics) }
   })
@@ -114,14 +117,14 @@ export function findAddresses(roles: Roles, boot: Boot): BootNeedResult[] {
   const { director, interfaces } = roles
   const facing: string[] = listFacing(roles)
   const moving = new Set([...listOwnVips(roles), ...vipsOf(director?.model.instances ?? [])])
-  const own = (each: Interface): string[] =>
-    each.addresses.flatMap(({ address, scope }) =>
+  const own = (link: Interface): string[] =>
+    link.addresses.flatMap(({ address, scope }) =>
       scope === 'global' && !moving.has(address) ? address : [],
     )
   const needed = new Set([
     ...(director === undefined
       ? []
-      : listSources(director.model, name => interfaces.filter(each => each.name === name).flatMap(own))),
+      : listSources(director.model, name => interfaces.filter(link => link.name === name).flatMap(own))),
     ...interfaces
       .filter(({ name }) => facing.includes(name))
       .flatMap(own)
@@ -152,7 +155,7 @@ function listSources(
   { instances, virtualServers }: Model,
   addressesOf: (name: string) => string[],
 ): string[] {
-  const checkers = virtualServers.flatMap(({ realServers }) => realServers.flatMap(each => each.checkers))
+  const checkers = virtualServers.flatMap(({ realServers }) => realServers.flatMap(server => server.checkers))
   return [
     ...instances.flatMap(
       ({ unicastSource, interface: main, vips }) =>
@@ -174,19 +177,21 @@ export async function findGateways(
   for (const family of new Set(gateways.map(familyOf))) {
     const routes = await readDefaultRoutes(family, boot.files.probes, boot.files.deadline)
     const shown: string = routes.ok ? JSON.stringify(routes.value) : ''
-    for (const name of new Set(gateways.filter(each => shown.includes(`"${each}"`)))) {
+    for (const name of new Set(gateways.filter(gateway => shown.includes(`"${gateway}"`)))) {
       // Only one default route counts.
       const rivals = selectBootEffects(boot, 'gateway').filter(
-        each => each.name === '*' || familyOf(each.name) === family,
+        effect => effect.name === '*' || familyOf(effect.name) === family,
       )
-      const effects = rivals.map(each => (each.name === name ? each : { ...each, isUndone: true as const }))
+      const effects = rivals.map(rival =>
+        rival.name === name ? rival : { ...rival, isUndone: true as const },
+      )
       const found: BootSearchResult = weighEffects(
         [...effects, ...selectBootEffects(boot, 'mention', name)],
         topics,
       )
-      const link = interfaces.find(each => isInNetwork(name, each))
+      const link = interfaces.find(link => isInNetwork(name, link))
       const mayBeLeased: boolean =
-        link?.addresses.some(each => each.dynamic && each.family === family) === true
+        link?.addresses.some(address => address.dynamic && address.family === family) === true
       if (found.effect !== 'not found' || !mayBeLeased)
         facts.push({ kind: 'gateway', name, device: link?.name, ...found })
     }

@@ -45,14 +45,14 @@ export async function findOpenings(roles: Roles, filters: BootFirewall): Promise
   }
   if (saved === undefined) return noteDoubt('clients')
   return all.flatMap(([name, journeys]): BootNeedResult[] => {
-    const found = journeys.flatMap(each => [
-      compareNat(name, each, filters),
-      compareFilter(name, each, saved, filters),
+    const found = journeys.flatMap(journey => [
+      compareNat(name, journey, filters),
+      compareFilter(name, journey, saved, filters),
     ])
     const facts: BootSearchResult[] = found.filter(each => typeof each === 'object')
     const open = facts.find(({ effect }) => effect !== 'restored')
     if (open === undefined && found.includes('unknown')) return noteDoubt(name)
-    return (open ? [open] : facts.slice(0, 1)).map(each => ({ kind: 'filter', name, ...each }))
+    return (open ? [open] : facts.slice(0, 1)).map(result => ({ kind: 'filter', name, ...result }))
   })
 }
 
@@ -88,7 +88,7 @@ function compareFilter(
     !isDropped(ruleset, hooks, packet) && findUndecidedRule(ruleset, hooks, packet) === undefined
   const mayDrop: boolean = saved.some(
     ({ base, rules }) =>
-      base?.drops || rules.some(({ actions }) => actions.some(each => /drop|unknown/.test(each.do))),
+      base?.drops || rules.some(({ actions }) => actions.some(action => /drop|unknown/.test(action.do))),
   )
   if (!mayDrop) return 'not needed'
   if (passes(saved)) return { effect: 'restored', place }
@@ -122,8 +122,10 @@ function* listRequiredPackets(
       service ? { ...service, vip: method === 'NAT' ? rip : vip } : [],
     ),
     ...virtualServers.flatMap(({ protocol, targets }) =>
-      targets.flatMap(each =>
-        each.kind === 'address' && each.port > 0 ? { protocol, vip: each.first, port: each.port } : [],
+      targets.flatMap(target =>
+        target.kind === 'address' && target.port > 0
+          ? { protocol, vip: target.first, port: target.port }
+          : [],
       ),
     ),
   ]

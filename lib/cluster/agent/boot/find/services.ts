@@ -49,11 +49,11 @@ async function findService(name: string, boot: Boot): Promise<BootSearchResult> 
   // Only a daemon that detaches from its script outlives it.
   const launches = selectBootEffects(boot, 'program', bare)
     .filter(({ task }) => task !== name && !task.endsWith('.service'))
-    .map(each => ({
-      ...each,
-      isSure: each.isSure && /^(?:keepalived|nginx)$/.test(bare) && /^(?:-D)?$/.test(each.value ?? ''),
+    .map(effect => ({
+      ...effect,
+      isSure: effect.isSure && /^(?:keepalived|nginx)$/.test(bare) && /^(?:-D)?$/.test(effect.value ?? ''),
     }))
-  const starts = selectBootEffects(boot, 'service', name, ...aliases.map(each => each.name))
+  const starts = selectBootEffects(boot, 'service', name, ...aliases.map(alias => alias.name))
   const found: BootSearchResult = weighEffects(
     [...starts, ...(service?.obstacle || !service ? launches : [])],
     topics,
@@ -117,8 +117,8 @@ export async function findServices(
   const facts: BootNeedResult[] = []
   for (const [name, { port, mayWait }] of ports.entries().take(maxPorts)) {
     const groups: string[] = [...(owners.get(name) ?? [])].slice(0, 20)
-    const own = await Promise.all(groups.map(group => findOwner(group, boot)))
-    const known = own.filter(each => each !== undefined)
+    const results = await Promise.all(groups.map(group => findOwner(group, boot)))
+    const known = results.filter(result => result !== undefined)
     const found =
       known.find(({ effect }) => effect !== 'restored') ??
       known[0] ??

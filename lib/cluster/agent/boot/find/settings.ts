@@ -80,24 +80,24 @@ function findSetting(
   // The keys of IPVS only exist with its module.
   const loading = new Set([
     ofKeepalived,
-    ...selectBootEffects(boot, 'module', 'ip_vs').flatMap(each => (each.isSure ? each.task : [])),
+    ...selectBootEffects(boot, 'module', 'ip_vs').flatMap(effect => (effect.isSure ? effect.task : [])),
   ])
   const writes: BootEffect[] = selectBootEffects(boot, 'setting')
     .filter(({ name }) =>
       [setting.key, setting.alias, setting.ofInterface].some(key => key && matches(name, key)),
     )
-    .map(each => (isEarly || loading.has(each.task) ? each : { ...each, isSure: false }))
+    .map(effect => (isEarly || loading.has(effect.task) ? effect : { ...effect, isSure: false }))
   const running: BootEffect[] = writes.filter(({ obstacle }) => obstacle === undefined)
   const files: readonly SysctlAssignment[] = isEarly ? boot.assignments : []
   const possible: BootValue[] = predict(setting, files, running)
-  const [good, bad] = [possible.find(fits), possible.find(each => !fits(each))]
+  const [good, bad] = [possible.find(fits), possible.find(value => !fits(value))]
   if (bad === undefined)
     return good?.place === undefined ? undefined : { effect: 'restored', place: good.place }
   if (good !== undefined) return concludeUnparsedPlace(bad.place ?? good.place ?? '', topics)
   const word: string = setting.key.split('/').at(-1) ?? ''
   const [mention] = [word, swapSeparators(setting.key), ...(isEarly ? [] : ['ip_vs'])]
     .flatMap(each => selectBootEffects(boot, 'mention', each))
-    .filter(each => !each.obstacle)
+    .filter(effect => !effect.obstacle)
   const weaken = (found: BootSearchResult): BootSearchResult =>
     mention === undefined ? found : { ...found, effect: 'not found' }
   const prevented: BootEffect[] = writes.filter(({ obstacle }) => obstacle)
@@ -128,7 +128,7 @@ function predict(
     const ofTasks = new Map<string, BootValue[]>()
     let isReplaced = false
     for (const { name, value = '', place, task, isSure } of writes) {
-      if (!keys.some(each => matches(name, each))) continue
+      if (!keys.some(key => matches(name, key))) continue
       const numbers: string = readNumbers(value, initial.split(' ').length) ?? '-1'
       const written: BootValue = { key: before.key, value: numbers, place }
       ofTasks.set(task, isSure ? [written] : [...(ofTasks.get(task) ?? []).slice(-9), written])
@@ -144,8 +144,8 @@ function predict(
   // An interface inherits the default when it appears.
   const inherited =
     readFiles(ofInterface, setting, files) ?? readFiles(key.replace('/all/', '/default/'), setting, files)
-  const own: BootValue[] = read([ofInterface], { value: initial, ...inherited, key: ofInterface })
-  return general.flatMap(one => own.map(other => (Number(other.value) > Number(one.value) ? other : one)))
+  const values: BootValue[] = read([ofInterface], { value: initial, ...inherited, key: ofInterface })
+  return general.flatMap(one => values.map(other => (Number(other.value) > Number(one.value) ? other : one)))
 }
 
 function readFiles(
@@ -239,22 +239,22 @@ async function listRpFilterSysctls(roles: Roles, boot: Boot): Promise<Sysctl[]> 
   // For use_vmac, keepalived sets it by itself.
   const ofDirector = instances.some(({ useVmac }) => useVmac)
     ? []
-    : instances.map(each => each.interface?.value)
+    : instances.map(instance => instance.interface?.value)
   const devices = listInterfaces(roles).filter(
     ({ name, kind = '' }) => ofDirector.includes(name) || /^(?:ipip|gre)$/.test(kind),
   )
   const live = await Promise.all(devices.map(({ name }) => readOfInterface('rp_filter', name, boot)))
-  return live.filter(({ value }) => value !== '1').map(each => ({ ...each, alike: ['0', '2'] }))
+  return live.filter(({ value }) => value !== '1').map(sysctl => ({ ...sysctl, alike: ['0', '2'] }))
 }
 
 async function listForwardingAndBindSysctls({ director, local }: Roles, boot: Boot): Promise<Sysctl[]> {
   if (director === undefined) return []
   const { instances, virtualServers } = director.model
-  const vips = instances.flatMap(each =>
-    each.vips.map(vip => ({ ...vip, device: vip.device ?? each.interface?.value })),
+  const vips = instances.flatMap(instance =>
+    instance.vips.map(vip => ({ ...vip, device: vip.device ?? instance.interface?.value })),
   )
   const isRouter: boolean =
-    virtualServers.length + local.length === 0 && new Set(vips.map(each => each.device)).size > 1
+    virtualServers.length + local.length === 0 && new Set(vips.map(vip => vip.device)).size > 1
   const natted = virtualServers.flatMap(({ realServers }) =>
     realServers.filter(({ method }) => method === 'NAT'),
   )
@@ -265,9 +265,9 @@ async function listForwardingAndBindSysctls({ director, local }: Roles, boot: Bo
     const forwarding = `net/ipv${family}/conf/all/forwarding`
     if ((isRouter ? vips : natted).some(each => each.family === family))
       needed.push(family === 4 ? { key: 'net/ipv4/ip_forward', alias: forwarding } : { key: forwarding })
-    if (vips.some(each => each.family === family && bound.has(each.address)))
+    if (vips.some(vip => vip.family === family && bound.has(vip.address)))
       needed.push({ key: `net/ipv${family}/ip_nonlocal_bind` })
   }
   const live = await Promise.all(needed.map(({ key }) => readLive(key, boot)))
-  return needed.filter((_, at) => live[at] === '1').map(each => ({ ...each, value: '1', initial: '0' }))
+  return needed.filter((_, at) => live[at] === '1').map(sysctl => ({ ...sysctl, value: '1', initial: '0' }))
 }

@@ -34,12 +34,13 @@ export function toClassicCluster(
   const balanced: ConfiguredService[] = listVirtualServices(directors)
   const known: string[] = listVips(directors, balanced, site)
   const [services, vips, servers] = [{ ...site.services }, { ...site.vips }, { ...site['real-servers'] }]
-  for (const each of balanced)
-    if (each.service.kind === 'address')
-      services[each.key] = chooseRequest(each, each.service.port, services[each.key])
+  for (const service of balanced)
+    if (service.service.kind === 'address')
+      services[service.key] = chooseRequest(service, service.service.port, services[service.key])
   const addresses = new Map<string, string>()
   for (const { name, address } of hosts) {
-    if (directors.some(each => each.name === name) && !addresses.has(name)) addresses.set(name, address)
+    if (directors.some(director => director.name === name) && !addresses.has(name))
+      addresses.set(name, address)
     else if (known.includes(address)) vips[address] = { ...vips[address], name }
     else servers[name] = [...(Object.hasOwn(servers, name) ? (servers[name] ?? []) : []), address]
   }

@@ -157,9 +157,9 @@ function findObsolete(
   let hasOtherCluster: boolean = false
   const made = new Set(files.map(({ path }) => join(directory, path)))
   const found = listFiles(directory)
-  const ownFormats: Format[] = unique([format, ...files.flatMap(each => each.format ?? [])])
+  const ownFormats: Format[] = unique([format, ...files.flatMap(file => file.format ?? [])])
   for (const path of found) {
-    const fitting: string[] = ownFormats.filter(each => formats[each].extension === extname(path))
+    const fitting: string[] = ownFormats.filter(format => formats[format].extension === extname(path))
     if (made.has(path) || fitting.length === 0) continue
     const stamp = stampOf(statFile(path))
     const text = readText(path)

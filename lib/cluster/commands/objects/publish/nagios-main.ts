@@ -59,7 +59,7 @@ function listConfig(top: string): { readonly files: string[]; readonly folders: 
     // A link may lead back to a directory above it.
     if (directories.has(real)) return
     directories.add(real)
-    for (const { name } of listDirectory(directory).filter(each => !each.name.startsWith('.'))) {
+    for (const { name } of listDirectory(directory).filter(dirent => !dirent.name.startsWith('.'))) {
       const path = join(directory, name)
       const stats = existsSync(path) ? statSync(path) : undefined
       if (stats?.isDirectory()) visit(path)

@@ -132,7 +132,7 @@ function refuseEmpty(
  * The services that notify need their previous output, and only the sample file of Nagios turns the setting on.
  */
 function adviseRetention(text: string, main: string, { files }: Publication): string[] {
-  const hasMemory: boolean = files.some(each => each.text.includes('--previous '))
+  const hasMemory: boolean = files.some(file => file.text.includes('--previous '))
   if (!hasMemory || Number(readVariable(text, 'retain_state_information')) > 0) return []
   return [
     'After each reload, Nagios repeats its alarms, and may miss their end.',
@@ -145,7 +145,7 @@ function adviseRetention(text: string, main: string, { files }: Publication): st
  * The sample command of Nagios sends only the first line, which is often too short for the fix.
  */
 function adviseLongNotifications(text: string, main: string, { files }: Publication): string[] {
-  if (files.some(each => each.text.includes('$CONTACTEMAIL$'))) return []
+  if (files.some(file => file.text.includes('$CONTACTEMAIL$'))) return []
   const isShort = (line: string): boolean =>
     line.length < 4_000 &&
     /^\s*command_line\s.*\$SERVICEOUTPUT\$.*\$CONTACTEMAIL\$/.test(line) &&

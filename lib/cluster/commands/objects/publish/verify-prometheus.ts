@@ -10,7 +10,7 @@ export async function verifyPrometheus({
   deadline,
 }: StagedPublication): Promise<Verification> {
   const { program = 'promtool' } = settings
-  const { path } = survey.changes.find(each => each.path.endsWith('.yml')) ?? {}
+  const { path } = survey.changes.find(change => change.path.endsWith('.yml')) ?? {}
   if (path === undefined) return { kind: 'unasked' }
   const command = commandLine(program, 'check', 'rules', path)
   if (!isInstalled(program)) return { kind: 'unverified', command, reason: 'promtool is not installed' }

@@ -72,8 +72,8 @@ function renderClusterServices(service: PlanService, plan: Plan, site: Site, che
     members: listAgentHosts(plan).join(','),
   }
   const downtimes = `--downtimes '$HOSTDOWNTIME:${group.hostgroup_name}:,$ $HOSTNAME:${group.hostgroup_name}:,$'`
-  const render = (each: PlanService | undefined, more: Directives, macros: readonly string[]): string[] =>
-    each === undefined ? [] : [renderService(each, site, checks, more, macros)]
+  const render = (service: PlanService | undefined, more: Directives, macros: readonly string[]): string[] =>
+    service === undefined ? [] : [renderService(service, site, checks, more, macros)]
   return [
     define('command', command),
     define('host', host),
@@ -122,7 +122,9 @@ function renderQuestion(
   return [
     renderService(main, site, checks, notifying, [downtimes, previous]),
     define('command', command),
-    ...numbered.map(each => renderService(each, site, checks, notifying, [previous], command.command_name)),
+    ...numbered.map(service =>
+      renderService(service, site, checks, notifying, [previous], command.command_name),
+    ),
   ]
 }
 
@@ -148,7 +150,7 @@ function renderPrevious({ services }: PlanAlarmServices, { notify, cluster }: Si
   const macros = [
     macro('SERVICESTATETYPE', main),
     macro('SERVICENOTIFICATIONNUMBER', main),
-    ...services.map(each => macro('SERVICESTATE', each)),
+    ...services.map(service => macro('SERVICESTATE', service)),
     macro('LONGSERVICEOUTPUT', main),
   ]
   const memory: string = notify.memory === 'output' ? '' : `--memory ${nagiosArgument(cluster)} `
@@ -301,7 +303,7 @@ function renderDependencies({ services }: Plan): string[] {
   const byHost = Map.groupBy(services, ({ host }) => host)
   return services.flatMap(({ host, name, call }) => {
     const dependents =
-      call === undefined ? (byHost.get(host) ?? []).filter(each => each.command !== undefined) : []
+      call === undefined ? (byHost.get(host) ?? []).filter(service => service.command !== undefined) : []
     return dependents.length === 0 ? [] : renderDependency(name, dependents, { host_name: host }, host)
   })
 }
@@ -317,7 +319,7 @@ export function renderDependency(
     ...hosts,
     service_description: nagiosText(agent),
     dependent_host_name: dependentHost,
-    dependent_service_description: dependents.map(each => nagiosText(each.name)).join(','),
+    dependent_service_description: dependents.map(dependent => nagiosText(dependent.name)).join(','),
     execution_failure_criteria: 'u,c',
     notification_failure_criteria: 'u,c',
   })

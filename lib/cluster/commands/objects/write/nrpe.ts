@@ -137,13 +137,13 @@ function renderCommand(
   checks: Checks,
 ): string {
   if (call === undefined) return ''
-  const render = (each: CheckCall, plugins: string | undefined) =>
-    `command[${command}]=${nrpeCall(writeCall(each, checks), plugins)}`
+  const render = (call: CheckCall, plugins: string | undefined) =>
+    `command[${command}]=${nrpeCall(writeCall(call, checks), plugins)}`
   // --firewall and finding the directory make the line longer.
   // A command that only fits without them stays as in earlier releases.
   const line =
     [call, withoutFirewall(call)]
-      .map(each => render(each, directory))
+      .map(call => render(call, directory))
       .find(each => Buffer.byteLength(each) <= nrpeLineBytes) ??
     render(withoutFirewall(call), directory ?? systems.debian.plugins)
   const bytes = Buffer.byteLength(line)

@@ -148,10 +148,10 @@ export function shareSnapshot(plan: Plan, { check, share, transport }: Site): Pl
     standby: standby && follow(standby),
     failover: failover && follow(failover),
     certificates: certificates && { ...certificates, ...follow(certificates) },
-    services: services.map(each => (asksAgent(each) ? follow(each) : each)),
+    services: services.map(service => (asksAgent(service) ? follow(service) : service)),
     questions: questions.map(question => ({
       ...question,
-      services: question.services.map((each, at) => (at === 0 ? notify(each) : each)),
+      services: question.services.map((service, at) => (at === 0 ? notify(service) : service)),
     })),
   }
 }

@@ -70,7 +70,7 @@ export function serveNagios(
     using cleanUp = new DisposableStack()
     const connections: NewConnection[] = []
     for (const plugin of runner.names) {
-      const socket = cleanUp.adopt(await connectToNagios(querySocket, signal), each => each.destroy())
+      const socket = cleanUp.adopt(await connectToNagios(querySocket, signal), socket => socket.destroy())
       connections.push({
         plugin,
         socket,
@@ -83,7 +83,7 @@ export function serveNagios(
     )
     const links: WorkerConnection[] = []
     try {
-      const add = async (each: NewConnection) => links.push(await register(each, jobs.run))
+      const add = async (connection: NewConnection) => links.push(await register(connection, jobs.run))
       for (const each of await Promise.allSettled(connections.map(add)))
         if (each.status === 'rejected') throw each.reason
       problem = undefined

@@ -63,7 +63,7 @@ export class SshConnections {
   }
 
   get count(): number {
-    return [...this.#kept.values()].filter(each => each.mayKeep).length
+    return [...this.#kept.values()].filter(connection => connection.mayKeep).length
   }
 
   /**
@@ -91,7 +91,7 @@ export class SshConnections {
     connection.mayKeep ??= await allowsPersistentConnection(argv, deadline)
     // It stays busy until it expires.
     if (!connection.mayKeep) return runCommand('ssh', argv, deadline)
-    const options: string[] = [...this.#locate(name), ...settings.flatMap(each => ['-o', each])]
+    const options: string[] = [...this.#locate(name), ...settings.flatMap(setting => ['-o', setting])]
     const words: string[] = [...options, ...argv]
     const run: CommandOutcome = await (mayStay
       ? runInSession(connection, words, deadline)

@@ -92,17 +92,17 @@ export async function awaitResults(
     const ofAgents: (LastResult | undefined)[] = hosts.map(find)
     const unserved: LastResult[] = all.filter(({ output }) => unreachableOutput.test(output))
     firstUnserved ??= unserved[0]?.output
-    const outdated: LastResult[] = [...ofAgents, ...unserved].flatMap(each =>
-      each && each.time < since ? each : [],
+    const outdated: LastResult[] = [...ofAgents, ...unserved].flatMap(result =>
+      result && result.time < since ? result : [],
     )
     if (signal.aborted || (outdated.length === 0 && !ofAgents.includes(undefined))) {
-      const failures: string[] = ofAgents.flatMap((each, at) => {
-        const problem: string | undefined = each === undefined ? absence : findProblem(each, since)
+      const failures: string[] = ofAgents.flatMap((result, at) => {
+        const problem: string | undefined = result === undefined ? absence : findProblem(result, since)
         return problem === undefined ? [] : `${hosts[at]}: ${problem}`
       })
       return { hosts, failures, unserved: firstUnserved }
     }
-    for (const each of outdated) await forceCheck(results, each, forced)
+    for (const result of outdated) await forceCheck(results, result, forced)
   }
 }
 

@@ -54,7 +54,7 @@ export async function loadSnapshotsAt(
   const covered = new Set(found.flatMap(({ cluster, chosen }) => (chosen ? cluster.name : [])))
   const isRetired = ({ name, histories }: RecordedCluster) =>
     covered.has(name) ||
-    (covered.size > 0 && histories.every(each => findEnd(each) < span.from - retiredAfter))
+    (covered.size > 0 && histories.every(history => findEnd(history) < span.from - retiredAfter))
   const snapshots: Snapshot[] = []
   for (const { cluster, chosen } of found)
     if (chosen !== undefined) snapshots.push(await explainSnapshot(cluster, chosen, span))
@@ -116,12 +116,15 @@ async function explainSnapshot(
   const [incident] = listPlaced(cluster)
     .map(each => each.period)
     .filter(
-      each => hasFault(each) && each.verdict !== period.verdict && measureDistance(each, span.from) < reach,
+      historyPeriod =>
+        hasFault(historyPeriod) &&
+        historyPeriod.verdict !== period.verdict &&
+        measureDistance(historyPeriod, span.from) < reach,
     )
-    .sort(orderBy(each => measureDistance(each, span.from)))
+    .sort(orderBy(period => measureDistance(period, span.from)))
   const isRepeated = history.periods.some(
-    (each, at) =>
-      each.start < span.to && span.from <= (history.periods[at - 1]?.end ?? 0) && isSetBack(history, at),
+    (period, at) =>
+      period.start < span.to && span.from <= (history.periods[at - 1]?.end ?? 0) && isSetBack(history, at),
   )
   const others = `. All snapshots from ${show(period.start)} to ${show(period.end)} had this verdict`
   const notes = [

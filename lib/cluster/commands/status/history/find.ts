@@ -115,11 +115,11 @@ export async function findRecorded(
 
 async function listHistories(store: StateDirectory): Promise<SnapshotHistory[]> {
   const all: HistoryPeriod[] = listPeriods(await listKeys(clusterFiles.history, '', { store }))
-  return groupAlike(all, each => `${each.key} ${each.recorder}`).map(periods => {
+  return groupAlike(all, period => `${period.key} ${period.recorder}`).map(periods => {
     // Two runs at once may exceed the limits for a moment.
     let bytes = 0
     const beyond = periods.findLastIndex(({ looks }) => {
-      bytes += sumOf(looks, each => Math.min(each.bytes, historyLimits.look))
+      bytes += sumOf(looks, look => Math.min(look.bytes, historyLimits.look))
       return bytes > 2 * historyLimits.bytes
     })
     const kept = periods.slice(beyond + 1).slice(-historyLimits.looks)

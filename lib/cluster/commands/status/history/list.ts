@@ -57,7 +57,7 @@ export async function showHistory(
   for (const cluster of clusters)
     for (const history of cluster.histories) {
       const events = (await listEvents(history, now)).filter(
-        each => (each.end ?? ('gap' in each ? now : each.lastSeen)) >= from,
+        event => (event.end ?? ('gap' in event ? now : event.lastSeen)) >= from,
       )
       const [start, end] = [history.periods[0]?.start ?? 0, history.periods.at(-1)?.end ?? 0]
       const edits: ConfigChangeSet[] = await listEdits(history, Math.max(start, from))
@@ -65,7 +65,7 @@ export async function showHistory(
     }
   if (output === 'json') return `${renderFacts({ version, histories: lists.map(describeList), remarks })}\n`
   const style = { colour: program.colour, isVerbose: verbose > 0 }
-  return `${[...lists.map(each => renderList(each, style)), ...remarks.map(clean)].join('\n\n')}\n`
+  return `${[...lists.map(list => renderList(list, style)), ...remarks.map(clean)].join('\n\n')}\n`
 }
 
 function isIncident(event: Incident | HistoryBlank): event is Incident {
@@ -77,15 +77,15 @@ function renderList(
   { cluster, history, start, end, events, edits }: HistoryListing,
   style: TextStyle,
 ): string {
-  const { faults = [], planned } = Object.groupBy(events.filter(isIncident), each =>
-    each.isPlanned ? 'planned' : 'faults',
+  const { faults = [], planned } = Object.groupBy(events.filter(isIncident), event =>
+    event.isPlanned ? 'planned' : 'faults',
   )
   const shown = style.isVerbose ? events : events.slice(-maxShown)
   // Changes must not push the incidents off the list.
   const left: ConfigChangeSet[] = edits.slice(style.isVerbose ? 0 : -maxShown)
   const hidden = events.length - shown.length + edits.length - left.length
   const takeEdits = (until: number): string[] =>
-    left.splice(0, left.findLastIndex(each => each.end <= until) + 1).map(each => renderEdit(each, style))
+    left.splice(0, left.findLastIndex(each => each.end <= until) + 1).map(set => renderEdit(set, style))
   const source = cluster.histories.length > 1 ? `, according to ${recorders[history.recorder]}` : ''
   const number =
     (faults.length === 0 ? 'no incident' : count(faults.length, 'incident')) +
@@ -153,8 +153,10 @@ function describeList({ cluster, history, start, end, events, edits }: HistoryLi
       command: writeCommandAt(cluster, worstSnapshot),
     })),
     changes: edits.flatMap(({ changes }) => changes.map(publishDifference)),
-    gaps: events.flatMap(each =>
-      isIncident(each) ? [] : { reason: each.gap, start: writeTime(each.start), end: writeTime(each.end) },
+    gaps: events.flatMap(event =>
+      isIncident(event)
+        ? []
+        : { reason: event.gap, start: writeTime(event.start), end: writeTime(event.end) },
     ),
   }
 }
@@ -280,8 +282,8 @@ async function listOccurrences(history: SnapshotHistory, period: HistoryPeriod):
       }),
     ),
     ...[...causes, ...planned]
-      .filter(each => !belongsToEarlierIncident(each, cluster))
-      .map(each => toOccurrence(each, explain(each).sentence)),
+      .filter(fault => !belongsToEarlierIncident(fault, cluster))
+      .map(fault => toOccurrence(fault, explain(fault).sentence)),
   ]
 }
 

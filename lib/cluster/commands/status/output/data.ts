@@ -29,23 +29,26 @@ function describeStatus(status: Status): object {
     const about = aboutOf(problem)
     return { rule, variant, state, host, peer, check, ...words, about, clients, values, actions }
   }
-  const describeCause = (each: Fault) => {
-    const { sentence, lines, steps, details } = status.explain(each)
+  const describeCause = (fault: Fault) => {
+    const { sentence, lines, steps, details } = status.explain(fault)
     const { stay, inquiry } = details
     return {
       sentence,
       explanation: lines,
-      state: each.state,
-      rule: each.cause.rule,
-      hosts: hostsOf(each.alike),
-      hurtsUsers: each.hurtsUsers,
-      clients: each.clients,
+      state: fault.state,
+      rule: fault.cause.rule,
+      hosts: hostsOf(fault.alike),
+      hurtsUsers: fault.hurtsUsers,
+      clients: fault.clients,
       steps: steps.map(({ label, text, kind, command }) => ({ label, text, kind, command })),
       stay: stay && { ...stay, reason: stay.reason && describeReason(stay.reason) },
       suspects: inquiry?.suspects.map(publishDifference),
       isWeak: inquiry?.isWeak || undefined,
-      statements: each.alike.map(describe),
-      consequences: each.consequences.map(one => ({ ...describe(one), isCertain: !each.uncertain.has(one) })),
+      statements: fault.alike.map(describe),
+      consequences: fault.consequences.map(one => ({
+        ...describe(one),
+        isCertain: !fault.uncertain.has(one),
+      })),
     }
   }
   return {

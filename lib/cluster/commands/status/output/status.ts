@@ -54,12 +54,12 @@ function addNotes<Whole extends Summary>(summary: Whole, more: readonly OutputLi
 
 /** Returns the sentences of the checks behind a fault, each once. */
 export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
-  return unique(problemsOf(fault).map(each => describeProblem(each, cluster)))
+  return unique(problemsOf(fault).map(problem => describeProblem(problem, cluster)))
 }
 
 export function makeStatusResult({ look, others, remarks = [], since }: SavedSnapshot): StatusResult {
   const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
-    .map(each => makeStatus(each, since))
+    .map(snapshot => makeStatus(snapshot, since))
     .toSorted((one, other) => severity(one.state) - severity(other.state))
   return { worst: addNotes(first, makeLines('notice', remarks)), others: others && rest }
 }

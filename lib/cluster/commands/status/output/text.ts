@@ -40,7 +40,7 @@ const maxLinesOfFurtherFault: number = 5
 export function renderStatusText({ worst, others = [] }: StatusResult, style: TextStyle): string {
   const isBrief = ({ state }: Status): boolean => state === 'OK' && others.length > 0 && !style.isVerbose
   return [worst, ...others]
-    .map(each => renderStatus(isBrief(each) ? { ...each, picture: undefined } : each, style))
+    .map(status => renderStatus(isBrief(status) ? { ...status, picture: undefined } : status, style))
     .join('\n')
 }
 
@@ -64,8 +64,8 @@ export function renderStatus(status: Status, style: TextStyle): string {
  * A single check alarms about them, so the reader may wonder why the cluster does not.
  */
 function listDismissed(cluster: Cluster): string[] {
-  return cluster.weighed.flatMap(each =>
-    each.state === 'OK' ? `no alarm: ${describeProblem(each, cluster)}` : [],
+  return cluster.weighed.flatMap(problem =>
+    problem.state === 'OK' ? `no alarm: ${describeProblem(problem, cluster)}` : [],
   )
 }
 
@@ -110,7 +110,7 @@ function renderFitting(lines: readonly OutputLine[], maxLines: number, manual: s
   const end: string[] = manual === undefined ? [] : [`more: ${manual}`]
   if (all.length + end.length <= maxLines) return [...all.map(renderLine), ...end]
   const kept: OutputLine[] = fitLines(all, maxLines - 1)
-  const gaps: number = all.filter(each => each.kind === 'gap' && !kept.includes(each)).length
+  const gaps: number = all.filter(line => line.kind === 'gap' && !kept.includes(line)).length
   const without: string = gaps === 0 ? 'more: use -v' : `not checked: ${count(gaps, 'more thing')}: use -v`
   return [...kept.map(renderLine), manual === undefined ? without : `more: use -v, or ${manual}`]
 }
@@ -162,7 +162,7 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
   const rest: number = follows.length - max.follows
   const brief: readonly string[] = rest > 1 ? [...follows.slice(0, max.follows), `${rest} more`] : follows
   return [
-    ...body.map(each => ({ ...each, text: indent(each.text) })),
+    ...body.map(line => ({ ...line, text: indent(line.text) })),
     ...traffic,
     ...listStepLines(steps),
     ...makeLines('remark', isVerbose || brief.length === 0 ? [] : [`effect: ${brief.join(' · ')}`]),
@@ -192,7 +192,7 @@ function renderTimeline({ timeline, cluster }: Status, { isVerbose }: TextStyle)
   return [
     moments.length === 0 ? 'no event is known within this time' : 'what has happened:',
     ...(hidden === 0 ? [] : [`${count(hidden, 'earlier event')}: use -v`]),
-    ...shown.map(each => formatMoment(each, cluster.ended)),
+    ...shown.map(entry => formatMoment(entry, cluster.ended)),
     ...remarks,
   ]
 }

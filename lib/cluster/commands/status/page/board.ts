@@ -66,7 +66,7 @@ export function makeClusterDashboard(status: Status, since: number = pageHistory
 }
 
 export function findService(key: string, { cluster }: Status): Service | undefined {
-  return cluster.index.findServices(key).find(each => each.key === key)
+  return cluster.index.findServices(key).find(service => service.key === key)
 }
 
 /**
@@ -77,8 +77,8 @@ function chooseServices(picture: Picture): FoldedService[] {
   const servers = Math.max(cardLimits.servers, Math.floor(cardLimits.allServers / picture.services.length))
   const detailed: number = picture.services.filter(hasWebsites).length
   const websites = Math.max(cardLimits.websites, Math.floor(cardLimits.allWebsites / Math.max(1, detailed)))
-  const foldOne = (each: Picture['services'][number]) =>
-    foldService(each, 0, { servers, websites, besideProblem: websites })
+  const foldOne = (row: Picture['services'][number]) =>
+    foldService(row, 0, { servers, websites, besideProblem: websites })
   if (picture.services.length <= cardLimits.services && detailed === 0) return picture.services.map(foldOne)
   const withProblems = picture.services.filter(({ health }) => health === 'troubled')
   const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, cardLimits.services)

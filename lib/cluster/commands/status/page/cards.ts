@@ -59,16 +59,16 @@ export function renderService(
   ].filter(Boolean)
   // Shares can only be compared in cells of the same width.
   const cell =
-    Math.max(0, ...servers.map(each => each.name.length)) +
+    Math.max(0, ...servers.map(server => server.name.length)) +
     (local.length > 0 ? 14 : hasLargeCards(board) ? 3.5 : 5)
-  const table = board.tables.find(each => each.service === key)
-  const busy = new Set(table?.servers.flatMap(each => (each.entries ? each.name : [])))
-  const chart = drawLine(runs.map(each => each.services.get(key)))
+  const table = board.tables.find(table => table.service === key)
+  const busy = new Set(table?.servers.flatMap(server => (server.entries ? server.name : [])))
+  const chart = drawLine(runs.map(run => run.services.get(key)))
   return html`<li class="${classOf(mark)}"><p><b>${name}</b><span class="time">${time}</span></p>
 <p>${renderMark(mark, board) ?? html`<small>${notes.join(' · ')}</small>${chart}`}</p>${renderRates(service.traffic)}
 ${local.length > 0 && html`<ul class="servers" style="--cell:18ch">${local}</ul>`}
-${websites.length > 0 && html`<ul class="websites">${websites.map(each => renderWebsite(each, busy, board))}</ul>`}${moreWebsites.length > 0 && html`<small>${moreWebsites.join(' · ')}</small>`}
-<ul class="servers" style="--cell:${cell}ch">${servers.map(each => renderServer(each, busy.has(each.name), board))}</ul>${[moreServers, describeSharing(service, board), moreAlike].map(each => each !== undefined && html`<small>${each}</small>`)}</li>`
+${websites.length > 0 && html`<ul class="websites">${websites.map(website => renderWebsite(website, busy, board))}</ul>`}${moreWebsites.length > 0 && html`<small>${moreWebsites.join(' · ')}</small>`}
+<ul class="servers" style="--cell:${cell}ch">${servers.map(server => renderServer(server, busy.has(server.name), board))}</ul>${[moreServers, describeSharing(service, board), moreAlike].map(each => each !== undefined && html`<small>${each}</small>`)}</li>`
 }
 
 /**
@@ -80,9 +80,9 @@ function describeSharing({ key, websites }: FoldedService, { status }: ClusterDa
     websites.flatMap(({ pools }) => pools.flatMap(({ traffic }) => traffic ?? [])),
   )
   const others = (status.picture?.services ?? []).filter(
-    each =>
-      each.key !== key &&
-      each.websites.some(({ pools }) => pools.some(({ traffic }) => counted.has(traffic))),
+    service =>
+      service.key !== key &&
+      service.websites.some(({ pools }) => pools.some(({ traffic }) => counted.has(traffic))),
   )
   const names: string[] = namesOf(others)
   return names.length === 0 ? undefined : `the numbers of shared pools include ${listSome(names, 2)}`
@@ -94,11 +94,11 @@ function renderWebsite(
   board: ClusterDashboard,
 ): Markup {
   const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, max.pools)
-  const routes: string = listSome(pools.filter(each => !broken.includes(each)).map(describeRoute), max.pools)
+  const routes: string = listSome(pools.filter(pool => !broken.includes(pool)).map(describeRoute), max.pools)
   const tone = mark?.state ?? (health === 'troubled' ? 'WARNING' : undefined)
   const renderPool = (pool: FoldedWebsite['pools'][number]): Markup => {
     const cell: number = Math.max(0, ...pool.servers.map(({ name }) => name.length)) + 14
-    return html`<small>${describeRoute(pool)}</small><ul class="servers" style="--cell:${cell}ch">${pool.servers.map(each => renderServer(each, busy.has(each.name), board))}</ul>${pool.moreServers !== undefined && html`<small>${pool.moreServers}</small>`}`
+    return html`<small>${describeRoute(pool)}</small><ul class="servers" style="--cell:${cell}ch">${pool.servers.map(server => renderServer(server, busy.has(server.name), board))}</ul>${pool.moreServers !== undefined && html`<small>${pool.moreServers}</small>`}`
   }
   return html`<li class="${tone ?? ''}" data-health="${health}"><p><b>${tone && drawIcon(tone)}${title}</b><small>${pools.length === 0 ? 'the proxy answers itself' : routes}</small></p>${renderRates(traffic)}${broken.map(renderPool)}</li>`
 }
@@ -127,10 +127,10 @@ function renderServer(server: ServerRow, hasConnections: boolean, board: Cluster
 /** Renders a tile for each director that runs the service itself, with the result of its test requests. */
 function listLocalHosts(service: Service | undefined, { status: { cluster } }: ClusterDashboard): Markup[] {
   if (service === undefined || service.scheduler !== undefined) return []
-  const own = cluster.problems.filter(({ services }) => services?.has(service))
+  const problems = cluster.problems.filter(({ services }) => services?.has(service))
   return cluster.directors.map(({ name }) => {
     const isVipOwner = cluster.findVip(service.vip).holders.includes(name)
-    const problem = own.find(({ host, clients, place, values }) =>
+    const problem = problems.find(({ host, clients, place, values }) =>
       isVipOwner
         ? place === 'service' && !service.answers.or(true) && clients.endsWith('fail')
         : host === name && values.role === 'standby',

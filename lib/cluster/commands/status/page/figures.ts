@@ -16,7 +16,8 @@ import { drawLine } from './symbols.ts'
 export function renderFigures(board: ClusterDashboard, runs: readonly ChartSample[]): Markup {
   const { seconds, status } = board
   const { cluster } = status
-  const nameOf = (key: string | undefined) => status.picture?.services.find(each => each.key === key)?.name
+  const nameOf = (key: string | undefined) =>
+    status.picture?.services.find(service => service.key === key)?.name
   const timed = cluster.services.filter(({ responseSeconds }) => responseSeconds !== undefined)
   const slowest = nameOf(timed.find(({ responseSeconds }) => responseSeconds === seconds)?.key)
   const expiry = findFirstExpiry(cluster.services, cluster)
@@ -25,7 +26,7 @@ export function renderFigures(board: ClusterDashboard, runs: readonly ChartSampl
       timed.length > 1 ? 'Slowest answer' : 'Response time',
       seconds === undefined ? undefined : formatResponseTime(seconds),
       slowest ?? 'not measured',
-      drawLine(runs.map(each => each.seconds)),
+      drawLine(runs.map(run => run.seconds)),
     ),
     renderLoad(board, runs),
     renderFigure('Certificate', expiry?.left, expiry?.place ?? 'none was checked'),
@@ -41,14 +42,14 @@ function renderLoad({ requests, connections }: ClusterDashboard, runs: readonly 
       'Connections',
       connections?.toLocaleString('en'),
       connections === undefined ? 'not measured' : 'through the VIPs',
-      drawLine(runs.map(each => each.connections)),
+      drawLine(runs.map(run => run.connections)),
     )
   const notes = [
     formatFailures(requests) ?? (requests.count > 0 && describeNoFailure(requests)),
     formatWait(requests),
     connections && count(connections, 'connection'),
   ]
-  const chart = drawLine(runs.map(each => each.requests?.perSecond))
+  const chart = drawLine(runs.map(run => run.requests?.perSecond))
   return renderFigure('Requests', rate, notes.filter(Boolean).join(', '), chart)
 }
 

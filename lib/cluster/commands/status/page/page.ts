@@ -59,8 +59,8 @@ ${refresh && html`<meta http-equiv="refresh" content="${Math.ceil(refresh.every)
 <body>
 <p class="stale" role="alert"><b>This page is out of date: <span class="age"></span>.</b> ${advice}. Its time is ${formatTime(ended)} ${zone}.</p>
 ${refresh && html`<noscript><p class="stale">Without JavaScript, this page cannot show its age. Its time is ${formatTime(ended)} ${zone}.</p></noscript>`}
-${boards.length > 1 && html`<section class="screen"><header><h1>${count(boards.length, 'cluster')}</h1>${clock}</header><div class="overview ${boards.length > onScreen.row && 'many'}">${placeClusters(boards).map(each => renderSummary(each, boards.indexOf(each), runsOf(each)))}</div></section>`}
-${boards.map((each, at) => renderCluster(each, at, runsOf(each), boards.length === 1 && clock))}
+${boards.length > 1 && html`<section class="screen"><header><h1>${count(boards.length, 'cluster')}</h1>${clock}</header><div class="overview ${boards.length > onScreen.row && 'many'}">${placeClusters(boards).map(dashboard => renderSummary(dashboard, boards.indexOf(dashboard), runsOf(dashboard)))}</div></section>`}
+${boards.map((board, at) => renderCluster(board, at, runsOf(board), boards.length === 1 && clock))}
 <footer>${formatTime(ended)} ${zone}, by lvs-checks ${version}</footer>
 <script>${showAge}${fitScreen}</script>
 </body>
@@ -134,7 +134,7 @@ function renderDetails(status: Status): Markup | false {
   const hidden = causes.length > max.causes ? [count(causes.length - max.causes, 'more fault')] : []
   return (
     causes.length + remarks.length > 0 &&
-    html`<section class="details"><h3>Details</h3>${causes.slice(0, max.causes).map((each, at) => renderFault(each, at + 1, status))}
+    html`<section class="details"><h3>Details</h3>${causes.slice(0, max.causes).map((cause, at) => renderFault(cause, at + 1, status))}
 ${[...hidden, ...remarks].map(each => html`<p class="note">${each}</p>`)}</section>`
   )
 }
@@ -146,7 +146,7 @@ function renderFault(cause: Fault, number: number, status: Status): Markup {
   const rest = evidence.length - max.evidence
   const listed = rest > 0 ? [...evidence.slice(0, max.evidence), `${rest} more`] : evidence
   return html`<div class="${state}"><p><b>Fault ${number} is ${state}:</b> ${sentence}</p>
-${lines.map(each => html`<p>${each}</p>`)}
+${lines.map(line => html`<p>${line}</p>`)}
 ${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}
 ${!details.inquiry?.isWeak && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
 ${follows.length > 0 && html`<p><span>effect:</span> ${follows.join(' · ')}</p>`}

@@ -40,7 +40,7 @@ export function renderTimeline(
     html`<ol>${some.map(({ time, text }) => html`<li><time>${formatTime(time, cluster.ended)}</time><span>${text}</span></li>`)}</ol>`
   const shown = countFitting(all, max.lines - 2 * forecasts.length)
   const rest = all.slice(shown)
-  const notes = remarks.map(each => html`<p class="note">${each}</p>`)
+  const notes = remarks.map(remark => html`<p class="note">${remark}</p>`)
   const hasAllLogs = cluster.directors.every(({ name }) => buckets.some(({ host }) => host === name))
   const tick = (part: number) =>
     html`<span>${formatTime(start + part * span, cluster.ended).slice(0, -3)}</span>`

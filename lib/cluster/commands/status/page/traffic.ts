@@ -50,7 +50,7 @@ export function renderTraffic(
     board.services.length <= max.row &&
     board.services.every(({ servers, websites }) => servers.length <= max.tiles && websites.length === 0)
   return html`<section class="traffic ${isSparse && 'sparse'}" aria-label="The path of the traffic"><div class="upper"><div class="way">
-<p class="clients">Clients</p>${vips.length > 0 && html`${drawLinks(toVips, 'short')}<ul class="row vips">${vips.map(each => renderVips(each, board))}</ul>`}${otherVips.length > 0 && html`<p class="note">${count(otherVips.length, 'more VIP')}</p>`}
+<p class="clients">Clients</p>${vips.length > 0 && html`${drawLinks(toVips, 'short')}<ul class="row vips">${vips.map(vip => renderVips(vip, board))}</ul>`}${otherVips.length > 0 && html`<p class="note">${count(otherVips.length, 'more VIP')}</p>`}
 ${directors.length > 0 && html`${drawLinks(toDirectors)}${renderDirectors(board)}${hasServices && drawLinks(toServices)}`}
 </div>${renderFigures(board, runs)}</div>
 ${hasServices && html`<div class="pool">${renderServices(board, runs)}<p class="note">${describeTotals(picture, board)}</p></div>`}</section>`
@@ -93,7 +93,7 @@ function renderVips({ addresses, holder, mark }: VipGroup, board: ClusterDashboa
 export function renderDirectors(board: ClusterDashboard): Markup {
   const directors = board.status.picture?.directors ?? []
   const hasMixedRoles: boolean = directors.some(({ role }) => role.includes(','))
-  return html`<ul class="row directors ${hasMixedRoles && 'mixed'}">${directors.map(each => renderDirector(each, board))}</ul>`
+  return html`<ul class="row directors ${hasMixedRoles && 'mixed'}">${directors.map(director => renderDirector(director, board))}</ul>`
 }
 
 function renderDirector({ name, role, isActive, mark }: DirectorBox, board: ClusterDashboard): Markup {
@@ -112,15 +112,17 @@ function describeTotals(
   { services: shown, status: { cluster } }: ClusterDashboard,
 ): string {
   // The diagram lacks the real servers of a service that is not in the IPVS table.
-  const servers = services.flatMap(each => each.servers)
+  const servers = services.flatMap(service => service.servers)
   // The picture lacks the real servers of a service that is not in the table.
-  const configured = cluster.services.flatMap(each =>
-    each.servers.map(({ address }) => cluster.index.nameOf(address)),
+  const configured = cluster.services.flatMap(service =>
+    service.servers.map(({ address }) => cluster.index.nameOf(address)),
   )
   const all = new Set([...configured, ...namesOf(servers)])
   const broken = unique(servers.filter(isNoteworthy).map(({ name }) => name))
   const withProblems = services.filter(({ health }) => health === 'troubled').length
-  const websites = new Set(services.flatMap(each => each.websites.flatMap(({ names: [name] }) => name ?? [])))
+  const websites = new Set(
+    services.flatMap(service => service.websites.flatMap(({ names: [name] }) => name ?? [])),
+  )
   const ofServices = [
     count(services.length, 'service'),
     withProblems === 0 ? [] : `${withProblems} with problems`,

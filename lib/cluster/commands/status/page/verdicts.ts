@@ -18,7 +18,7 @@ export function renderVerdicts({ verdicts, status }: ClusterDashboard, runs: rea
     const verdict = verdicts[question]
     const recent =
       runs.length > 1 &&
-      html`<div class="recent"><span>${runs.length} runs since ${formatTime(runs[0]?.time ?? 0, status.cluster.ended)}</span>${drawBars(runs.map(each => toneOf(each[question])))}</div>`
+      html`<div class="recent"><span>${runs.length} runs since ${formatTime(runs[0]?.time ?? 0, status.cluster.ended)}</span>${drawBars(runs.map(run => toneOf(run[question])))}</div>`
     return html`<div class="verdict ${toneOf(verdict)}" data-about="${question}" data-state="${verdict.state}">${drawIcon(toneOf(verdict))}<div><h2>${verdict.title}</h2><p>${verdict.text}</p></div>${recent}</div>`
   })
   return html`<div class="verdicts">${tiles}</div>`
@@ -36,7 +36,7 @@ export function renderCause(
     const { reason, details } = explainCause(cause, status)
     const { stay, inquiry } = details
     const lead = inquiry?.isLead ? inquiry.suspects.slice(0, 1) : []
-    const changes: string[] = lead.map(each => describeSuspect(each, status.cluster))
+    const changes: string[] = lead.map(suspect => describeSuspect(suspect, status.cluster))
     return shorten([reason[0], ...changes, ...describeStay(stay)].join('. '), max.characters)
   }
   const [step] = explainCause(first, status).steps
@@ -47,7 +47,7 @@ export function renderCause(
 <div><h3>${step?.label ?? 'next step'}</h3><p>${step ? renderStep(step) : html`<code>lvs-checks explain ${identifyCause(first).rule}</code>`}</p></div>${
     listed > 0 &&
     others.length > 0 &&
-    html`<ul>${others.slice(0, listed).map((each, at) => html`<li class="${each.state}">${drawIcon(each.state)}<b>${noun} ${at + 2}</b> ${describe(each)}</li>`)}${rest > 0 && html`<li>and ${count(rest, 'more fault')}, in the details below</li>`}</ul>`
+    html`<ul>${others.slice(0, listed).map((other, at) => html`<li class="${other.state}">${drawIcon(other.state)}<b>${noun} ${at + 2}</b> ${describe(other)}</li>`)}${rest > 0 && html`<li>and ${count(rest, 'more fault')}, in the details below</li>`}</ul>`
   }</div>`
 }
 

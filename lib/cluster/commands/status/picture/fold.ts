@@ -82,7 +82,7 @@ export function foldPicture({ vips, directors, services }: Picture, capacity: Fo
     shown.push(folded)
     for (const each of group) listed.add(each)
   }
-  const rest = services.filter(each => !listed.has(each))
+  const rest = services.filter(service => !listed.has(service))
   const otherVips = sumOf(vips.slice(capacity.vips), ({ addresses }) => addresses.length)
   return {
     vips: vips.slice(0, capacity.vips),
@@ -100,7 +100,7 @@ function describeRest(
   order: readonly Health[],
 ): string[] {
   return order.flatMap(health => {
-    const { length } = rows.filter(each => each.health === health)
+    const { length } = rows.filter(row => row.health === health)
     const words = {
       troubled: plural(length, 'with a problem', 'with problems'),
       well: plural(length, 'well', 'all well'),
@@ -112,7 +112,7 @@ function describeRest(
 
 function countLines({ servers, moreServers, moreAlike, websites, moreWebsites }: FoldedService): number {
   const below = websites.flatMap(({ pools }) =>
-    pools.flatMap(each => [...each.servers, ...(each.moreServers ? [each] : [])]),
+    pools.flatMap(pool => [...pool.servers, ...(pool.moreServers ? [pool] : [])]),
   )
   return 1 + [servers, websites, moreWebsites, below, moreServers ?? [], moreAlike ?? []].flat().length
 }
@@ -121,7 +121,7 @@ function describeProblems({ mark, servers, websites }: ServiceRow): string {
   return JSON.stringify([
     mark,
     websites.flatMap(({ names, health }) => (health === 'troubled' ? names : [])),
-    servers.filter(isNoteworthy).map(each => [each.name, describeServer(each), each.mark]),
+    servers.filter(isNoteworthy).map(server => [server.name, describeServer(server), server.mark]),
   ])
 }
 
@@ -150,7 +150,7 @@ function foldServers(
 ): Pick<FoldedService, 'servers' | 'moreServers'> {
   const byUrgency = servers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one))
   const kept = new Set(servers.length <= max ? servers : byUrgency.slice(0, max - 1))
-  const rest = servers.filter(each => !kept.has(each))
+  const rest = servers.filter(server => !kept.has(server))
   const withProblems = rest.filter(isNoteworthy).length
   const how =
     withProblems > 0
@@ -159,7 +159,7 @@ function foldServers(
         ? ', all up'
         : ''
   return {
-    servers: servers.filter(each => kept.has(each)),
+    servers: servers.filter(server => kept.has(server)),
     moreServers: rest.length === 0 ? undefined : `${count(rest.length, `more ${noun}`)}${how}`,
   }
 }

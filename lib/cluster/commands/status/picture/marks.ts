@@ -36,8 +36,8 @@ export function placeMarks({ causes }: Summary): Marks {
     for (const host of shared?.cut ? shared.directors : [])
       marks.getOrInsert(`host ${host}`, { state, fault: at + 1, isCause: true })
     add(
-      alike.map(each =>
-        each.place === 'director' && each.state === cause.state ? { ...each, state } : each,
+      alike.map(problem =>
+        problem.place === 'director' && problem.state === cause.state ? { ...problem, state } : problem,
       ),
       at + 1,
       true,

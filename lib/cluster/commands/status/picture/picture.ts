@@ -43,11 +43,11 @@ export function drawPicture(summary: Summary): Picture {
   const services = cluster.services.map(service => drawService(service, marks, rates, cluster))
   return {
     vips: groupVips(cluster, marks),
-    directors: directors.map(each => ({
-      name: each.name,
-      role: describeRole(each, cluster) + (each.isPlanned ? ', planned' : ''),
-      isActive: each.isActive,
-      mark: marks.get(`host ${each.name}`) ?? marks.get('directors'),
+    directors: directors.map(director => ({
+      name: director.name,
+      role: describeRole(director, cluster) + (director.isPlanned ? ', planned' : ''),
+      isActive: director.isActive,
+      mark: marks.get(`host ${director.name}`) ?? marks.get('directors'),
     })),
     services,
   }
@@ -73,7 +73,7 @@ function describeRole(director: Director, { directors }: Cluster): string {
   if (!director.agent.or(false)) return 'no answer'
   const instances = director.instances.or(undefined)
   // A broken keepalived.conf has no instances either.
-  if (directors.every(each => each.instances.or([]).length === 0) && instances !== undefined)
+  if (directors.every(director => director.instances.or([]).length === 0) && instances !== undefined)
     return 'without VRRP'
   const known = instances?.map(findRole).filter(role => role !== 'unknown') ?? []
   const roles = [...Map.groupBy(known, role => (role === 'stopped' ? 'no keepalived' : role))]

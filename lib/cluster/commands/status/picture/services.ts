@@ -91,7 +91,7 @@ export function drawService(
   const { directors, isOneHost, unusedPools } = cluster
   const balancer: Balancer = branches[0]?.balancer ?? ipvs
   const outliers = cluster.problems.filter(
-    each => each.rule === 'server-outlier' && each.services?.has(service),
+    problem => problem.rule === 'server-outlier' && problem.services?.has(service),
   )
   const measure = (server: Server): Pick<ServerRow, 'traffic' | 'outlier'> => ({
     traffic: rates.get(server),
@@ -117,8 +117,8 @@ export function drawService(
   const all: ServerRow[] = [...pools.values()].flatMap(({ servers }) => servers)
   const servers: ServerRow[] = balancer.proxy ? uniqueBy(all, ({ name }) => name) : all
   const websites: WebsiteRow[] = service.websites
-    .filter(each => !isRejectingDefaultServer(each))
-    .map(each => ({ ...drawWebsite(each, pools, key, marks), traffic: rates.get(each) }))
+    .filter(website => !isRejectingDefaultServer(website))
+    .map(website => ({ ...drawWebsite(website, pools, key, marks), traffic: rates.get(website) }))
   const isLost: boolean = service.pools.some(({ isMissing }) => isMissing)
   const mark = marks.get(`service ${key}`)
   const isAsked: boolean = test === 'asked' || directors.length === 0
@@ -131,7 +131,7 @@ export function drawService(
     name: nameService(service),
     settings: isLost ? 'not in the table' : settings,
     health: hasProblem ? 'troubled' : isKnown ? 'well' : 'not checked',
-    servers: isLost ? servers.filter(each => each.mark !== undefined) : servers,
+    servers: isLost ? servers.filter(server => server.mark !== undefined) : servers,
     noun: balancer.noun,
     websites,
     mark,
@@ -145,8 +145,8 @@ export function drawService(
  */
 function findOutlier({ name, traffic = [] }: Server, problems: readonly Problem[]): ServerRow['outlier'] {
   const has = (kind: string): boolean =>
-    problems.some(each => each.variant === kind && each.servers?.has(name))
-  if (has('failed') && traffic.some(each => sumPresent(each).failed > 0)) return 'fails'
+    problems.some(problem => problem.variant === kind && problem.servers?.has(name))
+  if (has('failed') && traffic.some(traffic => sumPresent(traffic).failed > 0)) return 'fails'
   const isSlow: boolean = traffic.some(({ stretches: buckets }) => buckets.some(({ ms = 0 }) => ms >= slowMs))
   return has('slow') && isSlow ? 'slow' : undefined
 }
@@ -175,7 +175,7 @@ function drawWebsite(
   const [mark] = places.flatMap(place => marks.get(`${place} ${key}`) ?? [])
   const hasProblem: boolean = mark !== undefined || used.some(({ servers }) => servers.some(isNoteworthy))
   const isKnown: boolean =
-    used.every(each => each.hasServer === 'yes') &&
+    used.every(row => row.hasServer === 'yes') &&
     routes.every(({ pool }) => pool === undefined || known.has(pool))
   return { names, health: hasProblem ? 'troubled' : isKnown ? 'well' : 'not checked', pools, mark }
 }
@@ -189,7 +189,7 @@ function drawServers(
 ): ServerRow[] {
   const countOf = ({ entries, connections }: Server): number | undefined =>
     isOfProxy ? connections : entries
-  const total: number = sumOf(servers, each => countOf(each) ?? 0)
+  const total: number = sumOf(servers, server => countOf(server) ?? 0)
   return servers.map(server => {
     const { name, inUse, alive, role, weight, configuredWeight, defect } = server
     const state: ServerRow['state'] = isOfProxy ? stateOfBackend(server) : stateInTable(server)

@@ -27,10 +27,13 @@ interface Style {
 /** Draws a cluster for a terminal. Marks are words, so colour is not needed. */
 export function renderTerminal(picture: Picture, style: Style): string[] {
   const { vips, moreVips, directors, services, moreServices } = foldPicture(picture, terminalFoldLimits)
-  const branches = [...services.map(each => drawService(each, style)), ...moreServices.map(each => [each])]
+  const branches = [
+    ...services.map(service => drawService(service, style)),
+    ...moreServices.map(service => [service]),
+  ]
   const hang = (lines: readonly string[], isLast = false) =>
     lines.map((line, at) => (at === 0 ? `  ${isLast ? '└' : '├'}─ ` : isLast ? '     ' : '  │  ') + line)
-  const above = [...vips.map(each => drawVips(each, style)), moreVips ?? []].flat()
+  const above = [...vips.map(vip => drawVips(vip, style)), moreVips ?? []].flat()
   const hasBelow = directors.length + branches.length > 0
   return [
     'clients',
@@ -76,7 +79,7 @@ function drawVips({ addresses, holder, mark }: VipGroup, style: Style): string {
 function drawDirectors(directors: readonly DirectorBox[], hasBelow: boolean, style: Style): string[] {
   const urgencyOf = ({ mark, isActive }: DirectorBox) => 2 * Number(mark !== undefined) + Number(isActive)
   const kept = directors.toSorted((one, other) => urgencyOf(other) - urgencyOf(one)).slice(0, maxDirectors)
-  const shown = directors.filter(each => kept.includes(each))
+  const shown = directors.filter(director => kept.includes(director))
   const rows =
     shown.length === 4 ? [shown.slice(0, 2), shown.slice(2)] : [shown].filter(({ length }) => length)
   const lines = rows.flatMap((row, at) => drawRow(row, hasBelow || at < rows.length - 1, style))
@@ -91,7 +94,7 @@ function drawRow(row: readonly DirectorBox[], goesOn: boolean, style: Style): st
     0,
     row.findIndex(({ isActive }) => isActive),
   )
-  const contents = row.map(each => fillBox(each, columns, style))
+  const contents = row.map(box => fillBox(box, columns, style))
   const height = Math.max(...contents.map(({ length }) => length))
   const boxes = row.map(({ mark }, at) => {
     const [top = '', bottom = '', side = ''] = mark?.isCause ? ['╔═╧╗', '╚═╤╝', '║'] : ['┌─┴┐', '└─┬┘', '│']
@@ -131,7 +134,7 @@ function drawService(
   return [
     withMark(heading, mark, style),
     ...drawServers(servers, moreServers, '  ', style),
-    ...websites.flatMap(each => drawWebsite(each, longest, style)),
+    ...websites.flatMap(website => drawWebsite(website, longest, style)),
     ...[...moreWebsites, moreAlike].flatMap(each => (each === undefined ? [] : `  ${each}`)),
   ]
 }
@@ -160,11 +163,11 @@ function drawServers(
   indent: string,
   style: Style,
 ): string[] {
-  const longest = Math.min(22, Math.max(0, ...servers.map(each => each.name.length)))
+  const longest = Math.min(22, Math.max(0, ...servers.map(server => server.name.length)))
   const draw = (server: ServerRow) => (columns: number) =>
     indent + drawServer(server, longest, columns - indent.length)
   return [
-    ...servers.map(each => withMark(draw(each), each.mark, style)),
+    ...servers.map(server => withMark(draw(server), server.mark, style)),
     ...(more === undefined ? [] : [indent + more]),
   ]
 }

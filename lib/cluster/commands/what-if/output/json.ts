@@ -15,7 +15,7 @@ export function renderJson({ cluster, predictions }: WhatIfResult, { isTable }: 
     ...describeState(findVerdict(predictions)),
     limit: describeLimit(cluster),
     version,
-    predictions: predictions.map(each => describePrediction(each, isTable)),
+    predictions: predictions.map(prediction => describePrediction(prediction, isTable)),
     unseen: listUnseen(predictions),
   })}\n`
 }
@@ -35,8 +35,8 @@ function describeState(state: State): object {
  */
 function describePrediction(prediction: Prediction, isBrief: boolean): object {
   const { question, condition, outcome, concerns, vips, services, broken, notes, changes, steps } = prediction
-  const isConcerned = (each: VipFailoverResult) =>
-    hasMoved(each) || each.isTracked || each.doubt || each.after.length !== 1
+  const isConcerned = (result: VipFailoverResult) =>
+    hasMoved(result) || result.isTracked || result.doubt || result.after.length !== 1
   return {
     question,
     condition,
@@ -52,14 +52,14 @@ function describePrediction(prediction: Prediction, isBrief: boolean): object {
       about,
       values,
     })),
-    vips: (isBrief ? vips.filter(isConcerned) : vips).map(each => ({
-      vips: each.vips,
-      instance: each.instance,
-      before: each.before,
-      after: each.doubt === undefined ? each.after : undefined,
-      oneOf: listRivals(each),
-      secondsWithoutAnswer: nameVipOwners(each) === undefined ? undefined : findOutageSeconds(each),
-      secondsWithTwoHolders: each.doubt === undefined ? each.shared : undefined,
+    vips: (isBrief ? vips.filter(isConcerned) : vips).map(result => ({
+      vips: result.vips,
+      instance: result.instance,
+      before: result.before,
+      after: result.doubt === undefined ? result.after : undefined,
+      oneOf: listRivals(result),
+      secondsWithoutAnswer: nameVipOwners(result) === undefined ? undefined : findOutageSeconds(result),
+      secondsWithTwoHolders: result.doubt === undefined ? result.shared : undefined,
     })),
     services: services.map(
       ({ key, vip, pool, websites, director, before, after, outcome, noticed, broken }) => ({

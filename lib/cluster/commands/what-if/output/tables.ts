@@ -32,15 +32,14 @@ function summarize(prediction: Prediction): string[] {
   const { question, vips, services, broken, concerns } = prediction
   if (stateOf(prediction) === 'UNKNOWN') return ['unknown']
   const concerned = vips.filter(
-    each =>
-      hasMoved(each) || each.after.length !== 1 || (each.isTracked && each.after.includes(question.host)),
+    vip => hasMoved(vip) || vip.after.length !== 1 || (vip.isTracked && vip.after.includes(question.host)),
   )
   const vipOwners = [...Map.groupBy(concerned, describeVipOwners)].map(
     ([holder, own]) => `${nameSome(own.flatMap(listNames), 'VIP')} on ${holder}`,
   )
   const left = services.map(({ after }) => after.length)
   const pools = vipOwners.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
-  const gap = findMax(vips, each => findOutageSeconds(each)?.most)
+  const gap = findMax(vips, vip => findOutageSeconds(vip)?.most)
   // A replica with old data does answer.
   const worst = concerns.find(({ values }) => values?.reason !== 'replica-outdated')
   const isLasting = worst?.state === 'CRITICAL' && worst.rule !== 'failover-slow'
@@ -54,7 +53,7 @@ function summarize(prediction: Prediction): string[] {
 /** Describes how long clients get no response. `gap` is the time in seconds in which no client of a VIP gets one. */
 function describeSilence(gap: number, services: readonly PredictedServiceImpact[]): string {
   if (services.some(awaitsLeader)) return 'until then'
-  const noticed = findMax(services, each => each.noticed?.most)
+  const noticed = findMax(services, service => service.noticed?.most)
   const parts = [
     gap > 0 && formatSeconds(gap),
     noticed > gap && `${formatSeconds(noticed)} for some`,
@@ -92,15 +91,15 @@ function describeVipOwners(course: VipFailoverResult): string {
 
 /** Renders the owner of each VIP, before and afterwards. VIPs with the same outcome share a line. */
 export function renderVips({ vips }: Prediction, style: WhatIfStyle): string[] {
-  const describe = (each: VipFailoverResult) => {
-    const gap = nameVipOwners(each) === undefined ? undefined : findOutageSeconds(each)
+  const describe = (result: VipFailoverResult) => {
+    const gap = nameVipOwners(result) === undefined ? undefined : findOutageSeconds(result)
     return [
-      joinWords(each.before) || 'no director',
-      describeVipOwners(each),
+      joinWords(result.before) || 'no director',
+      describeVipOwners(result),
       gap ? `up to ${formatSeconds(gap.most)}` : '',
     ]
   }
-  const alike = groupAlike(vips, each => describe(each).join())
+  const alike = groupAlike(vips, vip => describe(vip).join())
   const { shown, rest } = cutList(alike, max.rows, 'line', style)
   const rows = shown.map(same => {
     const names = listSome(same.flatMap(listNames), style.isVerbose ? Number.POSITIVE_INFINITY : max.names)
@@ -117,7 +116,7 @@ export function renderServices(
 ): string[] {
   const { services } = prediction
   const hosts = new Map(
-    realServers.flatMap(({ name, addresses }) => addresses.map(each => [each, name] as const)),
+    realServers.flatMap(({ name, addresses }) => addresses.map(address => [address, name] as const)),
   )
   const limit = style.isVerbose ? Number.POSITIVE_INFINITY : max.names
   const describe = ({ outcome, before, after }: PredictedServiceImpact) => {

@@ -24,7 +24,7 @@ const max = { concerns: 4, changes: 20, gaps: 6 }
 export function renderText({ cluster, predictions }: WhatIfResult, style: WhatIfStyle): string {
   const blocks = style.isTable
     ? renderAll(predictions, cluster, style)
-    : predictions.flatMap(each => renderOne(each, cluster, style))
+    : predictions.flatMap(prediction => renderOne(prediction, cluster, style))
   // The first line is about all failures, or about the first question.
   const isGood = (style.isTable ? predictions : predictions.slice(0, 1)).every(isAllowed)
   const limit = isGood ? describeLimit(cluster) : undefined
@@ -86,7 +86,7 @@ function renderOne(prediction: Prediction, cluster: Cluster, style: WhatIfStyle)
 }
 
 function renderPastFailovers(predictions: readonly Prediction[]): string[] {
-  return listPastFailovers(predictions).map(each => clean(`because: ${each}`))
+  return listPastFailovers(predictions).map(failover => clean(`because: ${failover}`))
 }
 
 /** Renders one block for each concern. A mistake that shows in several failures gets only one block. */

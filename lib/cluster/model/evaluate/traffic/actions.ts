@@ -90,7 +90,7 @@ function hasOtherPools({ tree, outliers }: TrafficFinding, all: readonly Traffic
   return tree.pools.some(
     pool =>
       pool.servers.some(({ address }) => hosts.has(splitAddress(address).host)) &&
-      !all.some(each => each.pool === pool),
+      !all.some(finding => finding.pool === pool),
   )
 }
 
@@ -106,14 +106,17 @@ function adviseDrain(
   const identify = ({ outliers }: TrafficFinding): string =>
     `${outliers.map(({ server }) => (server.host === tree.director ? server.name : (server.host ?? server.name)))}`
   const same = all.filter(
-    each => each.tree === tree && identify(each) === identify(finding) && canTakeOver(each, parts),
+    trafficFinding =>
+      trafficFinding.tree === tree &&
+      identify(trafficFinding) === identify(finding) &&
+      canTakeOver(trafficFinding, parts),
   )
-  const directors = parts.trees.flatMap(each =>
-    each.balancer === tree.balancer && each.pools.some(({ name }) => name === pool?.name)
-      ? each.director
+  const directors = parts.trees.flatMap(directorTree =>
+    directorTree.balancer === tree.balancer && directorTree.pools.some(({ name }) => name === pool?.name)
+      ? directorTree.director
       : [],
   )
-  const services: string[] = same.flatMap(each => each.services.map(shortenKey))
+  const services: string[] = same.flatMap(finding => finding.services.map(shortenKey))
   const action: Action | undefined = tree.balancer.switchServers({
     to: 'drain',
     directors: joinWords(directors),
@@ -162,7 +165,7 @@ function canDrainEverywhere(key: string, leaving: readonly Server[], parts: Clus
     const pool: SimulatedPool | undefined = poolsOf(own).get(key)
     if (pool === undefined) return []
     // An older agent does not send the thresholds.
-    return !model.isAbridged && canDrain(pool, each => addresses.has(each.address), own.kernel?.settings)
+    return !model.isAbridged && canDrain(pool, server => addresses.has(server.address), own.kernel?.settings)
   })
   return verdicts.length > 0 && verdicts.every(Boolean)
 }

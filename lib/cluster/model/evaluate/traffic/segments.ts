@@ -53,8 +53,8 @@ export function judgePacketLoss(facts: Facts): Problem[] {
   const [director] = facts.directors.filter(({ isActive }) => isActive)
   const [first] = shared
   if (first === undefined || director === undefined || shared.length < Math.max(2, servers.length))
-    return [...ofServers, ...losses.map(each => reportLoss(each, facts))]
-  const ofDirectors = losses.flatMap(each => (shared.includes(each) ? [] : reportLoss(each, facts)))
+    return [...ofServers, ...losses.map(loss => reportLoss(loss, facts))]
+  const ofDirectors = losses.flatMap(loss => (shared.includes(loss) ? [] : reportLoss(loss, facts)))
   const isKnown: boolean = slowLinks.has(director.name) || losses.some(({ host }) => host === director.name)
   const common: Problem = reportLoss({ ...first, host: director.name }, facts)
   return [...ofServers, ...ofDirectors, ...(isKnown ? [] : [blameCommonPath(common, shared)])]
@@ -117,7 +117,7 @@ function reportLoss(loss: PacketLoss, { findDirector }: ClusterParts): Problem {
   const subject: string =
     place === 'link' ? `${host} loses packets` : `packets between ${host} and others get lost`
   const text: string = `${subject}: it has resent ${describeShare(loss)} of its TCP segments`
-  const sum = (key: 'sent' | 'lost'): number => sumOf(pings, each => each[key])
+  const sum = (key: 'sent' | 'lost'): number => sumOf(pings, ping => ping[key])
   const ofPings: string =
     sum('lost') > 0
       ? `. ${sum('lost')} of ${sum('sent')} pings to its neighbours got lost too`
@@ -158,7 +158,7 @@ function blameServer(loss: PacketLoss, parts: ClusterParts): Problem | undefined
   if (address === undefined) return undefined
   const own: Server[] = parts.trees
     .flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
-    .filter(each => splitAddress(each.address).host === address)
+    .filter(server => splitAddress(server.address).host === address)
   const name: string = own[0]?.name ?? parts.index.nameOf(address)
   const text: string = `${name} loses packets: it has not answered ${lost} of ${sent} pings of ${host}`
   const usual: Problem = reportLoss(loss, parts)
@@ -186,7 +186,7 @@ function blameServer(loss: PacketLoss, parts: ClusterParts): Problem | undefined
 function blameCommonPath(ofDirector: Problem, losses: readonly PacketLoss[]): Problem {
   const { host } = ofDirector
   const text: string = 'all real servers resend lost packets, so the network path that they share is suspect'
-  const shares: string[] = losses.map(each => `${describeShare(each)} on ${each.host}`)
+  const shares: string[] = losses.map(loss => `${describeShare(loss)} on ${loss.host}`)
   return {
     ...ofDirector,
     variant: 'common',

@@ -65,8 +65,10 @@ export function listSuspects({ outliers, pool, part }: TrafficFinding): Server[]
 
 /** True if the source does not show which of several servers has got a request. */
 export function lacksServers({ pool, tree, source }: TrafficFinding): boolean {
-  const servers: Server[] = (pool ? [pool] : tree.pools).flatMap(each => listServing(each))
-  return servers.length > 1 && !servers.some(({ traffic }) => traffic?.some(each => each.source === source))
+  const servers: Server[] = (pool ? [pool] : tree.pools).flatMap(pool => listServing(pool))
+  return (
+    servers.length > 1 && !servers.some(({ traffic }) => traffic?.some(traffic => traffic.source === source))
+  )
 }
 
 /** Describes the cause: `app2 answers 500, although it passes its health check`. */
@@ -118,7 +120,9 @@ function describeAnswers(finding: TrafficFinding): string {
     return `${proxy} keeps suspending ${joinWords(names, maxNamed) || 'the servers'} after their errors (max_fails)`
   if (failure === 'queue') return `They wait too long in the queue of ${proxy}`
   const isChecked: boolean =
-    names.length > 0 && tree.balancer.addHealthCheck !== undefined && servers.every(each => !each.isUnchecked)
+    names.length > 0 &&
+    tree.balancer.addHealthCheck !== undefined &&
+    servers.every(server => !server.isUnchecked)
   const passes: string = `, although ${plural(names.length, 'it passes its health check', 'they pass their health checks')}`
   if (failure === 'status' && names.length === 0) return `${proxy} answers ${answer}`
   const [one, several] = verbs[failure]

@@ -101,7 +101,8 @@ export function sharesClients({ alarm }: Occurrence, { kind, services }: Traffic
 
 export function findOpenAlarm(subject: TrafficSubject, { alarms }: EarlierRuns): Occurrence | undefined {
   return alarms.find(
-    each => each.after === undefined && sharesClients(each, subject) && each.subject === identify(subject),
+    alarm =>
+      alarm.after === undefined && sharesClients(alarm, subject) && alarm.subject === identify(subject),
   )
 }
 
@@ -117,7 +118,7 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
     const question: TrafficQuestion = {
       kind,
       limits,
-      since: Math.min(...repairs.map(each => measureSince(each, snapshot))),
+      since: Math.min(...repairs.map(repair => measureSince(repair, snapshot))),
     }
     return pool ? judgePool(pool, question) : judgeWhole(traffic, question)
   }
@@ -133,7 +134,9 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
   // A short burst needs no proof of its end.
   if (verdict.harm.lasted < minSecondsForNotification && verdict.harm.lastSeen >= presentSeconds)
     return undefined
-  const hasPast: boolean = all.some(each => each.source === verdict.source && each.past !== undefined)
+  const hasPast: boolean = all.some(
+    traffic => traffic.source === verdict.source && traffic.past !== undefined,
+  )
   return { ...verdict, tree, pool, websites, services, id: identify(subject), sighting: occurrence, hasPast }
 }
 
@@ -144,15 +147,16 @@ function listRepairs(
 ): { readonly repairs: number[]; readonly failedPages: number[] } {
   const { pool, services, names } = subject
   const { ofPages = [], ofAll = [] } = Object.groupBy(
-    runs.outages.filter(each => isOutageOf(each, services, pool)),
+    runs.outages.filter(outage => isOutageOf(outage, services, pool)),
     ({ isOfPage }) => (isOfPage ? 'ofPages' : 'ofAll'),
   )
   const downtimes = runs.downtimes.filter(
-    each =>
-      names.includes(each.subject) || (names.length === 0 && !runs.snapshot.planned?.includes(each.subject)),
+    downtime =>
+      names.includes(downtime.subject) ||
+      (names.length === 0 && !runs.snapshot.planned?.includes(downtime.subject)),
   )
   const alarms = runs.alarms.filter(
-    each => sharesClients(each, subject) && (pool === undefined || each.subject === identify(subject)),
+    alarm => sharesClients(alarm, subject) && (pool === undefined || alarm.subject === identify(subject)),
   )
   return {
     repairs: [
@@ -219,11 +223,11 @@ function isCritical(
   if (open?.isCritical)
     return (
       harm.seconds > open.lasted + bucketRangeSeconds ||
-      windows.some(each => rateImpact(each) >= critical / 3) ||
+      windows.some(window => rateImpact(window) >= critical / 3) ||
       evidenceBelowShare(harm.proof, critical) < evidence.ofOpenAlarm
     )
   if (open === undefined) return outliers.length > 0 ? rateImpact(harm) >= limit : hasReached(harm, limit)
-  return windows.some(each => evidenceForThreshold(each, limit) >= evidence.ofHarm)
+  return windows.some(window => evidenceForThreshold(window, limit) >= evidence.ofHarm)
 }
 
 function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): AlarmVerdict | undefined {
@@ -237,7 +241,8 @@ function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): Alar
   const judged: Server[] = pool ? listJudged(pool) : []
   // HAProxy shows the same requests in its counters and in its log.
   const select = (all: readonly Traffic[] = []): Traffic | undefined =>
-    all.find(each => each.source === source) ?? all.find(each => showsStatus(each) && showsStatus(open))
+    all.find(traffic => traffic.source === source) ??
+    all.find(traffic => showsStatus(traffic) && showsStatus(open))
   const ofWaits: number =
     minMs === limits.slowMs && shareOf(open.proof) >= medianShare ? medianShare : defaultFailureThreshold
   const limit: number = Math.max(
@@ -251,7 +256,7 @@ function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): Alar
     : select(watched.traffic)
   // A server that has left its pool affects no client.
   const outliers = open.outliers.flatMap(({ name, proof }) => {
-    const server: Server | undefined = judged.find(each => each.name === name)
+    const server: Server | undefined = judged.find(server => server.name === name)
     // A large response of the agent has lost the traffic of all servers.
     const isUnproven: boolean =
       pool?.traffic && !server?.traffic ? lasts(whole, open.proof) : lasts(select(server?.traffic), proof)
@@ -273,8 +278,8 @@ function rateSiblings(
   select: (all?: readonly Traffic[]) => Traffic | undefined,
 ): number {
   if (source !== 'connections') return 0
-  const siblings: Server[] = servers.filter(({ name }) => !outliers.some(each => each.name === name))
+  const siblings: Server[] = servers.filter(({ name }) => !outliers.some(outlier => outlier.name === name))
   return shareOf(
-    sumBuckets(siblings.flatMap(({ traffic }) => select(traffic) ?? []).map(each => sumPresent(each))),
+    sumBuckets(siblings.flatMap(({ traffic }) => select(traffic) ?? []).map(traffic => sumPresent(traffic))),
   )
 }

@@ -161,7 +161,7 @@ function listFindings(facts: Facts, unseen: ReadonlySet<string>): TrafficFinding
   // A short burst of failures must not end an alarm about slow responses.
   const isShown = ({ tree, pool, sighting }: TrafficFinding): boolean =>
     sighting !== undefined ||
-    !failed.some(each => each.tree === tree && (pool === undefined || each.pool === pool))
+    !failed.some(finding => finding.tree === tree && (pool === undefined || finding.pool === pool))
   const slow: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'slow', runs)).filter(isShown)
   return [failed, slow].flatMap(joinShared)
 }
@@ -177,14 +177,14 @@ function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: Earli
   const settled = new Set<string>()
   const ofPools = tree.pools.flatMap(pool => {
     const { name, services } = pool
-    const own: Website[] = name === '' ? [] : (byPool.get(name)?.map(({ website }) => website) ?? [])
-    const names: string[] = [name, ...own.flatMap(each => each.names)]
+    const websites: Website[] = name === '' ? [] : (byPool.get(name)?.map(({ website }) => website) ?? [])
+    const names: string[] = [name, ...websites.flatMap(website => website.names)]
     const subject: TrafficSubject = {
       kind,
       tree,
       pool,
       services,
-      websites: nameWebsites(own, new Set([name])),
+      websites: nameWebsites(websites, new Set([name])),
       names,
       label: `pool ${name}`,
     }
@@ -232,8 +232,8 @@ function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: Earli
     )
   }
   const mayHaveImpact = (part: Pool | Website): boolean =>
-    part.traffic?.some(each => each.stretches.some(hasImpact) || mayAlarm(each.past)) ?? true
-  const services: string[] = unique(tree.websites.flatMap(each => each.services))
+    part.traffic?.some(traffic => traffic.stretches.some(hasImpact) || mayAlarm(traffic.past)) ?? true
+  const services: string[] = unique(tree.websites.flatMap(website => website.services))
   const program: TrafficSubject = {
     kind,
     tree,
@@ -245,14 +245,16 @@ function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: Earli
   }
   const isSettled: boolean =
     found.length > 0 ||
-    runs.alarms.some(each => each.after === undefined && sharesClients(each, program)) ||
+    runs.alarms.some(alarm => alarm.after === undefined && sharesClients(alarm, program)) ||
     tree.pools.some(pool => settled.has(pool.name) && mayHaveImpact(pool)) ||
-    tree.websites.some(each => isTrafficIgnored(each.names, each.services, snapshot) && mayHaveImpact(each))
+    tree.websites.some(
+      website => isTrafficIgnored(website.names, website.services, snapshot) && mayHaveImpact(website),
+    )
   // HAProxy only sends its sum while that has failures outside of all pools. Afterwards, the pools show the repair.
   const traffic =
     tree.traffic ??
     (findOpenAlarm(program, runs) && [
-      joinTraffic('log', tree.pools.flatMap(each => each.traffic ?? []).filter(showsStatus)),
+      joinTraffic('log', tree.pools.flatMap(pool => pool.traffic ?? []).filter(showsStatus)),
     ])
   return [...found, ...judgeRest({ ...program, traffic }, isSettled, found)]
 }
@@ -267,12 +269,12 @@ function joinShared(findings: readonly TrafficFinding[]): TrafficFinding[] {
     const servers = findOutliers(finding) ?? part?.servers ?? pool?.servers
     const own = pool?.traffic
       ? []
-      : servers?.flatMap(({ traffic = [] }) => traffic.filter(each => each.source === source))
+      : servers?.flatMap(({ traffic = [] }) => traffic.filter(traffic => traffic.source === source))
     return finding.held ?? own?.[0] ?? finding
   })
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first?.pool === undefined || others.length === 0) return first ?? []
-    const services: string[] = [first, ...others].flatMap(each => each.services)
+    const services: string[] = [first, ...others].flatMap(finding => finding.services)
     return { ...first, services, pool: { ...first.pool, services } }
   })
 }

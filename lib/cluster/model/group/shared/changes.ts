@@ -44,7 +44,7 @@ export function joinByChange(context: FaultContext): readonly Fault[] {
   const groups: Group[] = []
   for (const { fault, way: path, triggers } of candidates) {
     const group: Group | undefined = groups.find(
-      each => !each.triggers.isDisjointFrom(triggers) && mayShareCause(each.way, path),
+      group => !group.triggers.isDisjointFrom(triggers) && mayShareCause(group.way, path),
     )
     if (group === undefined) groups.push({ members: [fault], way: path, triggers })
     else {
@@ -65,8 +65,8 @@ export function joinByChange(context: FaultContext): readonly Fault[] {
 function mayShareCause(one: FaultPath, other: FaultPath): boolean {
   if ([one, other].every(({ isAnswered, defect }) => !isAnswered || defect === 'way')) return true
   return (
-    one.services.some(each => other.services.includes(each)) ||
-    one.failingServers.some(each => other.failingServers.includes(each))
+    one.services.some(service => other.services.includes(service)) ||
+    one.failingServers.some(server => other.failingServers.includes(server))
   )
 }
 

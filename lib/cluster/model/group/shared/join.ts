@@ -46,23 +46,23 @@ export function joinSharedCauses(context: FaultContext): readonly Fault[] {
   const findCut = indexCuts(context)
   const groups: Group[] = groupAlike(
     listServerLosses(open, context),
-    each => `${each.location} ${each.directors}`,
+    loss => `${loss.location} ${loss.directors}`,
   )
     .flatMap(splitByTime)
     .flatMap(each => splitByPart(each, findCut, context))
   const joined = new Map<Fault, Fault>()
   for (const group of groups) {
     const { losses, cut } = group
-    const isFree = (each: Fault): boolean => !joined.has(each) && !findFailureLocation(each.cause)
+    const isFree = (fault: Fault): boolean => !joined.has(fault) && !findFailureLocation(fault.cause)
     const effects = cut
-      ? open.filter(each => isFree(each) && isSideEffect(each, cut, losses[0], context))
+      ? open.filter(fault => isFree(fault) && isSideEffect(fault, cut, losses[0], context))
       : []
     const members: Fault[] = [...losses.map(({ fault }) => fault), ...effects]
     if (members.length === 1 && !saysMore(group)) continue
     const whole: Fault = merge(group, effects, context)
-    for (const each of members) joined.set(each, whole)
+    for (const member of members) joined.set(member, whole)
   }
-  return unique(faults.map(each => joined.get(each) ?? each))
+  return unique(faults.map(fault => joined.get(fault) ?? fault))
 }
 
 /**
@@ -78,11 +78,11 @@ function saysMore({ losses: [{ pools }], part, cut }: Group): boolean {
 function splitByTime(losses: readonly ServerLoss[]): NonEmpty<ServerLoss>[] {
   const leaders = new Map<ServerLoss, ServerLoss>()
   let leader: ServerLoss | undefined
-  for (const each of losses.toSorted((one, other) => one.onset.until - other.onset.until)) {
-    if (leader === undefined || !doCoincide(leader.onset, findCauseWindow(each))) leader = each
-    leaders.set(each, leader)
+  for (const loss of losses.toSorted((one, other) => one.onset.until - other.onset.until)) {
+    if (leader === undefined || !doCoincide(leader.onset, findCauseWindow(loss))) leader = loss
+    leaders.set(loss, leader)
   }
-  return groupAlike(losses, each => leaders.get(each))
+  return groupAlike(losses, loss => leaders.get(loss))
 }
 
 /**
@@ -97,16 +97,16 @@ function splitByPart(
   // Two hosts may well die on their own, unless a change explains both.
   const findPart = indexParts(together, findCut(together) ? 2 : 3, context)
   const identify = ({ kind, name }: SharedPart): string => `${kind} ${name}`
-  const groups: Group[] = groupAlike(together, each => identify(findPart(each))).map(losses => ({
+  const groups: Group[] = groupAlike(together, loss => identify(findPart(loss))).map(losses => ({
     losses,
     part: findPart(losses[0]),
     cut: findCut(losses),
   }))
-  return groupAlike(groups, each => each.cut?.kind ?? each).map(([first, ...others]) =>
+  return groupAlike(groups, group => group.cut?.kind ?? group).map(([first, ...others]) =>
     others.length === 0
       ? first
       : {
-          losses: [...first.losses, ...others.flatMap(each => each.losses)],
+          losses: [...first.losses, ...others.flatMap(other => other.losses)],
           part: { kind: 'director' },
           cut: first.cut,
         },
@@ -117,7 +117,7 @@ function merge({ losses, part, cut }: Group, effects: readonly Fault[], context:
   const [{ fault: first, location, directors }, ...others] = losses
   const whole: Fault = mergeFaults([first, ...others.map(({ fault }) => fault), ...effects], context)
   const servers = groupAlike(
-    losses.flatMap(each => each.servers),
+    losses.flatMap(loss => loss.servers),
     ({ name }) => name,
   ).map(([server]) => server)
   return {
@@ -171,7 +171,7 @@ function mayCause(
   const isAside: boolean = /\b(?:forward|lo)\b|(?<![,\w-])(?:udp|icmp|vrrp|112) /i.test(setting)
   const hosts: string[] = servers.map(({ address }) => splitAddress(address).host ?? '')
   if (isRouteBypassed({ ...change, hosts: directors }, hosts, context)) return false
-  return fits && !isAside && servers.every(each => concerns(setting, splitAddress(each.address)))
+  return fits && !isAside && servers.every(server => concerns(setting, splitAddress(server.address)))
 }
 
 /** True unless a setting names only other addresses or ports. */
@@ -180,7 +180,7 @@ function concerns(setting: string, { host = '', port = 0 }: ReturnType<typeof sp
   const hasHost: boolean =
     networks.length === 0 ||
     parseAddress(host) === undefined ||
-    networks.some(each => contains(parseAddressRange(each), parseAddressRange(host)))
+    networks.some(network => contains(parseAddressRange(network), parseAddressRange(host)))
   return hasHost && (ports.length === 0 || ports.some(range => isInRange(port, range)))
 }
 
@@ -209,7 +209,7 @@ function isSideEffect(
     if (place === 'VIP' || place === 'service') {
       const isSilent: boolean =
         hasTrait(rule, 'silent host') || (values.reason === 'no-answer' && !values.isConnected)
-      return isGeneral && isSilent && context.findVip(host).holders.some(each => directors.includes(each))
+      return isGeneral && isSilent && context.findVip(host).holders.some(holder => directors.includes(holder))
     }
     if (!directors.includes(host)) return false
     return rule === 'no-ping-reply' ? isGeneral : findRule(check, rule)?.blames?.includes(cut.kind)
@@ -239,9 +239,9 @@ function indexParts(
 ): (loss: ServerLoss) => SharedPart {
   const [{ location, directors }] = losses
   if (location === 'name') return () => ({ kind: 'resolver' })
-  if (location !== 'way') return indexServers(losses, each => `${each.address} ${each.defect?.kind}`)
+  if (location !== 'way') return indexServers(losses, loss => `${loss.address} ${loss.defect?.kind}`)
   const lost = new Set(losses.flatMap(({ servers }) => servers))
-  const others: Server[] = listReachable(directors, context).filter(each => !lost.has(each))
+  const others: Server[] = listReachable(directors, context).filter(server => !lost.has(server))
   const makeScope = (kind: SharedPart['kind'], findName: (server: Server) => string | undefined): Scope => {
     const working = new Set(others.map(findName))
     const failing = Map.groupBy(lost, findName)
@@ -276,7 +276,7 @@ function indexServers(
     const own = new Set(servers.map(identify))
     return {
       kind: 'servers',
-      name: [...(sets.find(each => own.isSubsetOf(each)) ?? own)].sort().slice(0, maxNamed).join(),
+      name: [...(sets.find(set => own.isSubsetOf(set)) ?? own)].sort().slice(0, maxNamed).join(),
     }
   }
 }
@@ -288,7 +288,7 @@ function listReachable(directors: readonly string[], { trees }: FaultContext): S
     .flatMap(({ director, balancer, pools }) =>
       pools
         .flatMap(({ servers }) => servers)
-        .filter(each => each.host !== director && !isPaused(each))
+        .filter(server => server.host !== director && !isPaused(server))
         // keepalived does not check a sorry server.
         .filter(({ defect, isBackup }) =>
           balancer.proxy ? !defect || locateDefect(defect.kind) !== 'way' : !isBackup,

@@ -35,8 +35,8 @@ export function findFailureLocation(problem: Problem): FailureLocation | undefin
   if (hasTrait(rule, 'of backend')) return values.defect && locateDefect(values.defect)
   if ((shows !== 'pool' && shows !== 'member') || values.failure === undefined) return undefined
   const failures: string[] = `${values.failure}`.split(',')
-  if (failures.every(each => ofSilence.test(each))) return 'way'
-  return failures.every(each => each === 'closed-port') ? 'port' : 'program'
+  if (failures.every(failure => ofSilence.test(failure))) return 'way'
+  return failures.every(failure => failure === 'closed-port') ? 'port' : 'program'
 }
 
 /** True if the rule of this problem has found the setting of the director that blocks the servers. */

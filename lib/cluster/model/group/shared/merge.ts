@@ -18,9 +18,9 @@ export function absorbFaults(groups: readonly NonEmpty<Fault>[], context: FaultC
       consequences: [...leader.consequences, ...followers.flatMap(problemsOf)],
       absorbed: [...(leader.absorbed ?? []), ...followers],
     }
-    for (const each of members) joined.set(each, whole)
+    for (const member of members) joined.set(member, whole)
   }
-  return unique(context.faults.map(each => joined.get(each) ?? each))
+  return unique(context.faults.map(fault => joined.get(fault) ?? fault))
 }
 
 /**
@@ -56,5 +56,5 @@ function joinImpacts(impacts: readonly ClientImpact[], { trees }: FaultContext):
   )
   return impacts
     .filter(({ isSeen, part, target }) => isSeen || part !== undefined || !seen.has(target))
-    .map(each => ({ ...each, allWebsites }))
+    .map(impact => ({ ...impact, allWebsites }))
 }

@@ -34,16 +34,18 @@ const trafficLagMs: number = 60_000
 /** Makes each fault without a known cause a consequence of the first fault that has the same symptoms. */
 export function joinSymptoms(context: FaultContext): readonly Fault[] {
   const { faults } = context
-  const felt: Fault[] = faults.filter(each => each.hurtsUsers && !each.isUnproven && !each.cause.isDoubted)
+  const felt: Fault[] = faults.filter(
+    fault => fault.hurtsUsers && !fault.isUnproven && !fault.cause.isDoubted,
+  )
   if (felt.length < 2) return faults
   const candidates: MergeCandidate[] = felt
     .slice(0, maxFaults)
-    .map(each => describeFault(each, context))
+    .map(fault => describeFault(fault, context))
     .sort((one, other) => rank(other) - rank(one))
   const groups = new Map<MergeCandidate, NonEmpty<Fault>>()
-  for (const each of candidates) {
-    const leader: MergeCandidate = groups.keys().find(other => follows(each, other)) ?? each
-    groups.set(leader, [...(groups.get(leader) ?? []), each.fault])
+  for (const candidate of candidates) {
+    const leader: MergeCandidate = groups.keys().find(other => follows(candidate, other)) ?? candidate
+    groups.set(leader, [...(groups.get(leader) ?? []), candidate.fault])
   }
   return absorbFaults([...groups.values()], context)
 }
@@ -112,17 +114,19 @@ function listBlamed({ traffic, servers }: Problem): ReadonlySet<string> {
   return new Set(blamed.map(({ name, host = name }) => host))
 }
 
-function follows(own: MergeCandidate, leader: MergeCandidate): boolean {
+function follows(candidate: MergeCandidate, leader: MergeCandidate): boolean {
   // The user may have lowered the state of one rule.
-  if (!leader.hasCause && own.fault.state === 'CRITICAL' && leader.fault.state !== 'CRITICAL') return false
-  const isTogether: boolean = own.onset.from < leader.onset.until && leader.onset.from < own.onset.until
+  if (!leader.hasCause && candidate.fault.state === 'CRITICAL' && leader.fault.state !== 'CRITICAL')
+    return false
+  const isTogether: boolean =
+    candidate.onset.from < leader.onset.until && leader.onset.from < candidate.onset.until
   const { servers, about } = leader.fault.cause
   // A dead back end does not explain the errors of a website that has other ones.
   const isOfPart: boolean = leader.hasCause && (servers ?? about.pools ?? about.websites) !== undefined
   return (
-    !own.hasCause &&
+    !candidate.hasCause &&
     isTogether &&
-    own.symptoms.every(each => isSymptomCovered(each, leader.symptoms, isOfPart))
+    candidate.symptoms.every(symptom => isSymptomCovered(symptom, leader.symptoms, isOfPart))
   )
 }
 
@@ -132,9 +136,9 @@ function isSymptomCovered(
   all: readonly Symptom[],
   isOfPart: boolean,
 ): boolean {
-  const others: Symptom[] = all.filter(each => each.answer === answer)
-  if (servers.size > 0) return others.some(each => servers.symmetricDifference(each.servers).size === 0)
-  const key = isOfPart || others.some(each => each.servers.size > 0) ? 'websites' : 'services'
+  const others: Symptom[] = all.filter(symptom => symptom.answer === answer)
+  if (servers.size > 0) return others.some(other => servers.symmetricDifference(other.servers).size === 0)
+  const key = isOfPart || others.some(other => other.servers.size > 0) ? 'websites' : 'services'
   const own = new Set(problem.about[key])
-  return own.size > 0 && own.isSubsetOf(new Set(others.flatMap(each => each.problem.about[key] ?? [])))
+  return own.size > 0 && own.isSubsetOf(new Set(others.flatMap(other => other.problem.about[key] ?? [])))
 }

@@ -55,17 +55,17 @@ export function hasWorkedWithSameSettings(
     return (
       isCoveredByJournal(host, good, context) &&
       !context.settings.listUncovered(host, good.time).some(({ kind }) => path.blamed.includes(kind)) &&
-      !changes.some(each => each.hosts.includes(host) && isBlamed(each))
+      !changes.some(change => change.hosts.includes(host) && isBlamed(change))
     )
   }
   const hasNewDemand: boolean = changes.some(
-    each =>
-      each.kind === 'keepalived' &&
-      requirementKeywords.test(each.name) &&
+    change =>
+      change.kind === 'keepalived' &&
+      requirementKeywords.test(change.name) &&
       // A new server has never worked.
-      (each.before !== undefined || !each.name.endsWith('_server')) &&
-      (mentionsFailingPart(each, path) || path.words.size === 0) &&
-      !isUnrelatedSetting(each, path),
+      (change.before !== undefined || !change.name.endsWith('_server')) &&
+      (mentionsFailingPart(change, path) || path.words.size === 0) &&
+      !isUnrelatedSetting(change, path),
   )
   const isOlder: boolean =
     (context.settings.findGoodSnapshot(alike)?.time ?? 0) < good.time - maxImpactDelayMs

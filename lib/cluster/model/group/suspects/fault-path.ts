@@ -73,13 +73,13 @@ export function findFaultPath(
   const { index, findVip } = context
   // A symptom of two faults is only among the consequences of the first.
   const all: Problem[] = [...alike, ...consequences, ...affecting]
-  const services: Service[] = unique(all.flatMap(each => [...(each.services ?? [])]))
+  const services: Service[] = unique(all.flatMap(problem => [...(problem.services ?? [])]))
   const vips: string[] = unique([
-    ...all.flatMap(each => [...(each.vips ?? [])]),
-    ...services.flatMap(each => each.vip ?? []),
+    ...all.flatMap(problem => [...(problem.vips ?? [])]),
+    ...services.flatMap(service => service.vip ?? []),
   ])
-  const servers = new Set(all.flatMap(each => [...(each.servers ?? [])]))
-  const behind = new Set(services.flatMap(each => index.serversOf(each)))
+  const servers = new Set(all.flatMap(problem => [...(problem.servers ?? [])]))
+  const behind = new Set(services.flatMap(service => index.serversOf(service)))
   // When one real server fails, the director that reports it is only a witness.
   const reporters = alike.filter(
     ({ place, rule, shows }) =>
@@ -109,7 +109,7 @@ export function findFaultPath(
   )
   const others: Service[] =
     services.length === 0 ? [] : [...new Set(context.services).difference(new Set(services))]
-  const statuses: number[] = all.flatMap(each => findStatus(each) ?? [])
+  const statuses: number[] = all.flatMap(problem => findStatus(problem) ?? [])
   const parts: ClusterComponent[] = all.flatMap(({ shows = [], breaks = [] }) => [shows, breaks].flat())
   return {
     failing,
@@ -118,8 +118,8 @@ export function findFaultPath(
       ...successors,
       ...alike.flatMap(({ place, host }) => (place === 'director' ? host : [])),
       // Without a holder, each director may be at fault.
-      ...vips.flatMap(each =>
-        findVip(each).holders.length > 0 ? findVip(each).holders : namesOf(context.directors),
+      ...vips.flatMap(vip =>
+        findVip(vip).holders.length > 0 ? findVip(vip).holders : namesOf(context.directors),
       ),
       ...(servers.size > 0 ? [] : behind),
     ]),
@@ -132,7 +132,7 @@ export function findFaultPath(
     successors,
     isAnswered: statuses.length > 0,
     isGatewayError: statuses.some(status => [0, 502, 503, 504].includes(status)),
-    isOfElection: parts.some(each => ofElection.includes(each)),
+    isOfElection: parts.some(part => ofElection.includes(part)),
     reachesOthers: context.trees.some(
       ({ director, pools }) =>
         failing.has(director) && pools.some(pool => pool.servers.some(({ alive }) => alive === 'yes')),
@@ -151,7 +151,7 @@ export function findFaultPath(
 }
 
 function hasFailures({ traffic = [] }: Server): boolean {
-  return traffic.some(each => each.source === 'log' && isFailing(sumPresent(each)))
+  return traffic.some(traffic => traffic.source === 'log' && isFailing(sumPresent(traffic)))
 }
 
 /** Returns the HTTP status of a wrong response, or 0 if the status is unknown. Returns undefined if clients get no response. */
@@ -170,28 +170,30 @@ function splitTrees(
 ): { pools: Pool[]; names: string[]; otherNames: string[] } {
   const list = (key: 'pools' | 'websites'): Set<string | undefined> =>
     new Set(all.flatMap(({ about }) => about[key] ?? []))
-  const websites = trees.flatMap(each => each.websites)
-  const allPools: Pool[] = trees.flatMap(each => each.pools)
+  const websites = trees.flatMap(tree => tree.websites)
+  const allPools: Pool[] = trees.flatMap(tree => tree.pools)
   // A host may fail in one pool only.
   const backends = new Set(
     all.flatMap(({ about, traffic }) => (about.pools || traffic?.pool ? [] : (about.backEnds ?? []))),
   )
   const asked = new Set([...list('websites')].map(each => each?.split('/')[0] ?? ''))
-  const named = websites.filter(({ names }) => names.some(each => asked.has(each)))
+  const named = websites.filter(({ names }) => names.some(name => asked.has(name)))
   const failing = new Set([
     ...list('pools'),
     ...all.flatMap(({ traffic }) => (traffic?.tree.balancer.proxy && traffic.pool ? traffic.pool.name : [])),
-    ...allPools.flatMap(({ name, servers }) => (servers.some(each => backends.has(each.name)) ? name : [])),
+    ...allPools.flatMap(({ name, servers }) =>
+      servers.some(server => backends.has(server.name)) ? name : [],
+    ),
   ])
   if (failing.size === 0) for (const { pool } of named.flatMap(({ routes }) => routes)) failing.add(pool)
   const pools: Pool[] = allPools.filter(({ name }) => failing.has(name))
   if (pools.length + named.length === 0)
-    return { pools: services.flatMap(each => each.pools), names: [], otherNames: [] }
+    return { pools: services.flatMap(service => service.pools), names: [], otherNames: [] }
   // One block often redirects for all names, so only a pool makes another name fail too.
   const served = websites.filter(({ routes }) => routes.some(({ pool }) => pool && failing.has(pool)))
-  const names = new Set([...namesOf(pools), ...asked, ...served.flatMap(each => each.names)])
-  const allNames: string[] = [...namesOf(allPools), ...websites.flatMap(each => each.names)]
-  return { pools, names: [...names], otherNames: allNames.filter(each => each !== '' && !names.has(each)) }
+  const names = new Set([...namesOf(pools), ...asked, ...served.flatMap(website => website.names)])
+  const allNames: string[] = [...namesOf(allPools), ...websites.flatMap(website => website.names)]
+  return { pools, names: [...names], otherNames: allNames.filter(name => name !== '' && !names.has(name)) }
 }
 
 /** Splits the blocks, the name and both values of a changed setting into words. */
@@ -218,5 +220,5 @@ export function isUnrelatedSetting(difference: SectionDifference, path: FaultPat
   // A renamed pool still works. But a virtual server with a new port or protocol has lost its clients.
   const blocks: string[] =
     kind === 'proxy' && within.length === 0 ? [block, withoutChecksum(after ?? '')] : [block]
-  return name !== 'protocol' && blocks.some(each => path.working.has(each.split(' ').at(-1) ?? ''))
+  return name !== 'protocol' && blocks.some(block => path.working.has(block.split(' ').at(-1) ?? ''))
 }

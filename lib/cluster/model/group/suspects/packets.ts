@@ -20,7 +20,7 @@ export function matchPackets(
   const { kind, name, within, before = '', after = before, hosts } = difference
   const setting: string = `${name} ${after}`
   const { services, endpoints } = path
-  const isOnDirector: boolean = hosts.every(each => context.findDirector(each))
+  const isOnDirector: boolean = hosts.every(host => context.findDirector(host))
   // Any service may need DNS.
   if (findSettingArea(difference) !== 'packets' || services.length === 0 || /!|port 53\b/.test(setting))
     return undefined
@@ -101,7 +101,7 @@ function matchAddress(
   if (named.length === 0) return undefined
   const spans = named.map(parseAddressRange)
   const isNamed = (address: string = ''): boolean =>
-    /^[\d.]+$/.test(address) && spans.some(each => contains(each, parseAddressRange(address)))
+    /^[\d.]+$/.test(address) && spans.some(span => contains(span, parseAddressRange(address)))
   const { endpoints, defect, services, isOfElection } = path
   if (endpoints.some(({ host }) => isNamed(host)))
     return isOnDirector || !/^(?:permanent neighbour|route [\d.]+$)/.test(setting) ? 'failing' : 'unlikely'

@@ -69,7 +69,7 @@ export function rankSuspects(fault: Fault, context: FaultContext): SuspectRankin
           each.hosts.some(host => hasTakenOver(host, good, context))),
     ),
   ]
-  const isProxyLikelier: boolean = recent.some(each => outranksCause(each, fault, path, context))
+  const isProxyLikelier: boolean = recent.some(suspect => outranksCause(suspect, fault, path, context))
   const workingHost: string | undefined = findWorkingSibling(fault, path)
   const isWeak: boolean =
     isProxyLikelier ||
@@ -83,10 +83,12 @@ export function rankSuspects(fault: Fault, context: FaultContext): SuspectRankin
     ...changes,
     // Without a reload, an edit has no effect. But the rules read keepalived.conf, and an old address or certificate may fail.
     ...listPending(known, context).filter(
-      each => each.kind !== 'proxy' || mentionsFailingPart(each, path) || isBlamed(each, own),
+      suspect => suspect.kind !== 'proxy' || mentionsFailingPart(suspect, path) || isBlamed(suspect, own),
     ),
     ...earlier.filter(each => good !== undefined && hasLateEffect(each, good, own)),
-    ...listDifferences(hosts, path, good, context).filter(each => own.isOpen || isBlamed(each, own)),
+    ...listDifferences(hosts, path, good, context).filter(
+      difference => own.isOpen || isBlamed(difference, own),
+    ),
   ]
   const rated: RatedSuspect[] = all
     .map(
@@ -101,7 +103,7 @@ export function rankSuspects(fault: Fault, context: FaultContext): SuspectRankin
 }
 
 export function isOnPath({ hosts }: Pick<Suspect, 'hosts'>, path: FaultPath): boolean {
-  return hosts.some(each => path.hosts.has(each))
+  return hosts.some(host => path.hosts.has(host))
 }
 
 /**
@@ -117,7 +119,7 @@ function hasLateEffect(change: OnHosts<SettingChange>, good: GoodSnapshot, own: 
   // A rule may see the wrong setting before clients are affected.
   if (isBlamed(change, own)) return until > (context.settings.findGoodSnapshot(fault.alike)?.time ?? 0)
   // If the failures began with a failover, the former director has worked with this change.
-  if (path.successors.length > 0 && hosts.some(each => good.active.includes(each) && !path.hosts.has(each)))
+  if (path.successors.length > 0 && hosts.some(host => good.active.includes(host) && !path.hosts.has(host)))
     return false
   if (!isOpen || kind === 'certificate' || kind === 'listener') return false
   // A closed port is nearly a proof. Only a new target may have waited for its health check.
@@ -127,7 +129,7 @@ function hasLateEffect(change: OnHosts<SettingChange>, good: GoodSnapshot, own: 
       mentionsFailingPart(change, path) &&
       findChangeSeverity(change) === 'drastic'
     )
-  return mentionsFailingPart(change, path) || !listSettingWords(change).some(each => path.working.has(each))
+  return mentionsFailingPart(change, path) || !listSettingWords(change).some(word => path.working.has(word))
 }
 
 function hasRestarted(host: string, { time }: GoodSnapshot, { settings }: FaultContext): boolean {
@@ -194,17 +196,19 @@ function listDifferences(
   const all = unproven.slice(0, maxCompared).flatMap(host => {
     const twins: string[] = findDirector(host) ? namesOf(directors) : [...path.siblings]
     const isFailing: boolean = path.failing.has(host)
-    if (!isFailing && good === undefined && hosts.some(each => path.failing.has(each))) return []
+    if (!isFailing && good === undefined && hosts.some(host => path.failing.has(host))) return []
     const [other, ...rest] = twins
-      .filter(each => each !== host && !path.failing.has(each) && settings.of(each).sections.length > 0)
+      .filter(twin => twin !== host && !path.failing.has(twin) && settings.of(twin).sections.length > 0)
       .slice(0, maxCompared)
     if (other === undefined) return []
     const compareWith = (twin: string) => settings.compare(settings.of(twin), settings.of(host)).differences
     const confirmed = rest.map(each => new Set(compareWith(each).map(identifySetting)))
-    const own = compareWith(other).filter(each => confirmed.every(keys => keys.has(identifySetting(each))))
+    const differences = compareWith(other).filter(difference =>
+      confirmed.every(keys => keys.has(identifySetting(difference))),
+    )
     // A stopped keepalived has emptied its table.
     const hasTable: boolean = findDirector(other)?.keepalived.or(true) === true
-    return withoutKeepalivedIpvsChanges(own, host, context).flatMap(each =>
+    return withoutKeepalivedIpvsChanges(differences, host, context).flatMap(each =>
       each.kind === 'ipvs' && !hasTable ? [] : { ...each, other },
     )
   })
@@ -228,7 +232,7 @@ const penalties: Readonly<Record<Suspect['found'], number>> = {
  * An earlier change on a standby only meets clients after its takeover, so it counts nearly as new.
  */
 function findPenalty({ found, hosts }: Suspect, { successors }: FaultPath): number {
-  return found === 'earlier' && hosts.every(each => successors.includes(each)) ? 0.5 : penalties[found]
+  return found === 'earlier' && hosts.every(host => successors.includes(host)) ? 0.5 : penalties[found]
 }
 
 /** The lowest rating of a suspect. An unknown sysctl that only differs on a failing host just reaches it. */

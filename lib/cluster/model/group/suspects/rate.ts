@@ -32,7 +32,7 @@ export const severityPoints: Readonly<Record<ChangeSeverity, number>> = { drasti
 export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAnalysis): number {
   const { fault, way: path, context, isOpen } = own
   const { kind, hosts } = difference
-  const isOn = (some: ReadonlySet<string>): boolean => hosts.some(each => some.has(each))
+  const isOn = (some: ReadonlySet<string>): boolean => hosts.some(host => some.has(host))
   // The first line already names the stopped unit.
   if (
     fault.cause.values.unit !== undefined &&
@@ -44,7 +44,7 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
   const blamed: boolean = isBlamed(difference, own)
   if (!blamed && (!isOn(path.hosts) || isUnrelatedSetting(difference, path) || !canCause(difference, own)))
     return 0
-  const isOnDirector: boolean = hosts.some(each => context.findDirector(each))
+  const isOnDirector: boolean = hosts.some(host => context.findDirector(host))
   // Only a director runs IPVS.
   if (kind === 'sysctl' && difference.name.includes('.vs.') && !isOnDirector) return 0
   const packets = matchPackets(difference, path, context)
@@ -59,7 +59,7 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
     [kind === fault.shared?.cut?.kind && severity === 'drastic', 4],
     [isAimed, severity === 'mild' ? 0 : 2],
     [packets === 'others' || packets === 'unlikely', -5],
-    [kind === 'proxy' && !isNamed && listSettingWords(difference).some(each => path.working.has(each)), -4],
+    [kind === 'proxy' && !isNamed && listSettingWords(difference).some(word => path.working.has(word)), -4],
     [kind === 'proxy' && path.isAnswered && path.defect === undefined, 1],
     [takesAddress(difference, context), 4],
     // A mark only acts through another setting.
@@ -78,7 +78,7 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
     ],
     [isOfBackend && fault.alike.some(({ host }) => context.findDirector(host) && !hosts.includes(host)), -4],
     // Another real server fails in the same way without this setting.
-    [!blamed && !isOnDirector && path.failingServers.some(each => !hosts.includes(each)), -6],
+    [!blamed && !isOnDirector && path.failingServers.some(server => !hosts.includes(server)), -6],
     // Another director reaches the back ends with this setting.
     [isOfBackend && isOn(new Set(fault.cause.values.witnesses?.split(' '))), -4],
     // A director treats all servers of a pool alike, unless a setting names one.
@@ -96,7 +96,7 @@ function takesAddress(
 ): boolean {
   const [address = ''] = after.split('/')
   const { index, directors, findDirector } = context
-  if (kind !== 'address' || / on (?:lo|tunl|dummy)/.test(after) || hosts.some(each => findDirector(each)))
+  if (kind !== 'address' || / on (?:lo|tunl|dummy)/.test(after) || hosts.some(host => findDirector(host)))
     return false
   return index.isVip(address) || directors.some(({ addresses }) => addresses.includes(address))
 }
@@ -108,7 +108,7 @@ export function isBlamed(
 ): boolean {
   const { kind, name, hosts } = difference
   const { check, rule } = fault.cause
-  if (isWeak || !hosts.some(each => (kind === 'certificate' ? path.hosts : path.failing).has(each)))
+  if (isWeak || !hosts.some(host => (kind === 'certificate' ? path.hosts : path.failing).has(host)))
     return false
   if (isMistakeInFile(check, rule)) return kind === 'keepalived' && !fault.isUnproven
   if (kind === 'keepalived' && fault.cause.breaks?.includes('loaded file')) return true
@@ -126,15 +126,15 @@ function canCause(difference: OnHosts<SectionDifference>, own: FaultAnalysis): b
   const { check, rule, values, place } = fault.cause
   // No setting has stopped keepalived. But the failover may have activated a wrong setting that no check sees.
   if (values.ending === 'stopped')
-    return findChangeSeverity(difference) === 'drastic' && hosts.every(each => path.successors.includes(each))
+    return findChangeSeverity(difference) === 'drastic' && hosts.every(host => path.successors.includes(host))
   if (values.program !== undefined) return isReadAtStart(difference) || kind === 'proxy' || name === 'script'
   if (
     values.unit !== undefined &&
     kind === 'proxy' &&
-    !hosts.some(each => runsProxy(each, difference, own.context))
+    !hosts.some(host => runsProxy(host, difference, own.context))
   )
     return true
-  if (hasTrait(rule, 'silent host') && place !== 'VIP' && !hosts.some(each => path.failing.has(each)))
+  if (hasTrait(rule, 'silent host') && place !== 'VIP' && !hosts.some(host => path.failing.has(host)))
     return false
   if (path.blamed.includes('certificate')) return kind === 'proxy' && /ssl|crt|bind|listen|server/.test(name)
   // The server has named the reason for its error, so only another target can have led there.
@@ -156,7 +156,7 @@ function fitsSymptom(
   const { kind, name, within, hosts } = difference
   const { defect, isAnswered, isGatewayError, isOfElection, services } = path
   const isDrastic: boolean = findChangeSeverity(difference) === 'drastic'
-  const isOnDirector: boolean = hosts.every(each => context.findDirector(each))
+  const isOnDirector: boolean = hosts.every(host => context.findDirector(host))
   const usesProxy: boolean = services.some(({ scheduler }) => scheduler === undefined)
   const area: SettingArea = findSettingArea(difference)
   // Neither IPVS nor a proxy answers ping or ARP.

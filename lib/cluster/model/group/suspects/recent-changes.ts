@@ -72,7 +72,9 @@ export function withoutKeepalivedIpvsChanges<Own extends SectionDifference>(
   const isByHand: boolean =
     all.some(({ kind }) => kind === 'ipvs') &&
     findDirector(host)?.keepalived.or(false) === true &&
-    problems.some(each => each.host === host && findRule(each.check, each.rule)?.blames?.includes('ipvs'))
+    problems.some(
+      problem => problem.host === host && findRule(problem.check, problem.rule)?.blames?.includes('ipvs'),
+    )
   const edited = new Set(all.flatMap(({ kind, within }) => (kind === 'keepalived' ? within.slice(0, 1) : [])))
   const isEcho = ({ kind, name, after, within: [service] }: Own): boolean => {
     if (kind !== 'ipvs') return false
@@ -86,5 +88,5 @@ export function withoutKeepalivedIpvsChanges<Own extends SectionDifference>(
       edited.has(service) || name === healthCheckedSettings.server || name === healthCheckedSettings.weight
     )
   }
-  return all.flatMap(each => (isEcho(each) ? [] : { ...each, hosts: [host] }))
+  return all.flatMap(own => (isEcho(own) ? [] : { ...own, hosts: [host] }))
 }

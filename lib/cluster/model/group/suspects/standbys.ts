@@ -21,7 +21,7 @@ export function addStandbys(fault: Fault, change: Suspect | undefined, context: 
       findDirector(name)?.isActive === false &&
       !problems.some(({ host, rule }) => host === name && rule === cause.rule) &&
       // A real server may need other settings for ARP.
-      !services.some(each => each.scheduler !== undefined && index.serversOf(each).includes(name)),
+      !services.some(service => service.scheduler !== undefined && index.serversOf(service).includes(name)),
   )
   return { ...fault, alike: [...alike, ...standbys.map(host => ({ ...cause, host }))] }
 }

@@ -27,8 +27,8 @@ export function findUnprovenImpact(context: FaultContext): UnprovenImpact | unde
   const sign = faults.some(({ hurtsUsers }) => hurtsUsers) ? undefined : findSign(context)
   if (sign === undefined) return undefined
   const changes = listChanges(settings.listHosts(), ended - maxAgeMs, context).filter(
-    each =>
-      each.hosts.some(host => findDirector(host)?.isActive !== false) && canExplain(each, sign, context),
+    change =>
+      change.hosts.some(host => findDirector(host)?.isActive !== false) && canExplain(change, sign, context),
   )
   const likelyArea: SettingArea = sign === 'silence' ? 'packets' : 'requests'
   const rate = (each: SettingChange): number =>
@@ -44,7 +44,7 @@ function findSign(context: FaultContext): UnprovenImpact['sign'] | undefined {
   const all: Traffic[] = listActiveTrees(context)
     .flatMap(listTreeTraffic)
     .map(({ traffic }) => traffic)
-  if (all.some(each => isFailing(sumPresent(each)))) return 'failures'
+  if (all.some(traffic => isFailing(sumPresent(traffic)))) return 'failures'
   return all.some(({ rejected }) => Number(rejected?.share) >= defaultFailureThreshold)
     ? 'rejections'
     : undefined
@@ -73,6 +73,6 @@ function canHitOnlyClients(
   if (name === 'route default' || (kind === 'filter' && after === undefined)) return true
   const own: string[] = ['127.0.0.1', ...[...directors, ...realServers].flatMap(({ addresses }) => addresses)]
   const words: string[] = `${name} ${after ?? before}`.match(wordOfSetting) ?? []
-  const address: string | undefined = words.find(each => parseAddress(each))
+  const address: string | undefined = words.find(word => parseAddress(word))
   return address !== undefined && !own.includes(address)
 }

@@ -42,7 +42,7 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
   const rated: RatedSuspect[] = choose(ranking)
   const suspects: Suspect[] = rated.map(({ suspect }) => suspect)
   const isLead: boolean = hasLead(rated, ranking)
-  const onPath: OnHosts<SettingChange>[] = changes.filter(each => isOnPath(each, path))
+  const onPath: OnHosts<SettingChange>[] = changes.filter(change => isOnPath(change, path))
   const isCalm: boolean = lacksFix && seesWholePath(own) && suspects.length + onPath.length === 0
   const hasMore: boolean =
     lacksFix && (isLead || path.defect !== 'port') && onPath.some(each => each !== suspects[0])
@@ -54,7 +54,8 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
     good,
     suspects,
     isLead,
-    isClear: isLead && good !== undefined && rated.length === 1 && rated.every(each => isStrong(each, own)),
+    isClear:
+      isLead && good !== undefined && rated.length === 1 && rated.every(suspect => isStrong(suspect, own)),
     moreSince: hasMore ? firstTime : undefined,
     unchanged: isCalm
       ? context.settings
@@ -68,7 +69,7 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
 }
 
 function seesWholePath({ way: path, context }: FaultAnalysis): boolean {
-  return path.defect === undefined && [...path.hosts].every(each => context.settings.hasSent(each))
+  return path.defect === undefined && [...path.hosts].every(host => context.settings.hasSent(host))
 }
 
 function hasLead([best]: readonly RatedSuspect[], ranking: SuspectRanking): boolean {
@@ -88,7 +89,7 @@ function isBetterThanRule(best: RatedSuspect, ranking: SuspectRanking): boolean 
   if (!isStrong(best, own) || !listTriggers(ranking).includes(best)) return false
   const { cause, absorbed = [] } = own.fault
   // The step would only repair one of several things that the change has broken.
-  if (absorbed.some(each => each.hurtsUsers && findRule(each.cause.check, each.cause.rule)?.blames))
+  if (absorbed.some(fault => fault.hurtsUsers && findRule(fault.cause.check, fault.cause.rule)?.blames))
     return true
   // A rule blames each new setting of its kind, also an unrelated one.
   if (best.suspect.before === undefined && isBlamed(best.suspect, own)) return false
@@ -103,7 +104,7 @@ function isBetterThanRule(best: RatedSuspect, ranking: SuspectRanking): boolean 
 function isStrong({ suspect, rating }: RatedSuspect, { way: path }: FaultAnalysis): boolean {
   const isNew: boolean =
     suspect.found === 'changed' ||
-    (suspect.found === 'earlier' && suspect.hosts.every(each => path.successors.includes(each)))
+    (suspect.found === 'earlier' && suspect.hosts.every(host => path.successors.includes(host)))
   return isNew && findChangeSeverity(suspect) === 'drastic' && rating > severityPoints.drastic
 }
 
@@ -143,7 +144,7 @@ function isSideIssue({ fault, context, isOpen }: FaultAnalysis): boolean {
     cause.values.ending === 'stopped' || (!hurtsUsers && (!isOpen || state === 'UNKNOWN'))
   return (
     isMinor &&
-    (context.faults.some(each => each.cause !== cause && each.hurtsUsers) ||
+    (context.faults.some(fault => fault.cause !== cause && fault.hurtsUsers) ||
       findUnprovenImpact(context) !== undefined)
   )
 }

@@ -34,7 +34,7 @@ export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): Ra
   const blamed: RatedSuspect[] = changes.filter(({ suspect }) => isBlamed(suspect, own))
   if (blamed.length > 0)
     return blamed.filter(
-      each => isAtReportedLine(each, cause) || (blamed.length === 1 && mayFollow(each, own)),
+      suspect => isAtReportedLine(suspect, cause) || (blamed.length === 1 && mayFollow(suspect, own)),
     )
   // A back end that answers, or one of many, fails for a reason of its own, unless the change names it.
   const isSpecific: boolean = path.defect !== undefined && (path.defect !== 'way' || path.reachesOthers)
@@ -46,7 +46,7 @@ export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): Ra
   if (showsLostPackets(cause))
     return likely.filter(
       ({ suspect }) =>
-        findSettingArea(suspect) === 'packets' && suspect.hosts.some(each => path.failing.has(each)),
+        findSettingArea(suspect) === 'packets' && suspect.hosts.some(host => path.failing.has(host)),
     )
   // If the setting that a rule blames is unchanged, something else has made the rule fire.
   const hasNoCause: boolean = lacksFix || canCompare(path) || followingEdits.includes(cause.rule)

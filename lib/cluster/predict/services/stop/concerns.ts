@@ -41,7 +41,7 @@ function describe(shares: readonly VirtualServerMembership[], { host }: DrainPro
 }
 
 function describeUses(uses: readonly PoolUse[], { host }: DrainProgress) {
-  const services = uses.flatMap(each => each.services)
+  const services = uses.flatMap(use => use.services)
   const isBehindProxy: boolean = uses.some(({ membership }) => membership)
   return {
     services: nameServices(services),
@@ -55,7 +55,7 @@ function describeUses(uses: readonly PoolUse[], { host }: DrainProgress) {
 
 /** Reports that the server is the leader of a database. A drain takes the writers away from it, but gives them no other leader. */
 export function* judgeLeading({ host, leading }: DrainProgress): Generator<Concern> {
-  const services = leading.flatMap(each => (each.isCertain ? each.services : []))
+  const services = leading.flatMap(use => (use.isCertain ? use.services : []))
   if (services.length === 0) return
   yield {
     rule: impacts['no server'].rule,
@@ -85,9 +85,7 @@ export function* judgeWeights(
   )
   const hasWeights: boolean = [...active, ...standby].every(({ share }) => share)
   // The weights change on the standby first.
-  const ordered: readonly PoolUse[] = hasWeights
-    ? [...standby, ...active]
-    : uses.filter(each => each.isServing)
+  const ordered: readonly PoolUse[] = hasWeights ? [...standby, ...active] : uses.filter(use => use.isServing)
   const where: string = joinWords(describeUses(ordered, progress).directors)
   const drain = elsewhere(
     fix(hasWeights ? `Set the weight of ${host.name} to 0 on ${where} first` : `Drain ${host.name} first`),
@@ -175,8 +173,8 @@ export function* judgeClients(progress: DrainProgress): Generator<Concern> {
       because: `with net.ipv4.vs.conn_reuse_mode 0, ${directors} sends it to ${host.name} despite weight 0`,
       actions: [
         wait,
-        ...setOnDirectors([['net.ipv4.vs.conn_reuse_mode', 1]]).map(each =>
-          each.isLasting ? each : orElse(each),
+        ...setOnDirectors([['net.ipv4.vs.conn_reuse_mode', 1]]).map(action =>
+          action.isLasting ? action : orElse(action),
         ),
       ],
       about,
@@ -203,7 +201,8 @@ export function* judgeOrder(progress: DrainProgress): Generator<Concern> {
   }
   const drained = shares.filter(
     ({ isActive, own, pool }) =>
-      isActive && own.some(each => each.real?.weight === 0 || (each.weight === 0 && !isDown(each, pool))),
+      isActive &&
+      own.some(server => server.real?.weight === 0 || (server.weight === 0 && !isDown(server, pool))),
   )
   for (const [outcome, same] of Map.groupBy(drained, ({ pool }) => predictOutcome(pool).outcome)) {
     const { services, directors, about } = describe(same, progress)
@@ -244,7 +243,7 @@ export function* judgeOthers(progress: DrainProgress, cluster: Cluster): Generat
       cluster,
       members.map(({ address }) => address),
     )
-  const out = name(others.filter(each => !isServing(each)))
+  const out = name(others.filter(other => !isServing(other)))
   const hosts = unique([...name(others), ...namesOf(cluster.situation.directors)])
   const busy = hosts.filter(
     each => cluster.planned.includes(each) && !out.includes(each) && each !== host.name,
@@ -266,11 +265,12 @@ export function* judgeOthers(progress: DrainProgress, cluster: Cluster): Generat
 
 /** Advises, before the drain, on a setting with which persistent clients would never leave. */
 export function* advisePersistence(progress: DrainProgress): Generator<Concern> {
-  const own = progress.serving.filter(
-    each => keepsClients(each) && each.director.kernel?.settings.expire_quiescent_template === 0,
+  const memberships = progress.serving.filter(
+    membership =>
+      keepsClients(membership) && membership.director.kernel?.settings.expire_quiescent_template === 0,
   )
-  if (own.length === 0) return
-  const { services, directors, about } = describe(own, progress)
+  if (memberships.length === 0) return
+  const { services, directors, about } = describe(memberships, progress)
   yield {
     rule: 'drain-would-not-end',
     state: 'OK',

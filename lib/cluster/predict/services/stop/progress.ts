@@ -71,13 +71,15 @@ export function findDrainProgress(cluster: Cluster, host: ServerOrHost): DrainPr
   const memberships: Membership[] = listMemberships(cluster, host)
   const uses: PoolUse[] = [
     ...shares.map(describeShare),
-    ...memberships.flatMap(each => (each.tree.balancer.proxy ? describeMembership(each, cluster) : [])),
+    ...memberships.flatMap(membership =>
+      membership.tree.balancer.proxy ? describeMembership(membership, cluster) : [],
+    ),
   ]
   const reusing = drained.filter(({ director }) => director.kernel?.settings.conn_reuse_mode === 0)
   return {
     host,
     uses,
-    leading: memberships.flatMap(each => findLeading(each, cluster)),
+    leading: memberships.flatMap(membership => findLeading(membership, cluster)),
     shares,
     serving: active.filter(({ own }) => own.some(isServing)),
     open: addUpKnown(uses.flatMap(({ isActive, open }) => (isActive ? [open] : []))),
@@ -118,7 +120,7 @@ function describeMembership(membership: Membership, cluster: Cluster): PoolUse {
     isActive: active.length > 0,
     balancer: tree.balancer,
     services: listServices(membership, cluster),
-    isServing: own.some(each => chosen.has(each)),
+    isServing: own.some(server => chosen.has(server)),
     open: addUpKnown(counts),
     membership,
   }
@@ -133,7 +135,7 @@ function listServices({ tree, pool }: Membership, { index }: Cluster): PoolUse['
 function findLeading(membership: Membership, cluster: Cluster): DrainProgress['leading'] {
   const { pool, own, active, unseen } = membership
   const serving = new Set(listServing(pool))
-  const leaders = own.filter(each => serving.has(each) && each.role !== 'follower')
+  const leaders = own.filter(server => serving.has(server) && server.role !== 'follower')
   const isLeading: boolean = pool.needs === 'leader' && leaders.length > 0 && own.length < pool.servers.length
   if (!isLeading || active.length + unseen.length === 0) return []
   return [
@@ -164,9 +166,9 @@ function findSaved(
   const sticky = drained.filter(keepsClients)
   const samples = unique(sticky.map(({ director }) => director.kernel?.sample))
   const found = samples.flatMap(
-    each => each?.remembered.filter(([address]) => addresses.includes(address)) ?? [],
+    sample => sample?.remembered.filter(([address]) => addresses.includes(address)) ?? [],
   )
-  if (!samples.every(each => each?.isWhole)) return { sticky }
+  if (!samples.every(sample => sample?.isWhole)) return { sticky }
   const seconds = findMax(found, ([, , left]) => left)
   return {
     sticky: found.length > 0 ? sticky : [],
@@ -183,12 +185,13 @@ function readAgent(
   const isDirect = ({ real, isSorry }: SimulatedServer, { pool }: VirtualServerMembership) =>
     (isSorry ? pool.block.sorryServer : real)?.method !== 'NAT'
   const marks = new Map(services.map(({ key, vip }) => [key, vip]))
-  const direct = active.filter(share => share.own.some(each => isDirect(each, share)))
+  const direct = active.filter(share => share.own.some(server => isDirect(server, share)))
   const vips = unique(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))
   const isChecked = (member: SimulatedServer, { director, pool }: VirtualServerMembership) =>
     hasHealthCheck(member) && !findBrokenCheck(cluster, director.name, pool.key, member)
   const passes =
-    !isFilesOnly && active.some(share => share.own.some(each => isChecked(each, share) && isServing(each)))
+    !isFilesOnly &&
+    active.some(share => share.own.some(server => isChecked(server, share) && isServing(server)))
   const listens = host.listens?.or(undefined) ?? (passes || undefined)
   return {
     service: listens === undefined ? 'unknown' : listens ? 'runs' : 'stopped',

@@ -59,7 +59,7 @@ function toSteps(drafts: readonly Draft[]): WorkStep[] {
 
 function* draftLeader({ host, leading }: DrainProgress): Generator<Draft> {
   if (leading.length === 0) return
-  const isCertain: boolean = leading.some(each => each.isCertain)
+  const isCertain: boolean = leading.some(use => use.isCertain)
   const change: string = 'another server the leader of the database, and wait until its pool uses that one'
   yield isCertain
     ? [false, fix(`Make ${change}`), 'writes fail during the change']
@@ -97,11 +97,11 @@ function switchAll(uses: readonly PoolUse[], to: ServerAdminState, subject: stri
  * HAProxy does not show the drain of a server that has another role, but another pool of the same director may show it.
  */
 function listUndrained(uses: readonly PoolUse[]): PoolUse[] {
-  const draining = new Set(uses.flatMap(each => (each.membership?.own.some(isPaused) ? each.director : [])))
+  const draining = new Set(uses.flatMap(use => (use.membership?.own.some(isPaused) ? use.director : [])))
   return uses.filter(
     ({ director, membership }) =>
       !membership?.own.every(
-        each => isPaused(each) || (each.whyUnused === 'other role' && draining.has(director)),
+        server => isPaused(server) || (server.whyUnused === 'other role' && draining.has(director)),
       ),
   )
 }
@@ -112,7 +112,9 @@ function* draftDrain(
   mayHaveClients: (use: PoolUse) => boolean,
 ): Generator<Draft> {
   const { host, uses, shares, serving, open } = progress
-  const { active = [], standby = [] } = Object.groupBy(shares, each => (each.isActive ? 'active' : 'standby'))
+  const { active = [], standby = [] } = Object.groupBy(shares, share =>
+    share.isActive ? 'active' : 'standby',
+  )
   yield* drain(standby, host.name)
   yield* drain(active, host.name)
   const ofProxies: PoolUse[] = uses.filter(({ membership }) => membership)
@@ -140,7 +142,7 @@ function* draftSteps(progress: DrainProgress, { isSeen, short, hasStandby }: Fin
   const { host, uses, shares, leading, service, binding, vips } = progress
   yield* draftLeader(progress)
   const lacking = short.filter(
-    ({ key }) => !leading.some(({ services }) => services.some(each => each.key === key)),
+    ({ key }) => !leading.some(({ services }) => services.some(service => service.key === key)),
   )
   if (lacking.length > 0) yield [false, fix(describeNeed(lacking, uses))]
   yield* draftDrain(progress, isSeen, ({ isActive }) => isActive)
@@ -161,7 +163,9 @@ function* draftSteps(progress: DrainProgress, { isSeen, short, hasStandby }: Fin
 
 function describeNeed(lacking: readonly PredictedServiceImpact[], [first]: readonly PoolUse[]): string {
   const names: string[] = unique(
-    lacking.flatMap(({ websites, pool }) => websites?.map(each => each.replace(/\/.*/, '')) ?? pool ?? []),
+    lacking.flatMap(
+      ({ websites, pool }) => websites?.map(website => website.replace(/\/.*/, '')) ?? pool ?? [],
+    ),
   )
   const rest: string = names.length === 0 ? '' : `, or schedule a downtime for ${joinWords(names, 3)}`
   return `Make sure that the other ${first?.balancer.noun ?? 'real server'}s can serve all clients${rest}`
@@ -182,7 +186,7 @@ function drain(shares: readonly VirtualServerMembership[], host: string): Draft[
   const serving = shares.filter(({ own }) => own.some(isServing))
   const hashed = serving.filter(({ pool }) => lacksFallback(pool))
   const isFailing = weighted.some(({ own, pool }) =>
-    own.some(each => isDown(each, pool) && (each.real?.weight ?? 0) > 0),
+    own.some(server => isDown(server, pool) && (server.real?.weight ?? 0) > 0),
   )
   const unseen = weighted.filter(hidesWeight)
   const details = [
