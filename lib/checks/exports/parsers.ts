@@ -1,27 +1,6 @@
 /** `@lvs/checks/parsers` has the parsers for keepalived.conf, logs, IPVS tables and firewalls, and their models. */
 
-export { type AddressRange, contains, parseAddressRange } from '../parsers/firewall/address-range.ts'
-export { findUndecidedRule, isDropped } from '../parsers/firewall/undecided-rule.ts'
-export {
-  type HandshakeProtocol,
-  type HandshakeResult,
-  namesAddress,
-  productNames,
-  protocols,
-} from '../parsers/handshake/handshake-result.ts'
-export {
-  type DetailedTracker,
-  type ElectionSettings,
-  findScript,
-  listTrackers,
-  maxTrackers,
-  type NotifyScript,
-  plainProgram,
-  type Tracker,
-} from '../parsers/keepalived/election-settings.ts'
-export { nameError } from '../parsers/redaction/errors.ts'
-export { redactKeepalivedMessage } from '../parsers/redaction/keepalived.ts'
-export { redactHttpStatus, redactText, redactToolMessage } from '../parsers/redaction/redact.ts'
+export { type AddressRange, contains, readAddressRange } from '../parsers/firewall/address-range.ts'
 export { describeRule } from '../parsers/firewall/describe-rule.ts'
 export { findTranslation, follow, followMark, mayStop } from '../parsers/firewall/follow.ts'
 export {
@@ -46,6 +25,14 @@ export {
   unknown as unknownCondition,
   type ValueRange,
 } from '../parsers/firewall/ruleset.ts'
+export { findUndecidedRule, isDropped } from '../parsers/firewall/undecided-rule.ts'
+export {
+  type HandshakeProtocol,
+  type HandshakeResult,
+  namesAddress,
+  productNames,
+  protocols,
+} from '../parsers/handshake/handshake-result.ts'
 export { parseContainerName, parseStarter } from '../parsers/host/cgroup.ts'
 export { formats } from '../parsers/host/formats.ts'
 export { findAddressAssignments, type Interface, isLoopback, isRunning } from '../parsers/host/interface.ts'
@@ -105,6 +92,16 @@ export {
   tooManyServices,
   word,
 } from '../parsers/keepalived/configuration.ts'
+export {
+  type DetailedTracker,
+  type ElectionSettings,
+  findScript,
+  listTrackers,
+  maxTrackers,
+  type NotifyScript,
+  plainProgram,
+  type Tracker,
+} from '../parsers/keepalived/election-settings.ts'
 export { conceal } from '../parsers/keepalived/file/conceal.ts'
 export { findSecret, hidden } from '../parsers/keepalived/file/secrets.ts'
 export { adviseOnDrops } from '../parsers/keepalived/lint-model.ts'
@@ -137,5 +134,8 @@ export { externalCauseKinds } from '../parsers/log/role-history.ts'
 export { findServerChanges } from '../parsers/log/server-changes.ts'
 export { refusals, type ScriptRefusal, type TrackingLog } from '../parsers/log/tracking.ts'
 export { findTransitions } from '../parsers/log/transitions.ts'
+export { nameError } from '../parsers/redaction/errors.ts'
+export { redactKeepalivedMessage } from '../parsers/redaction/keepalived.ts'
+export { redactHttpStatus, redactText, redactToolMessage } from '../parsers/redaction/redact.ts'
 export { findAskedRole } from '../parsers/role.ts'
 export { itemsOfLists, list, type TypeOf } from '../parsers/schema.ts'

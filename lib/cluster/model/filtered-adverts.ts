@@ -1,6 +1,6 @@
 /** Decides whether the firewall of a director drops the VRRP adverts of another director. */
 
-import { type AddressRange, contains, parseAddressRange } from '@lvs/checks/parsers'
+import { type AddressRange, contains, readAddressRange } from '@lvs/checks/parsers'
 import type { HostView, Instance, SentProblem } from '#wire/answer.ts'
 
 /**
@@ -13,10 +13,10 @@ export function listAdvertDrops(
 ): SentProblem[] {
   if (advertFilter === undefined) return []
   const known = advertFilter.senders
-    .map(text => ({ text, span: parseAddressRange(text) }))
+    .map(text => ({ text, span: readAddressRange(text) }))
     .toSorted((one, other) => sizeOf(one.span) - sizeOf(other.span))
   const classify = (source: string) =>
-    known.find(({ span }) => contains(span, parseAddressRange(source)))?.text ?? ''
+    known.find(({ span }) => contains(span, readAddressRange(source)))?.text ?? ''
   const others = views.flatMap(view => (view.host === host ? [] : (view.instances ?? [])))
   return advertFilter.drops.flatMap(({ instance, senders, problem }) => {
     const own = instances.find(({ name }) => name === instance)

@@ -10,7 +10,7 @@ import { groupConnectionsByServer } from '../../../lib/cluster/balancers/ipvs/en
 import { compareLifetimes, isSuspicious } from '../../../lib/cluster/balancers/ipvs/lifetimes.ts'
 import { readAnswer } from '../../../lib/cluster/collect/health-check.ts'
 import { assumeHealthyHosts } from '../../../lib/cluster/model/cluster.ts'
-import { parseBootCommand } from '../../../lib/cluster/parsers/boot/commands.ts'
+import { listBootChanges } from '../../../lib/cluster/parsers/boot/commands.ts'
 import { expandWord } from '../../../lib/cluster/parsers/boot/expand-word.ts'
 import { listEntries, listLines } from '../../../lib/cluster/parsers/boot/lines.ts'
 import { listStanzas } from '../../../lib/cluster/parsers/boot/network-files.ts'
@@ -124,7 +124,7 @@ export const predictionTargets: readonly Target[] = [
       const lines = listLines(input, '/etc/rc.local')
       return [
         listStanzas(lines),
-        lines.map(({ text }) => [parseBootCommand(text), expandWord(text, name => name)]),
+        lines.map(({ text }) => [listBootChanges(text), expandWord(text, name => name)]),
         parseShell(input, true),
         makeUnitFile(listEntries(lines), 'vip.service'),
         parseSavedNft(input),

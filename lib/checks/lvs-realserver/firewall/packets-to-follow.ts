@@ -3,7 +3,7 @@
 import { familyOf, parseAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { networkOf } from '#core/subnet.ts'
-import { contains, parseAddressRange } from '#parsers/firewall/address-range.ts'
+import { contains, readAddressRange } from '#parsers/firewall/address-range.ts'
 import type { PacketStop } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Interface } from '#parsers/host/interface.ts'
@@ -39,7 +39,7 @@ export function listJourneys(
     const isTcp = protocol === 'tcp'
     const outside = method === 'NAT' ? listNetworks(all, address ?? '') : listCheckers(target, clients)
     const known = clients[address ?? '']?.filter(
-      client => !outside.some(each => contains(parseAddressRange(each), parseAddressRange(client))),
+      client => !outside.some(each => contains(readAddressRange(each), readAddressRange(client))),
     )
     const incoming = { family, protocol, address, place: 'local', port: service.port, mark: 0 } as const
     const arrival = {

@@ -8,7 +8,7 @@ export interface AddressRange {
 }
 
 /** Parses `192.0.2.10`, `192.0.2.0/24`, `192.0.2.0/255.255.255.0` or `192.0.2.1-192.0.2.9`, and the same forms of IPv6. */
-export function parseAddressRange(text: string): AddressRange {
+export function readAddressRange(text: string): AddressRange {
   return text.includes(':') ? spanOf6(text) : spanOf4(text)
 }
 

@@ -1,7 +1,7 @@
 /** Parses the rules of arptables and nft that keep a real server from answering ARP for a VIP, or from announcing it. */
 
 import { type Fields, isObject, objectsIn, textIn } from '../host/json.ts'
-import { contains, parseAddressRange } from './address-range.ts'
+import { contains, readAddressRange } from './address-range.ts'
 import { type FindNamed, listOf, readAddress, readValue } from './nft-condition.ts'
 
 /** A rule that drops or rewrites ARP packets about some addresses of this host. Plain JSON. */
@@ -17,7 +17,7 @@ export function stopsArp(rules: readonly ArpRule[], what: ArpRule['stops'][numbe
   return rules.some(
     ({ addresses, not = false, stops }) =>
       stops.includes(what) &&
-      addresses.some(address => contains(parseAddressRange(address), parseAddressRange(vip))) !== not,
+      addresses.some(address => contains(readAddressRange(address), readAddressRange(vip))) !== not,
   )
 }
 

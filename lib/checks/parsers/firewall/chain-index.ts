@@ -1,6 +1,6 @@
 /** Indexes of firewall chains and rules, so that packets can be traced quickly through a large ruleset. */
 
-import { type AddressRange, parseAddressRange } from './address-range.ts'
+import { type AddressRange, readAddressRange } from './address-range.ts'
 import { type Chain, listPorts, listValues, type Rule, type Ruleset } from './ruleset.ts'
 
 /** A rule with its position. `allows` is true if the chain has an accepting rule up to this position. */
@@ -104,6 +104,6 @@ function portOf({ conditions }: Rule): number | undefined {
 function addressOf({ conditions }: Rule): number | bigint | undefined {
   const [value, ...others] = listValues(conditions, 'address')
   if (value === undefined || others.length > 0) return undefined
-  const { first, last } = parseAddressRange(value)
+  const { first, last } = readAddressRange(value)
   return first === last ? first : undefined
 }

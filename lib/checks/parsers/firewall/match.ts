@@ -1,6 +1,6 @@
 /** Evaluates the conditions of a firewall rule for a sample packet, with the result yes, no or maybe. */
 
-import { type AddressRange, contains, isWhole, parseAddressRange } from './address-range.ts'
+import { type AddressRange, contains, isWhole, readAddressRange } from './address-range.ts'
 import type { Packet } from './packet.ts'
 import type { Condition, Hook, TextField } from './ruleset.ts'
 
@@ -53,9 +53,9 @@ export function toTracedPacket(packet: Packet, hooks: readonly Hook[] = []): Tra
     length,
     skipsNat,
     mayBeMasked: packet.mayBeMasked,
-    to: address === undefined ? undefined : parseAddressRange(address),
-    from: source === undefined ? undefined : parseAddressRange(source),
-    except: outside?.map(parseAddressRange) ?? [],
+    to: address === undefined ? undefined : readAddressRange(address),
+    from: source === undefined ? undefined : readAddressRange(source),
+    except: outside?.map(readAddressRange) ?? [],
   } satisfies Record<keyof TracedPacket, unknown>
 }
 
@@ -190,5 +190,5 @@ function isAmong(address: AddressRange, condition: TextCondition): boolean {
 const known = new WeakMap<TextCondition, readonly AddressRange[]>()
 
 function spansOf(condition: TextCondition): readonly AddressRange[] {
-  return known.getOrInsertComputed(condition, () => condition.values.map(parseAddressRange))
+  return known.getOrInsertComputed(condition, () => condition.values.map(readAddressRange))
 }

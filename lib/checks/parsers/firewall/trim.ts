@@ -1,6 +1,6 @@
 /** Reduces a firewall ruleset to the chains and rules that can matter for some sample packets, to keep the facts small. */
 
-import { type AddressRange, isWhole, parseAddressRange } from './address-range.ts'
+import { type AddressRange, isWhole, readAddressRange } from './address-range.ts'
 import { mapReached } from './chain-index.ts'
 import { meetsNat, type Packet } from './packet.ts'
 import { type Chain, type Condition, listAllowedSources, type Rule, type Ruleset } from './ruleset.ts'
@@ -33,15 +33,14 @@ class RuleTrimmer {
 
   /** `meeting` are those of the packets that meet these rules. `friends` are senders whose bans matter too. */
   constructor(packets: readonly Packet[], meeting: readonly Packet[], friends: readonly string[]) {
-    const bits = (text: string | undefined) =>
-      text === undefined ? undefined : parseAddressRange(text).first
+    const bits = (text: string | undefined) => (text === undefined ? undefined : readAddressRange(text).first)
     this.#addresses = new SortedNumbers([...new Set(meeting.map(({ address }) => address))].map(bits))
     this.#sources = new SortedNumbers(
       [...new Set(packets.map(({ source }) => source)), ...friends].flatMap(each => bits(each) ?? []),
     )
     const hasPort = ({ protocol }: Packet) => ['tcp', 'udp', 'sctp'].includes(protocol)
     this.#ports = new SortedNumbers(meeting.filter(hasPort).map(({ port }) => port))
-    this.#outside = [...new Set(packets.flatMap(({ outside = [] }) => outside))].map(parseAddressRange)
+    this.#outside = [...new Set(packets.flatMap(({ outside = [] }) => outside))].map(readAddressRange)
   }
 
   trim(rule: Rule): Rule | undefined {
@@ -66,7 +65,7 @@ class RuleTrimmer {
   }
 
   #isAddressed(value: string): boolean {
-    const { first, last } = parseAddressRange(value)
+    const { first, last } = readAddressRange(value)
     return this.#addresses.isAnyIn(first, last)
   }
 
@@ -74,7 +73,7 @@ class RuleTrimmer {
     if (condition.on !== 'source' || condition.not === true) return false
     const test = () =>
       condition.values.every(value => {
-        const span = parseAddressRange(value)
+        const span = readAddressRange(value)
         return !isWhole(span) && !this.#sources.isAnyIn(span.first, span.last)
       })
     return condition.values.length > limit ? this.#foreign.getOrInsertComputed(condition, test) : test()

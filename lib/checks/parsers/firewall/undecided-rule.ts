@@ -3,7 +3,7 @@
  * not checked.
  */
 
-import { contains, parseAddressRange } from './address-range.ts'
+import { contains, readAddressRange } from './address-range.ts'
 import { follow } from './follow.ts'
 import { type Assume, type Match, matchAll, type TracedPacket } from './match.ts'
 import type { Packet } from './packet.ts'
@@ -64,11 +64,11 @@ function blame(
  * One rule may allow a sender that another one bans.
  */
 function listClients(ruleset: Ruleset, packet: Packet): readonly Packet[] {
-  const outside = packet.outside?.map(parseAddressRange) ?? []
+  const outside = packet.outside?.map(readAddressRange) ?? []
   const friends = listAllowedSources(ruleset).filter(
     source =>
       source.includes(':') === (packet.family === 6) &&
-      !outside.some(one => contains(one, parseAddressRange(source))),
+      !outside.some(one => contains(one, readAddressRange(source))),
   )
   // The whole network represents the clients that no rule names.
   const clients = [...friends, packet.family === 4 ? '0.0.0.0/0' : '::/0']

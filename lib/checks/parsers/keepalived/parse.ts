@@ -5,7 +5,7 @@ import { mergeDiagnostics } from './merge.ts'
 import type { IncludeRequest, Sources } from './sources.ts'
 import { expand } from './syntax/expand.ts'
 import { reread, toWords } from './syntax/lex.ts'
-import { parseAsProcess } from './syntax/parse-as-process.ts'
+import { readAsProcess } from './syntax/read-as-process.ts'
 import { explainStructure } from './syntax/structure.ts'
 import type { KeepalivedProcessRole, SyntaxTree } from './tree.ts'
 import { changesOf, newestVersion } from './version.ts'
@@ -47,7 +47,7 @@ export function parse(sources: Sources, options: ParseOptions): ParsedSyntax {
   const written = lines.map(toWords)
   const copied = reread(written, changes)
   const readings = processes.map(process =>
-    parseAsProcess(process, process === 'parent' ? written : copied, keywords, version),
+    readAsProcess(process, process === 'parent' ? written : copied, keywords, version),
   )
   const trees = Object.fromEntries(readings.map(({ process, statements }) => [process, { statements }]))
   const remarks = readings.flatMap(reading => reading.remarks.map(({ diagnostic }) => diagnostic))

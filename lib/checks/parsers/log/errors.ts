@@ -28,7 +28,7 @@ import { hmacErrors } from './hmac-errors.ts'
 import { kernelErrors } from './kernel-errors.ts'
 import { processErrors, readLog } from './process-errors.ts'
 import { rejectionErrors } from './rejection-errors.ts'
-import { parseRoleEvent } from './role-events.ts'
+import { readRoleEvent } from './role-events.ts'
 import { aboutInstance } from './subjects.ts'
 import { followTransitions } from './transitions.ts'
 import { vrrpErrors } from './vrrp-errors.ts'
@@ -189,7 +189,7 @@ export function redactLogLine(line: LogLine): string {
   if (match !== undefined) return match.admitted ?? line.text
   const { text } = line
   const isFixed =
-    parseRoleEvent(line) ?? followTransitions()(line) ?? [harmless, ...endings].find(each => each.test(text))
+    readRoleEvent(line) ?? followTransitions()(line) ?? [harmless, ...endings].find(each => each.test(text))
   return isFixed ? text : redactKeepalivedMessage(text)
 }
 

@@ -161,7 +161,7 @@ const rows: readonly RoleEventPattern[] = [
 const startsWithInstance = line(instanceName)
 const tidy = (text: string): string => shorten(clean(text), 160)
 
-export function parseRoleEvent({ source, child, text }: LogLine): RoleEvent | undefined {
+export function readRoleEvent({ source, child, text }: LogLine): RoleEvent | undefined {
   if (source !== 'keepalived' || child === 'checkers' || child === 'bfd') return undefined
   for (const [kind, pattern, describe] of rows) {
     const found = pattern.exec(text)

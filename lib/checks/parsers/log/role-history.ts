@@ -1,7 +1,7 @@
 /** Reconstructs from keepalived's log when each VRRP instance changed its role, and which logged event caused each change. */
 
 import type { LoggedCause, LogLine, Transition, VrrpState } from './event.ts'
-import { parseRoleEvent, type RoleEvent, type RoleEventKind, trackerFailureKinds } from './role-events.ts'
+import { type RoleEvent, type RoleEventKind, readRoleEvent, trackerFailureKinds } from './role-events.ts'
 import { followTransitions } from './transitions.ts'
 
 /** One change in the role history of an instance. Times are in milliseconds since the epoch. */
@@ -78,7 +78,7 @@ export function buildRoleHistories(
   const intervalOf = (name: string): number => (intervals.get(name) ?? 1) * 1000
   // A stop concerns each instance, also if its role is older than these lines.
   for (const name of intervals.keys()) follow(name)
-  const signs = lines.map(parseRoleEvent)
+  const signs = lines.map(readRoleEvent)
   const counted = new Set(
     signs.filter(sign => sign && ofProcess.includes(sign.cause.kind)).slice(-maxPerProcess),
   )

@@ -60,7 +60,7 @@ const forms: readonly (readonly [RegExp, (...parts: string[]) => BootChange[]])[
 ]
 
 /** Returns what a command changes. Empty for a form that the agent does not know. */
-export function parseBootCommand(command: string): BootChange[] {
+export function listBootChanges(command: string): BootChange[] {
   for (const [pattern, read] of command.length > 500 ? [] : forms) {
     const parts = pattern.exec(command)
     if (parts !== null) return read(...parts.slice(1).map(part => part ?? ''))

@@ -8,10 +8,10 @@ import {
   type Chain,
   describeRule,
   listValues,
-  parseAddressRange,
   programIn,
   type FirewallRule as Rule,
   type Ruleset,
+  readAddressRange,
 } from '@lvs/checks/parsers'
 import { overlaps } from '../span.ts'
 
@@ -27,7 +27,7 @@ const fewBans: number = 10
  * `networks` are those of this host: a ban of a neighbour counts, because that may be a director.
  */
 export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]): Setting[] {
-  const near: AddressRange[] = networks.map(parseAddressRange)
+  const near: AddressRange[] = networks.map(readAddressRange)
   return ruleset.flatMap((chain): Setting[] => {
     if (managed.test(`${chain.table} ${chain.name}`)) return []
     const name: string = nameChain(chain)
@@ -94,7 +94,7 @@ function dropsSenders({ conditions, actions }: Rule): boolean {
 function withoutBans(rule: Rule, near: readonly AddressRange[], isList: boolean): Rule | undefined {
   if (!dropsSenders(rule)) return rule
   const values: string[] = listValues(rule.conditions, 'source').filter(value => {
-    const span: AddressRange = parseAddressRange(value)
+    const span: AddressRange = readAddressRange(value)
     return (!isList && span.first !== span.last) || near.some(range => overlaps(range, span))
   })
   if (values.length === 0) return undefined

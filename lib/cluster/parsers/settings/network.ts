@@ -6,7 +6,7 @@ import {
   type Fields,
   isObject,
   objectsIn,
-  parseAddressRange,
+  readAddressRange,
   type Socket,
   textIn,
   textsIn,
@@ -91,12 +91,12 @@ const ofDaemon: RegExp = / proto (?:keepalived|18|112|bgp|bird|zebra|ospf|isis|r
  * `networks` are those of this host: a route that drops the packets for one address outside them is a ban, and is skipped.
  */
 export function parseRouteSettings(text: string, networks: readonly string[]): Setting[] {
-  const near: AddressRange[] = networks.map(parseAddressRange)
+  const near: AddressRange[] = networks.map(readAddressRange)
   return splitLines(text.replaceAll('\n\t', ' ')).flatMap((line): Setting | [] => {
     const followsAddress: boolean = / table local .*proto kernel|^fe80::/.test(line)
     const [, dropped] = /^(?:blackhole|unreachable|prohibit) ([\da-f.:]+)(?: |$)/.exec(line) ?? []
     const isBan: boolean =
-      dropped !== undefined && !near.some(range => overlaps(range, parseAddressRange(dropped)))
+      dropped !== undefined && !near.some(range => overlaps(range, readAddressRange(dropped)))
     if (followsAddress || isBan || ofDaemon.test(line) || isOfTransientInterface(line)) return []
     const steady: string = line.replace(
       / (?:expires \S+|linkdown|dead|pref medium|rt_\w+|proto \w+|nhid \d+)/g,

@@ -5,7 +5,7 @@
 
 import { setSysctls } from '@lvs/checks/advice'
 import { type Action, fix, groupAlike, type Setting } from '@lvs/checks/core'
-import { contains, parseAddressRange } from '@lvs/checks/parsers'
+import { contains, readAddressRange } from '@lvs/checks/parsers'
 import { count, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
@@ -88,7 +88,7 @@ function findLack(
   const { settings } = cluster
   const namesVip = (rule: Setting): boolean =>
     readTranslated(rule)?.some(network =>
-      vips.some(vip => contains(parseAddressRange(network), parseAddressRange(vip))),
+      vips.some(vip => contains(readAddressRange(network), readAddressRange(vip))),
     ) === true
   const findRule = (name: string): Setting | undefined =>
     settings.list(name, 'filter').find(each => namesVip(each) || readTranslated(each)?.length === 0)

@@ -4,7 +4,7 @@
  */
 
 import { familyOf, fix, inspect, type SettingKind } from '@lvs/checks/core'
-import { findScript, parseAddressRange } from '@lvs/checks/parsers'
+import { findScript, readAddressRange } from '@lvs/checks/parsers'
 import { findDevice } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
@@ -277,6 +277,6 @@ function mayMatch(
 function includesAny(network: string | undefined, addresses: readonly string[]): boolean {
   return (
     network !== undefined &&
-    addresses.some(address => overlaps(parseAddressRange(network), parseAddressRange(address)))
+    addresses.some(address => overlaps(readAddressRange(network), readAddressRange(address)))
   )
 }

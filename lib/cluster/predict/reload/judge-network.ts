@@ -1,7 +1,7 @@
 /** Judges whether the network of a director provides what its new file needs. */
 
 import { elsewhere, familyOf, fix, groupAlike, isLoopbackAddress, unique } from '@lvs/checks/core'
-import { contains, findScript, parseAddressRange } from '@lvs/checks/parsers'
+import { contains, findScript, readAddressRange } from '@lvs/checks/parsers'
 import type { VipFailoverResult } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
@@ -93,7 +93,7 @@ function findObstacle(
     .filter(
       ({ name }) =>
         name === 'route default' ||
-        contains(parseAddressRange(name.slice('route '.length)), parseAddressRange(address)),
+        contains(readAddressRange(name.slice('route '.length)), readAddressRange(address)),
     )
   if (routes.length === 0 || !routes.every(({ value }) => value.includes('via '))) return undefined
   return {

@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 import { readInterpreter, type ScriptStarter } from '@lvs/checks/parsers'
 import { findFlaw } from '@lvs/checks/probe'
-import { type BootChange, parseBootCommand } from '#parsers/boot/commands.ts'
+import { type BootChange, listBootChanges } from '#parsers/boot/commands.ts'
 import { unknown } from '#parsers/boot/expand-word.ts'
 import { parseSysctlFile, type SysctlAssignment, toPath } from '#parsers/boot/sysctl-files.ts'
 import type { BootCall, BootCommandStatus, Programs } from './call.ts'
@@ -143,7 +143,7 @@ export class KnownPrograms implements Programs {
     call: BootCall,
   ): Promise<{ status: BootCommandStatus } | undefined> {
     const line: string = [name, ...words].join(' ')
-    const changes: BootChange[] = parseBootCommand(line)
+    const changes: BootChange[] = listBootChanges(line)
     if (changes.length > 0) {
       const status: BootCommandStatus = this.apply(changes, {
         ...call,

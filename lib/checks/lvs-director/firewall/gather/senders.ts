@@ -1,5 +1,5 @@
 import { networkOf } from '#core/subnet.ts'
-import { contains, parseAddressRange } from '#parsers/firewall/address-range.ts'
+import { contains, readAddressRange } from '#parsers/firewall/address-range.ts'
 import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
 import type { NetworkFacts } from '../../facts.ts'
 
@@ -12,9 +12,9 @@ export function listSenders(ruleset: Ruleset, { interfaces }: NetworkFacts): str
     .flatMap(({ addresses = [] }) => addresses)
     .filter(({ address }) => !address.includes(':') || address.startsWith('fe80:'))
     .flatMap(({ address, prefix }) => networkOf(address, prefix) ?? [])
-  const spans = networks.map(parseAddressRange)
+  const spans = networks.map(readAddressRange)
   const parts = listSources(ruleset, value => {
-    const { family, first, last } = parseAddressRange(value)
+    const { family, first, last } = readAddressRange(value)
     return [first, last].some(end => spans.some(span => contains(span, { family, first: end, last: end })))
   })
   const senders = [...new Set([...networks, ...parts])]

@@ -1,7 +1,7 @@
 import type { Deadline } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import { networkOf } from '#core/subnet.ts'
-import { contains, parseAddressRange } from '#parsers/firewall/address-range.ts'
+import { contains, readAddressRange } from '#parsers/firewall/address-range.ts'
 import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import { findArping, probeArp } from '#probe/host/arp.ts'
@@ -50,11 +50,11 @@ export async function findBannedDirectors(
 function listBanned(ruleset: Ruleset, { addresses }: Interface): string[] {
   const networks = addresses
     .flatMap(({ address, prefix }) => networkOf(address, prefix) ?? [])
-    .map(parseAddressRange)
+    .map(readAddressRange)
   const banned = listSources(ruleset, (value, isNegated, { actions }) => {
     if (isNegated || !actions.some(action => action.do === 'drop') || !/^[\d.]+(?:\/32)?$/.test(value))
       return false
-    const span = parseAddressRange(value)
+    const span = readAddressRange(value)
     return networks.some(network => contains(network, span))
   })
   return [...new Set(banned.map(value => value.replace(/\/32$/, '')))]

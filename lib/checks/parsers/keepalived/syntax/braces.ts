@@ -13,7 +13,7 @@ import { textOf } from '../tree.ts'
 import { type SyntaxMistake, titleOf, titleOfStatement } from './cause.ts'
 import { splitWords } from './lex.ts'
 import { collectUnknownKeywords, extraBrace } from './misplaced-keywords.ts'
-import type { ProcessParseResult } from './parse-as-process.ts'
+import type { ProcessParseResult } from './read-as-process.ts'
 import { columnOf, markOf, type TextLine } from './text-line.ts'
 
 export function findUnopenedBlocks({ braces }: ProcessParseResult): SyntaxMistake[] {

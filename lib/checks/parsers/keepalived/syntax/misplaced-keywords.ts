@@ -13,7 +13,7 @@ import { keepFirst } from '../merge.ts'
 import { changes, isNewer, newestVersion } from '../version.ts'
 import { type SyntaxMistake, titleOfStatement } from './cause.ts'
 import { beginsComment, describeForeignComment } from './foreign-comment.ts'
-import type { ProcessParseResult, UnknownKeywordLine } from './parse-as-process.ts'
+import type { ProcessParseResult, UnknownKeywordLine } from './read-as-process.ts'
 
 /** Returns the unknown keywords that any of keepalived's processes finds, one for each line, in the order of the lines. */
 export function collectUnknownKeywords(readings: readonly ProcessParseResult[]): UnknownKeywordLine[] {

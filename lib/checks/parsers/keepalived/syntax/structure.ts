@@ -12,7 +12,7 @@ import {
   describeUnknownKeyword,
   isDisplaced,
 } from './misplaced-keywords.ts'
-import type { ProcessParseResult, UnknownKeywordLine } from './parse-as-process.ts'
+import type { ProcessParseResult, UnknownKeywordLine } from './read-as-process.ts'
 import type { TextLine } from './text-line.ts'
 
 /**

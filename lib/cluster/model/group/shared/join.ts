@@ -9,7 +9,7 @@ import {
   type SettingKind,
   unique,
 } from '@lvs/checks/core'
-import { contains, parseAddressRange } from '@lvs/checks/parsers'
+import { contains, readAddressRange } from '@lvs/checks/parsers'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { SettingChange } from '#wire/settings/pack.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
@@ -180,7 +180,7 @@ function concerns(setting: string, { host = '', port = 0 }: ReturnType<typeof sp
   const hasHost: boolean =
     networks.length === 0 ||
     parseAddress(host) === undefined ||
-    networks.some(network => contains(parseAddressRange(network), parseAddressRange(host)))
+    networks.some(network => contains(readAddressRange(network), readAddressRange(host)))
   return hasHost && (ports.length === 0 || ports.some(range => isInRange(port, range)))
 }
 

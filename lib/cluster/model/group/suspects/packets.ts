@@ -1,6 +1,6 @@
 /** Decides whether a firewall rule, a route or an address applies to the packets that fail. */
 import { unique } from '@lvs/checks/core'
-import { contains, parseAddressRange } from '@lvs/checks/parsers'
+import { contains, readAddressRange } from '@lvs/checks/parsers'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import { findSettingArea } from '../../settings/effect.ts'
@@ -99,9 +99,9 @@ function matchAddress(
 ): PacketMatch {
   const named: string[] = setting.match(/\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?/g) ?? []
   if (named.length === 0) return undefined
-  const spans = named.map(parseAddressRange)
+  const spans = named.map(readAddressRange)
   const isNamed = (address: string = ''): boolean =>
-    /^[\d.]+$/.test(address) && spans.some(span => contains(span, parseAddressRange(address)))
+    /^[\d.]+$/.test(address) && spans.some(span => contains(span, readAddressRange(address)))
   const { endpoints, defect, services, isOfElection } = path
   if (endpoints.some(({ host }) => isNamed(host)))
     return isOnDirector || !/^(?:permanent neighbour|route [\d.]+$)/.test(setting) ? 'failing' : 'unlikely'

@@ -88,7 +88,7 @@ interface Line extends WordLine {
 }
 
 /** Reads the lines as process_stream() of keepalived's lib/parser.c does, for one process. */
-export function parseAsProcess(
+export function readAsProcess(
   process: KeepalivedProcessRole,
   lines: readonly WordLine[],
   keywords: RootKeywords,
