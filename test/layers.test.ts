@@ -230,7 +230,7 @@ describe('dependencies point one way', () => {
     expect(readers.length).toBeGreaterThan(50)
     expect(
       readers.filter(file =>
-        /\b(?:views|reports)\b[.,?]|\w\.(?:views|reports|look)\b|: (?:readonly )?(?:Snapshot|View|Report)\b/.test(
+        /\b(?:views|reports)\b[.,?]|\w\.(?:views|reports|look)\b|: (?:readonly )?(?:Snapshot|HostView|Report)\b/.test(
           code(file),
         ),
       ),

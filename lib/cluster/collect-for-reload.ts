@@ -47,7 +47,7 @@ const limits = { checks: 24, atOnce: 6, seconds: 5 }
 
 /**
  * Predicts the effect of the requested reloads.
- * @throws Refusal if a file cannot be read
+ * @throws UserError if a file cannot be read
  */
 export async function askReload(
   cluster: Cluster,
@@ -118,7 +118,7 @@ async function readSide(
 /**
  * Rejects a file that configures a proxy instead of keepalived.
  * It runs before the parser, which would complain about the includes of nginx.
- * @throws Refusal
+ * @throws UserError
  */
 function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
   const text: string = sources.main.map(file => file.text).join('\n')

@@ -54,7 +54,7 @@ export interface WhatIfResult {
 
 /**
  * Collects the cluster, or only reads its files, and returns the requested predictions.
- * @throws Refusal
+ * @throws UserError
  */
 export async function askWhatIf(
   questions: WhatIfQuestions,
@@ -75,7 +75,7 @@ export async function askWhatIf(
 /**
  * Rejects a run in which files name all directors and none of these hosts responds.
  * The user has probably meant only the files.
- * @throws Refusal
+ * @throws UserError
  */
 function refuseFilesWithoutHosts(words: readonly string[], { directors }: Cluster): void {
   if (directors.length === 0 || directors.some(({ copy, agent }) => copy === undefined || agent.or(false)))
@@ -96,7 +96,7 @@ function refuseFilesWithoutHosts(words: readonly string[], { directors }: Cluste
 /**
  * Returns the requested predictions for a snapshot.
  * @param found absent for a saved snapshot, whose hosts cannot be queried again
- * @throws Refusal
+ * @throws UserError
  */
 export async function predictFromSnapshot(
   questions: WhatIfQuestions,
@@ -189,7 +189,7 @@ async function answer(
   }))
 }
 
-/** Returns the name of the director that `word` names. Throws a Refusal if it has no keepalived. */
+/** Returns the name of the director that `word` names. Throws a UserError if it has no keepalived. */
 function findKeepalived(option: string, word: string, cluster: Cluster): string {
   const { name } = findHost(option, word, cluster, true)
   if (hasKeepalived(cluster.findDirector(name))) return name

@@ -93,7 +93,7 @@ export function bundleProgram(): Promise<string> {
   return bundle({ ...asFunction, entryPoints: ['plugins/lvs-checks.ts'], external: lazyLibraries })
 }
 
-/** The checks that ask from outside never use the door, and seldom read keepalived.conf. */
+/** The checks that ask from outside never use the privileged helper, and seldom read keepalived.conf. */
 const forOutsideChecks: Readonly<Record<string, Substitute>> = {
   'lib/checks/runtime/privileged-helper/call.ts': 'gap',
   'lib/checks/runtime/privileged-helper/result.ts': 'gap',

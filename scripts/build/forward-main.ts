@@ -1,4 +1,4 @@
-/** `lvs-checks ssh-command` begins with this small script. It only loads that of the agent if the door does not answer the call. */
+/** `lvs-checks ssh-command` begins with this small script. It only loads that of the agent if the privileged helper does not answer the call. */
 
 import { programService } from '../../lib/checks/core/program.ts'
 import type { FailedHelperCall } from '../../lib/checks/runtime/privileged-helper/helper-client.ts'

@@ -90,13 +90,13 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   'check_vip_service --dns': ['--dns -H 127.0.0.1 -p PORT -l example.com --transport both -t 0.5'],
   'check_vip_service --udp': ['--udp -H 127.0.0.1 -p PORT -s hello -t 0.5'],
   'lvs-checks status': [`status ${site}`],
-  // The build has no door, so the ranges compile this script.
+  // The build has no privileged helper, so the ranges compile this script.
   'ssh-command': ['ssh-command --help'],
   agent: [proxyDirectorCall, ...agentCalls.slice(1)].map(askBySsh),
   'agent with IPVS': agentCalls.map(askBySsh),
 }
 
-/** Each look at a director runs much of these files. No call of the build does, because it has no daemons, no journal and no door. */
+/** Each look at a director runs much of these files. No call of the build does, because it has no daemons, no journal and no privileged helper. */
 export const unreachedByWarmCalls: readonly string[] = [
   'lib/checks/balancers/haproxy/',
   'lib/checks/balancers/nginx/',

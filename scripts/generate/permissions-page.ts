@@ -34,7 +34,7 @@ export function renderPermissionsPage(): string {
     '| `firewall: false` | Agents without a privileged helper do not use sudo for the firewall. |',
     '| `options: { check_lvs_director: { firewall: true } }` | A missing permission is UNKNOWN. |',
     '',
-    '## Mails from sudo',
+    '## E-mails from sudo',
     '',
     'By default, sudo reports each refusal to root by mail. So a check first asks sudo in a way that sends none.',
     'It keeps the answers in `/var/tmp/lvs-checks-sudo-UID`, for a day or until sudoers changes.',

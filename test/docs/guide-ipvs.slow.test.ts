@@ -120,7 +120,7 @@ async function lookBack({ monitor }: LvsCluster): Promise<void> {
     [/^shop is OK/m, [0]],
     [/^shop is OK/m, [0]],
   ]
-  const lines: string[] = printedStep('Look back', '--since').match(/^sudo .*/gm) ?? []
+  const lines: string[] = printedStep('History', '--since').match(/^sudo .*/gm) ?? []
   expect(lines).toHaveLength(answers.length)
   for (const [index, [words, exitCodes]] of answers.entries())
     await untilAnswer(monitor, lines[index] ?? '', words, exitCodes)

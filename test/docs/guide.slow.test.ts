@@ -138,7 +138,7 @@ async function alarmInIcinga(cluster: StockCluster): Promise<void> {
   await untilDowntime(monitor, icinga, 0)
 }
 
-/** A login starts no systemd manager, and neither sudo nor the door logs a call. */
+/** A login starts no systemd manager, and neither sudo nor the privileged helper logs a call. */
 async function expectQuietLogins(cluster: StockCluster): Promise<void> {
   for (const host of cluster.directors) {
     await host.shell('test -e /var/lib/systemd/linger/lvs-checks')

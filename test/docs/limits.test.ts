@@ -144,7 +144,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['DNS answers', 'checks/parsers/dns/message maxRecords', 'checks/parsers/dns/message maxBytes'],
   ['UDP datagrams', 'checks/probe/net/udp-exchange maxIgnored'],
   ['connections of IPVS', 'checks/probe/host/ipvs sampleSize'],
-  ['lists in a description', ...pick('cluster/wire/description/max-listed maxListed', 0, 1, 2)],
+  ['lists in a description', ...pick('cluster/wire/description/list-limits maxListed', 0, 1, 2)],
   ['the line for the next node', clusterLimits.handover],
   ['peers in keepalived.conf', 'cluster/collect/survey maxDirectors'],
 ])('docs/reference/limits.md states the limits of %s', (title, ...values) => {

@@ -219,7 +219,7 @@ need(...bootNeeds, 'debian13')('lvs-checks setup, without a login for root', () 
     expect(await run('lvs1 lvs2 --undo --real-servers')).toContain('The undo is complete.')
     await monitor.shell('test -z "$(getent passwd lvs-checks)"; test ! -e /etc/lvs-checks')
 
-    // An undo keeps a setup by hand, and a later run keeps a door closed.
+    // An undo keeps a setup by hand, and a later run keeps a privileged helper closed.
     await run('lvs1 lvs2')
     await monitor.shell('rm -r /var/lib/lvs-checks-monitoring')
     await directors[0]?.shell('lvs-checks door --close --user lvs-checks')

@@ -77,7 +77,7 @@ async function waitForClients(pair: WatchedPair, isAffected: boolean): Promise<v
   await until(isAffected ? 'the alarm about real clients' : 'the proof of the repair', hasChanged, 600)
 }
 
-/** In a container, the door needs a line of keepalived in the journal. The reload writes some. */
+/** In a container, the privileged helper needs a line of keepalived in the journal. The reload writes some. */
 async function emptyJournal({ master }: WatchedPair): Promise<void> {
   await master.shell('journalctl --rotate; sleep 2; journalctl --vacuum-time=1s; systemctl reload keepalived')
 }

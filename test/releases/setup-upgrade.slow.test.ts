@@ -35,7 +35,7 @@ function askWithOldKey({ monitor }: WatchedPair, { name }: BootedHost): Promise<
   return monitor.shell(`${ssh} check_lvs_cluster --version 2>&1 || true`)
 }
 
-/** Only the door shows this fault: the standby gets no request for the VIP, and only root may read its firewall. */
+/** Only the privileged helper shows this fault: the standby gets no request for the VIP, and only root may read its firewall. */
 async function blockStandby(pair: WatchedPair): Promise<void> {
   await pair.standby.shell(`iptables -A INPUT -p tcp -d ${vip} --dport 80 -j DROP`)
   expect(await expectMail(pair, /^.*PROBLEM.*Redundancy/)).toMatch(/iptables|firewall/)

@@ -8,9 +8,9 @@ export type Impact = 'all fail' | 'some fail' | 'slow' | 'nothing yet' | 'unknow
 
 /** How a rule knows about an impact on clients. The cluster model weighs each problem by it. */
 export type EvidenceBasis =
-  | 'observed' // a request, a log or the balancer itself shows the harm
-  | 'inferred' // a setting or a state implies the harm
-  | 'risk' // nobody is hurt until something else happens, such as a failover
+  | 'observed' // a request, a log or the balancer itself shows the impact
+  | 'inferred' // a setting or a state implies the impact
+  | 'risk' // no client is affected until something else happens, such as a failover
   | 'lint' // a file or a setting has a flaw
 
 /** The position of a problem in the dependency graph of the components. Without this, it lies on whatever it is about. */
@@ -32,26 +32,26 @@ export interface CausalLinks {
 /** A property that the problems of several rules share. The cluster model tests for these, not for lists of rule ids. */
 export type Trait =
   | 'silent host' // a host check gets no answer at all
-  | 'absence' // a host passes through it while it shuts down and starts
+  | 'absence' // it is normal for a while when a host shuts down or starts
   | 'cannot take over' // this director is not a standby
   | 'hides configuration' // it explains why a director does not describe itself
   | 'unexpected role' // planned work on any director explains it
   | 'address not moved' // a script should have moved the address, or its route
   | 'no socket' // no program listens for the service
   | 'of program' // a request of the host itself would meet it too
-  | 'way back' // it stops all answers of a host, those to ping too
+  | 'way back' // the return path is broken for all responses of a host, also to ping
   | 'no connection' // a request has not reached a program
-  | 'no answer' // it has, but the client gets nothing that it can use
+  | 'no answer' // a request has reached a program, but the client gets no usable response
   | 'error answer' // the server reports an error
   | 'answered' // the server has accepted the connection
-  | 'wrong content' // the same, and it has reported success
+  | 'wrong content' // the server reports success, but its response is wrong
   | 'of monitoring' // it changes nothing in the cluster, nor in what the checks see
   | 'guess' // it only counts while a VIP fails for no proven reason
   | 'certificate'
   | 'script cannot run'
   | 'script misleads' // keepalived runs it, but its result may say nothing about what it should test
   | 'of backend' // each director reports it about the same servers behind its proxy
-  | 'of database' // the server reports it about itself, whichever way a request has taken
+  | 'of database' // the server reports it about itself, whichever path a request has taken
   | 'of traffic' // real clients show it, so it only notifies once it has lasted
   | 'of own host' // check_lvs_cluster has found it on a host itself, and not from outside
   | 'of draining' // weight 0 in keepalived.conf can cause it

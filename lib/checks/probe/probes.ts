@@ -80,7 +80,7 @@ export interface Probes {
   /** An environment variable of this process; `missing` if it is not set. */
   environment(name: string): Outcome<string>
   /** Only set in the privileged helper, where a check can read what root can (ADR 0008). */
-  readonly door?: {
+  readonly helper?: {
     /**
      * Call it after reading a file that names other sources.
      * If a user other than root may change the file, the helper refuses the call.

@@ -31,7 +31,7 @@ export async function checkPathTrust(
   path: string,
   probes: Probes,
 ): Promise<UntrustedSourceFailure | undefined> {
-  if (probes.door === undefined) return undefined
+  if (probes.helper === undefined) return undefined
   // describeFile() removes `..` before it follows links, and so would describe another file.
   const about = path.split('/').includes('..') ? undefined : await probes.describeFile(path)
   if (!about?.ok) return denyPrivilegedAccess(`the owner of ${path} is unknown`)
@@ -46,7 +46,7 @@ export async function checkPathTrust(
  * They then read only what every user can read, and run only journalctl and systemctl.
  */
 export function restrictProbes(probes: Probes, distrust: Failure | undefined): Probes {
-  if (probes.door === undefined || distrust === undefined) return probes
+  if (probes.helper === undefined || distrust === undefined) return probes
   return {
     ...probes,
     readFile: async (path, ...rest) => (isWorldReadable(path) ? probes.readFile(path, ...rest) : distrust),

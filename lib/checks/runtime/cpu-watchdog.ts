@@ -42,8 +42,8 @@ export function watchComputing(
   isSlow: boolean,
   giveUp: () => never,
 ): Watchdog {
-  const harmless: number = probes.door === undefined ? harmlessBytes : harmlessBehindHelper
-  probes.door?.killAfter(deadline.seconds)
+  const harmless: number = probes.helper === undefined ? harmlessBytes : harmlessBehindHelper
+  probes.helper?.killAfter(deadline.seconds)
   let bytes = 0
   let connections = 0
   let isWatched = false
@@ -72,7 +72,7 @@ export function watchComputing(
   const {
     environment,
     store,
-    door,
+    helper,
     whyNoHelper,
     noteFirewall,
     noteGap: _,
@@ -95,7 +95,7 @@ export function watchComputing(
     },
   ])
   return {
-    probes: { environment, store, door, whyNoHelper, noteFirewall, ...Object.fromEntries(watched) },
+    probes: { environment, store, helper, whyNoHelper, noteFirewall, ...Object.fromEntries(watched) },
     resume,
   }
 }

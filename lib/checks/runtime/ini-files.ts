@@ -21,7 +21,7 @@ async function readTrusted(file: string, maxBytes: number, probes: Probes): Prom
   const caller = Number(valueIfOk(probes.environment('SUDO_UID')) ?? '')
   if (caller === 0 || process.geteuid?.() !== 0) {
     const content = await probes.readFile(file, maxBytes)
-    if (content.ok) probes.door?.demandRoot(file)
+    if (content.ok) probes.helper?.demandRoot(file)
     return content
   }
   const { readOpenFile, withFile } = await import('#probe/files/file.ts')

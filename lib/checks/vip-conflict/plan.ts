@@ -23,7 +23,7 @@ export function planRound(vips: number, count: number, timeout: number): { enoug
   return { enough: min <= timeout, needed: Math.ceil(min) }
 }
 
-/** Works on up to `sideBySide` items at the same time. The results are in the order of the items. */
+/** Works on up to `maxParallelVips` items at the same time. The results are in the order of the items. */
 export function mapVipsInParallel<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
   const turns = new Semaphore(maxParallelVips)
   return Promise.all(items.map(item => turns.run(() => work(item))))

@@ -31,7 +31,7 @@ export async function readNrpe(probes: Probes): Promise<Pick<NrpeConfig, 'comman
     const text = seen.has(path) ? undefined : await readTextFile(path, fileLimit, probes)
     seen.add(path)
     if (text?.ok !== true) return { commands: {}, user: undefined }
-    probes.door?.demandRoot(path)
+    probes.helper?.demandRoot(path)
     const { commands, user, files, folders } = parseNrpeConfig(text.value)
     const found = { commands: { ...commands }, user }
     for (const each of [

@@ -19,7 +19,7 @@ import { toSource } from './origins.ts'
 /**
  * Builds a snapshot from the copies of keepalived.conf.
  * @param version of the keepalived that will read the files
- * @throws Refusal
+ * @throws UserError
  */
 export async function readFiles(
   options: ClusterOptions,

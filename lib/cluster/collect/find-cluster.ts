@@ -15,7 +15,7 @@ interface FindClusterOptions {
 
 /**
  * Reads the site file, and asks its directors for their descriptions.
- * @throws Refusal
+ * @throws UserError
  */
 export async function findCluster(
   given: SurveyContext['options'],

@@ -49,7 +49,7 @@ function visit(value: unknown, replace: (text: string) => string): unknown {
   if (typeof value === 'string' && !value.includes(' ')) return replace(value)
   if (typeof value === 'string')
     return quotations.reduce(
-      (text, [pattern, door]) => text.replace(pattern, (_, before, quoted) => before + door(quoted)),
+      (text, [pattern, redact]) => text.replace(pattern, (_, before, quoted) => before + redact(quoted)),
       replace(value),
     )
   if (Array.isArray(value)) return value.map(each => visit(each, replace))

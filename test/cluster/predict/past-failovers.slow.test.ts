@@ -1,4 +1,4 @@
-/** The monitoring user sees a real failover through the door, and root asks about the next one. */
+/** The monitoring user sees a real failover through the privileged helper, and root asks about the next one. */
 import { expect, test } from 'vitest'
 import { bootGuest } from '../../lab/machine/guest.ts'
 import { startKeepalived } from '../../lab/topologies/lvs/cluster.ts'

@@ -58,5 +58,5 @@ test('an unreadable script has no sum', async () => {
 
 test('the privileged helper follows no script that another user may change', async () => {
   chmodSync(`${root}/opt/lb/notify`, 0o777)
-  expect(await sum({ door: {} as NonNullable<Probes['door']> })).toBeUndefined()
+  expect(await sum({ helper: {} as NonNullable<Probes['helper']> })).toBeUndefined()
 })

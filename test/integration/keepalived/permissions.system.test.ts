@@ -60,7 +60,7 @@ need(
     await d1.run(['sh'], { stdin: (await findMissing(d1, '--user', 'nobody')).stdout })
     await see('granted', d1, 'check_lvs_director', [], { state: 'OK', names: ['VI_1', 'VI_2', 'MASTER'] })
 
-    // An admin who refuses the door gets one hint for the folder, and one for the file.
+    // An admin who refuses the privileged helper gets one hint for the folder, and one for the file.
     await runBinary('lvs-checks', ['door', '--close', '--user', 'nobody'], { inside: d1.enter })
     await d1.shell('chmod 644 /var/log/messages; chmod 700 /etc/keepalived')
     for (const step of ['folder', 'file']) {

@@ -196,7 +196,7 @@ async function readStatistics(
     const start: string = reason.includes(place.address) ? '' : `${place.address}: `
     problem = failure('closed', start + reason, [fix('Reload HAProxy, so that it opens its socket again')])
     if (!text.ok && text.kind === 'denied')
-      refusal ??= probes.door ? text : { ...text, hint: advisePermissions() }
+      refusal ??= probes.helper ? text : { ...text, hint: advisePermissions() }
   }
   return { refusal, problem: refusal ?? problem }
 }
@@ -303,7 +303,7 @@ async function readLoggedStates(
     }
   })
   if (found.some(({ servers }) => servers.some(({ inUse }) => inUse === 'unknown'))) {
-    const isClosed: boolean = proxy.unit !== undefined && journal.length === 0 && probes.door === undefined
+    const isClosed: boolean = proxy.unit !== undefined && journal.length === 0 && probes.helper === undefined
     const hint =
       refusal?.hint ??
       (isClosed ? advisePermissions() : [inspect('Give it a stats socket', 'lvs-checks docs back-ends')])

@@ -113,7 +113,7 @@ async function readErrorLog(path: string, probes: Probes): Promise<string> {
   const end = await probes.readFileEnd(path, limits.proxyLog)
   if (end.ok) return end.value.isOpenToAll ? '' : end.value.bytes.toString()
   if (end.kind === 'denied') {
-    noteGap(subject, probes.door ? end : { ...end, hint: advisePermissions() }, probes)
+    noteGap(subject, probes.helper ? end : { ...end, hint: advisePermissions() }, probes)
   } else if (end.kind !== 'missing') {
     // A healthy nginx may have no such file: the default path is a guess, and containers link it to /dev/stderr.
     const about = await probes.describeFile(path)

@@ -107,7 +107,7 @@ async function runTest(
   deadline: Deadline,
 ): Promise<string | undefined> {
   const byHand: Hint = [inspect('Run as root', test)]
-  if (probes.door !== undefined && runsCode) {
+  if (probes.helper !== undefined && runsCode) {
     noteGap(`the changed files of ${name}`, failure('denied', 'their test would run scripts', byHand), probes)
     return undefined
   }
@@ -119,7 +119,7 @@ async function runTest(
   let run = await probes.command(file, [...usual, ...own], soon)
   // nginx before 1.19.5 lacks -e.
   // Without that option, its test writes to its error log, which the privileged helper prevents.
-  if (run.ok && run.value.stderr.includes('invalid option') && probes.door !== undefined)
+  if (run.ok && run.value.stderr.includes('invalid option') && probes.helper !== undefined)
     run = await probes.command(file, usual, soon)
   if (run.ok && run.value.exitCode === 0) return undefined
   const output: string = run.ok ? `${run.value.stderr}\n${run.value.stdout}` : ''
@@ -127,7 +127,7 @@ async function runTest(
   if (output.includes('syntax is ok') && /Permission denied|Read-only file system/.test(output))
     return undefined
   // In the privileged helper, the test reads all that root reads, but it cannot write.
-  const error: string | undefined = probes.door
+  const error: string | undefined = probes.helper
     ? findConfigError(output.replace(/^.*(?:permi(?:ssion|tted)|Read-only).*$/gim, ''), true, declared)
     : findConfigError(output, process.getuid?.() === 0, declared)
   const reason: string = output.includes('invalid option')

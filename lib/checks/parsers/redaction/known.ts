@@ -1,5 +1,5 @@
 /**
- * The allowlist of phrases and patterns that `admit` lets through.
+ * The allowlist of phrases and patterns that `redactText` lets through.
  * Add only text that a program writes itself, and that nobody would choose as a password.
  */
 

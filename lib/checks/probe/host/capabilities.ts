@@ -7,7 +7,7 @@ import { readTextFile } from './text-file.ts'
 
 /** True if this user can read the firewall rules, which needs CAP_NET_ADMIN: bit 12 of CapEff. */
 export async function hasNetAdmin(probes: FirewallProbes): Promise<boolean> {
-  if (probes.door !== undefined) return true
+  if (probes.helper !== undefined) return true
   const status = await readTextFile('/proc/self/status', 65_536, probes)
   const [, digits] = /^CapEff:\s*([0-9a-f]+)\n/m.exec(valueIfOk(status) ?? '') ?? []
   if (digits !== undefined) return (BigInt(`0x${digits}`) & 0x1000n) !== 0n

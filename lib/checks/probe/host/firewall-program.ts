@@ -9,7 +9,7 @@ import { readOutput } from './program-output.ts'
 
 export type FirewallProbes = Pick<
   Probes,
-  'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap' | 'door'
+  'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap' | 'helper'
 >
 
 /**

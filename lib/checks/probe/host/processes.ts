@@ -75,12 +75,12 @@ export function readControlGroups(pid: number, probes: NeededProbes): Promise<st
  */
 export async function isStartedByRoot(
   pid: number,
-  probes: Pick<Probes, 'readFile' | 'describeFile' | 'door'>,
+  probes: Pick<Probes, 'readFile' | 'describeFile' | 'helper'>,
 ): Promise<boolean> {
   const { user, effectiveUser } = await readProcessStatus(pid, probes)
   if (user !== 0 || effectiveUser !== 0) return false
   // A set-user-ID program such as sudo becomes root, but a user has chosen its arguments.
-  if (probes.door !== undefined) return !(await probes.door.isSetUserId(pid))
+  if (probes.helper !== undefined) return !(await probes.helper.isSetUserId(pid))
   const program = await probes.describeFile(`/proc/${pid}/exe`)
   return !program.ok || (program.value.mode & 0o4000) === 0
 }

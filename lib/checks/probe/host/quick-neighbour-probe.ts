@@ -13,7 +13,7 @@ import { type ArpRound, joinSimultaneous } from '#parsers/arp/round.ts'
 import type { Probes } from '../probes.ts'
 import type { Arping } from './arp.ts'
 
-type NeededProbes = Pick<Probes, 'command' | 'door'>
+type NeededProbes = Pick<Probes, 'command' | 'helper'>
 
 /**
  * Seconds to wait for replies.
@@ -67,8 +67,8 @@ async function runAtOnce(
     return run.ok ? run.value.stdout : ''
   }
   const outputs: string[] =
-    count === 3 && probes.door !== undefined
-      ? await probes.door.runThrice([program, ...argv], deadline)
+    count === 3 && probes.helper !== undefined
+      ? await probes.helper.runThrice([program, ...argv], deadline)
       : await Promise.all(Array.from({ length: count }, runOnce))
   const rounds: ArpRound[] = outputs.flatMap(output => parse(output) ?? [])
   // On a busy host, a program may be stopped before it has sent its request.

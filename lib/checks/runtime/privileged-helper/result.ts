@@ -42,24 +42,24 @@ export async function addHelperFailure(
     const note: string = `the check has only the rights of its user, because ${problem.text}`
     return { finding: { ...finding, notes: [...(finding.notes ?? []), note] } }
   }
-  if (probes.door === undefined && !(await isAllowed(call, probes))) return { finding }
-  const door: FindingOf = applyStates(call, reportHelper(problem))
-  const complete: FindingOf = putFirst(door, finding)
+  if (probes.helper === undefined && !(await isAllowed(call, probes))) return { finding }
+  const helper: FindingOf = applyStates(call, reportHelper(problem))
+  const complete: FindingOf = putFirst(helper, finding)
   // UNKNOWN would replace the state of a WARNING that the check has still found.
-  if (finding.state !== 'WARNING' || door.state !== 'UNKNOWN') return { finding: complete }
+  if (finding.state !== 'WARNING' || helper.state !== 'UNKNOWN') return { finding: complete }
   const gap = {
     subject: 'what only root sees',
     reason: `the privileged helper fails: ${problem.text}`,
-    actions: door.actions ?? [],
+    actions: helper.actions ?? [],
   }
   return { finding: { ...finding, unchecked: [gap, ...(finding.unchecked ?? [])] }, forCluster: complete }
 }
 
-function putFirst(door: FindingOf, { unchecked, notes, ...root }: FindingOf): FindingOf {
+function putFirst(helper: FindingOf, { unchecked, notes, ...root }: FindingOf): FindingOf {
   const joined: FindingOf =
     root.kind === 'group'
-      ? { ...root, state: worst([door.state, root.state]), children: [door, ...root.children] }
-      : group(root.text, [door, root])
+      ? { ...root, state: worst([helper.state, root.state]), children: [helper, ...root.children] }
+      : group(root.text, [helper, root])
   return { ...joined, unchecked, notes }
 }
 

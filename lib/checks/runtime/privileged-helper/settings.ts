@@ -35,9 +35,9 @@ export function hasHelper(): boolean {
 }
 
 /** Reads the additional options that root has allowed for a privileged helper. Returns undefined if this user cannot read them. */
-export function readAllowed(door: string): string[] | undefined {
+export function readAllowed(user: string): string[] | undefined {
   try {
-    return readFileSync(`${helperSettings}/${door}`, 'utf8').match(/^[^#\n].*/gm) ?? []
+    return readFileSync(`${helperSettings}/${user}`, 'utf8').match(/^[^#\n].*/gm) ?? []
   } catch {
     return undefined
   }

@@ -5,7 +5,7 @@ import { checksum, checksumOfSecret, unique } from '@lvs/checks/core'
 import type { Script } from '@lvs/checks/parsers'
 import { listNames, type Probes, searchProgram } from '@lvs/checks/probe'
 
-type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | 'door'>
+type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | 'helper'>
 
 const maxFiles: number = 500
 const maxBytes: number = 262_144
@@ -56,7 +56,7 @@ export async function sumScripts(
     const { type, mode, owner, size, modified, firstLine, changeable } = about.value
     if (type === 'directory' && roots.some(root => `${path}/`.startsWith(`${root}/`))) {
       const names =
-        probes.door && changeable.length > 0 ? undefined : await probes.listDirectory(path, maxFiles)
+        probes.helper && changeable.length > 0 ? undefined : await probes.listDirectory(path, maxFiles)
       if (!names?.ok) return undefined
       for (const name of names.value) if (!name.startsWith('.')) paths.add(join(path, name))
     }
@@ -66,7 +66,7 @@ export async function sumScripts(
     if (isBinary || !(isNamedScript || mode & 0o111)) continue
     const content = await probes.readFile(path, maxBytes)
     // Only files that root controls may lead the privileged helper to other files.
-    if (!content.ok || (probes.door && changeable.length > 0)) return undefined
+    if (!content.ok || (probes.helper && changeable.length > 0)) return undefined
     const text: string = content.value.toString('latin1')
     lines.push(checksumOfSecret(text))
     for (const each of await listUsed(path, text, probes)) paths.add(each)

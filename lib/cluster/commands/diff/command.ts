@@ -52,7 +52,7 @@ export async function runDiff(
   }
 }
 
-/** @throws Refusal */
+/** @throws UserError */
 async function listDiffs(values: DiffOptions, signal: AbortSignal, program: StatusContext): Promise<Diff[]> {
   const { since, from, at, all } = values
   if (from.length > 2) throw new UserError('--from takes at most two files')
@@ -123,7 +123,7 @@ async function separateNames(
 
 /**
  * Returns the clusters that have all these hosts.
- * @throws Refusal
+ * @throws UserError
  */
 function toClusters(found: SavedSnapshot | string, names: readonly string[]): Cluster[] {
   if (typeof found === 'string') throw new UserError(found)

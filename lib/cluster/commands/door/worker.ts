@@ -64,7 +64,7 @@ export async function runHelperWorker(
     if (network !== undefined && network !== identifyNetwork())
       return refuse('the privileged helper is in another network namespace')
     const byRoot: string[] = readAllowed(user) ?? []
-    if (byRoot.length > 0) probes.door?.demandRoot(`${helperSettings}/${user}`)
+    if (byRoot.length > 0) probes.helper?.demandRoot(`${helperSettings}/${user}`)
     const allowed: string[] = byRoot.filter(option => keyAllows?.includes(option) ?? true)
     const { check, argv } = await authorizeCall(words, allowed, 'the privileged helper', checks, probes)
     if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
@@ -161,7 +161,7 @@ function makeWorkerProbes(own: Probes, decline: (problem: Failure) => never): Pr
   }
   return {
     ...own,
-    door: {
+    helper: {
       demandRoot,
       async runThrice(words, { signal }) {
         const { stdout = '' } = words.every(isWord) ? await ask(`thrice ${words.join(' ')}`, signal) : {}

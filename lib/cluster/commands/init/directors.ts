@@ -18,7 +18,7 @@ import { readSshConfig } from './ssh-config.ts'
 /**
  * Rejects a cluster in which a director has not responded.
  * A description from an earlier day is not enough for a new site file.
- * @throws Refusal
+ * @throws UserError
  */
 export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probes: Probes): void {
   const copy = sources.find(source => source.copy !== undefined)?.copy

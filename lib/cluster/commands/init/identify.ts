@@ -38,18 +38,18 @@ const notForHttp: ReadonlySet<number> = new Set([
 ])
 
 /** Finds out what answers at a port. It sends GET, perhaps after a PROXY header, only to a server that does not greet first. */
-export async function detectService(door: ServiceEndpoint, context: Context): Promise<DetectedService> {
+export async function detectService(service: ServiceEndpoint, context: Context): Promise<DetectedService> {
   const { probes, deadline } = context
-  const target: Target = { host: door.vip, port: door.port }
+  const target: Target = { host: service.vip, port: service.port }
   const opened = await probes.tcp({ target }, withinSeconds(seconds.connection, deadline))
   if (!opened.ok) return { kind: 'silent', reason: opened.text }
-  const usual: HandshakeProtocol | undefined = guessByPort(door.port)
+  const usual: HandshakeProtocol | undefined = guessByPort(service.port)
   const tried: HandshakeAttempt | undefined = usual && (await tryProtocolHandshake(usual, target, context))
-  if (tried !== undefined && (tried.outcome.ok || notForHttp.has(door.port)))
+  if (tried !== undefined && (tried.outcome.ok || notForHttp.has(service.port)))
     return { kind: 'exchange', ...tried }
-  if (notForHttp.has(door.port)) return { kind: 'tcp' }
-  if (door.port !== 80 && door.port !== 443) {
-    const maxWait: number = Math.max(seconds.greeting, findPortConvention(door.port).greetingMs / 1000)
+  if (notForHttp.has(service.port)) return { kind: 'tcp' }
+  if (service.port !== 80 && service.port !== 443) {
+    const maxWait: number = Math.max(seconds.greeting, findPortConvention(service.port).greetingMs / 1000)
     const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(maxWait, deadline))
     if (heard.ok && heard.value.bytes > 0) {
       const protocol: HandshakeProtocol | undefined = guessByGreeting(heard.value.received)
@@ -57,10 +57,10 @@ export async function detectService(door: ServiceEndpoint, context: Context): Pr
       return { kind: 'exchange', ...(await tryProtocolHandshake(protocol, target, context)) }
     }
   }
-  const plain: DetectedService = await requestPage(door, undefined, context)
+  const plain: DetectedService = await requestPage(service, undefined, context)
   if (!isRejection(plain)) return plain
   for (const proxyProtocol of [1, 2] as const) {
-    const found: DetectedService = await requestPage(door, proxyProtocol, context)
+    const found: DetectedService = await requestPage(service, proxyProtocol, context)
     if ('status' in found && !isRejection(found)) return { ...found, proxyProtocol }
   }
   return plain
@@ -72,35 +72,35 @@ function isRejection(responder: DetectedService): boolean {
 }
 
 async function requestPage(
-  door: ServiceEndpoint,
+  service: ServiceEndpoint,
   proxyProtocol: ProxyVersion | undefined,
   context: Context,
 ): Promise<DetectedService> {
-  const ask = (verify?: boolean, url = door.url) => {
-    const { target, ...request } = makeRequest({ ...door, url }, verify)
+  const ask = (verify?: boolean, url = service.url) => {
+    const { target, ...request } = makeRequest({ ...service, url }, verify)
     const soon: Deadline = withinSeconds(seconds.page, context.deadline)
     return context.probes.http({ ...request, target: { ...target, proxyProtocol } }, soon)
   }
   // TLS comes first, because a port for HTTPS also answers a plain request: with 400.
-  const secure = door.port === 80 ? undefined : await ask(false)
+  const secure = service.port === 80 ? undefined : await ask(false)
   if (secure?.ok === true) {
-    const verified = door.hostname === undefined ? undefined : await ask(true)
+    const verified = service.hostname === undefined ? undefined : await ask(true)
     const isUntrusted: boolean = verified?.ok === false && verified.kind === 'untrusted'
     const { headers, status } = secure.value
     // A proxy that ends TLS may remove the headers.
     const isApi: boolean =
       headers.some(([name]) => /^(?:audit-id$|x-kubernetes-)/.test(name)) ||
-      (door.port % 10_000 === 6443 && (status === 401 || status === 403))
+      (service.port % 10_000 === 6443 && (status === 401 || status === 403))
     const ready = isApi ? await ask(false, '/readyz') : undefined
     if (ready?.ok && [200, 401, 500].includes(ready.value.status))
       return { kind: 'kubernetes', status: ready.value.status, isUntrusted }
     return { kind: 'https', status, isUntrusted }
   }
   if (secure?.connection?.tls !== undefined) return { kind: 'tcp' }
-  if (proxyProtocol === undefined && (await isRedis(door, context))) {
+  if (proxyProtocol === undefined && (await isRedis(service, context))) {
     const tried: HandshakeAttempt = await tryProtocolHandshake(
       'redis',
-      { host: door.vip, port: door.port },
+      { host: service.vip, port: service.port },
       context,
     )
     return { kind: 'exchange', ...tried }
@@ -108,7 +108,8 @@ async function requestPage(
   const plain = await ask()
   if (!plain.ok) return plain.kind === 'timeout' ? { kind: 'tcp' } : { kind: 'tcp', hasClosed: true }
   // The handshake also fails if the server expects a name or a certificate of the client.
-  if (plain.value.status === 400 && secure !== undefined && door.port % 1000 === 443) return { kind: 'tcp' }
+  if (plain.value.status === 400 && secure !== undefined && service.port % 1000 === 443)
+    return { kind: 'tcp' }
   return { kind: 'http', status: plain.value.status }
 }
 

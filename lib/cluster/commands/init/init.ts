@@ -96,7 +96,7 @@ async function init(options: InitOptions, program: InitContext, deadline: Deadli
 /**
  * Queries the directors and tests their services, and returns the content of the site file.
  * @param path where the site file will be
- * @throws Refusal
+ * @throws UserError
  */
 export async function examineCluster(
   given: SurveyContext['options'],
@@ -152,7 +152,7 @@ export function initHelp(): string {
   ])
 }
 
-/** @throws Refusal if the file must not be replaced */
+/** @throws UserError if the file must not be replaced */
 function refuseExisting(path: string, replace: boolean): void {
   const old = attempt(path, () => lstatSync(path, { throwIfNoEntry: false }))
   if (old === undefined || (replace && old.isFile())) return
@@ -166,7 +166,7 @@ function refuseExisting(path: string, replace: boolean): void {
 /**
  * Writes the site file atomically.
  * Everybody may read it, whatever the umask is: the user of the monitoring system may not exist yet.
- * @throws Refusal
+ * @throws UserError
  */
 function writeSite(path: string, text: string, replace: boolean): void {
   const temporary: string = join(dirname(path), `.${basename(path)}.${process.pid}`)

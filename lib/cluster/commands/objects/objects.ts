@@ -338,7 +338,7 @@ export function objectsHelp(family: DistributionFamily | undefined): string {
 
 /**
  * `lvs-checks objects --remove`. The monitoring system verifies the rest of its configuration first.
- * @throws Refusal
+ * @throws UserError
  */
 export async function removeFiles(
   format: Format,

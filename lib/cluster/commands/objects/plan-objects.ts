@@ -13,7 +13,7 @@ import { validatePlan } from './validate-plan.ts'
  * The hosts and services that the files of a format contain.
  * @param files the options with which check_lvs_cluster finds the same cluster; undefined for only the six checks
  * @param earlierHosts the names in the files of an earlier run
- * @throws Refusal
+ * @throws UserError
  */
 export function planObjects(
   format: Format,

@@ -23,7 +23,7 @@ interface Sources {
 /**
  * Gets the configuration of each director.
  * Files on the command line are used as they are: they may be the next configuration.
- * @throws Refusal if a part of the cluster may be unknown
+ * @throws UserError if a part of the cluster may be unknown
  */
 export async function findSources(
   format: Format,

@@ -9,7 +9,7 @@ import type { Plan } from '#site/plan/plan.ts'
 
 /**
  * Parses the options of every call as its check would, so that a mistake in the site file is found here.
- * @throws Refusal that names the host, the service and the option
+ * @throws UserError that names the host, the service and the option
  */
 export function validatePlan(
   plan: Plan,
@@ -36,7 +36,7 @@ export function validatePlan(
   validateCalls(plan, checks)
 }
 
-/** @throws Refusal that names the host, the service and the option */
+/** @throws UserError that names the host, the service and the option */
 export function validateCalls({ hosts, services, whole, failover }: Plan, checks: Checks): void {
   for (const { name, call } of hosts) validateCall(`host check of ${name}`, call, checks)
   for (const { name, host, call } of [...services, whole ?? [], failover ?? []].flat())

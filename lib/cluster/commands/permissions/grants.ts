@@ -30,7 +30,7 @@ const showProcesses: readonly string[] = [
 
 /** Returns the fewest shell commands that give the user of the agent what it lacks. */
 export function planCommands(
-  { programs, door, closed, ping, processes }: MissingAccess,
+  { programs, helper, closed, ping, processes }: MissingAccess,
   host: GrantHost,
 ): string[] {
   const { name, gid, group } = host.account
@@ -48,11 +48,11 @@ export function planCommands(
   const tools: Tool[] = host.missingTools.filter(tool =>
     tool === 'setcap' ? ping !== undefined : listed.length > 0,
   )
-  const allow: string = door?.allow.map(each => ` --allow ${quoteWord(each)}`).join('') ?? ''
+  const allow: string = helper?.allow.map(each => ` --allow ${quoteWord(each)}`).join('') ?? ''
   return [
     ...installPrograms([...programs, ...tools], host.family),
     ...(processes ? showProcesses : []),
-    ...(door ? [`${door.program} door --open --user ${quoteWord(name)}${allow}`] : []),
+    ...(helper ? [`${helper.program} door --open --user ${quoteWord(name)}${allow}`] : []),
     ...(regrouped.length > 0 ? [`chgrp ${quoteWord(group)} ${listPaths(regrouped)}`] : []),
     ...[...modes].map(([mode, some]) => `chmod g+${mode} ${listPaths(some)}`),
     ...listed.map(({ path, lacks }) => `setfacl -m ${quoteWord(`u:${name}:${lacks}`)} ${quoteWord(path)}`),

@@ -20,7 +20,7 @@ export interface MissingAccess {
   /** Programs that are not installed. */
   readonly programs: readonly Tool[]
   /** How to set up the privileged helper. Absent if it responds and allows all calls. */
-  readonly door?: { readonly program: string; readonly allow: readonly string[] } | undefined
+  readonly helper?: { readonly program: string; readonly allow: readonly string[] } | undefined
   /** The reasons why the privileged helper withholds data. No generated command should override them. */
   readonly refusals: readonly string[]
   /** The files that the user cannot read without the privileged helper. */
@@ -66,7 +66,7 @@ export async function testHelper(
   account: AgentAccount,
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<MissingAccess, 'door' | 'refusals'>> {
+): Promise<Pick<MissingAccess, 'helper' | 'refusals'>> {
   if (calls.length === 0 || account.uid === 0) return { refusals: [] }
   const program: string = process.execPath
   const isOpen: boolean = (await tryHelper(account, deadline)).ok
@@ -77,7 +77,7 @@ export async function testHelper(
     each => !allowed.includes(each),
   )
   if (!isOpen || allow.length > 0 || !isUnitCurrent(program))
-    return { door: { program, allow }, refusals: [] }
+    return { helper: { program, allow }, refusals: [] }
   const answers = await Promise.all(
     calls.map(({ check, argv }) =>
       requestHelperWithRetries(

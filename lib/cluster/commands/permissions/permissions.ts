@@ -97,7 +97,7 @@ async function testHost(
     processes: helperCalls.length > 0 && (await hidesProcesses(probes)),
   }
   const listUnseen = prepareAccessTest(
-    found.door || found.refusals.length > 0 ? ofHelper : emptyAccessRecord(),
+    found.helper || found.refusals.length > 0 ? ofHelper : emptyAccessRecord(),
   )
   const listClosed = prepareAccessTest(ofUser)
   const host: GrantHost = await describeHost(account, probes)
@@ -184,7 +184,7 @@ interface AccessProblem {
 function listProblems(lacks: MissingAccess, name: string): AccessProblem[] {
   const problems: AccessProblem[] = []
   const add = (text: string, effect: string) => problems.push({ text, effect })
-  if (lacks.door !== undefined)
+  if (lacks.helper !== undefined)
     add(
       `the privileged helper is not enabled for all checks of ${name}`,
       'Without it, they may miss the log, the firewall, limits of IPVS, open files, and the statistics and errors of a proxy.',

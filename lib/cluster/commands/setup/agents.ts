@@ -33,7 +33,7 @@ export interface AgentSettings {
   readonly opensDoor: boolean
 }
 
-/** Queries the directors for the hosts that need the agent. Throws `Refusal` if no director sends its description. */
+/** Queries the directors for the hosts that need the agent. Throws `UserError` if no director sends its description. */
 export async function findAgentTargets(
   session: SetupSession,
   file: SiteFile,
@@ -69,7 +69,7 @@ export function prepareKey(
   )
 }
 
-/** Sets up the agent and its ssh key on one host. Throws `Refusal` on failure. */
+/** Sets up the agent and its ssh key on one host. Throws `UserError` on failure. */
 export async function setUpAgent(
   session: SetupSession,
   machine: Machine,

@@ -50,7 +50,7 @@ export async function runSetup(
   }
 }
 
-/** Prints the plan, asks for confirmation, runs the steps and prints the result. Throws `Refusal` only before the first change. */
+/** Prints the plan, asks for confirmation, runs the steps and prints the result. Throws `UserError` only before the first change. */
 async function planAndRunSetup(session: SetupSession, options: SetupOptions): Promise<ExitCode> {
   const { terminal } = session
   const work: string = nameSetupOperation(options)
@@ -136,7 +136,7 @@ async function showStatus(session: SetupSession, { path }: SiteFile, user: strin
 }
 
 /**
- * Prints a `Refusal`, or a RangeError, which reports a text that a file cannot contain.
+ * Prints a `UserError`, or a RangeError, which reports a text that a file cannot contain.
  * Any other error is a bug, and is thrown again.
  */
 function printFailure(terminal: Terminal, error: unknown): void {

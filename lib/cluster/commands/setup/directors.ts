@@ -21,7 +21,7 @@ export interface NamedDirector {
 
 /**
  * Parses the directors on the command line and resolves their names.
- * Throws `Refusal` if none is given, or if a word is not a host.
+ * Throws `UserError` if none is given, or if a word is not a host.
  */
 export function readDirectors(session: SetupSession, words: readonly string[]): Promise<NamedDirector[]> {
   const all: string[] = [...new Set(words.flatMap(word => word.split(',')).filter(word => word !== ''))]

@@ -32,7 +32,7 @@ export class SshKeyInstaller {
   /**
    * Installs the key on a host, tests the login and saves the host keys.
    * The host sends those through the connection of the administrator, which ssh has verified.
-   * `steps` is a script that adds the key there, and ends with `report_keys`. Throws `Refusal` on failure.
+   * `steps` is a script that adds the key there, and ends with `report_keys`. Throws `UserError` on failure.
    */
   async give(
     machine: Machine,

@@ -67,7 +67,7 @@ function explainLogin(login: AdminLogin, message: string): UserError {
 
 /**
  * Runs a script without sudo, and returns its output.
- * @throws Refusal if the login fails
+ * @throws UserError if the login fails
  */
 export async function runAsAdmin(machine: Machine, script: string): Promise<string> {
   const child = machine.start('sh')

@@ -38,7 +38,7 @@ export const icingaListener: string = `${dirname(usualIcingaMain)}/features-enab
 
 /**
  * Finds the monitoring system. If this host has both, it chooses the one that runs.
- * Throws `Refusal` if there is none, or no clear choice.
+ * Throws `UserError` if there is none, or no clear choice.
  */
 export async function findMonitoring(
   format: string | undefined,
@@ -68,7 +68,7 @@ export async function findMonitoring(
 }
 
 /**
- * Throws `Refusal` if nagios.cfg does not include the directory of the objects.
+ * Throws `UserError` if nagios.cfg does not include the directory of the objects.
  * The nagios.cfg of Red Hat includes no directory.
  */
 export function refuseUnreadDirectory({ format, main, folder }: MonitoringInstallation): void {

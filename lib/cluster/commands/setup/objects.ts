@@ -92,7 +92,7 @@ function locateFile(
 
 /**
  * True if the object file of the cluster exists. It runs a script, because only root may read the directories of Icinga 2.
- * Throws `Refusal` if the directory is missing.
+ * Throws `UserError` if the directory is missing.
  */
 export async function hasObjects(
   session: SetupSession,

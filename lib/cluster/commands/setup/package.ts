@@ -50,7 +50,7 @@ echo "fact processor $(uname -m)"
 command -v ${systems.debian.installer} >/dev/null && echo 'fact format deb'
 sed 's/^/fact table /' /proc/net/ip_vs 2>/dev/null`
 
-/** Reads the facts of a host. Throws `Refusal` if the login fails. */
+/** Reads the facts of a host. Throws `UserError` if the login fails. */
 export async function readFacts(machine: Machine): Promise<InstallationFacts> {
   const output: string = await runAsAdmin(machine, factsScript)
   const read = (name: string): string[] => output.match(new RegExp(`(?<=^fact ${name} ).*`, 'gm')) ?? []
@@ -62,7 +62,7 @@ export async function readFacts(machine: Machine): Promise<InstallationFacts> {
   }
 }
 
-/** Reads a package file. Throws `Refusal` if it is unreadable, or neither a .deb nor an .rpm. */
+/** Reads a package file. Throws `UserError` if it is unreadable, or neither a .deb nor an .rpm. */
 export function readPackage(path: string): PackageFile {
   let content: Buffer
   try {
@@ -78,7 +78,7 @@ export function readPackage(path: string): PackageFile {
 
 /**
  * Returns the file to install on a host; undefined if the host has this version or a newer one.
- * Throws `Refusal` if no file fits.
+ * Throws `UserError` if no file fits.
  */
 export function choosePackage(
   host: string,

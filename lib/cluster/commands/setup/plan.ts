@@ -55,7 +55,7 @@ export interface SetupPlan {
   listAdvice(): string[]
 }
 
-/** Builds the plan of a setup. It logs in to the directors, but changes nothing. Throws `Refusal` if the setup is impossible. */
+/** Builds the plan of a setup. It logs in to the directors, but changes nothing. Throws `UserError` if the setup is impossible. */
 export async function planSetup(
   session: SetupSession,
   options: SetupOptions,

@@ -63,7 +63,7 @@ const startSchema = z.object({
 
 export type SetupRecord = z.output<typeof startSchema>
 
-/** Loads the record of the first setup of a cluster; undefined if none has begun. Throws `Refusal` if the file is damaged. */
+/** Loads the record of the first setup of a cluster; undefined if none has begun. Throws `UserError` if the file is damaged. */
 export function readSetupRecord(cluster: string): SetupRecord | undefined {
   const path: string = locateRecords(cluster).start
   const text: string = readText(path)

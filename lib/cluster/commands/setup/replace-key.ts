@@ -22,7 +22,7 @@ import { matchDirectors, type SiteFile } from './site.ts'
 import { planVerification } from './verify/step.ts'
 import type { AgentToVerify } from './verify/verify-agents.ts'
 
-/** Builds the plan of `lvs-checks setup --replace-key`. Throws `Refusal` if this host has no record of a setup for the cluster. */
+/** Builds the plan of `lvs-checks setup --replace-key`. Throws `UserError` if this host has no record of a setup for the cluster. */
 export async function planNewKey(
   session: SetupSession,
   _: SetupOptions,

@@ -32,7 +32,7 @@ const messageLimit: number = 100_000
 
 /**
  * Runs a shell command as root. sudo only gets a password while it prompts for one, and the input only follows after the
- * root shell has printed `greeting`. So no other program can read the password. Throws `Refusal` if the login or sudo fails.
+ * root shell has printed `greeting`. So no other program can read the password. Throws `UserError` if the login or sudo fails.
  */
 export async function runAsRoot(
   machine: Machine,

@@ -30,7 +30,7 @@ export interface SetupStep {
   readonly needs?: readonly SetupStep[]
   /** For an undo: what is left if this step fails or is skipped. */
   readonly left?: string
-  /** Performs the step. Throws `Refusal` on failure. */
+  /** Performs the step. Throws `UserError` on failure. */
   run(): Promise<void>
 }
 
@@ -94,7 +94,7 @@ export class SetupSession implements Disposable {
     for (const line of lines) if (line !== '') this.terminal.print(`      ${line}`)
   }
 
-  /** Runs a shell command as root, and prints its changes. Throws `Refusal` if the login or sudo fails. */
+  /** Runs a shell command as root, and prints its changes. Throws `UserError` if the login or sudo fails. */
   runAsRoot(machine: Machine, call: RootCall): Promise<CommandResult> {
     if (this.signal.aborted) throw new UserError('the setup was stopped')
     const onChange = (change: string): void => {
@@ -109,7 +109,7 @@ export class SetupSession implements Disposable {
     for (const machine of machines) await this.runAsRoot(machine, { line: 'true' })
   }
 
-  /** Runs a script as root. Throws a `Refusal` that names the failed step of the script. */
+  /** Runs a script as root. Throws a `UserError` that names the failed step of the script. */
   async runScript(machine: Machine, script: string, hint?: Hint): Promise<CommandResult> {
     const result: CommandResult = await this.runAsRoot(machine, { line: 'exec sh', input: `${script}\n` })
     if (result.exitCode === 0) return result

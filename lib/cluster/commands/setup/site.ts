@@ -31,7 +31,7 @@ export interface SiteFile {
 
 /**
  * Finds the site file by the name of the cluster, or else by its directors.
- * Throws `Refusal` if the result is ambiguous, or if the usual path belongs to another cluster.
+ * Throws `UserError` if the result is ambiguous, or if the usual path belongs to another cluster.
  */
 export async function findSiteFile(
   cluster: string | undefined,
@@ -81,7 +81,7 @@ export function matchDirectors(
   return new Map(all.map(({ address, given }) => [address, findInSite(given, directors)]))
 }
 
-/** Throws `Refusal` unless the command line and the site file have the same directors. */
+/** Throws `UserError` unless the command line and the site file have the same directors. */
 export function refuseOtherDirectors({ path, site }: SiteFile, directors: readonly NamedDirector[]): void {
   if (site === undefined) return
   const matched = matchDirectors(site, directors)
@@ -98,7 +98,7 @@ export function refuseOtherDirectors({ path, site }: SiteFile, directors: readon
     ])
 }
 
-/** Throws `Refusal` if this cluster needs a manual setup, for example because it uses NRPE or satellites of Icinga 2. */
+/** Throws `UserError` if this cluster needs a manual setup, for example because it uses NRPE or satellites of Icinga 2. */
 export function refuseUnsupportedSite({ path, site }: SiteFile): void {
   if (site === undefined) return
   const byHand = fix('Use the steps by hand', 'lvs-checks docs setup')

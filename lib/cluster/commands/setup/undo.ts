@@ -31,7 +31,7 @@ import { matchDirectors, planSiteUndo, type SiteFile } from './site.ts'
  * Builds the plan of `lvs-checks setup --undo`. The objects are removed first, so that nobody gets an alarm.
  * No failure on this host keeps the agents from being removed.
  * The site file and the records are removed last, so that a later run can continue.
- * No director is queried, because the setup has listed its hosts. Throws `Refusal` if there is no record of a setup.
+ * No director is queried, because the setup has listed its hosts. Throws `UserError` if there is no record of a setup.
  */
 export async function planSetupUndo(
   session: SetupSession,
@@ -68,7 +68,7 @@ export async function planSetupUndo(
 
 /**
  * Plans the steps that remove the agents and then the key.
- * Throws `Refusal` if a real server has an agent and --real-servers is not given.
+ * Throws `UserError` if a real server has an agent and --real-servers is not given.
  */
 async function planAgentsUndo(
   session: SetupSession,

@@ -16,7 +16,7 @@ import type { KeyHolder, KeyReplacement } from './script.ts'
 
 /**
  * Lists the hosts on which the key must be replaced. All clusters of this monitoring host share the key.
- * The hosts come only from the lists that root keeps; no director is queried. Throws `Refusal` if no host has the key.
+ * The hosts come only from the lists that root keeps; no director is queried. Throws `UserError` if no host has the key.
  */
 export async function planReplacement(path: string, probes: Probes): Promise<KeyReplacement> {
   const own: Site = await readSiteFile(path, probes)

@@ -93,7 +93,7 @@ async function listNeeds(site: string, ask: ClusterHostsQuery, probes: Probes): 
 
 /**
  * Queries the hosts of a cluster that has no host list.
- * Throws `Refusal` if this cluster uses the key, but its real servers are unknown.
+ * Throws `UserError` if this cluster uses the key, but its real servers are unknown.
  */
 async function queryUnlistedHosts(
   site: string,

@@ -64,7 +64,7 @@ export async function runSshSetup(
   }
 }
 
-/** Returns the name of the requested operation, for messages. Throws `Refusal` if both --undo and --replace-key are given. */
+/** Returns the name of the requested operation, for messages. Throws `UserError` if both --undo and --replace-key are given. */
 export function nameSetupOperation(given: Readonly<Record<'undo' | 'replace-key', boolean>>): string {
   if (given.undo && given['replace-key']) throw new UserError('use either --undo or --replace-key')
   if (given.undo) return 'undo'
@@ -122,7 +122,7 @@ export function withoutSavedState(probes: Probes): Probes {
   }
 }
 
-/** Throws `Refusal` if the site file names a key or forces a user, because the checks would then not use the key of the setup. */
+/** Throws `UserError` if the site file names a key or forces a user, because the checks would then not use the key of the setup. */
 export function refuseOwnKey(site: Site): void {
   if (acceptsSetup(site)) return
   throw new UserError(

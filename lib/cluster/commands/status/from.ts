@@ -28,7 +28,7 @@ export type ReplayOptions = Pick<StatusOptions, 'from' | 'at'>
 
 /**
  * Loads the snapshots from a file or from the history, and applies the options that change their result.
- * Returns undefined without --from and --at. Throws `Refusal` for conflicting options or unusable data.
+ * Returns undefined without --from and --at. Throws `UserError` for conflicting options or unusable data.
  */
 export async function loadSnapshots(
   { from, at }: ReplayOptions,
@@ -123,7 +123,7 @@ export function describeUnknownPlannedHost(
   return `--planned: unknown host ${quote(stranger)}, lvs-checks status -v shows their names`
 }
 
-/** Formats a `Refusal` with its hint as one line. Any other error is thrown again. */
+/** Formats a `UserError` with its hint as one line. Any other error is thrown again. */
 export function formatRefusal(error: unknown): string {
   if (!(error instanceof UserError)) throw error
   return [error.message, formatHint(error.hint)].filter(Boolean).join('. ')

@@ -69,7 +69,7 @@ export async function runWhatIf(
   }
 }
 
-/** Makes the prediction, from a saved snapshot or from the live cluster. Throws `Refusal` for wrong options and on a timeout. */
+/** Makes the prediction, from a saved snapshot or from the live cluster. Throws `UserError` for wrong options and on a timeout. */
 async function runPrediction(
   values: WhatIfOptions,
   given: ClusterOptions,

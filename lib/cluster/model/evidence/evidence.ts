@@ -16,7 +16,7 @@ export type NoEvidenceReason =
   | 'needs no answer'
   | 'never worked' // the website may refuse the monitoring host on purpose
   | 'refused' // a page that has worked answers us with 4xx, perhaps on purpose
-  | 'no visitors' // too few in the last seconds to tell them from our own requests
+  | 'no visitors' // too few in the last seconds to tell them from test requests
   | 'clients stopped' // their work may be done, but a fault in front of the logs looks the same
   | 'some fail' // too few for a proof, or only with 4xx
   | 'source failed'

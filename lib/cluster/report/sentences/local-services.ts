@@ -73,7 +73,7 @@ export function describeUntested(cluster: Cluster): OutputLine[] {
   const untested = groupAlike(listUntested(cluster), ({ host, socket }) => `${host} ${socket}`)
   const unasked = Map.groupBy(cluster.directors, ({ whyNoServices }) => whyNoServices)
   return [
-    // describeReservation() names these hosts, and nobody can act on the reasons.
+    // mentionUntestedStandbys() names these hosts, and nobody can act on the reasons.
     ...untested.map((same): OutputLine => {
       const keys = joinWords(unique(same.map(({ key }) => shortenKey(key))), 3)
       return {

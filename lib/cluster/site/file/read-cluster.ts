@@ -37,7 +37,7 @@ interface TypedDirector {
   readonly typed?: TypedHost
 }
 
-/** Reads the site file and the copies of keepalived.conf that the options name. Throws a `Refusal` for invalid input. */
+/** Reads the site file and the copies of keepalived.conf that the options name. Throws a `UserError` for invalid input. */
 export async function readCluster<Options extends DirectorsOptions>(
   given: Options,
   probes: Probes,
@@ -66,7 +66,7 @@ export function addTransport(site: Site, options: Pick<DirectorsOptions, 'ssh' |
   }
 }
 
-/** Reads and validates a site file. Throws a `Refusal` if it is unreadable or invalid. */
+/** Reads and validates a site file. Throws a `UserError` if it is unreadable or invalid. */
 export async function readSiteFile(path: string, probes: Probes): Promise<Site> {
   const content = await probes.readFile(path, siteLimit)
   if (!content.ok) {
@@ -137,7 +137,7 @@ const fileEnding: RegExp = /\.(?:conf|cfg|ya?ml)$/
 
 /**
  * Parses a director on the command line: a host, `FILE` or `NAME=FILE`. A word that could be both is a file if it exists.
- * Throws a `Refusal` if it is neither.
+ * Throws a `UserError` if it is neither.
  */
 async function readWord(word: string, probes: Probes): Promise<TypedDirector> {
   if (await isSiteFile(word, probes))
@@ -170,7 +170,7 @@ function adviseWord(word: string): string | undefined {
 
 /**
  * Adds the user and the ports of the command line to the site.
- * If all directors have the same port, the real servers get it too. Throws a `Refusal` if the logins conflict.
+ * If all directors have the same port, the real servers get it too. Throws a `UserError` if the logins conflict.
  */
 function addLogins(site: Site, words: readonly TypedDirector[]): Site {
   const hosts: TypedHost[] = words.flatMap(({ typed }) => typed ?? [])

@@ -38,13 +38,13 @@ const maxNotes = 5
 
 /**
  * Reads a site file for generated files, which need all settings.
- * @throws Refusal that begins with the place, `site.yaml:3:5: `
+ * @throws UserError that begins with the place, `site.yaml:3:5: `
  */
 export function readSite(text: string, file: string): Site {
   return refuseSkipped(readSiteForChecks(text, file))
 }
 
-/** Returns the site, or throws a `Refusal` if an invalid setting was skipped. */
+/** Returns the site, or throws a `UserError` if an invalid setting was skipped. */
 export function refuseSkipped(site: Site): Site {
   if (site.skipped !== undefined) throw site.skipped
   return site
@@ -52,7 +52,7 @@ export function refuseSkipped(site: Site): Site {
 
 /**
  * Reads a site file, and skips invalid settings that no check result depends on. `home` replaces `~`.
- * Throws a `Refusal` that begins with the place in the file.
+ * Throws a `UserError` that begins with the place in the file.
  */
 export function readSiteForChecks(text: string, file: string, home?: string): Site {
   const yaml: string = replaceOddSpaces(text)

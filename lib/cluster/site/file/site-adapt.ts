@@ -36,7 +36,7 @@ interface SiteContext {
 /**
  * Reads a value as it was meant: an item as a list, `"5666"` and `30s` as numbers, `01` as a text, `no` as false, and an
  * empty line as the default. The schema refuses what remains wrong.
- * @throws Refusal
+ * @throws UserError
  */
 export function coerceSiteValue(
   value: unknown,
@@ -142,7 +142,7 @@ const receivers = new Map<unknown, OptionTarget>([
 /**
  * Reads the value of an option of a check as it was meant. Later steps refuse unknown options and invalid values.
  * @param path its place in the site file, which ends with its name
- * @throws Refusal
+ * @throws UserError
  */
 function adaptOption(value: unknown, path: Path, context: SiteContext): unknown {
   const [section, check] = path

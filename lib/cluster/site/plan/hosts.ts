@@ -154,7 +154,7 @@ function chooseAgentPort(site: Site): CheckCall['options'] {
   return { port: `${site.nrpe.port}`, ...(site.nrpe.port === 5666 ? {} : { nrpe: true }) }
 }
 
-/** Plans a host for each director, real server and VIP. Throws a `Refusal` if two hosts have the same name. */
+/** Plans a host for each director, real server and VIP. Throws a `UserError` if two hosts have the same name. */
 export function planHosts(
   directors: readonly ConfiguredDirector[],
   realServers: readonly RealServerHost[],

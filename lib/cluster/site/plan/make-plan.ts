@@ -58,7 +58,7 @@ import { callService, endpointOf, findPath } from './virtual-services.ts'
  * `files` are the options with which check_lvs_cluster finds the cluster; without them, it gets no service.
  * The hosts in `earlier`, from an earlier run, keep their names, because history and the user's own objects refer to them.
  * With `isForRun`, the plan may leave the real servers to planLater().
- * Throws a `Refusal` if two hosts have the same name, or the site file names something that the copies do not have.
+ * Throws a `UserError` if two hosts have the same name, or the site file names something that the copies do not have.
  */
 export function makePlan(
   sources: readonly DirectorSource[],

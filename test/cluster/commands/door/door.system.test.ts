@@ -18,7 +18,7 @@ const edit = (config: string) =>
 const runAs = (host: BootedHost, user: string, line: string): Promise<string> =>
   host.shell(`runuser -u ${user} -- ${line} 2>&1 || echo "exit $?"`)
 
-/** Talks to the door as its user can, without our program. */
+/** Talks to the privileged helper as its user can, without our program. */
 const knock = (host: BootedHost, user: string, words: readonly string[]): Promise<string> =>
   runAs(
     host,

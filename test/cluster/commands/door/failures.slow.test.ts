@@ -20,7 +20,7 @@ useradd -r agent
 lvs-checks door --open --user agent
 iptables -A ${block}`
 
-/** Runs a line while so many connections to the door are open and silent. */
+/** Runs a line while so many connections to the privileged helper are open and silent. */
 const occupy = (count: number, line: string) =>
   `perl -MIO::Socket::UNIX -e '@s = map { IO::Socket::UNIX->new("/run/lvs-checks-door/$<") } 1..${count}; system shift' '${line}'`
 

@@ -33,7 +33,7 @@ test('bare Debian: one line installs programs, one opens the privileged helper, 
   const lacks: MissingAccess = {
     ...nothing,
     programs: ['arping'],
-    door: { program: '/usr/lib/nagios/plugins/lvs-checks', allow: ['log=/var/log/my vrrp.log'] },
+    helper: { program: '/usr/lib/nagios/plugins/lvs-checks', allow: ['log=/var/log/my vrrp.log'] },
     unseen: ['/etc/keepalived/keepalived.conf'],
   }
   expect(renderReport(lacks, debian, 4)).toEqual({

@@ -56,7 +56,7 @@ need(...bootNeeds)('serve', () => {
     expect((await countLogins(master)) - before).toBeLessThan(2)
     expect(await askServe(monitor)).toContain('it keeps 2 ssh connections')
 
-    // The caller of the door stays too.
+    // The caller of the privileged helper stays too.
     const findCaller = (): Promise<string> => master.shell("pgrep -u lvs-checks -f 'for serve'")
     const caller: string = await findCaller()
     await untilLooks(monitor, 1)

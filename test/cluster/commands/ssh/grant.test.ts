@@ -22,7 +22,7 @@ ${lines.map(line => `grant ${quoteWord(line)}`).join('\n')}`
 
 const lacks: MissingAccess = {
   programs: neededPrograms,
-  door: { program: '/usr/lib/nagios/plugins/lvs-checks', allow: ["table=/run/it's here"] },
+  helper: { program: '/usr/lib/nagios/plugins/lvs-checks', allow: ["table=/run/it's here"] },
   refusals: [],
   unseen: [],
   closed: [],

@@ -1,4 +1,4 @@
-/** The monitoring host of a shape. It asks the directors with the restricted key, which has the door. */
+/** The monitoring host of a shape. It asks the directors with the restricted key, which has the privileged helper. */
 import { readFileSync } from 'node:fs'
 import { allowLogins, useCheapKeyExchange } from '../../../support/booted-ssh.ts'
 import type { BootedHost } from '../../../support/hosts/systemd.ts'

@@ -28,7 +28,7 @@ export interface Design {
   readonly startBackEnds?: (pair: Pair) => Promise<unknown>
   /** More lines for the site file. */
   readonly site?: string
-  /** The monitoring host logs in as a user who may read the journal, but has neither sudo nor a door. */
+  /** The monitoring host logs in as a user who may read the journal, but has neither sudo nor a privileged helper. */
   readonly isUnprivileged?: true
 }
 
@@ -158,7 +158,7 @@ ${directors.map(each => `  - { name: ${each}, address: ${addressOf(each)} }\n`).
 ${design.site ?? ''}`
 }
 
-/** The restricted agent, unless the scene has its own user. Older releases have no door. */
+/** The restricted agent, unless the scene has its own user. Older releases have no privileged helper. */
 export function loginOf({ isUnprivileged }: Design): string {
   const usual: string = process.env.LAB_PROGRAM === undefined ? setupUser : 'root'
   return process.env.LAB_LOGIN ?? (isUnprivileged ? 'monitor' : usual)

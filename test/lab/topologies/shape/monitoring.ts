@@ -46,7 +46,7 @@ function fitLine({ hosts }: Shape, host: string, line: string): string {
   return hosts[host]?.lacksKeepalived ? `${line.replace(/ --config \S+/, '')} --no-keepalived` : line
 }
 
-/** Root logs in everywhere. NRPE runs as nagios, with the door. The guest has no useradd for its reader. All hosts share these files. */
+/** Root logs in everywhere. NRPE runs as nagios, with the privileged helper. The guest has no useradd for its reader. All hosts share these files. */
 const users: string = `echo nagios:x:102:102::/:/bin/sh >>/etc/passwd
 echo nagios:x:102: >>/etc/group
 echo ${helperWorkerUser}:x:103:103::/:/usr/sbin/nologin >>/etc/passwd
@@ -109,7 +109,7 @@ lvs-checks door --open --user nagios
 ${write('/run/nrpe.cfg', settings)}nrpe -c /run/nrpe.cfg -f >/var/log/nrpe.log 2>&1 &
 until grep -q ':1622 .* 0A ' /proc/net/tcp; do sleep 0.2; done`)
   }
-  // The hosts share /etc, so two of them must not write the file of the door at the same time.
+  // The hosts share /etc, so two of them must not write the file of the privileged helper at the same time.
   for (const name of agents) await startAgent(name)
   return written
 }

@@ -9,7 +9,7 @@ import { type HealthCheckResult, passed, unknown, wrongAnswer } from './verdict.
  */
 export async function runScript(
   { words, account, dynamic }: Extract<HealthCheckRequest, { kind: 'script' }>,
-  probes: Pick<Probes, 'command' | 'door'>,
+  probes: Pick<Probes, 'command' | 'helper'>,
   deadline: Deadline,
 ): Promise<HealthCheckResult> {
   const [program = '', ...argv] = words
@@ -17,7 +17,7 @@ export async function runScript(
   const user = account?.user
   const asUser = ['--reuid', user ?? '', '--regid', account?.group ?? user ?? '', '--init-groups', '--']
   // In the privileged helper, the script must not inherit the capability to read every file.
-  const withoutRights = probes.door && ['--inh-caps=-dac_read_search', '--']
+  const withoutRights = probes.helper && ['--inh-caps=-dac_read_search', '--']
   const change = isRoot && user !== undefined && user !== 'root' ? asUser : withoutRights
   const result = await (change === undefined
     ? probes.command(program, argv, deadline)

@@ -12,7 +12,7 @@ const configDirectory: RegExp = /^\/etc\/(?:nagios|naemon|icinga)|\/nagios\/etc\
 
 /**
  * Rejects the options that do not go with --classic.
- * @throws Refusal
+ * @throws UserError
  */
 export function validateClassicOptions(format: Format, { out, main, verify, remove }: ObjectsOptions): void {
   if (!['nagios', 'icinga2', 'nrpe'].includes(format))

@@ -21,7 +21,7 @@ interface Cluster {
  * Adapts the site for --classic: each check notifies, and runs by NRPE as an ordinary user, who cannot read the firewall.
  * @param hosts the values of --host
  * @param family the OS family of this host
- * @throws Refusal
+ * @throws UserError
  */
 export function toClassicCluster(
   { site, sources }: Cluster,

@@ -94,7 +94,7 @@ function compare(
 }
 
 /**
- * Throws a Refusal unless lvs-checks objects has made the file at this path, for the same cluster and format.
+ * Throws a UserError unless lvs-checks objects has made the file at this path, for the same cluster and format.
  * A run replaces no other file.
  */
 function refuseForeign(

@@ -127,7 +127,7 @@ async function verify(candidate: StagedPublication): Promise<Verification> {
   }
 }
 
-/** Returns the real path of a directory. Throws a Refusal if it is missing or not a directory. */
+/** Returns the real path of a directory. Throws a UserError if it is missing or not a directory. */
 function findDirectory(directory: string): string {
   const stats = statSync(directory, { throwIfNoEntry: false })
   if (stats === undefined)

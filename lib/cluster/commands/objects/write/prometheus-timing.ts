@@ -21,7 +21,7 @@ const minStaleSeconds = 300
 
 /**
  * Derives the timing of the metrics from the site file.
- * @throws Refusal
+ * @throws UserError
  */
 export function findMetricsTiming({ check, notify, options }: Site): MetricsTiming {
   const given = options.check_lvs_cluster?.timeout

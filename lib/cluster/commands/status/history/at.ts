@@ -37,7 +37,7 @@ const nearby: number = 3_600_000
 
 /**
  * Loads one snapshot for each cluster. Its notes say when it was taken.
- * Throws `Refusal` if the time is in the future, or if there is no history.
+ * Throws `UserError` if the time is in the future, or if there is no history.
  */
 export async function loadSnapshotsAt(
   moment: TimeResolver,

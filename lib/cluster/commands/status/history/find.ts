@@ -58,7 +58,7 @@ const getHistory: Action = fix(
   'lvs-checks status --every 1m',
 )
 
-/** Finds the histories of the clusters that the options name. Throws `Refusal` if there is none. */
+/** Finds the histories of the clusters that the options name. Throws `UserError` if there is none. */
 export async function findRecorded(
   options: ClusterOptions,
   { probes, siteDirectory }: MonitoringHostContext,

@@ -44,7 +44,7 @@ const maxShown: number = 20
 const maxChanges: number = 3
 const recorders = { check: 'the monitoring system', status: 'lvs-checks status' }
 
-/** Renders the output of `--history`. Throws `Refusal` if there is no history. */
+/** Renders the output of `--history`. Throws `UserError` if there is no history. */
 export async function showHistory(
   { output, since, verbose }: StatusOptions,
   options: ClusterOptions,
