@@ -169,7 +169,7 @@ need(
       expect(readLog(lan.m, '/run/new.yaml'), init.stdout).toContain(`:${port}": { check: ${check} }`)
   }, 200_000)
 
-  test('the first exchanges work with and without a login, more often than MariaDB forgives', async () => {
+  test('the protocol handshakes work with and without a login, more often than MariaDB forgives', async () => {
     writeFileSync(lan.m.path('/run/app'), 'app:x\n')
     for (const [port, protocol, login] of [
       [25, 'smtp'],
