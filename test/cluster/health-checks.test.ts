@@ -128,8 +128,12 @@ describe('the health check fails, but the monitoring host gets an answer', () =>
   test.each<[expected: string, facts: Snapshot, changes?: Changes]>([
     ['it asks for /health instead of /', moved],
     ['it does not send the Host name www.example.com', moved, { config: askStartPage, site: nameClient }],
-    ['it comes from another source address', failing({ failure: 'silent' })],
-    ['it comes from another source address', failing({ httpStatus: '403' }), { config: askStartPage }],
+    ['it has another source address than the test request', failing({ failure: 'silent' })],
+    [
+      'it has another source address than the test request',
+      failing({ httpStatus: '403' }),
+      { config: askStartPage },
+    ],
   ])('%s', (expected, facts, changes) => {
     expect(read(configure(facts, changes))).toContain(`suspect the health check: ${expected}`)
   })

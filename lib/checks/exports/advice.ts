@@ -1,15 +1,5 @@
 /** `@lvs/checks/advice` has the fixes and explanations that both a check and the cluster print. */
 
-export {
-  type File,
-  raiseFileLimit,
-  type SysctlSetting,
-  setSysctls,
-  toFileName,
-  writeFiles,
-  writeModules,
-  writeSettings,
-} from '../advice/persistent-fixes.ts'
 export { adviseGrant, adviseOnReplication, describeLeaderHint } from '../advice/database.ts'
 export {
   type ExpectedFailover,
@@ -20,6 +10,16 @@ export {
 export { fitToDirectors } from '../advice/fit-hints.ts'
 export { describeRisk, nextStart, withoutForecast } from '../advice/forecast.ts'
 export { adviseNonlocalBind, showSnat } from '../advice/kernel.ts'
+export {
+  type File,
+  raiseFileLimit,
+  type SysctlSetting,
+  setSysctls,
+  toFileName,
+  writeFiles,
+  writeModules,
+  writeSettings,
+} from '../advice/persistent-fixes.ts'
 export {
   adviseOnCause,
   type Counted,

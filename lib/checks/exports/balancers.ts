@@ -1,14 +1,5 @@
 /** `@lvs/checks/balancers` has the tree of websites, pools and servers, its traffic, and the adapters for IPVS, HAProxy and nginx. */
 
-export {
-  evidenceForThreshold,
-  findImpact,
-  findPeak,
-  hasReached,
-  type TrafficImpact,
-} from '../balancers/traffic/impact.ts'
-export { continueTraffic, keyOfServer, loadTraffic } from '../balancers/traffic/saved-traffic.ts'
-export { evidence, evidenceBelowShare, klDivergence } from '../balancers/traffic/significance.ts'
 export type { Balancer, ServerAdminState, SwitchRequest } from '../balancers/balancer.ts'
 export { balancers, findBalancer, formatLogCommand } from '../balancers/balancers.ts'
 export {
@@ -49,9 +40,18 @@ export {
   type SourceReport,
 } from '../balancers/source.ts'
 export { type CounterReading, followCounters } from '../balancers/traffic/counters.ts'
+export {
+  evidenceForThreshold,
+  findImpact,
+  findPeak,
+  hasReached,
+  type TrafficImpact,
+} from '../balancers/traffic/impact.ts'
 export { joinTraffic } from '../balancers/traffic/join.ts'
 export { hasImpact, mayAlarm, shortenPast } from '../balancers/traffic/past.ts'
 export { isRepaired } from '../balancers/traffic/repair.ts'
+export { continueTraffic, keyOfServer, loadTraffic } from '../balancers/traffic/saved-traffic.ts'
+export { evidence, evidenceBelowShare, klDivergence } from '../balancers/traffic/significance.ts'
 export {
   bucketRangeSeconds,
   countIdle,

@@ -1,16 +1,6 @@
 /** `@lvs/checks/core` has addresses, services, lists, actions and findings. */
 
 export {
-  helperDirectory,
-  helperRefusal,
-  helperService,
-  helperSettings,
-  helperWorkerStateDirectory,
-  helperWorkerUser,
-  locateHelper,
-  progress,
-} from '../core/privileged-helper.ts'
-export {
   type Action,
   addLastingSteps,
   daemon,
@@ -57,6 +47,16 @@ export type { LineMark } from '../core/mark.ts'
 export { missingProgramsFile } from '../core/missing-programs.ts'
 export { type FactSource, factSources, type SourceId } from '../core/permissions.ts'
 export { partsOf, placeholder, thisHost } from '../core/phrase.ts'
+export {
+  helperDirectory,
+  helperRefusal,
+  helperService,
+  helperSettings,
+  helperWorkerStateDirectory,
+  helperWorkerUser,
+  locateHelper,
+  progress,
+} from '../core/privileged-helper.ts'
 export { explainCommand, programService } from '../core/program.ts'
 export {
   describePause,

@@ -1,9 +1,5 @@
 /** `@lvs/checks/facts` has the facts that the checks gather, and the functions that derive more of them. */
 
-export { listSources } from '../lvs-director/firewall/adverts-to-follow.ts'
-export { aboutTargets } from '../lvs-realserver/sentences.ts'
-export { explainUnread, notAsked } from '../shared/firewall/facts.ts'
-export type { PacketToTrace } from '../shared/firewall/packet-to-follow.ts'
 export {
   type CheckedVip,
   type DatabaseResult,
@@ -19,6 +15,7 @@ export type { ConfigFacts } from '../keepalived-config/facts.ts'
 export { findLoaded, findStartTime, listLoads } from '../lvs-director/daemon/config-loaded.ts'
 export { findNewest } from '../lvs-director/daemon/gather/expected.ts'
 export type { DirectorFacts, LocalFacts as LocalDirectorFacts } from '../lvs-director/facts.ts'
+export { listSources } from '../lvs-director/firewall/adverts-to-follow.ts'
 export type { InstanceLog, LogFacts } from '../lvs-director/log/facts.ts'
 export { withoutQueued } from '../lvs-director/path/gather/count-answers.ts'
 export { locateVips } from '../lvs-director/roles/vip-locations.ts'
@@ -38,10 +35,13 @@ export {
 } from '../lvs-realserver/on-director/readiness.ts'
 export { readOpenFiles } from '../lvs-realserver/path/gather/open-files.ts'
 export { findRedirectSigns } from '../lvs-realserver/redirect/gather/signs.ts'
+export { aboutTargets } from '../lvs-realserver/sentences.ts'
 export { socketEndpointOf } from '../lvs-realserver/service/listening.ts'
 export { listTunnelDevices } from '../lvs-realserver/tunnel/devices.ts'
 export type { TunnelDevice, TunnelTraffic } from '../lvs-realserver/tunnel/unpacking.ts'
 export { readLocalRoutes } from '../lvs-realserver/vips/gather.ts'
+export { explainUnread, notAsked } from '../shared/firewall/facts.ts'
+export type { PacketToTrace } from '../shared/firewall/packet-to-follow.ts'
 export {
   type DirectorSetup,
   findOtherServers,

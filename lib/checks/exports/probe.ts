@@ -1,18 +1,15 @@
 /** `@lvs/checks/probe` has the ways to ask a host or the network, and their outcomes. */
 
-export { listParents } from '../probe/files/directory.ts'
-export { enableLinkGuard, explainForeignLink, followLinksOfRoot } from '../probe/files/link-guard.ts'
-export { findOwnId, type ListedFile, type StateDirectory } from '../probe/files/state-directory.ts'
-export { type CounterRise, findRises } from '../probe/host/counter-history.ts'
-export { Semaphore } from '../probe/semaphore.ts'
-export { checkPathTrust, explainChangeable, restrictProbes } from '../probe/untrusted-source.ts'
 export type { ConfigFileOrigin } from '../probe/files/copied-include.ts'
+export { listParents } from '../probe/files/directory.ts'
 export type { DiskSpace } from '../probe/files/disk-space.ts'
 export { readFile } from '../probe/files/file.ts'
 export { FileChangeTracker, statOf } from '../probe/files/file-changes.ts'
 export { describeFile, type FileFacts } from '../probe/files/file-facts.ts'
 export { matches } from '../probe/files/glob.ts'
+export { enableLinkGuard, explainForeignLink, followLinksOfRoot } from '../probe/files/link-guard.ts'
 export { nameOnHost } from '../probe/files/process-root.ts'
+export { findOwnId, type ListedFile, type StateDirectory } from '../probe/files/state-directory.ts'
 export {
   makeReadOnly,
   nameFile,
@@ -27,6 +24,7 @@ export { collectGarbage, stopCountingGarbage } from '../probe/force-gc.ts'
 export { noteGap } from '../probe/gaps.ts'
 export { hasNetAdmin } from '../probe/host/capabilities.ts'
 export { parseCompleteConfig, readModel } from '../probe/host/config-model.ts'
+export { type CounterRise, findRises } from '../probe/host/counter-history.ts'
 export { readDevices } from '../probe/host/devices.ts'
 export { readFirewall } from '../probe/host/firewall.ts'
 export type { FirewallSnapshot } from '../probe/host/firewall-reading.ts'
@@ -120,6 +118,8 @@ export {
   runCommand,
 } from '../probe/programs/command.ts'
 export { startGuarded } from '../probe/programs/kill-children.ts'
+export { Semaphore } from '../probe/semaphore.ts'
 export { forFirstReading, readShared, shareSources } from '../probe/share.ts'
 export { explainSystemError } from '../probe/system-error.ts'
 export { findFamily } from '../probe/this-host.ts'
+export { checkPathTrust, explainChangeable, restrictProbes } from '../probe/untrusted-source.ts'

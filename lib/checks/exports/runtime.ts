@@ -1,5 +1,10 @@
 /** `@lvs/checks/runtime` has what runs a check: its definition, the real probes, and the client of the privileged helper. */
 
+export { parts } from '../registry.ts'
+export { endpoint } from '../runtime/address-kinds.ts'
+export { type AnyMode, type Call, type Check, type CheckEnvironment, defineMode } from '../runtime/check.ts'
+export { openIniFiles } from '../runtime/ini-files.ts'
+export { main, mainOf, ownProcess, runViaHelperIfAvailable } from '../runtime/main.ts'
 export { forwardCall } from '../runtime/privileged-helper/forward.ts'
 export {
   type FailedHelperCall,
@@ -12,11 +17,6 @@ export {
 export { listRiskyOptions } from '../runtime/privileged-helper/options.ts'
 export { helperRules } from '../runtime/privileged-helper/rules.ts'
 export { hasSystemd, nameHelper, readAllowed } from '../runtime/privileged-helper/settings.ts'
-export { parts } from '../registry.ts'
-export { endpoint } from '../runtime/address-kinds.ts'
-export { type AnyMode, type Call, type Check, type CheckEnvironment, defineMode } from '../runtime/check.ts'
-export { openIniFiles } from '../runtime/ini-files.ts'
-export { main, mainOf, ownProcess, runViaHelperIfAvailable } from '../runtime/main.ts'
 export { makePing, realProbes } from '../runtime/real-probes.ts'
 export { defineCheck } from '../runtime/suite.ts'
 export type { Examined } from '../runtime/supervise.ts'

@@ -26,7 +26,7 @@ export interface VirtualServerConnections {
 export interface ConnectionListStatistics {
   /** True if the sample is the whole list. */
   readonly isWhole: boolean
-  /** True if each established connection has a fingerprint in its `Load`. */
+  /** True if each established connection has a fingerprint in its `VirtualServerConnections`. */
   readonly hasFingerprints: boolean
   /** The share of the established connections that are idle, from 0 to 1. */
   readonly idleShare: number

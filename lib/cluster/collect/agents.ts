@@ -125,7 +125,7 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
     (await Promise.race([running, giveUpIfSilent(running, agent, context)])) ??
     failure('timeout', 'no answer in time')
   const time = deadline.today()
-  // An NRPE without the command for the log must not cost the page its other results.
+  // If NRPE lacks the command for the log, the HTML page still needs the other results.
   if (!run.ok && run.kind === 'malformed' && since !== undefined && options.since === undefined)
     if (secondsLeft(deadline) > connectSeconds) return askAgent(agent, { ...context, isForPage: false })
   if (!run.ok) return noteSilence(host, run, context)

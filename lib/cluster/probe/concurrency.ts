@@ -8,7 +8,7 @@ const atOnce = 12
  */
 const maxTurnMs = 100
 
-/** Like `patience`, for when this process has nothing else to do. */
+/** Like `maxTurnMs`, for when this process has nothing else to do. */
 const maxIdleTurnMs = 20
 
 /** Works on all items, but begins only a few at a time. The results are in the order of the items. */

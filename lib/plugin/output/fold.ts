@@ -20,7 +20,7 @@ const minClauseLength: number = 45
 const maxTextLength: number = 2_000
 
 /**
- * Fits a text into one line of at most `room` characters. The rest continues the wording of that line, and repeats nothing.
+ * Fits a text into one line of at most `capacity` characters. The rest continues the wording of that line, and repeats nothing.
  * `wordings` has the whole text first, then shorter ways to say the same.
  */
 export function fold(wordings: readonly [string, ...string[]], capacity: number): Folded {

@@ -19,7 +19,7 @@ interface Unwritten {
 
 /**
  * Prints a result, and returns the exit code of the process. `service` begins the message about a failed write.
- * `patience` is how long a reader may block the output, in ms.
+ * `maxWait` is how long a reader may block the output, in ms.
  */
 export function printResult(service: string, result: Result, maxWait: number): Result['exitCode'] {
   const lost = write(1, result.stdout, maxWait)

@@ -23,7 +23,7 @@ export function runPlugin(check: Check): Promise<never> {
  * Makes this process a plugin. Whatever `start` does, the process prints a first line to stdout and exits with 0 to 3.
  * `service` begins the line about a crash or a failed write.
  * `controller` is aborted by a signal such as SIGTERM, and by a crash.
- * `patience` is how long a reader of stdout may block the process, in ms.
+ * `maxWait` is how long a reader of stdout may block the process, in ms.
  */
 export async function runProcess(
   service: string,

@@ -109,7 +109,7 @@ export const filterProblems = {
     'no copies of the connections arrive': {
       facts: filteredCopies('filter -A INPUT -p udp -m udp --dport 8848 -j DROP'),
       state: 'WARNING',
-      names: ['sync daemon receives', 'at a failover'],
+      names: ['incoming packets of the sync daemon', 'at a failover'],
       hints: ['iptables -D INPUT -p udp'],
     },
     'no adverts could leave the standby': {

@@ -142,7 +142,7 @@ need(
   test('the built program asks the agents, finds the services, and runs the calls of older files', async () => {
     const status: Run = await onMonitor('lvs-checks', 'status', '--site', '/run/shop.yaml', '-t', '90')
     expect(status.stdout).toMatch(
-      /^shop is WARNING: .*d1 and d2 serve \S+:80, but this port is not monitored/,
+      /^shop is WARNING: .*d1 and d2 serve \S+:80, but no test request covers this port/,
     )
     expect(status.stdout).not.toContain('fault 2')
     for (const call of [

@@ -1,6 +1,6 @@
 /**
  * Decides whether the requests since a fault prove that it has ended. Often they prove nothing.
- * This is the second half of the sequential test that `findHarm` begins.
+ * This is the second half of the sequential test that `findImpact` begins.
  */
 import { evidence, evidenceBelowShare } from './significance.ts'
 import {

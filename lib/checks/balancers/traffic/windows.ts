@@ -1,4 +1,7 @@
-/** Converts failures and slow responses to the same form, so that one test judges both. */
+/**
+ * Prepares the request statistics of a pool or a server for the statistical test in impact.ts, which decides whether clients are affected.
+ * A slow response counts like a failed request here, so that this one test covers both the error rate and the latency.
+ */
 import {
   bucketRangeSeconds,
   type HistoryBucket,

@@ -77,7 +77,7 @@ export function judgeDirectorLoop(
     backupOnly !== 0
       ? say`backup_only has no effect on ${standby}, because the sync daemon does not run as backup`
       : say`net.ipv4.vs.backup_only is 0 on ${standby}, expected 1`
-  const text = say`${cause}: requests for ${joinWords(addressesOf(balanced))} may loop between the directors`
+  const text = say`${cause}: this real server is also a director, so requests for ${joinWords(addressesOf(balanced))} may loop`
   const actions = [adviseOnLoop(director)]
   return [report('director-loop', text, { about: aboutVips(balanced), values: { backupOnly }, actions })]
 }

@@ -205,7 +205,7 @@ function judgeRpFilter(device: TunnelDevice, sent: TunnelTraffic): Finding | und
   const found = findRpFilterFix(device, sent)
   if (found === undefined || rpFilter === undefined) return undefined
   const value: number = effectiveSetting(rpFilter)
-  const expected: string = found.hasAddress ? '0 or 2' : `0, or 2 and an address on ${name}`
+  const expected: string = found.hasAddress ? '0 or 2' : `0 (2 only works if ${name} has an address)`
   const text = `${name} drops packets for ${joinWords(sent.vips)}: rp_filter is ${value} (all ${rpFilter.all}, ${name} ${rpFilter.own}), expected ${expected}`
   const action: Action = keepSysctls(runCommand(found.command), found.settings)
   return reportPath('rp-filter', text, {

@@ -92,11 +92,11 @@ function reportAbsence(
     const similar =
       settings.length === 0 ? undefined : ports.find(port => port.target.similarPort)?.target.similarPort
     const or = similar === undefined ? '' : `, or has lost a REDIRECT to port ${similar}`
-    const text = say`${placeholder('host', 'this real server')} is drained${or}: nothing listens on ${namePorts(closed)}, and ${where}`
+    const text = say`${placeholder('host', 'this real server')} seems to be taken out of service${or}: nothing listens on ${namePorts(closed)}, and ${where}`
     const planned = fix('If this is planned, schedule a downtime or use --state drained=ok')
     const actions =
       similar === undefined
-        ? [planned, restore('Otherwise run this, then start the service')]
+        ? [planned, restore('Otherwise restore the VIP, then start the service')]
         : [...byRule, planned]
     return report('drained', text, { about, values, actions })
   }

@@ -8,7 +8,7 @@ export type { FilterPosition, PacketStop }
 
 /**
  * Follows a packet through the hooks. Returns a stop only if the packet ends there whatever the unknown conditions are.
- * So undefined means that it passes, or may pass. `findDoubt` distinguishes these two.
+ * So undefined means that it passes, or may pass. `findUndecidedRule` distinguishes these two.
  */
 export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): PacketStop | undefined {
   if (!meetsRules(ruleset, hooks, packet)) return undefined

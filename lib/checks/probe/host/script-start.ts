@@ -18,7 +18,7 @@ export const scriptSearchPath = [
   '/bin',
 ] as const
 
-/** Returns the first path in `searched` that has this program, or that this user cannot see. */
+/** Returns the first path in `scriptSearchPath` that has this program, or that this user cannot see. */
 export async function searchProgram(
   program: string,
   describeFile: DescribeFile,

@@ -30,7 +30,7 @@ export function noteUndecidableRule(
   return noteAnyLoss(ruleset, listLater(ruleset, journeys), probes)
 }
 
-/** Like `noteDoubt`, for packets that no judge function evaluates. For these, even a certain drop is recorded as a gap. */
+/** Like `noteUndecidableRule`, for packets that no judge function evaluates. For these, even a certain drop is recorded as a gap. */
 export function noteAnyLoss(
   ruleset: Ruleset,
   journeys: Iterable<PacketToTrace>,

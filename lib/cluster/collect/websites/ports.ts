@@ -34,7 +34,7 @@ export interface WebPort {
   /** The pools whose requests get no response, which another problem reports. */
   readonly lostPools: ReadonlySet<string | undefined>
   readonly standbys: readonly Standby[]
-  /** Identifies the director and the configuration that its proxy has loaded. See `Visit`. */
+  /** Identifies the director and the configuration that its proxy has loaded. See `WebsiteRequest`. */
   readonly generation: string | undefined
 }
 

@@ -30,7 +30,7 @@ export interface AgentSettings {
   readonly site: SiteFile
   /** The user of the monitoring system. */
   readonly owner: string
-  readonly opensDoor: boolean
+  readonly opensHelper: boolean
 }
 
 /** Queries the directors for the hosts that need the agent. Throws `UserError` if no director sends its description. */
@@ -77,7 +77,7 @@ export async function setUpAgent(
   settings: AgentSettings,
 ): Promise<void> {
   const shared: string = await prepareKey(session, target.address, settings)
-  const steps = `${shared} ${renderSettings(target, settings.opensDoor)}\n${setupSteps}`
+  const steps = `${shared} ${renderSettings(target, settings.opensHelper)}\n${setupSteps}`
   await new SshKeyInstaller(session, settings.owner).give(machine, target, steps)
 }
 

@@ -44,7 +44,7 @@ const withoutMirror = {
 const unsigned: RegExp =
   /lvs\.rpm is not (signed|installed|trusted)|nagios-plugins-lvs.* does not verify: .*signature|verification on package .*lvs\.deb failed/i
 
-/** The script that prints the `HostFacts`. Each line begins with "fact", because a shell profile may print other lines. */
+/** The script that prints the `InstallationFacts`. Each line begins with "fact", because a shell profile may print other lines. */
 const factsScript: string = `echo "fact version $(lvs-checks --version 2>/dev/null)"
 echo "fact processor $(uname -m)"
 command -v ${systems.debian.installer} >/dev/null && echo 'fact format deb'

@@ -84,7 +84,7 @@ export async function planSetup(
   const agents = new AgentPlanner(session, directors, {
     site,
     owner: monitoring.user,
-    opensDoor: opensHelper,
+    opensHelper,
   })
   const serve: SetupStep[] = options['no-serve'] ? [] : await planServe(session, monitoring)
   return {
@@ -178,7 +178,7 @@ class AgentPlanner {
     const { machine } = director
     const details: string[] = [
       'Each host with an agent gets:',
-      ...listHostChanges(this.#settings.opensDoor),
+      ...listHostChanges(this.#settings.opensHelper),
       ownChanges,
       `It keeps a record for the undo in ${recordDirectory}, and the history in /var/cache/lvs-checks.`,
     ]

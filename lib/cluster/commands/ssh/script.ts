@@ -38,7 +38,7 @@ interface Script {
 export interface SetupScriptInput extends Script {
   /** The user of the monitoring system. */
   readonly owner: string
-  readonly opensDoor: boolean
+  readonly opensHelper: boolean
 }
 
 export interface UndoScriptInput extends Script {
@@ -69,7 +69,7 @@ export interface KeyReplacement {
 /** Renders the setup script for the monitoring host. It can run again at any time. */
 export function renderSetup({
   owner,
-  opensDoor,
+  opensHelper,
   login,
   targets,
   isIncomplete,
@@ -79,7 +79,7 @@ export function renderSetup({
 ${renderComment([
   ownChanges,
   'The script logs in to each host at its end with your own ssh. There it makes these changes, and prints each one:',
-  ...listHostChanges(opensDoor),
+  ...listHostChanges(opensHelper),
   `Then it logs in once with the key of ${owner}, and removes the old keys of this host there.`,
 ])}
 ${renderStart(login, listOwnLogins(login, targets), setupSteps)}
@@ -91,7 +91,7 @@ ${renderKeySteps(
 )}
 shared=$(print_shared "$list")
 
-${targets.map(target => renderTarget(target, renderSettings(target, opensDoor))).join('\n')}
+${targets.map(target => renderTarget(target, renderSettings(target, opensHelper))).join('\n')}
 end_replacement
 ${renderEnd('The setup is incomplete', isIncomplete)}
 }

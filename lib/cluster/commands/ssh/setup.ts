@@ -101,7 +101,7 @@ async function writeScript(
     login: listLoginWords(site, given.login),
     hostList: locateHostList(given.site),
   }
-  if (owner !== undefined) return renderSetup({ ...common, owner, opensDoor: !given['no-door'] })
+  if (owner !== undefined) return renderSetup({ ...common, owner, opensHelper: !given['no-door'] })
   return renderUndo({
     ...common,
     ...(await planUndo(given.site, cluster, ask, probes)),

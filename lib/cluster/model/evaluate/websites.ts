@@ -180,7 +180,7 @@ function reportFailure(own: Group, parts: ClusterParts): Problem {
     ...parts.index.findServices(service).flatMap(service => parts.index.serversOf(service)),
   ])
   const path: string =
-    names.length === 0 ? '' : `. ${holder ?? 'The director'} sends the clients to ${joinWords(names, 3)}`
+    names.length === 0 ? '' : `. Backend of ${holder ?? 'the director'}: ${joinWords(names, 3)}`
   const next: Action =
     names.length > 0 || log === undefined
       ? inspect(`Read the log of the website on ${joinWords(names, 3) || 'its servers'}`)

@@ -126,7 +126,7 @@ function describeProgram(
     return `. ${program.name} on ${vipOwner?.name} has logged: ${program.error.text}`
   const [pool, other] = branches.find(({ director }) => director === vipOwner?.name)?.pools ?? []
   const names: string[] = pool === undefined ? [] : namesOf(listServing(pool))
-  return names.length === 0 || other ? '' : `. ${program?.name} sends the clients to ${joinWords(names, 3)}`
+  return names.length === 0 || other ? '' : `. Backend of ${program?.name}: ${joinWords(names, 3)}`
 }
 
 /**

@@ -188,7 +188,7 @@ function listBroken(problem: Problem): Set<ClusterComponent> {
   if (state === 'UNKNOWN' || place === 'service') return parts
   if (place === 'VIP') return breaks === undefined ? parts.add('VIP') : parts
   const { vips, services, servers, instances, trackers } = problem
-  // No service depends on a backup, or on a line outside the blocks of instances and servers.
+  // No service depends on a backup of keepalived.conf, or on a line outside the blocks of instances and servers.
   const isAside =
     check === 'check_keepalived_config' && !(vips ?? services ?? servers ?? instances ?? trackers)
   return isAside ? parts : parts.add('other')
@@ -271,7 +271,7 @@ function canCause({ check, rule, state, trackers }: Problem, { variant, values }
   // keepalived runs with a small mistake in its file. And no mistake sends it SIGKILL.
   if (variant === 'service-failed')
     return state === 'CRITICAL' && !String(values.logged).includes('status=9/KILL')
-  // keepalived has lines of their own for the small mistakes of scripts that its parser does not notice.
+  // A warning about a script is not a parser error: keepalived logs it separately.
   const isOfScript: boolean = state === 'WARNING' && trackers !== undefined
   return variant !== 'config-error' || !isOfScript || findRule(check, rule)?.silence === undefined
 }

@@ -128,8 +128,8 @@ function reportPorts({ ports: [first = '', ...others], serving, lacking }: Of<'u
   const serve: string = `${withVerb(serving, 'serves', 'serve', 3)} ${first}`
   const text: string =
     lacking.length === 0
-      ? `${serve}, but this port is not monitored`
-      : `only ${serve}, and this port is not monitored. After a failover to ${joinWords(lacking, 3)}, its clients would be refused`
+      ? `${serve}, but no test request covers this port`
+      : `only ${serve}, and no test request covers this port. After a failover to ${joinWords(lacking, 3)}, its clients would be refused`
   const more: string = others.length === 0 ? '' : `. The site file also lacks ${joinWords(others, 3)}`
   const add: string = lacking.length === 0 ? 'Add it' : `Serve it on ${joinWords(lacking, 3)} too, and add it`
   const line = (check: string): string => `"${first}": { check: ${check} }`

@@ -17,7 +17,7 @@ export const usualFreeLength: number = maxFirstLineLength - 'LVS CLUSTER CRITICA
 const minFreeLength: number = 35
 
 /**
- * Fits the client sentence (`who`), the cause and an ending (`ends`) into `room` characters, and returns the line and the
+ * Fits the client sentence (`who`), the cause and an ending (`ends`) into `capacity` characters, and returns the line and the
  * sentences left over. Each list holds alternatives, the longest first. `who` is empty if nothing is known about clients.
  */
 export function writeFirstLine(

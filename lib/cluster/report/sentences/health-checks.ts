@@ -39,7 +39,7 @@ function describeGap(gap: HealthCheckDifference): string {
     case 'protocol':
       return `uses ${gap.check} instead of ${gap.client}`
     case 'source address':
-      return 'comes from another source address'
+      return 'has another source address than the test request'
     case 'address':
       return `asks ${gap.check} instead of ${gap.client}`
     case 'port':

@@ -59,7 +59,7 @@ export type ServiceOutcome =
   | 'missing'
   | 'unknown'
 
-/** Why a virtual server has its `Outcome`. */
+/** Why a virtual server has its `ServiceOutcome`. */
 export type OutcomeReason =
   /** Of `some refused`: a hash meets weight 0, or real servers are full. `hash` may also explain `unknown` and `sorry server`. */
   | 'hash'

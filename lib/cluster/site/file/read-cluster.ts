@@ -110,7 +110,7 @@ async function listDirectors(
 
 /**
  * Reads the director's copy of keepalived.conf, if it has one.
- * `folder` is the directory of the site file, if that names the director.
+ * `directory` is the directory of the site file, if that names the director.
  */
 async function addCopy(
   given: SiteDirector,

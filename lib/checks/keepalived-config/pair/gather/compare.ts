@@ -131,8 +131,8 @@ function overlaps(a: MatchedGroup, b: MatchedGroup): boolean {
 
 function describeGroup({ name, names }: MatchedGroup, has: Side, other?: MatchedGroup): Phrase {
   const lacks = directors[opposite(has)]
-  const instead = other === undefined ? 'not' : joinWords(other.names)
-  return say`${joinWords(names)} move together on ${directors[has]} (sync group ${name}), but ${instead} on ${lacks}`
+  const instead = other === undefined ? 'no such group' : `a group of ${joinWords(other.names)}`
+  return say`the sync groups differ: ${name} has ${joinWords(names)} on ${directors[has]}, but ${lacks} has ${instead}`
 }
 
 function reportGroups(

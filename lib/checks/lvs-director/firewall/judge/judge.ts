@@ -191,8 +191,8 @@ function judgeSyncDaemonPackets({ expected }: DirectorView, ruleset: Ruleset): F
   return findBlockedPackets(ruleset, listSyncDaemonPackets(expected?.syncDaemon), () => '').map(
     ({ stop, journeys }) => {
       const direction = journeys[0].hooks.includes('input') ? 'in' : 'out'
-      const forecast = placeholder('forecast', ': clients will lose them at a failover')
-      const text = say`the firewall drops the connections that the sync daemon ${direction === 'in' ? 'receives' : 'sends'}${describeRule(stop)}${forecast}`
+      const forecast = placeholder('forecast', ': clients will lose their connections at a failover')
+      const text = say`the firewall drops the ${direction === 'in' ? 'incoming' : 'outgoing'} packets of the sync daemon${describeRule(stop)}${forecast}`
       return report(ruleOfStop(stop), text, {
         variant: 'sync-daemon',
         case: 'for the sync daemon',

@@ -31,7 +31,7 @@ const unknownTable = failure(
 
 export interface OwnTableRequest {
   readonly vips: readonly string[]
-  /** The VIPs whose real server is meant to be the director, as in `Expected`. */
+  /** The VIPs whose real server is meant to be the director, as in `RealServerExpectations`. */
   readonly ofDirector: readonly string[]
   readonly interfaces: readonly Interface[]
   /** Only its own keepalived.conf makes this host a real server, and it lacks the ARP settings for a VIP on lo. */

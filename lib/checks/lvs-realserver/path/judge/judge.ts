@@ -91,7 +91,7 @@ function judgeIpv6(
     const [name, mtu] = first
     const text = say`${name} has an MTU of ${mtu}, but IPv6 needs ${smallestIpv6Mtu}: ${effect}`
     const action = keepNetwork(
-      fix(`Run this, then add the IPv6 addresses of ${quoteWord(name)} again`, mtuReset(name)),
+      fix(`Raise the MTU, then add the IPv6 addresses of ${quoteWord(name)} again`, mtuReset(name)),
     )
     return reportIpv6(text, `MTU ${mtu}`, [name], action)
   }

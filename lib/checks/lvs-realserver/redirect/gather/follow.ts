@@ -22,7 +22,7 @@ type Links = Pick<LocalServerFacts, 'interfaces' | 'facing'>
 /**
  * Returns where the rules send the clients of a service.
  * `unclear`: they may redirect them, and the result names the rule as not checked.
- * `way` says whether this host has the address, and whether another routing table makes it local.
+ * `path` says whether this host has the address, and whether another routing table makes it local.
  */
 export function findRedirect(
   target: ForwardedService,

@@ -212,7 +212,7 @@ function judgeNeighbourEntry({ vip, place, owners, facts, names, vips }: ProbedV
     return reportStale('wrong host', text, findHost, flush)
   }
   if (facts.vips.some(hasMoved)) return []
-  const text = say`${thisHost} missed a failover: it still sent packets for ${names} to ${former.shown}, but ${owner.shown} answers`
+  const text = say`${thisHost} had a stale neighbour entry after a failover: it still sent packets for ${names} to ${former.shown}, but ${owner.shown} answers`
   const refresh = elsewhere(fix('Add vrrp_garp_master_refresh 60 to global_defs on both directors'))
   return reportStale('former holder', text, refresh, flush)
 }

@@ -8,7 +8,7 @@ import { quotePath, refuseAfter, UserError } from '#site/options/user-error.ts'
  * Runs a step on a file through the descriptor of its directory. Root may write in a directory of another user: if that user
  * puts a symbolic link in the path, the step still does not leave the directory (docs/dev/adr/0011).
  * @param path absolute, and without symbolic links in its directories
- * @param step `place` is the file in the opened directory, `folder` the descriptor of that directory
+ * @param step `place` is the file in the opened directory, `directory` the descriptor of that directory
  */
 export function inDirectoryOf<T>(path: string, step: (place: string, directory: number) => T): T {
   const directory = dirname(path)

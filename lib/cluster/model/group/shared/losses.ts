@@ -1,4 +1,7 @@
-/** Describes each fault in which directors lose servers in common terms, whatever their balancer is. */
+/**
+ * Describes each fault in which directors lose servers: where connections fail, which pools are affected, and when it began.
+ * The description is the same for all balancers, so that simultaneous faults can be merged under one cause.
+ */
 
 import { isPaused, locateDefect, type Pool, type Server } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
@@ -84,7 +87,7 @@ function isDown(server: Server): boolean {
 
 /**
  * Returns when a fault has begun. HAProxy knows the second in which a server went down, but it forgets that in a reload.
- * The occurrences only know the run.
+ * The saved occurrences are less exact: they only have the time of the check run.
  */
 export function findOnset(
   { cause }: Fault,
