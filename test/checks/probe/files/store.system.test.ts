@@ -9,8 +9,8 @@ const common = '/var/cache/lvs-checks'
 
 /** Loads the probes as root, because other users may not be able to read this checkout. */
 async function call(host: Host, user: 'root' | 'nagios' | 'nobody', code: string, group = 65534) {
-  const script = `const { world } = await import(${JSON.stringify(module)})
-    const { store, monitoringStateDirectories } = world
+  const script = `const { realProbes } = await import(${JSON.stringify(module)})
+    const { store, monitoringStateDirectories } = realProbes
     const recall = name => store.read(name, 100, 'common')
     const remember = (name, text) => store.write(name, text, 'common')
     await recall('none')

@@ -250,7 +250,7 @@ need(...pairNeeds, 'backEnds')('the privileged helper', () => {
       await d1.shell('chown root /usr/lib/nagios')
       expect(refusal).toMatchObject({
         exitCode: 3,
-        stdout: expect.stringMatching(/refused, .* \/usr\/lib\/nagios\n$/),
+        stdout: expect.stringMatching(/does not start, .* \/usr\/lib\/nagios\n$/),
       })
       expect(output).toMatch(
         /UNKNOWN - the privileged helper .* may change \/usr\/lib\/nagios [\s\S]*permission denied/,

@@ -96,8 +96,8 @@ need(
     await using nagios = await startBusyNagios({ commands: ['/bin/true'], interval: 600 })
     const isPaused = async () => parseLoadControl(await ask(nagios, 'core loadctl'))?.isPaused
     const pauseAndDie = `import { pauseNagios } from '${import.meta.dirname}/../../../../lib/cluster/commands/serve/nagios/pause.ts'
-      import { ownWords } from '${import.meta.dirname}/../../../../lib/cluster/commands/serve/self.ts'
-      ownWords.splice(0, 2, process.argv[2])
+      import { selfCommand } from '${import.meta.dirname}/../../../../lib/cluster/commands/serve/self.ts'
+      selfCommand.splice(0, 2, process.argv[2])
       await pauseNagios(process.argv[1], performance.now() + 60_000)
       process.kill(process.pid, 'SIGKILL')`
     const die = (guard: string) =>
