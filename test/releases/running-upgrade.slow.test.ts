@@ -152,7 +152,9 @@ need(...bootNeeds, 'debian13')('the upgrade of a running 0.11.0', () => {
       await openDoors(pair)
 
       expect(await pair.listServices()).toEqual(expect.arrayContaining(services))
-      expect(await readHistory(pair)).toMatchObject({ incidents: [old, { outcome: 'ended' }], changes: [] })
+      // Each version writes the sentence of a saved snapshot in its own words.
+      const same = { ...old, sentence: expect.stringMatching(/web1 and web2: connection refused/) }
+      expect(await readHistory(pair)).toMatchObject({ incidents: [same, { outcome: 'ended' }], changes: [] })
       expect(await pair.ask(`status --at ${old?.start}`)).toMatch(/is CRITICAL: .*web1/)
 
       const { mail, status } = await playOutage(pair, ignoreArp)
