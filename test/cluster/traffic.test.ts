@@ -248,15 +248,20 @@ describe('clients that have stopped coming are not called served', () => {
   const stopped = pool('blog', [{ traffic: [{ source: 'log', stretches }] }])
 
   test.each([
-    ['at all', lookWith([stopped]), 'Only'],
-    ['to one website', lookWith([pool('shop', [well]), stopped]), 'For blog.example.com, only'],
-    ['after a failover', lookWith([stopped], {}, 'd2'), 'Only'],
-  ])('%s', (_, snapshot, only) => {
-    expect(show(snapshot)).toContain(`  ${only} test requests were seen in the last 20 s, although`)
-    expect(ask(snapshot, '--about', 'clients')).toMatchObject({
-      state: 'OK',
-      line: expect.stringMatching(/^Test requests succeed/),
-    })
+    ['at all', lookWith([stopped]), /^.*the clients of 192\.0\.2\.10:80 and :443 stopped coming 20 s ago/],
+    [
+      'to one website',
+      lookWith([pool('shop', [well]), stopped]),
+      /^.*OK.*, but the clients of blog\.example\.com stopped coming 20 s ago/,
+    ],
+    [
+      'after a failover to a director without a log',
+      lookWith([stopped], {}, 'd2'),
+      /\n {2}Only test requests were seen/,
+    ],
+  ])('%s', (_, snapshot, expected) => {
+    expect(show(snapshot)).toMatch(expected)
+    expect(ask(snapshot, '--about', 'clients').line).not.toContain('served')
   })
 })
 

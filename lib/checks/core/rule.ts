@@ -53,6 +53,7 @@ export type Trait =
   | 'of backend' // each director reports it about the same servers behind its proxy
   | 'of database' // the server reports it about itself, whichever path a request has taken
   | 'of traffic' // real clients show it, so it only notifies once it has lasted
+  | 'hides clients' // some clients may fail without a line in the logs that the checks read
   | 'of own host' // check_lvs_cluster has found it on a host itself, and not from outside
   | 'of draining' // weight 0 in keepalived.conf can cause it
 

@@ -18,6 +18,7 @@ import {
 } from '@lvs/checks/probe'
 import type { SimulatedIpvsState, VirtualServerConnections } from '@lvs/checks/simulation'
 import { withinSeconds } from '@lvs/plugin'
+import { connectionList } from '#balancers/ipvs/counts.ts'
 import { undefinedIfEmpty } from '#core/lists.ts'
 import { type ConnectionFingerprint, summarizeConnections } from '#parsers/ipvs/connection-sample.ts'
 import type { HostView } from '#wire/answer.ts'
@@ -145,8 +146,7 @@ export async function gatherTraffic(
   const { list, sample, time, problem } = isElsewhere
     ? { ...(await readKernel(pid, probes)), time: deadline.today() }
     : own
-  const source: string = 'the connections of IPVS'
-  if (services.length > 0) noteSource(reportSource(source, problem))
+  if (services.length > 0) noteSource(reportSource(connectionList, problem))
   if (list === undefined || list.connections.length === 0) return undefined
   const takeovers = (director?.log?.ok ? director.log.value.instances : []).flatMap(({ last }) =>
     last?.to === 'MASTER' && last.time <= time ? last.time : [],
@@ -159,7 +159,7 @@ export async function gatherTraffic(
   const readAgain = async (): Promise<IpvsConnection[] | undefined> => {
     const text: Outcome<string> = await readList(pid, probes)
     if (text.ok) return parseConnections(text.value)
-    noteSource(reportSource(source, text))
+    noteSource(reportSource(connectionList, text))
     return undefined
   }
   const { followConnections } = await import('#balancers/ipvs/traffic.ts')

@@ -101,6 +101,16 @@ export function buildAndCacheCluster(from: Snapshot): Cluster {
 }
 
 /**
+ * Returns the model of this run with the changes of the settings, which a run only knows after it has saved them.
+ * It is only built again if clients have just vanished, because a change may be their suspect.
+ */
+export function addChanges(cluster: Cluster, { views, past }: Snapshot): Cluster {
+  const from: Snapshot | undefined = kept.get(views)?.from
+  const isNew: boolean = cluster.evidence.silences.some(({ since }) => cluster.ended - since < 300_000)
+  return from && isNew ? buildAndCacheCluster({ ...from, past }) : cluster
+}
+
+/**
  * Returns the model of a snapshot: the cached one of this run, unless the caller has other facts. All services share the
  * occurrences and the history, so their model lacks the outdated objects and the ignored certificates of one service, and
  * the failure to save them. `states` come from --state.

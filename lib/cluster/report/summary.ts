@@ -13,6 +13,7 @@ import { isUnexplained } from '#model/group/group-faults.ts'
 import { isDoubt } from '#model/group/impacts.ts'
 import type { Service } from '#model/parts.ts'
 import { listTestedServices } from '#model/services.ts'
+import { listTargets } from '#model/target-names.ts'
 import { listVipOwners } from '#model/vips.ts'
 import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
 import { followClients } from '#predict/path/follow.ts'
@@ -23,7 +24,6 @@ import {
   describePendingImpact,
   describeServed,
   describeUnconfirmed,
-  listTargets,
   noLastingFault,
 } from './sentences/clients.ts'
 import { describeFailoverRisks } from './sentences/failover-risks.ts'
@@ -34,7 +34,7 @@ import {
   mentionUnchecked,
 } from './sentences/gaps.ts'
 import { describeUntested, mentionUntestedStandbys } from './sentences/local-services.ts'
-import { describeTrafficEvidence } from './sentences/traffic.ts'
+import { describeTrafficEvidence, mentionTrafficDoubt } from './sentences/traffic.ts'
 import { adviseOnServices, mentionUncheckedServices } from './sentences/unchecked-services.ts'
 import { countAnswering, describeWebsites } from './sentences/websites.ts'
 
@@ -111,7 +111,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
     headline,
     basis: isAffected
       ? []
-      : describeTrafficEvidence(cluster, first !== undefined && claimsOwnRequests(cluster)),
+      : describeTrafficEvidence(cluster, first !== undefined && claimsOwnRequests(cluster), !first && !brief),
     causes,
     planned,
     outlook,
@@ -182,7 +182,8 @@ function describeRunning(cluster: Cluster): string {
   const doubt = unconfirmed === undefined ? '' : `. ${describeUnconfirmed(unconfirmed)}`
   const down: readonly string[] = claim.inDowntime
   const planned = down.length === 0 ? '' : `, but ${withVerb(down, 'is', 'are', 2)} down as planned`
-  return (joinClauses(parts) || `${count(results.length, 'check')} found no problem`) + rest + planned + doubt
+  const start: string = joinClauses(parts) || `${count(results.length, 'check')} found no problem`
+  return start + mentionTrafficDoubt(cluster) + rest + planned + doubt
 }
 
 function joinClauses(parts: readonly string[]): string {

@@ -62,7 +62,7 @@ export const clusterRules = {
     basis: 'risk',
     when: 'a program on a director serves a port of a VIP that the site file lacks, perhaps on only one director',
     breaks: [],
-    traits: ['of monitoring'],
+    traits: ['of monitoring', 'hides clients'],
   },
   'not-enabled': {
     state: 'WARNING',
@@ -102,6 +102,17 @@ export const clusterRules = {
     clients: 'some fail',
     traits: ['of traffic'],
     when: 'counters or logs show that at least 5 % of the requests of real clients fail, for a website, a pool or one server',
+    breaks: [],
+  },
+  'clients-vanished': {
+    state: 'CRITICAL',
+    basis: 'observed',
+    values: declareValues<{ namesChange?: boolean }>(),
+    cases: { 'if no source shows the clients any more': 'UNKNOWN' },
+    clients: 'some fail',
+    traits: ['of traffic'],
+    when: 'the steady clients of a service stop coming with a failover, a change on their path or an outage',
+    shows: 'service',
     breaks: [],
   },
   'requests-slow': {

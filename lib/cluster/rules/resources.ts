@@ -49,14 +49,14 @@ export const resourceRules = {
     state: 'WARNING',
     basis: 'observed',
     clients: 'slow',
-    traits: ['of own host', 'of traffic'],
+    traits: ['of own host', 'of traffic', 'hides clients'],
     when: 'the full queue of a port has dropped at least 20 attempts to connect, and 2 % of all, since the last check run',
   },
   'segments-resent': {
     state: 'WARNING',
     basis: 'observed',
     clients: 'slow',
-    traits: ['of own host', 'of traffic'],
+    traits: ['of own host', 'of traffic', 'hides clients'],
     when: 'a host resends 3 % of its TCP segments, and pings to its neighbours get lost too; or it resends 4 %, to many peers',
   },
 } as const satisfies Rules

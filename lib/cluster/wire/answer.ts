@@ -341,6 +341,8 @@ export const sentView = z.object({
    * Absent from agents before 0.12.0.
    */
   forwarded: serverTrafficSchema,
+  /** Set if the traffic of busy services may be missing, because the response would be too long. */
+  lacksTraffic: flag,
   /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
   addresses: lenient(names),
   /** The MAC addresses of a director, without virtual ones. Older agents do not send them. */

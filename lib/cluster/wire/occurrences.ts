@@ -5,7 +5,7 @@ import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { clusterLimits } from '#core/limits.ts'
 import { failoversSchema } from './failovers.ts'
-import { amount, flag, lenient, name, names, time } from './fields.ts'
+import { amount, flag, lenient, name, names, text, time } from './fields.ts'
 import { windowSchema } from './traffic.ts'
 
 const kinds = [
@@ -39,6 +39,41 @@ const alarmSchema = z.object({
 /** The last evidence that real clients were affected. */
 export type TrafficAlarm = TypeOf<typeof alarmSchema>
 
+/** What a rate of clients counts. Each rate is per second. */
+const unit = z.enum(['request', 'connection'])
+
+const silenceSchema = z.object({
+  unit,
+  /** The rates before and during the silence. */
+  usual: amount,
+  remaining: amount,
+  /** The event with which it has begun: a failover, or a `change` of a setting. */
+  suspect: z.object({ text, change: text.optional() }).optional(),
+  /** The last run that has seen an outage of the service. */
+  outageEnd: time.optional(),
+})
+export type SavedSilence = TypeOf<typeof silenceSchema>
+
+const clientRateSchema = z.object({
+  service: name,
+  time,
+  unit,
+  /** The number of services that the log or the counters cannot tell apart. */
+  shared: amount.optional(),
+  /** About the lowest rate of the last ten minutes. */
+  steady: amount.optional(),
+  /** The VIP owner, and when it has taken over. */
+  host: name.optional(),
+  takeover: time.optional(),
+  /** The connection counter of IPVS on each director. */
+  totals: z
+    .array(z.object({ host: name, total: amount }))
+    .max(100)
+    .optional(),
+})
+/** How many real clients a service has. */
+export type ClientRate = TypeOf<typeof clientRateSchema>
+
 export const occurrenceSchema = z.object({
   kind: z.enum(kinds),
   subject: name,
@@ -60,6 +95,8 @@ export const occurrenceSchema = z.object({
   alarms: names.optional(),
   needsRequests: flag,
   alarm: lenient(alarmSchema),
+  /** Of an alarm about clients that have vanished. */
+  silence: lenient(silenceSchema),
 })
 /** Consecutive runs that have seen the same thing. */
 export type Occurrence = TypeOf<typeof occurrenceSchema>
@@ -77,6 +114,7 @@ export const occurrencesSchema = z.object({
   run: z.object({ began: time, ended: time, active: names }).optional(),
   list: z.array(occurrenceSchema).max(kinds.length * clusterLimits.sightings),
   failovers: lenient(failoversSchema),
+  rates: lenient(z.array(clientRateSchema).max(20_000)),
   terms: termsSchema.optional(),
 })
 export type Occurrences = TypeOf<typeof occurrencesSchema>

@@ -8,6 +8,10 @@ import type { Entry, PoolEntries } from './entries.ts'
 /** After so many seconds in SYN_RECV, a connection counts as unanswered. A client answers a SYN-ACK at once. */
 const synAckWaitSeconds: number = 3
 const borders: readonly number[] = [0, synAckWaitSeconds, 6, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60]
+/** The seconds of a bucket without unanswered connections. */
+const calmStep: number = 10
+/** The name of this source. Later runs look for it, so it never changes. */
+export const connectionList: string = 'the connections of IPVS'
 /** How many connections two runs of the monitoring host send to each real server. */
 export const ownConnections: number = 4
 
@@ -23,7 +27,11 @@ export function countConnections(pools: readonly PoolEntries[], isWhole: boolean
     // With lc and wlc, all the forged addresses of a short flood may reach the same server.
     const clients = new Set(hasUnanswered ? answered.map(({ client }) => client) : [])
     const isClient = ({ client }: Entry): boolean => clients.has(client) || !(isWhole || isPinned)
-    const ages: number[] = hasUnanswered ? listBorders(reach) : [0, reach]
+    // A few buckets show whether the clients have stopped coming, or have only just begun.
+    const oldest: number = answered.reduce((max, { age }) => (age < reach ? Math.max(max, age) : max), 0)
+    const ages: number[] = listBorders(reach).filter(
+      age => hasUnanswered || ((age % calmStep === 0 || age === reach) && age <= oldest + calmStep),
+    )
     return servers.map(({ endpoint, entries }): [string, TimeBucket[]] => {
       const unanswered: Entry[] = entries.filter(entry => isUnanswered(entry) && isClient(entry))
       const own: Entry[] = entries.filter(entry => !isUnanswered(entry))

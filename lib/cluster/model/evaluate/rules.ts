@@ -21,6 +21,7 @@ import { judgeMovedAddresses } from './moved-addresses.ts'
 import { judgeReplicas } from './replicas.ts'
 import { judgeStandbys } from './standbys.ts'
 import { judgePacketLoss } from './traffic/segments.ts'
+import { judgeSilences } from './traffic/silence.ts'
 import { judgeTraffic } from './traffic/traffic.ts'
 import { judgeTrees, judgeTunnels } from './trees.ts'
 import { judgeOwnership } from './vip-ownership.ts'
@@ -42,6 +43,7 @@ export const rules: readonly ClusterRule[] = [
   judgeMovedAddresses,
   judgeOwnership,
   judgeReplicas,
+  judgeSilences,
   judgeStandbys,
   judgeTraffic,
   judgeTrees,

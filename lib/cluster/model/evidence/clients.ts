@@ -15,7 +15,6 @@ import {
   presentSeconds,
   type Server,
   shareOf,
-  sumBuckets,
   sumPresent,
   type TimeBucket,
   type Traffic,
@@ -24,9 +23,11 @@ import {
 } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import type { DirectorTree } from '../parts.ts'
 import { listPoolTraffic, listTreeTraffic } from '../traffic.ts'
 import { type EvidenceEntry, isSuspicious, type KeyedEntry } from './evidence.ts'
+import { findRecentDrop } from './silence.ts'
 
 /** What the entries of one tree have in common. */
 export interface TrafficContext {
@@ -38,10 +39,6 @@ export interface TrafficContext {
   readonly visits: number
 }
 
-/** The minimum seconds without requests that count as silence. A log may wait in a buffer for some. */
-const minSilence: number = 6
-/** Silence only counts if the usual rate would have brought this many requests. */
-const minMissing: number = 2 * testRequestsPerRun
 /**
  * The longest time bucket, in seconds, that proves that a website works.
  * Counters do not show when within a longer time its clients have come.
@@ -79,11 +76,9 @@ function rateTraffic(
     (rejected?.isWide && rejected.share > 0.5)
   )
     return { result: 'unknown', reason: 'some fail' }
-  if (measureSilence([traffic]) > 0) return { result: 'unknown', reason: 'clients stopped' }
+  if (findRecentDrop([traffic])) return { result: 'unknown', reason: 'clients stopped' }
   const succeeded: number = present.requests * (1 - (rejected?.share ?? 0)) - present.failed
-  // Several services and people may send test requests within a minute.
-  const ownPerMinute: number =
-    source === 'counters' ? 3 * testRequestsPerRun + context.visits : testRequestsPerRun
+  const ownPerMinute: number = countOwnRequests(source, context.visits)
   const { age } = sumBusy(traffic)
   const isRecent: boolean = age <= freshSeconds && Number(buckets[countIdle(traffic)]?.seconds) <= maxWindow
   if (succeeded <= ownPerMinute * Math.max(1, present.seconds / 60) || !isRecent)
@@ -100,13 +95,16 @@ function sumBusy(traffic: Traffic): TimeBucket {
   return sumPresent({ stretches: traffic.stretches.slice(countIdle(traffic)) })
 }
 
-/** Returns the seconds since clients have stopped coming. 0 if they still come, or if they were too few. */
-export function measureSilence(all: readonly Traffic[]): number {
-  const busy = unique(all).filter(
-    traffic => traffic.source !== 'connections' && sumPresent(traffic).requests > testRequestsPerRun,
+/** Returns how many test requests one minute of a source may contain. Several services and people may send some. */
+export function countOwnRequests(source: Traffic['source'], visits: number): number {
+  return source === 'counters' ? 3 * testRequestsPerRun + visits : testRequestsPerRun
+}
+
+/** Counts the test requests to websites in about the last minute. */
+export function countVisits({ websites, ended }: Snapshot): number {
+  return (
+    websites?.visits.filter(({ path, answer }) => path && answer && ended - answer.time < 90_000).length ?? 0
   )
-  const { age, requests, seconds } = sumBuckets(busy.map(sumBusy))
-  return age >= minSilence && age < presentSeconds && (requests * age) / seconds >= minMissing ? age : 0
 }
 
 /**

@@ -23,12 +23,13 @@ import { findCertificateLoss, intervals, ratePage } from '#wire/website-answers.
 import type { WebsiteAnswer, WebsiteRequest } from '#wire/websites.ts'
 import { findProgramOfTree } from '../hosts.ts'
 import type { ClusterParts, DirectorTree, Service, Vip } from '../parts.ts'
-import { findTrafficThresholds, listActiveTrees, listTreeTraffic } from '../traffic.ts'
+import { findTrafficThresholds, listActiveTrees } from '../traffic.ts'
+import { type ClientRates, followClientRates } from './client-rates.ts'
 import {
+  countVisits,
   listServiceTraffic,
   listWebsiteTraffic,
   makeUnknown,
-  measureSilence,
   readTraffic,
   type TrafficContext,
 } from './clients.ts'
@@ -55,9 +56,8 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     trees: readonly DirectorTree[],
     list: (tree: DirectorTree, context: TrafficContext) => KeyedEntry[],
   ): KeyedEntry[] => trees.flatMap(tree => list(tree, makeContext(tree, snapshot, parts)))
-  // After a failover, only the former director has seen the clients.
-  const hasStopped: boolean =
-    measureSilence(parts.trees.flatMap(listTreeTraffic).map(traffic => traffic.traffic)) > 0
+  const clients: ClientRates = followClientRates(snapshot, parts)
+  const silent = new Set(clients.silences.map(({ service }) => service))
   const readService = (service: Service): KeyedEntry[] => {
     const { key, vip } = service
     const place = { director: findVipOwner(vip), time }
@@ -68,7 +68,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
         ...makeUnknown(isOff ? 'no result' : 'source failed', place),
         failure,
       })),
-      ...(hasStopped ? [makeUnknown('clients stopped', place)] : []),
+      ...(silent.has(service) ? [makeUnknown('clients stopped', place)] : []),
     ].map(entry => ({ key, entry }))
   }
   const services: EntriesByName = toRecords([
@@ -82,6 +82,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
   ])
   const byKey = new Map(parts.services.map(service => [service.key, service]))
   return {
+    ...clients,
     sources,
     websites,
     ofService: key => services.get(key) ?? [],
@@ -99,14 +100,13 @@ function toRecords(all: readonly KeyedEntry[]): EntriesByName {
   return records
 }
 
-function makeContext(tree: DirectorTree, { websites, ended }: Snapshot, parts: ClusterParts): TrafficContext {
+function makeContext(tree: DirectorTree, snapshot: Snapshot, parts: ClusterParts): TrafficContext {
   const program = findProgramOfTree(tree, parts)
-  const visits = websites?.visits.filter(({ path, answer }) => path && answer && ended - answer.time < 90_000)
   return {
     director: tree.director,
-    time: ended,
+    time: snapshot.ended,
     loadAge: program?.load?.seconds,
-    visits: visits?.length ?? 0,
+    visits: countVisits(snapshot),
   }
 }
 

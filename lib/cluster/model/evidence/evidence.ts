@@ -5,6 +5,7 @@
 
 import type { SourceReport } from '@lvs/checks/balancers'
 import type { Service } from '../parts.ts'
+import type { ClientRates } from './client-rates.ts'
 
 /** Where an entry comes from. `our request` is a test request. */
 export type EvidenceSource = 'our request' | 'real clients' | 'health check' | 'kernel'
@@ -59,7 +60,7 @@ export interface HostSource extends SourceReport {
 }
 
 /** The entries about each service, website, VIP and server. */
-export interface Evidence {
+export interface Evidence extends ClientRates {
   /**
    * The data sources of all hosts.
    * An absent source is not a lost one: its agent may be silent or old, and its program may be stopped.

@@ -283,12 +283,10 @@ function linkAt({ part, isCertain }: DependencyNode, cause: Problem, symptom: Pr
   const isUntracked = part === 'tracker' && cause.trackers === undefined && symptom.shows !== 'tracker'
   const isForeseen = part === 'other' && doClientsNotice(cause) && doClientsNotice(symptom)
   if ((isCertain && !isUntracked) || isForeseen) return { cause, certainty: 'certain', servers }
-  // If only some real servers fail, a problem of the whole director is an unlikely cause.
-  return {
-    cause,
-    certainty: symptom.servers !== undefined && servers === undefined ? 'none' : 'possible',
-    servers,
-  }
+  // If only some real servers fail, a problem of the whole director is an unlikely cause. Vanished clients have their own suspect.
+  const isUnlikely: boolean =
+    (symptom.servers !== undefined && servers === undefined) || hasTrait(symptom.rule, 'of traffic')
+  return { cause, certainty: isUnlikely ? 'none' : 'possible', servers }
 }
 
 /** Links a cause with an effect that its rule names explicitly. */

@@ -17,6 +17,7 @@ import { isBrief, type Problem } from '../problem.ts'
 import { listActiveTrees } from '../traffic.ts'
 import { findFamily, gracePeriods, identifyPage, identifyProblem, listIncidents } from './incidents.ts'
 import { isOutageOf, listEarlierOccurrences, listPresentOutages } from './outages.ts'
+import { continueSilences } from './silences.ts'
 import { continueSources } from './sources.ts'
 
 interface CurrentRun extends Facts {
@@ -54,6 +55,7 @@ export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Oc
   })
   const all: Occurrence[] = [
     ...withoutRepeats([...known.filter(isKept), ...begun, ...continueAlarms(cluster, cluster.evaluated)]),
+    ...continueSilences(cluster, cluster.faults),
     ...continueSources(cluster, cluster.faults),
   ]
   // Keep the oldest ones, because a problem that began again in each run would never trigger a notification.
@@ -119,7 +121,7 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
     )
   const continued = new Set(findings.map(({ sighting }) => sighting))
   const others: Occurrence[] = listEarlierOccurrences(snapshot, 'alarm').filter(
-    occurrence => !continued.has(occurrence),
+    occurrence => !continued.has(occurrence) && occurrence.silence === undefined,
   )
   const shown = new Set(
     listActiveTrees(facts).flatMap(({ pools, websites }) =>

@@ -1,11 +1,14 @@
 /** Decides how much an OK result may claim. Each level needs more fresh evidence, so a lost source never raises it. */
 
 import { unique } from '@lvs/checks/core'
+import { hasTrait } from '#rules/rule-index.ts'
+import type { SettingChange } from '#wire/settings/pack.ts'
 import type { Cluster } from '../cluster.ts'
 import { type EvidenceEntry, isSuspicious } from '../evidence/evidence.ts'
 import type { ClientTarget } from '../fault.ts'
 import type { Service } from '../parts.ts'
 import { isLeftOver, listTestedServices } from '../services.ts'
+import { findChangeSeverity, findSettingArea } from '../settings/effect.ts'
 
 /** The most that any output may say while no alert is about clients. */
 export interface HealthClaim {
@@ -18,6 +21,9 @@ export interface HealthClaim {
   /** The websites, or else the pools, that are down on purpose. */
   readonly inDowntime: readonly string[]
 }
+
+/** How long a change of a setting limits the claim. */
+const recentChangeMs: number = 300_000
 
 /** Returns the strongest claim that the evidence supports. `untested` are the services and VIPs with a hop that lacks evidence. */
 export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = []): HealthClaim {
@@ -37,11 +43,25 @@ export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = 
     const isSeen: boolean =
       shows(ofServices, 'real clients', 'answer') &&
       services.every(service => onlyRedirects(service) || showsAllClients(evidence.ofService(service.key)))
-    return isSeen && !hasDoubt && uncheckedWebsites.length === 0 ? 'served' : 'own requests'
+    return isSeen && !hasDoubt && uncheckedWebsites.length === 0 && !mayHideClients(cluster)
+      ? 'served'
+      : 'own requests'
   }
   const strength: HealthClaim['strength'] = findStrength()
   const isQualified: boolean = hasDoubt || strength === 'not tested' || untested.length > 0
   return { strength, isQualified, uncheckedWebsites, inDowntime }
+}
+
+/** True if a problem or a recent change may turn clients away without an error in the logs, as a wrong port does. */
+function mayHideClients({ problems, directors, settings, ended }: Cluster): boolean {
+  const isRisky = (change: SettingChange): boolean =>
+    ended - change.until < recentChangeMs &&
+    ['requests', 'packets'].includes(findSettingArea(change)) &&
+    findChangeSeverity(change) !== 'mild'
+  return (
+    problems.some(({ rule }) => hasTrait(rule, 'hides clients')) ||
+    directors.some(({ name, isActive }) => isActive && settings.readChanges(name).some(isRisky))
+  )
 }
 
 function shows(

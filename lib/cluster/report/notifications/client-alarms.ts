@@ -10,6 +10,7 @@ import type { ClientImpact, ClientTarget, Fault } from '#model/fault.ts'
 import { isDoubt } from '#model/group/impacts.ts'
 import { hostsOf, isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { listTestedServices } from '#model/services.ts'
+import { listTargets } from '#model/target-names.ts'
 import { findClaim } from '#model/weigh/claim.ts'
 import { findEnd, followClients, type ServicePath } from '#predict/path/follow.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -19,7 +20,6 @@ import {
   describeImpacts,
   describeServed,
   describeTestResults,
-  listTargets,
 } from '../sentences/clients.ts'
 import { beginSentence } from '../sentences/first-line.ts'
 import { listHiddenTraffic } from '../sentences/gaps.ts'

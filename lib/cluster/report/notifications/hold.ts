@@ -5,8 +5,9 @@
 
 import { type Action, inspect } from '@lvs/checks/core'
 import { state } from '@lvs/plugin'
-import { formatPhrase } from '@lvs/plugin/text'
+import { formatPhrase, type Phrase } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
+import { describeSilences } from '#model/evaluate/traffic/silence.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { type PreviousResults, writeMemory } from '#wire/alarm-state.ts'
@@ -30,18 +31,22 @@ export function holdState(previous: PreviousResults, reason: string): Finding {
 
 /**
  * Keeps the alarm if clients are affected by a failure that is too new for a PROBLEM. That still forbids a RECOVERY.
+ * So do the steady clients of a service, if none has been seen since its outage.
  * `status` is the command that shows it.
  */
 export function holdAlarm(
   previous: PreviousResults,
-  { brief = [] }: Cluster,
+  { brief = [], evidence, ended }: Cluster,
   status: string,
 ): Finding | undefined {
   const [last] = previous.states
   const impact = brief.find(({ place }) => place === 'service')
-  if (impact === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL'))
+  const awaited = evidence.silences.filter(({ outageEnd }) => outageEnd !== undefined)
+  const reason: Phrase | undefined =
+    impact?.text ?? (awaited.length > 0 ? describeSilences(awaited, ended) : undefined)
+  if (reason === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL'))
     return undefined
-  const text: string = `${beginSentence(formatPhrase(impact.text))}, so the alarm stays`
+  const text: string = `${beginSentence(formatPhrase(reason))}, so the alarm stays`
   const actions: Action[] = [inspect('Next step on the monitoring host', status)]
   return { ...state(last, sanitizeForNotification(text), { actions }), memory: repeatMemory(previous) }
 }

@@ -4,6 +4,7 @@ import { type Action, inspect, type NonEmpty, unique } from '@lvs/checks/core'
 import { type State, state } from '@lvs/plugin'
 import { count, formatPhrase, isContinuation, upperFirst } from '@lvs/plugin/text'
 import type { ClientImpact } from '#model/fault.ts'
+import { listTargets } from '#model/target-names.ts'
 import type { Finding } from '#rules/findings.ts'
 import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
 import { type ClusterOptions, isBrief } from '#site/options/options.ts'
@@ -11,12 +12,7 @@ import { type Notice, type PreviousResults, writeMemory } from '#wire/alarm-stat
 import { type AlarmLevels, joinLevels } from '#wire/levels.ts'
 import { explainFault } from '../explanation.ts'
 import { listTexts, makeCauseLines, makeLines, type OutputLine } from '../sentences/budget.ts'
-import {
-  claimsOwnRequests,
-  describePendingImpact,
-  listTargets,
-  noLastingFault,
-} from '../sentences/clients.ts'
+import { claimsOwnRequests, describePendingImpact, noLastingFault } from '../sentences/clients.ts'
 import { usualFreeLength, writeFirstLine } from '../sentences/first-line.ts'
 import { makeStep, type NextStep } from '../sentences/steps.ts'
 import { describeTrafficEvidence } from '../sentences/traffic.ts'

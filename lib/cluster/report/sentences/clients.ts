@@ -1,23 +1,20 @@
 /** Writes the sentences that say how clients are affected, or on what evidence they count as served. */
 
-import { groupAlike, joinAbout, type NonEmpty, orderBy, shortenKey, unique } from '@lvs/checks/core'
+import { groupAlike, joinAbout, type NonEmpty, orderBy, unique } from '@lvs/checks/core'
 import type { Trait } from '@lvs/checks/rules'
 import { type State, severity } from '@lvs/plugin'
 import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { ClientImpact, ClientTarget } from '#model/fault.ts'
-import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
 import { isLeftOver } from '#model/services.ts'
+import { listTargets, nounOf } from '#model/target-names.ts'
 import { listVipOwners } from '#model/vips.ts'
 import { findClaim } from '#model/weigh/claim.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { keyForClients } from '#site/plan/address-index.ts'
 import { beginSentence } from './first-line.ts'
 
-/** The maximum length of a list of services. The first sentence of a notification must leave room for the cause. */
-const maxListLength = 45
 const shortList = 23
 
 /** A sentence about clients. */
@@ -116,10 +113,6 @@ function describeSharedImpacts(impacts: NonEmpty<ClientImpact>): ClientSentence 
   }
 }
 
-function nounOf(targets: readonly ClientTarget[]): string {
-  return targets.every(target => typeof target === 'string') ? 'VIP' : 'service'
-}
-
 /** True if the problem was measured in client traffic. Its own text then has the share or the time. */
 export function isMeasured({ rule, place }: Problem): boolean {
   return place === 'service' && hasTrait(rule, 'of traffic')
@@ -140,38 +133,6 @@ function describeEffect({ problem, isSeen, part }: ClientImpact): string {
   if (is('certificate')) return `${who} reject the certificate of`
   if (is('error answer')) return `${who} get errors from`
   return `${who} get ${is('no connection') || is('no answer') ? 'no answer' : 'wrong answers'} from`
-}
-
-/** Names services or VIPs briefly: `192.0.2.10:80 and :443`, `7 services on 192.0.2.10`. */
-export function listTargets(targets: readonly ClientTarget[]): string {
-  const distinct = unique(targets)
-  const byVip = Map.groupBy(distinct, target =>
-    typeof target === 'string' ? target : (target.vip ?? target.key),
-  )
-  const names = [...byVip.values()].flatMap(targets =>
-    targets.map((target, at) => nameTarget(target, at > 0)),
-  )
-  const vips = [...byVip.keys()]
-  const noun = nounOf(distinct)
-  const choices = [
-    joinWords(names, names.length),
-    ...(vips.length < distinct.length
-      ? [`${count(distinct.length, noun)} on ${joinWords(vips, vips.length)}`]
-      : []),
-  ]
-  return (
-    choices.find(({ length }) => length <= maxListLength || distinct.length === 1) ??
-    `${names[0]} and ${count(distinct.length - 1, `more ${noun}`)}`
-  )
-}
-
-/** Names a service or VIP as clients know it. With `isVipKnown`, the reader has just seen the VIP, so the port is enough. */
-function nameTarget(target: ClientTarget, isVipKnown: boolean): string {
-  if (typeof target === 'string') return target
-  if (target.vip === undefined || target.port === undefined) return nameService(target)
-  // Clients know nothing of a firewall mark.
-  const [protocol, endpoint] = keyForClients(target).split(' ')
-  return shortenKey(`${protocol} ${isVipKnown ? `:${target.port}` : endpoint}`)
 }
 
 /**

@@ -156,7 +156,6 @@ export function adviseOnMore(inquiry: SuspectSelection, cluster: Cluster): NextS
 }
 
 const signs: Readonly<Record<UnprovenImpact['sign'], string>> = {
-  silence: 'clients have stopped coming',
   failures: 'some requests have failed',
   rejections: 'some requests were rejected',
 }

@@ -1,20 +1,28 @@
 /** Describes the client traffic that a result about clients is based on. */
 
 import {
+  countIdle,
   defaultFailureThreshold,
   nameWebsites,
+  type Pool,
   sumBuckets,
   sumPresent,
   type TimeBucket,
   testRequestsPerRun,
 } from '@lvs/checks/balancers'
-import { sumOf, unique } from '@lvs/checks/core'
-import { formatCount, joinWords, plural } from '@lvs/plugin/text'
+import { describeAge, sumOf, unique } from '@lvs/checks/core'
+import { formatCount, joinWords, plural, upperFirst } from '@lvs/plugin/text'
 import { describeWindow } from '#balancers/traffic/sentences.ts'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
-import { listUnseenServers, measureSilence } from '#model/evidence/clients.ts'
-import type { ClusterParts, Service } from '#model/parts.ts'
+import { describeSilences } from '#model/evaluate/traffic/silence.ts'
+import { listUnseenServers } from '#model/evidence/clients.ts'
+import { isSuspicious } from '#model/evidence/evidence.ts'
+import { findRecentDrop } from '#model/evidence/silence.ts'
+import { findUnprovenImpact } from '#model/group/suspects/suspected-impact.ts'
+import type { Service } from '#model/parts.ts'
 import { listTestedServices } from '#model/services.ts'
+import { listTargets } from '#model/target-names.ts'
 import {
   listActiveTrees,
   listPoolTraffic,
@@ -23,13 +31,17 @@ import {
   type ServiceTraffic,
 } from '#model/traffic.ts'
 import { onlyRedirects } from '#model/weigh/claim.ts'
-import { listTargets } from './clients.ts'
 
 /**
  * Returns at most one line, such as `2,340 requests in the last minute, 2 failed`.
  * `isLimitKnown` means that the line before it already claims no more than the test requests show.
+ * `isSilenceKnown` means that it names the clients that have stopped coming.
  */
-export function describeTrafficEvidence(cluster: Cluster, isLimitKnown: boolean = false): string[] {
+export function describeTrafficEvidence(
+  cluster: Cluster,
+  isLimitKnown: boolean = false,
+  isSilenceKnown: boolean = false,
+): string[] {
   const { ofAnswers = [], ofConnections = [] } = Object.groupBy(
     mergeServiceTraffic(listActiveTrees(cluster).flatMap(listTreeTraffic)),
     each => (each.traffic.source === 'connections' ? 'ofConnections' : 'ofAnswers'),
@@ -46,14 +58,14 @@ export function describeTrafficEvidence(cluster: Cluster, isLimitKnown: boolean 
   const servers: string[] = unique(
     listActiveTrees(cluster).flatMap(({ pools }) => pools.flatMap(listUnseenServers).map(({ name }) => name)),
   )
-  const silence: ClientSilence | undefined = findSilence(cluster)
+  const silence: string | undefined = describeSilence(cluster)
   const sentences = [
-    silence ? describeSilence(silence) : [],
+    silence && !isSilenceKnown ? upperFirst(silence) : [],
     hasClients ? describeRequests(requests, ofAnswers) : [],
     hasClients && servers.length > 0
       ? `No log or counter shows the responses of ${joinWords(servers, 3)}`
       : [],
-    unseen.length === 0 || silence?.names.length === 0 || (isLimitKnown && !hasClients)
+    unseen.length === 0 || cluster.evidence.silences.length > 0 || (isLimitKnown && !hasClients)
       ? []
       : `${hasClients ? `For ${listTargets(unseen)}, only` : 'Only'} ${plural(unseen.length, 'the test request was', 'test requests were')} seen`,
     connections.requests > testRequestsPerRun
@@ -64,35 +76,34 @@ export function describeTrafficEvidence(cluster: Cluster, isLimitKnown: boolean 
   return sentences.length === 0 ? [] : [sentences.join('. ')]
 }
 
-/** A period in which clients have stopped coming. Their work may be done, but a fault in front of the logs looks the same. */
-interface ClientSilence {
-  readonly seconds: number
-  /** The websites. Empty for the whole cluster. */
-  readonly names: readonly string[]
-}
-
-/**
- * Finds whether clients have stopped coming, to the whole cluster or to some websites.
- * All directors count, because after a failover only the former one has seen the clients.
- */
-function findSilence(parts: ClusterParts): ClientSilence | undefined {
-  const ofAll: number = measureSilence(parts.trees.flatMap(listTreeTraffic).map(({ traffic }) => traffic))
-  if (ofAll > 0) return { seconds: ofAll, names: [] }
-  const silent = listActiveTrees(parts).flatMap(({ pools, websites }) =>
-    pools.flatMap((pool): ClientSilence | [] => {
-      const seconds: number = measureSilence(listPoolTraffic(pool))
-      return seconds === 0 ? [] : { seconds, names: nameWebsites(websites, new Set([pool.name])) }
-    }),
+/** Says that the clients of some services or websites have stopped coming. Their work may be done, but a fault looks the same. */
+function describeSilence(cluster: Cluster): string | undefined {
+  const { silences, rates } = cluster.evidence
+  if (silences.length > 0) return describeSilences(silences, cluster.ended)
+  const steady = new Set(rates.flatMap(({ service, steady }) => (steady ? service : [])))
+  const isIdle = (pool: Pool): boolean =>
+    pool.services.some(key => steady.has(key)) && listPoolTraffic(pool).some(each => countIdle(each) > 0)
+  const trees = listActiveTrees(cluster).map(tree => ({ ...tree, pools: tree.pools.filter(isIdle) }))
+  const drop = findRecentDrop(trees.flatMap(({ pools }) => pools.flatMap(listPoolTraffic)))
+  const names: string[] = trees.flatMap(({ pools, websites }) =>
+    nameWebsites(websites, new Set(namesOf(pools))),
   )
-  const names: string[] = unique(silent.flatMap(silence => silence.names))
-  return names.length === 0
-    ? undefined
-    : { seconds: Math.min(...silent.map(silence => silence.seconds)), names }
+  return drop && names.length > 0
+    ? `the clients of ${joinWords(unique(names), 2)} stopped coming ${describeAge(drop.seconds)} ago`
+    : undefined
 }
 
-function describeSilence({ seconds, names }: ClientSilence): string {
-  const only: string = names.length === 0 ? 'Only' : `For ${joinWords(names, 2)}, only`
-  return `${only} test requests were seen ${describeWindow(seconds)}, although real clients came earlier`
+/** Returns the end of an OK first line if the traffic speaks against it: `, but the clients of … stopped coming 2 min ago`. */
+export function mentionTrafficDoubt(cluster: Cluster): string {
+  const silence: string | undefined = describeSilence(cluster)
+  if (silence !== undefined) return `, but ${silence}`
+  const isFailing = ({ key }: Service): boolean =>
+    cluster.evidence
+      .ofService(key)
+      .some(entry => isSuspicious(entry) && (entry.result === 'fails' || entry.reason === 'some fail'))
+  return cluster.services.some(isFailing) || findUnprovenImpact(cluster)
+    ? ', but some real clients get errors'
+    : ''
 }
 
 /** Describes a notable share of 4xx responses. They may come from scanners, or from a fault that the checks cannot prove. */

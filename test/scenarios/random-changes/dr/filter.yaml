@@ -450,10 +450,9 @@ prerouting-ttl:
       namedBy: [[lo, down]]
   clients: fail
   expect:
-    state: WARNING
-    rule: invalid-setting
-    on: lvs1
-  knownMiss: it calls the clients served; blames connect_timeout
+    state: CRITICAL
+    rule: clients-vanished
+    on: 192.0.2.10
 
 postrouting-drop-2:
   topology: dr
@@ -695,8 +694,9 @@ output-mark:
       namedBy: [[127.0.0.1/8], [address 127.0.0.1], [127.0.0.1, missing], [127.0.0.1, lacks]]
   clients: fail
   expect:
-    state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the state is OK; not named
+    state: CRITICAL
+    rule: clients-vanished
+    on: 192.0.2.10
 
 postrouting-drop-3:
   topology: dr
@@ -797,10 +797,9 @@ prerouting-ttl-2:
       namedBy: [[PREROUTING, 203.0.113.0/24], [PREROUTING, TTL]]
   clients: fail
   expect:
-    state: WARNING
-    rule: persistence-differs
-    on: lvs1
-  knownMiss: it calls the clients served; blames persistence
+    state: CRITICAL
+    rule: clients-vanished
+    on: 192.0.2.10
 
 postrouting-drop-4:
   topology: dr

@@ -41,8 +41,9 @@ neighbour-192-0-2:
       namedBy: [[02:00:00:00:99:99], [neighbour, 192.0.2.1], [ARP entry, 192.0.2.1]]
   clients: fail
   expect:
-    state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the state is OK; not named
+    state: CRITICAL
+    rule: clients-vanished
+    on: 192.0.2.10
 
 neighbour-198-51-100:
   topology: nat
@@ -135,8 +136,9 @@ neighbour-192-0-2-2:
       namedBy: [[INPUT, 198.51.100.21], [INPUT, TTL]]
   clients: fail
   expect:
-    state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the state is OK; not named
+    state: CRITICAL
+    rule: clients-vanished
+    on: 192.0.2.10
 
 neighbour-198-51-100-2:
   topology: nat
@@ -385,10 +387,9 @@ neighbour-192-0-2-4:
       namedBy: [[threshold], [uthreshold]]
   clients: fail
   expect:
-    state: WARNING
-    rule: threshold-differs
-    on: lvs1
-  knownMiss: it calls the clients served; blames threshold
+    state: CRITICAL
+    rule: clients-vanished
+    on: 192.0.2.10
 
 neighbour-198-51-100-5:
   topology: nat

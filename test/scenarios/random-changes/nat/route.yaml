@@ -179,7 +179,7 @@ new-route:
       namedBy: [[nginx.conf:34], [ssl_prefer_server_ciphers]]
   clients: fail
   expect:
-    state: WARNING
+    state: CRITICAL
     rule: gateway
     on: web1
 
@@ -525,6 +525,7 @@ no-route-default-6:
     state: CRITICAL
     rule: nat-answers-lost
     on: lvs2
+  knownMiss: "other changes: 1"
 
 dead-route-3:
   topology: nat

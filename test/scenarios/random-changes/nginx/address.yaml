@@ -87,9 +87,9 @@ new-address-on-eth0-2:
   clients: fail
   expect:
     state: CRITICAL
-    rule: track-unknown
-    on: lb1
-  knownMiss: it calls the clients served; blames vrrp_script
+    rule: clients-vanished
+    on: 192.0.2.10
+  knownMiss: blames vrrp_script
 
 new-address-on-eth0-3:
   topology: nginx
@@ -134,5 +134,6 @@ new-address-on-eth0-3:
       namedBy: [[INPUT, 192.0.2.10], [INPUT, ACCEPT]]
   clients: fail
   expect:
-    state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the state is OK; not named
+    state: CRITICAL
+    rule: clients-vanished
+    on: 192.0.2.10

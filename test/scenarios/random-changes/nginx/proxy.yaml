@@ -1735,5 +1735,5 @@ server-name-5:
   clients: fail
   expect:
     state: CRITICAL
-    rule: website-failed
+    rule: [website-failed, clients-vanished]
     on: 192.0.2.10

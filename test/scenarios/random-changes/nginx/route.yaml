@@ -426,9 +426,8 @@ new-route-4:
   clients: fail
   expect:
     state: CRITICAL
-    rule: keepalived-not-running
-    on: lb1
-  knownMiss: it calls the clients served
+    rule: clients-vanished
+    on: 192.0.2.10
 
 no-route-192-0-2:
   topology: nginx

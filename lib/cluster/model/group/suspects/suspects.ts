@@ -119,7 +119,7 @@ export function listCutOffHosts({ alike }: Fault, { settings }: FaultContext): s
 
 /** Returns the best suspect, and a second one if that is nearly as good. */
 function choose({ rated: [best, ...others], own }: SuspectRanking): RatedSuspect[] {
-  if (best === undefined || isSideIssue(own)) return []
+  if (best === undefined || isSideIssue(own) || own.fault.cause.values.namesChange) return []
   // Two directors differ because only one has loaded their common edit.
   const unloaded: RatedSuspect | undefined = others.find(
     ({ suspect }) =>

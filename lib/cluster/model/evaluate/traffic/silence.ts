@@ -1,0 +1,69 @@
+/** Reports the clients that have vanished together with a failover, a change or an outage. */
+
+import { type Action, describeAge, elsewhere, fix, groupAlike, inspect } from '@lvs/checks/core'
+import { count, joinWords } from '@lvs/plugin/text'
+import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
+import { writeCommandLine } from '#site/options/command-line.ts'
+import type { ClientSilence } from '../../evidence/client-rates.ts'
+import type { Facts } from '../../facts.ts'
+import { listVipsOf, type Problem } from '../../problem.ts'
+import { listTargets } from '../../target-names.ts'
+
+export function judgeSilences(facts: Facts): Problem[] {
+  const { ended: now, naming = [] } = facts.snapshot
+  // A failed test request has an alarm of its own, and after its repair the clients need a moment.
+  const isAlarm = ({ service, suspect, outageEnd }: ClientSilence): boolean =>
+    service.answers.or(true) &&
+    (outageEnd === undefined ? suspect !== undefined : now - outageEnd >= minSecondsForNotification * 1000)
+  const command: string = `${writeCommandLine('status', naming)} --confirm-repair`
+  const confirmation: Action = elsewhere(
+    fix('If the clients have left on purpose, run on the monitoring host', command),
+  )
+  return groupAlike(
+    facts.evidence.silences.filter(isAlarm),
+    ({ suspect, isUnseen }) => `${suspect?.change ?? suspect?.text} ${isUnseen}`,
+  ).map(same => {
+    const [{ suspect, since, isUnseen, usual, unit }] = same
+    const services = same.map(({ service }) => service)
+    const vips: string[] = listVipsOf(services)
+    const step: string =
+      suspect && !suspect.change
+        ? `On the router, check that the ARP entry or the route of ${joinWords(vips, 2)} leads to the new MASTER`
+        : `Test the service from the network of your clients${suspect ? '. If it fails, undo the change' : ''}`
+    return {
+      rule: 'clients-vanished',
+      state: isUnseen ? 'UNKNOWN' : 'CRITICAL',
+      text: describeSilences(same, now),
+      clients: isUnseen ? 'unknown' : 'some fail',
+      values: {
+        namesChange: suspect?.change !== undefined,
+        numbers: suspect?.change ?? `The service had ${count(Math.round(60 * usual), unit)} a minute before`,
+        lasted: Math.round((now - since) / 1000),
+        symptom: isUnseen
+          ? describeSilences(same, now)
+          : `Suspect: ${suspect?.text ?? 'the outage before it'}`,
+      },
+      actions: [elsewhere(inspect(step)), confirmation],
+      hasOwnFix: true,
+      host: vips[0] ?? '',
+      check: 'check_lvs_cluster',
+      place: 'service',
+      about: { vips, services: services.map(({ key }) => key) },
+      vips: new Set(vips),
+      services: new Set(services),
+      shows: 'service',
+      breaks: [],
+    }
+  })
+}
+
+/** Describes vanished clients: `the clients of 192.0.2.10:80 stopped coming 2 min ago`. */
+export function describeSilences(all: readonly ClientSilence[], now: number): string {
+  const { usual, remaining, since, isUnseen } = all.reduce((one, other) =>
+    other.usual > one.usual ? other : one,
+  )
+  const names: string = listTargets(all.map(({ service }) => service))
+  if (isUnseen) return `no log or counter shows whether the clients of ${names} are back`
+  const who: string = remaining > usual / 10 ? 'most clients' : 'the clients'
+  return `${who} of ${names} stopped coming ${describeAge((now - since) / 1000)} ago`
+}

@@ -1,0 +1,114 @@
+/** Selects the source that shows how many clients a service has: the log or the counters of a proxy, or IPVS. */
+
+import { type SourceReport, sumPresent, type Traffic } from '@lvs/checks/balancers'
+import { sumOf, unique } from '@lvs/checks/core'
+import { connectionList, ownConnections } from '#balancers/ipvs/counts.ts'
+import { chooseTraffic } from '#balancers/traffic/select.ts'
+import type { HostView } from '#wire/answer.ts'
+import type { ClientRate } from '#wire/occurrences.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
+import type { DirectorTree, Service, ServiceBranch } from '../parts.ts'
+import { listPoolTraffic } from '../traffic.ts'
+import { countOwnRequests, countVisits } from './clients.ts'
+import type { TimeSeries } from './silence.ts'
+
+/** What the director with the VIP shows of the clients of one service. */
+export interface ClientReading extends Pick<ClientRate, 'unit' | 'shared' | 'totals'> {
+  readonly series: readonly TimeSeries[]
+  /** How many test requests one minute of it may contain. */
+  readonly own: number
+}
+
+/** Returns what shows the clients of a service, or undefined if no source does. `trees` only have the parts with clients. */
+export function readClients(
+  service: Service,
+  trees: readonly DirectorTree[],
+  last: ClientRate | undefined,
+  snapshot: Snapshot,
+): ClientReading | undefined {
+  const [branch, other] = service.branches.filter(({ isActive }) => isActive)
+  const view: HostView | undefined = snapshot.views.find(({ host }) => host === branch?.director)
+  // In a split brain, each director only sees a part.
+  if (branch === undefined || view === undefined || (other && other.director !== branch.director))
+    return undefined
+  const tree = trees.find(
+    ({ director, balancer }) => director === branch.director && balancer === branch.balancer,
+  )
+  if (branch.balancer.proxy) return tree && readProxy(service, tree, view, last, countVisits(snapshot))
+  const servers = branch.pools.flatMap(pool => pool.servers)
+  const own: number = ownConnections * servers.length
+  if (!service.key.startsWith('TCP') || view.lacksTraffic)
+    return readCounters(service.branches, view, own, last, snapshot.ended)
+  const series = servers.flatMap(({ traffic = [] }) =>
+    traffic.filter(({ source }) => source === 'connections'),
+  )
+  if (series.length > 0) return { unit: 'connection', series, own }
+  // The agent omits a virtual server that has no more connections than the test requests.
+  const isIdle = view.sources?.some(each => each.name === connectionList && each.isReadable)
+  return isIdle ? { unit: 'connection', series: [toSeries(own, 60)], own } : undefined
+}
+
+/** Reads the most exact parts of a proxy that cover its traffic: pools with counters, websites, or else the whole program. */
+function readProxy(
+  { key }: Service,
+  tree: DirectorTree,
+  view: HostView,
+  last: ClientRate | undefined,
+  visits: number,
+): ClientReading | undefined {
+  const sources: readonly SourceReport[] =
+    view.programs?.find(({ name }) => name === tree.balancer.name)?.sources ?? []
+  // A buffered log lacks its last lines, so it looks like a silence.
+  if (sources.some(({ hidesRequests, isReadable }) => hidesRequests && isReadable)) return undefined
+  const pools = tree.pools.map(pool => ({ ...pool, all: listPoolTraffic(pool) }))
+  const websites = tree.websites.map(website => ({
+    ...website,
+    all: [chooseTraffic(website.traffic) ?? []].flat(),
+  }))
+  const whole: Traffic | undefined = chooseTraffic(tree.traffic)
+  const count = (all: readonly Traffic[]): number =>
+    sumOf(unique(all), traffic => sumPresent(traffic).requests)
+  const hasCounters = tree.pools.some(({ traffic }) => traffic?.some(({ source }) => source !== 'log'))
+  const choose = (): readonly { services: readonly string[]; all: Traffic[] }[] => {
+    if (whole === undefined || hasCounters) return pools
+    const isExact: boolean = count(websites.flatMap(({ all }) => all)) >= 0.9 * count([whole])
+    return isExact ? websites : [{ services: websites.flatMap(({ services }) => services), all: [whole] }]
+  }
+  const parts = choose().filter(({ services }) => services.includes(key))
+  const series: Traffic[] = unique(parts.flatMap(({ all }) => all))
+  const own: number = countOwnRequests(
+    series.some(({ source }) => source !== 'log') ? 'counters' : 'log',
+    visits,
+  )
+  if (series.length > 0)
+    return { unit: 'request', series, own, shared: unique(parts.flatMap(({ services }) => services)).length }
+  // The agent omits what has no line in a readable log.
+  const isIdle: boolean =
+    !hasCounters &&
+    !view.lacksTraffic &&
+    sources.length > 0 &&
+    sources.every(({ reason }) => reason === undefined)
+  return isIdle ? { unit: 'request', series: [toSeries(0, 60)], own, shared: last?.shared } : undefined
+}
+
+/** Reads the connection counter of IPVS. It covers UDP, firewall marks and very large tables, but needs root or the privileged helper. */
+function readCounters(
+  branches: readonly ServiceBranch[],
+  { host: active }: HostView,
+  own: number,
+  last: ClientRate | undefined,
+  now: number,
+): ClientReading | undefined {
+  const totals = branches.flatMap(({ director: host, pools: [pool] }) =>
+    pool?.forwarded ? { host, total: pool.forwarded.connections } : [],
+  )
+  const [after, before] = [totals, last?.totals].map(all => all?.find(({ host }) => host === active)?.total)
+  if (after === undefined) return undefined
+  const rise: number = after - (before ?? Number.POSITIVE_INFINITY)
+  const series = last && rise >= 0 ? [toSeries(rise, (now - last.time) / 1000)] : []
+  return { unit: 'connection', series, own, totals }
+}
+
+function toSeries(requests: number, seconds: number): TimeSeries {
+  return { stretches: [{ age: 0, seconds, requests, failed: 0 }] }
+}

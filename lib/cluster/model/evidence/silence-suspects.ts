@@ -1,0 +1,97 @@
+/** Finds the event with which the clients of a service have vanished: a failover, or a change on their path. */
+
+import { parseAddress, unique } from '@lvs/checks/core'
+import { joinWords, shorten } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
+import { wordOfSetting } from '#core/setting-values.ts'
+import type { ClientRate, SavedSilence } from '#wire/occurrences.ts'
+import type { SettingChange } from '#wire/settings/pack.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
+import type { ClusterParts, Service } from '../parts.ts'
+import { joinHosts } from '../settings/changes.ts'
+import { findChangeSeverity, findSettingArea } from '../settings/effect.ts'
+import { describeChange } from '../settings/sentences.ts'
+import { ClusterSettings } from '../settings/settings.ts'
+
+/** The director that has the clients of a service, and when it has taken them over. */
+export type VipOwner = Pick<ClientRate, 'host' | 'takeover'>
+
+/** How much earlier or later than the measured onset of a silence its event may lie. */
+const toleranceMs = { before: 5_000, after: 20_000 }
+
+/** Returns the VIP owner. Without a log, the first run that has seen it stands for its takeover. */
+export function findOwner(
+  { vip, branches }: Service,
+  last: VipOwner | undefined,
+  { findVip, findDirector }: ClusterParts,
+  now: number,
+): VipOwner {
+  const host: string | undefined = branches.find(({ isActive }) => isActive)?.director ?? last?.host
+  const master = findVip(vip).instances.get(host ?? '')?.past?.master
+  if (master !== undefined && master.kind !== 'before the log')
+    return { host, takeover: Math.min(now, master.since - (findDirector(host)?.clock.ahead ?? 0)) }
+  return { host, takeover: last?.host && last.host !== host ? now : last?.takeover }
+}
+
+/** Returns the failover as the suspect of a silence that has begun between two times. */
+export function suspectFailover(
+  { host, takeover = 0 }: VipOwner,
+  from: number,
+  until: number,
+): SavedSilence['suspect'] {
+  const isAtOnset: boolean = takeover >= from - toleranceMs.before && takeover <= until + toleranceMs.after
+  return isAtOnset ? { text: `the failover to ${host}` } : undefined
+}
+
+/** Returns the likeliest change on the director or a real server, for a silence that has begun between two times. */
+export function suspectChange(
+  { service, host = '' }: VipOwner & { readonly service: Service },
+  from: number,
+  until: number,
+  snapshot: Snapshot,
+  parts: ClusterParts,
+): SavedSilence['suspect'] {
+  const settings = new ClusterSettings(snapshot, parts, [], [])
+  const servers = service.pools.flatMap(({ name, servers }) => (name === '' ? servers : []))
+  // Open connections may outlast a change, so both directions get the long tolerance.
+  const isAtOnset = ({ loaded, ...change }: SettingChange): boolean =>
+    (loaded ?? change.until) >= from - toleranceMs.after &&
+    (loaded ?? change.from) <= until + toleranceMs.after
+  const onPath: string[] = [host, ...namesOf(servers)]
+  const changes = unique([...namesOf(parts.directors), ...onPath]).flatMap(name =>
+    settings
+      .readChanges(name)
+      .filter(change => isAtOnset(change) && canStopClients(change, parts))
+      .map(change => ({ ...change, hosts: [name] })),
+  )
+  const [change] = joinHosts(changes)
+    .filter(({ hosts }) => hosts.some(name => onPath.includes(name)))
+    .sort((one, other) => rank(other) - rank(one))
+  return (
+    change && {
+      text: `a change on ${joinWords(change.hosts, 3)}`,
+      change: shorten(describeChange(change, snapshot.ended), 1_000),
+    }
+  )
+}
+
+function rank(change: SettingChange): number {
+  return 2 * Number(findSettingArea(change) === 'packets') + Number(findChangeSeverity(change) === 'drastic')
+}
+
+/**
+ * True if a setting can stop remote clients, but not the hosts of the cluster.
+ * Only such a setting fits, because test requests still pass.
+ */
+function canStopClients(change: SettingChange, { directors, realServers }: ClusterParts): boolean {
+  const { kind, name, before, after } = change
+  const [area, severity] = [findSettingArea(change), findChangeSeverity(change)]
+  if (area === 'requests') return severity === 'drastic'
+  if (area !== 'packets' || severity === 'mild') return false
+  if (kind === 'sysctl' || kind === 'link') return /rp_filter|default_ttl/.test(name)
+  if (name === 'route default' || (kind === 'filter' && after === undefined)) return true
+  const own: string[] = ['127.0.0.1', ...[...directors, ...realServers].flatMap(({ addresses }) => addresses)]
+  const words: string[] = `${name} ${after ?? before}`.match(wordOfSetting) ?? []
+  const address: string | undefined = words.find(word => parseAddress(word))
+  return address !== undefined && !own.includes(address)
+}

@@ -1,0 +1,161 @@
+/** The notifications if clients stop coming, although each test request succeeds. The traffic ends at minute 20. */
+import { describe, expect, test } from 'vitest'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
+import { reportOf, show, withReports } from '../../cluster/support.ts'
+import { generate, minute, type Request } from './generate.ts'
+import { service } from './proxy.ts'
+import { Replay, type ReplayOptions } from './replay.ts'
+
+const end = 20 * minute
+const busy = generate({ seed: 1, hours: 1, visitsPerHour: 1_500 })
+const thin = generate({ seed: 2, hours: 1, visitsPerHour: 40 })
+const sources = ['nginx', 'haproxy', 'counters'] as const
+
+const without = (all: readonly Request[], from = end, until = 60 * minute) =>
+  all.filter(({ time }) => time < from || time >= until)
+
+async function start(requests: readonly Request[], options: Partial<ReplayOptions> = {}): Promise<Replay> {
+  const replay = new Replay(requests, { source: 'nginx', ...options }, end - 6.5 * minute)
+  await replay.playUntil(end - minute)
+  replay.director.advance(end)
+  return replay
+}
+
+/** The log of keepalived shows a takeover at this moment, and the proxy has no past. */
+function failOver(replay: Replay): void {
+  const { now } = replay.director
+  replay.failOver()
+  replay.director.advance(now + 25_000)
+  replay.edit = snapshot => {
+    const master = { kind: 'failover', since: snapshot.ended - (replay.director.now - now) } as const
+    const views = snapshot.views.map(view => ({
+      ...view,
+      instances: view.instances?.map(each => ({ ...each, past: { ...each.past, master } })),
+    }))
+    return { ...snapshot, views } as Snapshot
+  }
+}
+
+async function play(replay: Replay, minutes: number): Promise<string> {
+  return (await replay.playUntil(minutes * minute)).map(({ state }) => state).join(' ')
+}
+
+const firstLine = async (replay: Replay) => show(await replay.takeSnapshot()).split('\n')[0]
+
+describe('clients that vanish with a failover', () => {
+  test.each(sources)('are an alarm until they are back, with %s', async source => {
+    const replay = await start(without(busy, end, 40 * minute), { source })
+    failOver(replay)
+    expect(await firstLine(replay)).toMatch(/is CRITICAL: .* stopped coming .*Suspect: the failover to/)
+    expect(await play(replay, 23)).toBe('CRITICAL')
+    expect(await play(replay, 40)).toBe('CRITICAL')
+    expect(await play(replay, 43)).toBe('CRITICAL OK')
+  })
+
+  test('are back although the night has begun', async () => {
+    const night = without(busy, 0, 30 * minute).filter(({ visitor }) => visitor % 5 === 0)
+    const replay = await start([...without(busy), ...night])
+    failOver(replay)
+    expect(await play(replay, 29)).toBe('CRITICAL')
+    expect(await play(replay, 45)).toBe('CRITICAL OK')
+  })
+
+  test('are not back if only a few neighbours still come', async () => {
+    const neighbours = without(busy, 0, end).filter((_, at) => at % 20 === 0)
+    const replay = await start([...without(busy), ...neighbours])
+    failOver(replay)
+    expect(await play(replay, 50)).toBe('CRITICAL')
+  })
+
+  test('on purpose send one notification, which --confirm-repair ends', async () => {
+    const replay = await start(without(busy))
+    failOver(replay)
+    expect(await play(replay, 30)).toBe('CRITICAL')
+    expect(show(await replay.takeSnapshot())).toContain('--confirm-repair')
+    await replay.takeSnapshot({ 'confirm-repair': true })
+    expect(await play(replay, 45)).toBe('CRITICAL OK')
+    expect(await firstLine(replay)).not.toContain('stopped')
+  })
+
+  test('are UNKNOWN if the source of their traffic is lost', async () => {
+    const replay = await start(without(busy))
+    failOver(replay)
+    expect(await play(replay, 25)).toBe('CRITICAL')
+    replay.edit = snapshot => ({
+      ...snapshot,
+      views: snapshot.views.map(view => ({ ...view, programs: [] })),
+    })
+    expect(await play(replay, 35)).toBe('CRITICAL UNKNOWN')
+  })
+})
+
+describe('nothing is sent', () => {
+  test.each(sources)('if the clients follow a failover, with %s', async source => {
+    const replay = await start(busy, { source })
+    failOver(replay)
+    expect(await firstLine(replay)).toMatch(/is OK(?!.*stopped)/)
+    expect(await play(replay, 30)).toBe('')
+  })
+
+  test('if a buffered log of the new director is still empty', async () => {
+    const replay = await start(busy, { flush: 120 })
+    failOver(replay)
+    expect(await firstLine(replay)).toMatch(/is OK(?!.*stopped)/)
+    expect(await play(replay, 30)).toBe('')
+  })
+
+  test('if a failover meets a pause of thin traffic', async () => {
+    const replay = await start(without(thin))
+    failOver(replay)
+    expect(await play(replay, 30)).toBe('')
+  })
+
+  test.each(sources)('if a batch job ends, but status says so, with %s', async source => {
+    const replay = await start(without(busy), { source })
+    expect(await play(replay, 30)).toBe('')
+    expect(await firstLine(replay)).toMatch(
+      /is OK: .*, but the clients of \S+ stopped coming (?:9|10) min ago/,
+    )
+    // A later failover is no suspect.
+    failOver(replay)
+    expect(await play(replay, 40)).toBe('')
+  })
+})
+
+describe('after an outage', () => {
+  const refusal = reportOf(
+    { host: '192.0.2.10', check: 'check_vip_service', port: 80 },
+    'connections-failed',
+    'refused',
+    {
+      clients: 'all fail',
+      about: { services: [service] },
+      values: { reason: 'refused', symptom: 'connection refused', connections: 3 },
+    },
+  )
+  const breakService = (snapshot: Snapshot) =>
+    withReports(snapshot, { ...refusal, observed: { requests: [{ answers: false, servers: [] }] } })
+
+  async function playOutage(requests: readonly Request[]): Promise<Replay> {
+    const replay = await start(requests)
+    replay.edit = breakService
+    expect(await play(replay, 25)).toBe('CRITICAL')
+    replay.edit = snapshot => snapshot
+    return replay
+  }
+
+  test('a RECOVERY waits for the steady clients', async () => {
+    const replay = await playOutage(without(busy, end, 40 * minute))
+    expect(await play(replay, 38)).toBe('CRITICAL')
+    expect(await firstLine(replay)).toMatch(/is CRITICAL: .* stopped coming/)
+    expect(await play(replay, 43)).toBe('CRITICAL OK')
+  })
+
+  test('it comes at once if they are back', async () => {
+    expect(await play(await playOutage(without(busy, end, 24.5 * minute)), 26.5)).toBe('CRITICAL OK')
+  })
+
+  test('test requests are enough for a website without steady clients', async () => {
+    expect(await play(await playOutage(without(thin)), 26.5)).toBe('CRITICAL OK')
+  })
+})
