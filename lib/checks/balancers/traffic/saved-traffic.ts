@@ -13,10 +13,12 @@ import {
   bucketRangeSeconds,
   countIdle,
   defaultFailureThreshold,
+  freshSeconds,
   type HistoryBucket,
   maxBuckets,
   maxPastBuckets,
   minFailures,
+  presentSeconds,
   roundSeconds,
   shareOf,
   slowMs,
@@ -185,7 +187,16 @@ function isCalm({ stretches: buckets }: SavedSubjectTraffic): boolean {
 
 /** Reduces about the last minute to one or two buckets. They still show whether the clients have stopped coming. */
 function condense({ stretches: buckets }: SavedSubjectTraffic): TimeBucket[] {
-  const end: number = countIdle({ stretches: buckets })
+  const measureRate = (part: readonly TimeBucket[]): number => {
+    const { requests, seconds } = sumPresent({ stretches: part })
+    return requests / seconds
+  }
+  // With counters, the bucket since the last run may begin with some seconds of the usual traffic.
+  const hasDropped: boolean =
+    Number(buckets[1]?.age) > freshSeconds &&
+    Number(buckets[1]?.age) < presentSeconds &&
+    measureRate(buckets.slice(0, 1)) < measureRate(buckets.slice(1)) / 2
+  const end: number = countIdle({ stretches: buckets }) || Number(hasDropped)
   return (end > 0 ? [buckets.slice(0, end), buckets.slice(end)] : [buckets]).map(part =>
     sumPresent({ stretches: part }),
   )
