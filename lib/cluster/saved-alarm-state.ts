@@ -29,7 +29,7 @@ export async function loadAlarmState(options: ClusterOptions, probes: Probes): P
 
 /**
  * Saves the state line of a finding and replaces it with a receipt.
- * If saving fails, the output keeps the line: an ugly notification is better than a lost one.
+ * If the numbered services could not load it, the output keeps the line: an ugly notification is better than a lost one.
  */
 export async function saveAlarmState(
   finding: Finding,
@@ -44,8 +44,16 @@ export async function saveAlarmState(
   const last: string = makeKey(options.previous?.receipt ?? '', options)
   for (const { name } of older.slice(0, 1 - maxFiles))
     if (name !== last) await openStored(clusterFiles.pager, name, probes).remove()
-  const isSaved: boolean = await openStored(clusterFiles.pager, makeKey(receipt, options), probes).save(
-    finding.memory,
-  )
-  return isSaved ? { ...finding, memory: receipt } : finding
+  const file = openStored(clusterFiles.pager, makeKey(receipt, options), probes)
+  await file.save(finding.memory)
+  return file.path === undefined || (await isPrivate(file.path, probes))
+    ? finding
+    : { ...finding, memory: receipt }
+}
+
+/** True if a file is in the /var/tmp of a unit with PrivateTmp, such as that of `serve`. Checks outside the unit cannot see it. */
+async function isPrivate(path: string, probes: Probes): Promise<boolean> {
+  if (!path.startsWith('/var/tmp/')) return false
+  const mounts = await probes.readFile('/proc/self/mountinfo', 16_000_000)
+  return !mounts.ok || /\/systemd-private-\S+ \/var\/tmp /.test(`${mounts.value}`)
 }

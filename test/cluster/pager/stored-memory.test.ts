@@ -2,9 +2,11 @@ import { expect, test } from 'vitest'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
-import { previousResults } from '../../../lib/cluster/wire/alarm-state.ts'
+import { saveAlarmState } from '../../../lib/cluster/saved-alarm-state.ts'
+import { memoryLabel, previousResults } from '../../../lib/cluster/wire/alarm-state.ts'
+import { state } from '../../../lib/plugin/result/finding.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
-import { deafProbes } from '../../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../../support/probes.ts'
 import { healthy } from '../support.ts'
 import { ask, withPorts } from './support.ts'
 
@@ -46,6 +48,21 @@ test.each([
   ['a full disk', ['--memory', 'shop'], undefined],
 ])('%s still gets the line', async (_, words, files) => {
   expect(await alarm(words, files)).toMatch(/^for the next check: [\w-]{40}/)
+})
+
+test.each([
+  ['/var/tmp/lvs-checks-7', '/var/tmp/systemd-private-1a-lvs-checks@nagios.service-b2/tmp', false],
+  ['/var/tmp/lvs-checks-7', '/', true],
+  ['/var/cache/lvs-checks/user-7', '/var/tmp/systemd-private-1a-lvs-checks@nagios.service-b2/tmp', true],
+])('a file in %s, with /var/tmp from %s, gets a receipt: %s', async (directory, source, hasReceipt) => {
+  const probes: Probes = {
+    ...deafProbes,
+    store: { ...makeStateDirectory(), write: async name => success(`${directory}/${name}`) },
+    readFile: async () => success(Buffer.from(`61 40 8:1 ${source} /var/tmp rw - ext4 /dev/sda1 rw\n`)),
+  }
+  const finding = { ...state('CRITICAL', 'down'), memory: `${memoryLabel}abc` }
+  const saved = await saveAlarmState(finding, { memory: 'shop', about: 'clients' } as never, probes, 0)
+  expect(saved.memory).toBe(hasReceipt ? receipt : finding.memory)
 })
 
 test('only a line of its own is a receipt', () => {

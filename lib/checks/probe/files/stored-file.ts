@@ -50,6 +50,8 @@ export function nameFile(kind: StateFileDeclaration, key: string): string {
 export class StoredFile<Value> {
   /** After load(): when the file was saved, in milliseconds since the epoch. */
   savedAt: number | undefined
+  /** After save(): the path of the file. */
+  path: string | undefined
   /** The last failure. A missing file is not one, and neither is a state directory that the user has switched off. */
   failure: Failure | undefined
   #isForeign: boolean = false
@@ -87,6 +89,7 @@ export class StoredFile<Value> {
             `the stored file ${this.#name} would exceed the limit of ${formatSize(this.#maxBytes)}`,
           )
         : await this.#probes.store.write(this.#name, text, this.#area)
+    this.path = written.ok ? written.value : undefined
     if (written.ok) return true
     const { gap } = this.#declared
     if (written.kind === 'missing' && gap !== undefined) noteGap(gap, written, this.#probes)
