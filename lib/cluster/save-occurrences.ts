@@ -17,12 +17,19 @@ export async function savePast(
   const whole: Snapshot = await recordSettings(snapshot, key, probes, cluster)
   const { began, ended, directors, sightings: list, evidence } = addChanges(cluster, whole)
   const active: string[] = directors.flatMap(({ name, isActive }) => (isActive ? name : []))
-  const isSaved: boolean = await openOccurrences(snapshot.layout, key, probes).save({
+  const { run, confirmed, since: first } = snapshot.sightings ?? {}
+  const since: number | undefined = run === undefined ? began : first
+  const file = openOccurrences(snapshot.layout, key, probes)
+  const isSaved: boolean = await file.save({
     run: { began, ended, active },
     list,
     failovers: continueFailovers(snapshot, cluster),
     rates: evidence.rates,
     terms: cluster.terms,
+    since,
+    confirmed,
   })
-  return isSaved ? whole : { ...whole, hasNoStore: true }
+  if (isSaved) return { ...whole, savedState: { since, confirmed } }
+  const refusal = file.failure && { reason: file.failure.text, actions: file.failure.hint ?? [] }
+  return { ...whole, hasNoStore: true, ...(refusal && { savedState: { refusal } }) }
 }

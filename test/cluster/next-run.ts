@@ -15,7 +15,11 @@ export async function playRun(
   given: Partial<OccurrenceOptions> = {},
 ): Promise<Snapshot> {
   const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: '/shop.yaml', ...given }
-  const earlier = takeOver(await loadOccurrences(taken.layout, options, probes), options, taken.began)
+  const earlier = takeOver(
+    await loadOccurrences(taken.layout, options, probes, taken.began),
+    options,
+    taken.began,
+  )
   const snapshot: Snapshot = { ...taken, ...earlier }
   return savePast(snapshot, buildAndCacheCluster(snapshot), options, probes)
 }

@@ -36,6 +36,7 @@ export async function loadOccurrences(
   layout: Layout,
   options: OccurrenceOptions,
   probes: StateFileProbes,
+  now: number,
 ): Promise<LoadedOccurrences> {
   const observer: string = identifyObserver(options)
   const file: StoredFile<Occurrences> = openOccurrences(layout, options, probes)
@@ -43,10 +44,8 @@ export async function loadOccurrences(
   if (file.failure !== undefined) return { observer, sightings: { list: [] }, hasNoStore: true }
   const { list, ...rest } = saved ?? (await loadOlder(layout, options, probes))
   const kept: readonly Occurrence[] = options['forget-sources'] ? forgetSources(list) : list
-  return {
-    observer,
-    sightings: { ...rest, list: options['confirm-repair'] ? kept.map(endAlarm) : kept },
-  }
+  const change = options['confirm-repair'] ? { list: kept.map(endAlarm), confirmed: now } : { list: kept }
+  return { observer, sightings: { ...rest, ...change } }
 }
 
 /**

@@ -111,7 +111,11 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
     const traffic = placeTrafficSettings(site, gathered)
     const notes: string[] = [...plan.notes, ...traffic.notes]
-    const earlier = takeOver(await loadOccurrences(gathered.layout, given, context.probes), given, began)
+    const earlier = takeOver(
+      await loadOccurrences(gathered.layout, given, context.probes, began),
+      given,
+      began,
+    )
     const snapshot = finish({
       ...gathered,
       reports: [...gathered.reports, ...compared],

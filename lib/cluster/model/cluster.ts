@@ -42,6 +42,7 @@ export interface Cluster
       | 'isLate'
       | 'isStarved'
       | 'hasNoStore'
+      | 'savedState'
       | 'age'
       | 'websites'
       | 'usedPools'
@@ -91,7 +92,7 @@ const usualGrace: number = 300
 const kept = new WeakMap<Snapshot['views'], { readonly from: Snapshot; readonly cluster: Cluster }>()
 
 /** The keys that a run adds to the snapshot after it has built the model. Of the stages, only `withSharedCauses` reads one. */
-const lateKeys: readonly (keyof Snapshot)[] = ['past', 'hasNoStore', 'notes', 'memory']
+const lateKeys: readonly (keyof Snapshot)[] = ['past', 'hasNoStore', 'savedState', 'notes', 'memory']
 
 /** Builds the model of a new snapshot, and caches it for the history and the judge. */
 export function buildAndCacheCluster(from: Snapshot): Cluster {
@@ -126,7 +127,8 @@ export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> 
     return withSharedCauses(buildCluster(taken, chosen))
   const { cluster } = known
   const settings = new ClusterSettings(taken, cluster, cluster.certificates, cluster.sightings)
-  return withSharedCauses({ ...cluster, settings, hasNoStore: taken.hasNoStore, notes: taken.notes ?? [] })
+  const { hasNoStore, savedState, notes = [] } = taken
+  return withSharedCauses({ ...cluster, settings, hasNoStore, savedState, notes })
 }
 
 /**
@@ -169,6 +171,7 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
     age,
     isStarved: snapshot.isStarved,
     hasNoStore: snapshot.hasNoStore,
+    savedState: snapshot.savedState,
     sightings: occurrences,
     terms: snapshot.sightings?.terms,
     observer: snapshot.observer,

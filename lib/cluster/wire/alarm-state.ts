@@ -26,6 +26,14 @@ export interface LostKey {
   readonly left?: number | undefined
 }
 
+/** Whether the state directory has followed an alarm without a gap. */
+export interface StateTracking {
+  /** Saved occurrences that begin after this time have replaced those of the alarm. */
+  readonly trustedUntil?: number | undefined
+  /** When a run has last noticed a gap. Absent if there was none, or if the user has confirmed the repair since. */
+  readonly lostAt?: number | undefined
+}
+
 /** The alarm state that a run saves for the next one. The monitoring system keeps it, or a receipt for it. */
 export interface SavedAlarmState {
   readonly stamp: string
@@ -43,6 +51,8 @@ export interface SavedAlarmState {
   readonly isChanging?: boolean
   /** The keys of lost servers, to track shared causes. Absent up to 0.12.0. */
   readonly lost?: readonly LostKey[]
+  /** Absent up to 0.13.0. */
+  readonly tracking?: StateTracking
 }
 
 /** The last results of the main service and the numbered services, as the monitoring system passes them in `--previous`. */
@@ -118,8 +128,13 @@ export function writeMemory(memory: SavedAlarmState): string {
     ended,
     notices,
     isChanging = false,
-    lost = [],
+    tracking: { trustedUntil, lostAt } = {},
   } = memory
+  // The tracking is encoded as a lost key without a name, which released versions ignore.
+  const lost: LostKey[] = [
+    ...(memory.lost ?? []),
+    ...(trustedUntil || lostAt ? [{ key: '', began: trustedUntil, left: lostAt }] : []),
+  ]
   const pairs = notices.map(notice => notice && [notice.state, notice.text, ...(notice.lines ?? [])])
   const json = JSON.stringify([
     stamp,
@@ -146,9 +161,11 @@ export function readMemory(output: string): SavedAlarmState | undefined {
     const json = process
       .getBuiltinModule('node:zlib')
       .inflateSync(packed, { maxOutputLength: maxMemoryBytes })
-    const [stamp, seen, seenState, state, notified, ended, notices, isChanging, ...lost] = toList(
+    const [stamp, seen, seenState, state, notified, ended, notices, isChanging, ...rest] = toList(
       JSON.parse(json.toString()),
     )
+    const lost: LostKey[] = rest.map(toLostKey)
+    const tracking: LostKey | undefined = lost.at(-1)?.key === '' ? lost.pop() : undefined
     return {
       stamp: toText(stamp),
       seen: toLevels(seen),
@@ -158,7 +175,8 @@ export function readMemory(output: string): SavedAlarmState | undefined {
       ended: toList(ended).map(toText),
       notices: toList(notices).map(each => (each === null ? undefined : toNotice(each))),
       ...(isChanging === true && { isChanging }),
-      ...(lost.length > 0 && { lost: lost.map(toLostKey) }),
+      ...(lost.length > 0 && { lost }),
+      ...(tracking && { tracking: { trustedUntil: tracking.began, lostAt: tracking.left } }),
     }
   } catch {
     return undefined

@@ -116,5 +116,9 @@ export const occurrencesSchema = z.object({
   failovers: lenient(failoversSchema),
   rates: lenient(z.array(clientRateSchema).max(20_000)),
   terms: termsSchema.optional(),
+  /** When the first run of this file began. Absent if 0.13.0 has created it. */
+  since: time.optional(),
+  /** When the user has last run --confirm-repair. */
+  confirmed: time.optional(),
 })
 export type Occurrences = TypeOf<typeof occurrencesSchema>

@@ -6,7 +6,7 @@ import { problemSchema, reportSchema, viewSchema } from './answer.ts'
 import { type Certificate, certificateEnd } from './certificate.ts'
 import { collectionErrorSchema } from './collection-error.ts'
 import { descriptionSchema } from './description/description.ts'
-import { actions, flag, name, names, port, rule, seconds, states, text, time } from './fields.ts'
+import { actions, flag, longText, name, names, port, rule, seconds, states, text, time } from './fields.ts'
 import { layoutSchema } from './layout.ts'
 import { occurrenceSchema, occurrencesSchema } from './occurrences.ts'
 import { databaseSchema, replicaSchema } from './replication.ts'
@@ -133,6 +133,11 @@ export const snapshotSchema = z.object({
   sightings: occurrencesSchema.optional(),
   /** True if the occurrences could not be loaded or saved, so no notification may wait for a later run. */
   hasNoStore: flag,
+  /** The saved occurrences after this run, and why it could not save them. Absent if the state directory is switched off. */
+  savedState: occurrencesSchema
+    .pick({ since: true, confirmed: true })
+    .extend({ refusal: z.object({ reason: longText, actions }).optional() })
+    .optional(),
   /**
    * Who has taken the snapshot. It begins with `service` or `person`.
    * Runs with the same observer have the same rights on the hosts.

@@ -255,7 +255,7 @@ describe.each(listReleasesSince('0.13.0'))('an agent of %s', release => {
 describe.each(releasesWithHosts)('the store of a monitoring host of %s', release => {
   test('knows how long a replica has been waiting', async () => {
     const host = openHost(release, 'monitor')
-    const { sightings } = await loadOccurrences(host.look.layout, host.options, host.probes)
+    const { sightings } = await loadOccurrences(host.look.layout, host.options, host.probes, host.look.began)
     const [replica] = findReplicas(host.look, sightings, host.deadline.today()) ?? []
     expect(replica?.seconds).toBeGreaterThanOrEqual(10)
   })

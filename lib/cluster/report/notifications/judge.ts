@@ -37,6 +37,7 @@ import {
 } from './client-alarms.ts'
 import { fitNotification, sanitizeForNotification, writeStep, writeStepLines } from './format.ts'
 import { holdAlarm, holdState } from './hold.ts'
+import { addStateLoss, provesRecovery, replaceLostMemory, trackState } from './lost-state.ts'
 import { explainUnknownRedundancy, reportRedundancyAlarms } from './redundancy.ts'
 
 const maxListed = 10
@@ -51,22 +52,26 @@ interface AlarmContext extends AlarmReport {
 
 /** Returns the verdict for `--about`. */
 export function judgeQuestion(summary: Summary, options: ClusterOptions): Finding {
-  const { about, previous } = options
+  const { about, previous: given } = options
+  const { cluster } = summary
   const blindness: string | undefined = about === 'redundancy' ? explainUnknownRedundancy(summary) : undefined
-  if (previous !== undefined && blindness !== undefined) return holdState(previous, blindness)
-  const notified = joinLevels(previous === undefined ? [] : listNotified(previous))
-  const answer = about === 'clients' ? reportClientAlarms(summary) : reportRedundancyAlarms(summary, notified)
+  if (given !== undefined && blindness !== undefined) return holdState(given, blindness)
+  const notified = joinLevels(given === undefined ? [] : listNotified(given))
+  const found = about === 'clients' ? reportClientAlarms(summary) : reportRedundancyAlarms(summary, notified)
   const status = writeCommandLine('status', nameCluster(options))
-  const mayRecover: boolean = about === 'clients' && answer.alarms.size === 0
-  const kept: Finding | undefined =
-    mayRecover && previous ? holdAlarm(previous, summary.cluster, status) : undefined
+  const mayRecover: boolean = about === 'clients' && found.alarms.size === 0
+  const kept: Finding | undefined = mayRecover && given ? holdAlarm(given, cluster, status) : undefined
   if (kept !== undefined) return kept
+  const tracking = trackState(cluster, options)
+  const isLost: boolean = tracking.lostAt !== undefined && !provesRecovery(found, cluster, options)
+  const answer: AlarmReport = isLost ? addStateLoss(found, cluster, status) : found
   const writer: AlarmContext = { ...answer, status, summary, isNotification: isBrief(options) }
   if (answer.alarms.size === 0) return reportCalm(writer, about === 'clients')
   const finding: Finding = reportAlarms(answer.alarms, notified, writer)
-  if (previous === undefined) return finding
-  const news = assignAlarms(answer, previous, summary.cluster.ended)
-  const memory = writeMemory({ ...news, notices: writeNotices(news, previous, writer) })
+  if (given === undefined) return finding
+  const previous: PreviousResults = replaceLostMemory(given, answer)
+  const news = assignAlarms(answer, previous, cluster.ended)
+  const memory = writeMemory({ ...news, tracking, notices: writeNotices(news, previous, writer) })
   return { ...finding, state: news.state, memory }
 }
 

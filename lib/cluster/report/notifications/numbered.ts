@@ -18,7 +18,7 @@ export const noFurtherAlarm: string = 'No further alarm: the main service has no
 const recovery: string = 'This alarm has ended, and the main service has none'
 
 /** Returns the result that the main service has saved for the service with this number. It needs no model of the cluster. */
-export function judgeNumbered(number: number, { states, memory, receipt }: PreviousResults): Finding {
+export function judgeNumbered(number: number, { states, isHard, memory, receipt }: PreviousResults): Finding {
   const notice = memory?.notices[number - 2]
   if (notice !== undefined)
     return state(notice.state, sanitizeForNotification(notice.text), {
@@ -26,14 +26,15 @@ export function judgeNumbered(number: number, { states, memory, receipt }: Previ
     })
   const isOk: boolean = states[number - 1] === 'OK'
   if (states[0] === 'OK') return state('OK', isOk ? noFurtherAlarm : recovery)
-  if (memory === undefined && receipt !== undefined)
+  // One notification about the missing file is enough, so only the first numbered service changes its state.
+  if (memory === undefined && receipt !== undefined && isHard)
     return state(
-      'UNKNOWN',
-      'The check cannot tell whether more has failed: it does not find the stored result of the main service',
+      number === 2 ? 'UNKNOWN' : (states[number - 1] ?? 'OK'),
+      'The check cannot tell whether more has failed: the state directory lacks the result of the main service',
       {
         actions: [
           fix(
-            'If several hosts or users run the checks, write notify: { memory: output } in the site file, and generate the objects again',
+            'If nobody has deleted it, several hosts or users may run the checks. Then write notify: { memory: output } in the site file, and generate the objects again',
           ),
         ],
       },
