@@ -28,6 +28,7 @@ import { findOtherKeepalived } from '#shared/other-servers/other-keepalived.ts'
 import { findStandbyScript } from '#shared/standby-script.ts'
 import { compare, isAsConfigured } from './compare/compare.ts'
 import type { DriftFacts, ExpectedTableFacts } from './facts.ts'
+import { markKeptFlows } from './health/gather/kept-flows.ts'
 import { repeatChecks } from './health/gather/repeat-checks.ts'
 import { concealChecks, readExpected } from './inputs/gather/config.ts'
 import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
@@ -63,7 +64,8 @@ export async function gatherDrift(
     deadline,
   )
   const canAsk = options.table === undefined && !options['no-health-checks']
-  const facts = canAsk ? await repeatChecks(settled, read, options, probes, deadline) : settled
+  const checked = canAsk ? await repeatChecks(settled, read, options, probes, deadline) : settled
+  const facts = await markKeptFlows(checked, probes, deadline)
   const { expected } = facts
   if (!expected.ok) return facts
   const more =

@@ -33,7 +33,7 @@ import { judgeGlobals } from './differences/judge/whole-kernel.ts'
 import type { DriftFacts, TableFacts } from './facts.ts'
 import { findFailedHosts, judgeHosts } from './health/judge/failed-hosts.ts'
 import { attachHealth } from './health/judge/reasons.ts'
-import { judgeIgnored } from './health/judge/still-used.ts'
+import { judgeIgnored, judgeKeptFlows } from './health/judge/still-used.ts'
 import { judgeErrors, judgeNothing, judgeRulesFile, reportExcess, reportUnreadable } from './inputs/judge.ts'
 import { listDriftLabels } from './labels.ts'
 import { judgeLoad, judgeSize } from './load/judge.ts'
@@ -148,6 +148,7 @@ function judgeTable(
     ...judgeOutages(outages, hosts, canRepair),
     ...judgeRefusals(services),
     ...judgeIgnored(services),
+    ...judgeKeptFlows(services),
     ...judgeHosts(hosts, outages, options, canRepair),
     ...judgeServers(unreported, options, canRepair),
     ...judgeSettings(services, canRepair),

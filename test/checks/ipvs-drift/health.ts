@@ -74,6 +74,21 @@ const ask = (
   return onHost({ config, files, commands, answers }, '--ipvsadm', '-t', '30')
 }
 
+/** 192.0.2.12 fails its health check and has weight 0. Its flow has these seconds left in each reading. */
+const askAboutFlow = (...seconds: number[]) =>
+  ask(
+    virtual(
+      '192.0.2.10 514',
+      'protocol UDP',
+      'inhibit_on_failure',
+      real('192.0.2.11 514'),
+      real('192.0.2.12 514'),
+    ),
+    kernel('-u 192.0.2.10:514 -s rr', '192.0.2.11:514', '192.0.2.12:514 -g -w 0'),
+    { '192.0.2.11:514': '' },
+    seconds.map(left => `UDP CB007105 9000 C000020A 0202 C000020C 0202 UDP         LOCAL      ${left}\n`),
+  )
+
 /** The repeated health checks name the cause. */
 export const health: Scenarios = {
   'the health page has moved': {
@@ -281,6 +296,19 @@ export const health: Scenarios = {
     state: 'WARNING',
     rules: ['failed-server-used'],
     names: ['192.0.2.11:80', '/health answers 500'],
+  },
+  'a UDP client keeps sending to a failed real server': {
+    ...askAboutFlow(299, 299, 299),
+    state: 'CRITICAL',
+    rules: ['udp-clients-stay', 'real-server-inhibited'],
+    names: ['192.0.2.12:514', 'weight 0', 'connection refused'],
+    hints: ['inhibit_on_failure', 'expire_nodest_conn=1'],
+  },
+  'a failed real server only has an idle UDP flow': {
+    ...askAboutFlow(299, 299, 297),
+    state: 'WARNING',
+    rules: ['real-server-inhibited'],
+    names: ['192.0.2.12:514'],
   },
   'keepalived checks too rarely to wait for it': {
     ...ask(

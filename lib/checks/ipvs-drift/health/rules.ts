@@ -38,6 +38,16 @@ export const healthRules = {
     when: 'a real server fails its health check, but keepalived still sends clients to it',
     reads: ['keepalived.conf', 'ip_vs table', 'connections'],
   },
+  'udp-clients-stay': {
+    state: 'CRITICAL',
+    basis: 'inferred',
+    values: declareValues<HealthValues>(),
+    clients: 'some fail',
+    shows: 'member',
+    explains: ['real-server-inhibited'],
+    when: 'a real server fails its health check and has weight 0, but UDP clients that keep their port still send to it',
+    reads: ['keepalived.conf', 'ip_vs table', 'ip_vs connections', 'connections'],
+  },
   'real-server-missing': {
     ...serverDown,
     when: 'a real server is configured but missing from the IPVS table: its health check failed, or somebody removed it',

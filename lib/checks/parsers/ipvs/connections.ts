@@ -94,10 +94,7 @@ function readSeconds(digits: string = ''): number {
 
 const hex = '[\\dA-Fa-f]{4}'
 const address = `${hex}(?:${hex}|(?::${hex}){7})`
-const line = new RegExp(
-  `^TCP +(${address}) (${hex}) (${address} ${hex}) (${address}) (${hex}) ([A-Z_]+) +(LOCAL|SYNC) +(\\d+)\n`,
-  'gm',
-)
+const fields = `(${address}) (${hex}) (${address} ${hex}) (${address}) (${hex}) ([A-Z_]+) +(LOCAL|SYNC) +(\\d+)\n`
 
 /**
  * Returns the connections that are new in the second snapshot. The check only reads the start of a long list.
@@ -113,12 +110,16 @@ export function selectNewConnections(
 }
 
 /**
- * Parses the TCP connections in `/proc/net/ip_vs_conn_sync` that this director forwards itself (ip_vs_conn_sync_seq_show in
+ * Parses the TCP connections or UDP flows in `/proc/net/ip_vs_conn_sync` that this director forwards itself (ip_vs_conn_sync_seq_show in
  * ip_vs_conn.c). Ignores persistence templates, which have no client port, and a line that is cut at the end.
  * With `origin` SYNC, returns instead the copies of those that the other director forwards.
  */
-export function parseConnections(text: string, origin: 'LOCAL' | 'SYNC' = 'LOCAL'): IpvsConnection[] {
-  const lines = text.matchAll(line)
+export function parseConnections(
+  text: string,
+  origin: 'LOCAL' | 'SYNC' = 'LOCAL',
+  protocol: 'TCP' | 'UDP' = 'TCP',
+): IpvsConnection[] {
+  const lines = text.matchAll(new RegExp(`^${protocol} +${fields}`, 'gm'))
   const connections: IpvsConnection[] = []
   // Thousands of lines: this is faster than a list of names.
   for (const {

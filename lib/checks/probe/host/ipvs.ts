@@ -125,17 +125,18 @@ export async function readServiceCounters(
 const sampleSize = 512 * 1024
 
 /**
- * Returns the TCP connections that this director forwards: all of them, or a sample. Every user may read them.
+ * Returns the TCP connections or UDP flows that this director forwards: all of them, or a sample. Every user may read them.
  * With `origin` set to `SYNC`, it returns those that the other director forwards, which the sync daemons copy.
  */
 export async function readConnections(
   pid: number | undefined,
   probes: Pick<Probes, 'readFileStart'>,
   origin?: 'SYNC',
+  protocol?: 'UDP',
 ): Promise<Outcome<readonly IpvsConnection[]>> {
   const path = `${netDirectory(pid)}/ip_vs_conn_sync`
   const content = await readKernelFileStart(path, sampleSize, formats.connections, probes)
-  return content.ok ? success(parseConnections(content.value, origin)) : content
+  return content.ok ? success(parseConnections(content.value, origin, protocol)) : content
 }
 
 /**

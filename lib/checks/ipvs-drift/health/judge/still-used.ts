@@ -1,4 +1,5 @@
 import { type Phrase, say } from '@lvs/plugin/text'
+import { setSysctls } from '#advice/persistent-fixes.ts'
 import { daemon, fix, inspect, runAfter } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
@@ -40,6 +41,27 @@ export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
       actions: [
         inspect('Check whether its health checker hangs', 'check_lvs_director'),
         isOnce ? runAfter('If this alarm lasts,', daemon.restart) : fix('Restart it', daemon.restart),
+      ],
+    }),
+  ]
+}
+
+/** Judges the failed real servers that keep their UDP clients despite weight 0. */
+export function judgeKeptFlows(services: readonly ServiceDrift[]): Finding[] {
+  const kept = listServers(services).filter(({ pair }) => pair.health?.hasFlows)
+  if (kept.length === 0) return []
+  const pairs = kept.map(({ pair }) => pair)
+  const text = say`UDP clients stay with ${nameHosts(pairs)} despite weight 0, although the health check fails: ${listReasons(pairs) ?? ''}`
+  return [
+    report('udp-clients-stay', text, {
+      about: aboutServers(kept),
+      values: valuesOf(pairs),
+      actions: [
+        fix('Remove inhibit_on_failure from its virtual server, and reload keepalived'),
+        setSysctls(
+          [['net.ipv4.vs.expire_nodest_conn', 1]],
+          'Let IPVS end the flows of a removed real server',
+        ),
       ],
     }),
   ]
