@@ -38,6 +38,7 @@ import { describeLastRun, gatherLog, listSelfAddressed } from './log/gather.ts'
 import { addTrackedFiles } from './log/tracked-files.ts'
 import { type DirectorOptions, directorDefaults } from './options.ts'
 import type { MtuRejections } from './path/facts.ts'
+import { findLatePackets } from './path/gather/late-packets.ts'
 import { gatherPath } from './path/gather/path.ts'
 import { watchRejections } from './path/gather/rejections.ts'
 import { readArpIgnore, readVmacs } from './path/gather/settings.ts'
@@ -172,6 +173,8 @@ async function readLocal(
   const takeovers = roles.flatMap(({ last }) => (last?.to === 'MASTER' ? last.time : []))
   const localServers = valueIfOk(network)?.localServers
   const request = { vips, localServers, isPrivileged, restless, takeovers, skipsCables: options['no-ping'] }
+  const watching =
+    canAsk && network.ok ? findLatePackets({ expected: known, vips }, roles, probes, deadline) : undefined
   const path =
     found === undefined || known === undefined || table === 'unseen'
       ? undefined
@@ -187,6 +190,9 @@ async function readLocal(
           probes,
           deadline,
         )
+  const ofPath =
+    !hasServers && canAsk ? { settings: { arpIgnore: await readArpIgnore(instances, probes) } } : path
+  const late = await watching
   const settings = await gatherSettings(known, table, probes)
   const isFollowed = located.ok && located.value.origin === 'process'
   const facts: LocalFacts = {
@@ -207,7 +213,7 @@ async function readLocal(
     network,
     ownVips: model && table === undefined ? await gatherOwnVips(model, probes, deadline) : undefined,
     ipvs,
-    path: !hasServers && canAsk ? { settings: { arpIgnore: await readArpIgnore(instances, probes) } } : path,
+    path: late ? { ...ofPath, late } : ofPath,
     vmacs:
       canAsk && instances.some(({ usesVmac }) => usesVmac) ? await readVmacs(instances, probes) : undefined,
     syncDaemons,

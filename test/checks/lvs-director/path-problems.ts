@@ -145,6 +145,16 @@ const cable = { address: '192.0.2.22', link: 'eth0', mtu: 1500 }
 const large = { ...cable, losesLarge: true } as const
 const twin = { address: '192.0.2.2', mac: '00:00:5e:00:53:66' }
 
+const deadServer = {
+  service: 'TCP 192.0.2.10:80',
+  virtual: '192.0.2.10:80',
+  address: '192.0.2.22',
+  port: 80,
+  weight: 1,
+  connections: 4,
+  failure: 'refused',
+} as const
+
 const wayBack = { client: '203.0.113.5', server: '198.51.100.31', link: 'eth1' }
 
 const offLink = (isRouter: boolean) =>
@@ -268,7 +278,30 @@ export const pathProblems = {
       hints: ['the real servers accept', 'MSS to 1452'],
     },
   },
+  'packets-for-former-vip': {
+    'a router keeps the MAC address': {
+      facts: backup(withPath({ late: { vips: [vip], perSecond: 5 } })),
+      names: [vip, '5 packets a second'],
+      hints: [`-eni eth0 dst host ${vip}`],
+    },
+  },
   'clients-unanswered': {
+    'a dead server keeps its clients': {
+      facts: master(withPath({ dead: [deadServer] })),
+      names: ['192.0.2.10:80', '192.0.2.22', 'refuses connections'],
+      hints: ['port 80'],
+    },
+    'the only real server behind NAT is dead, so its route is not the cause': {
+      facts: master(withHalfOpen({ usesNat: true, isOneWay: true }), facts => {
+        Object.assign(facts.path ?? {}, { dead: [{ ...deadServer, failure: 'unreachable' }] })
+      }),
+      names: ['192.0.2.22', 'is unreachable'],
+    },
+    'a dead server with weight 0 keeps its persistent clients': {
+      facts: master(withPath({ dead: [{ ...deadServer, weight: 0, failure: 'timeout' }] })),
+      names: ['192.0.2.22', 'weight 0'],
+      hints: ['expire_quiescent_template=1'],
+    },
     'NAT has never worked': {
       facts: master(withHalfOpen({ usesNat: true, isOneWay: true })),
       names: ['no client of 192.0.2.10:80', 'route back from 192.0.2.22'],

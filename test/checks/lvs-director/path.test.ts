@@ -20,7 +20,7 @@ const only22 = (device: string) => `${device}\t160200C0\t00000000\t0005\t0\t0\t0
 const recorded = (name: string) =>
   readFileSync(new URL(`../../fixtures/connections/${name}.txt`, import.meta.url), 'utf8')
 
-const table = (weight: number) => {
+const table = (weight: number, flags: string) => {
   const servers = [21, 22, 23, 24].map(
     last =>
       `  -> C00002${last.toString(16)}:0050      Route   ${last === 22 ? weight : 1}      0          0         \n`,
@@ -28,7 +28,7 @@ const table = (weight: number) => {
   const text = `IP Virtual Server version 1.2.1 (size=4096)
 Prot LocalAddress:Port Scheduler Flags
   -> RemoteAddress:Port Forward Weight ActiveConn InActConn
-TCP  C000020A:0050 rr  
+TCP  C000020A:0050 rr ${flags}
 ${servers.join('')}`
   const { table: found } = parseTable(text, 'proc')
   if (found === undefined) throw new Error('the table has an unknown format')
@@ -44,6 +44,8 @@ const links = JSON.stringify([link('eth0', '192.0.2.2'), link('eth1', '198.51.10
 interface World {
   readonly files?: Readonly<Record<string, string | (() => string)>>
   readonly weight?: number
+  /** The flags of the virtual server. */
+  readonly flags?: string
   /** The last numbers of the addresses of the configured real servers. */
   readonly servers?: readonly number[]
   readonly localServers?: readonly string[]
@@ -51,7 +53,8 @@ interface World {
 }
 
 /** The path of a director with one virtual server and four real servers, and the programs that were started. */
-async function look({ files = {}, weight = 1, servers = [21, 22, 23, 24], localServers, programs }: World) {
+async function look(world: World) {
+  const { files = {}, weight = 1, flags = '', servers = [21, 22, 23, 24], localServers, programs } = world
   const all: NonNullable<World['files']> = {
     '/proc/net/route': `${title}${eth0}${eth1}`,
     '/proc/net/ip_vs_conn_sync': recorded('well'),
@@ -89,7 +92,14 @@ async function look({ files = {}, weight = 1, servers = [21, 22, 23, 24], localS
   const vips: HeldVip[] = [
     { address: '192.0.2.10', interface: 'eth0', prefix: 24, quiet: false, dadFailed: false },
   ]
-  const asked = { expected, vips, localServers, table: table(weight), pid: undefined, isPrivileged: false }
+  const asked = {
+    expected,
+    vips,
+    localServers,
+    table: table(weight, flags),
+    pid: undefined,
+    isPrivileged: false,
+  }
   return { path: await within(20, deadline => gatherPath(asked, probes, deadline)), started }
 }
 
@@ -172,6 +182,17 @@ describe('answers to clients', () => {
     const [used, unused] = [await look({ files }), await look({ files, weight: 0 })]
     expect(used.path.answers).toMatchObject({ value: [{ virtual: '192.0.2.10:80' }] })
     expect(JSON.stringify(unused.path.answers)).not.toContain('192.0.2.22')
+  })
+  test.each([
+    [0, true],
+    [1, false],
+  ])('weight 0 with persistence and expire_quiescent_template %i', async (value, counts) => {
+    const files = {
+      '/proc/net/ip_vs_conn_sync': recorded('one-silent'),
+      '/proc/sys/net/ipv4/vs/expire_quiescent_template': `${value}\n`,
+    }
+    const { path } = await look({ files, weight: 0, flags: 'persistent 300 FFFFFFFF' })
+    expect(JSON.stringify(path.answers).includes('192.0.2.22')).toBe(counts)
   })
 })
 

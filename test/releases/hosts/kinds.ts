@@ -22,6 +22,7 @@ const kinds: Readonly<Record<string, RegExp>> = {
   'loaded settings, or version of a proxy': /\/own-settings-[\da-f]+$/,
   'sent settings': /\/own-settings-sent(?:-before)?$/,
   'counters of the kernel': /\/(?:counters|icmp[46])-\d+$/,
+  'packets for former VIPs': /\/late-packets-\d+$/,
   'counters of own services': /\/own-\d+$/,
   'counters of served ports': /\/served-\d+$/,
   'log of keepalived': /\/states-of-keepalived-/,

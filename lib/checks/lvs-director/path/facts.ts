@@ -9,6 +9,9 @@ import type { SlowLink } from '#shared/kernel/facts.ts'
 export interface DirectorPathFacts {
   /** How many clients get responses. Only if this host has VIPs. */
   readonly answers?: Outcome<readonly VirtualAnswers[]>
+  /** Only if real servers without a working health check have clients that may fail. */
+  readonly dead?: readonly DeadServer[]
+  readonly late?: LatePackets
   /** The routes to some of the real servers that packets may not reach. */
   readonly ways?: readonly ServerPathFacts[]
   /** Pings to real servers, if some of them got lost. */
@@ -91,6 +94,26 @@ export interface VirtualAnswers {
   readonly retries?: SynRetries
   /** With NAT: true if the kernel has counted packets to the real servers, but none from them. */
   readonly isOneWay?: boolean
+}
+
+/** Packets for foreign addresses that this director has been dropping since it gave up these VIPs. */
+export interface LatePackets {
+  readonly vips: readonly string[]
+  readonly perSecond: number
+}
+
+/** A real server that gets clients, although this director cannot connect to it either. */
+export interface DeadServer {
+  /** As formatService() writes it. */
+  readonly service: string
+  /** What its clients connect to: `192.0.2.10:80`. */
+  readonly virtual: string
+  readonly address: string
+  readonly port: number
+  readonly weight: number
+  /** The failed TCP connections, or all UDP flows. */
+  readonly connections: number
+  readonly failure: 'refused' | 'unreachable' | 'timeout'
 }
 
 /** The half-open connections that got a packet between two readings. A client repeats its SYN, but a scan or a flood does not. */

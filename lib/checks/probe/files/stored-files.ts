@@ -77,6 +77,12 @@ const visitors: Shape = {
 
 export const storedFiles = {
   counters: { name: '*', schema: counters, readers: 'monitoring', lifetime: hour, maxAhead: 1_000 },
+  latePackets: {
+    name: 'late-packets-*',
+    schema: { time: 'number', vips: ['string'], dropped: 'amount', rate: 'amount' },
+    readers: 'monitoring',
+    lifetime: hour,
+  },
   /**
    * The path, namespace and manager of keepalived. root does not load the agent's file: the agent must not choose what root
    * reads or pastes.

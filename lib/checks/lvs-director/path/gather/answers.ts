@@ -15,7 +15,7 @@ import {
   keyOf,
 } from '#parsers/ipvs/connections.ts'
 import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
-import type { Table } from '#parsers/ipvs/table.ts'
+import type { Table, TableServer, TableService } from '#parsers/ipvs/table.ts'
 import { noteGap, noteTimeoutGap } from '#probe/gaps.ts'
 import { queryIp } from '#probe/host/iproute.ts'
 import { readConnections, readLiveStatistics, readServiceCounters } from '#probe/host/ipvs.ts'
@@ -28,7 +28,6 @@ import type { Probes } from '#probe/probes.ts'
 import { type AnswerLoss, minUnanswered, minUnansweredWithControl, type VirtualAnswers } from '../facts.ts'
 import { countAnswers, findIdleStates, withoutQueued } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
-import { listUsedServerAddresses } from './server-paths.ts'
 
 /**
  * The milliseconds between two readings of the connections.
@@ -42,11 +41,14 @@ const maxWait = 2_500
  * It also does so if the only later responses may be idle connections.
  */
 export async function gatherAnswers(
-  request: Pick<PathRequest, 'table' | 'pid' | 'takeovers' | 'localServers' | 'isPrivileged'>,
+  request: Pick<
+    PathRequest,
+    'table' | 'pid' | 'takeovers' | 'localServers' | 'isPrivileged' | 'keepsDrainedClients'
+  >,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<readonly VirtualAnswers[]>> {
-  const { table, pid, takeovers = [] } = request
+  const { pid, takeovers = [] } = request
   // A time in the future shows that the clock was set back.
   const takeover = Math.max(0, ...takeovers.filter(time => time <= deadline.today()))
   const read = async (): Promise<Outcome<readonly IpvsConnection[]>> => {
@@ -57,7 +59,7 @@ export async function gatherAnswers(
   if (!first.ok) return first
   const twoWay = await findTwoWayServers(request, first.value, probes)
   const counted = countAnswers(first.value, twoWay)
-  const used = selectUsed(counted, table)
+  const used = selectUsed(counted, request)
   const isHidden: boolean = mayIdleOnesHide(first.value, twoWay, counted)
   if (!isUndecided(counted) && !used.some(hasOnlyUnprovenClients) && !isHidden) return success(used)
   const before = used.some(isBehindNat) ? await readLiveStatistics(pid, probes) : undefined
@@ -74,7 +76,7 @@ export async function gatherAnswers(
   const waiting = new Map(halfOpen.map(connection => [keyOf(connection), connection.left]))
   const twoWayNow = await findTwoWayServers(request, second.value, probes)
   const again = countAnswers(second.value, twoWayNow, waiting, findIdleStates(first.value, second.value))
-  return success(await markOneWay(selectUsed(again, table), before, request, probes, deadline))
+  return success(await markOneWay(selectUsed(again, request), before, request, probes, deadline))
 }
 
 /** True if more clients would count as unanswered, were the connections with a guessed time idle. */
@@ -172,22 +174,39 @@ function isUndecided(answers: readonly VirtualAnswers[]): boolean {
   })
 }
 
+/** Returns the virtual servers that may have got a TCP connection. Its entry does not show a firewall mark. */
+export function findTableServices(virtual: string, { services }: Table): TableService[] {
+  const own = services.get(`TCP ${virtual}`) ?? services.get(`TCP ${virtual.replace(/:\d+$/, ':0')}`)
+  return own ? [own] : [...services.values()].filter(({ service }) => service.kind === 'fwmark')
+}
+
+/** True if IPVS sends new connections to this real server. */
+export function getsClients(
+  { weight }: TableServer,
+  { persistence }: TableService,
+  keepsDrainedClients: boolean = false,
+): boolean {
+  return weight > 0 || (keepsDrainedClients && persistence !== undefined)
+}
+
 /** Keeps the real servers that are in use. Connections to one that keepalived has removed say nothing about current clients. */
-function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAnswers[] {
-  const services = [...table.services.values()]
-  const marked = services.filter(({ service }) => service.kind === 'fwmark')
+function selectUsed(
+  answers: readonly VirtualAnswers[],
+  { table, keepsDrainedClients }: Pick<PathRequest, 'table' | 'keepsDrainedClients'>,
+): VirtualAnswers[] {
   return answers.flatMap(answer => {
-    const own =
-      table.services.get(`TCP ${answer.virtual}`) ??
-      table.services.get(`TCP ${answer.virtual.replace(/:\d+$/, ':0')}`)
-    const candidates = own === undefined ? marked : [own]
-    const used = new Set(listUsedServerAddresses(candidates))
-    const ports = new Map(
-      candidates.flatMap(service => service.servers.map(({ address, port }) => [address, port])),
-    )
-    const servers = answer.servers.flatMap(server =>
-      used.has(server.address) ? { ...server, port: ports.get(server.address) } : [],
-    )
+    const candidates: TableService[] = findTableServices(answer.virtual, table)
+    const own = candidates.find(({ service }) => service.kind === 'address')
+    const servers = answer.servers.flatMap(server => {
+      // A drained real server may have no clients left. Its old responses must not hide an outage of the others.
+      const isKept: boolean | undefined = keepsDrainedClients && server.unanswered + server.pending > 0
+      const [used] = candidates.flatMap(service =>
+        service.servers.filter(
+          entry => entry.address === server.address && getsClients(entry, service, isKept),
+        ),
+      )
+      return used ? { ...server, port: used.port } : []
+    })
     if (servers.length === 0) return []
     const addresses = new Set(addressesOf(servers))
     const usesNat: boolean = candidates

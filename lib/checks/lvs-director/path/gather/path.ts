@@ -8,11 +8,13 @@ import { readIpvsLimits } from '#probe/host/ipvs-limits.ts'
 import { findOtherOwner } from '#probe/host/ipvs-owners.ts'
 import { readLocalAddresses } from '#probe/host/local-addresses.ts'
 import { readRoutesFor } from '#probe/host/routes.ts'
+import { readSysctl } from '#probe/host/sysctl.ts'
 import type { Probes } from '#probe/probes.ts'
 import { findSlowLinks } from '#shared/kernel/gather.ts'
 import type { HeldVip } from '../../facts.ts'
 import type { DirectorPathFacts } from '../facts.ts'
 import { findReturnPath, gatherAnswers } from './answers.ts'
+import { findDeadServers } from './dead-servers.ts'
 import { findFullServices } from './full-services.ts'
 import { findPingLosses, pingServers } from './pings.ts'
 import type { PathRequest } from './request.ts'
@@ -42,7 +44,11 @@ export async function gatherPath(
   probes: Probes,
   deadline: Deadline,
 ): Promise<DirectorPathFacts> {
-  const asked = { ...request, table: await selectOwnServices(request, probes, deadline) }
+  const asked: PathRequest = {
+    ...request,
+    table: await selectOwnServices(request, probes, deadline),
+    keepsDrainedClients: await keepsDrainedClients(request, probes),
+  }
   const { expected, vips, table, pid, localServers = [] } = asked
   // On a standby, the other director has the connections, and this one only synced copies.
   const isServing = vips.length > 0 || expected.instances.length === 0
@@ -83,20 +89,24 @@ export async function gatherPath(
     return { answers: found, ways: paths, losses, silentLinks, twin, wayBack }
   }
   const pinged = asked.skipsCables ? [] : realServers.filter(({ address }) => used.has(address))
-  const [lost, unrouted, reversePath, cables, slow, settings, ofKernel, rejections] = await Promise.all([
-    followLost(),
-    routes.length < manyRoutes ? findUnrouted(vips, probes, deadline) : undefined,
-    findReversePathLoss({ vips: vips.filter(vip => !isOnVmac(vip)), table }, routes, probes, deadline),
-    pingServers(pinged, findRoute, probes, deadline),
-    findSlowLinks([...links], probes, deadline),
-    readPathSettings(expected, findRoute, probes),
-    asked.isPrivileged ? readIpvsLimits(expected.syncDaemon !== undefined, probes, deadline) : undefined,
-    selectRejections(asked),
-  ])
+  const [lost, dead, unrouted, reversePath, cables, slow, settings, ofKernel, rejections] = await Promise.all(
+    [
+      followLost(),
+      isServing ? findDeadServers(asked, probes, deadline) : undefined,
+      routes.length < manyRoutes ? findUnrouted(vips, probes, deadline) : undefined,
+      findReversePathLoss({ vips: vips.filter(vip => !isOnVmac(vip)), table }, routes, probes, deadline),
+      pingServers(pinged, findRoute, probes, deadline),
+      findSlowLinks([...links], probes, deadline),
+      readPathSettings(expected, findRoute, probes),
+      asked.isPrivileged ? readIpvsLimits(expected.syncDaemon !== undefined, probes, deadline) : undefined,
+      selectRejections(asked),
+    ],
+  )
   const { thresholds, ...limits } = ofKernel ?? {}
   const full = await findFullServices(asked, thresholds, probes, deadline)
   return {
     ...lost,
+    dead,
     unrouted,
     reversePath,
     cables,
@@ -124,6 +134,16 @@ export async function selectOwnServices(
   const owned = new Set((await findOtherOwner(all, probes, deadline))?.services)
   const services = [...table.services].filter(([key, service]) => !owned.has(key) || isKnown(service))
   return { ...table, services: new Map(services) }
+}
+
+/** True if a persistent virtual server has a real server with weight 0, and the kernel leaves its clients there. */
+async function keepsDrainedClients({ table, pid }: PathRequest, probes: Probes): Promise<boolean> {
+  const isDrained: boolean = table.services
+    .values()
+    .some(({ persistence, servers }) => persistence && servers.some(({ weight }) => weight === 0))
+  if (!isDrained || pid !== undefined) return false
+  const setting = await readSysctl(['net', 'ipv4', 'vs', 'expire_quiescent_template'], probes)
+  return setting.ok && setting.value === 0
 }
 
 async function selectRejections({

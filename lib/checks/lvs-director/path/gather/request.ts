@@ -13,6 +13,8 @@ export interface PathRequest {
   readonly blocks?: readonly VirtualServer[]
   /** The real servers that are this host itself. */
   readonly localServers?: readonly string[]
+  /** True if persistent clients stay with a real server that has weight 0. */
+  readonly keepsDrainedClients?: boolean
   /** The option --no-ping is set. */
   readonly skipsCables?: boolean
   /** Real servers that keepalived has removed several times lately. */

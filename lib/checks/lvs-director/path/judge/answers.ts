@@ -2,11 +2,12 @@
 
 import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { showSnat } from '#advice/kernel.ts'
+import { setSysctls } from '#advice/persistent-fixes.ts'
 import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
-import { groupAlike } from '#core/group-alike.ts'
+import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { sumOf } from '#core/lists.ts'
 import { hostAt, thisDirector, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -15,7 +16,13 @@ import { isFullyRead } from '#shared/firewall/facts.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { LocalFacts } from '../../facts.ts'
 import { listHosts, nameRealServers } from '../../sentences.ts'
-import { minUnanswered, minUnansweredWithControl, type ServerAnswers, type VirtualAnswers } from '../facts.ts'
+import {
+  type DeadServer,
+  minUnanswered,
+  minUnansweredWithControl,
+  type ServerAnswers,
+  type VirtualAnswers,
+} from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** The connections of the clients of one virtual server to one real server. */
@@ -30,10 +37,15 @@ interface Connections {
  */
 export function judgeAnswers({ facts }: DirectorView): Finding[] {
   const answers = valueIfOk(facts.path?.answers) ?? []
-  const lost = findSilentServers(answers)
+  const dead: readonly DeadServer[] = facts.path?.dead ?? []
+  const isDead = ({ virtual }: VirtualAnswers, { address }: ServerAnswers): boolean =>
+    dead.some(server => server.virtual === virtual && server.address === address)
+  const lost = findSilentServers(answers).filter(({ virtual, server }) => !isDead(virtual, server))
   const reported = new Set(lost.map(({ server }) => server.address))
   const others = answers.filter(
-    answer => isSilent(answer) && answer.servers.some(({ address }) => !reported.has(address)),
+    answer =>
+      isSilent(answer) &&
+      answer.servers.some(server => !reported.has(server.address) && !isDead(answer, server)),
   )
   const {
     stopped = [],
@@ -42,6 +54,7 @@ export function judgeAnswers({ facts }: DirectorView): Finding[] {
   } = Object.groupBy(others, other => (hasStopped(other) ? 'stopped' : other.usesNat ? 'oneWay' : 'unheard'))
   return [
     judgeReturnPath(facts),
+    ...groupAlike(dead, ({ address }) => address).map(reportDeadServer),
     reportServers(lost),
     reportVirtualServers(stopped, facts),
     reportOneWay(oneWay),
@@ -169,6 +182,32 @@ function reportServers(lost: readonly Connections[]): Finding | undefined {
   )
   const about = { ...aboutVirtuals(virtuals), realServers }
   return report('clients-unanswered', text, { about, values: { connections: number }, actions, details })
+}
+
+const failures: Readonly<Record<DeadServer['failure'], string>> = {
+  refused: 'refuses connections',
+  unreachable: 'is unreachable',
+  timeout: 'accepts no connection',
+}
+
+/** Reports a dead real server that keeps its clients. `uses` has one entry for each of its virtual servers. */
+function reportDeadServer(uses: NonEmpty<DeadServer>): Finding {
+  const [{ address, port, weight, failure }] = uses
+  const virtuals: string[] = [...new Set(uses.map(({ virtual }) => virtual))]
+  const connections: number = sumOf(uses, server => server.connections)
+  const reason: string = weight === 0 ? 'persistence keeps them there despite weight 0' : 'IPVS still uses it'
+  const text = say`clients of ${joinWords(virtuals, 2)} get no answer from ${nameRealServers([address])}: it ${failures[failure]}, but ${reason}`
+  const vips: string[] = virtuals.flatMap(virtual => parseEndpoint(virtual)?.host ?? [])
+  const repair: Action = elsewhere(
+    fix(
+      `Start ${address} and its service${port ? ` on port ${port}` : ''}, or remove it from the IPVS table`,
+    ),
+  )
+  return report('clients-unanswered', text, {
+    about: joinAbout([{ vips, services: uses.map(({ service }) => service), realServers: [address] }]),
+    values: { connections, direct: failure },
+    actions: weight === 0 ? [setSysctls([['net.ipv4.vs.expire_quiescent_template', 1]]), repair] : [repair],
+  })
 }
 
 /** The hint to examine the firewall. It is the most frequent cause, but only root may read it. */

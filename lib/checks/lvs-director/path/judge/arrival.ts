@@ -18,6 +18,7 @@ import { report } from '../rules.ts'
 
 export function judgeArrival(view: DirectorView): Finding[] {
   return [
+    judgeLatePackets,
     judgeSilentLinks,
     judgeDuplicateAddress,
     judgeUnrouted,
@@ -25,6 +26,23 @@ export function judgeArrival(view: DirectorView): Finding[] {
     judgeLoopback,
     judgeIgnoredPings,
   ].flatMap(judge => judge(view) ?? [])
+}
+
+function judgeLatePackets({ facts, instances }: DirectorView): Finding | undefined {
+  if (facts.path?.late === undefined) return undefined
+  const { vips, perSecond } = facts.path.late
+  const [vip = ''] = vips
+  const { expected } = instances.find(({ expected }) => addressesOf(expected.vips).includes(vip)) ?? {}
+  const device: string = quoteWord(expected?.interface ?? 'any')
+  const text = say`a router probably still sends the clients of ${joinWords(vips, 2)} to ${thisHost}: since the failover, it drops ${perSecond} packets a second for a foreign address`
+  return report('packets-for-former-vip', text, {
+    about: { vips },
+    values: { perSecond },
+    actions: [
+      inspect('Find the sender as root', `tcpdump -c 10 -p -eni ${device} dst host ${vip}`),
+      elsewhere(fix(`Clear the ARP or neighbour entry for ${vip} on that router`)),
+    ],
+  })
 }
 
 function judgeSilentLinks(view: DirectorView): Finding[] {
