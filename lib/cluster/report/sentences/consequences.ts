@@ -51,6 +51,10 @@ const headlines: readonly ConsequenceKind[] = [
       `${sayOf(listServers(all), 'answers', 'answer')} clients of ${listServices(all)} from a wrong address`,
   },
   {
+    is: ({ values }) => values.direct !== undefined,
+    say: all => sayOf(listServers(all), 'does not answer its clients', 'do not answer their clients'),
+  },
+  {
     is: ({ shows, clients }) => shows === 'service' && clients === 'all fail',
     say: all => sayOfServices(all, 'fails', 'fail'),
   },

@@ -271,7 +271,8 @@ function adviseOnNat({ rule, values, services, servers: named }: Problem, cluste
   const [holder] = cluster.findVip(service?.vip).holders
   const isUnheard: boolean =
     rule === 'clients-unanswered' || ((values.reason ?? rule) === 'no-answer' && values.isConnected !== true)
-  if (servers.length === 0 || holder === undefined || !isUnheard) return []
+  // A real server that fails a direct connection has no problem with its return path.
+  if (servers.length === 0 || holder === undefined || !isUnheard || values.direct) return []
   const hosts: string[] = [...(named ?? new Set(servers.map(({ address }) => cluster.index.nameOf(address))))]
   const route = inspect(`With NAT, the answers must pass ${holder}. Check the gateway`, 'ip route')
   const snat = inspect('If it should use SNAT or MASQUERADE, check both settings', showSnat)
