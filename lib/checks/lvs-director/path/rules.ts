@@ -40,7 +40,7 @@ export const pathRules = {
     state: 'WARNING',
     basis: 'inferred',
     clients: 'some fail',
-    breaks: [],
+    breaks: ['VIP'],
     values: declareValues<{ perSecond: number }>(),
     when: 'this director has been dropping packets for a foreign address since it gave up a VIP: a router probably keeps its MAC address',
     silence: 'The new MASTER works, and test requests from its own subnet succeed.',
