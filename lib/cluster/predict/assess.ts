@@ -54,14 +54,14 @@ export function assess(
   const variants = listVariants(moves).map(vips => {
     const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
     const ofReplicas = judgeStandbyData(vips, cluster)
+    const proven = listProvenFailovers(events, vips, cluster)
     const concerns = [
       ...judgeServicePaths(cluster, { events, after, vips, services, isPlanned }),
       ...judgeLeaders(vips, after, cluster),
       ...ofReplicas.concerns,
-      ...judgeGateway(vips, cluster),
+      ...judgeGateway(vips, cluster, proven),
       ...judgePresent(vips, cluster),
     ]
-    const proven = listProvenFailovers(events, vips, cluster)
     return {
       proven,
       services,

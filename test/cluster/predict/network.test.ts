@@ -6,7 +6,7 @@ import * as network from '../../../lib/cluster/parsers/settings/network.ts'
 import { predictFailure } from '../../../lib/cluster/predict/failures.ts'
 import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
-import { balancing, pair, vip } from '../lvs-failover/cluster.ts'
+import { balancing, instance, pair, vip } from '../lvs-failover/cluster.ts'
 import { lookAt } from '../saved-snapshots.ts'
 import { readFilter, section } from '../settings/support.ts'
 
@@ -18,12 +18,13 @@ const usual = {
   rules: '',
   neighbours: '',
   filter: '',
+  forwards: '1',
   sysctls: {} as Record<string, string>,
 }
 type Host = Partial<typeof usual>
 
 function describeHost(number: number, own: Host) {
-  const { mtu, otherMtu, prefix, routes, rules, neighbours, filter, sysctls } = { ...usual, ...own }
+  const { mtu, otherMtu, prefix, routes, rules, neighbours, filter, forwards, sysctls } = { ...usual, ...own }
   const links = [
     { ifname: 'eth0', mtu, addr_info: [{ local: `192.0.2.${number}`, prefixlen: 24 }] },
     { ifname: 'eth1', mtu: otherMtu, addr_info: [{ local: `198.51.100.${number}`, prefixlen: prefix }] },
@@ -37,10 +38,10 @@ function describeHost(number: number, own: Host) {
     makeSection('routing rules', 'route', network.parseRuleSettings(rules, 'routing rule')),
     makeSection('permanent neighbours', 'route', network.parseNeighbourSettings(neighbours)),
     makeSection('packet filter', 'filter', readFilter(chains + filter)),
-    section(
-      'sysctl',
-      Object.fromEntries(Object.entries(values).map(([name, value]) => [`net.ipv4.conf.${name}`, value])),
-    ),
+    section('sysctl', {
+      'net.ipv4.ip_forward': forwards,
+      ...Object.fromEntries(Object.entries(values).map(([name, value]) => [`net.ipv4.conf.${name}`, value])),
+    }),
   ]
 }
 
@@ -105,10 +106,30 @@ describe('the network of the standby differs', () => {
     })
   })
 
-  test('a notify script may add the missing route', async () => {
+  test('a notify script does not hide a missing route, until a failover is tested', async () => {
     const config = (priority: number) =>
       balancing({ method: 'NAT' })(priority).replace('priority', 'notify_master /usr/bin/true\n$&')
-    expect(stateOf(predictFailure(await build(config, {}, { routes: '' }), death))).toBe('UNKNOWN')
+    const untested = await build(config, {}, { routes: '' })
+    expect(findFailoverRisks(untested)?.weaknesses).toMatchObject([
+      {
+        because: expect.stringMatching(/^route default .* A notify script may change that$/),
+        actions: [{}, { text: expect.stringContaining('failover-tested') }],
+      },
+    ])
+    expect(stateOf(predictFailure(await build(config, {}, { routes: '' }, vouching), death))).toBe('OK')
+  })
+
+  test('a notify script turns a gateway without forwarding into a doubt, until a failover is tested', async () => {
+    const config = (priority: number) => instance(priority, 'notify_master /usr/bin/true')
+    const gateway = {
+      filter: 'COMMIT\n*nat\n:POSTROUTING ACCEPT [0:0]\n-A POSTROUTING -o eth1 -j MASQUERADE',
+    }
+    const listReasons = async (site?: string): Promise<unknown[]> =>
+      predictFailure(
+        await build(config, gateway, { ...gateway, forwards: '0' }, site),
+        death,
+      ).concerns.flatMap(({ state, values }) => (values?.reason === 'gateway differs' ? state : []))
+    expect([await listReasons(), await listReasons(vouching)]).toEqual([['UNKNOWN'], []])
   })
 })
 

@@ -4,7 +4,7 @@
  */
 
 import { setSysctls } from '@lvs/checks/advice'
-import { type Action, fix, groupAlike, type Setting } from '@lvs/checks/core'
+import { type Action, elsewhere, fix, groupAlike, type Setting } from '@lvs/checks/core'
 import { contains, readAddressRange } from '@lvs/checks/parsers'
 import { count, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -14,7 +14,9 @@ import { readTranslated } from '#parsers/settings/filter.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { Move } from '../moves.ts'
-import { addHost, serviceFails } from '../sentences.ts'
+import { addHost, serviceFails, unpredictable } from '../sentences.ts'
+import { addVouching } from './judge.ts'
+import type { ProvenFailover } from './past-failovers.ts'
 import { compareNetworks } from './standby.ts'
 import { groupArrivals } from './standby-faults.ts'
 
@@ -53,23 +55,36 @@ export function describeDifferences(moves: readonly Move[], cluster: Cluster): s
   })
 }
 
-export function judgeGateway(moves: readonly Move[], cluster: Cluster): Concern[] {
+export function judgeGateway(
+  moves: readonly Move[],
+  cluster: Cluster,
+  proven: readonly ProvenFailover[],
+): Concern[] {
   return listHandovers(moves, cluster).flatMap(handover => {
     const { holder, host, vips } = handover
-    // A notify script may set up the gateway. The rule for NAT of IPVS knows more.
+    // A notify script often sets up the gateway, which only a failover shows.
     const isScripted = cluster.findDirector(host)?.model.instances.some(({ candidate }) => candidate?.notify)
+    const isTested: boolean = vips.some(cluster.isVouched) || proven.some(failover => failover.host === host)
+    // The rule for NAT of IPVS knows more.
     const isReported: boolean = cluster.problems.some(
       problem => problem.host === host && problem.rule === 'ip-forward-off',
     )
-    const lack = isScripted || isReported ? undefined : findLack(handover, cluster)
+    const lack = (isScripted && isTested) || isReported ? undefined : findLack(handover, cluster)
     if (lack === undefined) return []
+    const because: string = describeDifference(lack.difference, holder, host, cluster.ended)
     return {
       ...serviceFails,
       text: `${host} takes over, but cannot work as the gateway ${joinWords(vips, 3)}`,
-      because: describeDifference(lack.difference, holder, host, cluster.ended),
+      because,
       actions: [addHost(lack.action, host)],
       about: { host, vips },
       values: { reason: 'gateway differs', director: host },
+      ...(isScripted && {
+        ...unpredictable,
+        text: `it is unknown whether ${host} works as the gateway ${joinWords(vips, 3)}`,
+        because: `${because}. A notify script may change that`,
+        actions: addVouching({ actions: [] }, vips, vips).map(elsewhere),
+      }),
     }
   })
 }

@@ -109,13 +109,15 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
     const isStillAffected: boolean = isAffected && from.includes(director.name)
     // A check that has found the same setting has the better advice.
     const network: Hop = objected('service')?.is === 'no' ? yes : checkNetwork(visit)
-    const decide = (hop: HopName, ...evidence: readonly Hop[]): Hop =>
-      objected(hop) ??
-      evidence.find(({ is }) => is === 'no') ??
-      evidence
-        .map(hop => applyPastFailover(vouch(hop, cluster, service, vip), visit, handovers.get(vip)))
-        .find(({ is }) => is !== 'yes') ??
-      yes
+    const decide = (hop: HopName, ...checked: readonly Hop[]): Hop => {
+      const evidence: Hop[] = [
+        objected(hop) ?? yes,
+        ...checked.map(each =>
+          applyPastFailover(vouch(each, cluster, service, vip), visit, handovers.get(vip)),
+        ),
+      ]
+      return evidence.find(isFinal) ?? evidence.find(({ is }) => is !== 'yes') ?? yes
+    }
     return {
       holder: decide('holder', files),
       address: decide('address', address, isStillAffected ? yes : checkSources('address', visit)),
@@ -143,8 +145,11 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
 
 /** Returns the hop at which a path ends: the first no, or else the first unknown. Returns undefined if each is a yes. */
 export function findEnd({ hops }: ServicePath): HopName | undefined {
-  const isFinal = (hop: Hop): boolean => hop.is === 'no' && hop !== alreadyFailing
   return hopNames.find(name => isFinal(hops[name])) ?? hopNames.find(name => hops[name].is !== 'yes')
+}
+
+function isFinal(hop: Hop): boolean {
+  return hop.is === 'no' && hop !== alreadyFailing
 }
 
 type Objections = Partial<Record<HopName, readonly Concern[]>>
@@ -223,7 +228,7 @@ function checkUnmanaged({ situation }: Cluster, { events, vips }: StateAfterEven
   }
 }
 
-/** Turns an untestable hop into a yes if the site file lists its service under failover-tested. That never overrides a no. */
+/** Turns an untestable hop into a yes if the site file lists its service under failover-tested. */
 function vouch(hop: Hop, { isVouched }: Cluster, service: Service | undefined, vip: string | undefined): Hop {
   return hop.reason?.isUntestable && isVouched(service ?? vip) ? yes : hop
 }

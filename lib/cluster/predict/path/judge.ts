@@ -43,8 +43,9 @@ export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent)
 
 const maxListed: number = 4
 
-function addVouching(
-  { actions, test: how = 'Test a failover once. If it works' }: HopReason,
+/** Adds the step that declares a failover as tested in the site file. */
+export function addVouching(
+  { actions, test: how = 'Test a failover once. If it works' }: Pick<HopReason, 'actions' | 'test'>,
   names: readonly string[],
   vips: readonly string[],
 ): Action[] {

@@ -48,8 +48,8 @@ function nameEvent(event: Event): string | undefined {
 }
 
 /**
- * Turns an unknown hop into a yes if a past failover has proven it.
- * Otherwise returns the hop, with the reason why a failover does not count. A past failover never overrides a no.
+ * Turns an untestable hop into a yes if a past failover has proven it.
+ * Otherwise returns the hop, with the reason why a failover does not count.
  */
 export function applyPastFailover(
   hop: Hop,
@@ -57,7 +57,7 @@ export function applyPastFailover(
   handover: PossibleFailover | undefined,
 ): Hop {
   const { is, reason } = hop
-  if (is !== 'unknown' || !reason?.isUntestable || uncovered.includes(reason.id) || !handover) return hop
+  if (!reason?.isUntestable || uncovered.includes(reason.id) || !handover) return hop
   // The settings of any other program than a balancer are unreadable.
   if (ofProgram.includes(reason.id) && service?.branches.length === 0) return hop
   // With NAT, the responses of a service have passed its gateway.

@@ -62,21 +62,23 @@ export function checkNetwork(visit: HopContext): Hop {
   const diff: string = writeCommandLine('diff', cluster.naming)
   // The setting of the VIP owner may be the wrong one, although it answers the test request.
   const compare = inspect('Find the wrong setting', diff)
-  const reason = { id: 'network differs', host, because, actions: [compare] } as const
-  if (effect.is === 'stops' && !isScripted) {
-    const describe = (names: string): string => `${host} takes over, but cannot serve ${effect.whom} ${names}`
-    const actions = [fix(`Correct this setting on ${host}, also in the files for its next boot`)]
-    return { is: 'no', reason: { ...reason, actions, describe } }
-  }
-  const describe = (names: string): string => `it is unknown whether ${host} serves all clients of ${names}`
+  const reason = { id: 'network differs', host, because } as const
+  // Only a failover shows whether a script changes this setting, so a tested one ends the concern.
   const ofScript =
     isScripted &&
     ({
       id: 'network by script',
       because: `${because}. A notify script may change that`,
-      actions: [],
+      isUntestable: true,
     } as const)
-  return { is: 'unknown', reason: { ...reason, ...ofScript, describe, isUntestable: true } }
+  if (effect.is === 'stops') {
+    const describe = (names: string): string => `${host} takes over, but cannot serve ${effect.whom} ${names}`
+    const actions = [fix(`Correct this setting on ${host}, also in the files for its next boot`)]
+    return { is: 'no', reason: { ...reason, ...ofScript, actions, describe } }
+  }
+  const describe = (names: string): string => `it is unknown whether ${host} serves all clients of ${names}`
+  const actions = isScripted ? [] : [compare]
+  return { is: 'unknown', reason: { ...reason, ...ofScript, actions, describe, isUntestable: true } }
 }
 
 /**
