@@ -4,34 +4,49 @@
  */
 
 import { isPaused } from '@lvs/checks/balancers'
-import { fix, groupAlike } from '@lvs/checks/core'
+import { fix } from '@lvs/checks/core'
 import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
-import { findPriority, isSameTracker, listWatches } from '@lvs/checks/simulation'
+import {
+  findPriority,
+  isSameTracker,
+  listWatches,
+  type SimulatedCluster,
+  type SimulatedDirector,
+  simulateEvent,
+} from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
 import { findRole } from '#model/hosts.ts'
-import type { Director } from '#model/parts.ts'
+import type { Director, Vip } from '#model/parts.ts'
 import type { Concern, Problem } from '#model/problem.ts'
+import { addFollowers } from '#model/situation.ts'
 import { listProxyTrees } from '#model/trees.ts'
 import { covers } from '#predict/broken.ts'
 import { contradictsRoles, listGeneralDoubts } from '#predict/doubts.ts'
-import { predictFailures, predictServerFailures } from '#predict/failures.ts'
-import { listVipAddresses } from '#predict/moves.ts'
+import { predictDirectorFailures, predictFailures, predictServerFailures } from '#predict/failures.ts'
+import { findSimulated } from '#predict/moves.ts'
 import { hasKeepalived } from '#predict/other-servers.ts'
 import type { Prediction } from '#predict/prediction.ts'
 import { adviseUpgrade, makeGap } from '#predict/sentences.ts'
-import { type FailoverOutlook, type FailoverRisk, makeOutlook } from '#predict/single-failures/simulate.ts'
+import {
+  type FailoverOutlook,
+  type FailoverRisk,
+  keyOf,
+  makeOutlook,
+} from '#predict/single-failures/simulate.ts'
 import type { ReasonId } from '#rules/concerns.ts'
 import { findLinks, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
-import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
 
 /** The failover risks that raise an alarm, and what could not be predicted. */
 export interface FailoverRisks extends Pick<FailoverOutlook, 'weaknesses' | 'unseen'> {
   /** The keys of the failover risks that this run can neither show nor rule out. */
   readonly undecided?: readonly string[] | 'all'
-  /** True if somebody works on a director, so a new risk may be over in a moment. */
+  /** True if somebody works on a director. */
   readonly isChanging?: boolean
+  /** The keys of the risks in which such a director takes part. They may be over in a moment. */
+  readonly waiting?: ReadonlySet<string>
 }
 
 const subject = 'the next failover'
@@ -41,27 +56,26 @@ const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a 
 export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined {
   const { directors, isLate, problems, accepted } = observed
   if (!hasConfiguration(observed) || observed.isOnlyConfiguration) return undefined
-  if (directors.length < 2) return { weaknesses: [], unseen: [] }
-  if (isLate) return { weaknesses: [], unseen: [noTime], undecided: 'all' }
-  const older = directors.flatMap(director => (hasOutdatedAgent(director, observed) ? director.name : []))
-  if (older.length > 0) return { weaknesses: [], unseen: [describeOutdatedAgent(joinWords(older, 3))] }
+  if (isLate) return { weaknesses: [], unseen: directors.length < 2 ? [] : [noTime], undecided: 'all' }
 
-  // Such problems would leave each prediction in doubt. listUnsettledVips() limits that to their VIPs.
+  // Such problems would leave each prediction in doubt.
   const cluster: Cluster = { ...observed, problems: problems.filter(problem => !contradictsRoles(problem)) }
-  const unsettled: UnsettledVips[] = [...listUnsettledVips(observed)]
+  const [unsettled] = listUnsettledRoles(observed)
   const played: Prediction[] = selectConcerns(
-    predictAsConfigured(cluster, unsettled),
+    predictAsConfigured(cluster, unsettled === undefined),
     ({ rule }) => !accepted.includes(rule),
   )
   const repeated = new Set(
     played.flatMap(({ concerns }) => concerns.filter(concern => repeatsFault(concern, problems))),
   )
-  const { weaknesses: risks } = makeOutlook(selectConcerns(played, concern => !repeated.has(concern)))
+  const own: Prediction[] = selectConcerns(played, concern => !repeated.has(concern))
+  const { weaknesses: risks } = makeOutlook(own)
   const doubts: FailoverRisk[] = risks.filter(({ state }) => state === 'UNKNOWN')
-  const isChanging: boolean = directors.some(director => isWorkedOn(director, observed))
+  const changing: string[] = namesOf(directors.filter(director => isWorkedOn(director, observed)))
+  const older: string[] = namesOf(directors.filter(director => hasOutdatedAgent(director, observed)))
   const mayHide: boolean =
-    isChanging ||
-    unsettled.length + repeated.size > 0 ||
+    unsettled !== undefined ||
+    changing.length + repeated.size > 0 ||
     problems.some(
       ({ place, state, rule }) =>
         place === 'director' && state === 'UNKNOWN' && !hasTrait(rule, 'of monitoring'),
@@ -69,30 +83,61 @@ export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined 
     (problems.length > 0 && doubts.some(({ isByDesign }) => !isByDesign))
   const isSyncOpen: boolean = isSyncUnproven(cluster) && !accepted.includes('sync-would-not-help')
   return {
-    isChanging,
-    undecided: mayHide ? 'all' : isSyncOpen ? ['sync-would-not-help'] : [],
-    weaknesses: risks.filter(
-      ({ state, isByDesign }) => !isByDesign && ['WARNING', 'CRITICAL'].includes(state),
+    isChanging: changing.length > 0,
+    waiting: listRiskKeys(own).difference(
+      listRiskKeys(selectConcerns(own, (concern, prediction) => !involves(prediction, concern, changing))),
     ),
-    unseen: listUnseen(unsettled, doubts, cluster),
+    undecided: mayHide ? 'all' : isSyncOpen ? ['sync-would-not-help'] : [],
+    weaknesses: risks.filter(isRisk),
+    unseen: directors.length < 2 ? [] : listUnseen(older, unsettled, doubts, cluster),
   }
+}
+
+/** True if a concern is certain, and does not result from how the cluster is built. */
+function isRisk({ state, isByDesign }: Concern): boolean {
+  return !isByDesign && (state === 'WARNING' || state === 'CRITICAL')
+}
+
+function listRiskKeys(predictions: readonly Prediction[]): Set<string> {
+  return new Set(predictions.flatMap(({ concerns }) => concerns.filter(isRisk).map(keyOf)))
+}
+
+/** True if one of these directors fails in a prediction, has its clients before or after it, or is the reason for its concern. */
+function involves(
+  { question, vips, services }: Prediction,
+  { values }: Concern,
+  hosts: readonly string[],
+): boolean {
+  return hosts.some(
+    host =>
+      [question.host, values?.director].includes(host) ||
+      vips.some(({ before, after }) => before.includes(host) || after.includes(host)) ||
+      services.some(({ director }) => director === host),
+  )
 }
 
 function selectConcerns(
   predictions: readonly Prediction[],
-  isKept: (concern: Concern) => boolean,
+  isKept: (concern: Concern, prediction: Prediction) => boolean,
 ): Prediction[] {
-  return predictions.map(prediction => ({ ...prediction, concerns: prediction.concerns.filter(isKept) }))
+  return predictions.map(prediction => ({
+    ...prediction,
+    concerns: prediction.concerns.filter(concern => isKept(concern, prediction)),
+  }))
 }
 
-/** Returns the gap that says why a failover cannot be predicted. Only the first reason is reported. */
+/** Returns the gap that says why a failover cannot be fully predicted. Only the first reason is reported. */
 function listUnseen(
-  [unsettled]: readonly UnsettledVips[],
+  older: readonly string[],
+  unsettled: string | undefined,
   [doubt]: readonly FailoverRisk[],
   cluster: Cluster,
 ): Gap[] {
+  const names: string = joinWords(older, 3)
+  if (older.length > 0)
+    return [makeGap(subject, `the trackers of ${names} are unknown`, adviseUpgrade(names))]
   const name: string = cluster.instances.length === 0 ? 'the loss of a director' : subject
-  if (unsettled !== undefined) return [makeGap(name, unsettled.reason)]
+  if (unsettled !== undefined) return [makeGap(name, unsettled)]
   if (doubt === undefined) return []
   const { text, because = text, actions, values } = doubt
   // A fault already shows why a host is silent, and what helps.
@@ -119,31 +164,64 @@ function hasOutdatedAgent({ name, description, model, isUp }: Director, { proble
 }
 
 /**
- * Predicts each single failure, but omits the VIPs whose roles are unsettled.
- * The loss of a server does not depend on the election, so it is simulated for all VIPs.
+ * Predicts each single failure while the roles are broken or changing, without the concerns that only follow from that.
+ * The loss of a server does not depend on the election.
  */
-function predictSettled(cluster: Cluster, unsettled: readonly UnsettledVips[]): Prediction[] {
-  if (unsettled.length === 0) return predictFailures(cluster)
-  const ofServers: Prediction[] = listGeneralDoubts(cluster).length > 0 ? [] : predictServerFailures(cluster)
-  if (unsettled.some(({ vips }) => !vips?.length)) return ofServers
-  const moving: ReadonlySet<string> = listMovingVips(unsettled, cluster)
-  // With NAT, a service also needs the VIP of its gateway.
-  const hasMovingGateway = (key: string): boolean =>
-    cluster.directors.some(({ model }) =>
-      gatewaysOf(model)
-        .get(key)
-        ?.some(vip => moving.has(vip)),
-    )
-  const isSettled = ({ about: { vips = [], services = [] } }: Concern): boolean =>
-    vips.some(vip => !moving.has(vip)) && !services.some(hasMovingGateway)
-  return [...selectConcerns(predictFailures(cluster), isSettled), ...ofServers]
+function predictLasting(cluster: Cluster): Prediction[] {
+  if (listGeneralDoubts(cluster).length > 0) return []
+  const situation: SimulatedCluster = repairRoles(cluster)
+  const afterRepair: Set<string> = listRiskKeys(predictDirectorFailures({ ...cluster, situation }))
+  const isVacant = ({ holders, isCertain }: Vip): boolean => isCertain && holders.length === 0
+  const isLasting = (concern: Concern): boolean => {
+    const { rule, about, values } = concern
+    if (about.vips?.length && about.vips.map(cluster.findVip).every(isVacant)) return false
+    // A failing tracker and a broken hop belong to one director. They last, even if the repair gives the VIP to another one.
+    if (rule === 'service-untracked')
+      return Boolean(findSimulated(situation, about.host ?? '')?.failing.length)
+    return values?.hop !== undefined || afterRepair.has(keyOf(concern))
+  }
+  return [...selectConcerns(predictDirectorFailures(cluster), isLasting), ...predictServerFailures(cluster)]
+}
+
+/**
+ * Returns the situation after each director has come back, and each reported tracker has recovered.
+ * No check reports a failing process, file or BFD session that only changes a priority, so those keep failing.
+ */
+function repairRoles({ situation, leaderships, vips, directors: observed }: Cluster): SimulatedCluster {
+  // The connections only show whether their sync works if each VIP has had one owner for a while.
+  const isSteady: boolean =
+    vips.every(({ holders }) => holders.length === 1) &&
+    !observed.some(({ instances }) => instances.or([]).some(({ isJustTaken }) => isJustTaken))
+  const directors = situation.directors.map((director): SimulatedDirector => {
+    const { model, instances, failing } = director
+    const isInFault: boolean = Object.values(instances).some(({ role }) => role === 'FAULT')
+    return {
+      ...director,
+      keepalived: 'running',
+      instances: Object.fromEntries(
+        model.instances.map(({ name }) => [
+          name,
+          { role: instances[name]?.role === 'MASTER' ? 'MASTER' : 'BACKUP' },
+        ]),
+      ),
+      failing: failing.filter(({ kind }) => !isInFault && kind !== 'script' && kind !== 'interface'),
+      deafTo: undefined,
+      kernel: isSteady ? director.kernel : undefined,
+    }
+  })
+  // A reload of the same file lets each instance hold its election.
+  const settled = directors.reduce<SimulatedCluster>(
+    (before, { name, model }) => simulateEvent(before, { kind: 'reloads', director: name, model }).after,
+    { directors },
+  )
+  return addFollowers(settled, leaderships)
 }
 
 /**
  * Predicts with the IPVS tables as they are configured, not as they were observed. check_ipvs_drift reports each table that
  * differs from its configuration, and knows when that is only a matter of seconds.
  */
-function predictAsConfigured(cluster: Cluster, unsettled: readonly UnsettledVips[]): Prediction[] {
+function predictAsConfigured(cluster: Cluster, isSettled: boolean): Prediction[] {
   const directors = cluster.situation.directors.map(({ table: _, ...each }) => each)
   const draining = new Set(
     cluster.services.flatMap(({ key, servers }) => (servers.some(({ weight }) => weight === 0) ? key : [])),
@@ -158,7 +236,8 @@ function predictAsConfigured(cluster: Cluster, unsettled: readonly UnsettledVips
       (hasTrait(rule, 'of draining') || (backEnds && rule === 'fewer-servers-would-remain')) &&
       services.every(key => draining.has(key))
     )
-  return selectConcerns(predictSettled({ ...cluster, situation: { directors } }, unsettled), isLasting)
+  const predict = isSettled ? predictFailures : predictLasting
+  return selectConcerns(predict({ ...cluster, situation: { directors } }), isLasting)
 }
 
 /**
@@ -169,14 +248,6 @@ function isSyncUnproven({ situation: { directors } }: Cluster): boolean {
   return directors.every(
     ({ model, kernel }) => model.global.syncDaemon !== undefined && !kernel?.sample?.endedCopies,
   )
-}
-
-function describeOutdatedAgent(names: string): Gap {
-  return {
-    subject,
-    reason: `the trackers of ${names} are unknown`,
-    actions: [adviseUpgrade(names)],
-  }
 }
 
 /** The kinds of subject by which a concern is compared with a problem. */
@@ -258,37 +329,23 @@ function mayCause(problem: Problem, { rule, about, values: { reason } = {} }: Co
   return isPlayed && parts.some(part => problem.shows === part || problem.breaks?.includes(part))
 }
 
-/**
- * VIPs whose roles are broken or changing.
- * Their failover is not predicted: the result would only repeat a fault, or would be over in a moment.
- */
-interface UnsettledVips {
-  /** Absent: all of them. */
-  readonly vips?: readonly string[] | undefined
-  readonly reason: string
-}
-
-function* listUnsettledVips(cluster: Cluster): Generator<UnsettledVips> {
+/** Lists the reasons why the roles of the directors are broken or changing. */
+function* listUnsettledRoles(cluster: Cluster): Generator<string> {
   const { situation, directors, leaderships, problems } = cluster
   for (const { name, keepalived } of situation.directors) {
-    if (keepalived === 'host down') yield { reason: `${name} is down` }
+    if (keepalived === 'host down') yield `${name} is down`
     if (keepalived === 'unknown' && problems.some(({ host }) => host === name))
-      yield { reason: `the roles of ${name} are unknown` }
+      yield `the roles of ${name} are unknown`
     if (keepalived === 'stopped' && hasKeepalived(cluster.findDirector(name)))
-      yield { reason: `keepalived is not running on ${name}` }
+      yield `keepalived is not running on ${name}`
   }
-  for (const { host, about } of problems.filter(contradictsRoles))
-    yield { vips: about.vips, reason: `the VIPs of ${host} may not follow its roles` }
+  for (const { host } of problems.filter(contradictsRoles))
+    yield `the VIPs of ${host} may not follow its roles`
   for (const director of situation.directors) {
     const failing = director.failing.filter(({ name }) => !leaderships.some(({ script }) => script === name))
-    for (const instance of director.model.instances) {
-      const tracker = listWatches(instance).find(watch => failing.some(ref => isSameTracker(ref, watch)))
-      if (tracker !== undefined)
-        yield {
-          vips: listVipAddresses([instance]),
-          reason: `${tracker.name} already fails on ${director.name}`,
-        }
-    }
+    for (const watch of director.model.instances.flatMap(listWatches))
+      if (failing.some(ref => isSameTracker(ref, watch)))
+        yield `${watch.name} already fails on ${director.name}`
   }
   const vipOwners = Map.groupBy(
     directors.flatMap(({ instances }) => instances.or([]).flatMap(({ held }) => held)),
@@ -297,28 +354,23 @@ function* listUnsettledVips(cluster: Cluster): Generator<UnsettledVips> {
   for (const { name: host, instances, stuck } of directors)
     for (const instance of instances.or([])) {
       const { name, held, notHeld, isJustTaken } = instance
-      const vips: string[] = [...held, ...notHeld]
-      if (findRole(instance) === 'FAULT' || stuck.includes(name))
-        yield { vips, reason: `${name} is in FAULT state on ${host}` }
-      if (isJustTaken) yield { vips, reason: `${host} has just become MASTER of ${name}` }
-      for (const vip of vips) {
+      if (findRole(instance) === 'FAULT' || stuck.includes(name)) yield `${name} is in FAULT state on ${host}`
+      if (isJustTaken) yield `${host} has just become MASTER of ${name}`
+      for (const vip of [...held, ...notHeld]) {
         const { length } = vipOwners.get(vip) ?? []
-        if (length > 1) yield { vips: [vip], reason: `several directors have ${vip}` }
-        if (length === 0 && cluster.findVip(vip).isCertain)
-          yield { vips: [vip], reason: `no director has ${vip}` }
+        if (length > 1) yield `several directors have ${vip}`
+        if (length === 0 && cluster.findVip(vip).isCertain) yield `no director has ${vip}`
       }
     }
   yield* listDueTakeovers(cluster)
 }
 
-/** Lists the VIPs that a director which has come back will take when its preempt_delay has ended. */
-function listDueTakeovers({ situation: { directors } }: Cluster): UnsettledVips[] {
+/** Lists the directors that have come back, and will take a VIP when their preempt_delay has ended. */
+function listDueTakeovers({ situation: { directors } }: Cluster): string[] {
   const all = directors.flatMap(({ name: host, model, instances }) =>
-    model.instances.flatMap(instance => {
-      const { name, candidate } = instance
-      const vips: string[] = listVipAddresses([instance])
-      return candidate ? { key: vips[0] ?? name, host, vips, role: instances[name]?.role, candidate } : []
-    }),
+    model.instances.flatMap(({ name, candidate, vips: [vip] }) =>
+      candidate ? { key: vip?.address ?? name, host, role: instances[name]?.role, candidate } : [],
+    ),
   )
   const masters = new Map(
     all.flatMap(({ key, role, candidate }) => (role === 'MASTER' ? [[key, findPriority(candidate)]] : [])),
@@ -331,17 +383,5 @@ function listDueTakeovers({ situation: { directors } }: Cluster): UnsettledVips[
         !candidate.nopreempt &&
         findPriority(candidate) > (masters.get(key) ?? 255),
     )
-    .map(({ host, vips }) => ({ vips, reason: `${host} waits for its preempt_delay` }))
-}
-
-/** Returns the unsettled VIPs, and those that a sync group or a script may move along with them. */
-function listMovingVips(unsettled: readonly UnsettledVips[], { directors, vips: all }: Cluster): Set<string> {
-  const moving = new Set(unsettled.flatMap(({ vips = [] }) => vips))
-  for (const { model } of directors)
-    for (const members of groupAlike(model.instances, instance => instance.candidate?.group ?? instance)) {
-      const vips: string[] = listVipAddresses(members)
-      if (vips.some(vip => moving.has(vip))) for (const vip of vips) moving.add(vip)
-    }
-  for (const { address, floating } of all) if (floating) moving.add(address)
-  return moving
+    .map(({ host }) => `${host} waits for its preempt_delay`)
 }

@@ -45,17 +45,21 @@ export interface FailureEvent {
  * several servers.
  */
 export function predictFailures(cluster: Cluster): Prediction[] {
-  const ofDirectors = cluster.situation.directors.flatMap(director => [
-    ...listFailures(director).map(failure => predictFailure(cluster, [failure])),
-    ...predictUntracked(director.name, cluster),
-  ])
   // Each failure would end a split brain, but the cluster is not safe.
   const present = assess(cluster, { kind: 'fail', host: '' }, [makeIdleEvent(cluster)])
   return [
     ...(stateOf(present) === 'CRITICAL' ? [present] : []),
-    ...ofDirectors,
+    ...predictDirectorFailures(cluster),
     ...addDirectors(predictServerFailures(cluster), cluster),
   ]
+}
+
+/** Predicts the failure of each director, of everything that it tracks, and of its programs. */
+export function predictDirectorFailures(cluster: Cluster): Prediction[] {
+  return cluster.situation.directors.flatMap(director => [
+    ...listFailures(director).map(failure => predictFailure(cluster, [failure])),
+    ...predictUntracked(director.name, cluster),
+  ])
 }
 
 /** Predicts the failures of the servers alone, without the state of the directors. */

@@ -14,7 +14,7 @@ import { listGeneralDoubts } from './doubts.ts'
 import { findSimulated } from './moves.ts'
 import { explainStay } from './no-failover.ts'
 import { makePrediction, type Prediction } from './prediction.ts'
-import { findCause, joinServices, makeGap } from './sentences.ts'
+import { joinServices, makeGap } from './sentences.ts'
 import { listPrograms } from './services/places.ts'
 
 /** Whether a tracker notices the death of a program. */
@@ -152,16 +152,18 @@ function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dep
   )
   const trackers = blind.flatMap(instance => instance.trackers)
   const reasons: string[] = trackers.map(explainBlindness)
-  const hasFailing: boolean = trackers.some(({ isFailing }) => isFailing)
-  const start: string = hasFailing ? 'keepalived does not notice it' : `keepalived does not track ${name}`
+  const failing = trackers.find(({ isFailing }) => isFailing)
+  const start: string = failing ? 'keepalived does not notice it' : `keepalived does not track ${name}`
   return {
     rule: 'service-untracked',
     state: 'CRITICAL',
     text: `${withVerb(vips, 'stays', 'stay', 3)} there, and clients of ${joinServices(services)} get no answer`,
     because: reasons.length === 0 ? start : `${start}: ${joinWords(unique(reasons), 3)}`,
-    actions: [hasFailing ? findCause : elsewhere(action)],
+    actions: [
+      elsewhere(failing ? fix(`Correct ${failing.name}: it must succeed while ${name} runs`) : action),
+    ],
     about: { host, vips, instances, services: services.map(({ key }) => key) },
-    isByDesign: true,
+    isByDesign: failing ? undefined : true,
   }
 }
 

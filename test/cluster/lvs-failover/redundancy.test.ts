@@ -93,7 +93,7 @@ describe('Redundancy stays OK', () => {
   test.each<[string, readonly Director[]]>([
     ['while a director waits for its preempt_delay', pair(slowToReturn, ...swapped)],
     ['while no director has the VIP yet', pair(weak, { role: 'BACKUP' })],
-    ['while the VIP arrives', pair(weak, { instance: { isJustTaken: true } })],
+    ['while the VIP arrives', pair(sound, { instance: { isJustTaken: true } })],
     [
       'before the reload of an edited file',
       pair(sound, { config: weak(150), description: { loaded: 'no' } }),
@@ -153,11 +153,39 @@ describe('a fault does not hide an independent failover risk', () => {
     ['a failed tracker of another instance', withMail, {}, failsForMail],
     ['a dead real server', quorum, lacksWeb2, lacksWeb2],
     ['a stopped standby', balancing({ each: '' }), {}, stopped],
+    ['a VIP that has just arrived', weak, { instance: { isJustTaken: true } }, {}],
     ['a failed door', weak, {}, { reports: [problem('door-failed', { state: 'UNKNOWN' })] }],
   ])('%s', async (_, config, first, second) => {
     const before = listUnsafe(await gather(pair(config)))
     expect(before).toHaveLength(1)
     expect(listUnsafe(await gather(pair(config, first, second)))).toEqual(before)
+  })
+
+  describe('with three directors', () => {
+    const trio = (config: typeof weak, third: Partial<Director>): Director[] => [
+      { config: config(150) },
+      { config: config(100) },
+      { config: config(50), ...third },
+    ]
+    const words = ['--planned', 'lvs3']
+
+    test('the maintenance of one that takes no part does not delay the alarm', async () => {
+      const snapshot = await gather(trio(weak, stopped), { words })
+      expect(listUnsafe(snapshot)).toEqual([expect.stringContaining('chk_haproxy is too small')])
+      expect(ask(snapshot, '--about', 'redundancy', ...words).state).toBe('WARNING')
+    })
+
+    test('a weight that is only too small without the stopped one is no second fault', async () => {
+      const directors = [{ config: weak(150) }, { config: weak(50) }, { config: weak(140), ...stopped }]
+      expect(listUnsafe(await gather(directors))).toBeNull()
+    })
+  })
+
+  test('a single director without VRRP has the risks of its servers', async () => {
+    const showWith = async (each?: string): Promise<string> =>
+      show(await gather([{ config: balancing({ each })(150).replace(instance(150), '') }]))
+    expect(await showWith('')).toMatch(/^not safe: .*no health check/m)
+    expect(await showWith()).not.toMatch(/not safe|the next failover/)
   })
 
   test('beside a lasting typo, a failover risk has its own alarm and recovery', async () => {
@@ -220,7 +248,10 @@ describe('mails', () => {
 
   test('a failover risk that comes with planned work waits for its end', async () => {
     const words = ['--planned', 'lvs2']
-    expect(ask(await gather(pair(weak), { words }), '--about', 'redundancy', ...words).state).toBe('OK')
+    expect(ask(await gather(pair(weak), { words }), '--about', 'redundancy', ...words)).toMatchObject({
+      state: 'OK',
+      line: expect.stringContaining('A failover is not safe, but that only notifies after the work'),
+    })
   })
 
   test('a run without time for predictions does not end the alarm', async () => {

@@ -5,8 +5,9 @@ import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { registry as checks } from '../../../lib/cluster/registry.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import { makeDirectory } from '../../support/temporary.ts'
-import { instance, pair, probesOf, siteFile, vip } from '../lvs-failover/cluster.ts'
-import { reportOf } from '../support.ts'
+import { instance, pair, probesOf, siteFile, stopped, vip } from '../lvs-failover/cluster.ts'
+import { gather } from '../lvs-failover/gather.ts'
+import { reportOf, show } from '../support.ts'
 
 const services: string[] = [`TCP ${vip}:80`]
 const websites = [{ names: [], services, routes: [{}] }]
@@ -72,6 +73,17 @@ test('a tracker that already fails everywhere cannot notice the death of its pro
   const output: string = await askAbout(pair(config, { view, failing: ['t0'] } as never, { failing: ['t0'] }))
   expect(output).toContain(`not safe: if nginx dies on lvs1, ${vip} stays there`)
   expect(output).toContain('t0 already fails')
+})
+
+test.each([
+  ['both directors run', {}],
+  ['the standby is stopped', stopped],
+])('a tracked process that fails while its program runs is a failover risk if %s', async (_, standby) => {
+  const config = (priority: number): string => track(['process haproxyd\nweight 60'], priority)
+  const view = { services: [{ key: `TCP ${vip}:80`, isHeld: true, socket: 'open' }], programs: [haproxy] }
+  const directors = pair(config, { view, failing: ['t0'] } as never, { failing: ['t0'], ...standby })
+  const snapshot = await gather(directors, { site: `services: { "${vip}:80": { check: tcp } }` })
+  expect(show(snapshot)).toMatch(/^not safe: if HAProxy dies on lvs1, .*t0 already fails\. Correct t0/m)
 })
 
 test('a script with unknown content is an assumption', async () => {

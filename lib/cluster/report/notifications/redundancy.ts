@@ -76,12 +76,17 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   const isWell = ofClients.size === 0
   const isPending: boolean = describePendingImpact(cluster) !== undefined
   const isServed: boolean = isWell && !isPending
+  const heldRisks: string[] = (outlook?.weaknesses ?? [])
+    .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
+    .map(describeFailoverRisk)
   const describeClear = (): string => {
     const lost = new Set([...waiting].flatMap(listFaults).flatMap(listLostServers))
     const start: string = isServed ? '' : 'No alarm yet. '
     if (lost.size > 0)
       return `${start}The loss of ${joinWords([...lost], 3)} only notifies after ${describeAge(cluster.grace)}`
     if (waiting.size > 0) return `${start}A paused replica only notifies after ${describeAge(cluster.grace)}`
+    if (heldRisks.length > 0)
+      return `${start}A failover is not safe, but that only notifies after the work on the director`
     if (!isWell) return 'Nothing is broken beyond what the service Clients reports'
     if (planned.length > 0)
       return `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken`
@@ -89,12 +94,9 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   }
   return {
     alarms,
-    held: [
-      ...(outlook?.weaknesses ?? [])
-        .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
-        .map(weakness => `no alarm yet: ${describeFailoverRisk(weakness)}`),
-      ...[...waiting].map(fault => `no alarm yet: ${explain(fault).reason[0]}`),
-    ],
+    held: [...heldRisks, ...[...waiting].map(fault => explain(fault).reason[0])].map(
+      reason => `no alarm yet: ${reason}`,
+    ),
     traces: [...traces].map(trace => `part of an earlier incident: ${explain(trace).reason[0]}`),
     levels: listLevels(alarms),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
@@ -217,9 +219,9 @@ function listFailoverRisks({ outlook, cluster }: Summary, notified: AlarmLevels)
   return [...found, [unknown, toLevels(kept, 'WARNING')]]
 }
 
-/** True if a failover risk should alarm. A new risk waits while somebody works on a director. */
+/** True if a failover risk should alarm. A new risk waits while somebody works on a director that takes part in it. */
 function isDue(key: string, outlook: FailoverRisks | undefined, notified: AlarmLevels): boolean {
-  return !outlook?.isChanging || notified.has(ofFailoverRisk + key)
+  return !outlook?.waiting?.has(key) || notified.has(ofFailoverRisk + key)
 }
 
 /**
