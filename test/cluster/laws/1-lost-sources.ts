@@ -1,23 +1,29 @@
 /** Losing a source, or letting it grow old, never makes a claim stronger. If an alarm rested on it, the result is not a plain OK. */
 
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
+import type { Dice } from './support/dice.ts'
 import type { Law, Trial } from './support/law.ts'
-import { ageAnswers, listLosses } from './support/losses.ts'
+import { ageAnswers, ageTraffic, listLosses, listPermanentLosses, reloadProxies } from './support/losses.ts'
 import { isAlarm, Output, readMail } from './support/output.ts'
 
 export const lostSources: Law = {
   title: '1: a lost source makes no claim stronger',
   needs: ['"rule":"no-route-back"', '"kind":"discovered"', '"failure":{"kind":"status"'],
+  always: ['random-changes/nginx/address/before/status'],
   minTrials: {
     '': [25, 3_000],
     'silent agent': [1, 200],
     timeout: [10, 1_000],
     unreadable: [2, 400],
     'old answers': [1, 200],
+    'old traffic': [2, 100],
+    'a reload': [1, 50],
+    'a source stays lost': [1, 100],
   },
-  async *tryOn(before, { dice }) {
+  async *tryOn(before, { dice, isAlways }) {
     const kinds = [...Map.groupBy(listLosses(before.snapshot), ({ kind }) => kind).values()]
     // If all our requests work, an alarm about clients rests on one other source. So more losses are worth their time.
     const isFragile: boolean =
@@ -30,6 +36,9 @@ export const lostSources: Law = {
       yield { kind, subject, demands }
     }
     yield* tryOldAnswers(before)
+    if (before.status.state !== 'OK') return
+    for (const tryMore of dice.choose([tryOldTraffic, tryReload, tryLastingLoss], isAlways ? 3 : 1))
+      yield* tryMore(before, dice)
   },
 }
 
@@ -88,10 +97,67 @@ function* tryOldAnswers(before: Output): Generator<Trial> {
     })
     .flatMap(({ names }) => names)
   const fresh = new Set([...ofServices, ...visited])
-  const claimed: number = Number(/(\d+) websites? answer/.exec(after.status.sentence)?.[1] ?? 0)
   const demands = {
     ...compareVerdicts(before, after),
-    'only websites with fresh evidence count as answering': claimed <= fresh.size,
+    'only websites with fresh evidence count as answering': countAnswering(after) <= fresh.size,
   }
   yield { kind: 'old answers', subject: 'all websites', demands }
+}
+
+function countAnswering({ status }: Output): number {
+  return Number(/(\d+) websites? answer/.exec(status.sentence)?.[1] ?? 0)
+}
+
+function saysServed({ status, clients, redundancy }: Output): boolean {
+  return /clients are (?:still )?served/i.test(
+    [status.sentence, readMail(clients), readMail(redundancy)].join(),
+  )
+}
+
+/** Requests prove nothing about the present after 30 s, when they still count for the last minute, or after an hour. */
+function* tryOldTraffic(before: Output): Generator<Trial> {
+  if (!saysServed(before)) return
+  for (const seconds of [30, 3_600]) {
+    const after = new Output(ageTraffic(before.snapshot, seconds), before)
+    yield {
+      kind: 'old traffic',
+      subject: `${seconds} s`,
+      demands: { 'nothing says "served"': !saysServed(after) },
+    }
+  }
+}
+
+/** After a reload, only the test requests of this run show that a proxy works. */
+function* tryReload(before: Output): Generator<Trial> {
+  const { websites, views } = before.snapshot
+  const hasProxy: boolean = views.some(({ instances, programs }) => instances && programs?.length)
+  if (!hasProxy || !websites?.visits.some(({ answer }) => answer)) return
+  const after = new Output(reloadProxies(before.snapshot), before)
+  const demands = {
+    'nothing says "served"': !saysServed(after),
+    'no earlier answer counts': countAnswering(after) <= (websites.ofServices?.length ?? 0),
+  }
+  yield { kind: 'a reload', subject: 'all proxies', demands }
+}
+
+/** A source that has worked fails in three runs, one minute apart. */
+function* tryLastingLoss({ snapshot }: Output, dice: Dice): Generator<Trial> {
+  if (snapshot.planned?.length || snapshot.trafficSettings?.some(({ isOff }) => isOff)) return
+  const run = (base: Snapshot, minutes: number, previous?: Output): Output => {
+    const [began, ended] = [base.began + minutes * 60_000, base.ended + minutes * 60_000]
+    const sightings = previous?.saved ?? { list: [] }
+    return new Output({ ...base, began, ended, observer: 'service redundancy', sightings }, previous)
+  }
+  for (const { kind, subject, apply } of dice.choose(listPermanentLosses(snapshot), 1)) {
+    const lost: Snapshot = apply()
+    const last: Output = [1, 2, 3].reduce(
+      (previous, minutes) => run(lost, minutes, previous),
+      run(snapshot, 0),
+    )
+    const demands = {
+      'status reports the loss': last.problems.some(({ rule }) => rule === 'source-lost'),
+      'Redundancy is not OK': last.redundancy.state !== 'OK',
+    }
+    yield { kind, subject, demands }
+  }
 }

@@ -5,7 +5,8 @@ import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import type { Dice } from './support/dice.ts'
 import type { Law, Trial } from './support/law.ts'
 import { isAlarm, Output, readMail } from './support/output.ts'
-import { addCollectionError, addProblem, findReport, makeProblem, replaceKey } from './support/snapshots.ts'
+import { addCollectionError, addProblem, findReport, makeProblem } from './support/snapshots.ts'
+import { lightenScripts, removeHealthChecks } from './support/weaknesses.ts'
 
 export const independentFaults: Law = {
   title: '2: a fault hides nothing that is independent of it',
@@ -13,7 +14,9 @@ export const independentFaults: Law = {
   minTrials: { 'a problem': [10, 1_000], '"not safe"': [2, 300] },
   *tryOn(recorded, { dice }) {
     const isHealthy: boolean = recorded.status.state === 'OK' && listUnsafe(recorded).length === 0
-    const before: Output = isHealthy ? new Output(weaken(recorded.snapshot)) : recorded
+    const before: Output = isHealthy
+      ? new Output(lightenScripts(removeHealthChecks(recorded.snapshot)))
+      : recorded
     const isUnsafe: boolean = listUnsafe(before).length > 0
     if (!isUnsafe && !before.problems.some(isAlarm)) return
     for (const [fault, snapshot] of dice.choose([...addFaults(before.snapshot, dice)], isHealthy ? 1 : 2))
@@ -45,18 +48,6 @@ function compare(before: Output, after: Output): Trial['demands'] {
 /** Returns the events that `status` calls not safe: `web1 dies`. */
 function listUnsafe({ views }: Output): string[] {
   return views.text.match(/(?<=not safe: if ).+?(?=,| \()/g) ?? []
-}
-
-/** Few recordings have an unsafe failover. So this removes the health checks, and makes each tracked script too light. */
-function weaken(snapshot: Snapshot): Snapshot {
-  const lighten = (trackers: readonly { readonly kind?: string; readonly weight: number }[]): unknown[] =>
-    trackers.map(each => (each.kind === 'script' && each.weight <= 0 ? { ...each, weight: -1 } : each))
-  const unchecked: Snapshot = replaceKey(
-    replaceKey(snapshot, 'checkers', () => []),
-    'checks',
-    () => [],
-  )
-  return replaceKey(replaceKey(unchecked, 'watches', lighten), 'trackers', lighten)
 }
 
 /** Adds each fault to a copy. No recorded part depends on any of them. */

@@ -11,6 +11,7 @@ import { brokenParts } from './4-broken-parts.ts'
 import { order } from './5-order.ts'
 import { worseTraffic } from './6-worse-traffic.ts'
 import { wording } from './7-wording.ts'
+import { knownRisks } from './8-known-risks.ts'
 import { describeViolations, type Law, type Result, tryLaws } from './support/law.ts'
 
 const { LAW, RECORDING } = process.env
@@ -22,6 +23,7 @@ const laws: Law[] = [
   order,
   worseTraffic,
   wording,
+  knownRisks,
 ].filter(({ title }) => title.startsWith(LAW ?? ''))
 const isSample: boolean = bySweep(RECORDING === undefined, false)
 let results: Result[] = []

@@ -20,6 +20,8 @@ export interface Context {
   readonly name: string
   readonly dice: Dice
   readonly isSample: boolean
+  /** True for a recording in `always` of this law. It gets each change, instead of a few. */
+  readonly isAlways: boolean
   readonly recordings: readonly Recording[]
 }
 
@@ -27,6 +29,8 @@ export interface Law {
   readonly title: string
   /** Each sample has two recordings with each of these strings in the name or the text. So it contains rare cases too. */
   readonly needs: readonly string[]
+  /** The names of recordings on which this law runs in each sample, so that no seed misses its main cases. */
+  readonly always?: readonly string[]
   /** The keys are beginnings of kinds. A law that finds no cases must not pass. */
   readonly minTrials: Readonly<Record<string, readonly [inSample: number, inAll: number]>>
   readonly tryOn: (output: Output, context: Context) => Iterable<Trial> | AsyncIterable<Trial>
@@ -54,14 +58,21 @@ export async function tryLaws(
   const recordings: Recording[] = loadRecordings()
   const selected: Recording[] = recordings.filter(({ name }) => name.startsWith(prefix))
   const results: Result[] = []
-  for (const { name, text } of isSample
-    ? takeSample([...chooseRecordings(selected, laws, seed)], 4)
-    : selected) {
+  const sample = new Set(isSample ? takeSample([...chooseRecordings(selected, laws, seed)], 4) : selected)
+  const missing: string[] = laws
+    .flatMap(({ always = [] }) => always)
+    .filter(name => !recordings.some(recording => recording.name === name))
+  if (missing.length > 0) throw new Error(`the laws need these recordings: ${missing.join(', ')}`)
+  for (const recording of selected) {
+    const { name, text } = recording
+    const due: Law[] = laws.filter(({ always }) => sample.has(recording) || always?.includes(name))
+    if (due.length === 0) continue
     const output = new Output(openSnapshot(text))
-    for (const law of laws) {
+    for (const law of due) {
+      const isAlways: boolean = law.always?.includes(name) ?? false
       // A recording gets the same changes, whatever else is selected.
       const dice = new Dice(`${seed} ${name}`)
-      for await (const trial of law.tryOn(output, { name, dice, isSample, recordings }))
+      for await (const trial of law.tryOn(output, { name, dice, isSample, isAlways, recordings }))
         results.push({ ...trial, law, recording: name })
     }
   }

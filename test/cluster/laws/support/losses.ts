@@ -1,7 +1,7 @@
 /** The ways in which a run loses a source. Each leaves the trace that the real loss does. */
 
 import type { SourceReport } from '../../../../lib/checks/balancers/source.ts'
-import type { Traffic } from '../../../../lib/checks/balancers/traffic/traffic.ts'
+import type { TimeBucket, Traffic } from '../../../../lib/checks/balancers/traffic/traffic.ts'
 import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
 import type { HostView, Report, TrackerState } from '../../../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
@@ -179,4 +179,44 @@ export function ageAnswers(snapshot: Snapshot): Snapshot {
     ...snapshot,
     websites: websites && replaceKey(websites, 'time', (time: number) => time - 3 * 3_600_000),
   }
+}
+
+/** Makes all traffic older, as if no source had shown a request since. */
+export function ageTraffic(snapshot: Snapshot, seconds: number): Snapshot {
+  const age = (buckets: readonly TimeBucket[]): TimeBucket[] =>
+    buckets.map(bucket => ({ ...bucket, age: bucket.age + seconds }))
+  return { ...snapshot, views: replaceKey(snapshot.views, 'stretches', age) }
+}
+
+/** Reloads each proxy, after its last request and after the last answer of each website. */
+export function reloadProxies(snapshot: Snapshot): Snapshot {
+  const { views, websites } = ageTraffic(snapshot, 1)
+  return {
+    ...snapshot,
+    views: views.map(view => ({
+      ...view,
+      programs: view.programs?.map(program => ({ ...program, load: { id: 1, seconds: 0 } })),
+    })),
+    websites: websites && {
+      ...websites,
+      visits: websites.visits.map(visit => ({ ...visit, generation: 'after the reload' })),
+    },
+  }
+}
+
+/** Lists the permanent sources that are readable, such as a log. Each loss makes one of them unreadable. */
+export function listPermanentLosses(snapshot: Snapshot): Loss[] {
+  return snapshot.views.flatMap(view =>
+    [view, ...(view.programs ?? [])]
+      .flatMap(({ sources = [] }) => sources)
+      .filter(({ isReadable, isPartial }) => isReadable && !isPartial)
+      .map(({ name }) => {
+        const lose = (sources: readonly SourceReport[]): SourceReport[] =>
+          sources.map(each =>
+            each.name === name ? { name, isReadable: false, reason: 'permission denied' } : each,
+          )
+        const apply = (): Snapshot => changeView(snapshot, view.host, replaceKey(view, 'sources', lose))
+        return { kind: 'a source stays lost', subject: `${view.host} ${name}`, apply }
+      }),
+  )
 }

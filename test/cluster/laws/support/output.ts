@@ -29,13 +29,15 @@ export interface JsonCause {
 /** Output is what users see of one snapshot. The laws read no type of the model, so they cannot share its mistakes. */
 export class Output {
   readonly snapshot: Snapshot
-  readonly views: Pick<Views, 'text' | 'failures' | 'predictions' | 'checkAfter'>
+  readonly views: Pick<Views, 'text' | 'metrics' | 'failures' | 'predictions' | 'checkAfter'>
   /** The JSON of `status`. */
   readonly status: { readonly state: State; readonly sentence: string; readonly causes: readonly JsonCause[] }
   /** The causes and the consequences in that JSON. */
   readonly problems: readonly JsonProblem[]
   readonly clients: Finding
   readonly redundancy: Finding
+  /** What this run saves for the next one. */
+  readonly saved: Snapshot['sightings']
 
   /** @param previous the run before it, whose results the monitoring system passes on */
   constructor(snapshot: Snapshot, previous?: Output) {
@@ -44,6 +46,7 @@ export class Output {
     this.views = views
     this.status = JSON.parse(views.json)
     this.problems = this.status.causes.flatMap(each => [...each.statements, ...each.consequences])
+    this.saved = { list: [...views.cluster.sightings] }
     this.clients = views.checkAfter('clients', previous?.clients)
     this.redundancy = views.checkAfter('redundancy', previous?.redundancy)
   }
