@@ -6,13 +6,20 @@ import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Dice } from './support/dice.ts'
 import type { Law, Trial } from './support/law.ts'
-import { ageAnswers, ageTraffic, listLosses, listPermanentLosses, reloadProxies } from './support/losses.ts'
+import {
+  ageAnswers,
+  ageTraffic,
+  listLosses,
+  listPermanentLosses,
+  loseLogs,
+  reloadProxies,
+} from './support/losses.ts'
 import { isAlarm, Output, readMail } from './support/output.ts'
 
 export const lostSources: Law = {
   title: '1: a lost source makes no claim stronger',
   needs: ['"rule":"no-route-back"', '"kind":"discovered"', '"failure":{"kind":"status"'],
-  always: ['random-changes/nginx/address/before/status'],
+  always: ['incidents/new-cache/before/status'],
   minTrials: {
     '': [25, 3_000],
     'silent agent': [1, 200],
@@ -21,7 +28,7 @@ export const lostSources: Law = {
     'old answers': [1, 200],
     'old traffic': [2, 100],
     'a reload': [1, 50],
-    'a source stays lost': [1, 100],
+    'a source stays lost': [1, 50],
   },
   async *tryOn(before, { dice, isAlways }) {
     const kinds = [...Map.groupBy(listLosses(before.snapshot), ({ kind }) => kind).values()]
@@ -37,7 +44,10 @@ export const lostSources: Law = {
     }
     yield* tryOldAnswers(before)
     if (before.status.state !== 'OK') return
-    for (const tryMore of dice.choose([tryOldTraffic, tryReload, tryLastingLoss], isAlways ? 3 : 1))
+    for (const tryMore of dice.choose(
+      [tryOldTraffic, tryReload, tryLostLog, tryLastingLoss],
+      isAlways ? 4 : 1,
+    ))
       yield* tryMore(before, dice)
   },
 }
@@ -102,6 +112,13 @@ function* tryOldAnswers(before: Output): Generator<Trial> {
     'only websites with fresh evidence count as answering': countAnswering(after) <= fresh.size,
   }
   yield { kind: 'old answers', subject: 'all websites', demands }
+  if (visited.length === 0) return
+  const deserted = new Output(ageTraffic(after.snapshot, 3_600), before)
+  yield {
+    kind: 'old answers and old traffic',
+    subject: 'all websites',
+    demands: { 'no old answer counts': countAnswering(deserted) <= ofServices.length },
+  }
 }
 
 function countAnswering({ status }: Output): number {
@@ -138,6 +155,15 @@ function* tryReload(before: Output): Generator<Trial> {
     'no earlier answer counts': countAnswering(after) <= (websites.ofServices?.length ?? 0),
   }
   yield { kind: 'a reload', subject: 'all proxies', demands }
+}
+
+/** The access log has shown that clients are served. Without it, an OK result must name the gap. */
+function* tryLostLog(before: Output, dice: Dice): Generator<Trial> {
+  if (!saysServed(before)) return
+  for (const { kind, subject, apply } of dice.choose([...loseLogs(before.snapshot)], 1)) {
+    const { clients } = new Output(apply(), before)
+    yield { kind, subject, demands: { 'Clients admits the loss': admission.test(readMail(clients)) } }
+  }
 }
 
 /** A source that has worked fails in three runs, one minute apart. */

@@ -5,6 +5,7 @@ import { findRule } from '../../../lib/cluster/rules/rule-index.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { type Alarm, addAlarm, listAlarms } from './support/alarms.ts'
 import type { Context, Law, Trial } from './support/law.ts'
+import { loseEvidence } from './support/losses.ts'
 import { isAlarm, Output, readMail } from './support/output.ts'
 import { listHolders } from './support/snapshots.ts'
 
@@ -26,6 +27,7 @@ export const ownEvidence: Law = {
     added: [40, 1_000],
     'added contradicted': [2, 20],
     'added harm': [6, 6],
+    'an inference without evidence': [2, 20],
     '--state': [10, 800],
   },
   *tryOn(output, context) {
@@ -80,8 +82,14 @@ function* tryEachRule({ snapshot, status, clients }: Output, context: Context): 
         subject: `${state} ${rule} ${variant}`,
         demands: listDemands(alarm, output),
       }
-      if (kind === 'contradicted inference' && output.problems.some(each => each.rule === rule))
-        yield tryState(changed, rule, 'CRITICAL')
+      if (kind !== 'contradicted inference' || !output.problems.some(each => each.rule === rule)) continue
+      yield tryState(changed, rule, 'CRITICAL')
+      const { problems } = new Output(loseEvidence(changed))
+      yield {
+        kind: 'an inference without evidence',
+        subject: `${state} ${rule} ${variant}`,
+        demands: { 'its alarm stays': problems.some(each => each.rule === rule && isAlarm(each)) },
+      }
     }
 }
 

@@ -135,7 +135,7 @@ function* loseDescriptions(snapshot: Snapshot): Generator<Loss> {
 }
 
 /** An agent sends no traffic from a log that it cannot read, or whose lines have waited in a buffer for minutes. */
-function* loseLogs(snapshot: Snapshot): Generator<Loss> {
+export function* loseLogs(snapshot: Snapshot): Generator<Loss> {
   const hasLog = (part: unknown = []): boolean => JSON.stringify(part).includes('"source":"log"')
   if (!snapshot.views.some(({ programs, served }) => hasLog([programs, served]))) return
   const dropLog = (all: Traffic | Traffic[]): unknown =>
@@ -219,4 +219,15 @@ export function listPermanentLosses(snapshot: Snapshot): Loss[] {
         return { kind: 'a source stays lost', subject: `${view.host} ${name}`, apply }
       }),
   )
+}
+
+/** Removes all that shows whether the services work: the test requests and the traffic. */
+export function loseEvidence(snapshot: Snapshot): Snapshot {
+  const { reports, ...rest } = ageTraffic(snapshot, 3_600)
+  return {
+    ...rest,
+    reports: reports.filter(({ check }) => check !== 'check_vip_service'),
+    direct: undefined,
+    websites: undefined,
+  }
 }
