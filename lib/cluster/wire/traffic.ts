@@ -53,6 +53,7 @@ const visitors = z
     main: sample,
     returned: sample,
     brokenPages: sample,
+    retried: amount.optional(),
   } satisfies KeysOf<VisitorCounts>)
   .optional()
 

@@ -107,6 +107,54 @@ describe('one fault is one alarm', () => {
   })
 })
 
+describe('on a quiet website', () => {
+  const outage = withSilence(during(faults['all fail']), 16)
+  const monitors = generate({ seed: 2, hours: 2, visitsPerHour: 0.001, pollers: 2 })
+  /** So many requests of one new visitor, at minute 30. */
+  const burst = (length: number, more: Partial<Request> = {}): Request[] =>
+    repeat(1, at => ({ time: 30 * minute + at * 1_000, path: '/new', ...more })).slice(0, length)
+  const startQuiet = (requests: readonly Request[], source: ReplayOptions['source'] = 'combined'): Replay =>
+    new Replay(sortRequests([...requests, ...monitors]), { source, isValidated: true }, begin - 1.5 * minute)
+
+  test.each(['combined', 'haproxy'] as const)(
+    '20 requests end the alarm 50 minutes after the last error, with %s',
+    async source => {
+      const replay = startQuiet([...outage, ...burst(20)], source)
+      expect(await play(replay, 64)).toBe('CRITICAL')
+      expect(await play(replay, 68)).toBe('CRITICAL OK')
+    },
+  )
+
+  test.each<[string, Request[], ReplayOptions['source']]>([
+    ['19 requests', burst(19), 'combined'],
+    ['the 404 of a scanner', burst(100, { status: 404 }), 'combined'],
+    ['monitors and test requests in a log', [], 'haproxy'],
+    ['monitors and test requests in counters', [], 'counters'],
+  ])('%s do not end it', async (_, more, source) => {
+    expect(await play(startQuiet([...outage, ...more], source), 110)).toBe('CRITICAL')
+  })
+
+  test('monitors and a scanner do not end it after a failover', async () => {
+    const replay = startQuiet([...outage, ...burst(200, { status: 404 })])
+    await play(replay, 18)
+    replay.failOver()
+    expect(await play(replay, 110)).toBe('CRITICAL')
+  })
+
+  test.each<[keyof typeof faults, number]>([
+    ['half fail', 100],
+    ['all fail', 12],
+  ])(
+    'it lasts if %s for another visitor, who proves nothing alone with %d requests',
+    async (name, length) => {
+      const only = repeat(1, at => ({ time: at * 1_000, path: `/p${at % 200}` })).slice(0, 720)
+      const next = burst(length, { visitor: 51 }).map((each, at) => ({ ...each, path: `/q${at}` }))
+      const all = during(faults[name], 60, [...only, ...next])
+      expect(await play(startQuiet(all), 60)).toBe('CRITICAL')
+    },
+  )
+})
+
 describe('without visitors', () => {
   const requests = withSilence(during(faults['all fail']), 16)
 

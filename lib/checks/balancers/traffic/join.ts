@@ -70,12 +70,14 @@ function joinVisitors(all: readonly VisitorCounts[]): VisitorCounts | undefined 
   }
   const returned: RequestSample[] = all.flatMap(each => each.returned ?? [])
   const ofPages: RequestSample[] = all.flatMap(each => each.brokenPages ?? [])
+  const retried: number[] = all.flatMap(each => each.retried ?? [])
   const isBack: boolean = returned.filter(({ requests }) => requests > 0).length > returned.length / 2
   return {
     count: Math.max(...all.map(({ count }) => count)),
     hurt: Math.max(...all.map(({ hurt: affected }) => affected)),
     rejected: Math.max(...all.map(({ rejected = 0 }) => rejected)),
     brokenPages: ofPages.length === 0 ? undefined : sumSamples(ofPages),
+    retried: retried.length === 0 ? undefined : retried.reduce((sum, each) => sum + each),
     equal: joinShares('equal'),
     main: joinShares('main'),
     returned: returned.length === 0 ? undefined : sumSamples(isBack ? returned : []),

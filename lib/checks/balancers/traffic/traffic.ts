@@ -72,6 +72,11 @@ export interface VisitorCounts {
   readonly returned?: RequestSample | undefined
   /** The requests for the pages that failed or were slow repeatedly. Absent if the host knows no impact. */
   readonly brokenPages?: RequestSample | undefined
+  /**
+   * The number of requests that the last fault could have affected. It omits the visitors that the fault has spared, such as
+   * monitors, and the 4xx of scanners. Absent if the history shows no impact. Agents up to 0.13.0 send none.
+   */
+  readonly retried?: number | undefined
 }
 
 /**

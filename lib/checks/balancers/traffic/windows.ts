@@ -53,7 +53,7 @@ export function countsSlowResponses(all: readonly HistoryBucket[], minMs: number
 }
 
 function scaleImpact(
-  { count, hurt: affected, equal, main, returned, brokenPages }: VisitorCounts,
+  { count, hurt: affected, equal, main, returned, brokenPages, retried }: VisitorCounts,
   factor: number,
 ): VisitorCounts {
   const scale = (sample: RequestSample | undefined): RequestSample | undefined =>
@@ -65,6 +65,7 @@ function scaleImpact(
     main: scale(main),
     returned: scale(returned),
     brokenPages: scale(brokenPages),
+    retried,
   }
 }
 

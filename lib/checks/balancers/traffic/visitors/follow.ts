@@ -154,6 +154,8 @@ interface Vote {
 const maxLone: number = 2
 /** The number of most recent impacts that count. Older ones may belong to another fault. */
 const lastImpacts: number = 40
+/** A fault has spared the visitors that were only served within so many milliseconds before its last impact. */
+const sparedMs: number = 900_000
 
 /** Counts the visitors with one kind of impact, from the newest visit backwards. */
 class VisitorTally {
@@ -167,6 +169,8 @@ class VisitorTally {
   readonly #everHurt = new Set<number>()
   readonly #returned = { requests: 0, failed: 0, harms: 0, regulars: 0 }
   readonly #brokenPages = { requests: 0, failed: 0 }
+  readonly #spared: ReadonlySet<number>
+  #retried: number = 0
   #count: number = 0
   /** The sum of 1 / requests of all votes. */
   #variance: number = 0
@@ -181,6 +185,7 @@ class VisitorTally {
       for (const visitor of affected) this.#harms.set(visitor, (this.#harms.get(visitor) ?? 0) + 1)
       this.#allHarms += affected.size
     }
+    this.#spared = findSpared(this.#allHarms > 0 ? slots.flat() : [], impact)
   }
 
   add({ visitor, outcome, requests, isOfBrokenPage }: Visit): void {
@@ -193,6 +198,7 @@ class VisitorTally {
       if (vote.requests === 0) this.#returned.harms += earlier
       if (vote.requests === 0 && earlier > 1) this.#returned.regulars++
     }
+    if (!this.#spared.has(visitor) && (outcome !== 'rejected' || earlier)) this.#retried += requests
     if (isOfBrokenPage) {
       this.#brokenPages.requests += requests
       this.#brokenPages.failed += affected
@@ -230,6 +236,7 @@ class VisitorTally {
       hurt: affected,
       rejected,
       returned,
+      retried: this.#retried,
       brokenPages: { ...this.#brokenPages },
       equal: this.#rateEqually(),
       main: this.#rateMain(),
@@ -258,6 +265,18 @@ class VisitorTally {
       ? undefined
       : toSample(sums.harm, sums.weight, sums.variance)
   }
+}
+
+/**
+ * Returns the visitors that the last fault has spared, such as a monitor whose page still works.
+ * @param visits the newest first
+ */
+function findSpared(visits: readonly Visit[], impact: VisitOutcome): Set<number> {
+  const end: number = visits.find(({ outcome }) => outcome === impact)?.time ?? 0
+  const during: Visit[] = visits.filter(({ time }) => time <= end && time > end - sparedMs)
+  const spared = new Set(during.flatMap(({ visitor, outcome }) => (outcome === 'rejected' ? [] : visitor)))
+  for (const { visitor, outcome } of during) if (outcome === impact) spared.delete(visitor)
+  return spared
 }
 
 /** Converts a weighted mean to the number of independent requests that proves as much (Kish's effective sample size). */
