@@ -101,7 +101,8 @@ describe('a lost source', () => {
     expect(await watch.see(withPorts({ 80: 'refused' }, lost))).toEqual(mails(/^Clients PROBLEM 1 CRITICAL/))
     const warned: Snapshot = { ...lost, lapses: [{ kind: 'no store', reason: 'the disk is full' }] }
     expect(await watch.see(warned)).toEqual(
-      mails(/^Clients RECOVERY/, /^Redundancy PROBLEM 1 WARNING.*disk is full/),
+      // The service had steady clients, and no source shows that they are back.
+      mails(/^Clients PROBLEM 1 UNKNOWN.*are back/, /^Redundancy PROBLEM 1 WARNING.*state directory/),
     )
   })
 })

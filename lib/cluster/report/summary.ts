@@ -183,7 +183,7 @@ function describeRunning(cluster: Cluster): string {
   const down: readonly string[] = claim.inDowntime
   const planned = down.length === 0 ? '' : `, but ${withVerb(down, 'is', 'are', 2)} down as planned`
   const start: string = joinClauses(parts) || `${count(results.length, 'check')} found no problem`
-  return start + mentionTrafficDoubt(cluster) + rest + planned + doubt
+  return start + rest + planned + mentionTrafficDoubt(cluster) + doubt
 }
 
 function joinClauses(parts: readonly string[]): string {

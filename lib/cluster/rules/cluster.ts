@@ -107,7 +107,7 @@ export const clusterRules = {
   'clients-vanished': {
     state: 'CRITICAL',
     basis: 'observed',
-    values: declareValues<{ namesChange?: boolean }>(),
+    values: declareValues<{ change?: string }>(),
     cases: { 'if no source shows the clients any more': 'UNKNOWN' },
     clients: 'some fail',
     traits: ['of traffic'],

@@ -39,6 +39,8 @@ export const directReaders: readonly string[] = [
   'checks/lvs-realserver/load/gather.ts',
   'checks/lvs-realserver/vip-script/gather.ts',
   'checks/vip-conflict/requests/gather/missing-program.ts',
+  // If it cannot read the mounts, the output keeps the alarm state.
+  'cluster/saved-alarm-state.ts',
   // Without the command line, it still reports the full disk.
   'cluster/agent/resources/gather.ts',
   'checks/vip-service/http/gather/secrets.ts',

@@ -102,9 +102,9 @@ test.each<[keyof typeof faults, number, boolean, string]>([
   ['silence, but on the standby', 0, false, '-d 203.0.113.0/24 -j DROP'],
   ['usual traffic', 0, false, '-d 203.0.113.0/24 -j DROP'],
 ])(
-  'without an alarm, %s, %i minutes after a change, points to it: %s %s',
+  '%s, %i minutes after a change, is an alarm with that suspect: %s %s',
   (scene, minutes, isShown, added) => {
-    expect(show(addJournal(scene, minutes, [rule(added)])).includes('may be why clients have stopped')).toBe(
+    expect(show(addJournal(scene, minutes, [rule(added)])).includes('Suspect: a change on lvs1')).toBe(
       isShown,
     )
   },

@@ -176,8 +176,8 @@ describe('without visitors', () => {
     expect(await play(replay, 30)).toBe('CRITICAL OK CRITICAL')
   })
 
-  test('test requests end an outage that they have seen', async () => {
-    const replay = start(requests)
+  test('test requests end an outage that they have seen, unless its clients were steady', async () => {
+    const replay = start(withSilence(requests, 7, 9))
     await play(replay, 10)
     const refusal = reportOf(
       { host: '192.0.2.10', check: 'check_vip_service', port: 80 },

@@ -9,8 +9,7 @@ import type { ClientRate } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { DirectorTree, Service, ServiceBranch } from '../parts.ts'
 import { listPoolTraffic } from '../traffic.ts'
-import { countOwnRequests, countVisits } from './clients.ts'
-import type { TimeSeries } from './silence.ts'
+import { countOwnRequests, countVisits, type TimeSeries } from './silence.ts'
 
 /** What the director with the VIP shows of the clients of one service. */
 export interface ClientReading extends Pick<ClientRate, 'unit' | 'shared' | 'totals'> {

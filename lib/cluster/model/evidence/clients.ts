@@ -23,11 +23,10 @@ import {
 } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
-import type { Snapshot } from '#wire/snapshot.ts'
 import type { DirectorTree } from '../parts.ts'
 import { listPoolTraffic, listTreeTraffic } from '../traffic.ts'
 import { type EvidenceEntry, isSuspicious, type KeyedEntry } from './evidence.ts'
-import { findRecentDrop } from './silence.ts'
+import { countOwnRequests, findRecentDrop } from './silence.ts'
 
 /** What the entries of one tree have in common. */
 export interface TrafficContext {
@@ -93,18 +92,6 @@ export function isFailing(bucket: TimeBucket): boolean {
 /** Sums the last minute, up to its last requests. */
 function sumBusy(traffic: Traffic): TimeBucket {
   return sumPresent({ stretches: traffic.stretches.slice(countIdle(traffic)) })
-}
-
-/** Returns how many test requests one minute of a source may contain. Several services and people may send some. */
-export function countOwnRequests(source: Traffic['source'], visits: number): number {
-  return source === 'counters' ? 3 * testRequestsPerRun + visits : testRequestsPerRun
-}
-
-/** Counts the test requests to websites in about the last minute. */
-export function countVisits({ websites, ended }: Snapshot): number {
-  return (
-    websites?.visits.filter(({ path, answer }) => path && answer && ended - answer.time < 90_000).length ?? 0
-  )
 }
 
 /**

@@ -26,7 +26,6 @@ import type { ClusterParts, DirectorTree, Service, Vip } from '../parts.ts'
 import { findTrafficThresholds, listActiveTrees } from '../traffic.ts'
 import { type ClientRates, followClientRates } from './client-rates.ts'
 import {
-  countVisits,
   listServiceTraffic,
   listWebsiteTraffic,
   makeUnknown,
@@ -44,6 +43,7 @@ import {
   toResult,
 } from './evidence.ts'
 import { indexFailovers } from './failovers.ts'
+import { countVisits } from './silence.ts'
 
 export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Evidence {
   const reports = groupRequests(snapshot, parts.index)

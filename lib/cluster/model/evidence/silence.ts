@@ -2,13 +2,14 @@
 
 import {
   freshSeconds,
-  presentSeconds,
+  sumBuckets,
   sumPresent,
   type TimeBucket,
   type Traffic,
   testRequestsPerRun,
 } from '@lvs/checks/balancers'
 import { sumOf } from '@lvs/checks/core'
+import type { Snapshot } from '#wire/snapshot.ts'
 
 /** The time buckets of one source. */
 export type TimeSeries = Pick<Traffic, 'stretches'>
@@ -27,6 +28,18 @@ export const minMissing: number = 2 * testRequestsPerRun
 /** Traffic has collapsed if at most this part of the usual requests arrives. */
 const collapsedPart: number = 0.25
 
+/** Returns how many test requests one minute of a source may contain. Several services and people may send some. */
+export function countOwnRequests(source: Traffic['source'], visits: number): number {
+  return source === 'counters' ? 3 * testRequestsPerRun + visits : testRequestsPerRun
+}
+
+/** Counts the test requests to websites in about the last minute. */
+export function countVisits({ websites, ended }: Snapshot): number {
+  return (
+    websites?.visits.filter(({ path, answer }) => path && answer && ended - answer.time < 90_000).length ?? 0
+  )
+}
+
 /** Returns how many seconds all these sources reach back without a gap. 0 if one of them lacks the last seconds. */
 export function measureReach(all: readonly TimeSeries[]): number {
   const reaches: number[] = all
@@ -37,9 +50,11 @@ export function measureReach(all: readonly TimeSeries[]): number {
 
 /** Returns the rate of the last minute, without its newest `skipped` seconds. 0 if `own` test requests could explain it. */
 export function measureRate(all: readonly TimeSeries[], own: number, skipped: number = 0): number {
-  const sums: TimeBucket[] = all.map(({ stretches }) =>
-    sumPresent({ stretches: stretches.filter(({ age }) => age >= skipped && age < presentSeconds) }),
-  )
+  // The buckets before a gap may come from before a reboot.
+  const sums: TimeBucket[] = all.map(series => {
+    const reach: number = measureReach([series])
+    return sumBuckets(series.stretches.filter(({ age }) => age >= skipped && age < reach))
+  })
   return sumOf(sums, ({ requests }) => requests) > own
     ? sumOf(sums, ({ requests, seconds }) => requests / Math.max(1, seconds))
     : 0

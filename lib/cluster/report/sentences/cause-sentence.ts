@@ -169,6 +169,7 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Senten
 export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
   const { cause, consequences, hasOtherFaultOnPath } = fault
   const { values, servers, services: [service] = [] } = cause
+  if (values.change !== undefined) return [values.change]
   const numbers: string[] = problemsOf(fault).flatMap(problem => problem.values.numbers ?? [])
   if (numbers.length > 0) return numbers.slice(0, 1)
   const doubt: string[] = hasOtherFaultOnPath

@@ -97,12 +97,12 @@ function describeSilence(cluster: Cluster): string | undefined {
 export function mentionTrafficDoubt(cluster: Cluster): string {
   const silence: string | undefined = describeSilence(cluster)
   if (silence !== undefined) return `, but ${silence}`
-  const isFailing = ({ key }: Service): boolean =>
-    cluster.evidence
-      .ofService(key)
-      .some(entry => isSuspicious(entry) && (entry.result === 'fails' || entry.reason === 'some fail'))
-  return cluster.services.some(isFailing) || findUnprovenImpact(cluster)
-    ? ', but some real clients get errors'
+  const { requests, failed } = sum(mergeServiceTraffic(listActiveTrees(cluster).flatMap(listTreeTraffic)))
+  const hasErrors: boolean =
+    failed > (requests * defaultFailureThreshold) / 2 &&
+    cluster.services.some(({ key }) => cluster.evidence.ofService(key).some(isSuspicious))
+  return hasErrors || findUnprovenImpact(cluster)
+    ? '. Some real clients get errors, but too few for an alarm'
     : ''
 }
 

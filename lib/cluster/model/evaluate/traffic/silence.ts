@@ -36,8 +36,8 @@ export function judgeSilences(facts: Facts): Problem[] {
       text: describeSilences(same, now),
       clients: isUnseen ? 'unknown' : 'some fail',
       values: {
-        namesChange: suspect?.change !== undefined,
-        numbers: suspect?.change ?? `The service had ${count(Math.round(60 * usual), unit)} a minute before`,
+        change: suspect?.change,
+        numbers: `The service had ${count(Math.round(60 * usual), unit)} a minute before`,
         lasted: Math.round((now - since) / 1000),
         symptom: isUnseen
           ? describeSilences(same, now)

@@ -36,7 +36,8 @@ export interface SuspectSelection extends Pick<SuspectRanking, 'good' | 'working
 
 export function selectSuspects(fault: Fault, context: FaultContext): SuspectSelection | undefined {
   const ranking: SuspectRanking | undefined = rankSuspects(fault, context)
-  if (ranking === undefined) return undefined
+  // The rule has found the change itself.
+  if (ranking === undefined || fault.cause.values.change !== undefined) return undefined
   const { good, workingHost, isProxyLikelier, own, lacksFix, changes } = ranking
   const { way: path, isWeak } = own
   const rated: RatedSuspect[] = choose(ranking)
@@ -119,7 +120,7 @@ export function listCutOffHosts({ alike }: Fault, { settings }: FaultContext): s
 
 /** Returns the best suspect, and a second one if that is nearly as good. */
 function choose({ rated: [best, ...others], own }: SuspectRanking): RatedSuspect[] {
-  if (best === undefined || isSideIssue(own) || own.fault.cause.values.namesChange) return []
+  if (best === undefined || isSideIssue(own)) return []
   // Two directors differ because only one has loaded their common edit.
   const unloaded: RatedSuspect | undefined = others.find(
     ({ suspect }) =>
