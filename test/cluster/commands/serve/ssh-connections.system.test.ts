@@ -1,4 +1,4 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -13,19 +13,27 @@ async function prepare({
   sockets = 'ssh',
   life,
   more = [],
+  lookupSeconds,
 }: {
   sockets?: string
   life?: number
   more?: string[]
+  /** The time that sshd needs for its first lookup of a key, as with a slow directory. */
+  lookupSeconds?: number
 } = {}) {
   const folder = makeDirectory()
   const path = (name: string) => join(folder.path, name)
   execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', path('key')])
   mkdirSync('/run/sshd', { recursive: true })
   const port = 20_000 + Math.floor(Math.random() * 10_000)
+  const keys: string =
+    lookupSeconds === undefined
+      ? `AuthorizedKeysFile ${path('key.pub')}`
+      : `AuthorizedKeysFile none\nAuthorizedKeysCommandUser root
+    AuthorizedKeysCommand /bin/sh -c "mkdir ${path('asked')} && sleep ${lookupSeconds}; cat ${path('key.pub')}"`
   writeFileSync(
     path('config'),
-    `ListenAddress 127.0.0.1:${port}\nHostKey ${path('key')}\nAuthorizedKeysFile ${path('key.pub')}\nPidFile none
+    `ListenAddress 127.0.0.1:${port}\nHostKey ${path('key')}\n${keys}\nPidFile none
     StrictModes no\nMaxSessions 1\nKexAlgorithms curve25519-sha256\n`,
   )
   const sshd: ChildProcess = spawn('/usr/sbin/sshd', ['-D', '-f', path('config'), '-E', path('log')])
@@ -68,7 +76,7 @@ async function prepare({
   /** The process of sshd for the connection. */
   const findServer = async (before = '') => {
     const outcome = await run(`${before}echo $PPID`)
-    expect(outcome).toMatchObject({ value: { exitCode: 0 } })
+    expect(outcome, readLog()).toMatchObject({ value: { exitCode: 0 } })
     return Number(outcome.ok && outcome.value.stdout)
   }
   return {
@@ -78,6 +86,11 @@ async function prepare({
     findServer,
     readLog,
     logged,
+    findMaster: () => {
+      const socket: string = join(path(sockets), readdirSync(path(sockets))[0] ?? '')
+      const words: string[] = ['-F', '/dev/null', '-S', socket, '-O', 'check', 'any']
+      return Number(/pid=(\d+)/.exec(spawnSync('ssh', words, { encoding: 'utf8' }).stderr)?.[1])
+    },
     listSockets: () => readdirSync(path(sockets)),
   }
 }
@@ -124,6 +137,30 @@ need('sshd', 'root')('the kept connections of serve', () => {
     await open()
     await untilEnded(next)
   })
+
+  test('a master process that hangs costs one call, and leaves no socket', async () => {
+    const { run, findServer, findMaster, listSockets } = await prepare()
+    await findServer()
+    const [frozen, [socket = '']] = [findMaster(), listSockets()]
+    process.kill(frozen, 'SIGSTOP')
+    onTestFinished(() => void process.kill(frozen, 'SIGKILL'))
+    expect(await run('true', 1)).toMatchObject({ kind: 'timeout' })
+    expect(await findServer()).toBe(await findServer())
+    await until('the old socket to vanish', () => !listSockets().includes(socket) || undefined, 30)
+  }, 90_000)
+
+  test('a slow login keeps its connection', async () => {
+    const { findServer, readLog } = await prepare({ lookupSeconds: 5 })
+    expect(await findServer()).toBe(await findServer())
+    expect(readLog()).not.toContain('preauth')
+  }, 90_000)
+
+  test('a login that is too slow for a kept connection is not tried again', async () => {
+    const { connections, run, findServer } = await prepare({ lookupSeconds: 9 })
+    expect(await run('true')).toMatchObject({ value: { exitCode: 255 } })
+    expect(await findServer()).not.toBe(await findServer())
+    expect(connections.count).toBe(0)
+  }, 90_000)
 
   test("the administrator's own ControlPath counts", async () => {
     const { connections, findServer, listSockets } = await prepare({ more: ['ControlPath=/nonexistent'] })

@@ -4,8 +4,9 @@
  */
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
-import { hash } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { mkdirSync, readdirSync } from 'node:fs'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { outputLimits } from '@lvs/checks/core'
 import {
@@ -26,10 +27,12 @@ import type { Log } from '../log.ts'
 
 /** One persistent ssh connection. */
 interface Connection {
+  /** The name of its control socket. It is never used again, so a master process that hangs cannot block a later call. */
+  readonly socket: string
   /** True while a call uses it. sshd may allow only one session, and would log each further one as an error. */
   isBusy: boolean
   readonly expiry: NodeJS.Timeout
-  /** False if the ssh configuration rules out a persistent connection. */
+  /** False if the ssh configuration rules out a persistent connection, or if the login is too slow for one. */
   mayKeep?: boolean
   session?: SshSession
 }
@@ -40,19 +43,22 @@ const lifeMs: number = 15 * 60_000
 const maxConnections: number = 256
 const closingSeconds: number = 3
 const socketFailure: RegExp = /^(?:unix_listener:|muxserver_listen:|ControlPath too long)/m
+/** The error of a login that ssh has aborted. OpenSSH 9.2 prints nothing with LogLevel ERROR. */
+const loginTimeout: RegExp = /^(?:$|Connection to \S+ port \d+ timed out)/
 const settings: readonly string[] = [
   'ControlMaster=auto',
   // Longer than the usual intervals of checks. It also ends the connections of a serve that was killed.
   'ControlPersist=360',
-  // The connection to a dead host ends within four seconds, as a login would.
+  // The connection to a dead host ends within ten seconds. ssh also limits each step of the login to the product of both.
+  // sshd pads the time of a step: with a key lookup of 2.5 s, one step took up to 7 s.
   'ServerAliveInterval=2',
-  'ServerAliveCountMax=1',
+  'ServerAliveCountMax=4',
 ]
 
 export class SshConnections {
   readonly #log: Log
   readonly #lifeMs: number
-  /** The connections, by the name of their control socket. */
+  /** The connections, by the arguments of their login. */
   readonly #kept = new Map<string, Connection>()
   #folder: string = ''
   #isOpen: boolean = false
@@ -73,57 +79,68 @@ export class SshConnections {
   async open(directory: string): Promise<void> {
     this.#folder = directory
     mkdirSync(directory, { recursive: true, mode: 0o700 })
-    await Promise.all(readdirSync(directory).map(name => this.#end(name)))
+    await Promise.all(readdirSync(directory).map(socket => this.#stopMaster(socket)))
     this.#isOpen = true
   }
 
   async close(): Promise<void> {
     this.#isOpen = false
-    await Promise.all([...this.#kept.keys()].map(name => this.#end(name)))
+    await Promise.all([...this.#kept.keys()].map(login => this.#end(login)))
   }
 
   /** Runs ssh. Calls whose arguments differ only in the last one, the remote command, share a connection. */
   async run(argv: readonly string[], mayStay: boolean, deadline: Deadline): Promise<CommandOutcome> {
-    const name: string = hash('sha256', argv.slice(0, -1).join('\0')).slice(0, 16)
-    const connection: Connection | undefined = this.#kept.get(name) ?? this.#add(name)
+    const login: string = argv.slice(0, -1).join('\0')
+    const connection: Connection | undefined = this.#kept.get(login) ?? this.#add(login)
     if (connection === undefined || connection.isBusy) return runCommand('ssh', argv, deadline)
     connection.isBusy = true
+    const isLogin: boolean = connection.mayKeep === undefined
     connection.mayKeep ??= await allowsPersistentConnection(argv, deadline)
     // It stays busy until it expires.
     if (!connection.mayKeep) return runCommand('ssh', argv, deadline)
-    const options: string[] = [...this.#locate(name), ...settings.flatMap(setting => ['-o', setting])]
-    const words: string[] = [...options, ...argv]
+    const options: string[] = settings.flatMap(setting => ['-o', setting])
+    const words: string[] = [...this.#locate(connection.socket), ...options, ...argv]
     const run: CommandOutcome = await (mayStay
       ? runInSession(connection, words, deadline)
       : runCommand('ssh', words, deadline))
     connection.isBusy = false
     const hasFailed: boolean = !run.ok || run.value.exitCode === 255
-    // A connection may hang although its host responds. It may also have expired during its login.
-    if (hasFailed || this.#kept.get(name) !== connection) void this.#end(name)
+    // The connection may have expired during its login.
+    if (this.#kept.get(login) !== connection) void this.#stopMaster(connection.socket)
+    // sshd may block a client for aborted logins. So until the connection expires, each call logs in without that limit.
+    else if (hasFailed && isLogin && run.ok && loginTimeout.test(run.value.stderr)) connection.mayKeep = false
+    // A connection may hang although its host responds.
+    else if (hasFailed) void this.#end(login)
     if (!hasFailed || !run.ok || !socketFailure.test(run.value.stderr)) return run
     this.#log.event(`ssh cannot use a socket in ${this.#folder}: each check logs in`)
     void this.close()
     return runCommand('ssh', argv, deadline)
   }
 
-  #add(name: string): Connection | undefined {
+  #add(login: string): Connection | undefined {
     if (!this.#isOpen || this.#kept.size >= maxConnections) return undefined
-    const expiry: NodeJS.Timeout = setTimeout(() => this.#end(name), this.#lifeMs).unref()
-    return this.#kept.getOrInsert(name, { isBusy: false, expiry })
+    const expiry: NodeJS.Timeout = setTimeout(() => this.#end(login), this.#lifeMs).unref()
+    return this.#kept.getOrInsert(login, { socket: randomBytes(8).toString('hex'), isBusy: false, expiry })
   }
 
   /** Closes a connection. ssh finishes the running call first. */
-  async #end(name: string): Promise<void> {
-    const { expiry, session } = this.#kept.get(name) ?? {}
+  async #end(login: string): Promise<void> {
+    const { socket, expiry, session } = this.#kept.get(login) ?? {}
     clearTimeout(expiry)
     session?.end()
-    this.#kept.delete(name)
-    using deadline = startDeadline(closingSeconds, new AbortableSignal())
-    await runCommand('ssh', ['-F', '/dev/null', ...this.#locate(name), '-O', 'stop', 'any'], deadline)
+    this.#kept.delete(login)
+    if (socket !== undefined) await this.#stopMaster(socket)
   }
 
-  #locate(name: string): string[] {
-    return ['-S', join(this.#folder, name).replaceAll('%', '%%')]
+  /** Tells the master process of a connection to exit, and removes its socket even if it hangs or has died. */
+  async #stopMaster(socket: string): Promise<void> {
+    using deadline = startDeadline(closingSeconds, new AbortableSignal())
+    await runCommand('ssh', ['-F', '/dev/null', ...this.#locate(socket), '-O', 'stop', 'any'], deadline)
+    await rm(join(this.#folder, socket)).catch(() => undefined)
+  }
+
+  #locate(socket: string): string[] {
+    return ['-S', join(this.#folder, socket).replaceAll('%', '%%')]
   }
 }
 
