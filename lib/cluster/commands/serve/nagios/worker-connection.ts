@@ -59,12 +59,12 @@ export class WorkerConnection {
   /** How long the oldest job has been waiting for its result; 0 without jobs. */
   get waitingMs(): number {
     const [oldest] = Object.values(this.#running)
-    return oldest === undefined ? 0 : Math.max(1, Date.now() - oldest.began)
+    return oldest === undefined ? 0 : Math.max(1, performance.now() - oldest.began)
   }
 
   /** True if some job has been running for less than this time. */
   hasJobWithin(ms: number): boolean {
-    return Object.values(this.#running).some(({ began }) => Date.now() - began < ms)
+    return Object.values(this.#running).some(({ began }) => performance.now() - began < ms)
   }
 
   /** Ends all running jobs with UNKNOWN. */
@@ -97,7 +97,7 @@ export class WorkerConnection {
       }
       // A process that crashed has read these jobs, but has not written them to the journal.
       for (let id = Math.max(this.#journal.nextId, job.id - 10_000); id < job.id; id++)
-        this.#answer({ id, type: job.type }, interrupted, Date.now())
+        this.#answer({ id, type: job.type }, interrupted, performance.now())
       this.#journal.add(job.id, message)
       jobs.push(job)
     }
@@ -107,7 +107,7 @@ export class WorkerConnection {
 
   #start(job: Job): void {
     const { id } = job
-    let began = Date.now()
+    let began = performance.now()
     const signal = new AbortableSignal()
     const finish = (result: JobResult) => {
       if (this.#running[id] === undefined) return
@@ -122,14 +122,19 @@ export class WorkerConnection {
     const timer = setTimeout(abandon, job.seconds * 1000, { waitStatus: undefined, stdout: '' })
     this.#running[id] = { began, abandon }
     this.#starts.add(() => {
-      began = Date.now()
+      began = performance.now()
       if (!signal.aborted) void this.#runJob(job, signal).then(finish)
     })
   }
 
+  /**
+   * Queues the response to a job. `began` is on the clock of `performance.now()`.
+   * Nagios plans the next check from the reported start, so that start must follow a wall clock that was set back meanwhile.
+   */
   #answer(job: Pick<Job, 'id' | 'type'>, result: JobResult, began: number): void {
     if (this.#answers.ids.push(job.id) === 1) setTimeout(() => this.#send(), gatherMs)
-    this.#answers.text += formatAnswer(job, result, began, Math.max(began, Date.now()))
+    const stop: number = Date.now()
+    this.#answers.text += formatAnswer(job, result, stop - Math.round(performance.now() - began), stop)
   }
 
   #send(): void {
