@@ -47,20 +47,27 @@ export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
 
 /**
  * Renders the services for the whole cluster. Their host is always up, so nothing suppresses their alarms.
- * It has a check, because a host without one would stay PENDING.
+ * Its check is the watchdog of the services that notify. It runs as often as the numbered services.
  * That command is not in the shared file, because an older version may write that file for another cluster.
  */
 function renderClusterServices(service: PlanService, plan: Plan, site: Site, checks: Checks): string[] {
   const { cluster } = site
+  const [clients, numbered] = plan.questions[0]?.services ?? []
+  const watchdogs: string[] = plan.questions.flatMap(({ services: [main] }) =>
+    main === undefined ? [] : renderWatchdog(main, clients?.interval),
+  )
   const command = {
     command_name: `lvs-${cluster}-up`,
-    command_line: `/bin/echo The service ${nagiosText(service.name)} shows the state of the cluster`,
+    command_line: nagiosText(
+      `${watchdogs.join('')}echo The service ${service.name} shows the state of the cluster`,
+    ),
   }
   const host = {
     use: `lvs-${cluster}-host`,
     host_name: service.host,
     alias: `LVS ${cluster}`,
     check_command: command.command_name,
+    check_interval: numbered?.interval && minutes(numbered.interval),
     // A template of the user may have parents. From 4.5.9, Nagios sends nothing for this host while they are down.
     parents: 'null',
     notifications_enabled: 0,
@@ -86,6 +93,25 @@ function renderClusterServices(service: PlanService, plan: Plan, site: Site, che
     ...plan.questions.flatMap(question => renderQuestion(question, downtimes, site, checks)),
     ...(plan.certificates === undefined ? [] : [renderReminder(plan.certificates, site, checks)]),
   ]
+}
+
+/** The usual timeout of a check of the whole cluster, in seconds. */
+const checkSeconds: number = 30
+/** After so many seconds, Nagios has repeated a lost check by itself. A still older result has another reason, such as a period. */
+const orphanSeconds: number = 900
+
+/**
+ * Renders a shell command that asks Nagios to check a service whose last result is overdue, or from the future.
+ * Nagios loses a check if its worker is killed, and delays the next one if the clock is set back while it runs.
+ * Its freshness checks miss both: they skip a service that seems to run, and a result from the future is fresh.
+ * The command never blocks or fails, because its host must stay up: `1<>` opens the pipe even without a reader.
+ * @param snapshotInterval that of the service Clients. Another service may run more often, but then waits for the same hosts
+ */
+function renderWatchdog({ host, name, interval = 0, retry = 0 }: PlanService, snapshotInterval = 0): string {
+  const maxAge: number = 2 * Math.max(checkSeconds, interval, retry, snapshotInterval)
+  const isOverdue = `$$((age < 0 || age > ${maxAge} && age < ${maxAge + orphanSeconds}))`
+  const schedule = `echo '[$TIMET$] SCHEDULE_SVC_CHECK;${host};${name};$TIMET$' 1<>'$COMMANDFILE$'`
+  return `(age=$$(($TIMET$ - $LASTSERVICECHECK:${host}:${name}$)); test ${isOverdue} = 1 -a -p '$COMMANDFILE$' && ${schedule}); `
 }
 
 /** Renders a service that repeats its notification. UNKNOWN sends none, because another service notifies about the reason. */
