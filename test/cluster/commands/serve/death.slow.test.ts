@@ -59,10 +59,14 @@ async function untilClients(monitor: BootedHost, system: MonitoringSystem, state
   await until(`Clients to have the state ${state}`, find, patience)
 }
 
+const killProcess: string = `kill -KILL $(systemctl show --value -p MainPID ${unit})`
+/** Meanwhile, each service that notifies becomes due. No process survives to answer for them. */
+const freezeAndKillAll: string = `systemctl kill --signal=STOP ${unit}; sleep 25; systemctl kill --signal=KILL ${unit} || true`
+
 /** Kills serve while it asks the directors for Clients. */
-async function killDuringLook(monitor: BootedHost): Promise<void> {
+async function killDuringLook(monitor: BootedHost, kill: string = killProcess): Promise<void> {
   await monitor.shell(`until pgrep --cgroup "$(systemctl show --value -p ControlGroup ${unit})" -f 'ssh .*--agent'; do sleep 0.05; done
-    kill -KILL $(systemctl show --value -p MainPID ${unit})`)
+    ${kill}`)
 }
 
 need(...bootNeeds, 'debian13')('if serve is killed during a snapshot', () => {
@@ -89,6 +93,10 @@ need(...bootNeeds, 'debian13')('if serve is killed during a snapshot', () => {
 
     // The cluster is healthy.
     await killDuringLook(monitor)
+    await expectMails(0, [])
+
+    await startServe(monitor)
+    await killDuringLook(monitor, freezeAndKillAll)
     await expectMails(0, [])
 
     // The outage has begun, but the monitoring system has not confirmed it.

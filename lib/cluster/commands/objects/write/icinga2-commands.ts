@@ -18,6 +18,8 @@ import { addressOption } from './nagios-commands.ts'
 /** Options that make no sense for a monitoring system. */
 const unused = ['output', 'version', 'help', 'agent']
 const serveTemplate = 'lvs_serve'
+/** The custom variable in which a numbered service names its main service. */
+export const mainServiceVariable: string = 'lvs_main_service'
 
 /**
  * Renders an Icinga 2 CheckCommand for each mode of each check.
@@ -163,6 +165,9 @@ template CheckCommand ${icingaString(name)} {
 
     ${catchUpLines}
 
+    import "dummy-check-command"
+    var dummy = execute
+
     import "ifw-api"
     var api = execute
     var checkCommand = this
@@ -202,9 +207,17 @@ template CheckCommand ${icingaString(name)} {
       return true
     }
 
-    var choose = function(args) use(plugin, api, checkCommand, findOffer, canSend, skipIfBehind) {
+    var choose = function(args) use(plugin, dummy, api, checkCommand, findOffer, canSend, skipIfBehind) {
       var at = args.len() - 2
       if (args[at] == null && skipIfBehind(args)) { return }
+      // A numbered service has no retry, so it would notify if the process hangs or dies. It needs no check without an alarm.
+      var service = args[0]
+      var main = service.vars.${mainServiceVariable}
+      if (main) {
+        var isCalm = args[at] == null && service.state == 0 && get_service(service.host_name, main).state == 0
+        if (isCalm) { return dummy.callv(null, args) }
+        return plugin.callv(null, args)
+      }
       var isOnlyResolving = args[at] != null && !args[at + 1]
       if (isOnlyResolving || !canSend(findOffer(), args[1])) { return plugin.callv(null, args) }
       if (args[at + 1]) { args[at] = checkCommand.vars + args[at] }

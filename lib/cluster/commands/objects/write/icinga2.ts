@@ -1,12 +1,15 @@
 import { familyOf, groupAlike } from '@lvs/checks/core'
+import { renderLine } from '@lvs/plugin/runner'
 import { namesOf } from '#core/lists.ts'
+import { noFurtherAlarm } from '#report/notifications/numbered.ts'
 import type { Site } from '#site/file/site.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
 import { type CheckCall, type Checks, checkOf } from '#site/options/call.ts'
 import { type Sharing, writeSharing } from '#site/options/sharing.ts'
-import type { Plan, PlanHost, PlanService } from '#site/plan/plan.ts'
+import type { Plan, PlanAlarmServices, PlanHost, PlanService } from '#site/plan/plan.ts'
 import { icingaCommandName, icingaVariable, icingaVariables, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
+import { mainServiceVariable } from './icinga2-commands.ts'
 import {
   hasOwnNotifications,
   renderDowntimes,
@@ -67,7 +70,7 @@ function renderClusterServices(whole: PlanService, plan: Plan, site: Site, check
         ...(service === plan.questions[0]?.services[0] ? [] : ['check_timeout = 10m']),
         ...renderPrevious(question),
         ...renderMemory(site),
-        ...(at === 0 ? [...renderHandover(service), ...downtimes] : []),
+        ...(at === 0 ? [...renderHandover(service), ...downtimes] : renderNumbered(question, checks)),
       ]),
     ),
   )
@@ -83,6 +86,16 @@ function renderClusterServices(whole: PlanService, plan: Plan, site: Site, check
     ...context,
     ...render(certificates, ['enable_notifications = true', ...withoutRule]),
     ...(certificates === undefined || hasOwnNotifications(plan) ? [] : [renderRepeat(certificates, site)]),
+  ]
+}
+
+/** Renders the variables with which the CheckCommand answers for a numbered service while that and its main service are OK. */
+function renderNumbered({ services: [main] }: PlanAlarmServices, checks: Checks): string[] {
+  if (main?.call === undefined) return []
+  return [
+    assign(`vars.${mainServiceVariable}`, main.name),
+    assign('vars.dummy_state', 0),
+    assign('vars.dummy_text', renderLine(checkOf(main.call, checks).service, 'OK', noFurtherAlarm).trimEnd()),
   ]
 }
 
