@@ -47,7 +47,7 @@ export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
 
 /**
  * Renders the services for the whole cluster. Their host is always up, so nothing suppresses their alarms.
- * Its check is the watchdog of the services that notify. It runs as often as the numbered services.
+ * Its check is the watchdog of the services that notify. It runs as often as the numbered services, if Nagios allows that.
  * That command is not in the shared file, because an older version may write that file for another cluster.
  */
 function renderClusterServices(service: PlanService, plan: Plan, site: Site, checks: Checks): string[] {
@@ -67,7 +67,7 @@ function renderClusterServices(service: PlanService, plan: Plan, site: Site, che
     host_name: service.host,
     alias: `LVS ${cluster}`,
     check_command: command.command_name,
-    check_interval: numbered?.interval && minutes(numbered.interval),
+    check_interval: minutes(Math.max(hostCacheSeconds, numbered?.interval ?? 0)),
     // A template of the user may have parents. From 4.5.9, Nagios sends nothing for this host while they are down.
     parents: 'null',
     notifications_enabled: 0,
@@ -95,6 +95,8 @@ function renderClusterServices(service: PlanService, plan: Plan, site: Site, che
   ]
 }
 
+/** The default of cached_host_check_horizon. Nagios 4.4 may drop a host with a shorter interval from its schedule. */
+const hostCacheSeconds: number = 15
 /** The usual timeout of a check of the whole cluster, in seconds. */
 const checkSeconds: number = 30
 /** After so many seconds, Nagios has repeated a lost check by itself. A still older result has another reason, such as a period. */
