@@ -24,6 +24,8 @@ export interface Entry extends Pick<Scenario, 'knownMiss'> {
   readonly fault?: Script
   /** The change only hurts after keepalived has stopped on the active director. */
   readonly needsFailover?: true
+  /** Further seconds before and after the changes. A drop of the traffic only shows after some time with steady clients. */
+  readonly wait?: number
   readonly clients: 'are served' | 'fail'
   readonly expect: Pick<Expected, 'state' | 'rule' | 'on' | 'mails'>
 }
@@ -52,7 +54,12 @@ export function makeScenario(entry: Entry): Scenario<Testbed> {
   }
 }
 
-async function playChanges(bed: Testbed, { changes, areOlder, fault, needsFailover }: Entry): Promise<void> {
+async function playChanges(
+  bed: Testbed,
+  { changes, areOlder, fault, needsFailover, wait = 0 }: Entry,
+): Promise<void> {
+  await pause(wait)
+  if (wait > 0) await bed.takeLook()
   // As in the search. Otherwise, the answers to clients would fill the caches of ARP again.
   await bed.setClients('none')
   await pause()
@@ -61,6 +68,7 @@ async function playChanges(bed: Testbed, { changes, areOlder, fault, needsFailov
   if (areOlder) await bed.takeLook()
   if (fault !== undefined) await bed.apply([fault])
   await bed.settle()
+  await pause(wait)
   if (!needsFailover) return
   bed.others = { 'before-failover': (await bed.takeLook()).look }
   await bed.failOver()

@@ -176,7 +176,7 @@ function continueRate(
     // Traffic that pauses by itself is not steady.
     if (alarm)
       return alarm.after === undefined && (alarm.silence?.suspect ?? alarm.silence?.outageEnd) ? rate : 0
-    if (reach === 0) return known
+    if (reach === 0 || (isTooShort && rate === 0)) return known
     const weight: number = Math.max(0, now - (last?.time ?? now)) / 1000 / riseSeconds
     return Math.min(rate, known === undefined ? rate : known + (rate - known) * weight)
   }

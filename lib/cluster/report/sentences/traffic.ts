@@ -102,7 +102,7 @@ export function mentionTrafficDoubt(cluster: Cluster): string {
     failed > (requests * defaultFailureThreshold) / 2 &&
     cluster.services.some(({ key }) => cluster.evidence.ofService(key).some(isSuspicious))
   return hasErrors || findUnprovenImpact(cluster)
-    ? '. Some real clients get errors, but too few for an alarm'
+    ? '. Some requests of real clients got errors in the last minute'
     : ''
 }
 

@@ -764,9 +764,11 @@ gateway-3:
       repair: echo 4294967295 >/proc/sys/net/ipv4/tcp_notsent_lowat
       namedBy: [[tcp_notsent_lowat]]
   clients: fail
+  wait: 35
   expect:
-    state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the state is OK; not named
+    state: CRITICAL
+    rule: clients-vanished
+    on: 192.0.2.10
 
 no-route-192-0-2:
   topology: haproxy

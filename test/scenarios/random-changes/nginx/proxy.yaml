@@ -1737,4 +1737,4 @@ server-name-5:
     state: CRITICAL
     rule: [website-failed, clients-vanished]
     on: 192.0.2.10
-  knownMiss: not named
+  knownMiss: "not named; other changes: 1"
