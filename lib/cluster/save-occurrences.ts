@@ -2,6 +2,7 @@ import type { Probes } from '@lvs/checks/probe'
 import type { ClusterKey } from './collect/cluster-keys.ts'
 import { openOccurrences } from './collect/occurrences.ts'
 import { addChanges, type Cluster } from './model/cluster.ts'
+import { listRecentRuns } from './model/evidence/silence.ts'
 import { continueFailovers } from './model/occurrences/failovers.ts'
 import { recordSettings } from './record-settings.ts'
 import type { Snapshot } from './wire/snapshot.ts'
@@ -24,6 +25,7 @@ export async function savePast(
     run: { began, ended, active },
     list,
     failovers: continueFailovers(snapshot, cluster),
+    recentRuns: listRecentRuns(snapshot),
     rates: evidence.rates,
     terms: cluster.terms,
     since,

@@ -252,7 +252,7 @@ describe('clients that have stopped coming are not called served', () => {
     [
       'to one website',
       lookWith([pool('shop', [well]), stopped]),
-      /^.*OK.*, but the clients of blog\.example\.com stopped coming 20 s ago/,
+      /^.*OK.*\. But the clients of blog\.example\.com stopped coming 20 s ago/,
     ],
     [
       'after a failover to a director without a log',

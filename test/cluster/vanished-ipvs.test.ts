@@ -8,7 +8,6 @@ import { healthy, show } from './support.ts'
 
 const tcp = 'TCP 192.0.2.10:8000'
 const udp = 'UDP 192.0.2.10:53'
-const sources = [{ name: 'the connections of IPVS', isReadable: true }]
 
 interface Run extends Partial<HostView> {
   /** d1 has become MASTER so many seconds before this run. */
@@ -25,7 +24,14 @@ async function play(...runs: readonly Run[]): Promise<string | undefined> {
     const views = healthy.views.map(view => {
       const instances = view.instances?.map(each => ({ ...each, past: { ...each.past, master } }))
       return view.host === 'd1'
-        ? ({ ...view, instances, sources, forwarded: undefined, ...parts } as HostView)
+        ? ({
+            ...view,
+            instances,
+            hasAllTraffic: true,
+            counters: undefined,
+            forwarded: undefined,
+            ...parts,
+          } as HostView)
         : view
     })
     last = await playRun({ ...healthy, views, began: ended - 500, ended }, probes)
@@ -55,7 +61,7 @@ test('an idle list of connections after a failover is an alarm', async () => {
 
 test('without an event, the first line only mentions it', async () => {
   expect(await play(list(300), {}, {})).toMatch(
-    /is OK: .*, but .*of 192\.0\.2\.10:8000 stopped coming 2 min ago/,
+    /is OK: .*\. But .*of 192\.0\.2\.10:8000 stopped coming 2 min ago/,
   )
 })
 
@@ -69,12 +75,11 @@ test('a failover that was too recent for one run is the suspect of the next', as
 })
 
 test('one busy minute is not steady', async () => {
-  expect(await play({}, {}, list(150), { takeover: 50 })).toMatch(isQuiet)
+  expect(await play({}, {}, list(15_000), { takeover: 50 })).toMatch(isQuiet)
 })
 
 test('a list that the agent has not sent is not idle', async () => {
-  expect(await play(list(300), { takeover: 20, lacksTraffic: true })).toMatch(isQuiet)
-  expect(await play(list(300), { takeover: 20, sources: undefined })).toMatch(isQuiet)
+  expect(await play(list(300), { takeover: 20, hasAllTraffic: undefined })).toMatch(isQuiet)
 })
 
 test('the counter shows the clients of UDP', async () => {
@@ -85,4 +90,23 @@ test('the counter shows the clients of UDP', async () => {
   expect(await play(...before, { ...counter(2_800), takeover: 50 })).toMatch(isQuiet)
   // A counter that was reset shows nothing.
   expect(await play(...before, { ...counter(3), takeover: 50 })).toMatch(isQuiet)
+})
+
+test('the end of a load test does not hide a later outage', async () => {
+  const runs: Run[] = [list(12_000), list(120), list(120)]
+  expect(await play(...runs)).toMatch(/is OK: .*most clients of \S+ stopped coming/)
+  expect(await play(...runs, { takeover: 50 })).toContain('Suspect: the failover')
+})
+
+test('open connections are no steady clients, because the list of a new MASTER lacks them', async () => {
+  const services = [{ key: tcp, open: [100, 100] }]
+  const kernel = {
+    ...healthy.views.find(({ host }) => host === 'd1')?.kernel,
+    services,
+  } as HostView['kernel']
+  expect(await play({ ...list(220), kernel }, { takeover: 50 })).toMatch(isQuiet)
+})
+
+test('the first line names a service without a test request, whose clients no source shows', async () => {
+  expect(await play({})).toMatch(/^shop is OK: .*but no request was sent to 192\.0\.2\.10:53\/udp/)
 })

@@ -48,6 +48,7 @@ import {
 } from '@lvs/checks/probe'
 import type { Link, TableRow } from '@lvs/checks/simulation'
 import { quoteWord, say, splitWords } from '@lvs/plugin/text'
+import { connectionList } from '#balancers/ipvs/counts.ts'
 import { undefinedIfEmpty } from '#core/lists.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import { report } from '#rules/cluster.ts'
@@ -129,12 +130,16 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
     local?.sockets === undefined ? [] : local,
   )
   const shortages = served.length === 0 ? [] : judgeShortages(await gatherShortages(served, proxies, context))
-  const followTraffic = async (): Promise<Pick<HostView, 'segments' | 'forwarded' | 'sources'>> => {
+  const followTraffic = async (): Promise<
+    Pick<HostView, 'segments' | 'forwarded' | 'hasAllTraffic' | 'sources'>
+  > => {
     const [segments, forwarded] = await Promise.all([
       followSegments?.(layout.realServers.flatMap(({ addresses }) => addresses)),
       drift && early && gatherTraffic(drift, director, early, noteSource, context),
     ])
-    return { segments, forwarded, sources: limitSources(sources) }
+    const ofList = sources.filter(({ name }) => name === connectionList)
+    const hasAllTraffic = (ofList.length > 0 && ofList.every(({ isReadable }) => isReadable)) || undefined
+    return { segments, forwarded, hasAllTraffic, sources: limitSources(sources) }
   }
   const mayUseSudo = checked.some(run => run.options?.firewall === true)
   // Only the clock of the monitoring host counts.

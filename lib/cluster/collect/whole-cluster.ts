@@ -304,7 +304,12 @@ export function takeOver(
     sighting.observer === undefined ? sighting : { ...sighting, observer },
   )
   const replaced = new Set(handed.map(identifyOccurrence))
-  const list: Occurrence[] = [...handed, ...own.list.filter(each => !replaced.has(identifyOccurrence(each)))]
+  // A silence that the other node has ended leaves no entry.
+  const isEnded = ({ silence }: Occurrence): boolean => !!silence && about === 'clients' && !!handover?.packed
+  const kept: Occurrence[] = own.list.filter(
+    each => !replaced.has(identifyOccurrence(each)) && !isEnded(each),
+  )
+  const list: Occurrence[] = [...handed, ...kept]
   return { ...earlier, sightings: { ...own, list, terms: { ...own.terms, [about]: now } } }
 }
 

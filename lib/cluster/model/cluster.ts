@@ -107,7 +107,7 @@ export function buildAndCacheCluster(from: Snapshot): Cluster {
  */
 export function addChanges(cluster: Cluster, { views, past }: Snapshot): Cluster {
   const from: Snapshot | undefined = kept.get(views)?.from
-  const isNew: boolean = cluster.evidence.silences.some(({ since }) => cluster.ended - since < 300_000)
+  const isNew: boolean = cluster.evidence.silences.some(silence => silence.isNew)
   return from && isNew ? buildAndCacheCluster({ ...from, past }) : cluster
 }
 

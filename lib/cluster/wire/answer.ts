@@ -341,8 +341,8 @@ export const sentView = z.object({
    * Absent from agents before 0.12.0.
    */
   forwarded: serverTrafficSchema,
-  /** Set if the traffic of busy services may be missing, because the response would be too long. */
-  lacksTraffic: flag,
+  /** Set if `forwarded` only lacks the idle virtual servers. Absent from a shortened response, and from agents before 0.14.0. */
+  hasAllTraffic: flag,
   /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
   addresses: lenient(names),
   /** The MAC addresses of a director, without virtual ones. Older agents do not send them. */

@@ -60,8 +60,9 @@ const clientRateSchema = z.object({
   unit,
   /** The number of services that the log or the counters cannot tell apart. */
   shared: amount.optional(),
-  /** About the lowest rate of the last ten minutes. */
+  /** The lowest rate of the last five to ten minutes, and that of the present period. */
   steady: amount.optional(),
+  period: z.object({ since: time, lowest: amount }).optional(),
   /** The VIP owner, and when it has taken over. */
   host: name.optional(),
   takeover: time.optional(),
@@ -114,6 +115,8 @@ export const occurrencesSchema = z.object({
   run: z.object({ began: time, ended: time, active: names }).optional(),
   list: z.array(occurrenceSchema).max(kinds.length * clusterLimits.sightings),
   failovers: lenient(failoversSchema),
+  /** When the runs of the last minute have ended. Each has sent test requests. */
+  recentRuns: lenient(z.array(time).max(clusterLimits.sightings)),
   rates: lenient(z.array(clientRateSchema).max(20_000)),
   terms: termsSchema.optional(),
   /** When the first run of this file began. Absent if 0.13.0 has created it. */

@@ -63,7 +63,7 @@ export function writeAnswer(
   const sources = limitSources([...(hasTraffic ? [droppedTraffic] : []), ...(view?.sources ?? [])])
   const change = (parts: Partial<HostView>) => ({
     ...whole,
-    view: { ...view, forwarded: undefined, lacksTraffic: true, sources, ...parts },
+    view: { ...view, forwarded: undefined, hasAllTraffic: undefined, sources, ...parts },
   })
   const programs = view?.programs?.map(program =>
     program.pools.length === 0 ? program : withoutTree(program),

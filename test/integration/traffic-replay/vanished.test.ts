@@ -77,6 +77,16 @@ describe('clients that vanish with a failover', () => {
     expect(await firstLine(replay)).not.toContain('stopped')
   })
 
+  test('stay an alarm during the downtime of a website', async () => {
+    const replay = await start(without(busy))
+    failOver(replay)
+    expect(await play(replay, 25)).toBe('CRITICAL')
+    replay.edit = snapshot => ({ ...snapshot, planned: ['shop.example.com'] })
+    await play(replay, 30)
+    replay.edit = snapshot => snapshot
+    expect(await firstLine(replay)).toMatch(/is CRITICAL: .* stopped coming/)
+  })
+
   test('are UNKNOWN if the source of their traffic is lost', async () => {
     const replay = await start(without(busy))
     failOver(replay)
@@ -104,6 +114,16 @@ describe('nothing is sent', () => {
     expect(await play(replay, 30)).toBe('')
   })
 
+  test('if only the test requests of a short check interval were steady', async () => {
+    const replay = new Replay([], { source: 'counters' }, end)
+    for (let run = 0; run < 60; run++) {
+      replay.director.advance(end + 2_000 * run)
+      await replay.takeSnapshot()
+    }
+    failOver(replay)
+    expect(await play(replay, 30)).toBe('')
+  })
+
   test('if a failover meets a pause of thin traffic', async () => {
     const replay = await start(without(thin))
     failOver(replay)
@@ -114,7 +134,7 @@ describe('nothing is sent', () => {
     const replay = await start(without(busy), { source })
     expect(await play(replay, 30)).toBe('')
     expect(await firstLine(replay)).toMatch(
-      /is OK: .*, but the clients of \S+ stopped coming (?:9|10) min ago/,
+      /is OK: .*\. But the clients of \S+ stopped coming (?:9|10) min ago/,
     )
     // A later failover is no suspect.
     failOver(replay)
@@ -153,6 +173,10 @@ describe('after an outage', () => {
 
   test('it comes at once if they are back', async () => {
     expect(await play(await playOutage(without(busy, end, 24.5 * minute)), 26.5)).toBe('CRITICAL OK')
+  })
+
+  test('test requests are enough if a batch job had ended before it', async () => {
+    expect(await play(await playOutage(without(busy, end - 3 * minute)), 26.5)).toBe('CRITICAL OK')
   })
 
   test('test requests are enough for a website without steady clients', async () => {

@@ -5,11 +5,11 @@
 
 import { maxRunIntervalSeconds, type TimeBucket, type Traffic } from '@lvs/checks/balancers'
 import { sumOf, unique } from '@lvs/checks/core'
+import { namesOf } from '#core/lists.ts'
 import type { ClientRate, Occurrence, SavedSilence } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import { listEarlierOccurrences } from '../occurrences/outages.ts'
-import type { ClusterParts, DirectorTree, Service } from '../parts.ts'
-import { findTrafficThresholds, listActiveTrees, listTreeTraffic } from '../traffic.ts'
+import type { ClusterParts, Service } from '../parts.ts'
+import { findTrafficThresholds, listActiveTrees, listTreeTraffic, mergeServiceTraffic } from '../traffic.ts'
 import { type ClientReading, readClients } from './client-readings.ts'
 import { findDrop, findRecentDrop, measureRate, measureReach } from './silence.ts'
 import { findOwner, suspectChange, suspectFailover, type VipOwner } from './silence-suspects.ts'
@@ -21,6 +21,8 @@ export interface ClientSilence extends SavedSilence {
   readonly since: number
   /** True if no source of this run shows whether the clients are back. */
   readonly isUnseen?: boolean
+  /** True if this run has found it. */
+  readonly isNew?: true
 }
 
 export interface ClientRates {
@@ -37,12 +39,17 @@ interface ServiceRun extends VipOwner {
   readonly last: ClientRate | undefined
 }
 
-/** The steady rate falls at once, but needs about so many seconds to follow a rise. So a burst does not count as usual. */
-const riseSeconds: number = 600
+/** The steady rate is the lowest one of the last two periods of this length. So a burst does not count as usual. */
+const periodMs: number = 300_000
 /** A shorter reading says too little to change the steady rate. */
 const minReadingSeconds: number = 30
-/** A silence without a suspect is forgotten after a day. */
-const maxSilenceMs: number = 86_400_000
+/** How long a silence without a suspect is mentioned: if steady clients remain, and if none do. */
+const maxSilenceMs = { partial: 3_600_000, total: 86_400_000 }
+
+/** True if an event or an outage explains a silence, so that only real clients end it. */
+export function isExplained({ suspect, outageEnd }: SavedSilence): boolean {
+  return (suspect ?? outageEnd) !== undefined
+}
 
 export function identifySilence({ key }: Service): string {
   return `silence ${key}`
@@ -55,24 +62,28 @@ export function loadClientRates({ sightings, ended }: Snapshot): Map<string, Cli
 }
 
 export function followClientRates(snapshot: Snapshot, parts: ClusterParts): ClientRates {
-  const { ended: now, trafficSettings, planned } = snapshot
+  const { ended: now, trafficSettings, planned = [], sightings } = snapshot
   const saved: Map<string, ClientRate> = loadClientRates(snapshot)
-  const alarms = new Map(listEarlierOccurrences(snapshot, 'alarm').map(alarm => [alarm.subject, alarm]))
-  const ofAll = indexTraffic(parts.trees)
-  const isWatched = ({ key, websites, pools }: Service): boolean =>
-    findTrafficThresholds(trafficSettings, [key]) !== undefined &&
-    !planned?.some(
-      name => websites.some(each => each.names.includes(name)) || pools.some(each => each.name === name),
-    )
-  const all = (parts.isOneHost ? [] : parts.services.filter(isWatched)).map(service => {
+  const alarms = new Map(
+    sightings?.list.filter(({ silence }) => silence).map(alarm => [alarm.subject, alarm]),
+  )
+  const ofAll = indexTraffic(parts)
+  const watched: Service[] = parts.services.filter(
+    ({ key }) => !parts.isOneHost && findTrafficThresholds(trafficSettings, [key]),
+  )
+  const all = watched.map(service => {
     const last: ClientRate | undefined = saved.get(service.key)
     const reading: ClientReading | undefined = readClients(service, listActiveTrees(parts), last, snapshot)
     const run: ServiceRun = { service, now, reading, last, ...findOwner(service, last, parts, now) }
     const alarm: Occurrence | undefined = alarms.get(identifySilence(service))
-    const silence: ClientSilence | undefined = alarm
-      ? continueSilence(alarm, run)
-      : findSilence(run, ofAll(service), snapshot, parts)
-    return { silence, rate: continueRate(run, alarm, silence) }
+    const open: ClientSilence | undefined = alarm && continueSilence(alarm, run)
+    // A website in a downtime may have had most of the clients.
+    const names: string[] = [...service.websites.flatMap(({ names }) => names), ...namesOf(service.pools)]
+    if (planned.some(name => names.includes(name))) return { silence: open }
+    // The clients that remain after a batch job may vanish too.
+    const wasAlarm: boolean = alarm?.silence !== undefined && isExplained(alarm.silence)
+    const silence = wasAlarm ? open : (findSilence(run, ofAll(service), snapshot, parts) ?? open)
+    return { silence, rate: continueRate(run, silence) }
   })
   return {
     rates: all.flatMap(({ rate }) => rate ?? []),
@@ -80,13 +91,14 @@ export function followClientRates(snapshot: Snapshot, parts: ClusterParts): Clie
   }
 }
 
-function indexTraffic(trees: readonly DirectorTree[]): (service: Service) => Traffic[] {
-  const all = trees
-    .flatMap(listTreeTraffic)
-    .flatMap(({ services, traffic }) => services.map(key => ({ key, traffic })))
+/** Indexes the traffic of all directors. It omits a VIP with a failing service, whose clients may be those of a shared log. */
+function indexTraffic({ trees, services }: ClusterParts): (service: Service) => Traffic[] {
+  const failing = new Set(services.flatMap(({ vip, answers }) => (answers.or(true) ? [] : vip)))
+  const all = mergeServiceTraffic(trees.flatMap(listTreeTraffic)).flatMap(each =>
+    unique(each.services).map(key => ({ key, traffic: each.traffic })),
+  )
   const byKey = Map.groupBy(all, ({ key }) => key)
-  // Each director has the same logs of the real servers.
-  return ({ key }) => unique(byKey.get(key)?.map(({ traffic }) => traffic) ?? [])
+  return ({ key, vip }) => (failing.has(vip) ? [] : (byKey.get(key)?.map(({ traffic }) => traffic) ?? []))
 }
 
 /** Returns the saved rate, if it has measured the same thing. A shared log has less traffic after a VIP has moved away. */
@@ -118,17 +130,18 @@ function findSilence(
   const from: number = last && seconds >= measureReach(reading.series) ? Math.min(since, last.time) : since
   const suspect = suspectChange(run, from, since, snapshot, parts) ?? suspectFailover(run, from, since)
   const unit = steady === undefined && ofAllDirectors[0]?.source === 'log' ? 'request' : reading.unit
-  return { ...rates, unit, service, since, suspect }
+  return { ...rates, unit, service, since, suspect, isNew: true }
 }
 
 /** Returns a saved silence, unless real clients or --confirm-repair have ended it. A later event is no suspect. */
 function continueSilence({ silence, first, after }: Occurrence, run: ServiceRun): ClientSilence | undefined {
   const { service, now, reading } = run
   if (silence === undefined || after !== undefined) return undefined
-  const open: ClientSilence = { ...silence, service, since: first, isUnseen: !reading }
+  const open: ClientSilence = { ...silence, service, since: Math.min(first, now), isUnseen: !reading }
   if (reading && hasReturned(open, reading, now)) return undefined
   const { outageEnd, suspect } = silence
-  if (outageEnd === undefined) return suspect || (reading && now - first < maxSilenceMs) ? open : undefined
+  const maxMs: number = maxSilenceMs[findSteadyRate(run) ? 'partial' : 'total']
+  if (outageEnd === undefined) return suspect || (reading && now - first < maxMs) ? open : undefined
   // The repair of an outage is often a failover, at some time before the next run.
   return { ...open, suspect: suspectFailover(run, first, outageEnd + 60_000) ?? suspect }
 }
@@ -139,7 +152,7 @@ function continueSilence({ silence, first, after }: Occurrence, run: ServiceRun)
  */
 function hasReturned(
   { since, usual, remaining }: ClientSilence,
-  { series, own }: ClientReading,
+  { series, own, unit }: ClientReading,
   now: number,
 ): boolean {
   const countAnswered = ({ requests, failed }: TimeBucket): number => requests - failed
@@ -151,34 +164,32 @@ function hasReturned(
   const newest: number = sumOf(series, ({ stretches: [first] }) =>
     first ? countAnswered(first) / Math.max(1, first.seconds) : 0,
   )
-  // During an alarm, the retries and the admin send more test requests.
-  const noise: number = Math.max(own, 30 * Math.min(1, usual), 3 * remaining * seconds)
+  // During an alarm, the retries and the admin open more connections than the two runs of `own`.
+  const noise: number = Math.max(unit === 'connection' ? 3 * own : own, 3 * remaining * seconds)
   return sumOf(after, countAnswered) > noise || (newest >= usual / 2 && measureRate(series, own) > 0)
 }
 
-/** Returns the rate for the next run. `alarm` is the silence of the last run, and `silence` that of this one. */
-function continueRate(
-  run: ServiceRun,
-  alarm: Occurrence | undefined,
-  silence: ClientSilence | undefined,
-): ClientRate | undefined {
+/** Returns the rate for the next run. */
+function continueRate(run: ServiceRun, silence: ClientSilence | undefined): ClientRate | undefined {
   const { service, now, reading, last, host, takeover } = run
   if (reading === undefined) return last && { ...last, host, takeover }
   const { unit, shared, totals, series, own } = reading
   const reach: number = measureReach(series)
-  const known: number | undefined = findSteadyRate(run)
+  const known: ClientRate | undefined = findSteadyRate(run) === undefined ? undefined : last
   const isTooShort: boolean = reach < minReadingSeconds || now - 1000 * reach < (takeover ?? 0)
-  if (last && known !== undefined && reach > 0 && isTooShort && !alarm && !silence)
-    return { ...last, host, takeover }
-  const rate: number = measureRate(series, own)
-  const findSteady = (): number | undefined => {
-    if (silence) return silence.usual
-    // Traffic that pauses by itself is not steady.
-    if (alarm)
-      return alarm.after === undefined && (alarm.silence?.suspect ?? alarm.silence?.outageEnd) ? rate : 0
-    if (reach === 0 || (isTooShort && rate === 0)) return known
-    const weight: number = Math.max(0, now - (last?.time ?? now)) / 1000 / riseSeconds
-    return Math.min(rate, known === undefined ? rate : known + (rate - known) * weight)
-  }
-  return { service: service.key, unit, shared, totals, host, takeover, time: now, steady: findSteady() }
+  if (known && reach > 0 && isTooShort && !silence) return { ...known, host, takeover }
+  const next: ClientRate = { service: service.key, unit, shared, totals, host, takeover, time: now }
+  // After an alarm, the rate is learnt again.
+  if (silence && isExplained(silence)) return next
+  const rate: number = Math.min(
+    measureRate(series, own),
+    silence?.isNew ? silence.remaining : Number.MAX_VALUE,
+  )
+  if (reach === 0 || (isTooShort && rate === 0 && !silence))
+    return { ...next, steady: known?.steady, period: known?.period }
+  const { steady = rate, period = { since: now, lowest: rate } } = known ?? {}
+  const lowest: number = Math.min(period.lowest, rate)
+  return Math.abs(now - period.since) < periodMs
+    ? { ...next, steady: Math.min(steady, rate), period: { ...period, lowest } }
+    : { ...next, steady: lowest, period: { since: now, lowest: rate } }
 }

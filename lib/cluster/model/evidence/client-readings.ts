@@ -1,15 +1,21 @@
 /** Selects the source that shows how many clients a service has: the log or the counters of a proxy, or IPVS. */
 
-import { type SourceReport, sumPresent, type Traffic } from '@lvs/checks/balancers'
+import {
+  type Server,
+  type SourceReport,
+  sumPresent,
+  type Traffic,
+  testRequestsPerRun,
+} from '@lvs/checks/balancers'
 import { sumOf, unique } from '@lvs/checks/core'
-import { connectionList, ownConnections } from '#balancers/ipvs/counts.ts'
+import { ownConnections } from '#balancers/ipvs/counts.ts'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
 import type { HostView } from '#wire/answer.ts'
 import type { ClientRate } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { DirectorTree, Service, ServiceBranch } from '../parts.ts'
 import { listPoolTraffic } from '../traffic.ts'
-import { countOwnRequests, countVisits, type TimeSeries } from './silence.ts'
+import { countOwnRequests, countVisits, listRecentRuns, type TimeSeries } from './silence.ts'
 
 /** What the director with the VIP shows of the clients of one service. */
 export interface ClientReading extends Pick<ClientRate, 'unit' | 'shared' | 'totals'> {
@@ -33,18 +39,28 @@ export function readClients(
   const tree = trees.find(
     ({ director, balancer }) => director === branch.director && balancer === branch.balancer,
   )
-  if (branch.balancer.proxy) return tree && readProxy(service, tree, view, last, countVisits(snapshot))
-  const servers = branch.pools.flatMap(pool => pool.servers)
-  const own: number = ownConnections * servers.length
-  if (!service.key.startsWith('TCP') || view.lacksTraffic)
-    return readCounters(service.branches, view, own, last, snapshot.ended)
-  const series = servers.flatMap(({ traffic = [] }) =>
-    traffic.filter(({ source }) => source === 'connections'),
-  )
-  if (series.length > 0) return { unit: 'connection', series, own }
+  if (branch.balancer.proxy) return tree && readProxy(service, tree, view, last, snapshot)
+  const servers: Server[] = branch.pools.flatMap(pool => pool.servers)
+  const own: number = ownConnections * servers.length * Math.max(1, listRecentRuns(snapshot).length / 2)
+  const counted: ClientReading | undefined = readCounters(service.branches, view, own, last, snapshot.ended)
+  const series =
+    service.key.startsWith('TCP') && !counted?.series.length && readConnectionList(servers, view, own)
+  return series ? { ...counted, unit: 'connection', series, own } : counted
+}
+
+/** Reads the list of TCP connections of IPVS. It needs neither root nor an earlier run. */
+function readConnectionList(
+  servers: readonly Server[],
+  view: HostView,
+  own: number,
+): TimeSeries[] | undefined {
+  if (!view.hasAllTraffic) return undefined
+  const all = servers.flatMap(({ traffic = [] }) => traffic.filter(({ source }) => source === 'connections'))
   // The agent omits a virtual server that has no more connections than the test requests.
-  const isIdle = view.sources?.some(each => each.name === connectionList && each.isReadable)
-  return isIdle ? { unit: 'connection', series: [toSeries(own, 60)], own } : undefined
+  if (all.length === 0) return [toSeries(own, 60)]
+  // An open connection counts again in each minute, even after its client was cut off. After a failover, it does not count at all.
+  const open: number = sumOf(servers, ({ connections = 0 }) => connections)
+  return open > sumOf(all, traffic => sumPresent(traffic).requests) / 4 ? undefined : all
 }
 
 /** Reads the most exact parts of a proxy that cover its traffic: pools with counters, websites, or else the whole program. */
@@ -53,10 +69,13 @@ function readProxy(
   tree: DirectorTree,
   view: HostView,
   last: ClientRate | undefined,
-  visits: number,
+  snapshot: Snapshot,
 ): ClientReading | undefined {
-  const sources: readonly SourceReport[] =
-    view.programs?.find(({ name }) => name === tree.balancer.name)?.sources ?? []
+  const { sources: ofProgram = [] } = view.programs?.find(({ name }) => name === tree.balancer.name) ?? {}
+  const sources: SourceReport[] = [
+    ...ofProgram.filter(({ isPartial }) => !isPartial),
+    ...(view.sources?.filter(({ hidesRequests }) => hidesRequests) ?? []),
+  ]
   // A buffered log lacks its last lines, so it looks like a silence.
   if (sources.some(({ hidesRequests, isReadable }) => hidesRequests && isReadable)) return undefined
   const pools = tree.pools.map(pool => ({ ...pool, all: listPoolTraffic(pool) }))
@@ -75,22 +94,19 @@ function readProxy(
   }
   const parts = choose().filter(({ services }) => services.includes(key))
   const series: Traffic[] = unique(parts.flatMap(({ all }) => all))
-  const own: number = countOwnRequests(
-    series.some(({ source }) => source !== 'log') ? 'counters' : 'log',
-    visits,
-  )
+  // HAProxy also counts the test requests, and a short check interval sends many.
+  const own: number = hasCounters
+    ? countOwnRequests('counters', countVisits(snapshot)) * Math.max(1, listRecentRuns(snapshot).length / 3)
+    : testRequestsPerRun
   if (series.length > 0)
     return { unit: 'request', series, own, shared: unique(parts.flatMap(({ services }) => services)).length }
   // The agent omits what has no line in a readable log.
   const isIdle: boolean =
-    !hasCounters &&
-    !view.lacksTraffic &&
-    sources.length > 0 &&
-    sources.every(({ reason }) => reason === undefined)
+    !hasCounters && sources.length > 0 && sources.every(({ reason }) => reason === undefined)
   return isIdle ? { unit: 'request', series: [toSeries(0, 60)], own, shared: last?.shared } : undefined
 }
 
-/** Reads the connection counter of IPVS. It covers UDP, firewall marks and very large tables, but needs root or the privileged helper. */
+/** Reads the connection counter of IPVS. It needs an earlier run, and root or the privileged helper. */
 function readCounters(
   branches: readonly ServiceBranch[],
   { host: active }: HostView,

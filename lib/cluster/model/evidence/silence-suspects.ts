@@ -19,6 +19,9 @@ export type VipOwner = Pick<ClientRate, 'host' | 'takeover'>
 /** How much earlier or later than the measured onset of a silence its event may lie. */
 const toleranceMs = { before: 5_000, after: 20_000 }
 
+/** Caches the unpacked journals, because the clients of hundreds of services may vanish together. */
+const knownSettings = new WeakMap<ClusterParts, ClusterSettings>()
+
 /** Returns the VIP owner. Without a log, the first run that has seen it stands for its takeover. */
 export function findOwner(
   { vip, branches }: Service,
@@ -51,7 +54,10 @@ export function suspectChange(
   snapshot: Snapshot,
   parts: ClusterParts,
 ): SavedSilence['suspect'] {
-  const settings = new ClusterSettings(snapshot, parts, [], [])
+  const settings = knownSettings.getOrInsertComputed(
+    parts,
+    () => new ClusterSettings(snapshot, parts, [], []),
+  )
   const servers = service.pools.flatMap(({ name, servers }) => (name === '' ? servers : []))
   // Open connections may outlast a change, so both directions get the long tolerance.
   const isAtOnset = ({ loaded, ...change }: SettingChange): boolean =>

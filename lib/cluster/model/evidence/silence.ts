@@ -9,6 +9,7 @@ import {
   testRequestsPerRun,
 } from '@lvs/checks/balancers'
 import { sumOf } from '@lvs/checks/core'
+import { clusterLimits } from '#core/limits.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 /** The time buckets of one source. */
@@ -31,6 +32,12 @@ const collapsedPart: number = 0.25
 /** Returns how many test requests one minute of a source may contain. Several services and people may send some. */
 export function countOwnRequests(source: Traffic['source'], visits: number): number {
   return source === 'counters' ? 3 * testRequestsPerRun + visits : testRequestsPerRun
+}
+
+/** Returns when the runs of the last minute have ended, beginning with this one. */
+export function listRecentRuns({ sightings, ended }: Snapshot): number[] {
+  const earlier: number[] = sightings?.recentRuns?.filter(time => Math.abs(ended - time) < 60_000) ?? []
+  return [ended, ...earlier].slice(0, clusterLimits.sightings)
 }
 
 /** Counts the test requests to websites in about the last minute. */

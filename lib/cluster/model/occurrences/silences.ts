@@ -1,8 +1,12 @@
 /** Saves the services whose clients have vanished, and those whose clients must show the end of an alarm. */
 
-import { maxRunIntervalSeconds } from '@lvs/checks/balancers'
 import type { Occurrence } from '#wire/occurrences.ts'
-import { type ClientSilence, identifySilence, loadClientRates } from '../evidence/client-rates.ts'
+import {
+  type ClientSilence,
+  identifySilence,
+  isExplained,
+  loadClientRates,
+} from '../evidence/client-rates.ts'
 import { minMissing } from '../evidence/silence.ts'
 import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'
@@ -18,15 +22,14 @@ export function continueSilences({ evidence, snapshot }: Facts, faults: readonly
   const impacts = faults.flatMap(({ isPlanned, harms }) => (isPlanned ? [] : harms))
   for (const { target: service, problem } of impacts) {
     if (typeof service === 'string' || problem.clients !== 'all fail' || problem.about.websites) continue
-    const open: ClientSilence | undefined = silences.get(service)
+    const known: ClientSilence | undefined = silences.get(service)
+    // An older silence without a suspect is not one of this outage.
+    const open: ClientSilence | undefined = known && (known.isNew || isExplained(known)) ? known : undefined
     const { steady: usual = 0, unit = 'request' } = rates.get(service.key) ?? {}
-    const wereSteady: boolean = open
-      ? open.outageEnd !== undefined || now - open.since < maxRunIntervalSeconds * 1000
-      : 60 * usual >= minMissing
-    if (wereSteady)
+    if (open || 60 * usual >= minMissing)
       silences.set(service, { service, since: now, usual, remaining: 0, unit, ...open, outageEnd: now })
   }
-  return [...silences.values()].map(({ service, since, isUnseen: _, ...silence }) => ({
+  return [...silences.values()].map(({ service, since, isUnseen: _unseen, isNew: _new, ...silence }) => ({
     kind: 'alarm',
     subject: identifySilence(service),
     first: since,

@@ -93,10 +93,10 @@ function describeSilence(cluster: Cluster): string | undefined {
     : undefined
 }
 
-/** Returns the end of an OK first line if the traffic speaks against it: `, but the clients of … stopped coming 2 min ago`. */
+/** Returns the end of an OK first line if the traffic speaks against it: `. But the clients of … stopped coming 2 min ago`. */
 export function mentionTrafficDoubt(cluster: Cluster): string {
   const silence: string | undefined = describeSilence(cluster)
-  if (silence !== undefined) return `, but ${silence}`
+  if (silence !== undefined) return `. But ${silence}`
   const { requests, failed } = sum(mergeServiceTraffic(listActiveTrees(cluster).flatMap(listTreeTraffic)))
   const hasErrors: boolean =
     failed > (requests * defaultFailureThreshold) / 2 &&

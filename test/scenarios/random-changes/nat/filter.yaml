@@ -168,9 +168,8 @@ forward-drop:
   clients: fail
   expect:
     state: CRITICAL
-    rule: keepalived-not-running
-    on: lvs1
-  knownMiss: it calls the clients served
+    rule: clients-vanished
+    on: 192.0.2.10
 
 output-drop:
   topology: nat

@@ -64,6 +64,6 @@ export function describeSilences(all: readonly ClientSilence[], now: number): st
   )
   const names: string = listTargets(all.map(({ service }) => service))
   if (isUnseen) return `no log or counter shows whether the clients of ${names} are back`
-  const who: string = remaining > usual / 10 ? 'most clients' : 'the clients'
+  const who: string = remaining > Math.min(1, usual / 10) ? 'most clients' : 'the clients'
   return `${who} of ${names} stopped coming ${describeAge((now - since) / 1000)} ago`
 }
