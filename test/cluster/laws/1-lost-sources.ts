@@ -38,7 +38,7 @@ export const lostSources: Law = {
       before.snapshot.reports.every(({ check, state }) => check !== 'check_vip_service' || state === 'OK')
     const count: number = isFragile ? 8 : before.status.state === 'OK' ? 1 : 2
     for (const { kind, subject, apply } of dice.choose(kinds, count).flatMap(same => dice.choose(same, 1))) {
-      const after = new Output(apply(), before)
+      const after = new Output(addSilences(apply(), before), before)
       const demands = { ...compareVerdicts(before, after), ...(await comparePredictions(before, after)) }
       yield { kind, subject, demands }
     }
@@ -50,6 +50,15 @@ export const lostSources: Law = {
     ))
       yield* tryMore(before, dice)
   },
+}
+
+/** An alarm about vanished clients may rest on the log of the former MASTER, so the next run needs its saved entry. */
+function addSilences(snapshot: Snapshot, { saved }: Output): Snapshot {
+  const silences = saved?.list.filter(({ silence }) => silence?.suspect) ?? []
+  const { sightings = { list: [] } } = snapshot
+  return silences.length === 0
+    ? snapshot
+    : { ...snapshot, sightings: { ...sightings, list: [...sightings.list, ...silences] } }
 }
 
 /** These words limit good news. */

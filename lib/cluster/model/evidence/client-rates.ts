@@ -91,14 +91,14 @@ export function followClientRates(snapshot: Snapshot, parts: ClusterParts): Clie
   }
 }
 
-/** Indexes the traffic of all directors. It omits a VIP with a failing service, whose clients may be those of a shared log. */
+/** Indexes the traffic of all directors. It omits a log that belongs to a failing service too, because that explains its silence. */
 function indexTraffic({ trees, services }: ClusterParts): (service: Service) => Traffic[] {
-  const failing = new Set(services.flatMap(({ vip, answers }) => (answers.or(true) ? [] : vip)))
-  const all = mergeServiceTraffic(trees.flatMap(listTreeTraffic)).flatMap(each =>
-    unique(each.services).map(key => ({ key, traffic: each.traffic })),
-  )
+  const failing = new Set(services.flatMap(({ key, answers }) => (answers.or(true) ? [] : key)))
+  const all = mergeServiceTraffic(trees.flatMap(listTreeTraffic))
+    .filter(each => !each.services.some(key => failing.has(key)))
+    .flatMap(each => unique(each.services).map(key => ({ key, traffic: each.traffic })))
   const byKey = Map.groupBy(all, ({ key }) => key)
-  return ({ key, vip }) => (failing.has(vip) ? [] : (byKey.get(key)?.map(({ traffic }) => traffic) ?? []))
+  return ({ key }) => byKey.get(key)?.map(({ traffic }) => traffic) ?? []
 }
 
 /** Returns the saved rate, if it has measured the same thing. A shared log has less traffic after a VIP has moved away. */

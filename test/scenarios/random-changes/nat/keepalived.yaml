@@ -138,7 +138,7 @@ virtual-server:
     state: CRITICAL
     rule: refused
     on: 192.0.2.10
-  knownMiss: blames qdisc
+  knownMiss: "other changes: 1; blames qdisc"
 
 address:
   topology: nat
