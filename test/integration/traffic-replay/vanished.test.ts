@@ -65,6 +65,7 @@ describe('clients that vanish with a failover', () => {
     const replay = await start([...without(busy), ...neighbours])
     failOver(replay)
     expect(await play(replay, 50)).toBe('CRITICAL')
+    expect(replay.mails[0]?.text).toMatch(/CRITICAL: (?:Most|The) clients of/)
   })
 
   test('on purpose send one notification, which --confirm-repair ends', async () => {

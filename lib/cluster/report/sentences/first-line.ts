@@ -47,7 +47,7 @@ export function writeFirstLine(
 /** Capitalizes the first word if it is a known ordinary word. The names of hosts and programs keep their case. */
 export function beginSentence(words: string): string {
   return words.replace(
-    /^(?:on|our|if|the|this|no|an?|unknown|cannot|planned|nothing|only|interface|certificate|persistence|requests|answers|packets|backends?|(?:real|virtual) servers?)(?=[ :])/,
+    /^(?:on|our|if|the|this|no|an?|unknown|cannot|planned|nothing|only|most|interface|certificate|persistence|requests|answers|packets|backends?|(?:real|virtual) servers?)(?=[ :])/,
     upperFirst,
   )
 }
