@@ -16,7 +16,6 @@ export const brokenParts: Law = {
     'shapes/dr-handbook/vip-off/looks/nrpe',
     'shapes/dr-handbook/vip-off/looks/ssh',
     'lvs/real-server/real-server-restless/looks/nrpe',
-    'random-changes/nat/neighbour-198-51-100-3/looks/status',
   ],
   minTrials: { director: [2, 100], server: [2, 100], 'health check': [1, 100], tracker: [1, 100] },
   async *tryOn(output, { dice }) {

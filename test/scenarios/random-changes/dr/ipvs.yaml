@@ -386,55 +386,6 @@ method-tun-3:
     rule: forward-differs
     on: lvs2
 
-method-nat-4:
-  topology: dr
-  seed: 7
-  hasManagement: true
-  changes:
-    - on: [lvs1, lvs2]
-      isHarmful: true
-      kind: ipvs
-      setting: method NAT
-      cause: ipvsadm -e -t 192.0.2.10:80 -r 192.0.2.21:80 -m
-      repair: |-
-        ipvsadm -C
-        ipvsadm -R <<END
-        -A -t 192.0.2.10:443 -s wrr
-        -A -t 192.0.2.10:80 -s wrr
-        -a -t 192.0.2.10:443 -r 192.0.2.21:443 -g -w 1
-        -a -t 192.0.2.10:443 -r 192.0.2.22:443 -g -w 1
-        -a -t 192.0.2.10:80 -r 192.0.2.21:80 -g -w 1
-        -a -t 192.0.2.10:80 -r 192.0.2.22:80 -g -w 1
-        END
-      namedBy: [[NAT]]
-    - on: [lvs2]
-      kind: address
-      setting: new address on eth0
-      cause: ip address add 192.0.2.150/32 dev eth0
-      repair: |-
-        ip address delete 192.0.2.150/32 dev eth0 || :
-        ip -force -batch /run/routes
-      namedBy: [[192.0.2.150/32], [address 192.0.2.150]]
-    - on: [web1, web2]
-      kind: sysctl
-      setting: arp_ignore
-      title: net.ipv4.conf.lo.arp_ignore from 0 to 1
-      cause: echo 1 >/proc/sys/net/ipv4/conf/lo/arp_ignore
-      repair: echo 0 >/proc/sys/net/ipv4/conf/lo/arp_ignore
-      namedBy: [[arp_ignore]]
-    - on: [lvs1, lvs2]
-      kind: route
-      setting: rule to
-      cause: ip rule add to 203.0.113.0/24 priority 100 unreachable
-      repair: |-
-        ip rule delete to 203.0.113.0/24 priority 100 unreachable || :
-        ip -force -batch /run/routes
-      namedBy: [[rule, 203.0.113.0/24], [rule, unreachable]]
-  clients: fail
-  expect:
-    state: CRITICAL
-  knownMiss: the clients sometimes fail
-
 service-2:
   topology: dr
   seed: 7

@@ -149,51 +149,6 @@ nginx-2:
     state: CRITICAL
   knownMiss: "not named; other changes: 1"
 
-nofile-of-nginx:
-  topology: dr
-  seed: 8
-  hasManagement: true
-  changes:
-    - on: [web2]
-      kind: proxy
-      setting: default_type
-      title: nginx.conf:27 from "default_type application/octet-stream" to "default_type application/octet-stream2"
-      cause: |-
-        cp /etc/nginx/nginx.conf /run/before-nginx.conf
-        sed -i '27s|.*|	default_type application/octet-stream2;|' /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      repair: |-
-        cp /run/before-nginx.conf /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      namedBy: [[nginx.conf:27], [default_type]]
-    - on: [web2]
-      isHarmful: true
-      kind: program
-      setting: NOFILE of nginx
-      title: limit NOFILE of nginx from 1024 to 16
-      cause: "for pid in $(pgrep -x nginx); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --nofile=16: || :; done"
-      repair: "for pid in $(pgrep -x nginx); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --nofile=1024: || :; done"
-      namedBy: [[NOFILE], [nginx, limit, "16"], [nginx, files, "16"]]
-    - on: [lvs1]
-      kind: sysctl
-      setting: proxy_arp
-      title: net.ipv4.conf.lo.proxy_arp from 0 to 2
-      cause: echo 2 >/proc/sys/net/ipv4/conf/lo/proxy_arp
-      repair: echo 0 >/proc/sys/net/ipv4/conf/lo/proxy_arp
-      namedBy: [[proxy_arp]]
-    - on: [web1]
-      kind: filter
-      setting: INPUT REJECT
-      cause: iptables -w -t filter -I INPUT -d 192.0.2.3 -j REJECT
-      repair: iptables -w -t filter -D INPUT -d 192.0.2.3 -j REJECT
-      namedBy: [[INPUT, 192.0.2.3], [INPUT, REJECT]]
-  clients: fail
-  expect:
-    state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the clients are served
-
 nofile-of-nginx-2:
   topology: dr
   seed: 9

@@ -87,46 +87,6 @@ tcp-notsent-lowat:
     state: CRITICAL
   knownMiss: "not named; other changes: 1; a fix changes lvs2"
 
-app-solicit:
-  topology: dr
-  seed: 2
-  changes:
-    - on: [web2]
-      isHarmful: true
-      kind: sysctl
-      setting: app_solicit
-      title: net.ipv4.neigh.eth0.app_solicit from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      repair: echo 0 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      namedBy: [[app_solicit]]
-    - on: [web2]
-      kind: program
-      setting: NPROC of nginx
-      title: limit NPROC of nginx from 7988 to 1000
-      cause: "for pid in $(pgrep -x nginx); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --nproc=1000: || :; done"
-      repair: "for pid in $(pgrep -x nginx); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --nproc=7988: || :; done"
-      namedBy: [[NPROC], [nginx, limit, "1000"], [nginx, files, "1000"]]
-    - on: [web2]
-      kind: address
-      setting: prefix
-      cause: ip address add 127.0.0.1/28 dev lo; ip address delete 127.0.0.1/8 dev lo
-      repair: |-
-        ip address delete 127.0.0.1/28 dev lo || :; ip address add 127.0.0.1/8 dev lo || :
-        ip -force -batch /run/routes
-      namedBy: [[127.0.0.1/28]]
-    - on: [web1]
-      kind: route
-      setting: new route
-      cause: ip route add 192.0.2.22 dev lo
-      repair: |-
-        ip route delete 192.0.2.22 dev lo || :
-        ip -force -batch /run/routes
-      namedBy: [[route, 192.0.2.22]]
-  clients: fail
-  expect:
-    state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the clients are served
-
 arp-ignore:
   topology: dr
   seed: 2
@@ -318,57 +278,6 @@ ip-local-port-range-2:
     rule: server-outlier
     on: lvs1
   knownMiss: a fix changes lvs1; a fix changes lvs2
-
-app-solicit-2:
-  topology: dr
-  seed: 3
-  changes:
-    - on: [lvs1]
-      kind: route
-      setting: rule from
-      cause: ip rule add from 203.0.113.0/24 priority 100 blackhole
-      repair: |-
-        ip rule delete from 203.0.113.0/24 priority 100 blackhole || :
-        ip -force -batch /run/routes
-      namedBy: [[rule, 203.0.113.0/24], [rule, blackhole]]
-    - on: [web2]
-      isHarmful: true
-      kind: sysctl
-      setting: app_solicit
-      title: net.ipv4.neigh.eth0.app_solicit from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      repair: echo 0 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      namedBy: [[app_solicit]]
-    - on: [web1, web2]
-      kind: proxy
-      setting: worker_connections
-      title: nginx.conf:8 from "worker_connections 768" to "worker_connections 769"
-      cause: |-
-        cp /etc/nginx/nginx.conf /run/before-nginx.conf
-        sed -i '8s|.*|	worker_connections 769;|' /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      repair: |-
-        cp /run/before-nginx.conf /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      namedBy: [[nginx.conf:8], [worker_connections]]
-    - on: [lvs2]
-      kind: keepalived
-      setting: path
-      title: keepalived.conf:37 from "path /health" to ""
-      cause: |
-        cp /etc/keepalived/keepalived.conf /run/before-keepalived.conf
-        sed -i 37d /etc/keepalived/keepalived.conf
-        kill -HUP $(cat /run/keepalived.pid)
-      repair: |
-        cp /run/before-keepalived.conf /etc/keepalived/keepalived.conf
-        kill -HUP $(cat /run/keepalived.pid)
-      namedBy: [[keepalived.conf:37], [path, keepalived.conf]]
-  clients: fail
-  expect:
-    state: CRITICAL
-  knownMiss: the clients are served
 
 app-solicit-3:
   topology: dr

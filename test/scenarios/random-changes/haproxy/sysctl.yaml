@@ -376,47 +376,6 @@ tcp-notsent-lowat-3:
     state: CRITICAL
   knownMiss: "not named; other changes: 1"
 
-arp-ignore-4:
-  topology: haproxy
-  seed: 4
-  hasManagement: true
-  changes:
-    - on: [lb1]
-      isHarmful: true
-      kind: sysctl
-      setting: arp_ignore
-      title: net.ipv4.conf.eth0.arp_ignore from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/conf/eth0/arp_ignore
-      repair: echo 0 >/proc/sys/net/ipv4/conf/eth0/arp_ignore
-      namedBy: [[arp_ignore]]
-    - on: [lb1]
-      kind: program
-      setting: LOCKS of keepalived
-      title: limit LOCKS of keepalived from unlimited to 16
-      cause: "for pid in $(pgrep -x keepalived); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --locks=16: || :; done"
-      repair: "for pid in $(pgrep -x keepalived); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --locks=unlimited: || :; done"
-      namedBy: [[LOCKS], [keepalived, limit, "16"], [keepalived, files, "16"]]
-    - on: [lb1, lb2]
-      kind: link
-      setting: multicast
-      cause: ip link set eth0 multicast off
-      repair: |-
-        ip link set eth0 multicast on || :
-        ip -force -batch /run/routes
-      namedBy: [[eth0, multicast]]
-    - on: [lb1, lb2]
-      kind: address
-      setting: no address on lo
-      cause: ip address delete 127.0.0.1/8 dev lo
-      repair: |-
-        ip address add 127.0.0.1/8 dev lo || :
-        ip -force -batch /run/routes
-      namedBy: [[127.0.0.1/8], [address 127.0.0.1], [127.0.0.1, missing], [127.0.0.1, lacks]]
-  clients: fail
-  expect:
-    state: CRITICAL
-  knownMiss: the clients are served
-
 mcast-solicit-2:
   topology: haproxy
   seed: 4
@@ -804,55 +763,3 @@ tcp-notsent-lowat-6:
     state: CRITICAL
     rule: no-back-end
     on: lb2
-
-arp-ignore-5:
-  topology: haproxy
-  seed: 10
-  hasManagement: true
-  changes:
-    - on: [lb1, lb2]
-      kind: link
-      setting: qdisc
-      cause: tc qdisc add dev lo root tbf rate 200kbit burst 64k latency 50ms
-      repair: tc qdisc delete dev lo root
-      namedBy: [[tbf], [lo, qdisc]]
-    - on: [lb1]
-      isHarmful: true
-      kind: sysctl
-      setting: arp_ignore
-      title: net.ipv4.conf.eth0.arp_ignore from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/conf/eth0/arp_ignore
-      repair: echo 0 >/proc/sys/net/ipv4/conf/eth0/arp_ignore
-      namedBy: [[arp_ignore]]
-    - on: [lb2]
-      kind: proxy
-      setting: chroot
-      title: haproxy.cfg:4 from "chroot /var/lib/haproxy" to ""
-      cause: |-
-        cp /etc/haproxy/haproxy.cfg /run/before-haproxy.cfg
-        sed -i 4d /etc/haproxy/haproxy.cfg
-
-        timeout 20 systemctl reload haproxy
-      repair: |-
-        cp /run/before-haproxy.cfg /etc/haproxy/haproxy.cfg
-
-        timeout 20 systemctl reload haproxy
-      namedBy: [[haproxy.cfg:4], [chroot, haproxy.cfg]]
-    - on: [lb1, lb2]
-      kind: keepalived
-      setting: virtual_router_id
-      title: keepalived.conf:17 from "virtual_router_id 51" to "virtual_router_id 1"
-      cause: |-
-        cp /etc/keepalived/keepalived.conf /run/before-keepalived.conf
-        sed -i '17s|.*|    virtual_router_id 1|' /etc/keepalived/keepalived.conf
-
-        timeout 20 systemctl reload keepalived
-      repair: |-
-        cp /run/before-keepalived.conf /etc/keepalived/keepalived.conf
-
-        timeout 20 systemctl reload keepalived
-      namedBy: [[keepalived.conf:17], [virtual_router_id]]
-  clients: fail
-  expect:
-    state: CRITICAL
-  knownMiss: the clients are served

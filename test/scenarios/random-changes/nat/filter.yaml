@@ -534,56 +534,6 @@ input-policy-2:
     rule: real-server-filtered
     on: lvs1
 
-output-reject-3:
-  topology: nat
-  seed: 6
-  hasManagement: true
-  changes:
-    - on: [web1]
-      isHarmful: true
-      kind: filter
-      setting: OUTPUT REJECT
-      cause: iptables -w -t filter -I OUTPUT -p tcp --dport 8080 -j REJECT
-      repair: iptables -w -t filter -D OUTPUT -p tcp --dport 8080 -j REJECT
-      namedBy: [[OUTPUT, "8080"], [OUTPUT, REJECT]]
-    - on: [web2]
-      kind: proxy
-      setting: default_type
-      title: nginx.conf:27 from "default_type application/octet-stream" to "default_type application/octet-stream2"
-      cause: |-
-        cp /etc/nginx/nginx.conf /run/before-nginx.conf
-        sed -i '27s|.*|	default_type application/octet-stream2;|' /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      repair: |-
-        cp /run/before-nginx.conf /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      namedBy: [[nginx.conf:27], [default_type]]
-    - on: [lvs1, lvs2]
-      kind: sysctl
-      setting: nf_conntrack_tcp_timeout_syn_recv
-      title: net.netfilter.nf_conntrack_tcp_timeout_syn_recv from 60 to 6
-      cause: echo 6 >/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_recv
-      repair: echo 60 >/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_recv
-      namedBy: [[nf_conntrack_tcp_timeout_syn_recv]]
-    - on: [lvs1, lvs2]
-      kind: ipvs
-      setting: threshold
-      cause: ipvsadm -e -t 192.0.2.10:80 -r 198.51.100.21:80 -m -x 1
-      repair: |-
-        ipvsadm -C
-        ipvsadm -R <<END
-        -A -t 192.0.2.10:80 -s rr
-        -a -t 192.0.2.10:80 -r 198.51.100.21:80 -m -w 1
-        -a -t 192.0.2.10:80 -r 198.51.100.22:80 -m -w 1
-        END
-      namedBy: [[threshold], [uthreshold]]
-  clients: fail
-  expect:
-    state: WARNING
-  knownMiss: the clients are served
-
 forward-policy-3:
   topology: nat
   seed: 8

@@ -181,58 +181,6 @@ neighbour-198-51-100-2:
     rule: gateway
     on: web1
 
-neighbour-198-51-100-3:
-  topology: nat
-  seed: 6
-  hasManagement: true
-  changes:
-    - on: [web1]
-      isHarmful: true
-      kind: neighbour
-      setting: neighbour 198.51.100.1
-      cause: ip neighbour replace 198.51.100.1 lladdr 02:00:00:00:99:99 dev eth0
-      repair: |-
-        ip neighbour delete 198.51.100.1 lladdr 02:00:00:00:99:99 dev eth0 || :
-        ip -force -batch /run/routes
-      namedBy: [[02:00:00:00:99:99], [neighbour, 198.51.100.1], [ARP entry, 198.51.100.1]]
-    - on: [lvs1, lvs2]
-      kind: sysctl
-      setting: nf_conntrack_tcp_timeout_syn_recv
-      title: net.netfilter.nf_conntrack_tcp_timeout_syn_recv from 60 to 6
-      cause: echo 6 >/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_recv
-      repair: echo 60 >/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_recv
-      namedBy: [[nf_conntrack_tcp_timeout_syn_recv]]
-    - on: [lvs1, lvs2]
-      kind: ipvs
-      setting: threshold
-      cause: ipvsadm -e -t 192.0.2.10:80 -r 198.51.100.21:80 -m -x 1
-      repair: |-
-        ipvsadm -C
-        ipvsadm -R <<END
-        -A -t 192.0.2.10:80 -s rr
-        -a -t 192.0.2.10:80 -r 198.51.100.21:80 -m -w 1
-        -a -t 192.0.2.10:80 -r 198.51.100.22:80 -m -w 1
-        END
-      namedBy: [[threshold], [uthreshold]]
-    - on: [web2]
-      kind: proxy
-      setting: types_hash_max_size
-      title: nginx.conf:20 from "types_hash_max_size 2048" to ""
-      cause: |-
-        cp /etc/nginx/nginx.conf /run/before-nginx.conf
-        sed -i 20d /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      repair: |-
-        cp /run/before-nginx.conf /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      namedBy: [[nginx.conf:20], [types_hash_max_size]]
-  clients: fail
-  expect:
-    state: WARNING
-  knownMiss: the clients are served
-
 neighbour-198-51-100-4:
   topology: nat
   seed: 7

@@ -247,57 +247,6 @@ location-2:
     rule: server-outlier
     on: lvs1
 
-proxy-pass-2:
-  topology: nat
-  seed: 6
-  hasManagement: true
-  changes:
-    - on: [lvs1]
-      kind: program
-      setting: LOCKS of keepalived
-      title: limit LOCKS of keepalived from unlimited to 8
-      cause: "for pid in $(pgrep -x keepalived); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --locks=8: || :; done"
-      repair: "for pid in $(pgrep -x keepalived); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --locks=unlimited: || :; done"
-      namedBy: [[LOCKS], [keepalived, limit, "8"], [keepalived, files, "8"]]
-    - on: [web1]
-      isHarmful: true
-      kind: proxy
-      setting: proxy_pass
-      title: shop.conf:19 from "proxy_pass http://127.0.0.1:8080" to "proxy_pass http://127.0.0.1:808"
-      cause: |-
-        cp /etc/nginx/conf.d/shop.conf /run/before-shop.conf
-        sed -i '19s|.*|        proxy_pass http://127.0.0.1:808;|' /etc/nginx/conf.d/shop.conf
-        nginx -qt
-        nginx -s reload
-      repair: |-
-        cp /run/before-shop.conf /etc/nginx/conf.d/shop.conf
-        nginx -qt
-        nginx -s reload
-      namedBy: [[shop.conf:19], [proxy_pass]]
-    - on: [lvs1, lvs2]
-      kind: ipvs
-      setting: threshold
-      cause: ipvsadm -e -t 192.0.2.10:80 -r 198.51.100.21:80 -m -x 1
-      repair: |-
-        ipvsadm -C
-        ipvsadm -R <<END
-        -A -t 192.0.2.10:80 -s rr
-        -a -t 192.0.2.10:80 -r 198.51.100.21:80 -m -w 1
-        -a -t 192.0.2.10:80 -r 198.51.100.22:80 -m -w 1
-        END
-      namedBy: [[threshold], [uthreshold]]
-    - on: [lvs1, lvs2]
-      kind: sysctl
-      setting: nf_conntrack_tcp_timeout_syn_recv
-      title: net.netfilter.nf_conntrack_tcp_timeout_syn_recv from 60 to 6
-      cause: echo 6 >/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_recv
-      repair: echo 60 >/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_recv
-      namedBy: [[nf_conntrack_tcp_timeout_syn_recv]]
-  clients: fail
-  expect:
-    state: WARNING
-  knownMiss: the clients are served
-
 root-3:
   topology: nat
   seed: 6

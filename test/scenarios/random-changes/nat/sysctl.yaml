@@ -398,53 +398,6 @@ arp-ignore-2:
     rule: vip-without-arp
     on: lvs1
 
-app-solicit:
-  topology: nat
-  seed: 4
-  hasManagement: true
-  changes:
-    - on: [lvs2]
-      kind: program
-      setting: LOCKS of keepalived
-      title: limit LOCKS of keepalived from unlimited to 8
-      cause: "for pid in $(pgrep -x keepalived); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --locks=8: || :; done"
-      repair: "for pid in $(pgrep -x keepalived); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --locks=unlimited: || :; done"
-      namedBy: [[LOCKS], [keepalived, limit, "8"], [keepalived, files, "8"]]
-    - on: [web1, web2]
-      isHarmful: true
-      kind: sysctl
-      setting: app_solicit
-      title: net.ipv4.neigh.eth0.app_solicit from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      repair: echo 0 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      namedBy: [[app_solicit]]
-    - on: [lvs1, lvs2]
-      kind: address
-      setting: new address on eth1
-      cause: ip address add 198.51.100.2/32 dev eth1
-      repair: |-
-        ip address delete 198.51.100.2/32 dev eth1 || :
-        ip -force -batch /run/routes
-      namedBy: [[198.51.100.2/32], [address 198.51.100.2]]
-    - on: [web1, web2]
-      kind: proxy
-      setting: access_log
-      title: nginx.conf:40 from "access_log /var/log/nginx/access.log" to "access_log /var/log/nginx/access.log2"
-      cause: |-
-        cp /etc/nginx/nginx.conf /run/before-nginx.conf
-        sed -i '40s|.*|	access_log /var/log/nginx/access.log2;|' /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      repair: |-
-        cp /run/before-nginx.conf /etc/nginx/nginx.conf
-        nginx -qt
-        nginx -s reload
-      namedBy: [[nginx.conf:40], [access_log]]
-  clients: fail
-  expect:
-    state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the clients are served
-
 ip-forward-3:
   topology: nat
   seed: 4

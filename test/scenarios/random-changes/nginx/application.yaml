@@ -380,30 +380,6 @@ application-9:
     rule: requests-failing
     on: 192.0.2.10
 
-application-10:
-  topology: nginx
-  seed: 10
-  hasManagement: true
-  changes: []
-  fault:
-    on: [web2]
-    cause: |-
-      cat >/run/application.json.new <<'END'
-      [{"when":"","crashes":true}]
-      END
-      mv /run/application.json.new /run/application.json
-      kill -HUP $(cat /run/application.pid)
-    repair: |-
-      cat >/run/application.json.new <<'END'
-      []
-      END
-      mv /run/application.json.new /run/application.json
-      kill -HUP $(cat /run/application.pid)
-  clients: fail
-  expect:
-    state: WARNING
-  knownMiss: the clients sometimes fail
-
 application-11:
   topology: nginx
   seed: 10

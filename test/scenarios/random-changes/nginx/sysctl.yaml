@@ -185,98 +185,6 @@ mcast-solicit:
     on: lb1
   knownMiss: blames vrrp_script
 
-app-solicit:
-  topology: nginx
-  seed: 2
-  changes:
-    - on: [lb1, lb2]
-      kind: link
-      setting: qdisc
-      cause: tc qdisc add dev lo root tbf rate 1gbit burst 64k latency 50ms
-      repair: tc qdisc delete dev lo root
-      namedBy: [[tbf], [lo, qdisc]]
-    - on: [lb2]
-      isHarmful: true
-      kind: sysctl
-      setting: app_solicit
-      title: net.ipv4.neigh.eth0.app_solicit from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      repair: echo 0 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      namedBy: [[app_solicit]]
-    - on: [web1, web2]
-      kind: neighbour
-      setting: neighbour 192.0.2.32
-      cause: ip neighbour replace 192.0.2.32 lladdr 02:00:00:00:99:99 dev eth0
-      repair: |-
-        ip neighbour delete 192.0.2.32 lladdr 02:00:00:00:99:99 dev eth0 || :
-        ip -force -batch /run/routes
-      namedBy: [[02:00:00:00:99:99], [neighbour, 192.0.2.32], [ARP entry, 192.0.2.32]]
-    - on: [lb1, lb2]
-      kind: filter
-      setting: INPUT DROP
-      cause: iptables -w -t filter -I INPUT -p tcp --sport 443 -j DROP
-      repair: iptables -w -t filter -D INPUT -p tcp --sport 443 -j DROP
-      namedBy: [[INPUT, "443"], [INPUT, DROP]]
-  needsFailover: true
-  clients: fail
-  expect:
-    state: CRITICAL
-  knownMiss: the clients are served
-
-app-solicit-2:
-  topology: nginx
-  seed: 3
-  changes:
-    - on: [lb2]
-      kind: keepalived
-      setting: priority
-      title: keepalived.conf:18 from "priority 100" to ""
-      cause: |-
-        cp /etc/keepalived/keepalived.conf /run/before-keepalived.conf
-        sed -i 18d /etc/keepalived/keepalived.conf
-
-        systemctl reload keepalived
-      repair: |-
-        cp /run/before-keepalived.conf /etc/keepalived/keepalived.conf
-
-        systemctl reload keepalived
-      namedBy: [[keepalived.conf:18], [priority, keepalived.conf]]
-    - on: [lb1]
-      kind: proxy
-      setting: user
-      title: nginx.conf:1 from "user www-data" to ""
-      cause: |-
-        cp /etc/nginx/nginx.conf /run/before-nginx.conf
-        sed -i 1d /etc/nginx/nginx.conf
-        nginx -qt
-        systemctl reload nginx
-      repair: |-
-        cp /run/before-nginx.conf /etc/nginx/nginx.conf
-        nginx -qt
-        systemctl reload nginx
-      namedBy: [[nginx.conf:1], [user, nginx.conf]]
-    - on: [lb1]
-      kind: address
-      setting: no address on lo
-      cause: ip address delete 127.0.0.1/8 dev lo
-      repair: |-
-        ip address add 127.0.0.1/8 dev lo || :
-        ip -force -batch /run/routes
-      namedBy: [[127.0.0.1/8], [address 127.0.0.1], [127.0.0.1, missing], [127.0.0.1, lacks]]
-    - on: [lb2]
-      isHarmful: true
-      kind: sysctl
-      setting: app_solicit
-      title: net.ipv4.neigh.eth0.app_solicit from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      repair: echo 0 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      namedBy: [[app_solicit]]
-  needsFailover: true
-  clients: fail
-  expect:
-    state: CRITICAL
-  knownMiss: the clients are served
-
 ip-local-port-range-3:
   topology: nginx
   seed: 4
@@ -380,53 +288,6 @@ tcp-notsent-lowat-2:
     rule: no-back-end
     on: lb1
 
-app-solicit-3:
-  topology: nginx
-  seed: 4
-  hasManagement: true
-  changes:
-    - on: [lb2]
-      kind: keepalived
-      setting: state
-      title: keepalived.conf:15 from "state BACKUP" to "state MASTER"
-      cause: |-
-        cp /etc/keepalived/keepalived.conf /run/before-keepalived.conf
-        sed -i '15s|.*|    state MASTER|' /etc/keepalived/keepalived.conf
-
-        systemctl reload keepalived
-      repair: |-
-        cp /run/before-keepalived.conf /etc/keepalived/keepalived.conf
-
-        systemctl reload keepalived
-      namedBy: [[keepalived.conf:15], [state, MASTER]]
-    - on: [lb2]
-      kind: program
-      setting: LOCKS of keepalived
-      title: limit LOCKS of keepalived from unlimited to 1000
-      cause: "for pid in $(pgrep -x keepalived); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --locks=1000: || :; done"
-      repair: "for pid in $(pgrep -x keepalived); do /usr/bin/setpriv --reuid $(ps -o uid= $pid) --regid $(ps -o gid= $pid) --clear-groups prlimit --pid $pid --locks=unlimited: || :; done"
-      namedBy: [[LOCKS], [keepalived, limit, "1000"], [keepalived, files, "1000"]]
-    - on: [lb1, lb2]
-      kind: link
-      setting: txqueuelen
-      cause: ip link set lo txqueuelen 0
-      repair: |-
-        ip link set lo txqueuelen 1000 || :
-        ip -force -batch /run/routes
-      namedBy: [[lo, txqueuelen], [lo, qlen]]
-    - on: [lb1]
-      isHarmful: true
-      kind: sysctl
-      setting: app_solicit
-      title: net.ipv4.neigh.eth0.app_solicit from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      repair: echo 0 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      namedBy: [[app_solicit]]
-  clients: fail
-  expect:
-    state: [WARNING, CRITICAL, UNKNOWN]
-  knownMiss: the clients are served
-
 ip-local-port-range-4:
   topology: nginx
   seed: 5
@@ -518,60 +379,6 @@ arp-ignore:
     state: CRITICAL
     rule: vip-without-arp
     on: lb1
-
-app-solicit-4:
-  topology: nginx
-  seed: 5
-  hasManagement: true
-  changes:
-    - on: [lb1, lb2]
-      kind: neighbour
-      setting: neighbour 192.0.2.2
-      cause: ip neighbour replace 192.0.2.2 lladdr 02:00:00:00:99:99 dev eth0
-      repair: |-
-        ip neighbour delete 192.0.2.2 lladdr 02:00:00:00:99:99 dev eth0 || :
-        ip -force -batch /run/routes
-      namedBy: [[02:00:00:00:99:99], [neighbour, 192.0.2.2], [ARP entry, 192.0.2.2]]
-    - on: [lb2]
-      kind: proxy
-      setting: pid
-      title: nginx.conf:3 from "pid /run/nginx.pid" to ""
-      cause: |-
-        cp /etc/nginx/nginx.conf /run/before-nginx.conf
-        sed -i 3d /etc/nginx/nginx.conf
-        nginx -qt
-        systemctl reload nginx
-      repair: |-
-        cp /run/before-nginx.conf /etc/nginx/nginx.conf
-        nginx -qt
-        systemctl reload nginx
-      namedBy: [[nginx.conf:3], [pid, nginx.conf]]
-    - on: [lb1]
-      isHarmful: true
-      kind: sysctl
-      setting: app_solicit
-      title: net.ipv4.neigh.eth0.app_solicit from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      repair: echo 0 >/proc/sys/net/ipv4/neigh/eth0/app_solicit
-      namedBy: [[app_solicit]]
-    - on: [lb2]
-      kind: keepalived
-      setting: address
-      title: keepalived.conf:21 from "192.0.2.10/24" to "192.0.2.10/3"
-      cause: |-
-        cp /etc/keepalived/keepalived.conf /run/before-keepalived.conf
-        sed -i '21s|.*|        192.0.2.10/3|' /etc/keepalived/keepalived.conf
-
-        systemctl reload keepalived
-      repair: |-
-        cp /run/before-keepalived.conf /etc/keepalived/keepalived.conf
-
-        systemctl reload keepalived
-      namedBy: [[keepalived.conf:21], [192.0.2.10/3]]
-  clients: fail
-  expect:
-    state: WARNING
-  knownMiss: the clients are served
 
 tcp-notsent-lowat-3:
   topology: nginx
@@ -860,53 +667,6 @@ mcast-solicit-2:
     state: CRITICAL
     rule: no-back-end
     on: lb2
-
-arp-ignore-2:
-  topology: nginx
-  seed: 8
-  hasManagement: true
-  changes:
-    - on: [lb2]
-      kind: route
-      setting: initcwnd
-      cause: ip route replace default via 192.0.2.1 dev eth0 initcwnd 20
-      repair: |-
-        ip route replace default via 192.0.2.1 dev eth0 || :
-        ip -force -batch /run/routes
-      namedBy: [[route, default]]
-    - on: [lb1]
-      kind: filter
-      setting: OUTPUT MARK
-      cause: iptables -w -t mangle -I OUTPUT -s 203.0.113.0/24 -j MARK --set-mark 7
-      repair: iptables -w -t mangle -D OUTPUT -s 203.0.113.0/24 -j MARK --set-mark 7
-      namedBy: [[OUTPUT, 203.0.113.0/24], [OUTPUT, MARK]]
-    - on: [lb2]
-      isHarmful: true
-      kind: sysctl
-      setting: arp_ignore
-      title: net.ipv4.conf.eth0.arp_ignore from 0 to 8
-      cause: echo 8 >/proc/sys/net/ipv4/conf/eth0/arp_ignore
-      repair: echo 0 >/proc/sys/net/ipv4/conf/eth0/arp_ignore
-      namedBy: [[arp_ignore]]
-    - on: [lb1, lb2]
-      kind: proxy
-      setting: default_type
-      title: nginx.conf:27 from "default_type application/octet-stream" to "default_type application/octet-stream2"
-      cause: |-
-        cp /etc/nginx/nginx.conf /run/before-nginx.conf
-        sed -i '27s|.*|	default_type application/octet-stream2;|' /etc/nginx/nginx.conf
-        nginx -qt
-        timeout 20 systemctl reload nginx
-      repair: |-
-        cp /run/before-nginx.conf /etc/nginx/nginx.conf
-        nginx -qt
-        timeout 20 systemctl reload nginx
-      namedBy: [[nginx.conf:27], [default_type]]
-  needsFailover: true
-  clients: fail
-  expect:
-    state: CRITICAL
-  knownMiss: the clients are served
 
 tcp-notsent-lowat-7:
   topology: nginx
