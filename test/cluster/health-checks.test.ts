@@ -184,17 +184,20 @@ describe('a UDP service', () => {
 
   test('a wrong source is a fault of its own, and its hint fits the forwarding method', () => {
     const other = reportOf({ host: 'r2', check: 'check_lvs_realserver' }, 'service-down', 'another fault')
-    const facts = withReports(healthy, failing('wrong-source', 'wrong-source'), other)
+    const actions = [{ kind: 'fix', text: 'Let the service listen on the VIP' }] as const
+    const report = reportOf(asked, 'wrong-source', 'it fails', { about, clients: 'some fail', actions })
+    const facts = withReports(healthy, overUdp(report), other)
     const nat: Change = text => text.replace(/DR(?=\s+protocol UDP)/, 'NAT')
     const [direct, translated] = [same, nat].map(config => {
       const { causes, explain } = diagnose(configure(facts, { config, site }))
       return explain(causes.find(({ cause }) => cause.rule === 'wrong-source') ?? expect.fail())
     })
     expect(direct && describeWhole(direct)).toBe('it fails')
-    expect(direct?.steps).toMatchObject([
-      { label: 'fix it on r2', text: expect.stringContaining('listen on') },
+    expect(direct?.steps).toMatchObject([{ text: expect.stringContaining('listen on') }])
+    expect(translated?.steps).toMatchObject([
+      { label: 'next step on r2', text: expect.stringContaining('gateway') },
+      { kind: 'look' },
     ])
-    expect(translated?.steps).toMatchObject([{ text: expect.stringContaining('default gateway') }])
   })
 
   test('silence after a datagram that needs no answer does not count as a running service', () => {

@@ -76,7 +76,7 @@ describe('a cause explains only what it can cause', () => {
       values: { connections: 8 },
     })
     expect(explainAll(withReports(healthy, serviceDown('r4'), outage)).map(describeWhole)).toEqual([
-      'all fail. Its cause is unknown, but other faults lie on its path',
+      'all fail. No check has found the cause',
       'on r4, nothing listens on port 80',
     ])
   })
@@ -245,7 +245,7 @@ describe('a rule that says nothing about its links', () => {
     ['its real server', later('r1', {}, 'check_lvs_realserver')],
   ])('may explain a service if it is about %s', (_, report) => {
     expect(sentencesWith(refused(8080), report)).toEqual([
-      `A possible cause: on ${report.host}, something is odd`,
+      `Probably the cause: on ${report.host}, something is odd. That lies on the path of these clients, but no check proves that it is the cause`,
     ])
   })
 

@@ -63,7 +63,10 @@ test('websites that join a fault still notify', () => {
 })
 
 test.each([
-  ['dr/lb-kind-6', /^Clients get no answer from \S+ A setting has changed on lvs1 and lvs2$/],
+  [
+    'dr/lb-kind-6',
+    /^Clients get no answer from \S+ Probably because a setting has changed on lvs1 and lvs2$/,
+  ],
   ['nginx/server-name-4', /^Clients reject the certificate/],
 ])('the step undoes a clear change: %s', (name, expected) => {
   const { line, rest } = ask(open(name), '--about', 'clients')

@@ -6,11 +6,12 @@ import { findCutOff } from '#diagnose/cut-off.ts'
 import type { FaultDetails } from '#diagnose/details.ts'
 import { findDisagreement } from '#diagnose/health-checks.ts'
 import { findMissedFailover } from '#diagnose/missed-failover/missed-failover.ts'
+import { findRootCause, type RootCause } from '#diagnose/root-cause.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
 import { addStandbys } from '#model/group/suspects/standbys.ts'
-import { listCutOffHosts, type SuspectSelection, selectSuspects } from '#model/group/suspects/suspects.ts'
+import { listCutOffHosts, selectSuspects } from '#model/group/suspects/suspects.ts'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
 import { lowerFirst } from '#predict/sentences.ts'
 import { isMistakeInFile } from '#rules/rule-index.ts'
@@ -58,6 +59,7 @@ export interface FaultExplanation {
   readonly follows: readonly string[]
   readonly steps: readonly NextStep[]
   readonly details: FaultDetails
+  readonly rootCause: RootCause
 }
 
 /** Finds further details about a fault. With `inquires`, it also compares the settings, which takes the most time. */
@@ -72,6 +74,9 @@ export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): 
   }
 }
 
+const unprovenReason: string =
+  'That lies on the path of these clients, but no check proves that it is the cause'
+
 /** Writes the text for a fault. `served` is the sentence about clients if none is affected. */
 export function explainFault(
   fault: Fault,
@@ -81,6 +86,7 @@ export function explainFault(
 ): FaultExplanation {
   const { consequences, uncertain, harms } = fault
   const { stay, disagreement, inquiry } = details
+  const rootCause: RootCause = findRootCause(fault, inquiry)
   const isInFirstLine = (each: Problem): boolean =>
     isMeasured(each) && harms.some(({ problem }) => problem === each)
   const [certain = [], possible = []] = [false, true].map(is =>
@@ -104,22 +110,23 @@ export function explainFault(
   const others: string[] = describeImpacts(
     harms.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
   ).flatMap(({ text }) => (text === who?.text ? [] : text))
-  const ofRule: NonEmpty<string> =
-    describeShared(fault, inquiry) ??
-    describeClearLead(fault, inquiry) ??
-    describeCause(inquiry?.isWeak ? { ...fault, isUnproven: false } : fault, cluster, stay)
-  const reason: NonEmpty<string> = inquiry?.isWeak
-    ? [result && isNew(result) ? result.text : describeLead(inquiry)]
-    : ofRule
+  const ofRule: NonEmpty<string> = describeShared(fault, inquiry) ?? describeCause(fault, cluster, stay)
+  const reason: NonEmpty<string> =
+    inquiry?.isWeak || ('change' in rootCause && namesNoPlace(fault))
+      ? [describeLead(rootCause, inquiry)]
+      : 'finding' in rootCause && fault.isUnproven
+        ? (ofRule.map(text => `Probably the cause: ${text}`) as [string])
+        : ofRule
   const effects: OutputLine[] = [
     ...(result && isNew(result)
       ? [{ kind: 'effect' as const, text: `As a result, ${result.text}`, standalone: result.text }]
       : []),
+    ...makeLines('reason', fault.isUnproven ? [unprovenReason] : []),
     ...(guess && (isNew(guess) || !fault.isUnproven)
       ? makeLines('effect', [`This may ${result ? 'also ' : ''}be why ${guess.text}`])
       : []),
   ]
-  const mainSteps: NextStep[] = listMainSteps(fault, cluster, details)
+  const mainSteps: NextStep[] = listMainSteps(fault, cluster, details, rootCause)
   const suspects: OutputLine[] = (inquiry?.suspects ?? []).map((suspect, at) => ({
     kind: 'change',
     text: describeSuspect(suspect, cluster),
@@ -130,7 +137,7 @@ export function explainFault(
     ? [...suspects, ...makeLines('effect', describeWeakSuspect(inquiry, ofRule[0]))]
     : [...effects, ...suspects]
   const further: OutputLine[] = [
-    ...makeLines('evidence', describeEvidence(fault, cluster)),
+    ...makeLines('evidence', describeEvidence(fault, cluster, rootCause)),
     ...makeLines('reason', describeFullDisks(fault, cluster)),
     ...makeLines('reason', describeStay(stay)),
     ...makeLines('evidence', describeMissingMaster(fault, cluster)),
@@ -165,6 +172,7 @@ export function explainFault(
   const { line, body } = arrange('')
   return {
     details,
+    rootCause,
     sentence: line,
     lines: listTexts(body),
     body,
@@ -195,15 +203,11 @@ export function explainFault(
   }
 }
 
-/** Describes a clear suspect change, which replaces "the cause is unknown". */
-function describeClearLead(
-  { cause }: Fault,
-  inquiry: SuspectSelection | undefined,
-): NonEmpty<string> | undefined {
-  const isBare: boolean = cause.servers === undefined && cause.values.comparison === undefined
-  return inquiry?.isClear && cause.place === 'service' && isUnexplained(cause) && isBare
-    ? [describeLead(inquiry)]
-    : undefined
+/** True if the sentence of the rule would only repeat that a service fails. */
+function namesNoPlace({ cause, shared }: Fault): boolean {
+  return (
+    isUnexplained(cause) && cause.place === 'service' && !(shared ?? cause.servers ?? cause.values.comparison)
+  )
 }
 
 /** Lists the main steps for a fault. Undoing a change comes first, but a known fix replaces that if the change is only a guess. */
@@ -211,13 +215,14 @@ function listMainSteps(
   fault: Fault,
   cluster: Cluster,
   { disagreement, cutOff, inquiry }: FaultDetails,
+  rootCause: RootCause,
 ): NextStep[] {
   const { cause } = fault
   // The rule for a mistake in a file has the exact fix. But that need not restore a service that the same edit has cut off.
   const hasCutOff: boolean = Boolean(inquiry?.isClear && fault.absorbed?.some(({ hurtsUsers }) => hurtsUsers))
   const ofChange: NextStep[] =
     inquiry && (inquiry.isWeak || hasCutOff || !isMistakeInFile(cause.check, cause.rule))
-      ? adviseOnLead(inquiry, cluster)
+      ? adviseOnLead(inquiry, rootCause, cluster)
       : []
   const ofCheck: NextStep[] =
     disagreement && isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []
@@ -227,9 +232,17 @@ function listMainSteps(
     ...(adviseOnShared(fault, inquiry) ??
       listSteps(addStandbys(fault, inquiry?.suspects[0], cluster), cluster, cutOff)),
   ]
+  // A fix needs a proven cause. A workaround, such as a drain, is only offered if no change points to the cause.
+  const hasSuspect: boolean =
+    'finding' in rootCause || (rootCause.certainty !== 'proven' && ofChange.length > 0)
+  const safe: NextStep[] = hasSuspect
+    ? steps.filter(step => step.kind !== 'fix' || ofCheck.includes(step))
+    : steps
+  if ('finding' in rootCause && !cause.isDoubted)
+    return [...ofChange, ...safe, ...listStepsForSymptoms(fault, cluster).slice(0, 1)]
   const undoes: boolean = Boolean(inquiry?.isClear) && ofChange.length > 0 && !correctsHealthCheck(cause)
-  if (undoes) return [...ofChange, ...steps.map(asAlternative)]
-  if (ofCheck.length === 0 && !(cause.hasOwnFix ?? correctsHealthCheck(cause))) return [...ofChange, ...steps]
+  if (undoes) return [...ofChange, ...safe.map(asAlternative)]
+  if (ofCheck.length === 0 && !(cause.hasOwnFix ?? correctsHealthCheck(cause))) return [...ofChange, ...safe]
   return [...steps, ...ofChange.filter(({ kind }) => kind === 'fix').map(asAlternative)]
 }
 

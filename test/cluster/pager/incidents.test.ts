@@ -192,6 +192,6 @@ test('a possible cause follows the harm that it may explain', () => {
   })
   const snapshot = withPorts({ 8080: 'slow' }, withReports(recorded('no-real-server'), typo))
   expect(ask(snapshot, '--about', 'redundancy').line).toMatch(
-    /^Clients wait too long for 192.0.2.10:8080. A possible cause/,
+    /^Clients wait too long for 192.0.2.10:8080. Probably the cause/,
   )
 })

@@ -293,7 +293,7 @@ describe('redundancy', () => {
   test('a fault that may be the cause of an outage is still a fault', () => {
     const monitor = new Monitor('redundancy')
     expect(monitor.settle(withPorts({ 8000: 'refused' }, recorded('keyword-mistyped')))).toEqual(
-      starting('PROBLEM 1 WARNING: Clients get no answer from 192.0.2.10:8000. A possible cause: on d1, '),
+      starting('PROBLEM 1 WARNING: Clients get no answer from 192.0.2.10:8000. Probably the cause: on d1, '),
     )
   })
 

@@ -66,7 +66,15 @@ test('it only shows the change on the way, and the command for the others', asyn
     r4: [section('sysctl', { 'net.a': '3', 'net.igmp': '1' })],
   })
   expect(linesOf(snapshot)?.map(each => /on (\w+)/.exec(each)?.[1])).toEqual(['r4'])
-  expect(show(snapshot)).toMatch(/see all changes: lvs-checks diff .*--since 03:11$/m)
+  // The site file exists only on the monitoring host.
+  expect(
+    explainAll(snapshot)[0]?.steps.filter(({ command }) => command?.includes('lvs-checks diff')),
+  ).toMatchObject([
+    {
+      label: 'also',
+      text: expect.stringMatching(/^On the monitoring host, see all changes: .*--since 03:11$/),
+    },
+  ])
 })
 
 test('a real server is compared with its siblings, unless it has worked with that difference', async () => {
@@ -120,12 +128,14 @@ describe('the gateway of a real server', () => {
     const output = await play('lb_kind NAT')
     expect(output.split('\n').slice(0, 3)).toEqual([
       expect.stringMatching(
-        /is CRITICAL: clients get no answer from 192.0.2.10:8081. A setting has changed on d1 and d2$/,
+        /is CRITICAL: clients get no answer from 192.0.2.10:8081. Probably because a setting has changed on d1 and d2$/,
       ),
       '  changed at 03:11, on d1 and d2: lb_kind of 192.0.2.10:8081 from DR to NAT (keepalived.conf:2)',
       expect.stringContaining('a weak suspect'),
     ])
-    expect(output.match(/^fix it.*/gm)).toEqual(['fix it on d1 and d2: Undo this change'])
+    expect(output.match(/^fix it.*/gm)).toEqual([
+      'fix it on d1 and d2: Undo this change. The change came before the fault, and is probably its cause',
+    ])
   })
 
   test('stays the cause if it has changed too, or beside an unrelated change', async () => {

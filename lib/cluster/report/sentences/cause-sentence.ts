@@ -6,22 +6,24 @@ import { describeAge, groupAlike, type NonEmpty, unique } from '@lvs/checks/core
 import { count, joinWords, plural, splitSentences, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { MissedFailover } from '#diagnose/details.ts'
+import type { RootCause } from '#diagnose/root-cause.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
-import { isUnexplained } from '#model/group/group-faults.ts'
 import { describeProblem, nameService, namesHost, type SentenceLength } from '#model/names.ts'
 import { hostsOf, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 
 /** Returns the short form of a frequent cause, if it has one. It fits any number of hosts. */
-function describeBriefly(fault: Fault, stay: MissedFailover | undefined): string | undefined {
-  const { cause, alike, consequences } = fault
-  const hosts = joinWords(hostsOf(alike), 3)
-  if (cause.rule === 'vip-bound-without-keepalived')
+function describeBriefly(
+  { cause, alike, consequences }: Fault,
+  stay: MissedFailover | undefined,
+): string | undefined {
+  const hosts: string = joinWords(hostsOf(alike), 3)
+  const { program, holder, ending } = cause.values
+  if (cause.breaks?.includes('keepalived') && cause.breaks.includes('sole owner'))
     return `keepalived on ${hosts} has ended and left its VIPs behind`
-  if (cause.rule === 'keepalived-not-running')
+  if (cause.shows === 'keepalived' && ending !== undefined)
     return `keepalived on ${hosts} ${describeEnd(alike)}${describeStoppingScript(cause)}`
-  const { program, holder } = cause.values
   if (cause.shows !== 'tracker' || cause.trackers === undefined) return undefined
   if (program !== undefined && alike.every(({ values }) => values.program === program)) {
     const isStuck = alike.length === 1 && holder === 'this host' && stay?.reason === undefined
@@ -30,41 +32,28 @@ function describeBriefly(fault: Fault, stay: MissedFailover | undefined): string
     return `${program} is not running on ${hosts}${stays}${error ? `. Its last error: ${error}` : ''}`
   }
   // The rule only says who has the VIP afterwards.
-  const isAlike: boolean = alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined
-  return isAlike ? undefined : describeTersely(fault)
+  if (alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined) return undefined
+  const scripts: string[] = [...cause.trackers]
+  return `the tracked ${plural(scripts.length, 'script', 'scripts')} ${withVerb(scripts, 'fails', 'fail', 3)} on ${hosts}`
 }
 
 /** Returns a wording that begins with the cause, for the checks that name it at the end of a long sentence. */
 function describeTersely({ cause, alike }: Fault): string | undefined {
-  const { rule, shows, trackers = [], vips = [], servers = [], values } = cause
-  const hosts: string = joinWords(hostsOf(alike), 3)
-  const [scripts, names] = [[...trackers], [...servers]]
-  const [vip, ...more] = vips
-  const address: string = more.length > 0 ? 'the VIPs' : (vip ?? 'the VIP')
-  if (shows === 'tracker' && scripts.length > 0)
-    return `the tracked ${plural(scripts.length, 'script', 'scripts')} ${withVerb(scripts, 'fails', 'fail', 3)} on ${hosts}`
-  if (rule === 'vip-bound-on-backup')
-    return `${hosts} should be ${values.role}, but still answers for ${address}`
-  if (rule === 'service-not-on-vip') return `the service on ${hosts} does not listen on ${address}`
-  if (rule === 'not-accepted' && Number(values.waiting) > 0)
-    return `the service on ${hosts} hangs or is overloaded`
-  if (rule === 'no-back-end' && names.length > 0 && values.summary !== undefined) {
-    const same: string[] = hostsOf(alike.filter(problem => problem.values.cause === values.cause))
-    return `${joinWords(same, 3)} cannot use ${plural(names.length, 'backend', 'backends')} ${joinWords(names, 3)}: ${values.summary}`
-  }
-  if (rule === 'several-leaders')
-    return `${joinWords(names, 3)} pass the health check for the leader on ${hosts}`
-  if (
-    (values.reason ?? rule) === 'service-down' &&
-    values.unit &&
-    alike.every(problem => problem.values.unit === values.unit)
+  const { shows, servers = [], values } = cause
+  const { summary, unit, error, role, failure, httpStatus } = values
+  const same: Problem[] = alike.filter(
+    ({ values: other }) => other.cause === values.cause && other.unit === unit,
   )
-    return `${values.unit} is not running on ${values.role === 'standby' ? 'the standby ' : ''}${hosts}`
-  if (rule === 'standby-failed' && values.symptom) return `the standby ${cause.host} fails: ${values.symptom}`
-  if (rule === 'gateway' && values.client) return `the answers of ${hosts} do not pass the director`
-  if ((rule === 'no-real-server' || rule === 'sorry-server-active') && values.failure && names.length > 0)
-    return `${withVerb(names, 'fails', 'fail', 3)} the health checks of ${hosts}${values.httpStatus ? ` with ${values.httpStatus}` : ''}`
-  return undefined
+  const hosts: string = joinWords(hostsOf(same), 3)
+  const names: string[] = [...servers]
+  if (unit && hasTrait(values.reason ?? cause.rule, 'no socket'))
+    return `${unit} is not running on ${role === 'standby' ? 'the standby ' : ''}${hosts}${error ? `. Its last error: ${error}` : ''}`
+  if (names.length === 0) return undefined
+  if (summary !== undefined)
+    return `${hosts} cannot use ${plural(names.length, 'backend', 'backends')} ${joinWords(names, 3)}: ${summary}`
+  return failure && shows === 'pool'
+    ? `${withVerb(names, 'fails', 'fail', 3)} the health checks of ${hosts}${httpStatus ? ` with ${httpStatus}` : ''}`
+    : undefined
 }
 
 function describeStoppingScript({ values: { stopper, ending } }: Problem): string {
@@ -92,26 +81,18 @@ export function describeCause(
   // A shorter wording would omit the evidence against it.
   if (cause.isDoubted && hurtsUsers) return [describeAlike(fault, cluster, 'whole')]
   if (isSymptom(fault)) return [describeSymptom(fault, cluster)]
-  const write = (text: string): string => (fault.isUnproven ? `A possible cause: ${text}` : text)
   const brief: string | undefined = describeBriefly(fault, stay)
-  if (brief !== undefined) return [write(brief)]
+  if (brief !== undefined) return [brief]
   // Without a consequence, the reader needs to know what it would be.
   const length: SentenceLength = hurtsUsers || consequences.length > 0 ? 'short' : 'whole'
   const whole: string = describeAlike(fault, cluster, length)
   const terse: string | undefined = describeTersely(fault)
-  if (terse === undefined) return [write(whole), write(describeAlike(fault, cluster, 'terse'))]
-  const hasAllHosts: boolean = hostsOf(fault.alike).every(host => terse.includes(host))
-  const source: string = hasAllHosts ? describeProblem(cause, cluster, length) : whole
-  return [write(whole), write([terse, ...listAdditions(cause, source)].join('. '))]
-}
-
-/** Lists the parts of the full text of a cause that `describeTersely` omits, but that the repair needs. */
-function listAdditions({ rule, values }: Problem, whole: string): string[] {
-  const [first = '', ...later] = splitSentences(whole)
-  if (rule === 'service-not-on-vip' || rule === 'not-accepted' || rule === 'gateway') return [first, ...later]
-  if (values.unit && values.error) return [`Its last error: ${values.error}`, ...later]
-  if (rule !== 'no-real-server' && rule !== 'sorry-server-active') return later
-  return [`The reason: ${first.slice(first.indexOf(': ') + 1).trimStart()}`, ...later]
+  if (terse === undefined) return [whole, describeAlike(fault, cluster, 'terse')]
+  const [first = '', ...later] = splitSentences(describeProblem(cause, cluster, length))
+  const reason: string[] = cause.values.failure
+    ? [`The reason: ${first.slice(first.indexOf(': ') + 1).trimStart()}`]
+    : []
+  return [whole, [terse, ...reason, ...later].join('. ')]
 }
 
 /** Describes a fault that only shows in the connections to a service. */
@@ -124,22 +105,17 @@ function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string 
     return `${withVerb(servers, 'fails', 'fail', 3)} a direct request too: ${values.symptom}`
   const holding: string = joinWords(findVip(host).holders, 3)
   if (values.comparison !== undefined) {
-    if (values.reason === 'slow') return `${holding} answers too slowly. ${values.comparison}`
     const [service] = cause.services ?? []
-    const same = service?.direct.flatMap(({ host, problem }) => (problem?.rule === values.reason ? host : []))
-    const { holders } = findVip(host)
-    const behind =
+    const [only, other] =
       service?.branches
-        .find(({ director }) => director === holders[0])
+        .find(({ director }) => director === holding)
         ?.pools.flatMap(pool => listServing(pool)) ?? []
-    // A proxy only passes on the error message of a database.
-    const failing: string[] =
-      values.namesCause && behind.length === 1 ? namesOf(behind) : unique([...holders, ...(same ?? [])])
-    return `${withVerb(failing, 'fails', 'fail', 3)}: ${values.symptom}. ${values.comparison}`
+    // A proxy may only pass on the error of a server. That server is only known if there is no other.
+    const where: string =
+      values.namesCause && only && !other ? `${only.name} fails` : `the test request fails via ${holding}`
+    return `${where}: ${values.symptom}. ${values.comparison}`
   }
-  if (hasTrait(values.reason, 'certificate')) return `${values.symptom}`
-  if (values.namesCause)
-    return `The reason: ${values.symptom}${holding === '' ? '' : `. The VIP is on ${holding}`}`
+  if (values.namesCause || hasTrait(values.reason, 'certificate')) return `${values.symptom}`
   const where = holding === '' ? 'The' : `The VIP is on ${holding}, but the`
   return `${where} cause is unknown${values.reason === 'slow' ? '' : ` (${values.symptom})`}`
 }
@@ -156,34 +132,30 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Senten
   const all = { ...cause, host: joinWords(hosts, 3) }
   const factsOf = ({ about, values }: Problem) => JSON.stringify([about, { ...values, seconds: 0 }])
   const isSame = alike.every(problem => factsOf(problem) === factsOf(cause))
-  const isShared = ({ values }: Problem) =>
-    values.cause === cause.values.cause && values.unit === cause.values.unit
   const isOfAll: boolean =
-    (hasTrait(cause.rule, 'of backend') || cause.rule === 'not-enabled') && alike.every(isShared)
-  if (cause.rule === 'agent-silent' || isOfAll || (isSame && !namesHost(cause, cluster)))
+    hasTrait(cause.rule, 'of backend') && alike.every(({ values }) => values.cause === cause.values.cause)
+  if (cause.shows === 'agent' || isOfAll || (isSame && !namesHost(cause, cluster)))
     return describeProblem(all, cluster, length)
   return `${text}. The same on ${joinWords(hosts.slice(1), 3)}`
 }
 
 /** Describes what the connections have shown if they are the only evidence, and whether the cause is unknown. */
-export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
-  const { cause, consequences, hasOtherFaultOnPath } = fault
-  const { values, servers, services: [service] = [] } = cause
+export function describeEvidence(fault: Fault, cluster: Cluster, { certainty }: RootCause): string[] {
+  const { values, servers, services: [service] = [] } = fault.cause
   if (values.change !== undefined) return [values.change]
+  const unknown: string[] = certainty === 'unknown' ? ['No check has found the cause'] : []
   const numbers: string[] = problemsOf(fault).flatMap(problem => problem.values.numbers ?? [])
-  if (numbers.length > 0) return numbers.slice(0, 1)
-  const doubt: string[] = hasOtherFaultOnPath
-    ? ['Its cause is unknown, but other faults lie on its path']
-    : []
-  if (!isSymptom(fault)) {
-    const isOpen: boolean = isUnexplained(cause) && (cause.place === 'service' || consequences.length === 0)
-    return isOpen ? [doubt[0] ?? 'No check has found the cause'] : []
-  }
-  if (values.comparison !== undefined || values.namesCause || cause.shows !== 'service') return []
+  if (numbers.length > 0 || !isSymptom(fault) || values.comparison !== undefined || values.namesCause)
+    return [...numbers.slice(0, 1), ...unknown]
+  if (fault.cause.shows !== 'service') return []
+  // The first line says that the cause is unknown.
   if (servers === undefined || service === undefined || !values.failed)
-    return [describeAlike(fault, cluster, 'whole'), ...(isUnexplained(cause) ? doubt : [])]
+    return [describeAlike(fault, cluster, 'whole')]
   const effect: string = values.reason === 'slow' ? 'were too slow' : 'failed'
-  return [`${values.failed} of ${values.connections} connections to ${nameService(service)} ${effect}`]
+  return [
+    `${values.failed} of ${values.connections} connections to ${nameService(service)} ${effect}`,
+    ...unknown,
+  ]
 }
 
 /**
@@ -194,9 +166,9 @@ export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
   const { cause } = fault
   const isOfProgram: boolean =
     cause.place === 'service' ||
+    hasTrait(cause.rule, 'of traffic') ||
     cause.shows === 'member' ||
     cause.shows === 'pool' ||
-    cause.rule === 'server-outlier' ||
     hasTrait(cause.rule, 'of program')
   if (!isOfProgram || cause.state === 'UNKNOWN') return []
   const all: Problem[] = problemsOf(fault)
@@ -227,7 +199,7 @@ function isSymptom({ cause, hurting: affecting }: Fault): boolean {
 /** If the fault leaves a VIP without a MASTER, says since when, and what happened last on each director. */
 export function describeMissingMaster(fault: Fault, cluster: Cluster): string[] {
   const vip = problemsOf(fault)
-    .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))
+    .flatMap(({ shows, vips = [] }) => (shows === 'holder' ? [...vips] : []))
     .find(each => !cluster.findVip(each).hasMaster.or(true))
   if (vip === undefined) return []
   const { instances } = cluster.findVip(vip)

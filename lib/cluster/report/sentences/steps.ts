@@ -59,16 +59,17 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
     const places: NextStep[] = listPlacesToInspect(alike, cluster, ofNat.length > 0 ? 'then' : 'next step')
     return [...ofNat, ...places, ...adviseOnProxy(cause)]
   }
-  const ofReturnPath = cause.rule === 'clients-unanswered' && !isOneHost ? adviseOnNat(cause, cluster) : []
-  // Its own step for the real server would lack the port.
+  const ofReturnPath: NextStep[] = isOneHost ? [] : adviseOnNat(cause, cluster)
+  // Its own step for the real server would lack the port, or assume direct routing.
   if (ofReturnPath.length > 0) {
-    const own = { ...cause, actions: cause.actions.filter(({ isElsewhere }) => !isElsewhere) }
+    const own = {
+      ...cause,
+      actions: cause.actions.filter(({ isElsewhere, kind }) => !isElsewhere && kind !== 'fix'),
+    }
     const ofDirector =
       own.actions.length === 0 ? [] : listOwnSteps({ ...fault, cause: own, alike: [own] }, cluster)
     return [...ofReturnPath, ...ofDirector]
   }
-  const ofSource = cause.rule === 'wrong-source' ? adviseOnSource(cause, cluster) : undefined
-  if (ofSource !== undefined) return [ofSource]
   const steps = listOwnSteps(fault, cluster)
   const open = consequences.filter(
     consequence =>
@@ -100,7 +101,7 @@ function fitRollout(hint: Hint, { vips }: ProblemSubjects, { faults, directors, 
   const isSplit: boolean = faults
     .flatMap(({ cause, consequences }) => [cause, ...consequences])
     .some(
-      ({ rule, about }) => rule === 'split-brain' && (vips?.some(vip => about.vips?.includes(vip)) ?? true),
+      ({ shows, about }) => shows === 'sole owner' && (vips?.some(vip => about.vips?.includes(vip)) ?? true),
     )
   const isAlone: boolean = !isOneHost && directors.filter(({ keepalived }) => keepalived.or(true)).length < 2
   if (isSplit || isAlone) return [first, ...others]
@@ -242,35 +243,18 @@ function isOnItsHost({ rule, place, host, peer, about, check }: Problem, { index
 }
 
 /**
- * Returns the fix for responses from a wrong source address.
- * It depends on the forwarding method, which the check itself does not know.
- * Returns undefined if only the port of the response is wrong.
- */
-function adviseOnSource(cause: Problem, { index, directors }: Cluster): NextStep | undefined {
-  const { host: vip, servers, services: [service] = [] } = cause
-  if (servers === undefined || service === undefined) return undefined
-  const hosts = [...servers].map(
-    server => directors.find(({ addresses }) => addresses.includes(server))?.name ?? server,
-  )
-  const isNat = service.servers.some(
-    ({ address, method }) => method === 'NAT' && servers.has(index.nameOf(address)),
-  )
-  const text: string = isNat
-    ? 'With NAT, the answers must pass the director. Use it as the default gateway'
-    : `Let the service listen on ${vip} and on its own address, instead of all addresses`
-  return makeStep(`fix it on ${joinWords(hosts, 3)}`, fix(text), true)
-}
-
-/**
  * Returns the steps to check the return path of a NAT service. Health checks pass without a return path.
  * No agent can see SNAT, and the agents behind NAT are often out of reach.
  */
-function adviseOnNat({ rule, values, services, servers: named }: Problem, cluster: Cluster): NextStep[] {
+function adviseOnNat(
+  { rule, shows, values, services, servers: named }: Problem,
+  cluster: Cluster,
+): NextStep[] {
   const [service] = services ?? []
   const servers = service?.servers.filter(({ method, isSorry }) => method === 'NAT' && !isSorry) ?? []
   const [holder] = cluster.findVip(service?.vip).holders
-  const isUnheard: boolean =
-    rule === 'clients-unanswered' || ((values.reason ?? rule) === 'no-answer' && values.isConnected !== true)
+  const isSilent: boolean = (values.reason ?? rule) === 'no-answer' && values.isConnected !== true
+  const isUnheard: boolean = shows === 'answers' || rule === 'wrong-source' || isSilent
   // A real server that fails a direct connection has no problem with its return path.
   if (servers.length === 0 || holder === undefined || !isUnheard || values.direct) return []
   const hosts: string[] = [...(named ?? new Set(servers.map(({ address }) => cluster.index.nameOf(address))))]
@@ -295,17 +279,16 @@ function adviseOnProxy({ clients, rule, values, services }: Problem): NextStep[]
   if (asksForPage || clients !== 'all fail' || (values.reason ?? rule) !== 'broken-off') return []
   const text: string =
     'If its clients send the PROXY protocol, add proxy-protocol: 1 to its options in the site file'
-  return [makeStep('or', fix(text), false)]
+  return [makeStep('or', inspect(text), false)]
 }
 
 /** Returns an action for a real server that is slow or silent. The ping check has no hint if a host is slow, or behind a router. */
-function adviseOnPing({ place, rule, host }: Problem, { realServers }: Cluster): Action[] {
-  if (place !== 'real server') return []
+function adviseOnPing({ place, check, host }: Problem, { realServers }: Cluster): Action[] {
+  if (place !== 'real server' || check !== 'check_vip_ping') return []
   const address = realServers.find(({ name }) => name === host)?.addresses[0] ?? host
-  if (rule === 'slow')
-    return [inspect(`Check the load of ${host} and of its switch port`, `ping -c 5 ${address}`)]
-  if (!hasTrait(rule, 'silent host')) return []
-  return [inspect(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
+  return [
+    inspect(`Check whether ${host} is running, and whether a director reaches it`, `ping -c 5 ${address}`),
+  ]
 }
 
 type PlaceToInspect = readonly [where: string, command: string, words?: string]
@@ -328,14 +311,7 @@ function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, firs
   )
   const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`
   const isLocal = service !== undefined && service.scheduler === undefined
-  // The program of a real server that answers a direct request is not the cause of silence.
-  const isCleared = (name: string): boolean =>
-    failing[0]?.values.reason === 'no-answer' &&
-    failing[0].values.isConnected !== true &&
-    service?.servers.some(
-      server => index.nameOf(server.address) === name && service.findDirect(server)?.answers,
-    ) === true
-  const serving = isLocal ? directors : servers.filter(name => !isCleared(name))
+  const serving: readonly string[] = isLocal ? directors : servers
   const sockets = service && chooseSsCommand(service) + (isLocal ? ` sport = :${service.port}` : '')
   const own = cluster
     .findDirector(directors[0])
@@ -361,9 +337,8 @@ function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, firs
     `tcpdump -ni any ${packets}`,
     'Watch whether requests arrive and answers leave',
   ]
-  // A refusal is an answer too, but with IPVS it may come from the director or from a real server.
-  const isRefusedHere = isLocal && failing[0]?.values.reason === 'refused'
-  return makeSteps([...unseen, ...(isRefusedHere ? [...program, watch] : [watch, ...program])], first)
+  // With IPVS, a refusal may come from the director or from a real server.
+  return makeSteps([...unseen, ...(isLocal ? [...program, watch] : [watch, ...program])], first)
 }
 
 function makeSteps(places: readonly PlaceToInspect[], first: string): NextStep[] {
@@ -382,7 +357,7 @@ function makeSteps(places: readonly PlaceToInspect[], first: string): NextStep[]
  */
 function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }: Cluster): Hint | undefined {
   const { host, values, actions, services = [] } = problem
-  if (values.role !== 'standby' || values.reason !== 'service-down') return undefined
+  if (values.role !== 'standby' || !hasTrait(values.reason, 'no socket')) return undefined
   if (values.unit !== undefined || actions[0]?.command !== undefined) return undefined
   const sysctls = settings.read(settings.of(host).sections.find(({ kind }) => kind === 'sysctl')) ?? []
   const isForbidden = (vip: string): boolean =>
@@ -402,9 +377,9 @@ function adviseOnStaleArp(
   { cause, consequences }: Fault,
   { findVip }: Cluster,
 ): [host: string, action: Action][] {
-  if (cause.rule !== 'arp-answers') return []
+  if (cause.place !== 'real server' || !cause.breaks?.includes('sole owner')) return []
   const taken = consequences
-    .filter(({ rule }) => rule === 'realserver-answers' || rule === 'duplicate-on-holder')
+    .filter(({ shows }) => shows === 'address' || shows === 'sole owner')
     .flatMap(({ host, vips = [], values: { interface: device } }) =>
       device === undefined ? [] : [...vips].map(vip => ({ host, vip, device: `${device}` })),
     )

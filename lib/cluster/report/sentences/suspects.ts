@@ -1,14 +1,15 @@
 /**
  * Describes the changed and differing settings that an alarm lists as suspects, and the steps for them.
- * They are facts, so no sentence here calls one the cause.
+ * A change is a fact, but it is at most the probable cause.
  */
 
 import { fitToDirectors } from '@lvs/checks/advice'
 import { daemon, fix, inspect, splitWarning, unique } from '@lvs/checks/core'
-import { count, joinWords, plural } from '@lvs/plugin/text'
+import { count, joinWords } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
+import type { RootCause } from '#diagnose/root-cause.ts'
 import type { Cluster } from '#model/cluster.ts'
-import type { Suspect } from '#model/group/suspects/ranking.ts'
+import type { Suspect, Weakness } from '#model/group/suspects/ranking.ts'
 import { listChanges, maxImpactDelayMs } from '#model/group/suspects/recent-changes.ts'
 import { findUnprovenImpact, type UnprovenImpact } from '#model/group/suspects/suspected-impact.ts'
 import type { SuspectSelection } from '#model/group/suspects/suspects.ts'
@@ -49,37 +50,35 @@ export function describeUnchanged(
   return [`no setting has changed on ${joinWords(unchanged, 3)} since ${formatTime(good.time, ended)}${gaps}`]
 }
 
-/** Returns what the first line says in place of a weak suspect. */
-export function describeLead({ suspects }: SuspectSelection): string {
-  const changes: Suspect[] = suspects.filter(({ found }) => found === 'changed' || found === 'earlier')
-  const hosts: string = joinWords(unique(changes.flatMap(change => change.hosts)), 3)
-  return changes.length === 0
-    ? 'the cause is unknown'
-    : `${plural(changes.length, 'A setting has', 'Settings have')} changed on ${hosts}`
+/** Returns what the first line says if no rule knows the cause. */
+export function describeLead(rootCause: RootCause, inquiry: SuspectSelection | undefined): string {
+  const changes: Suspect[] = inquiry?.suspects.filter(suspect => 'until' in suspect) ?? []
+  const changed: string = `a setting has changed on ${joinWords(unique(changes.flatMap(({ hosts }) => hosts)), 3)}`
+  if (rootCause.certainty === 'suspected') return `Probably because ${changed}`
+  return changes.length === 0 ? 'the cause is unknown' : `the cause is unknown, but ${changed}`
 }
 
-/** Explains why the cause that a rule has found is only a weak suspect. */
-export function describeWeakSuspect(
-  { isProxyLikelier, workingHost }: SuspectSelection,
-  cause: string,
-): string[] {
-  const ofSetting: string =
-    workingHost === undefined
-      ? 'this setting was the same in the last good snapshot'
-      : `${workingHost} works with the same setting`
-  const reason: string = isProxyLikelier ? 'the proxy has changed' : ofSetting
-  return [`a weak suspect, because ${reason}: ${cause}`]
+/** Explains why the finding of a rule is an unlikely cause. */
+export function describeWeakSuspect({ weakness }: SuspectSelection, finding: string): string[] {
+  return [`a weak suspect, because ${weaknesses[weakness ?? 'unlinked']}: ${finding}`]
+}
+
+const weaknesses: Readonly<Record<Weakness, string>> = {
+  unchanged: 'this setting was the same in the last good snapshot',
+  'works elsewhere': 'another real server works with the same setting',
+  'proxy changed': 'the proxy has changed',
+  unlinked: 'nothing links it to this failure',
 }
 
 /** Returns the steps for the suspects, if no rule knows the cause. */
-export function adviseOnLead(inquiry: SuspectSelection, cluster: Cluster): NextStep[] {
+export function adviseOnLead(inquiry: SuspectSelection, rootCause: RootCause, cluster: Cluster): NextStep[] {
   const { suspects, isLead } = inquiry
   const edit: Suspect | undefined = findEdit(inquiry)
   const pending: Suspect | undefined = suspects.find(
     (suspect, at) => isLead && suspect.found === 'not loaded' && (at === 0 || suspect.kind === 'name'),
   )
   return [
-    ...(edit ? [{ ...adviseUndo(edit, inquiry, cluster), isUndo: true }] : []),
+    ...(edit ? [{ ...adviseUndo(edit, inquiry.isClear, rootCause), isUndo: true }] : []),
     ...(pending ? adviseReload(pending, cluster) : []),
   ]
 }
@@ -92,16 +91,17 @@ function findEdit({ suspects: [first], isLead }: SuspectSelection): Suspect | un
   return isEvent || first.kind === 'ipvs' ? undefined : first
 }
 
-function adviseUndo(edit: Suspect, { isClear, moreSince }: SuspectSelection, cluster: Cluster): NextStep {
+/** Only a change that came before the fault and explains it is undone. Any other suspect is inspected. */
+function adviseUndo(edit: Suspect, isClear: boolean, { certainty }: RootCause): NextStep {
   const hosts: string = joinWords(edit.hosts, 3)
-  const command: string | undefined = moreSince === undefined ? undefined : writeDiff(moreSince, cluster)
-  const more: string = command === undefined ? '' : '. To see all changes'
   if (!isClear)
-    return makeStep(`first step on ${hosts}`, inspect(`Undo the change if it is wrong${more}`, command), true)
+    return makeStep(`first step on ${hosts}`, inspect('Check this change, which may be the cause'), true)
+  const reason: string =
+    certainty === 'proven' ? '' : '. The change came before the fault, and is probably its cause'
   const ofRule: string = edit.after === undefined ? 'Restore this rule' : 'Remove this rule'
   return makeStep(
     `fix it on ${hosts}`,
-    inspect(`${findChain(edit) ? ofRule : 'Undo this change'}${more}`, command),
+    inspect((findChain(edit) ? ofRule : 'Undo this change') + reason),
     true,
   )
 }
@@ -151,8 +151,9 @@ const recently: string = `${maxImpactDelayMs / 60_000}m`
 
 /** Offers the command that lists all changes, because the choice of the suspects may be wrong. */
 export function adviseOnMore(inquiry: SuspectSelection, cluster: Cluster): NextStep[] {
-  if (inquiry.moreSince === undefined || findEdit(inquiry)) return []
-  return [makeStep('also', inspect('See all changes', writeDiff(inquiry.moreSince, cluster)), false)]
+  if (inquiry.moreSince === undefined) return []
+  const text: string = cluster.isOneHost ? 'See all changes' : 'On the monitoring host, see all changes'
+  return [makeStep('also', inspect(text, writeDiff(inquiry.moreSince, cluster)), false)]
 }
 
 const signs: Readonly<Record<UnprovenImpact['sign'], string>> = {

@@ -30,13 +30,14 @@ function describeStatus(status: Status): object {
     return { rule, variant, state, host, peer, check, ...words, about, clients, values, actions }
   }
   const describeCause = (fault: Fault) => {
-    const { sentence, lines, steps, details } = status.explain(fault)
+    const { sentence, lines, steps, details, rootCause } = status.explain(fault)
     const { stay, inquiry } = details
     return {
       sentence,
       explanation: lines,
       state: fault.state,
       rule: fault.cause.rule,
+      certainty: rootCause.certainty,
       hosts: hostsOf(fault.alike),
       hurtsUsers: fault.hurtsUsers,
       clients: fault.clients,

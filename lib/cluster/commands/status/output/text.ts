@@ -14,12 +14,14 @@ import {
 } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
+import { findUnprovenImpact } from '#model/group/suspects/suspected-impact.ts'
 import { describeProblem } from '#model/names.ts'
 import { fitLines, makeLines, type OutputLine } from '#report/sentences/budget.ts'
 import { listRateLines } from '#report/sentences/rates.ts'
 import { listStepLines } from '#report/sentences/steps.ts'
 import { describeRecent, describeUnprovenImpact } from '#report/sentences/suspects.ts'
 import { formatMoment } from '#report/sentences/timeline.ts'
+import { isMistakeInFile } from '#rules/rule-index.ts'
 import { renderTerminal } from '../picture/terminal.ts'
 import { listEvidence, type Status, type StatusResult } from './status.ts'
 
@@ -104,6 +106,15 @@ function renderFurther(status: Status, style: TextStyle): string[][] {
   return hidden > 0 ? [...blocks, [`${count(hidden, 'more fault')}: use -v`]] : blocks
 }
 
+/**
+ * True for a fault that affects no client, while clients fail for another reason. Its fix, such as a reload, would only add a
+ * risk. But a director or a server that is out of service may be needed for the repair.
+ */
+function canWait({ hurtsUsers, state, cause }: Fault, { causes, cluster }: Status): boolean {
+  const isMinor: boolean = !hurtsUsers && (state === 'WARNING' || isMistakeInFile(cause.check, cause.rule))
+  return isMinor && (causes.some(fault => fault.hurtsUsers) || findUnprovenImpact(cluster) !== undefined)
+}
+
 /** Renders at most `maxLines` lines. If some are left out, the last one says so. */
 function renderFitting(lines: readonly OutputLine[], maxLines: number, manual: string | undefined): string[] {
   const all: OutputLine[] = fitLines(lines, lines.length)
@@ -164,7 +175,9 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
   return [
     ...body.map(line => ({ ...line, text: indent(line.text) })),
     ...traffic,
-    ...listStepLines(steps),
+    ...(!isVerbose && steps[0]?.kind === 'fix' && canWait(fault, status)
+      ? makeLines('step', ['fix this when no client fails: -v shows how'])
+      : listStepLines(steps)),
     ...makeLines('remark', isVerbose || brief.length === 0 ? [] : [`effect: ${brief.join(' · ')}`]),
   ]
 }

@@ -24,14 +24,11 @@ export function canCompare({ blamed }: FaultPath): boolean {
   )
 }
 
-/** Returns a real server that has the same problem, but serves its clients. */
-export function findWorkingSibling(
-  { alike, consequences, isUnproven }: Fault,
-  path: FaultPath,
-): string | undefined {
+/** True if a real server has the same problem, but serves its clients. */
+export function hasWorkingSibling({ alike, consequences, isUnproven }: Fault, path: FaultPath): boolean {
   const failing = new Set(consequences.flatMap(({ servers = [] }) => [...servers]))
-  if (!isUnproven || failing.size === 0 || !canCompare(path)) return undefined
-  return alike.find(({ place, host }) => place === 'real server' && !failing.has(host))?.host
+  if (!isUnproven || failing.size === 0 || !canCompare(path)) return false
+  return alike.some(({ place, host }) => place === 'real server' && !failing.has(host))
 }
 
 /**

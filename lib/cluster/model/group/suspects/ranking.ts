@@ -4,7 +4,7 @@
  */
 
 import { namesOf } from '#core/lists.ts'
-import { hasTrait } from '#rules/rule-index.ts'
+import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
@@ -12,7 +12,7 @@ import type { Problem } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
 import { findChangeSeverity } from '../../settings/effect.ts'
 import type { FaultContext } from '../context.ts'
-import { findWorkingSibling, hasWorkedWithSameSettings } from './doubtful-causes.ts'
+import { hasWorkedWithSameSettings, hasWorkingSibling } from './doubtful-causes.ts'
 import { type FaultPath, findFaultPath, listSettingWords, mentionsFailingPart } from './fault-path.ts'
 import { type FaultAnalysis, isBlamed, isReadAtStart, outranksCause, rateSuspect } from './rate.ts'
 import {
@@ -29,14 +29,14 @@ export type Suspect =
   | (OnHosts<SectionDifference> & { readonly found: 'not loaded' })
   | (OnHosts<SectionDifference> & { readonly found: 'differs'; readonly other: string })
 
+/** Why the finding of a rule is an unlikely cause of its fault. */
+export type Weakness = 'unchanged' | 'works elsewhere' | 'proxy changed' | 'unlinked'
+
 /** All suspects of a fault, including those that no alert would show. */
 export interface SuspectRanking {
   readonly own: FaultAnalysis
   readonly good: GoodSnapshot | undefined
-  /** A host that works with the setting that the rule blames. */
-  readonly workingHost: string | undefined
-  /** True if a change to the proxy is likelier than the cause that the rule names. */
-  readonly isProxyLikelier: boolean
+  readonly weakness: Weakness | undefined
   /** True if no rule names a setting to fix. */
   readonly lacksFix: boolean
   /** All changes since the last good snapshot. */
@@ -69,12 +69,16 @@ export function rankSuspects(fault: Fault, context: FaultContext): SuspectRankin
           each.hosts.some(host => hasTakenOver(host, good, context))),
     ),
   ]
-  const isProxyLikelier: boolean = recent.some(suspect => outranksCause(suspect, fault, path, context))
-  const workingHost: string | undefined = findWorkingSibling(fault, path)
-  const isWeak: boolean =
-    isProxyLikelier ||
-    workingHost !== undefined ||
-    hasWorkedWithSameSettings(fault, path, good, recent, context)
+  const { check, rule } = fault.cause
+  const weaknesses: Record<Weakness, boolean> = {
+    // keepalived runs with most mistakes in its file, and the rules know the effects of the others.
+    unlinked: fault.isUnproven && isMistakeInFile(check, rule),
+    'proxy changed': recent.some(suspect => outranksCause(suspect, fault, path, context)),
+    'works elsewhere': hasWorkingSibling(fault, path),
+    unchanged: hasWorkedWithSameSettings(fault, path, good, recent, context),
+  }
+  const weakness = (Object.keys(weaknesses) as Weakness[]).find(key => weaknesses[key])
+  const isWeak: boolean = weakness !== undefined
   // After the removal of a rule that accepts, a check blames the next rule that drops.
   const lacksRule: boolean = fault.shared?.cut?.kind === 'filter' && fault.shared.cut.after === undefined
   const lacksFix: boolean = isWeak || lacksRule || (path.blamed.length === 0 && showsOnlySymptom(fault))
@@ -99,7 +103,7 @@ export function rankSuspects(fault: Fault, context: FaultContext): SuspectRankin
     )
     .filter(({ rating }) => rating >= minRating)
     .sort((one, other) => other.rating - one.rating)
-  return { good, workingHost, isProxyLikelier, own, lacksFix, changes, rated }
+  return { good, weakness, own, lacksFix, changes, rated }
 }
 
 export function isOnPath({ hosts }: Pick<Suspect, 'hosts'>, path: FaultPath): boolean {

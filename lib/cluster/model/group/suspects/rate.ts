@@ -205,8 +205,8 @@ export function isReadAtStart({ kind, name }: SectionDifference): boolean {
 }
 
 /**
- * True if a change to the proxy is likelier than the cause that the rule names. Two rules only guess: which stopped unit
- * belongs to a closed port, and that any mistake in keepalived.conf may affect clients.
+ * True if a proxy has been told to leave the port that is closed.
+ * That is likelier than the cause that the rule names, because the rule only guesses which stopped unit belongs to a port.
  */
 export function outranksCause(
   change: OnHosts<SectionDifference>,
@@ -215,10 +215,9 @@ export function outranksCause(
   context: FaultContext,
 ): boolean {
   const { kind, name, before = '', hosts } = change
-  const { rule, check, values, host } = fault.cause
+  const { rule, values, host } = fault.cause
   if (kind !== 'proxy' || !hosts.includes(host) || isUnrelatedSetting(change, path)) return false
   if (!runsProxy(host, change, context)) return false
-  if (isMistakeInFile(check, rule)) return fault.isUnproven && path.isAnswered
   const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []
   return (
     hasTrait(values.reason ?? rule, 'no socket') &&

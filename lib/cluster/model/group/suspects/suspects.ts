@@ -11,14 +11,14 @@ import { isOnPath, type RatedSuspect, rankSuspects, type Suspect, type SuspectRa
 import { type FaultAnalysis, isBlamed, severityPoints } from './rate.ts'
 import { isCoveredByJournal } from './recent-changes.ts'
 import { findUnprovenImpact } from './suspected-impact.ts'
-import { listTriggers } from './triggers.ts'
+import { listTriggers, precedesFault } from './triggers.ts'
 
-export interface SuspectSelection extends Pick<SuspectRanking, 'good' | 'workingHost' | 'isProxyLikelier'> {
+export interface SuspectSelection extends Pick<SuspectRanking, 'good' | 'weakness'> {
   /** The chosen suspects, likeliest first. */
   readonly suspects: readonly Suspect[]
   /** True if the first suspect is a good lead, and no rule knows better. */
   readonly isLead: boolean
-  /** True if the lead blocks or diverts the failing traffic, and has no rival. */
+  /** True if the lead came before the fault, blocks or diverts the failing traffic, and has no rival. */
   readonly isClear: boolean
   /** When the first change was found. Only set if no cause is proven and not all changes are suspects. */
   readonly moreSince: number | undefined
@@ -27,10 +27,7 @@ export interface SuspectSelection extends Pick<SuspectRanking, 'good' | 'working
    * Empty if something has changed.
    */
   readonly unchanged: readonly string[]
-  /**
-   * True if the cause is only a weak suspect: its setting works on `workingHost` or has worked before, or a change to the
-   * proxy is likelier.
-   */
+  /** True if the finding of the rule is only a weak suspect. `weakness` says why. */
   readonly isWeak: boolean
 }
 
@@ -38,7 +35,7 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
   const ranking: SuspectRanking | undefined = rankSuspects(fault, context)
   // The rule has found the change itself.
   if (ranking === undefined || fault.cause.values.change !== undefined) return undefined
-  const { good, workingHost, isProxyLikelier, own, lacksFix, changes } = ranking
+  const { good, weakness, own, lacksFix, changes } = ranking
   const { way: path, isWeak } = own
   const rated: RatedSuspect[] = choose(ranking)
   const suspects: Suspect[] = rated.map(({ suspect }) => suspect)
@@ -64,8 +61,7 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
           .filter(host => path.hosts.has(host) && isCoveredByJournal(host, good, context))
       : [],
     isWeak,
-    workingHost,
-    isProxyLikelier,
+    weakness,
   }
 }
 
@@ -75,7 +71,8 @@ function seesWholePath({ way: path, context }: FaultAnalysis): boolean {
 
 function hasLead([best]: readonly RatedSuspect[], ranking: SuspectRanking): boolean {
   const { own, lacksFix } = ranking
-  if (best === undefined) return false
+  // Nothing fails if a change only needs to be monitored.
+  if (best === undefined || hasTrait(own.fault.cause.rule, 'of monitoring')) return false
   if (!lacksFix && best.suspect.kind === 'certificate') return best.suspect.found === 'not loaded'
   if (!lacksFix) return isBetterThanRule(best, ranking)
   // A host without an agent may have changed too, so a suspect elsewhere must be a better one.
@@ -99,14 +96,19 @@ function isBetterThanRule(best: RatedSuspect, ranking: SuspectRanking): boolean 
 }
 
 /**
- * True if a suspect is new, drastic and highly rated.
+ * True if a suspect is new, older than the fault, drastic and highly rated.
  * An earlier change on a standby counts as new, because it only meets clients after the takeover.
  */
-function isStrong({ suspect, rating }: RatedSuspect, { way: path }: FaultAnalysis): boolean {
+function isStrong({ suspect, rating }: RatedSuspect, own: FaultAnalysis): boolean {
   const isNew: boolean =
     suspect.found === 'changed' ||
-    (suspect.found === 'earlier' && suspect.hosts.every(host => path.successors.includes(host)))
-  return isNew && findChangeSeverity(suspect) === 'drastic' && rating > severityPoints.drastic
+    (suspect.found === 'earlier' && suspect.hosts.every(host => own.way.successors.includes(host)))
+  return (
+    isNew &&
+    precedesFault(suspect, own) &&
+    findChangeSeverity(suspect) === 'drastic' &&
+    rating > severityPoints.drastic
+  )
 }
 
 /**

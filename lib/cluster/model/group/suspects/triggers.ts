@@ -7,7 +7,7 @@ import { findChangeSeverity, findSettingArea } from '../../settings/effect.ts'
 import { findOnset, listServerLosses } from '../shared/losses.ts'
 import { canCompare } from './doubtful-causes.ts'
 import { mentionsFailingPart } from './fault-path.ts'
-import type { RatedSuspect, SuspectRanking } from './ranking.ts'
+import type { RatedSuspect, Suspect, SuspectRanking } from './ranking.ts'
 import { type FaultAnalysis, isBlamed, severityPoints } from './rate.ts'
 
 /** The lowest rating of a trigger. A drastic sysctl on a standby that has taken over just reaches it. */
@@ -23,14 +23,11 @@ const followingEdits: readonly RuleId[] = [
 
 /** Returns the triggers of a fault, likeliest first. */
 export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): RatedSuspect[] {
-  const { fault, way: path, context, isWeak } = own
+  const { fault, way: path, isWeak } = own
   const { cause } = fault
   // The cause of such a fault may have nothing to do with its impact.
   if (good === undefined || isWeak || fault.isUnproven) return []
-  const { until: onset } = findOnset(fault, context, listServerLosses([fault], context)[0]?.servers)
-  const changes: RatedSuspect[] = rated.filter(
-    ({ suspect }) => (suspect.found === 'changed' || suspect.found === 'earlier') && suspect.from <= onset,
-  )
+  const changes: RatedSuspect[] = rated.filter(({ suspect }) => precedesFault(suspect, own))
   const blamed: RatedSuspect[] = changes.filter(({ suspect }) => isBlamed(suspect, own))
   if (blamed.length > 0)
     return blamed.filter(
@@ -51,6 +48,12 @@ export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): Ra
   // If the setting that a rule blames is unchanged, something else has made the rule fire.
   const hasNoCause: boolean = lacksFix || canCompare(path) || followingEdits.includes(cause.rule)
   return hasNoCause ? likely.filter(({ rating }) => rating >= Number(changes[0]?.rating) - 1) : []
+}
+
+/** True for a change that may have come before the fault. A later one is often an attempt to repair it. */
+export function precedesFault(suspect: Suspect, { fault, context }: FaultAnalysis): boolean {
+  const { until } = findOnset(fault, context, listServerLosses([fault], context)[0]?.servers)
+  return 'from' in suspect && suspect.from <= until
 }
 
 /** True if the rule reports exactly the line that has changed. */
