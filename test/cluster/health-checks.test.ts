@@ -52,11 +52,6 @@ function changeProblems(
   return { ...facts, reports }
 }
 
-const withoutFacts = (snapshot: Snapshot): Snapshot => ({
-  ...snapshot,
-  reports: snapshot.reports.map(({ observed: _, ...each }) => each),
-})
-
 const setValues = (values: SentProblem['values']) => (each: SentProblem) => ({
   ...each,
   values: { ...each.values, ...values },
@@ -112,49 +107,6 @@ describe('clients fail, but the health check passes', () => {
     const silent = setValues({ isConnected: undefined })
     const facts = changeProblems(recorded('service-hung-with-health'), 'check_vip_service', silent)
     expect(read(configure(facts))).not.toContain('does not detect this')
-  })
-})
-
-describe('the health check fails, but the monitoring host gets an answer', () => {
-  // As if the director had not found the difference itself.
-  const moved = changeProblems(
-    recorded('health-page-moved'),
-    'check_ipvs_drift',
-    setValues({ checkDiffers: undefined, passing: undefined }),
-  )
-  const failing = (values: SentProblem['values']) =>
-    changeProblems(moved, 'check_ipvs_drift', setValues(values))
-
-  test.each<[expected: string, facts: Snapshot, changes?: Changes]>([
-    ['it asks for /health instead of /', moved],
-    ['it does not send the Host name www.example.com', moved, { config: askStartPage, site: nameClient }],
-    ['it has another source address than the test request', failing({ failure: 'silent' })],
-    [
-      'it has another source address than the test request',
-      failing({ httpStatus: '403' }),
-      { config: askStartPage },
-    ],
-  ])('%s', (expected, facts, changes) => {
-    expect(read(configure(facts, changes))).toContain(`suspect the health check: ${expected}`)
-  })
-
-  test('the correction of the health check is the first step', () => {
-    const [cause] = explainAll(configure(moved, { config: askStartPage, site: nameClient }))
-    expect(cause?.steps[0]?.text).toContain('virtualhost www.example.com')
-  })
-
-  test.each<[title: string, facts: Snapshot, changes?: Changes]>([
-    ['the director has compared them', failing({ checkDiffers: 'path' })],
-    ['no difference is known', moved, { config: askStartPage }],
-    [
-      'an older check has doubtful answers to its direct requests',
-      withoutFacts(changeProblems(moved, 'check_vip_service', setValues({ doubtful: 4 }))),
-    ],
-    ['the health page reports an error', failing({ httpStatus: '503' })],
-    ['the direct requests fail too', recorded('quorum-lost')],
-    ['somebody has removed the real server', recorded('real-server-removed-by-hand')],
-  ])('status adds nothing if %s', (_, facts, changes) => {
-    expect(read(configure(facts, changes))).not.toContain('monitoring host')
   })
 })
 

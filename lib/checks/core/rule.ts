@@ -67,8 +67,6 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly traits?: readonly Trait[]
   /** The kinds of host settings that the rule blames. Their changes then come first in an alarm. */
   readonly blames?: readonly SettingKind[]
-  /** Of all sysctls, the rule only blames those whose name contains this. */
-  readonly sysctl?: string
   /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
   readonly setByHand?: string
   /** For each variant, the links that replace those of the rule. */

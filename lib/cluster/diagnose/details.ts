@@ -43,25 +43,21 @@ export interface MissedFailover {
 
 /** One way in which a health check differs from the request of a client. */
 export type HealthCheckDifference =
-  | { readonly of: 'no check' | 'ping' | 'connection only' | 'content' | 'records' | 'source address' }
+  | { readonly of: 'no check' | 'ping' | 'connection only' | 'content' | 'records' }
   | {
-      readonly of: 'address' | 'protocol' | 'port' | 'path' | 'timeout'
+      readonly of: 'address' | 'protocol' | 'port' | 'path'
       readonly check: string
       readonly client: string
     }
   | { readonly of: 'Host name'; readonly check: string | undefined; readonly client: string | undefined }
   | { readonly of: 'TLS'; readonly isUsed: boolean }
 
-/** A health check and a client get different results from the same real servers. */
+/** Clients fail on these real servers, but their health check passes. */
 export interface HealthCheckDisagreement {
-  /** `blind`: clients fail, but keepalived uses the real servers. `wrong`: it has removed them, but they serve a client. */
-  readonly kind: 'blind' | 'wrong'
   readonly service: Service
   /** The names of the real servers. */
   readonly servers: readonly string[]
-  readonly gaps: readonly HealthCheckDifference[]
-  /** The HTTP status that the failing health check gets. */
-  readonly status?: string | undefined
+  readonly gap: HealthCheckDifference
   /** Clients get a page with the right status, but with the wrong content. */
   readonly isContent?: boolean
 }

@@ -1,10 +1,3 @@
-/**
- * Explains why a keepalived health check and a client get different results from a real server, by comparing what each of
- * them requests.
- */
-
-import { isNetworkCause } from '@lvs/checks/probe'
-import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import type { Service } from '#model/parts.ts'
@@ -20,15 +13,14 @@ import type { HealthCheckDifference, HealthCheckDisagreement } from './details.t
  */
 export function findDisagreement(fault: Fault, cluster: Cluster): HealthCheckDisagreement | undefined {
   const { cause, uncertain } = fault
-  if (isOfWebsite(cause)) return undefined
-  if (cause.check === 'check_ipvs_drift') return findFalselyFailingCheck(cause, cluster)
+  if (isOfWebsite(cause) || cause.check === 'check_ipvs_drift') return undefined
   const certain = problemsOf(fault).filter(problem => !uncertain.has(problem))
   // This health check sees the failure, but keepalived does not react.
   if (certain.some(({ rule }) => rule === 'failed-server-used')) return undefined
   // The sentence is about the service of its cause. Other services may have other health checks.
   return (cause.place === 'service' ? [cause] : certain)
     .values()
-    .filter(each => each.place === 'service' && (doClientsNotice(each) || each.rule === 'realserver-failed'))
+    .filter(each => each.place === 'service' && (doClientsNotice(each) || each.shows === 'program'))
     .map(symptom => findBlindHealthCheck(symptom, cause, cluster))
     .find(each => each !== undefined)
 }
@@ -65,10 +57,9 @@ function findBlindHealthCheck(
   const [gap] = found
   if (gap === undefined || !areEqual(found)) return undefined
   return {
-    kind: 'blind',
     service,
     servers: failing.map(({ address }) => index.nameOf(address)),
-    gaps: [gap],
+    gap,
     isContent,
   }
 }
@@ -93,72 +84,6 @@ function findBlindSpot(
   if (others.length > 0 || check.page === undefined || service.request === undefined) return undefined
   const [gap] = comparePages(check.page, service.request)
   return gap ?? (isContent && check.comparesPage === false ? { of: 'content' } : undefined)
-}
-
-/** The ways in which a repeated health check fails without a connection. Failures of the director itself are not listed. */
-const unconnected = ['silent', 'closed-port']
-/** HTTP statuses that a server sends to some client addresses only. */
-const forbidding = ['403', '429']
-
-/**
- * Finds health checks that fail on real servers which do serve a test request.
- * The director has already compared its health check with all requests that it can make itself.
- */
-function findFalselyFailingCheck(cause: Problem, cluster: Cluster): HealthCheckDisagreement | undefined {
-  const { shows, values, host, services = [], servers } = cause
-  if ((shows !== 'member' && shows !== 'pool') || values.failure === undefined) return undefined
-  if (`${values.failure}`.split(',').some(isNetworkCause)) return undefined
-  if ((values.checkDiffers ?? values.passing ?? values.reachedByOtherDirector) !== undefined) return undefined
-  for (const service of services) {
-    const used = listUsedServerAddresses(host, service, cluster)
-    if (used === undefined) continue
-    const served = service.servers.flatMap(server => {
-      const name = cluster.index.nameOf(server.address)
-      if (used.has(server.address) || !server.weight || !servers?.has(name)) return []
-      const direct = service.findDirect(server)
-      const seconds = direct?.answers ? direct.seconds : undefined
-      const gaps = seconds === undefined ? [] : listGaps(server, service, seconds, cause)
-      return gaps.length === 0 ? [] : { name, gaps }
-    })
-    const [first] = served
-    if (first === undefined) continue
-    const same = served.filter(({ gaps }) => areEqual([gaps, first.gaps]))
-    return {
-      kind: 'wrong',
-      service,
-      servers: namesOf(same),
-      gaps: first.gaps,
-      status: values.httpStatus,
-    }
-  }
-  return undefined
-}
-
-function listGaps(
-  server: ConfiguredServer,
-  service: Service,
-  seconds: number,
-  { values }: Problem,
-): HealthCheckDifference[] {
-  const [check, ...others] = server.checks ?? []
-  if (check === undefined || check.address === undefined || others.length > 0) return []
-  const failure = String(values.failure)
-  const place = comparePlace(check, server, service)
-  if (place.length > 0) return place
-  // A response over one protocol does not refute a failure of the other one.
-  if (compareProtocols([check], service) !== undefined) return []
-  if (unconnected.includes(failure)) return [{ of: 'source address' }]
-  // A connection alone does not refute a wrong response.
-  if (check.page === undefined || service.request === undefined) return []
-  const { timeout = 5 } = check
-  if (failure === 'page' && seconds > timeout)
-    return [{ of: 'timeout', check: `${timeout}`, client: `${Math.ceil(seconds)}` }]
-  const gaps = comparePages(check.page, service.request)
-  // With an error on its health page, a server may report a fault that other pages do not show.
-  if (String(values.httpStatus).startsWith('5') && gaps.some(({ of }) => of === 'path')) return []
-  return gaps.length === 0 && forbidding.includes(String(values.httpStatus))
-    ? [{ of: 'source address' }]
-    : gaps
 }
 
 function comparePlace(

@@ -25,7 +25,7 @@ import {
 import { describeImpacts, isMeasured } from './sentences/clients.ts'
 import { type ConsequenceSummary, summarizeConsequences } from './sentences/consequences.ts'
 import { usualFreeLength, writeFirstLine } from './sentences/first-line.ts'
-import { adviseHealthCheck, describeDisagreement, isFirstStep } from './sentences/health-checks.ts'
+import { adviseHealthCheck, describeDisagreement } from './sentences/health-checks.ts'
 import { adviseStay, describeStay } from './sentences/missed-failover.ts'
 import { adviseOnShared, describeShared } from './sentences/shared-cause.ts'
 import { listSteps, listStepsForSymptoms, type NextStep } from './sentences/steps.ts'
@@ -196,7 +196,7 @@ export function explainFault(
     steps: [
       ...mainSteps,
       ...adviseStay(stay),
-      ...(disagreement && !isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []),
+      ...(disagreement ? [adviseHealthCheck(disagreement)] : []),
       ...adviseOnConsole(listCutOffHosts(fault, cluster), cluster),
       ...(inquiry ? adviseOnMore(inquiry, cluster) : []),
     ],
@@ -214,7 +214,7 @@ function namesNoPlace({ cause, shared }: Fault): boolean {
 function listMainSteps(
   fault: Fault,
   cluster: Cluster,
-  { disagreement, cutOff, inquiry }: FaultDetails,
+  { cutOff, inquiry }: FaultDetails,
   rootCause: RootCause,
 ): NextStep[] {
   const { cause } = fault
@@ -224,25 +224,19 @@ function listMainSteps(
     inquiry && (inquiry.isWeak || hasCutOff || !isMistakeInFile(cause.check, cause.rule))
       ? adviseOnLead(inquiry, rootCause, cluster)
       : []
-  const ofCheck: NextStep[] =
-    disagreement && isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []
-  if (inquiry?.isWeak) return [...ofChange, ...ofCheck, ...listStepsForSymptoms(fault, cluster)]
-  const steps: NextStep[] = [
-    ...ofCheck,
-    ...(adviseOnShared(fault, inquiry) ??
-      listSteps(addStandbys(fault, inquiry?.suspects[0], cluster), cluster, cutOff)),
-  ]
+  if (inquiry?.isWeak) return [...ofChange, ...listStepsForSymptoms(fault, cluster)]
+  const steps: NextStep[] =
+    adviseOnShared(fault, inquiry) ??
+    listSteps(addStandbys(fault, inquiry?.suspects[0], cluster), cluster, cutOff)
   // A fix needs a proven cause. A workaround, such as a drain, is only offered if no change points to the cause.
   const hasSuspect: boolean =
     'finding' in rootCause || (rootCause.certainty !== 'proven' && ofChange.length > 0)
-  const safe: NextStep[] = hasSuspect
-    ? steps.filter(step => step.kind !== 'fix' || ofCheck.includes(step))
-    : steps
+  const safe: NextStep[] = hasSuspect ? steps.filter(({ kind }) => kind !== 'fix') : steps
   if ('finding' in rootCause && !cause.isDoubted)
     return [...ofChange, ...safe, ...listStepsForSymptoms(fault, cluster).slice(0, 1)]
   const undoes: boolean = Boolean(inquiry?.isClear) && ofChange.length > 0 && !correctsHealthCheck(cause)
   if (undoes) return [...ofChange, ...safe.map(asAlternative)]
-  if (ofCheck.length === 0 && !(cause.hasOwnFix ?? correctsHealthCheck(cause))) return [...ofChange, ...safe]
+  if (!(cause.hasOwnFix ?? correctsHealthCheck(cause))) return [...ofChange, ...safe]
   return [...steps, ...ofChange.filter(({ kind }) => kind === 'fix').map(asAlternative)]
 }
 

@@ -39,7 +39,6 @@ export const ipvsRules = {
     clients: 'all fail',
     breaks: ['NAT'],
     blames: ['sysctl'],
-    sysctl: 'forward',
     when: 'real servers use NAT, but the kernel does not forward packets of their address family',
     reads: ['sysctls', 'keepalived.conf'],
   },

@@ -27,7 +27,6 @@ export const pathRules = {
     breaks: ['delivery'],
     traits: ['way back'],
     blames: ['sysctl', 'route'],
-    sysctl: 'rp_filter',
     when: 'rp_filter drops packets from clients, because the route to them leads to another interface (TUN: because they come from the tunnel)',
     reads: ['ip address', 'sysctls', 'routes', 'ip route get', 'clients'],
   },

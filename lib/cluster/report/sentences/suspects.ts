@@ -65,7 +65,6 @@ export function describeWeakSuspect({ weakness }: SuspectSelection, finding: str
 
 const weaknesses: Readonly<Record<Weakness, string>> = {
   unchanged: 'this setting was the same in the last good snapshot',
-  'works elsewhere': 'another real server works with the same setting',
   'proxy changed': 'the proxy has changed',
   unlinked: 'nothing links it to this failure',
 }

@@ -1,6 +1,5 @@
 /** Detects that a rule blames a setting with which the cluster has worked. The fix of that rule would change healthy hosts. */
 
-import { findRule } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
@@ -8,7 +7,7 @@ import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import type { FaultContext } from '../context.ts'
 import { type FaultPath, isUnrelatedSetting, mentionsFailingPart } from './fault-path.ts'
-import { hasTakenOver, isCoveredByJournal, maxImpactDelayMs } from './recent-changes.ts'
+import { hasTakenOver, isCoveredByJournal } from './recent-changes.ts'
 
 /** The keywords of keepalived.conf from which the checks derive what the other settings must be. */
 const requirementKeywords: RegExp =
@@ -24,16 +23,8 @@ export function canCompare({ blamed }: FaultPath): boolean {
   )
 }
 
-/** True if a real server has the same problem, but serves its clients. */
-export function hasWorkingSibling({ alike, consequences, isUnproven }: Fault, path: FaultPath): boolean {
-  const failing = new Set(consequences.flatMap(({ servers = [] }) => [...servers]))
-  if (!isUnproven || failing.size === 0 || !canCompare(path)) return false
-  return alike.some(({ place, host }) => place === 'real server' && !failing.has(host))
-}
-
 /**
- * True if the last good snapshot had the same settings.
- * For a proven cause, that only counts if keepalived.conf has changed what they must be.
+ * True if the last good snapshot had the same settings, and keepalived.conf has since changed what they must be.
  */
 export function hasWorkedWithSameSettings(
   fault: Fault,
@@ -42,19 +33,14 @@ export function hasWorkedWithSameSettings(
   changes: readonly OnHosts<SectionDifference>[],
   context: FaultContext,
 ): boolean {
-  const { alike } = fault
   if (good === undefined || !canCompare(path)) return false
   // A failover brings other settings into play.
   if (context.directors.some(({ name }) => hasTakenOver(name, good, context))) return false
-  const isSame = ({ host, check, rule }: Problem): boolean => {
-    const isBlamed = ({ kind, name }: SectionDifference): boolean =>
-      path.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(findRule(check, rule)?.sysctl ?? ''))
-    return (
-      isCoveredByJournal(host, good, context) &&
-      !context.settings.listUncovered(host, good.time).some(({ kind }) => path.blamed.includes(kind)) &&
-      !changes.some(change => change.hosts.includes(host) && isBlamed(change))
-    )
-  }
+  const isBlamed = ({ kind }: Pick<SectionDifference, 'kind'>): boolean => path.blamed.includes(kind)
+  const isSame = ({ host }: Problem): boolean =>
+    isCoveredByJournal(host, good, context) &&
+    !context.settings.listUncovered(host, good.time).some(isBlamed) &&
+    !changes.some(change => change.hosts.includes(host) && isBlamed(change))
   const hasNewDemand: boolean = changes.some(
     change =>
       change.kind === 'keepalived' &&
@@ -64,7 +50,5 @@ export function hasWorkedWithSameSettings(
       (mentionsFailingPart(change, path) || path.words.size === 0) &&
       !isUnrelatedSetting(change, path),
   )
-  const isOlder: boolean =
-    (context.settings.findGoodSnapshot(alike)?.time ?? 0) < good.time - maxImpactDelayMs
-  return (hasNewDemand || (fault.isUnproven && isOlder)) && alike.every(isSame)
+  return hasNewDemand && fault.alike.every(isSame)
 }

@@ -83,7 +83,9 @@ export function findFaultPath(
   // When one real server fails, the director that reports it is only a witness.
   const reporters = alike.filter(
     ({ place, rule, shows }) =>
-      (place === 'director' || place === 'real server') && rule !== 'server-outlier' && shows !== 'answers',
+      (place === 'director' || place === 'real server') &&
+      !hasTrait(rule, 'of traffic') &&
+      shows !== 'answers',
   )
   const failing = servers.union(new Set(reporters.flatMap(({ host, peer }) => [host, peer ?? host])))
   const successors = context.directors.flatMap(({ name }) =>
@@ -144,8 +146,8 @@ export function findFaultPath(
     working: new Set([...others.map(({ key }) => shortenKey(key)), ...otherNames]),
     blamed: hasTrait(cause.values.reason ?? cause.rule, 'certificate')
       ? ['certificate']
-      : (findRule(cause.check, cause.rule === 'standby-unready' ? `${cause.values.reason}` : cause.rule)
-          ?.blames ?? []),
+      : ((findRule(cause.check, `${cause.values.reason}`) ?? findRule(cause.check, cause.rule))?.blames ??
+        []),
     usesIpv6: (vips.length > 0 ? vips : addressesOf(context.vips)).some(each => each.includes(':')),
   }
 }
@@ -211,12 +213,6 @@ export function isUnrelatedSetting(difference: SectionDifference, path: FaultPat
   const { kind, name, within, before, after } = difference
   if (!path.usesIpv6 && /ipv6|ip6|::/i.test(name)) return true
   const block: string = withoutChecksum(kind === 'certificate' ? name : (within[0] ?? before ?? after ?? ''))
-  // A website may take over the name of the failing one, and a frontend may have the name of a pool.
-  if (
-    kind === 'proxy' &&
-    (block.startsWith('frontend ') || (name !== 'server' && mentionsFailingPart(difference, path)))
-  )
-    return false
   // A renamed pool still works. But a virtual server with a new port or protocol has lost its clients.
   const blocks: string[] =
     kind === 'proxy' && within.length === 0 ? [block, withoutChecksum(after ?? '')] : [block]

@@ -10,11 +10,10 @@ import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
-import { findChangeSeverity } from '../../settings/effect.ts'
 import type { FaultContext } from '../context.ts'
-import { hasWorkedWithSameSettings, hasWorkingSibling } from './doubtful-causes.ts'
+import { hasWorkedWithSameSettings } from './doubtful-causes.ts'
 import { type FaultPath, findFaultPath, listSettingWords, mentionsFailingPart } from './fault-path.ts'
-import { type FaultAnalysis, isBlamed, isReadAtStart, outranksCause, rateSuspect } from './rate.ts'
+import { type FaultAnalysis, isBlamed, outranksCause, rateSuspect } from './rate.ts'
 import {
   hasTakenOver,
   isCoveredByJournal,
@@ -30,7 +29,7 @@ export type Suspect =
   | (OnHosts<SectionDifference> & { readonly found: 'differs'; readonly other: string })
 
 /** Why the finding of a rule is an unlikely cause of its fault. */
-export type Weakness = 'unchanged' | 'works elsewhere' | 'proxy changed' | 'unlinked'
+export type Weakness = 'unchanged' | 'proxy changed' | 'unlinked'
 
 /** All suspects of a fault, including those that no alert would show. */
 export interface SuspectRanking {
@@ -47,12 +46,12 @@ export interface SuspectRanking {
 
 /**
  * Rates and sorts the suspects of a fault.
- * Returns undefined for planned work, for a failure of the privileged helper, and if no host has sent its settings.
+ * Returns undefined for planned work, and if no host has sent its settings.
  */
 export function rankSuspects(fault: Fault, context: FaultContext): SuspectRanking | undefined {
   const { alike, hurting: affecting, hurtsUsers } = fault
   const known: string[] = context.settings.listHosts()
-  if (known.length === 0 || fault.isPlanned || fault.cause.rule === 'door-failed') return undefined
+  if (known.length === 0 || fault.isPlanned) return undefined
   const seen: Problem[] = affecting.filter(({ place }) => place === 'service')
   const good = context.settings.findGoodSnapshot(seen.length > 0 ? seen : hurtsUsers ? affecting : alike)
   const path: FaultPath = findFaultPath(fault, good, context)
@@ -62,19 +61,13 @@ export function rankSuspects(fault: Fault, context: FaultContext): SuspectRankin
     good === undefined ? [] : listEarlier(known, good, context).filter(each => isOnPath(each, path))
   const recent: Suspect[] = [
     ...changes,
-    ...earlier.filter(
-      each =>
-        good !== undefined &&
-        (each.until > good.time - maxImpactDelayMs ||
-          each.hosts.some(host => hasTakenOver(host, good, context))),
-    ),
+    ...earlier.filter(({ until }) => until > Number(good?.time) - maxImpactDelayMs),
   ]
   const { check, rule } = fault.cause
   const weaknesses: Record<Weakness, boolean> = {
     // keepalived runs with most mistakes in its file, and the rules know the effects of the others.
     unlinked: fault.isUnproven && isMistakeInFile(check, rule),
-    'proxy changed': recent.some(suspect => outranksCause(suspect, fault, path, context)),
-    'works elsewhere': hasWorkingSibling(fault, path),
+    'proxy changed': recent.some(suspect => outranksCause(suspect, fault, path)),
     unchanged: hasWorkedWithSameSettings(fault, path, good, recent, context),
   }
   const weakness = (Object.keys(weaknesses) as Weakness[]).find(key => weaknesses[key])
@@ -112,38 +105,20 @@ export function isOnPath({ hosts }: Pick<Suspect, 'hosts'>, path: FaultPath): bo
 
 /**
  * True if a change from before the last good snapshot can still explain the fault.
- * The cluster has worked with it, so it must have just come into effect, or its impact must be delayed.
+ * The cluster has worked with it, so a failover must have put it into effect, or its impact must be delayed.
  */
 function hasLateEffect(change: OnHosts<SettingChange>, good: GoodSnapshot, own: FaultAnalysis): boolean {
   const { fault, way: path, context, isOpen } = own
-  const { hosts, kind, until } = change
+  const { hosts, until } = change
   if (hosts.every(host => hasTakenOver(host, good, context))) return true
-  if (isReadAtStart(change) && hosts.some(host => hasRestarted(host, good, context))) return true
   if (until <= good.time - maxImpactDelayMs) return false
   // A rule may see the wrong setting before clients are affected.
   if (isBlamed(change, own)) return until > (context.settings.findGoodSnapshot(fault.alike)?.time ?? 0)
   // If the failures began with a failover, the former director has worked with this change.
   if (path.successors.length > 0 && hosts.some(host => good.active.includes(host) && !path.hosts.has(host)))
     return false
-  if (!isOpen || kind === 'certificate' || kind === 'listener') return false
-  // A closed port is nearly a proof. Only a new target may have waited for its health check.
-  if (path.defect === 'port')
-    return (
-      change.before !== undefined &&
-      mentionsFailingPart(change, path) &&
-      findChangeSeverity(change) === 'drastic'
-    )
+  if (!isOpen) return false
   return mentionsFailingPart(change, path) || !listSettingWords(change).some(word => path.working.has(word))
-}
-
-function hasRestarted(host: string, { time }: GoodSnapshot, { settings }: FaultContext): boolean {
-  return settings
-    .readChanges(host)
-    .some(
-      ({ kind, name, until, loaded }) =>
-        until > time &&
-        (loaded !== undefined || (kind === 'program' && (name === 'start' || name === 'state'))),
-    )
 }
 
 /**

@@ -1,9 +1,8 @@
 /** Rates how well a setting can explain a fault. The rating only selects facts to show, and proves nothing. */
 
-import { findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
+import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
-import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import {
   type ChangeSeverity,
@@ -12,7 +11,7 @@ import {
   type SettingArea,
 } from '../../settings/effect.ts'
 import type { FaultContext } from '../context.ts'
-import { type FaultPath, isUnrelatedSetting, listSettingWords, mentionsFailingPart } from './fault-path.ts'
+import { type FaultPath, isUnrelatedSetting, mentionsFailingPart } from './fault-path.ts'
 import { matchPackets } from './packets.ts'
 
 /** A fault, with everything that is needed to rate its suspects. */
@@ -33,14 +32,6 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
   const { fault, way: path, context, isOpen } = own
   const { kind, hosts } = difference
   const isOn = (some: ReadonlySet<string>): boolean => hosts.some(host => some.has(host))
-  // The first line already names the stopped unit.
-  if (
-    fault.cause.values.unit !== undefined &&
-    !own.isWeak &&
-    kind === 'program' &&
-    difference.after === 'stopped'
-  )
-    return 0
   const blamed: boolean = isBlamed(difference, own)
   if (!blamed && (!isOn(path.hosts) || isUnrelatedSetting(difference, path) || !canCause(difference, own)))
     return 0
@@ -59,14 +50,10 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
     [kind === fault.shared?.cut?.kind && severity === 'drastic', 4],
     [isAimed, severity === 'mild' ? 0 : 2],
     [packets === 'others' || packets === 'unlikely', -5],
-    [kind === 'proxy' && !isNamed && listSettingWords(difference).some(word => path.working.has(word)), -4],
     [kind === 'proxy' && path.isAnswered && path.defect === undefined, 1],
     [takesAddress(difference, context), 4],
-    // A mark only acts through another setting.
-    [kind === 'filter' && /-j (?:CONN)?MARK\b|\bmark set\b/.test(difference.after ?? ''), -2],
-    // Most sysctls only tune, and a listener usually follows from another change.
-    [kind === 'sysctl' || kind === 'listener', -1],
-    [severity === 'mild' && fault.clients === 'slow' && findSettingArea(difference) === 'balancing', 2],
+    // Most sysctls only tune.
+    [kind === 'sysctl', -1],
     // A setting for all packets would hit the other back ends too, and one of a single director would spare the others.
     [
       isOfBackend &&
@@ -82,7 +69,7 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
     // Another director reaches the back ends with this setting.
     [isOfBackend && isOn(new Set(fault.cause.values.witnesses?.split(' '))), -4],
     // A director treats all servers of a pool alike, unless a setting names one.
-    [fault.cause.rule === 'server-outlier' && isOnDirector && !isAimed, -4],
+    [fault.cause.traffic !== undefined && path.siblings.size > 0 && isOnDirector && !isAimed, -4],
     // Other real servers work with this setting, or behind this director.
     [isOn(path.siblings) || (isOnDirector && path.siblings.size > 0 && !isOn(path.failing)), -2],
   ]
@@ -111,12 +98,8 @@ export function isBlamed(
   if (isWeak || !hosts.some(host => (kind === 'certificate' ? path.hosts : path.failing).has(host)))
     return false
   if (isMistakeInFile(check, rule)) return kind === 'keepalived' && !fault.isUnproven
-  if (kind === 'keepalived' && fault.cause.breaks?.includes('loaded file')) return true
-  if (kind === 'sysctl' && !name.includes(findRule(check, rule)?.sysctl ?? '')) return false
   if (kind === 'program' && name === 'max open files')
     return path.blamed.includes(kind) && findChangeSeverity(difference) !== 'mild'
-  if (kind === 'program') return difference.after === 'stopped' && path.blamed.includes('listener')
-  if ((kind === 'proxy' || kind === 'filter') && findChangeSeverity(difference) === 'mild') return false
   return path.blamed.includes(kind) && !isUnrelatedSetting(difference, path)
 }
 
@@ -127,25 +110,15 @@ function canCause(difference: OnHosts<SectionDifference>, own: FaultAnalysis): b
   // No setting has stopped keepalived. But the failover may have activated a wrong setting that no check sees.
   if (values.ending === 'stopped')
     return findChangeSeverity(difference) === 'drastic' && hosts.every(host => path.successors.includes(host))
-  if (values.program !== undefined) return isReadAtStart(difference) || kind === 'proxy' || name === 'script'
-  if (
-    values.unit !== undefined &&
-    kind === 'proxy' &&
-    !hosts.some(host => runsProxy(host, difference, own.context))
-  )
-    return true
+  if (values.program !== undefined) return kind === 'proxy' || name === 'script'
   if (hasTrait(rule, 'silent host') && place !== 'VIP' && !hosts.some(host => path.failing.has(host)))
     return false
-  if (path.blamed.includes('certificate')) return kind === 'proxy' && /ssl|crt|bind|listen|server/.test(name)
   // The server has named the reason for its error, so only another target can have led there.
   if (values.namesCause && findChangeSeverity(difference) !== 'drastic') return false
   if (isOpen || (path.blamed.length === 0 && !isMistakeInFile(check, rule)))
     return fitsSymptom(difference, own)
   // The rule knows the wrong setting, but another one may have taken it away, or have made it necessary.
-  return (
-    findChangeSeverity(difference) === 'drastic' &&
-    (fault.hurtsUsers || mentionsFailingPart(difference, path))
-  )
+  return findChangeSeverity(difference) === 'drastic' && fault.hurtsUsers
 }
 
 /** True if what a setting controls fits the way in which clients fail. */
@@ -153,34 +126,30 @@ function fitsSymptom(
   difference: OnHosts<SectionDifference>,
   { fault, way: path, context }: FaultAnalysis,
 ): boolean {
-  const { kind, name, within, hosts } = difference
+  const { name, within, hosts } = difference
   const { defect, isAnswered, isGatewayError, isOfElection, services } = path
   const isDrastic: boolean = findChangeSeverity(difference) === 'drastic'
   const isOnDirector: boolean = hosts.every(host => context.findDirector(host))
   const usesProxy: boolean = services.some(({ scheduler }) => scheduler === undefined)
   const area: SettingArea = findSettingArea(difference)
   // Neither IPVS nor a proxy answers ping or ARP.
-  if ((area === 'balancing' || area === 'requests') && isOfAddress(fault.cause)) return false
+  if ((area === 'balancing' || area === 'requests') && fault.cause.place === 'VIP') return false
   switch (area) {
     case 'election':
-      return isOfElection || services.length === 0 || (isDrastic && !isAnswered && defect === undefined)
+      return isOfElection || services.length === 0
     case 'balancing':
-      return defect === undefined && (!isAnswered || /server|persist/.test(name))
+      return defect === undefined && !isAnswered
     case 'requests':
       if (defect === undefined) return true
       if (name === 'server_name') return false
       if ((within[0] ?? name).startsWith('frontend')) return mentionsFailingPart(difference, path)
-      return defect === 'program' || isDrastic || /connect|check|source|bind|server|resolver/.test(name)
+      return isDrastic
     case 'packets':
       // An application may fail because it does not reach its database.
       if (!isOnDirector) return !isAnswered || isGatewayError || isDrastic
       // A lost packet does not refuse a connection.
       if (defect === 'port')
-        return kind === 'filter'
-          ? !/\bdrop\b/i.test(difference.after ?? '') && isDrastic
-          : mentionsFailingPart(difference, path)
-      if (defect !== undefined)
-        return defect === 'way' || isDrastic || (defect === 'program' && kind === 'link')
+        return isDrastic && !/\bdrop\b/i.test(difference.after ?? '') && difference.kind !== 'route'
       // A response of the application has passed the director in both directions.
       return !isAnswered || (usesProxy && isGatewayError)
     case 'process':
@@ -191,33 +160,14 @@ function fitsSymptom(
   }
 }
 
-function isOfAddress({ place, shows, rule }: Problem): boolean {
-  return place === 'VIP' || shows === 'holder' || shows === 'sole owner' || hasTrait(rule, 'silent host')
-}
-
-function runsProxy(host: string, { section }: SectionDifference, { settings }: FaultContext): boolean {
-  return settings.of(host).sections.some(({ name, isStopped }) => name === section && !isStopped)
-}
-
-/** True for a sysctl that only affects a program when it opens its ports. */
-export function isReadAtStart({ kind, name }: SectionDifference): boolean {
-  return kind === 'sysctl' && /nonlocal_bind|bindv6only|disable_ipv6|unprivileged_port|somaxconn/.test(name)
-}
-
 /**
  * True if a proxy has been told to leave the port that is closed.
  * That is likelier than the cause that the rule names, because the rule only guesses which stopped unit belongs to a port.
  */
-export function outranksCause(
-  change: OnHosts<SectionDifference>,
-  fault: Fault,
-  path: FaultPath,
-  context: FaultContext,
-): boolean {
+export function outranksCause(change: OnHosts<SectionDifference>, fault: Fault, path: FaultPath): boolean {
   const { kind, name, before = '', hosts } = change
   const { rule, values, host } = fault.cause
-  if (kind !== 'proxy' || !hosts.includes(host) || isUnrelatedSetting(change, path)) return false
-  if (!runsProxy(host, change, context)) return false
+  if (kind !== 'proxy' || !hosts.includes(host)) return false
   const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []
   return (
     hasTrait(values.reason ?? rule, 'no socket') &&

@@ -4,7 +4,7 @@ import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { SettingChange } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import { hostsOf } from '../../problem.ts'
-import { identifySetting, type OnHosts } from '../../settings/changes.ts'
+import type { OnHosts } from '../../settings/changes.ts'
 import { findChangeSeverity } from '../../settings/effect.ts'
 import type { FaultContext } from '../context.ts'
 import { isOnPath, type RatedSuspect, rankSuspects, type Suspect, type SuspectRanking } from './ranking.ts'
@@ -42,8 +42,7 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
   const isLead: boolean = hasLead(rated, ranking)
   const onPath: OnHosts<SettingChange>[] = changes.filter(change => isOnPath(change, path))
   const isCalm: boolean = lacksFix && seesWholePath(own) && suspects.length + onPath.length === 0
-  const hasMore: boolean =
-    lacksFix && (isLead || path.defect !== 'port') && onPath.some(each => each !== suspects[0])
+  const hasMore: boolean = lacksFix && onPath.some(each => each !== suspects[0])
   const firstTime: number = changes.reduce(
     (time, { until, loaded = until }) => Math.min(time, loaded),
     context.ended,
@@ -116,21 +115,15 @@ function isStrong({ suspect, rating }: RatedSuspect, own: FaultAnalysis): boolea
  * Only their console shows what has changed.
  */
 export function listCutOffHosts({ alike }: Fault, { settings }: FaultContext): string[] {
-  const silent = hostsOf(alike.filter(({ rule }) => rule === 'agent-silent' || hasTrait(rule, 'silent host')))
+  const silent = hostsOf(
+    alike.filter(({ rule, shows }) => shows === 'agent' || hasTrait(rule, 'silent host')),
+  )
   return silent.filter(host => settings.readJournal(host) !== undefined && !settings.hasSent(host))
 }
 
 /** Returns the best suspect, and a second one if that is nearly as good. */
 function choose({ rated: [best, ...others], own }: SuspectRanking): RatedSuspect[] {
   if (best === undefined || isSideIssue(own)) return []
-  // Two directors differ because only one has loaded their common edit.
-  const unloaded: RatedSuspect | undefined = others.find(
-    ({ suspect }) =>
-      suspect.found === 'not loaded' &&
-      suspect.after === best.suspect.after &&
-      identifySetting(suspect) === identifySetting(best.suspect),
-  )
-  if (unloaded !== undefined && own.fault.cause.peer !== undefined && !own.fault.hurtsUsers) return [unloaded]
   const rival: RatedSuspect | undefined = others.find(
     ({ suspect, rating }) => rating >= best.rating - 1 && isRival(suspect, best.suspect),
   )
@@ -143,8 +136,7 @@ function choose({ rated: [best, ...others], own }: SuspectRanking): RatedSuspect
  */
 function isSideIssue({ fault, context, isOpen }: FaultAnalysis): boolean {
   const { hurtsUsers, state, cause } = fault
-  const isMinor: boolean =
-    cause.values.ending === 'stopped' || (!hurtsUsers && (!isOpen || state === 'UNKNOWN'))
+  const isMinor: boolean = !hurtsUsers && (!isOpen || state === 'UNKNOWN')
   return (
     isMinor &&
     (context.faults.some(fault => fault.cause !== cause && fault.hurtsUsers) ||
@@ -156,6 +148,6 @@ function isSideIssue({ fault, context, isOpen }: FaultAnalysis): boolean {
  * True if a suspect is a real alternative to the best one.
  * One edit often changes the same keyword in several blocks, so these do not count.
  */
-function isRival({ found, kind, name }: Suspect, best: Suspect): boolean {
-  return found === best.found && (name !== best.name || kind === 'filter')
+function isRival({ found, name }: Suspect, best: Suspect): boolean {
+  return found === best.found && name !== best.name
 }
