@@ -118,6 +118,14 @@ export function runCommand(command: Command, text = 'Run'): Action {
   return action.text === text ? { ...action, isSelfEvident: true } : action
 }
 
+/**
+ * Returns the fix for something that a file names, but a host lacks. Nothing shows which of the two is wrong.
+ * Restoring comes first, because an edit of a correct file ends the alarm and keeps the fault.
+ */
+export function restoreOr(lost: string, otherwise: string): Action {
+  return fix(`Restore ${lost} if it was lost. Otherwise ${otherwise}`)
+}
+
 export function orElse(action: Action): Action {
   return { ...action, isAlternative: true }
 }

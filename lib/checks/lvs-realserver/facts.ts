@@ -46,8 +46,6 @@ export interface ForwardedService {
   readonly tunnel?: Tunnel
   /** The TCP port of the health check, if it differs from that of the service. */
   readonly checkPort?: number
-  /** The VIP and its port are missing, but a port such as 8080 for 80 is open: a redirect may be lost. */
-  readonly similarPort?: number
   /** The firewall redirect of the service. Set only if this host would not serve the clients without it. */
   readonly redirect?: Redirect
 }
@@ -129,6 +127,8 @@ export interface LocalServerFacts {
   /** ARP settings of the interfaces to the directors, and of lo. */
   readonly arp?: Outcome<readonly ArpSettings[]>
   readonly arpFilter?: ArpFilter
+  /** An interface to the directors has a VIP, and keepalived may run on this host. */
+  readonly mayBeDirector?: true
   readonly redirectDoubt?: RedirectDoubt
   /** rp_filter of the tunnel interfaces. */
   readonly rpFilter?: Readonly<Record<string, Outcome<InterfaceSetting>>>

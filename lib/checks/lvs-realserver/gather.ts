@@ -12,7 +12,7 @@ import { readConntrack } from '#shared/kernel/gather.ts'
 import { findLosses } from '#shared/kernel/losses.ts'
 import { gatherOwnTable } from './also-director/gather/gather.ts'
 import { isArpQuiet } from './arp/exposure.ts'
-import { gatherArpFilter, readArpSettings } from './arp/gather.ts'
+import { gatherArpFilter, mayBeDirector, readArpSettings } from './arp/gather.ts'
 import { listExpected } from './expected/gather.ts'
 import type { LocalServerFacts, RealServerFacts } from './facts.ts'
 import { selectFirewall } from './firewall/gather/gather.ts'
@@ -121,6 +121,8 @@ async function gatherLocal(
     ...filter,
     arp,
     arpFilter,
+    ...(director === undefined &&
+      (await mayBeDirector(listVips(targets, host), host, probes)) && { mayBeDirector: true }),
     redirectDoubt: doubt,
     ...tunnels,
     ...gateway,

@@ -22,6 +22,17 @@ export async function gatherArpFilter(
   return (await import('./gather-rules.ts')).gatherArpRules(facts.firewall, probes, deadline)
 }
 
+/** True if a VIP is where a MASTER has it, unless keepalived is known not to run. A director with a proxy has no IPVS table. */
+export async function mayBeDirector(
+  vips: readonly ExpectedServerVip[],
+  facts: ArpFacts,
+  probes: Probes,
+): Promise<boolean> {
+  if (!vips.some(vip => listExposures(vip, facts).some(({ prefix }) => prefix !== undefined))) return false
+  const found = await (await import('#probe/host/keepalived.ts')).findKeepalived({}, probes)
+  return !found.ok || (found.value.running !== undefined && found.value.running.network !== 'other')
+}
+
 /** Reads arp_ignore and arp_announce of the interfaces to the directors and of lo. IPv6 has no such settings. */
 export async function readArpSettings(
   vips: readonly string[],

@@ -63,6 +63,11 @@ const askNetwork: Action = elsewhere(
   inspect('Or ask on a director who answers', 'check_vip_conflict --config /etc/keepalived/keepalived.conf'),
 )
 
+const checkRole: Action = inspect(
+  'If keepalived has put the VIP there, keep it, and use --local-service. Otherwise move it to lo. To find out, run',
+  'check_lvs_director',
+)
+
 function reportAnswers(
   found: readonly ExpectedServerVip[],
   exposure: ArpExposure,
@@ -94,6 +99,12 @@ function reportAnswers(
   const reading = isUnread ? [hintToRead(facts.firewall)] : []
   if (isMisplaced || setting === undefined) {
     const where = `the ${plural(vips.length, 'VIP is', 'VIPs are')} on ${name}, expected on lo`
+    if (facts.mayBeDirector)
+      return report('arp-answers', `${text}: ${where}`, {
+        ...common,
+        values,
+        actions: [checkRole, ...reading],
+      })
     const moves = vips.map(vip => moveToLoopback(vip, prefix ?? hostPrefixLength(vip), name))
     // lo alone does not keep ARP quiet.
     const changes = setting === undefined ? [] : listChanges(setting, true, true)

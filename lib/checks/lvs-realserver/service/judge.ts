@@ -2,7 +2,7 @@ import { count, joinWords, plural, quoteWord, say } from '@lvs/plugin/text'
 import { forecast } from '#advice/forecast.ts'
 import { adviseNonlocalBind } from '#advice/kernel.ts'
 import { commandToStart, setSysctls } from '#advice/persistent-fixes.ts'
-import { type Action, fix, inspect, runCommand } from '#core/action.ts'
+import { type Action, fix, inspect, runAfter, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAlike } from '#core/finding.ts'
@@ -194,11 +194,7 @@ function explainClosed(
     const reason = `: ${describeUnit(service)}${error ? ` (${error})` : ''}`
     return { unit, error, reason, actions: adviseUnit(service, vips) }
   }
-  const failed = units.flatMap(({ unit, state }) => (state === 'failed' ? unit : []))
-  const find =
-    failed.length === 0
-      ? inspect('Check whether it has failed', 'systemctl --failed')
-      : inspect(`Check whether it is one of the failed units (${joinWords(failed, 3)})`, 'systemctl --failed')
+  const find = inspect('Check whether it has failed', 'systemctl --failed')
   return { reason: '', actions: [fix('Start the service, or add this port to its settings'), find] }
 }
 
@@ -229,6 +225,8 @@ function formatRestartCommand({ unit, state, isDisabled }: InactiveService): str
 function adviseUnit(service: InactiveService, vips: readonly string[]): Action[] {
   const { unit, state, error = '' } = service
   const again: string = formatRestartCommand(service)
+  // A program that is only installed may name the same port as the one that has lost it.
+  if (state === 'disabled') return [runAfter(`Find the program that had this port. If it is ${unit},`, again)]
   if (state !== 'failed' && state !== 'restarting') return [runCommand(again)]
   const words: string[] = error.split(/[^\w.:]+/)
   const absent = /cannot assign requested address/i.test(error)

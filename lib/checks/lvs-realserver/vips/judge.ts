@@ -88,16 +88,12 @@ function reportAbsence(
   const restore = (text: string) => keepVips(keepSysctls(fix(text, command), settings))
   const byRule = location.status === 'missing' ? hintToRedirect(ports) : []
   if (closed.length > 0 && !isPartly) {
-    // A host with the ARP settings expects its VIPs on lo.
-    const similar =
-      settings.length === 0 ? undefined : ports.find(port => port.target.similarPort)?.target.similarPort
-    const or = similar === undefined ? '' : `, or has lost a REDIRECT to port ${similar}`
-    const text = say`${placeholder('host', 'this real server')} seems to be taken out of service${or}: nothing listens on ${namePorts(closed)}, and ${where}`
+    const text = say`${placeholder('host', 'this real server')} seems to be taken out of service: nothing listens on ${namePorts(closed)}, and ${where}`
     const planned = fix('If this is planned, schedule a downtime or use --state drained=ok')
-    const actions =
-      similar === undefined
-        ? [planned, restore('Otherwise restore the VIP, then start the service')]
-        : [...byRule, planned]
+    // A host without the ARP settings may never have had the VIP on lo.
+    const lead: string =
+      settings.length > 0 ? 'Restore its REDIRECT rule if it had one. Otherwise' : 'Unless this is planned,'
+    const actions = [restore(`${lead} restore the VIP, then start the service`), planned]
     return report('drained', text, { about, values, actions })
   }
   const lost = { about, clients: impactOf(checksPass), values: { ...values, checksPass } }
@@ -138,7 +134,7 @@ function wouldLoop(vips: readonly string[], { director }: LocalServerFacts): boo
 function hintToRedirect(ports: readonly ServicePortState[]): Action[] {
   if (ports.length === 0 || ports.length > 3) return []
   const rules = ports.map(({ target, port: { protocol, port }, isOpen }) => {
-    const { vip = '', checkPort = target.similarPort } = target
+    const { vip = '', checkPort } = target
     const program = hostPrefixLength(vip) === 32 ? 'iptables' : 'ip6tables'
     const to = isOpen || checkPort === undefined ? '' : ` --to-ports ${checkPort}`
     return `${program} -t nat -A PREROUTING -p ${protocol.toLowerCase()} -d ${vip} --dport ${port} -j REDIRECT${to}`

@@ -107,10 +107,7 @@ export const configErrors: readonly LogErrorKind[] = [
       `keepalived does not run the script ${script}: it is missing, not executable or ${script?.includes('/') ? 'has unsafe permissions' : 'needs a full path'}`,
     hint: script =>
       script?.startsWith('/') === true
-        ? [
-            inspect('Check the script', daemon.inFiles(`ls -l ${quoteWord(script)}`)),
-            fix('Let script_user run it, and only root write to it and its directories'),
-          ]
+        ? [inspect('Check the script', daemon.inFiles(`ls -l ${quoteWord(script)}`)), check]
         : [check],
   },
   {
@@ -120,10 +117,7 @@ export const configErrors: readonly LogErrorKind[] = [
     // Without script security keepalived runs scripts as root if the user keepalived_script does not exist.
     patterns: [/^(?:Default s|S)cript (user|group) '(?!keepalived_script')([^']{1,120})' does not exist/],
     text: (noun, name) => `keepalived cannot run scripts as ${noun} ${name}: this ${noun} does not exist`,
-    hint: (noun, name) => [
-      fix(`Add the ${noun} ${quoteWord(name)}, or use another one in keepalived.conf`),
-      check,
-    ],
+    hint: [check],
     subject: (_, name) => name ?? '',
   },
   {
@@ -155,13 +149,7 @@ export const configErrors: readonly LogErrorKind[] = [
     patterns: [/^Error exec-ing command '(?<command>.{1,1000})', error \d+: (.{1,80})/],
     text: (script, why) =>
       `the script ${script} cannot start (${why}), but keepalived treats its check as successful`,
-    hint: script =>
-      script?.startsWith('/') === true
-        ? [
-            inspect('Check its first line', `head -n 1 ${quoteWord(script)}`),
-            fix('The program there must exist, and the line must not end with CR'),
-          ]
-        : [check],
+    hint: [check],
   },
   {
     id: 'script-failed',
@@ -262,7 +250,7 @@ export const configErrors: readonly LogErrorKind[] = [
     },
     hint: [
       inspect('Find what is missing from the table', 'check_ipvs_drift'),
-      fix('To restore it', daemon.restart),
+      runAfter('Remove the cause of this error, then', daemon.restart),
     ],
     subject: (_, why, service) => service ?? why ?? '',
     explainedBy: { 'scheduler-missing': 'same', 'ipvs-missing': '*' },

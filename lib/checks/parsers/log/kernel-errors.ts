@@ -2,7 +2,7 @@ import { quoteWord, say } from '@lvs/plugin/text'
 import { daemon, fix, inspect, runCommand } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { LogErrorKind } from './error-kind.ts'
-import { findMemory, findMemoryUser, linkDown, updateKeepalived } from './process-errors.ts'
+import { findMemory, findMemoryUser, linkDown, showCrash } from './process-errors.ts'
 import { aboutInterface, aboutService, aboutVip } from './subjects.ts'
 
 const source = 'kernel'
@@ -44,7 +44,7 @@ export const kernelErrors: readonly LogErrorKind[] = [
     source,
     patterns: [/^(?:traps: )?keepalived\[(\d+)\]:? (segfault|general protection|trap \w{1,20})/],
     text: (pid, how) => `process ${pid} of keepalived crashed: ${how}`,
-    hint: updateKeepalived,
+    hint: showCrash,
     subject: () => '',
     explainedBy: { 'child-died': '*', 'ipvs-missing': '*' },
   },

@@ -20,9 +20,8 @@ export const findMemory = [
   findMemoryUser,
   fix('To protect keepalived, set OOMScoreAdjust=-900 in a drop-in of keepalived.service'),
 ]
-export const updateKeepalived = [
-  fix('Update keepalived: it crashed because of a bug'),
-  inspect('Show the crash', 'coredumpctl info keepalived'),
+export const showCrash = [
+  inspect('Show the crash. A later keepalived may have a fix for it', 'coredumpctl info keepalived'),
 ]
 
 /** The common part of the error `link-down`, which both keepalived and the kernel log. */
@@ -89,7 +88,7 @@ export const processErrors: readonly LogErrorKind[] = [
     },
     hint: (_, __, how = '') => {
       if (how === '') return [findCause]
-      return how.includes('Killed') ? [findKiller] : updateKeepalived
+      return how.includes('Killed') ? [findKiller] : showCrash
     },
     subject: () => '',
     identity: (_, pid = '') => pid,
@@ -192,7 +191,7 @@ export const processErrors: readonly LogErrorKind[] = [
           ]
         : [
             inspect('Check the limit', 'grep files /proc/$(cat /run/keepalived.pid)/limits'),
-            fix('Increase LimitNOFILE in a drop-in of keepalived.service'),
+            fix('If keepalived has reached it, increase LimitNOFILE in a drop-in of keepalived.service'),
           ],
     subject: () => '',
   },

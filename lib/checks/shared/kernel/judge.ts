@@ -28,7 +28,7 @@ export function judgeSlowLink(link: SlowLink): Finding[] {
   if (impact === undefined) return []
   const { kind, loss, delay, rate, removal } = link
   const values = { qdisc: kind, lossShare: loss, delaySeconds: delay, bytesPerSecond: rate }
-  const actions = [fix('If this test is over, remove it', removal)]
+  const actions = [fix('If this is not intended, remove it', removal)]
   return [report('slow-link', `${name} ${impact} (${kind})`, { about, values, actions })]
 }
 

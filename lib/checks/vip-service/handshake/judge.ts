@@ -130,7 +130,7 @@ function adviseOnRejection(protocol: HandshakeProtocol, words: string): Action {
 
 function adviseOnLogin(protocol: HandshakeProtocol, options: TcpGiven): Action {
   if (usesLogin(options))
-    return fix('Correct USER:PASSWORD in the file of --auth-file, or let this account log in')
+    return fix('Restore the account if it was lost or changed. Otherwise correct the file of --auth-file')
   if (protocol !== 'postgresql') return fix(`Let ${subjects[protocol]} accept connections from this host`)
   const { database = 'postgres', user = 'lvs_checks' } = options
   return fix(

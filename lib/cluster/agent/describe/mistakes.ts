@@ -1,9 +1,9 @@
-import { type Action, fix, orderBy } from '@lvs/checks/core'
+import { type Action, orderBy } from '@lvs/checks/core'
 import { type Config, type ConfigRule, conceal, linesOf } from '@lvs/checks/parsers'
 import { success } from '@lvs/checks/probe'
 import { allowForUnknownFiles, lintInterfaces, configRules as rules, stateOf } from '@lvs/checks/rules'
 import { severity } from '@lvs/plugin'
-import { formatPhrase, listSome, shorten } from '@lvs/plugin/text'
+import { formatPhrase, shorten } from '@lvs/plugin/text'
 import type { Mistake } from '#wire/description/description.ts'
 import { maxListed } from '#wire/description/list-limits.ts'
 
@@ -18,15 +18,16 @@ export function listMistakes(
   isCopy: boolean,
 ): Mistake[] {
   const present = interfaces && success(new Set(interfaces))
-  const ofHost = config.readable ? lintInterfaces(config.read.model, present) : []
+  // The second action names an option of check_keepalived_config.
+  const ofHost = (config.readable ? lintInterfaces(config.read.model, present) : []).map(each => ({
+    ...each,
+    hint: each.hint?.slice(0, 1),
+  }))
   const found = [...allowForUnknownFiles(config, isCopy).diagnostics, ...ofHost].map(diagnostic => ({
     ...diagnostic,
     isFatal: (rules[diagnostic.rule] as ConfigRule).isFatal === true || diagnostic.isFatal === true,
   }))
   const lines = linesOf([config], found)
-  const useExisting = fix(
-    `Write an interface that the director has (${listSome((interfaces ?? []).toSorted(), 6)})`,
-  )
   return found
     .toSorted(
       orderBy(
@@ -44,7 +45,7 @@ export function listMistakes(
           maxListed.characters,
         ),
         place: mark && `${mark.file}:${mark.line}`,
-        actions: rule.endsWith('interface-missing') && hint.length > 1 ? [useExisting] : hint.filter(isShort),
+        actions: hint.filter(isShort),
         isFatal: isFatal || undefined,
       }
     })

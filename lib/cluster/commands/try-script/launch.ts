@@ -57,7 +57,7 @@ export async function planLaunch(
   const path = isBare ? searchPath(written, inherited) : resolve(inherited.folder, written)
   if (path === undefined)
     return failure('missing', `keepalived does not find ${quote(written)} in its PATH`, [
-      fix('Write its full path'),
+      fix('Install it. If it is in another directory, write its full path'),
     ])
   const isRoot: boolean = user.value.uid === 0 && user.value.gid === 0
   if (isBare && !isRoot && changesOf(version).has('searchesOnlyAsRoot'))

@@ -1,5 +1,5 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, daemon, elsewhere, fix, type Hint, inspect, runAfter } from '#core/action.ts'
+import { type Action, daemon, elsewhere, fix, type Hint, inspect, restoreOr, runAfter } from '#core/action.ts'
 import { putServer } from '#shared/ipvs-commands.ts'
 import { isFailed, type ServerInService, type ServerPair } from '../../compare/compare.ts'
 import type { ServerStatus } from '../../compare/differences.ts'
@@ -70,51 +70,31 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   if (health?.verdict.result !== 'failed') return undefined
   const { url, host, hint, kind, cause } = health.verdict
   const { address } = expected.real
-  if (health.answersOthers) {
-    return [
-      elsewhere(fix(`Allow this director in the firewall of ${address}`)),
-      inspect('Then test it from here', `ping ${address}`),
-    ]
-  }
+  const findBlock = inspect(
+    `${address} is running. Check its firewall, and the firewall and the route of this director`,
+    `ip route get ${address}`,
+  )
+  if (health.answersOthers) return [findBlock]
   const place = placeOf(
     expected.real.checkers.find(({ type }) => type === health.check)?.mark ?? expected.real.mark,
   )
   if (health.elsewhere !== undefined)
-    return [fix(`If this is the wrong host, correct connect_ip at ${place}`)]
+    return [restoreOr(`the service on ${health.elsewhere}`, `correct connect_ip at ${place}`)]
   if (cause === 'page' && hint !== undefined) return hint
-  if (health.client !== undefined && kind !== 'answer') {
-    const check = `${health.check}${health.port === undefined ? '' : ` on port ${health.port}`}`
+  const correction: Action = adviseCorrection(health, address, place)
+  if (health.client !== undefined && kind !== 'answer') return [correction]
+  if (health.answersArp || (cause === 'silent' && health.passesOthers)) return [findBlock]
+  // A service that only hangs would accept connections.
+  if (cause === 'silent')
     return [
-      adviseCorrection(health, place) ??
-        fix(`If ${address} should get clients, correct its health check (${check}) at ${place}`),
-    ]
-  }
-  if (cause === 'silent' && health.passesOthers)
-    return [
-      elsewhere(
-        inspect(
-          `Look for a firewall that drops this port of ${address}. The host is running: it passes another health check`,
-        ),
+      inspect(
+        `Check whether ${address} is running, and whether a firewall blocks this director`,
+        `ping ${address}`,
       ),
     ]
-  if (health.answersArp) {
-    return [
-      fix(`${address} is running: allow this director in its firewall`),
-      inspect('Then check its switch port: VLAN, port security'),
-    ].map(elsewhere)
-  }
-  // A service that only hangs would accept connections.
-  if (cause === 'silent') {
-    return [
-      inspect(`Check whether ${address} is running`, `ping ${address}`),
-      elsewhere(fix('If it is, allow this director in its firewall')),
-    ]
-  }
   if (kind !== 'answer' || url === undefined) return hint ?? [adviseInspection(pair)]
   const header = host === undefined ? '' : ` -H ${quoteWord(`Host: ${host}`)}`
   const seeAnswer: Action = inspect('See what it answers', `curl -gi${header} ${quoteWord(url)}`)
-  const correction: Action | undefined = adviseCorrection(health, place)
-  if (correction !== undefined) return [correction, seeAnswer]
   return [
     seeAnswer,
     health.asksRole
@@ -123,7 +103,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
             'Check which server has this role. Keep the health check: it keeps clients away from the other servers',
           ),
         )
-      : fix(`If that is right, correct the health check at ${place}`),
+      : correction,
   ]
 }
 

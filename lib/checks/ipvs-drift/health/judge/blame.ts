@@ -1,4 +1,4 @@
-/** Explains that a health check is probably wrong, if its real server serves a request like that of a client. */
+/** Explains how a failed health check differs from a request that its real server serves. */
 
 import { joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
@@ -34,12 +34,10 @@ function describeClient(
 ): readonly [one: string, several: string, rest: string] {
   const checker = checkers.find(({ type }) => type === health.check)
   const difference = joinWords(differences.map(difference => describeDifference(difference, health, checker)))
-  const blame = reportsFaultOnHealthPage(health)
-    ? `: the health check ${difference}`
-    : `, so suspect the health check: it ${difference}`
-  if (isConnectionOnly) return ['accepts', 'accept', `connections on port ${port}${blame}`]
+  const contrast = `: the health check ${difference}`
+  if (isConnectionOnly) return ['accepts', 'accept', `connections on port ${port}${contrast}`]
   const page = differences.includes('path') ? 'a request for /' : "a client's request"
-  return ['answers', 'answer', `${page}${differences.includes('port') ? ` on port ${port}` : ''}${blame}`]
+  return ['answers', 'answer', `${page}${differences.includes('port') ? ` on port ${port}` : ''}${contrast}`]
 }
 
 function describeDifference(
@@ -66,44 +64,21 @@ function describeDifference(
   return texts[difference]
 }
 
-/** True if the health page returns a 5xx while `/` works. The server may then report a fault that other pages do not show. */
-function reportsFaultOnHealthPage({ verdict, client }: HealthFact): boolean {
-  return (
-    verdict.result === 'failed' &&
-    (verdict.status ?? 0) >= 500 &&
-    client?.differences.includes('path') === true
-  )
-}
-
 /**
- * Advises the one change with which the health check has passed.
- * A notification may show only this line, so it includes the evidence.
+ * Advises on a health check that fails. A request that works shows how the two differ, but not whether the server or
+ * keepalived.conf has changed.
  */
-export function adviseCorrection(health: HealthFact, place: string): Action | undefined {
-  const { check, verdict, client } = health
+export function adviseCorrection(
+  { check, verdict, client }: HealthFact,
+  address: string,
+  place: string,
+): Action {
   const [difference, ...others] = client?.differences ?? []
-  if (
-    verdict.result !== 'failed' ||
-    difference === undefined ||
-    others.length > 0 ||
-    reportsFaultOnHealthPage(health)
-  )
-    return undefined
-  const { text, host, status = 0 } = verdict
-  const answer: string = status === 0 ? 'the health check fails' : text
-  const texts: Partial<Record<CheckDifference, string>> = {
-    path:
-      status === 0
-        ? undefined
-        : `Correct path or virtualhost at ${place}, or restore the page: ${answer}, but / works`,
-    'Host name': `Correct or remove virtualhost at ${place}: ${answer} with it, but works without it`,
-    'HTTP version': `Add http_protocol 1.1 at ${place}: ${answer} to HTTP/1.0, but works with HTTP/1.1`,
-    SNI: `Write enable_sni and virtualhost ${host} in SSL_GET at ${place}: it fails without SNI, but works with it`,
-    TLS: `Use ${check === 'SSL_GET' ? 'HTTP_GET' : 'SSL_GET'} at ${place}: ${answer} with ${check}`,
-    status:
-      status < 300
-        ? `Add status_code ${status} at ${place}`
-        : `Ask for the target of the redirect at ${place}, or add status_code ${status}`,
+  const edits: Partial<Record<CheckDifference, string>> = {
+    'HTTP version': 'add http_protocol 1.1',
+    SNI: 'add enable_sni',
+    status: `add status_code ${verdict.result === 'failed' && verdict.status}`,
   }
-  return texts[difference] === undefined ? undefined : fix(texts[difference])
+  const edit: string = (others.length === 0 && difference && edits[difference]) || `correct the ${check}`
+  return fix(`If this health check has worked before, repair ${address}. Otherwise ${edit} at ${place}`)
 }

@@ -1,6 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
-import { type Action, fix } from '#core/action.ts'
+import { type Action, fix, restoreOr } from '#core/action.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import type { Account, Model, Script } from '#parsers/keepalived/model.ts'
 import { accountOf, usualUser } from '#probe/host/script-start.ts'
@@ -78,17 +78,22 @@ async function lintAccount(uses: NonEmpty<AccountUse>, has: HasAccount): Promise
     .slice(0, 5)
     .map(use => ({ mark: use.script.mark, text: 'keepalived does not run this script' }))
   const text = `${subject} does not exist: keepalived does not run ${scripts}`
-  return [{ rule: 'script-user-missing', text, hint: [suggestAccount(noun, name)], related, ...facts }]
+  return [{ rule: 'script-user-missing', text, hint: [suggestAccount(noun, uses)], related, ...facts }]
 }
 
-function suggestAccount(noun: 'user' | 'group', name: string): Action {
+/**
+ * Returns the fix for a missing user or group. A new one has no rights, but it ends the alarm.
+ * So the command is only for scripts that check something: nothing reports a notify script that fails.
+ */
+function suggestAccount(noun: 'user' | 'group', uses: NonEmpty<AccountUse>): Action {
+  const [{ name }] = uses
+  const place: string = name === usualUser ? ' into global_defs as script_user' : ''
+  const restore = restoreOr(`the ${noun}`, `write one that has the rights for these scripts${place}`)
+  const onlyCheck: boolean = uses.every(({ script }) => ['script', 'misc_path'].includes(script.keyword))
+  if (!onlyCheck || !isName(name)) return fix(`${restore.text}. A script that starts a service needs root`)
   const command =
     noun === 'group' ? 'groupadd --system' : 'useradd --system --no-create-home --shell /usr/sbin/nologin'
-  const correct =
-    name === usualUser
-      ? 'Write script_user with an existing user into global_defs'
-      : `Write an existing ${noun}`
-  return isName(name) ? fix(`${correct}, or create it`, `${command} ${name}`) : fix(correct)
+  return fix(`${restore.text}. If they need none, create it`, `${command} ${name}`)
 }
 
 /** True if a name is safe in a command. */

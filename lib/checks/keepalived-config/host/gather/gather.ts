@@ -1,6 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
-import { count, listSome, say } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
+import { count, say } from '@lvs/plugin/text'
+import { fix, restoreOr } from '#core/action.ts'
 import { vipsOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -66,35 +66,25 @@ function lintInstance(
 ): HostDiagnostic[] {
   const isHere = (address: string) => findAddressAssignments(address, here).length > 0
   const found: HostDiagnostic[] = []
-  const hint = [
-    fix(
-      `Write an address of this host (${listAddresses(here)}) into unicast_src_ip, and that of the other director into unicast_peer`,
-    ),
-    useCopy,
-  ]
+  const [first, ...others] = unicastPeers
+  const isOwnPeer: boolean = unicastPeers.every(({ value }) => isHere(value))
+  const swap = fix(
+    'Write the address of this host into unicast_src_ip, and that of the other director into unicast_peer',
+  )
   if (unicastSource !== undefined && !isHere(unicastSource.value)) {
     const { value: address, mark } = unicastSource
     const text = say`unicast_src_ip ${address} of ${name} is not an address of ${thisHost}: ${name} receives no adverts`
+    // Only a host that is its own peer shows that the file is that of the other director.
+    const hint = [isOwnPeer ? swap : restoreOr(address, 'correct unicast_src_ip'), useCopy]
     found.push({ rule: 'unicast-source-elsewhere', text, mark, hint, values: { address } })
   }
-  const [first, ...others] = unicastPeers
-  if (first !== undefined && unicastPeers.every(({ value }) => isHere(value))) {
+  if (first !== undefined && isOwnPeer) {
     const { value: address, mark } = first
     const text = say`unicast_peer ${address} of ${name} is ${thisHost} itself: both directors become MASTER`
     const related = others.slice(0, 5).flatMap(({ mark }) => (mark ? { mark, text: 'this host too' } : []))
-    found.push({ rule: 'unicast-peer-here', text, mark, hint, related, values: { address } })
+    found.push({ rule: 'unicast-peer-here', text, mark, hint: [swap, useCopy], related, values: { address } })
   }
   return found
-}
-
-/** Lists the addresses from which a director can send adverts. */
-function listAddresses(here: readonly Interface[]): string {
-  const all = here
-    .filter(({ flags }) => !flags.includes('LOOPBACK'))
-    .flatMap(({ name, addresses }) =>
-      addresses.filter(({ scope }) => scope === 'global').map(({ address }) => `${address} on ${name}`),
-    )
-  return all.length === 0 ? 'it has none' : listSome(all, 4)
 }
 
 /**
@@ -119,7 +109,7 @@ function lintSources(checkers: readonly Checker[], here: Outcome<readonly Interf
       rule: 'bind-address-missing',
       text: say`bindto ${address} is not an address of ${thisHost}: ${count(same.length, 'health check')} cannot connect`,
       mark: same[0].mark,
-      hint: [fix('Write an address of this host, or remove bindto'), useCopy],
+      hint: [restoreOr(address, 'correct or remove bindto'), useCopy],
       affected: same.map(checker => checker.mark),
       values: { address, healthChecks: same.length },
     }

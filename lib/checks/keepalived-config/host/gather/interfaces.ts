@@ -1,5 +1,5 @@
 import { listSome, quote, say } from '@lvs/plugin/text'
-import { type Action, fix } from '#core/action.ts'
+import { type Action, fix, restoreOr } from '#core/action.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Model, NamedInterface } from '#parsers/keepalived/model.ts'
@@ -49,13 +49,13 @@ function lintUse(
   }
   if (!isMissing) return []
   const text = say`${subject} does not exist on ${thisHost}: VRRP ends or crashes at the next start or reload`
-  return [{ rule: 'interface-missing', text, hint: hintFor(present), ...facts }]
+  return [{ rule: 'interface-missing', text, hint: hintFor(name, present), ...facts }]
 }
 
-function hintFor(present: Names): Action[] {
+function hintFor(missing: string, present: Names): Action[] {
   const others = [...present.keys()].filter(name => name !== 'lo').sort()
-  const names = others.length === 0 ? 'it has only lo' : listSome(others, 6)
-  return [fix(`Write an interface of this host (${names})`), useCopy]
+  const names = others.length === 0 ? 'there is only lo' : listSome(others, 6)
+  return [restoreOr(`the interface ${missing}`, `write an existing one (${names})`), useCopy]
 }
 
 /** Reports a missing interface of lvs_sync_daemon. Without it keepalived runs, but connections are not synchronised. */
@@ -64,5 +64,13 @@ function lintSyncInterface({ global: { syncDaemon } }: Model, present: Names | u
   const name = quote(syncDaemon.value.interface)
   const text = say`interface ${name} of lvs_sync_daemon does not exist on ${thisHost}: a failover breaks all connections`
   const about = { interfaces: [syncDaemon.value.interface] }
-  return [{ rule: 'sync-interface-missing', text, about, mark: syncDaemon.mark, hint: hintFor(present) }]
+  return [
+    {
+      rule: 'sync-interface-missing',
+      text,
+      about,
+      mark: syncDaemon.mark,
+      hint: hintFor(syncDaemon.value.interface, present),
+    },
+  ]
 }

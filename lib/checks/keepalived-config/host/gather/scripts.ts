@@ -117,7 +117,7 @@ function explainSearch(program: string, problem: Failure | undefined): HostDiagn
   if (problem !== undefined)
     return { rule: 'script-unseen', text: `script ${quote(program)} was not tested: ${problem.text}` }
   const text = `keepalived does not find the script ${quote(program)}`
-  const hint = [fix(`Write its full path, such as /usr/local/bin/${program}`)]
+  const hint = [fix(`Install ${program}. If it is in another directory, write its full path`)]
   return { rule: 'script-missing', text, hint }
 }
 

@@ -1,7 +1,7 @@
 import { clean, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { linkRaising, neighbourRemoval } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
-import { type Action, fix, inspect, runCommand } from '#core/action.ts'
+import { type Action, fix, inspect, restoreOr, runCommand } from '#core/action.ts'
 import { addressesOf, vipsOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, placeholder, thisHost } from '#core/phrase.ts'
@@ -203,7 +203,10 @@ export function judgeOffLink(view: DirectorView): Finding[] {
     values: { gateway: first.gateway, isRouter: first.seen },
     actions: [
       inspect('Check the route', `ip route get ${first.address}`),
-      fix('Move the real server to a network of both directors, or use lb_kind TUN for it'),
+      restoreOr(
+        'the direct route to its network',
+        'move the real server to a network of both directors, or use lb_kind TUN',
+      ),
     ],
   } as const
   return [report('real-server-off-link', ...allowForChange(view, text, facts))]

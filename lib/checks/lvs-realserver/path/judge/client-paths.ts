@@ -55,12 +55,12 @@ export function judgeClientPaths(paths: readonly ClientPath[]): Finding[] {
 export function judgeHalfOpen(paths: readonly ClientPath[] = []): Finding[] {
   const path = paths.find(({ allWait, isBehindNat }) => allWait && !isBehindNat)
   if (path === undefined) return []
-  const text = say`answers from ${path.served} leave ${thisHost}, but no client confirms them: a filter elsewhere, such as anti-spoofing, drops packets`
+  const text = say`answers from ${path.served} leave ${thisHost}, but no client confirms them: a filter elsewhere, such as anti-spoofing, probably drops packets`
   const actions = [
     elsewhere(
       inspect('If other real servers report this too, run on the director', 'check_lvs_director --firewall'),
     ),
-    fix(`Otherwise allow the source ${path.served} on the switch port or in the hypervisor`),
+    inspect(`Otherwise check that the switch port or the hypervisor allows the source ${path.served}`),
   ]
   return [
     report('no-route-back', text, { case: 'behind this host', values: { address: path.served }, actions }),
@@ -167,7 +167,12 @@ function judgeAnswer(path: ClientPath): ClientLoss | undefined {
     return { rule, cause: `permanent ${hop}`, text, action }
   }
   const removal = removeRoute(path)
-  const action = removal === undefined ? find : keepNetwork(fix('Remove the route', removal))
+  // A route to a router that has failed is not wrong.
+  const remove: string =
+    gateway !== undefined && isLost(path)
+      ? `If ${gateway} is a router, bring it back. Otherwise remove`
+      : 'Remove'
+  const action = removal === undefined ? find : keepNetwork(fix(`${remove} the route`, removal))
   if (path.isNear && path.waitsFor !== undefined && gateway !== undefined && !isLost(path)) {
     const text = `answers to ${who} leave through ${gateway}, although ${client} is in the network of ${link}, and do not arrive`
     return { rule, cause: `detour ${gateway}`, text, action }

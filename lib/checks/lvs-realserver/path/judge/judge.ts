@@ -98,7 +98,7 @@ function judgeIpv6(
   const names = Object.keys(disabled)
   if (Object.values(disabled).every(value => value === undefined)) {
     const action = fix(
-      'Remove ipv6.disable=1 from the kernel command line, then restart this host. This cuts off its clients',
+      'If the kernel command line has ipv6.disable=1, remove it, then restart this host. This cuts off its clients',
     )
     return reportIpv6(say`the kernel has no IPv6 on ${joinWords(names)}: ${effect}`, 'missing', names, action)
   }

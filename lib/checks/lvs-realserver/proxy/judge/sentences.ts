@@ -54,14 +54,16 @@ function adviseOnCheck(
   code: number | undefined,
   { of, check, client, status }: HealthCheckContrast,
 ): Action {
-  const answers: string = `${name} answers ${code} to its ${check}, but ${status} to ${client}`
-  const texts: Record<HealthCheckContrast['of'], string> = {
-    request: `Correct the health check. ${answers}`,
-    path: `Correct the health check (option httpchk), or restore its page. ${answers}`,
-    port: `Correct port ${check} of the health check, or open it. ${name} answers ${status} on port ${client}`,
-    status: `If ${name} should get clients, allow status ${status} in http-check expect`,
+  const answers: string = `${code} to its ${check}, but ${status} to ${client}`
+  const seen: Record<HealthCheckContrast['of'], string> = {
+    request: answers,
+    path: answers,
+    port: `${status} on port ${client}, but the health check uses port ${check}`,
+    status: `${status}, which http-check expect does not allow`,
   }
-  return fix(texts[of])
+  return fix(
+    `If the health check has worked before, repair ${name}. Otherwise correct the health check. ${name} answers ${seen[of]}`,
+  )
 }
 
 /** Returns the hint for a backend that is down. It also covers the servers in `all` that have the same defect. */

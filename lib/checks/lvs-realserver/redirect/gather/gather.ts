@@ -88,15 +88,8 @@ export async function gatherRedirects(
     if (isTrusted) found.set(target, { port: isUsual ? socket?.port : target.checkPort })
     if (isOtherPort && (isUsual || isLikely)) otherPorts[target.service?.port ?? 0] = socket.port
   }
-  const complete = (target: ForwardedService): ForwardedService => {
-    if (found.has(target)) return { ...target, redirect: found.get(target) }
-    const port = rest.find(each => each.target === target && each.isUsual)?.socket?.port
-    return lacksVip(target) && port !== undefined && port !== target.service?.port
-      ? { ...target, similarPort: port }
-      : target
-  }
   return {
-    targets: targets.map(complete),
+    targets: targets.map(target => (found.has(target) ? { ...target, redirect: found.get(target) } : target)),
     doubt: doubted.length === 0 ? undefined : { dropped, otherPorts },
   }
 }

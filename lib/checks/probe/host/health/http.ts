@@ -2,7 +2,7 @@
 
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatSize } from '@lvs/plugin/text'
-import { elsewhere, fix, inspect } from '#core/action.ts'
+import { elsewhere, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { maskSecrets } from '#parsers/keepalived/file/secrets.ts'
 import type { CheckerUrl, HealthCheckRequest } from '#parsers/keepalived/model.ts'
@@ -98,7 +98,7 @@ async function judgePage(
     const advice = `On ${host}, check that the program on port ${port} reads the whole request before it closes. Otherwise the kernel sends a reset`
     return {
       ...fail('answers, but ends with a TCP reset', 'closed'),
-      hint: [elsewhere(fix(advice))],
+      hint: [elsewhere(inspect(advice))],
     }
   }
   if (status === undefined) {
