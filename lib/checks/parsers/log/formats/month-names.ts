@@ -1,183 +1,95 @@
 /**
- * What `date +%b` prints in all locales of glibc 2.36, in lower case and without dots. Intl has other abbreviations.
- * A locale has no row if it counts its months, or if other rows contain its names.
+ * What `date +%b` prints for each month in the locales of glibc 2.36, in lower case and without dots. Intl has other abbreviations.
+ * Locales that count their months are left out. A comma or a line break separates the names.
  */
-export const monthNames: Readonly<Record<string, string>> = {
-  aa_DJ: 'qun,nah,cig,agd,cax,qas,qad,leq,way,dit,xim,kax',
-  ab_GE: 'ажь,жәаб,хәажә,мш,лаҵ,рашә,ԥхынгә,нанҳә,цәыб,жьҭ,абҵ,ԥхынҷ',
-  af_ZA: 'jan,feb,mrt,apr,mei,jun,jul,aug,sep,okt,nov,des',
-  agr_PE: 'pet,kup,uya,tay,keg,teg,kun,yag,dait,ipam,shin,sak',
-  ak_GH: 's-ɔ,k-ɔ,e-ɔ,e-o,e-k,o-a,a-k,d-ɔ,f-ɛ,ɔ-a,ɔ-o,m-ɔ',
-  am_ET: 'ጃንዩ,ፌብሩ,ማርች,ኤፕረ,ሜይ,ጁን,ጁላይ,ኦገስ,ሴፕቴ,ኦክተ,ኖቬም,ዲሴም',
-  an_ES: 'chi,feb,mar,abr,may,chn,chl,ago,set,oct,nov,avi',
-  anp_IN: 'जनवरी,फरवरी,मार्च,अप्रैल,मई,जून,जुलाई,अगस्त,सितंबर,अक्टूबर,नवंबर,दिसंबर',
-  ar_DZ: 'جانفي,فيفري,مارس,أفريل,ماي,جوان,جويلية,أوت,سبتمبر,أكتوبر,نوفمبر,ديسمبر',
-  ar_EG: 'ينا,فبر,مار,أبر,ماي,يون,يول,أغس,سبت,أكت,نوف,ديس',
-  ar_JO: 'كانون الثاني,شباط,آذار,نيسان,أيار,حزيران,تموز,آب,أيلول,تشرين الأول,تشرين الثاني,كانون الأول',
-  ar_MA: 'يناير,فبراير,مارس,أبريل,ماي,يونيو,يوليوز,غشت,شتنبر,أكتوبر,نونبر,دجنبر',
-  ar_SA: 'يناير,فبراير,مارس,أبريل,مايو,يونيو,يوليو,أغسطس,سبتمبر,أكتوبر,نوفمبر,ديسمبر',
-  as_IN: 'জানু,ফেব্ৰু,মাৰ্চ,এপ্ৰিল,মে,জুন,জুলাই,আগ,সেপ্ট,অক্টো,নভে,ডিসে',
-  ast_ES: 'xin,feb,mar,abr,may,xun,xnt,ago,set,och,pay,avi',
-  ayc_PE: 'ini,phi,mar,awr,may,jun,jul,awu,sit,ukt,nuw,ris',
-  az_AZ: 'yan,fev,mar,apr,may,i̇yn,i̇yl,avq,sen,okt,noy,dek',
-  az_IR: 'ژانویه,فوریه,مارس,آوریل,مئی,ژوئن,جولای,آقۇست,سپتامبر,اوْکتوْبر,نوْوامبر,دسامبر',
-  be_BY: 'сту,лют,сак,кра,мая,чэр,ліп,жні,вер,кас,ліс,сне',
-  be_BY_latin: 'stu,lut,sak,kra,maj,čer,lip,žni,vie,kas,lis,śni',
-  bem_ZM: 'jan,feb,mac,epr,mei,jun,jul,oga,sep,okt,nov,dis',
-  bg_BG: 'яну,фев,мар,апр,май,юни,юли,авг,сеп,окт,ное,дек',
-  bho_IN: 'जनवरी,फरवरी,मार्च,अप्रैल,मई,जून,जुलाई,अगस्त,सितम्बर,अक्टूबर,नवम्बर,दिसम्बर',
-  bi_VU: 'jan,feb,maj,epr,mei,jun,jul,ogs,sep,okt,nov,dis',
-  bn_BD: 'জানু,ফেব,মার্চ,এপ্রিল,মে,জুন,জুলাই,আগস্ট,সেপ্টেম্বর,অক্টোবর,নভেম্বর,ডিসেম্বর',
-  bo_CN: 'ཟླ་༡,ཟླ་༢,ཟླ་༣,ཟླ་༤,ཟླ་༥,ཟླ་༦,ཟླ་༧,ཟླ་༨,ཟླ་༩,ཟླ་༡༠,ཟླ་༡༡,ཟླ་༡༢',
-  br_FR: 'gen,cʼhw,meu,ebr,mae,mezh,gou,eos,gwe,her,du,ker',
-  brx_IN: 'जानुवारी,फेब्रुवारी,मार्स,एप्रिल,मे,जुन,जुलाइ,आगस्थ,सेबथेज्ब़र,अखथबर,नबेज्ब़र,दिसेज्ब़र',
-  byn_ER: 'ልደት,ካብኽ,ክብላ,ፋጅኺ,ክቢቅ,ም/ት,ኰር,ማርያ,ያኸኒ,መተሉ,ም/ም,ተሕሳ',
-  ca_ES: 'de gen,de febr,de març,d’abr,de maig,de juny,de jul,d’ag,de set,d’oct,de nov,de des',
-  chr_US: 'ꭴꮓ,ꭷꭶ,ꭰꮕ,ꭷꮼ,ꭰꮒ,ꮥꭽ,ꭻᏸ,ꭶꮆ,ꮪꮅ,ꮪꮒ,ꮕꮣ,ꭵꮝ',
-  ckb_IQ: 'کا٢,شوب,ئاز,نیس,ئای,حوز,تەم,ئاب,ئەی,تش١,تش٢,کا١',
-  cs_CZ: 'led,úno,bře,dub,kvě,čen,čec,srp,zář,říj,lis,pro',
-  csb_PL: 'stë,gro,str,łżë,maj,cze,lëp,zél,séw,ruj,lës,gòd',
-  cv_RU: 'kăr,nar,puš,aka,şu,şĕr,ută,şur,avă,jup,cük,raš',
-  cy_GB: 'ion,chw,maw,ebr,mai,meh,gor,aws,med,hyd,tach,rha',
-  da_DK: 'jan,feb,mar,apr,maj,jun,jul,aug,sep,okt,nov,dec',
-  de_AT: 'jän,feb,mär,apr,mai,jun,jul,aug,sep,okt,nov,dez',
-  de_DE: 'jan,feb,mär,apr,mai,jun,jul,aug,sep,okt,nov,dez',
-  doi_IN: 'जनवरी,फरवरी,मार्च,एप्रैल,मेई,जून,जूलै,अगस्त,सितंबर,अक्तूबर,नवंबर,दिसंबर',
-  dsb_DE: 'jan,feb,měr,apr,maj,jun,jul,awg,sep,okt,now,dec',
-  dv_MV: 'ޖެނުއަރީ,ފެބްރުއަރީ,މާރޗް,އެޕްރީލް,މެއި,ޖޫން,ޖުލައި,އޮގަސްޓް,ސެޕްޓެންބަރ,އޮކްޓޫބަރ,ނޮވެންބަރ,ޑިސެންބަރ',
-  el_GR: 'ιαν,φεβ,μαρ,απρ,μαΐ,ιουν,ιουλ,αυγ,σεπ,οκτ,νοε,δεκ',
-  en_US: 'jan,feb,mar,apr,may,jun,jul,aug,sep,oct,nov,dec',
-  eo: 'jan,feb,mar,apr,maj,jun,jul,aŭg,sep,okt,nov,dec',
-  es_ES: 'ene,feb,mar,abr,may,jun,jul,ago,sep,oct,nov,dic',
-  es_PE: 'ene,feb,mar,abr,may,jun,jul,ago,set,oct,nov,dic',
-  et_EE: 'jaan,veebr,märts,apr,mai,juuni,juuli,aug,sept,okt,nov,dets',
-  eu_ES: 'urt,ots,mar,api,mai,eka,uzt,abu,ira,urr,aza,abe',
-  fa_IR: 'ژانویه,فوریه,مارس,آوریل,مه,ژوئن,ژوئیه,اوت,سپتامبر,اكتبر,نوامبر,دسامبر',
-  ff_SN: 'sii,col,mbo,see,duu,kor,mor,juk,slt,yar,jol,bow',
-  fi_FI: 'tammi,helmi,maalis,huhti,touko,kesä,heinä,elo,syys,loka,marras,joulu',
-  fil_PH: 'ene,peb,mar,abr,may,hun,hul,ago,set,okt,nob,dis',
-  fr_CH: 'jan,fév,mar,avr,mai,jun,jui,aoû,sep,oct,nov,déc',
-  fr_FR: 'janv,févr,mars,avril,mai,juin,juil,août,sept,oct,nov,déc',
-  fur_IT: 'zen,fev,mar,avr,mai,jug,lui,avo,set,otu,nov,dic',
-  fy_DE: 'jan,feb,moz,apr,mai,jun,jul,aug,sep,okt,now,dez',
-  ga_IE: 'ean,feabh,márta,aib,beal,meith,iúil,lún,mfómh,dfómh,samh,noll',
-  gd_GB: 'faoi,gearr,màrt,gibl,cèit,ògmh,iuch,lùna,sult,dàmh,samh,dùbh',
-  gez_ER: 'ጠሐረ,ከተተ,መገበ,አኀዘ,ግንባ,ሠንየ,ሐመለ,ነሐሰ,ከረመ,ጠቀመ,ኀደረ,ኀሠሠ',
-  gl_ES: 'xan,feb,mar,abr,mai,xuñ,xul,ago,set,out,nov,dec',
-  gu_IN: 'જાન્યુ,ફેબ્રુ,માર્ચ,એપ્રિલ,મે,જૂન,જુલાઈ,ઑગસ્ટ,સપ્ટે,ઑક્ટો,નવે,ડિસે',
-  gv_GB:
-    'j-guer,t-arree,mayrnt,avrril,boaldyn,m-souree,j-souree,luanistyn,m-fouyir,j-fouyir,mhouney,mnollick',
-  ha_NG: 'jan,fab,mar,afi,may,yun,yul,agu,sat,okt,nuw,dis',
-  he_IL: 'ינו,פבר,מרץ,אפר,מאי,יונ,יול,אוג,ספט,אוק,נוב,דצמ',
-  hi_IN: 'जन॰,फ़र॰,मार्च,अप्रैल,मई,जून,जुल॰,अग॰,सित॰,अक्तू॰,नव॰,दिस॰',
-  hne_IN: 'जन,फर,मार्च,अप,मई,जून,जुला,अग,सित,अकटू,नव,दिस',
-  hr_HR: 'sij,velj,ožu,tra,svi,lip,srp,kol,ruj,lis,stu,pro',
-  hsb_DE: 'jan,feb,měr,apr,mej,jun,jul,awg,sep,okt,now,dec',
-  ht_HT: 'jan,fev,mas,avr,me,jen,jiy,out,sep,okt,nov,des',
-  hu_HU: 'jan,febr,márc,ápr,máj,jún,júl,aug,szept,okt,nov,dec',
-  hy_AM: 'հնվ,փտր,մար,ապր,մայ,հնս,հլս,օգս,սեպ,հոկ,նմբ,դեկ',
-  id_ID: 'jan,feb,mar,apr,mei,jun,jul,agu,sep,okt,nov,des',
-  ig_NG: 'jen,feb,maa,epr,mee,juu,jul,ọgọ,sep,ọkt,nov,dis',
-  ik_CA: 'sñt,sñs,pan,qil,sup,iġñ,itc,tiñ,ami,sik,nip,siq',
-  is_IS: 'jan,feb,mar,apr,maí,jún,júl,ágú,sep,okt,nóv,des',
-  it_IT: 'gen,feb,mar,apr,mag,giu,lug,ago,set,ott,nov,dic',
-  iu_CA: 'ᔮᓄ,ᕕᕗ,ᒪᔅ,ᐃᐳ,ᒪᐃ,ᔪᓂ,ᔪᓚ,ᐊᒋ,ᓯᑎ,ᐊᑦ,ᓄᕕ,ᑎᓯ',
-  ka_GE: 'იან,თებ,მარ,აპრ,მაი,ივნ,ივლ,აგვ,სექ,ოქტ,ნოე,დეკ',
-  kab_DZ: 'yen,fur,meɣ,yeb,may,yun,yul,ɣuc,cte,tub,wam,duj',
-  kk_KZ: 'қаң,ақп,нау,сәу,мам,мау,шіл,там,қыр,қаз,қар,жел',
-  km_KH: '១,២,៣,៤,៥,៦,៧,៨,៩,១០,១១,១២',
-  kn_IN: 'ಜನ,ಫೆಬ್ರ,ಮಾರ್ಚ್,ಏಪ್ರಿ,ಮೇ,ಜೂನ್,ಜುಲೈ,ಆ,ಸೆಪ್ಟೆಂ,ಅಕ್ಟೋ,ನವೆಂ,ಡಿಸೆಂ',
-  kok_IN: 'जानेवारी,फेब्रुवारी,मार्च,एप्रिल,मे,जून,जुलै,ओगस्ट,सेप्टेंबर,ओक्टोबर,नोव्हेंबर,डिसेंबर',
-  ks_IN: 'جنؤری,فرؤری,مارٕچ,اپریل,میٔ,جوٗن,جوٗلایی,اگست,ستمبر,اکتوٗبر,نومبر,دسمبر',
-  ks_IN_devanagari: 'जनवरी,फ़रवरी,मार्च,अप्रेल,मई,जून,जुलाई,अगस्त,सितम्बर,अक्टूबर,नवम्बर,दिसम्बर',
-  ku_TR: 'çil,sib,ada,nîs,gul,hez,tîr,teb,îlo,cot,mij,kan',
-  kw_GB: 'gen,hwe,meu,ebr,me,met,gor,est,gwn,hed,du,kev',
-  lb_LU: 'jan,feb,mäe,abr,mee,jun,jul,aug,sep,okt,nov,dez',
-  lg_UG: 'jan,feb,mar,apu,maa,juu,jul,agu,seb,oki,nov,des',
-  li_BE: 'jan,fib,mie,epr,mei,jun,jul,aug,sep,okt,nov,des',
-  lij_IT: 'zen,fev,mar,arv,maz,zûg,lûg,ago,set,ött,nov,dix',
-  ln_CD: 'yan,fbl,msi,apl,mai,yun,yul,agt,stb,ɔtb,nvb,dsb',
-  lo_LA: 'ມກ,ກພ,ມນ,ມສ,ພພ,ມິຖ,ກລ,ສຫ,ກຍ,ຕລ,ພຈ,ທວ',
-  lt_LT: 'saus,vas,kov,bal,geg,birž,liep,rugp,rugs,spal,lapkr,gruod',
-  lv_LV: 'jan,feb,mar,apr,mai,jūn,jūl,aug,sep,okt,nov,dec',
-  lzh_TW: '一,二,三,四,五,六,七,八,九,十,十一,十二',
-  mai_IN: 'बैसाख,जेठ,अषाढ़,सावोन,भादो,आसिन,कातिक,अगहन,पूस,माघ,फागुन,चैति',
-  mfe_MU: 'zan,fev,mar,avr,me,zin,zil,out,sep,okt,nov,des',
-  mg_MG: 'jan,feb,mar,apr,mey,jon,jol,aog,sep,okt,nov,des',
-  mhr_RU: 'шрк,пгж,ӱрн,вшр,ага,пдш,срм,срл,идм,шыж,клм,тел',
-  mi_NZ: 'kohi,hui,pou,pae,hara,pipi,hōngoi,here,mahu,whi-nu,whi-ra,haki',
-  miq_NI:
-    'siakwa kati,kuswa kati,kakamuk kati,lî wainhka kati,lih mairin kati,lî kati,pastara kati,sikla kati,wîs kati,waupasa kati,yahbra kati,trisu kati',
-  mjw_IN: 'ark,thang,the,jang,aru,vos,jak,pai,chi,phe,phai,mati',
-  mk_MK: 'јан,фев,мар,апр,мај,јун,јул,авг,сеп,окт,ное,дек',
-  ml_IN: 'ജനു,ഫെബ്രു,മാർ,ഏപ്രി,മേയ്,ജൂൺ,ജൂലൈ,ഓഗ,സെപ്റ്റം,ഒക്ടോ,നവം,ഡിസം',
-  mni_IN: 'জান,ফেব,মার,এপ্রি,মে,জুন,জুল,আগ,সেপ,ওক্ত,নবে,ডিস',
-  mnw_MM: 'ဂျာန်,ဝှေဝ်,မာတ်,အေ,မေ,ဂျုန်,ဂျူ,အဝ်,သိပ်,အံက်,နဝ်,ဒဳ',
-  mr_IN: 'जाने,फेब्रु,मार्च,एप्रि,मे,जून,जुलै,ऑग,सप्टें,ऑक्टो,नोव्हें,डिसें',
-  ms_MY: 'jan,feb,mac,apr,mei,jun,jul,ogos,sep,okt,nov,dis',
-  mt_MT: 'jan,fra,mar,apr,mej,ġun,lul,aww,set,ott,nov,diċ',
-  my_MM: 'ဇန်,ဖေ,မတ်,ဧပြီ,မေ,ဇွန်,ဇူ,ဩ,စက်,အောက်,နို,ဒီ',
-  nb_NO: 'jan,feb,mars,april,mai,juni,juli,aug,sep,okt,nov,des',
-  ne_NP: 'जन,फेब्रुअरी,मार्च,अप्रिल,मे,जुन,जुलाई,अगस्ट,सेप्टेम्बर,अक्टोबर,नोभेम्बर,डिसेम्बर',
-  niu_NU: 'ian,fep,mas,ape,me,iun,iul,aok,sep,oke,nov,tes',
-  nr_ZA: 'jan,feb,mat,apr,mey,jun,jul,arh,sep,okt,usi,dis',
-  nso_ZA: 'jan,feb,mat,apr,mei,jun,jul,ago,set,okt,nof,dis',
-  oc_FR: 'gen,febr,març,abr,mai,junh,jul,ago,set,oct,nov,dec',
-  om_ET: 'ama,gur,bit,elb,cam,wax,ado,hag,ful,onk,sad,mud',
-  or_IN: 'ଜାନୁଆରୀ,ଫେବୃଆରୀ,ମାର୍ଚ୍ଚ,ଅପ୍ରେଲ,ମଇ,ଜୁନ,ଜୁଲାଇ,ଅଗଷ୍ଟ,ସେପ୍ଟେମ୍ବର,ଅକ୍ଟୋବର,ନଭେମ୍ବର,ଡିସେମ୍ବର',
-  pa_IN: 'ਜਨ,ਫ਼ਰ,ਮਾਰਚ,ਅਪ੍ਰੈ,ਮਈ,ਜੂਨ,ਜੁਲਾ,ਅਗ,ਸਤੰ,ਅਕਤੂ,ਨਵੰ,ਦਸੰ',
-  pa_PK: 'جنوري,فروري,مارچ,اپريل,مٓی,جون,جولاي,اگست,ستمبر,اكتوبر,نومبر,دسمبر',
-  pap_AW: 'yan,feb,mar,apr,mei,yün,yül,oug,sèp,okt,nov,des',
-  pl_PL: 'sty,lut,mar,kwi,maj,cze,lip,sie,wrz,paź,lis,gru',
-  ps_AF: 'جنوري,فبروري,مارچ,اپریل,مۍ,جون,جولای,اګست,سپتمبر,اکتوبر,نومبر,دسمبر',
-  quz_PE: 'ini,phi,mar,awr,may,hun,hul,agu,sip,ukt,nuw,tis',
-  raj_IN: 'जन,फर,मार्च,अप्रै,मई,जून,जुल,अग,सित,अक्टू,नव,दिस',
-  rif_MA: 'yen,feb,mar,yeb,may,yun,yul,ɣuc,cut,kṭu,nuv,duj',
-  ro_RO: 'ian,feb,mar,apr,mai,iun,iul,aug,sep,oct,nov,dec',
-  ru_RU: 'янв,фев,мар,апр,мая,июн,июл,авг,сен,окт,ноя,дек',
-  rw_RW: 'mut,gas,wer,mat,gic,kam,nya,kan,nze,ukw,ugu,uku',
-  sah_RU: 'тохс,олун,кул,муус,ыам,бэс,от,атыр,бал,алт,сэт,ахс',
-  sc_IT: 'ghe,fre,mar,abr,maj,làm,arg,aus,cab,lad,onn,nad',
-  sd_IN: 'جنوري,فبروري,مارچ,اپريل,مي,جون,جولاءِ,آگسٽ,سيپٽيمبر,آڪٽوبر,نومبر,ڊسمبر',
-  sd_IN_devanagari: 'जनवरी,फबरवरी,मार्चि,अप्रेल,मे,जूनि,जूलाइ,आगस्टु,सेप्टेंबरू,आक्टूबरू,नवंबरू,ॾिसंबरू',
-  se_NO: 'ođđj,guov,njuk,cuoŋ,mies,geas,suoi,borg,čakč,golg,skáb,juov',
-  sgs_LT: 'sau,vas,kuo,bal,geg,bėr,lëp,rgp,sie,spa,lap,grd',
-  shn_MM: 'လိူၼ်ၵမ်,လိူၼ်သၢမ်,လိူၼ်သီႇ,လိူၼ်ႁႃႈ,လိူၼ်ႁူၵ်း,လိူၼ်ၸဵတ်း,လိူၼ်ပႅတ်ႇ,လိူၼ်ၵဝ်ႈ,လိူၼ်သိပ်း,လိူၼ်သိပ်းဢဵတ်း,လိူၼ်သိပ်းသွင်,လိူၼ်ၸဵင်',
-  shs_CA: 'kwe,tsi,sqe,éwt,ell,tsp,tqw,ct̓é,qel,wél,u7l,tet',
-  si_LK: 'ජන,පෙබ,මාර්,අප්\u200dරි,මැයි,ජූනි,ජූලි,අගෝ,සැප්,ඔක්,නෙවැ,දෙසැ',
-  sl_SI: 'jan,feb,mar,apr,maj,jun,jul,avg,sep,okt,nov,dec',
-  so_DJ: 'kob,lab,sad,afr,sha,lix,tod,sid,sag,tob,kit,lit',
-  sq_AL: 'jan,shk,mar,pri,maj,qer,kor,gsh,sht,tet,nën,dhj',
-  sr_RS: 'јан,феб,мар,апр,мај,јун,јул,авг,сеп,окт,нов,дец',
-  ss_ZA: 'bhi,van,vul,mab,khk,nhl,kho,ngc,nyo,imp,lwe,ngo',
-  st_ZA: 'phe,hla,tlh,mme,mot,jan,upu,pha,leo,mph,pud,tsh',
-  syr: '܏ܟܢ ܏ܒ,ܫܒܛ,ܐܕܪ,ܢܝܣܢ,ܐܝܪ,ܚܙܝܪܢ,ܬܡܘܙ,ܐܒ,ܐܝܠܘܠ,܏ܬܫ ܏ܐ,܏ܬܫ ܏ܒ,܏ܟܢ ܏ܐ',
-  szl_PL: 'sty,lut,mar,kwi,moj,czy,lip,sie,wrz,paź,lis,gru',
-  ta_IN: 'ஜன,பிப்,மார்,ஏப்,மே,ஜூன்,ஜூலை,ஆக,செப்,அக்,நவ,டிச',
-  tcy_IN: 'ಜ,ಫೆ,ಮಾ,ಏ,ಮೇ,ಜೂ,ಜು,ಆ,ಸೆ,ಅ,ನ,ಡಿ',
-  te_IN: 'జన,ఫిబ్ర,మార్చి,ఏప్రి,మే,జూన్,జులై,ఆగ,సెప్టెం,అక్టో,నవం,డిసెం',
-  th_TH: 'มค,กพ,มีค,เมย,พค,มิย,กค,สค,กย,ตค,พย,ธค',
-  ti_ER: 'ጥሪ,ለካቲ,መጋቢ,ሚያዝ,ግንቦ,ሰነ,ሓምለ,ነሓሰ,መስከ,ጥቅም,ሕዳር,ታሕሳ',
-  tk_TM: 'ýan,few,mar,apr,maý,iýn,iýl,awg,sen,okt,noý,dek',
-  tn_ZA: 'fer,tlh,mop,mor,mot,see,phu,pha,lwe,dip,ngw,sed',
-  to_TO: 'sān,fēp,maʻa,ʻepe,mē,sun,siu,ʻaok,sep,ʻoka,nōv,tīs',
-  tr_TR: 'oca,şub,mar,nis,may,haz,tem,ağu,eyl,eki,kas,ara',
-  ts_ZA: "sun,yan,kul,dzi,mud,kho,maw,mha,ndz,nhl,huk,n'w",
-  tt_RU: 'гыйн,фев,мар,апр,май,июнь,июль,авг,сент,окт,нояб,дек',
-  tt_RU_iqtelif: 'ğın,fiw,mar,apr,may,yün,yül,awg,sin,ükt,noy,dik',
-  ug_CN: 'يانۋار,فېۋرال,مارت,ئاپرېل,ماي,ئىيۇن,ئىيۇل,ئاۋغۇست,سېنتەبىر,ئۆكتەبىر,نويابىر,دېكابىر',
-  uk_UA: 'січ,лют,бер,кві,тра,чер,лип,сер,вер,жов,лис,гру',
-  unm_US: 'eni,chk,xam,kwe,tai,nip,lai,win,tah,puk,kun,mux',
-  ur_PK: 'جنوری,فروری,مارچ,اپریل,مئی,جون,جولائی,اگست,ستمبر,اکتوبر,نومبر,دسمبر',
-  uz_UZ: 'yan,fev,mar,apr,may,iyn,iyl,avg,sen,okt,noy,dek',
-  ve_ZA: 'pha,luh,fam,lam,shu,lwi,lwa,ngu,khu,tsh,ḽar,nye',
-  wa_BE: 'dja,fev,mås,avr,may,djn,djl,awo,set,oct,nôv,dec',
-  wae_CH: 'jen,hor,mär,abr,mei,brá,hei,öig,her,wím,win,chr',
-  wo_SN: 'san,fee,mar,awr,me,suw,sul,uut,sep,okt,now,des',
-  xh_ZA: 'mqu,mdu,kwi,tsh,can,sil,kha,thu,msi,dwa,nka,mng',
-  yi_US: 'יאַנ,פֿעב,מאַר,אַפּר,מײַ,יונ,יול,אױג,סעפּ,אָקט,נאָװ,דעצ',
-  yo_NG: 'ṣẹ́rẹ́,èrèlè,ẹrẹ̀nà,ìgbé,ẹ̀bibi,òkúdu,agẹmọ,ògún,owewe,ọ̀wàrà,bélú,ọ̀pẹ̀',
-  yuw_PG: 'jen,feb,mas,epr,mei,jun,jul,ögu,sep,ökt,nöw,dis',
-  zh_SG: '一月,二月,三月,四月,五月,六月,七月,八月,九月,十月,十一月,十二月',
-  zu_ZA: 'jan,feb,mas,eph,mey,jun,jul,aga,sep,okt,nov,dis',
-}
+export const monthNames: readonly string[] = [
+  // January
+  `ama,ark,bhi,chi,de gen,dja,ean,ene,eni,faoi,fer,gen,ghe,ian,ini,ion,j-guer,jaan,jan,janv,jen,jän
+kob,kohi,kwe,kăr,led,mqu,mut,oca,ođđj,pet,pha,phe,qun,s-ɔ,san,sau,saus,siakwa kati,sii,sij,stu
+sty,stë,sun,sñt,sān,tammi,urt,xan,xin,yan,yen,zan,zen,çil,ýan,ğın,ιαν,ажь,гыйн,сту,січ,тохс,шрк
+янв,яну,јан,қаң,հնվ,יאַנ,ינו,جانفي,جنؤری,جنوري,جنوری,كانون الثاني,يانۋار,ينا,يناير,ژانویه,کا٢
+܏ܟܢ ܏ܒ,ޖެނުއަރީ,जन,जनवरी,जन॰,जानुवारी,जाने,जानेवारी,बैसाख,জান,জানু,ਜਨ,જાન્યુ,ଜାନୁଆରୀ,ஜன,జన,ಜ,ಜನ
+ജനു,ජන,มค,ມກ,ཟླ་༡,ဂျာန်,ဇန်,လိူၼ်ၵမ်,იან,ልደት,ጃንዩ,ጠሐረ,ጥሪ,ᔮᓄ,១,ṣẹ́rẹ́,一,一月,ꭴꮓ`,
+  // February
+  `chk,chw,col,cʼhw,de febr,fab,fbl,feabh,feb,febr,fee,fep,fev,few,fib,fiw,fra,fre,fur,fév,févr,fēp
+gas,gearr,gro,guov,gur,helmi,hla,hor,hui,hwe,k-ɔ,kup,kuswa kati,lab,luh,lut,mdu,nah,nar,ots,peb
+phi,shk,sib,sñs,t-arree,thang,tlh,tsi,van,vas,veebr,velj,yan,èrèlè,úno,şub,φεβ,ақп,жәаб,лют,олун
+пгж,феб,фев,փտր,פֿעב,פבר,شباط,شوب,فبر,فبراير,فبروري,فرؤری,فروري,فروری,فوریه,فيفري,فېۋرال,ܫܒܛ
+ފެބްރުއަރީ,जेठ,फबरवरी,फर,फरवरी,फ़रवरी,फ़र॰,फेब्रु,फेब्रुअरी,फेब्रुवारी,ফেব,ফেব্ৰু,ਫ਼ਰ,ફેબ્રુ
+ଫେବୃଆରୀ,பிப்,ఫిబ్ర,ಫೆ,ಫೆಬ್ರ,ഫെബ്രു,පෙබ,กพ,ກພ,ཟླ་༢,ဖေ,လိူၼ်သၢမ်,ဝှေဝ်,თებ,ለካቲ,ከተተ,ካብኽ,ፌብሩ,ᕕᕗ,២,二
+二月,ꭷꭶ`,
+  // March
+  `ada,bit,bře,cig,de març,e-ɔ,fam,kakamuk kati,kov,kul,kuo,kwi,maa,maalis,mac,maj,mar,mars,març
+mas,mat,maw,mayrnt,maʻa,mbo,meu,meɣ,mie,mop,moz,mrt,msi,màrt,márc,márta,mäe,mär,märts,mås,měr
+njuk,ožu,pan,pou,puš,sad,sak,sqe,str,the,tlh,uya,vul,wer,xam,μαρ,бер,кул,мар,нау,сак,хәажә,ӱрн
+մար,מאַר,מרץ,آذار,ئاز,مار,مارت,مارس,مارٕچ,مارچ,ܐܕܪ,މާރޗް,अषाढ़,मार्च,मार्चि,मार्स,মার,মার্চ
+মাৰ্চ,ਮਾਰਚ,માર્ચ,ମାର୍ଚ୍ଚ,மார்,మార్చి,ಮಾ,ಮಾರ್ಚ್,മാർ,මාර්,มีค,ມນ,ཟླ་༣,မတ်,မာတ်,လိူၼ်သီႇ,მარ,መገበ
+መጋቢ,ማርች,ክብላ,ᒪᔅ,៣,ẹrẹ̀nà,三,三月,ꭰꮕ`,
+  // April
+  `abr,afi,afr,agd,aib,aka,ape,api,apl,apr,april,apu,arv,avr,avril,avrril,awr,bal,cuoŋ,dub,dzi
+d’abr,e-o,ebr,elb,eph,epr,gibl,huhti,jang,kra,kwe,kwi,lam,lî wainhka kati,mab,mat,mme,mor,nis
+nîs,pae,pri,qil,see,tay,tra,tsh,yeb,ápr,éwt,ìgbé,łżë,ʻepe,απρ,апр,вшр,кві,кра,муус,мш,сәу,ապր
+אַפּר,אפר,آوریل,أبر,أبريل,أفريل,ئاپرېل,اپريل,اپریل,نيسان,نیس,ܢܝܣܢ,އެޕްރީލް,अप,अप्रिल,अप्रेल
+अप्रै,अप्रैल,एप्रि,एप्रिल,एप्रैल,सावोन,এপ্রি,এপ্রিল,এপ্ৰিল,ਅਪ੍ਰੈ,એપ્રિલ,ଅପ୍ରେଲ,ஏப்,ఏప్రి,ಏ,ಏಪ್ರಿ
+ഏപ്രി,අප්‍රි,เมย,ມສ,ཟླ་༤,လိူၼ်ႁႃႈ,အေ,ဧပြီ,აპრ,ሚያዝ,አኀዘ,ኤፕረ,ፋጅኺ,ᐃᐳ,៤,四,四月,ꭷꮼ`,
+  // May
+  `aru,beal,boaldyn,cam,can,cax,cèit,de maig,duu,e-k,ell,geg,gic,gul,hara,keg,khk,kvě
+lih mairin kati,maa,mae,mag,mai,maj,may,maz,maí,maý,me,mee,mei,mej,mey,mies,moj,mot,mud,máj,mē
+sha,shu,sup,svi,tai,touko,şu,μαΐ,ага,лаҵ,май,мам,мая,мај,тра,ыам,մայ,מאי,מײַ,أيار,ئای,مئی,ماي
+مايو,مه,مي,مٓی,میٔ,مۍ,ܐܝܪ,މެއި,भादो,मई,मे,मेई,মে,ਮਈ,મે,ମଇ,மே,మే,ಮೇ,മേയ്,මැයි,พค,ພພ,ཟླ་༥,မေ
+လိူၼ်ႁူၵ်း,მაი,ሜይ,ክቢቅ,ግንባ,ግንቦ,ᒪᐃ,៥,ẹ̀bibi,五,五月,ꭰꮒ`,
+  // June
+  `birž,brá,bėr,chn,cze,czy,de juny,djn,eka,geas,giu,haz,hez,hun,iun,iyn,iýn,iġñ,i̇yn,jan,jen,jon
+jug,juin,jun,junh,juni,juu,juuni,jún,jūn,kam,kesä,kho,kor,lip,lix,lwi,làm,lî kati,m-souree,meh
+meith,met,mezh,nhl,nip,o-a,pipi,qas,qer,see,sil,sun,suw,teg,tsp,vos,wax,xun,xuñ,yun,yün,zin,zûg
+ògmh,òkúdu,čen,čer,ġun,şĕr,ιουν,бэс,июн,июнь,мау,пдш,рашә,чер,чэр,юни,јун,հնս,יונ,ئىيۇن,جوان,جون
+جوٗن,حزيران,حوز,يون,يونيو,ژوئن,ܚܙܝܪܢ,ޖޫން,आसिन,जुन,जून,जूनि,জুন,ਜੂਨ,જૂન,ଜୁନ,ஜூன்,జూన్,ಜೂ,ಜೂನ್
+ജൂൺ,ජූනි,มิย,ມິຖ,ཟླ་༦,ဂျုန်,ဇွန်,လိူၼ်ၸဵတ်း,ივნ,ም/ት,ሠንየ,ሰነ,ጁን,ᔪᓂ,៦,六,六月,ꮥꭽ`,
+  // July
+  `a-k,ado,agẹmọ,arg,chl,de jul,djl,gor,gou,hei,heinä,hul,hōngoi,itc,iuch,iul,iyl,iúil,iýl,i̇yl
+j-souree,jak,jiy,jol,jui,juil,jul,juli,juuli,júl,jūl,kha,kho,kor,kun,lai,liep,lip,lug,lui,lul
+lwa,lëp,lûg,maw,mor,nya,pastara kati,phu,qad,siu,srp,sul,suoi,tem,tod,tqw,tîr,upu,ută,uzt,xnt
+xul,yul,yül,zil,čec,ιουλ,июл,июль,лип,ліп,от,срм,шіл,юли,јул,ԥхынгә,հլս,יול,ئىيۇل,تموز,تەم
+جولاءِ,جولائی,جولاي,جولای,جويلية,جوٗلایی,يول,يوليو,يوليوز,ژوئیه,ܬܡܘܙ,ޖުލައި,कातिक,जुल,जुला,जुलाइ
+जुलाई,जुलै,जुल॰,जूलाइ,जूलै,জুল,জুলাই,ਜੁਲਾ,જુલાઈ,ଜୁଲାଇ,ஜூலை,జులై,ಜು,ಜುಲೈ,ജൂലൈ,ජූලි,กค,ກລ,ཟླ་༧,ဂျူ
+ဇူ,လိူၼ်ပႅတ်ႇ,ივლ,ሐመለ,ሓምለ,ኰር,ጁላይ,ᔪᓚ,៧,七,七月,ꭻᏸ`,
+  // August
+  `abu,aga,ago,agt,agu,aog,aok,aoû,août,arh,aug,aus,avg,avo,avq,awg,awo,aws,awu,aww,ağu,aŭg,borg
+ct̓é,d-ɔ,d’ag,elo,eos,est,gsh,hag,here,juk,kan,kol,leq,luanistyn,lùna,lún,mha,ngc,ngu,oga,ogos
+ogs,oug,out,pai,pha,rgp,rugp,sid,sie,sikla kati,srp,teb,thu,tiñ,uut,win,yag,zél,ágú,ògún,ögu,öig
+şur,žni,ɣuc,ʻaok,αυγ,авг,атыр,жні,нанҳә,сер,срл,там,օգս,אוג,אױג,آب,آقۇست,آگسٽ,أغس,أغسطس,أوت,ئاب
+ئاۋغۇست,اوت,اګست,اگست,غشت,ܐܒ,އޮގަސްޓް,अग,अगस्ट,अगस्त,अगहन,अग॰,आगस्टु,आगस्थ,ऑग,ओगस्ट,আগ,আগস্ট,ਅਗ
+ઑગસ્ટ,ଅଗଷ୍ଟ,ஆக,ఆగ,ಆ,ഓഗ,අගෝ,สค,ສຫ,ཟླ་༨,လိူၼ်ၵဝ်ႈ,အဝ်,ဩ,აგვ,ማርያ,ነሐሰ,ነሓሰ,ኦገስ,ᐊᒋ,៨,ọgọ,八,八月,ꭶꮆ`,
+  // September
+  `ami,avă,cab,chi,cte,cut,dait,de set,eyl,f-ɛ,ful,gwe,gwn,her,ira,khu,leo,lwe,m-fouyir,mahu,med
+mfómh,msi,ndz,nyo,nze,owewe,qel,rugs,ruj,sag,sat,seb,sen,sep,sept,set,sht,sie,sin,sip,sit,slt
+stb,sult,syys,szept,sèp,séw,tah,vie,way,wrz,wîs kati,zář,îlo,čakč,σεπ,бал,вер,идм,сен,сент,сеп
+цәыб,қыр,սեպ,סעפּ,ספט,أيلول,ئەی,سبت,سبتمبر,ستمبر,سيپٽيمبر,سپتامبر,سپتمبر,سېنتەبىر,شتنبر,ܐܝܠܘܠ
+ސެޕްޓެންބަރ,पूस,सप्टें,सित,सितंबर,सितम्बर,सित॰,सेप्टेंबर,सेप्टेंबरू,सेप्टेम्बर,सेबथेज्ब़र,সেপ
+সেপ্ট,সেপ্টেম্বর,ਸਤੰ,સપ્ટે,ସେପ୍ଟେମ୍ବର,செப்,సెప్టెం,ಸೆ,ಸೆಪ್ಟೆಂ,സെപ്റ്റം,සැප්,กย,ກຍ,ཟླ་༩,စက်
+လိူၼ်သိပ်း,သိပ်,სექ,መስከ,ሴፕቴ,ከረመ,ያኸኒ,ᓯᑎ,៩,九,九月,ꮪꮅ`,
+  // October
+  `cot,dfómh,dip,dit,dwa,dàmh,d’oct,eki,golg,hed,her,hyd,imp,ipam,j-fouyir,jup,kas,kṭu,lad,lis,loka
+mph,nhl,och,oct,oke,oki,okt,onk,ott,otu,out,paź,phe,puk,ruj,sik,spa,spal,tet,tob,tsh,tub,ukt,ukw
+urr,waupasa kati,whi-nu,wél,wím,yar,ökt,ött,ükt,říj,ɔ-a,ɔtb,ʻoka,οκτ,алт,жов,жьҭ,кас,окт,шыж,қаз
+հոկ,אָקט,אוק,آڪٽوبر,أكت,أكتوبر,ئۆكتەبىر,اكتبر,اكتوبر,اوْکتوْبر,اکتوبر,اکتوٗبر,تشرين الأول,تش١
+܏ܬܫ ܏ܐ,އޮކްޓޫބަރ,अकटू,अक्टू,अक्टूबर,अक्टोबर,अक्तूबर,अक्तू॰,अखथबर,आक्टूबरू,ऑक्टो,ओक्टोबर,माघ
+অক্টো,অক্টোবর,ওক্ত,ਅਕਤੂ,ઑક્ટો,ଅକ୍ଟୋବର,அக்,అక్టో,ಅ,ಅಕ್ಟೋ,ഒക്ടോ,ඔක්,ตค,ຕລ,ཟླ་༡༠,လိူၼ်သိပ်းဢဵတ်း
+အောက်,အံက်,ოქტ,መተሉ,ኦክተ,ጠቀመ,ጥቅም,ᐊᑦ,១០,ọkt,ọ̀wàrà,十,十月,ꮪꮒ`,
+  // November
+  `aza,bélú,cük,de nov,du,huk,jol,kas,kit,kun,lap,lapkr,lis,lwe,lës,marras,mhouney,mij,ngw,nip,nka
+nob,nof,nov,now,noy,noý,nuv,nuw,nvb,nën,nóv,nôv,nöw,nōv,onn,pay,phai,pud,sad,samh,shin,skáb,stu
+tach,u7l,ugu,usi,wam,whi-ra,win,xim,yahbra kati,ɔ-o,νοε,абҵ,клм,лис,ліс,нов,ное,ноя,нояб,сэт,қар
+նմբ,נאָװ,נוב,تشرين الثاني,تش٢,نوامبر,نوف,نوفمبر,نومبر,نونبر,نويابىر,نوْوامبر,܏ܬܫ ܏ܒ,ނޮވެންބަރ
+नबेज्ब़र,नव,नवंबर,नवंबरू,नवम्बर,नव॰,नोभेम्बर,नोव्हें,नोव्हेंबर,फागुन,নবে,নভে,নভেম্বর,ਨਵੰ,નવે
+ନଭେମ୍ବର,நவ,నవం,ನ,ನವೆಂ,നവം,නෙවැ,พย,ພຈ,ཟླ་༡༡,နဝ်,နို,လိူၼ်သိပ်းသွင်,ნოე,ሕዳር,ም/ም,ኀደረ,ኖቬም,ᓄᕕ,១១,ḽar
+十一,十一月,ꮕꮣ`,
+  // December
+  `abe,ara,avi,bow,chr,de des,dec,dek,des,dets,dez,dhj,dic,dik,dis,dix,diċ,dsb,duj,déc,dùbh,grd,gru
+gruod,gòd,haki,joulu,juov,kan,kax,ker,kev,lit,m-ɔ,mati,mng,mnollick,mud,mux,n'w,nad,ngo,noll,nye
+pro,raš,rha,ris,sak,sed,siq,tes,tet,tis,trisu kati,tsh,tīs,uku,śni,δεκ,ахс,гру,дек,дец,жел,сне
+тел,ԥхынҷ,դեկ,דעצ,דצמ,دجنبر,دسامبر,دسمبر,ديس,ديسمبر,دېكابىر,كانون الأول,ڊسمبر,کا١,܏ܟܢ ܏ܐ
+ޑިސެންބަރ,चैति,डिसें,डिसेंबर,डिसेम्बर,दिस,दिसंबर,दिसम्बर,दिसेज्ब़र,दिस॰,ॾिसंबरू,ডিস,ডিসে
+ডিসেম্বর,ਦਸੰ,ડિસે,ଡିସେମ୍ବର,டிச,డిసెం,ಡಿ,ಡಿಸೆಂ,ഡിസം,දෙසැ,ธค,ທວ,ཟླ་༡༢,ဒီ,ဒဳ,လိူၼ်ၸဵင်,დეკ,ተሕሳ,ታሕሳ
+ኀሠሠ,ዲሴም,ᑎᓯ,១២,ọ̀pẹ̀,十二,十二月,ꭵꮝ`,
+]

@@ -128,7 +128,7 @@ function readMonth(word: string): readonly number[] {
 
 function indexNames(): Map<string, Set<number>> {
   const index = new Map<string, Set<number>>()
-  for (const names of Object.values(monthNames))
-    for (const [at, name] of names.split(',').entries()) index.getOrInsert(name, new Set()).add(at + 1)
+  for (const [at, names] of monthNames.entries())
+    for (const name of names.split(/[,\n]/)) index.getOrInsert(name, new Set()).add(at + 1)
   return index
 }
