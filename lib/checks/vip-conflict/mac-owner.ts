@@ -4,7 +4,7 @@ import { clean, listSome, type Phrase, say } from '@lvs/plugin/text'
 import type { ProblemSubjects } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases, thisHost } from '#core/phrase.ts'
-import { describeOrigin, linkLocalOf, readVirtualMac } from '#parsers/arp/mac.ts'
+import { linkLocalOf, readVirtualMac } from '#parsers/arp/mac.ts'
 import { type ConflictFacts, instanceOf, instancesOf } from './facts.ts'
 
 /** The host or the virtual router that a MAC belongs to. */
@@ -42,8 +42,8 @@ export function findOwner(mac: string, facts: ConflictFacts): MacOwner {
     return { mac, kind: 'virtual', name, shown: `${name} (${mac})`, vrid }
   }
   const other = facts.otherAddresses.find(address => address.mac === mac)
-  const about = other === undefined ? describeOrigin(mac) : say`also has ${hostAt(other.address)}`
-  const shown = say`unknown host ${mac} (${about})`
+  const about = other === undefined ? '' : say` (also has ${hostAt(other.address)})`
+  const shown = say`unknown host ${mac}${about}`
   return { mac, kind: 'unknown', name: mac, address: other?.address, shown }
 }
 

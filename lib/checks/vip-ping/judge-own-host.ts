@@ -13,7 +13,7 @@ import type { ProblemSubjects } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { requestingHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
+import { isUnanswered } from '#parsers/host/neighbour.ts'
 import type { FirstHop } from '#probe/host/first-hop.ts'
 import type { OwnAddress } from '#probe/host/own-address.ts'
 import { addressOf, type TargetFacts } from './facts.ts'
@@ -97,18 +97,6 @@ export function isUnclaimed(hop: FirstHop | undefined): boolean {
   return hop?.route !== undefined && hop.route.gateway === undefined && isUnanswered(hop.neighbour?.state)
 }
 
-/** Returns what to inspect on this host if its route or its neighbour entry is unusual, but nothing proves it wrong. */
-export function suspectOwnHost(hop: FirstHop | undefined): Action | undefined {
-  if (hop?.ownLink !== undefined)
-    return elsewhere(
-      inspect('Check the route of this host', `${ipFor(hop.address)} route get ${hop.address}`),
-    )
-  if (hop?.neighbour === undefined || !isPermanent(hop.neighbour.state) || hop.macs !== undefined)
-    return undefined
-  const command = `ip neigh show to ${hop.neighbour.address}`
-  return elsewhere(inspect('Check the permanent neighbour entry of this host', command))
-}
-
 /** Reports faults of this host's network, with one finding for all targets behind the same wrong route, router or entry. */
 export function reportOwnNetwork(targets: readonly TargetFacts[]): Finding[] {
   const nameCause = ({ firstHop }: TargetFacts) =>
@@ -126,9 +114,8 @@ export function reportOwnNetwork(targets: readonly TargetFacts[]): Finding[] {
 export const checkBothDirectors = elsewhere(inspect('Run on both directors', 'check_lvs_director'))
 
 /** Adds next steps to a finding about a VIP that does not respond, unless it already has some. */
-export function adviseNext(finding: Finding, targets: readonly TargetFacts[]): Finding {
+export function adviseNext(finding: Finding): Finding {
   const isSilent = finding.rule === 'no-reply' || finding.rule === 'unreachable'
   if (!isSilent || finding.actions?.length !== 0) return finding
-  const suspicions = targets.flatMap(({ firstHop }) => suspectOwnHost(firstHop) ?? [])
-  return { ...finding, actions: [...suspicions.slice(0, 1), checkBothDirectors] }
+  return { ...finding, actions: [checkBothDirectors] }
 }

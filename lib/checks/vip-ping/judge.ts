@@ -29,7 +29,7 @@ export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptio
   )
   const unasked = [...(own.length === 0 ? [] : [itself]), ...reportOwnNetwork(unreached)]
   const asked = others.map(other =>
-    adviseNext(judgeTarget(other, thresholds, { vips: [addressOf(other)] }, prefixOf(other)), targets),
+    adviseNext(judgeTarget(other, thresholds, { vips: [addressOf(other)] }, prefixOf(other))),
   )
   const findings = applyMinAlive(asked, unasked, thresholds) ?? [...unasked, ...asked]
   const [only] = findings

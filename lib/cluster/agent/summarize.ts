@@ -14,6 +14,7 @@ import { type Gap, metricsOf, statementsOf, worstFirst } from '@lvs/plugin'
 import { formatHint, formatPhrase, say, shorten } from '@lvs/plugin/text'
 import { observedIn } from '#core/observed.ts'
 import type { Finding } from '#rules/findings.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { Report, SentProblem } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
@@ -95,7 +96,7 @@ function unwrapCertificate(finding: Finding): Finding {
 }
 
 function isAboutCertificate({ rule }: Finding): boolean {
-  return rule === 'certificate-expires' || rule === 'certificate-untrusted'
+  return hasTrait(rule, 'certificate')
 }
 
 function reasonsOf(finding: Finding): Finding[] {

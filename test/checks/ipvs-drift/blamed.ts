@@ -55,7 +55,7 @@ export const blamed: Scenarios = {
   'the health check asks another host': removed(
     get(health, ['connect_ip 192.0.2.66']),
     page(200),
-    'suspect the health check: it asks 192.0.2.66:80',
+    'the health check asks 192.0.2.66:80',
   ),
   'the health check uses another port and another path': removed(
     get(health, ['connect_port 81']),
@@ -65,7 +65,7 @@ export const blamed: Scenarios = {
   'only the page of the health check is missing': removed(
     get(health),
     request => page(sends(request, 'GET / ') ? 200 : 404),
-    'answers a request for /, so suspect the health check',
+    'answers a request for /: the health check asks for another path',
   ),
   'only the page of the health check has an error: the server may know why': removed(
     get(health),

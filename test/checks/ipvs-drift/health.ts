@@ -199,7 +199,7 @@ export const health: Scenarios = {
     ),
     state: 'WARNING',
     rules: ['real-server-missing'],
-    hints: ['is running: it passes'],
+    hints: ['is running. Check its firewall'],
   },
   'a real server is in the wrong VLAN': {
     ...ask(shop(), kernel(vip, ...places.slice(1)), { ...allOf(''), '192.0.2.11:80': silent }, [''], {

@@ -157,3 +157,13 @@ test('a script without a path is not checked if its user is unknown', async () =
   const { stdout } = await run(check, words, new AbortController().signal, { probes, colour: false })
   expect(stdout).toMatch(/^[^\n]* OK - .*\(not checked: the user of the scripts\)/)
 })
+
+test('no command creates the user of a notify script, because nothing reports that it lacks rights', async () => {
+  const hintFor = async (text: string) => formatHint((await lintAccounts(modelOf(text), has))[0]?.hint)
+  expect(await hintFor(withScript('user nosuch'))).toMatch(
+    /^Restore the user.*If they need none, create it: useradd/,
+  )
+  const ofBoth = await hintFor(withNotify('"/bin/true"', withScript('')))
+  expect(ofBoth).toContain('needs root')
+  expect(ofBoth).not.toContain('useradd')
+})

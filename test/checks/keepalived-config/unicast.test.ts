@@ -44,12 +44,11 @@ describe('unicast addresses beside those of the host', () => {
     expect(lint(text)).toEqual(expected)
   })
 
-  test('the hint names the addresses of this host from which adverts can come', () => {
-    const [found] = lintUnicast(modelOf(unicast('192.0.2.3', '192.0.2.2')), hostWith('192.0.2.2', 'fe80::2'))
-    expect(formatHint(found?.hint)).toContain('(192.0.2.2 on eth0)')
-    const many = Array.from({ length: 9 }, (_, at) => `192.0.2.${at + 20}`)
-    const [other] = lintUnicast(modelOf(unicast('192.0.2.3', '192.0.2.4')), hostWith(...many))
-    expect(formatHint(other?.hint)).toContain('192.0.2.23 on eth0 and 5 more')
+  test('only a host that is its own peer is told to edit the file first', () => {
+    const hintFor = (peer: string) =>
+      formatHint(lintUnicast(modelOf(unicast('192.0.2.3', peer)), hostWith('192.0.2.2'))[0]?.hint)
+    expect(hintFor('192.0.2.2')).toMatch(/^Write the address of this host into unicast_src_ip/)
+    expect(hintFor('192.0.2.4')).toMatch(/^Restore 192\.0\.2\.3 /)
   })
 
   test('addresses that cannot be read are not reported as missing', () => {

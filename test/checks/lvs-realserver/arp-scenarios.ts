@@ -81,6 +81,12 @@ export const arpScenarios: Scenarios = {
     names: ['eth0', vip],
     hints: [`ip address del ${vip}/24 dev eth0 && ip address replace ${vip}/32 dev lo`],
   },
+  'the VIP is on the interface of a host that runs keepalived': {
+    facts: scene('dr-well', addAddress('eth0', vip, { prefix: 24 }), replace({ mayBeDirector: true })),
+    state: 'CRITICAL',
+    rules: ['arp-answers'],
+    hints: ['If keepalived has put the VIP there, keep it'],
+  },
   'the IPv6 VIP is on the interface itself': {
     facts: scene('dr-ipv6-on-eth0'),
     state: 'CRITICAL',

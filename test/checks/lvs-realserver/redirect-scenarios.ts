@@ -55,21 +55,20 @@ export const redirectScenarios: Scenarios = {
     state: 'CRITICAL',
     rules: ['vip-not-bound'],
     names: ['no rule redirects port 443'],
-    hints: [`-d ${vip} --dport 443 -j REDIRECT`],
+    hints: ['REDIRECT, restore that rule'],
   },
   'REDIRECT to the port of the health check is lost': {
     facts: withoutVip(editTarget({ checkPort: 8080 }), listenAt(8080)),
     state: 'CRITICAL',
     rules: ['vip-not-bound'],
     names: ['health checks pass'],
-    hints: ['-j REDIRECT --to-ports 8080'],
+    hints: ['REDIRECT, restore that rule'],
   },
-  'the VIP and its port are missing, but a similar port is open': {
-    facts: withoutVip(editTarget({ similarPort: 8080 }), listenAt(8080), setArp('eth0', [0, 0], [0, 0])),
+  'the VIP and its port are missing on a host without the ARP settings': {
+    facts: withoutVip(listenAt(8080), setArp('eth0', [0, 0], [0, 0])),
     state: 'WARNING',
     rules: ['drained'],
-    names: ['or has lost a REDIRECT to port 8080'],
-    hints: ['-j REDIRECT --to-ports 8080'],
+    hints: ['Restore its REDIRECT rule if it had one'],
   },
   'the kernel has a REDIRECT that this user may not read': {
     facts: withoutVip(editTarget({ redirect: {} })),

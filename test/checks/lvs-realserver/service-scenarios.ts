@@ -56,7 +56,7 @@ export const serviceScenarios: Scenarios = {
     }),
     state: 'CRITICAL',
     rules: ['service-down'],
-    hints: ['one of the failed units (other.service)'],
+    hints: ['systemctl --failed'],
   },
   'the program of the service is suspended': {
     facts: scene('dr-well', ({ sockets }) => {

@@ -231,7 +231,7 @@ testScenarios(check, import.meta.dirname, {
     facts: { targets: [{ ...answers(silent), firstHop: firstHops.permanentEntry }] },
     state: 'CRITICAL',
     rules: ['no-reply'],
-    hints: [`ip neigh show to ${vip}`, 'check_lvs_director'],
+    hints: ['check_lvs_director'],
   },
   'this host has the VIP itself': {
     facts: { targets: [{ ...answers(good), own: ownVip }] },

@@ -1,8 +1,8 @@
 import { count, plural, quoteWord, say } from '@lvs/plugin/text'
 import { forecast } from '#advice/forecast.ts'
 import { linkRaising, quietArp } from '#advice/kernel.ts'
-import { commandToSet, keepFilterRule, keepNetwork, keepSysctls, keepVips } from '#advice/persistent-fixes.ts'
-import { type Action, fix, joinCommands, repeatFor, runCommand } from '#core/action.ts'
+import { commandToSet, keepNetwork, keepSysctls, keepVips } from '#advice/persistent-fixes.ts'
+import { fix, joinCommands, repeatFor, runCommand } from '#core/action.ts'
 import { addressesOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
@@ -86,7 +86,8 @@ function reportAbsence(
     !isArpQuiet(facts) && addresses.some(address => hostPrefixLength(address) === 32) ? quietArp : []
   const command = [...(settings.length === 0 ? [] : [commandToSet(settings)]), activateVips(vips)].join('; ')
   const restore = (text: string) => keepVips(keepSysctls(fix(text, command), settings))
-  const byRule = location.status === 'missing' ? hintToRedirect(ports) : []
+  const byRule =
+    location.status === 'missing' ? [fix('If this host took the VIP with REDIRECT, restore that rule')] : []
   if (closed.length > 0 && !isPartly) {
     const text = say`${placeholder('host', 'this real server')} seems to be taken out of service: nothing listens on ${namePorts(closed)}, and ${where}`
     const planned = fix('If this is planned, schedule a downtime or use --state drained=ok')
@@ -128,18 +129,6 @@ function reportAbsence(
 function wouldLoop(vips: readonly string[], { director }: LocalServerFacts): boolean {
   const isGuarded: boolean = director?.backupOnly?.ok !== true || director.backupOnly.value !== 0
   return !isGuarded && vips.some(vip => director?.shared.includes(vip))
-}
-
-/** Returns the hint to add REDIRECT rules, but only for a few ports: the rules must fit into one line. */
-function hintToRedirect(ports: readonly ServicePortState[]): Action[] {
-  if (ports.length === 0 || ports.length > 3) return []
-  const rules = ports.map(({ target, port: { protocol, port }, isOpen }) => {
-    const { vip = '', checkPort } = target
-    const program = hostPrefixLength(vip) === 32 ? 'iptables' : 'ip6tables'
-    const to = isOpen || checkPort === undefined ? '' : ` --to-ports ${checkPort}`
-    return `${program} -t nat -A PREROUTING -p ${protocol.toLowerCase()} -d ${vip} --dport ${port} -j REDIRECT${to}`
-  })
-  return [keepFilterRule(fix('If this host takes the VIP with REDIRECT, add the rule', joinCommands(rules)))]
 }
 
 /** True if the VIP is only on lo, and lo is down. `judgeLoopback` reports that, with all its VIPs. */

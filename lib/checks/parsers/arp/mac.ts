@@ -18,9 +18,3 @@ export function linkLocalOf(mac: string): string | undefined {
   const first = (Number.parseInt(a, 16) ^ 2).toString(16)
   return parseAddress(`fe80::${first}${b}:${c}ff:fe${d}:${e}${f}`)?.text
 }
-
-/** What a MAC reveals about its host: its vendor, or that software has chosen it. */
-export function describeOrigin(mac: string): string {
-  const first = Number.parseInt(mac.slice(0, 2), 16)
-  return (first & 2) === 0 ? `vendor prefix ${mac.slice(0, 8)}` : 'probably a virtual machine or container'
-}

@@ -1,5 +1,5 @@
 import { say } from '@lvs/plugin/text'
-import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
+import { daemon, elsewhere, fix, inspect, runAfter } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { LogErrorKind } from './error-kind.ts'
 import { from, instanceLinePattern, sender, thisDirector } from './instance-line.ts'
@@ -120,8 +120,8 @@ export const hmacErrors: readonly LogErrorKind[] = [
       say`${rejectsAdverts(name, address)}: its clock was set back, or somebody repeats old adverts`,
     // A reload makes this director forget the newest advert that it has seen.
     hint: [
-      fix('Reload keepalived on this director', daemon.reload),
-      elsewhere(fix('Use the same anti_replay on both directors')),
+      inspect('Check whether the clock of the sender was set back', 'chronyc tracking'),
+      runAfter('If it was,', daemon.reload),
     ],
   },
 ]

@@ -146,7 +146,7 @@ export const vrrpErrors: readonly LogErrorKind[] = [
       `the VIP ${address} was removed${device === undefined ? '' : ` from ${device}`}, but not by keepalived`,
     hint: [
       inspect('Find out who removed it', 'journalctl -u systemd-networkd -u NetworkManager -n 50'),
-      fix('For systemd-networkd, set KeepConfiguration=yes'),
+      fix('If it was systemd-networkd, set KeepConfiguration=yes'),
     ],
   },
 ]

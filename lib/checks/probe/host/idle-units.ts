@@ -34,7 +34,7 @@ const order: readonly IdleUnit['state'][] = [
 ]
 
 /**
- * Returns the inactive services that are configured for these closed ports, and all that have failed.
+ * Returns the inactive services that are configured for these closed ports.
  * The kernel does not record who had a port, so the settings must show it. Empty without systemd. Needs no privilege.
  */
 export async function findIdleUnits(
@@ -74,20 +74,20 @@ export async function findIdleUnits(
       probes,
     )
     const own = ports.filter(port => namesPort(command, settings, port))
+    if (own.length === 0) continue
     const seconds = ended !== undefined && uptime.ok ? Math.round(uptime.value - ended) : -1
-    const hasFailed: boolean = own.length > 0 && (state === 'failed' || state === 'restarting')
+    const hasFailed: boolean = state === 'failed' || state === 'restarting'
     const end: number = deadline.today() - Math.max(0, seconds) * 1000
     const lines = hasFailed ? await readUnitLog(unit, true, probes, deadline) : []
     const error = findLastError(lines, end - 5_000, end)?.text
-    if (own.length > 0 || state === 'failed')
-      found.push({
-        unit,
-        state,
-        ...(seconds >= 0 && { seconds }),
-        ...(error && { error }),
-        ...(isDisabled && { isDisabled }),
-        ports: own,
-      })
+    found.push({
+      unit,
+      state,
+      ...(seconds >= 0 && { seconds }),
+      ...(error && { error }),
+      ...(isDisabled && { isDisabled }),
+      ports: own,
+    })
   }
   return found
 }

@@ -1,7 +1,7 @@
 /** Finds the program that manages a firewall rule, such as ufw or fail2ban, and advises how to remove the rule through it. */
 
-import { quoteWord, splitWords } from '@lvs/plugin/text'
-import { type Action, daemon, fix, inspect, orElse, runAfter, untilReboot } from '#core/action.ts'
+import { quoteWord } from '@lvs/plugin/text'
+import { type Action, daemon, fix, inspect, runAfter, untilReboot } from '#core/action.ts'
 import type { FilterPosition } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Chain } from '#parsers/firewall/ruleset.ts'
@@ -74,32 +74,12 @@ function adviseUnban({ rule }: FilterPosition, { source }: Packet): Action {
   return untilReboot(unban, fix(`Add ${address ?? 'the address'} to ignoreip in /etc/fail2ban/jail.local`))
 }
 
-/** The options of iptables that the command ufw writes for a plain rule. */
-const ufwOptions: readonly string[] = '-s -d -i -o -p -m --dport --dports -j --reject-with'.split(' ')
-
-function adviseUfw({ chain, rule }: FilterPosition): Action[] {
-  const [, version, part = '', direction] = /^ufw(6?)-(before|after|user)-(\w+)/.exec(chain.name) ?? []
-  if (part === 'before' || part === 'after')
+function adviseUfw({ chain }: FilterPosition): Action[] {
+  const [, version, part] = /^ufw(6?)-(before|after)-/.exec(chain.name) ?? []
+  if (part !== undefined)
     return [runAfter(`Remove the rule from /etc/ufw/${part}${version}.rules, then`, 'ufw reload')]
-  const words: string[] = splitWords(rule.text)
-  const read = (option: string, lead: string): string[] =>
-    words.includes(option) ? [lead, quoteWord(words[words.indexOf(option) + 1])] : []
-  const isPlain: boolean =
-    (direction === 'input' || direction === 'output') &&
-    words.every((word, at) => at % 2 === 1 || ufwOptions.includes(word))
-  const byNumber: Action = inspect('Find the rule, and remove it with ufw delete', 'ufw status numbered')
-  if (!isPlain) return [byNumber]
-  const remove = (protocol: readonly string[]): string =>
-    [
-      ...['ufw delete', words.includes('REJECT') ? 'reject' : 'deny', direction === 'input' ? 'in' : 'out'],
-      ...[...read('-i', 'on'), ...read('-o', 'on'), ...protocol],
-      ...[...read('-s', 'from'), ...(words.includes('-d') ? read('-d', 'to') : ['to any'])],
-      ...[...read('--dport', 'port'), ...read('--dports', 'port')],
-    ].join(' ')
-  // `ufw deny 80` and `ufw deny 80/tcp` write the same rule for TCP.
-  const mayBeBoth: boolean = /--dport \d+ /.test(rule.text)
-  const commands: string[] = [remove(read('-p', 'proto')), ...(mayBeBoth ? [remove([])] : [])]
-  return [fix('Remove the rule', commands.join('; ')), orElse(byNumber)]
+  // Several commands of ufw write the same rule, and ufw only deletes the one that was typed.
+  return [inspect('Find the rule, and remove it with ufw delete', 'ufw status numbered')]
 }
 
 export function findZoneOf({ name }: Pick<Chain, 'name'>): string | undefined {

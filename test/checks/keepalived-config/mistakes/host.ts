@@ -129,7 +129,7 @@ export const hostMistakes: Scenarios = {
     state: 'CRITICAL',
     rules: ['unicast-source-elsewhere', 'unicast-peer-here'],
     names: ['VI_1', '192.0.2.2'],
-    hints: ['192.0.2.1'],
+    hints: ['into unicast_src_ip'],
   },
   'health checks with the address of the other director': {
     ...on(inRealServer('TCP_CHECK {\nbindto 192.0.2.2\nconnect_timeout 3\n}'), {
@@ -273,14 +273,30 @@ export const hostMistakes: Scenarios = {
     state: 'CRITICAL',
     rules: ['script-user-missing'],
     names: ['nosuch', notify],
-    hints: ['useradd --system'],
+    hints: ['Restore the user', 'needs root'],
+  },
+  'the user of a health check does not exist': {
+    ...on(inRealServer(`MISC_CHECK {\nmisc_path "${notify}"\nuser nosuch\n}`), {
+      files: { '/bin/sh': script, [notify]: script },
+    }),
+    state: 'CRITICAL',
+    rules: ['script-user-missing'],
+    hints: ['If they need none, create it: useradd --system'],
+  },
+  'the group of a health check does not exist': {
+    ...on(inRealServer(`MISC_CHECK {\nmisc_path "${notify}"\nuser root nosuch\n}`), {
+      files: { '/bin/sh': script, [notify]: script },
+    }),
+    state: 'CRITICAL',
+    rules: ['script-user-missing'],
+    hints: ['groupadd --system nosuch'],
   },
   'a group that does not exist': {
     ...withNotify({}, `notify "${notify}" root nosuch`),
     state: 'CRITICAL',
     rules: ['script-user-missing'],
     names: ['nosuch', notify],
-    hints: ['groupadd --system nosuch'],
+    hints: ['Restore the group'],
   },
   'no script_user, and no user keepalived_script': {
     ...on(inRealServer('notify_up "/bin/up 1"\nnotify_down "/bin/up 2"'), {

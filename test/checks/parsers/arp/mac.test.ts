@@ -1,11 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  describeOrigin,
-  linkLocalOf,
-  parseMac,
-  readVirtualMac,
-} from '../../../../lib/checks/parsers/arp/mac.ts'
+import { linkLocalOf, parseMac, readVirtualMac } from '../../../../lib/checks/parsers/arp/mac.ts'
 
 test.each([
   ['00:00:5e:00:53:01', '00:00:5e:00:53:01'],
@@ -35,12 +30,6 @@ test.each([
   ['00:00:5e:00:53:01', undefined],
 ])('%s belongs to the virtual router %j', (mac, router) => {
   expect(readVirtualMac(mac)).toEqual(router)
-})
-
-test('the origin contains the prefix of a vendor, but not of a virtual machine', () => {
-  expect(describeOrigin('00:00:5e:00:53:01')).toContain('00:00:5e')
-  for (const mac of ['02:00:5e:00:53:01', '52:54:00:00:53:01'])
-    expect(describeOrigin(mac)).not.toContain(mac.slice(0, 8))
 })
 
 test.each([

@@ -62,9 +62,9 @@ test.each([
   ['/etc/proxy/sites-available/old', 'listen 80;', []],
   ['/etc/other/other.cfg', 'listen 80;', []],
 ])('%s with "%s" links a failed unit to the ports %j', async (path, line, ports) => {
-  expect(await find({ [path]: `${line}\n` }, show('proxy'))).toEqual([
-    { unit: 'proxy.service', state: 'failed', seconds: 120, ports },
-  ])
+  expect(await find({ [path]: `${line}\n` }, show('proxy'))).toEqual(
+    ports.length === 0 ? [] : [{ unit: 'proxy.service', state: 'failed', seconds: 120, ports }],
+  )
 })
 
 test('the command line links a unit too, and the failed unit comes before the one that was never started', async () => {

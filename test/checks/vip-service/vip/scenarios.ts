@@ -156,7 +156,7 @@ const hops: Scenarios = {
     firstHops.strangeRouter,
     compare([silentVip], [page()], 'CRITICAL', {
       ...failed,
-      hints: [`ip route get ${vip}`, 'check_lvs_director --firewall'],
+      hints: ['check_lvs_director --firewall'],
     }),
   ),
   'no director has the VIP': lookFrom(

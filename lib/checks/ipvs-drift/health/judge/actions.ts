@@ -71,7 +71,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   const { url, host, hint, kind, cause } = health.verdict
   const { address } = expected.real
   const findBlock = inspect(
-    `${address} is running. Check its firewall, and the firewall and the route of this director`,
+    `${address} is running. Check its firewall and its switch port, and the firewall and the route of this director`,
     `ip route get ${address}`,
   )
   if (health.answersOthers) return [findBlock]

@@ -69,16 +69,19 @@ function describeDifference(
  * keepalived.conf has changed.
  */
 export function adviseCorrection(
-  { check, verdict, client }: HealthFact,
+  { check, port, verdict, client }: HealthFact,
   address: string,
   place: string,
 ): Action {
   const [difference, ...others] = client?.differences ?? []
+  const { host, status } = verdict.result === 'failed' ? verdict : {}
   const edits: Partial<Record<CheckDifference, string>> = {
     'HTTP version': 'add http_protocol 1.1',
-    SNI: 'add enable_sni',
-    status: `add status_code ${verdict.result === 'failed' && verdict.status}`,
+    SNI: `write enable_sni and virtualhost ${host}`,
+    status: `add status_code ${status}`,
   }
-  const edit: string = (others.length === 0 && difference && edits[difference]) || `correct the ${check}`
+  const edit: string =
+    (others.length === 0 && difference && edits[difference]) ||
+    `correct the ${check}${port === undefined ? '' : ` on port ${port}`}`
   return fix(`If this health check has worked before, repair ${address}. Otherwise ${edit} at ${place}`)
 }

@@ -87,7 +87,7 @@ async function lintAccount(uses: NonEmpty<AccountUse>, has: HasAccount): Promise
  */
 function suggestAccount(noun: 'user' | 'group', uses: NonEmpty<AccountUse>): Action {
   const [{ name }] = uses
-  const place: string = name === usualUser ? ' into global_defs as script_user' : ''
+  const place: string = name === usualUser ? ' (script_user in global_defs)' : ''
   const restore = restoreOr(`the ${noun}`, `write one that has the rights for these scripts${place}`)
   const onlyCheck: boolean = uses.every(({ script }) => ['script', 'misc_path'].includes(script.keyword))
   if (!onlyCheck || !isName(name)) return fix(`${restore.text}. A script that starts a service needs root`)

@@ -27,12 +27,11 @@ export function judgeMisplacedVips({ network }: DirectorView): Finding[] {
 
 /** Reports interfaces that have lost IPv6. Their instances are in FAULT state, and often take others with them. */
 export function judgeIpv6(view: DirectorView): Finding[] {
-  const { instances, network } = view
+  const { instances } = view
   return [...Map.groupBy(instances, instance => instance.withoutIpv6)].flatMap(([loss, users]) => {
     if (loss === undefined) return []
     const names = namesOf(users)
-    const own = network?.interfaces.find(({ name }) => name === loss.interface)?.addresses?.[0]?.address
-    const { problem, ...repair } = describe(loss, own)
+    const { problem, ...repair } = describe(loss)
     const stopped: string[] = namesOf(users.filter(user => !isWorking(user)))
     const text: string =
       stopped.length === 0
@@ -72,23 +71,17 @@ function advise(
   return [keep(runCommand(command)), runAfter(`Restore ${lost} if they are missing, then`, daemon.restart)]
 }
 
-/** Returns the text of the problem and its repair. `own` is an address of this interface. */
-function describe(
-  { interface: device, cause, mtu }: Ipv6Loss,
-  own: string | undefined,
-): Repair & { readonly problem: string } {
+/** Returns the text of the problem and its repair. */
+function describe({ interface: device, cause, mtu }: Ipv6Loss): Repair & { readonly problem: string } {
   const word: string = quoteWord(device)
   if (cause === 'mtu') {
     const problem = `${device} has no IPv6, because its MTU is ${mtu}, expected at least ${smallestIpv6Mtu}`
     return { problem, words: `Raise the MTU of ${word}`, command: mtuReset(device), keep: keepNetwork }
   }
   if (cause === 'link-local') {
-    // No other host of this network has the same address suffix.
-    const end: string | undefined = own?.split(/[.:]+/).filter(Boolean).slice(-2).join(':')
     return {
       problem: `${device} has no link-local IPv6 address (fe80::)`,
       words: `Give ${word} a link-local address`,
-      command: end && `ip address add fe80::${end}/64 dev ${word}`,
       keep: keepNetwork,
     }
   }

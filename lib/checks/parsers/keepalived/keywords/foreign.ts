@@ -19,62 +19,22 @@ const advice: readonly (readonly [words: string, advice: string])[] = [
   ['static_iprules', 'Write static_rules'],
   ['track_scripts', 'Write track_script'],
 
-  // Alibaba's LVS and dpvs, which use keepalived's syntax.
+  // Other programs. To remove such a line would end the alarm, but lose what it was meant to do.
   [
-    'laddr_group_name local_address_group syn_proxy vip_bind_dev oneself_up oneself_down',
-    'It needs the kernel of Alibaba LVS or dpvs: remove it and use NAT, DR or TUN',
+    'laddr_group_name local_address_group syn_proxy vip_bind_dev oneself_up oneself_down dpdk_interface est_timeout ' +
+      'establish_timeout conn_timeout proxy_protocol quic limit_proportion hash_target expire_quiescent_conn ' +
+      'blklst_addr_gname whtlst_addr_gname deny_address_group allow_address_group tunnel_entry',
+    'It is from Alibaba LVS or dpvs: install their keepalived, or remove it',
   ],
   [
-    'dpdk_interface est_timeout establish_timeout conn_timeout proxy_protocol quic limit_proportion hash_target ' +
-      'expire_quiescent_conn blklst_addr_gname whtlst_addr_gname deny_address_group allow_address_group tunnel_entry',
-    'It is from dpvs: remove it',
+    'virtual real fallback checkinterval checktimeout negotiatetimeout checkcount failurecount checkport checktype ' +
+      'checkcommand request receive httpmethod quiescent emailalert emailalertfrom autoreload callback cleanstop fork ' +
+      'supervised logfile logfacility auto_failback initdead warntime respawn bcast ucast mcast udpport ' +
+      'serial_no active backup_active backup_private primary_private heartbeat heartbeat_port keepalive deadtime ' +
+      'debug_level monitor_links reentry use_regex load_monitor nat_router nat_nmask syncdaemon syncd_iface syncd_id ' +
+      'vip_nmask pmask persistent scheduler send expect send_program expect_program quiesce_server',
+    'It is from ldirectord, heartbeat or Piranha: look for its counterpart in man keepalived.conf',
   ],
-
-  // ldirectord.cf and ha.cf.
-  ['virtual', 'virtual= is from ldirectord: write virtual_server ADDRESS PORT { … }'],
-  ['real', 'real= is from ldirectord: write real_server ADDRESS PORT { … } in a virtual_server'],
-  ['fallback', 'fallback= is from ldirectord: write sorry_server ADDRESS PORT in the virtual_server'],
-  ['checkinterval', 'It is from ldirectord: write delay_loop SECONDS in the virtual_server'],
-  ['checktimeout negotiatetimeout', 'It is from ldirectord: write connect_timeout SECONDS in the checker'],
-  ['checkcount failurecount', 'It is from ldirectord: write retry COUNT in the checker'],
-  ['checkport', 'It is from ldirectord: write connect_port PORT in the checker'],
-  [
-    'checktype',
-    'It is from ldirectord: write TCP_CHECK, HTTP_GET or, for UDP, MISC_CHECK { … } in the real_server',
-  ],
-  ['checkcommand', 'It is from ldirectord: write misc_path "PROGRAM" in a MISC_CHECK'],
-  [
-    'request receive httpmethod',
-    'It is from ldirectord: write url { path /… status_code 200 } in an HTTP_GET, each on a separate line',
-  ],
-  ['quiescent', 'It is from ldirectord: write inhibit_on_failure in the virtual_server'],
-  ['emailalert', 'It is from ldirectord: write notification_email { ADDRESS } in global_defs'],
-  ['emailalertfrom', 'It is from ldirectord: write notification_email_from ADDRESS in global_defs'],
-  [
-    'autoreload callback cleanstop fork supervised logfile logfacility auto_failback initdead warntime respawn ' +
-      'bcast ucast mcast udpport',
-    'It is from ldirectord or heartbeat, and keepalived has nothing like it: remove it',
-  ],
-
-  // lvs.cf of Piranha and the Red Hat Cluster Suite, whose lines are `word = value`.
-  [
-    'serial_no active backup_active backup_private primary_private heartbeat heartbeat_port keepalive deadtime ' +
-      'debug_level monitor_links reentry use_regex load_monitor nat_router nat_nmask',
-    'It is from lvs.cf of Piranha, and keepalived has nothing like it: remove it',
-  ],
-  [
-    'syncdaemon syncd_iface syncd_id',
-    'It is from lvs.cf of Piranha: write lvs_sync_daemon INTERFACE INSTANCE in global_defs',
-  ],
-  ['vip_nmask', 'It is from lvs.cf of Piranha: write ADDRESS/PREFIX in virtual_ipaddress'],
-  ['pmask', 'It is from lvs.cf of Piranha: write persistence_granularity MASK'],
-  ['persistent', 'It is from lvs.cf or ldirectord: write persistence_timeout SECONDS'],
-  ['scheduler', 'It is from lvs.cf or ldirectord: write lvs_sched NAME'],
-  [
-    'send expect send_program expect_program',
-    'It is from lvs.cf of Piranha: write TCP_CHECK or, for UDP, MISC_CHECK { … } in the real_server',
-  ],
-  ['quiesce_server', 'It is from lvs.cf of Piranha: write inhibit_on_failure'],
 
   // Common mistakes that are spelt too differently from the right keyword to find it by similarity.
   ['HTTP_CHECK HTTP_POST HTTP_HEAD', 'Write HTTP_GET'],

@@ -13,7 +13,6 @@ import {
   isUnclaimed,
   type OwnFault,
   reportProbedItself,
-  suspectOwnHost,
 } from '#vip-ping/judge-own-host.ts'
 import { type AttemptVerdict, hostOf } from '../../connection/judge.ts'
 import type { LocallyBoundVip, ServiceAttempt } from '../../facts.ts'
@@ -88,7 +87,7 @@ function runOnDirector(command: string): Action {
 function adviseOnDirector(vip: string, { firstHop, isUdp }: PathToVip): Action[] {
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
   const command = `check_lvs_realserver --local-service ${quoteWord(isUdp ? `${vip}/udp` : vip)} --firewall`
-  return [suspectOwnHost(firstHop) ?? [], runOnDirector(command)].flat()
+  return [runOnDirector(command)]
 }
 
 /** The rules for a service that accepts connections, but whose response does not arrive. */
@@ -102,9 +101,7 @@ export function adviseTracingPath(vip: string, { firstHop, isRefused }: PathToVi
       runOnDirector('check_ipvs_drift'),
       elsewhere(inspect('If it finds nothing, run there', 'check_lvs_director --firewall')),
     ]
-  const suspicion = suspectOwnHost(firstHop)
   const walk = runOnDirector('check_lvs_director --firewall')
-  if (suspicion !== undefined) return [suspicion, walk]
   // Another host in the network of the VIP may respond for it.
   const isNear = firstHop?.route !== undefined && firstHop.route.gateway === undefined
   const host = hostOf(vip)
