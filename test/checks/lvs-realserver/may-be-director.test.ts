@@ -9,8 +9,8 @@ import { addAddress, scene, vip } from './edit-facts.ts'
 
 const noProcesses: Probes = {
   ...realProbes,
-  readFile: async path =>
-    path.endsWith('mountinfo') ? realProbes.readFile(path, 1e7) : failure('missing', 'no such file'),
+  readFile: async (path, limit) =>
+    path.endsWith('.pid') ? failure('missing', 'no such file') : realProbes.readFile(path, limit),
   listDirectory: async () => success([]),
 }
 const unreadable: Probes = {
