@@ -9,7 +9,10 @@ export function* compareChanges({ changes }: Expected, summary: Summary, output:
   const { others } = countShown(output, harmful)
   if (others > 0) yield `other changes: ${others}`
   const fixes: string[] = listFixes(summary).filter(each => output.includes(each))
-  yield* listSuspicions(output, fixes, changes)
+  const suspicions: string[] = listSuspicions(output, fixes, changes)
+  // An output that sees no failing client blames nothing for them. It has found one of the harmless changes instead.
+  if (summary.causes.some(({ hurtsUsers }) => hurtsUsers)) yield* suspicions
+  else if (suspicions.length > 0) yield 'only another change is reported'
 }
 
 export function findHarmful<Change extends ChangedSetting>(changes: readonly Change[]): Change | undefined {
