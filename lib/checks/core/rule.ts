@@ -55,6 +55,8 @@ export type Trait =
   | 'of traffic' // real clients show it, so it only notifies once it has lasted
   | 'hides clients' // some clients may fail without a line in the logs that the checks read
   | 'of own host' // check_lvs_cluster has found it on a host itself, and not from outside
+  | 'contradicts role' // the director has other VIPs than the role of its instance says
+  | 'caused by server' // a director reports it, but the next one sends clients to the same server
   | 'of draining' // weight 0 in keepalived.conf can cause it
 
 /** A problem that a check can report, with what is known about its impact, its causes and its sources. */
@@ -67,6 +69,8 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly traits?: readonly Trait[]
   /** The kinds of host settings that the rule blames. Their changes then come first in an alarm. */
   readonly blames?: readonly SettingKind[]
+  /** For a failover risk: the components whose present faults can lead to it. */
+  readonly followsFrom?: readonly ClusterComponent[]
   /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
   readonly setByHand?: string
   /** For each variant, the links that replace those of the rule. */

@@ -37,7 +37,8 @@ import {
   makeOutlook,
 } from '#predict/single-failures/simulate.ts'
 import type { ReasonId } from '#rules/concerns.ts'
-import { findLinks, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
+import { ofElection, ofServers } from '#rules/failover.ts'
+import { findLinks, findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 
 /** The failover risks that raise an alarm, and what could not be predicted. */
 export interface FailoverRisks extends Pick<FailoverOutlook, 'weaknesses' | 'unseen'> {
@@ -172,11 +173,11 @@ function predictLasting(cluster: Cluster): Prediction[] {
   const situation: SimulatedCluster = repairRoles(cluster)
   const afterRepair: Set<string> = listRiskKeys(predictDirectorFailures({ ...cluster, situation }))
   const isVacant = ({ holders, isCertain }: Vip): boolean => isCertain && holders.length === 0
-  const isLasting = (concern: Concern): boolean => {
-    const { rule, about, values } = concern
+  const isLasting = (concern: Concern, { question }: Prediction): boolean => {
+    const { about, values } = concern
     if (about.vips?.length && about.vips.map(cluster.findVip).every(isVacant)) return false
     // A failing tracker and a broken hop belong to one director. They last, even if the repair gives the VIP to another one.
-    if (rule === 'service-untracked')
+    if ('program' in question)
       return Boolean(findSimulated(situation, about.host ?? '')?.failing.length)
     return values?.hop !== undefined || afterRepair.has(keyOf(concern))
   }
@@ -230,12 +231,10 @@ function predictAsConfigured(cluster: Cluster, isSettled: boolean): Prediction[]
     if (servers.some(server => isPaused(server) || cluster.planned.includes(server.name)))
       for (const key of services) draining.add(key)
   // A backend is drained on one director after the other.
-  const isLasting = ({ rule, about: { services = [], backEnds } }: Concern) =>
-    rule !== 'table-unknown' &&
-    !(
-      (hasTrait(rule, 'of draining') || (backEnds && rule === 'fewer-servers-would-remain')) &&
-      services.every(key => draining.has(key))
-    )
+  const isOfDrain = (concern: Concern): boolean =>
+    (hasTrait(concern.rule, 'of draining') || lacksBackends(concern)) &&
+    (concern.about.services ?? []).every(key => draining.has(key))
+  const isLasting = (concern: Concern): boolean => concern.rule !== 'table-unknown' && !isOfDrain(concern)
   const predict = isSettled ? predictFailures : predictLasting
   return selectConcerns(predict({ ...cluster, situation: { directors } }), isLasting)
 }
@@ -253,27 +252,24 @@ function isSyncUnproven({ situation: { directors } }: Cluster): boolean {
 /** The kinds of subject by which a concern is compared with a problem. */
 const subjects = ['vips', 'services', 'websites', 'trackers'] as const
 
-const election: readonly ClusterComponent[] = ['adverts', 'instance', 'holder']
-const servers: readonly ClusterComponent[] = ['entry', 'member', 'pool', 'forwarding']
-
-/** The parts of a cluster whose faults lead to a concern: by its reason, or else by its rule. */
-const origins: Readonly<Partial<Record<ReasonId | Concern['rule'], readonly ClusterComponent[]>>> = {
-  FAULT: election,
+/** The components whose faults lead to a concern with this reason. Without a reason, its rule names them. */
+const origins: Readonly<Partial<Record<ReasonId, readonly ClusterComponent[]>>> = {
+  FAULT: ofElection,
   deaf: ['adverts'],
-  'no such instance': election,
-  'sync group': election,
+  'no such instance': ofElection,
+  'sync group': ofElection,
   'not run': ['tracker'],
   'tracker ignored': ['tracker'],
-  table: servers,
-  'vip-would-split': election,
-  'vip-would-vanish': election,
-  'gateway-would-part': ['NAT'],
-  'service-would-be-missing': ['entry'],
-  'no-server-would-remain': servers,
-  'sorry-server-would-answer': servers,
-  'fewer-servers-would-remain': servers,
-  'quorum-would-be-lost': servers,
-  'failure-would-go-unnoticed': ['choice'],
+  table: ofServers,
+}
+
+function listOrigins({ rule }: Concern): readonly ClusterComponent[] | undefined {
+  return findRule('check_lvs_failover', rule)?.followsFrom
+}
+
+/** True if a concern says that a pool of a proxy would have too few servers. */
+function lacksBackends(concern: Concern): boolean {
+  return concern.about.backEnds !== undefined && listOrigins(concern) === ofServers
 }
 
 /** True if a concern only repeats a present fault, and would not remain after its repair. */
@@ -282,10 +278,9 @@ function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
   if (isPresent) return true
   if (state === 'OK' || state === 'UNKNOWN') return false
   if (problems.some(problem => problem.rule === reason || explains(problem, concern))) return true
-  if (isUdpByMistake(concern, problems)) return true
   // The pools of a proxy are simulated as they are, and they may share their servers.
   if (about.backEnds !== undefined)
-    return origins[concern.rule] === servers && problems.some(({ rule }) => hasTrait(rule, 'of backend'))
+    return lacksBackends(concern) && problems.some(({ rule }) => hasTrait(rule, 'of backend'))
   const causes: Problem[] = problems.filter(problem => mayCause(problem, concern))
   // A concern about several things is new unless a problem covers each of them.
   return (
@@ -294,23 +289,6 @@ function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
       (about[kind] ?? []).every(name => causes.some(cause => covers(cause.about[kind], name))),
     )
   )
-}
-
-/**
- * True if a concern only exists because of a missing or invalid protocol.
- * keepalived then uses UDP, and the risks of UDP end when that line is fixed.
- */
-function isUdpByMistake(
-  { rule, about: { services = [] }, values }: Concern,
-  problems: readonly Problem[],
-): boolean {
-  if (rule !== 'clients-would-stay' || values?.cause === 'persistence') return false
-  const mistaken: string[] = problems.flatMap(problem =>
-    problem.rule === 'no-protocol' || problem.rule === 'unknown-protocol'
-      ? (problem.about.services ?? [])
-      : [],
-  )
-  return services.length > 0 && services.every(key => mistaken.includes(key))
 }
 
 function explains(problem: Problem, { rule, about, values = {} }: Concern): boolean {
@@ -322,8 +300,9 @@ function explains(problem: Problem, { rule, about, values = {} }: Concern): bool
   )
 }
 
-function mayCause(problem: Problem, { rule, about, values: { reason } = {} }: Concern): boolean {
-  const parts: readonly ClusterComponent[] = origins[reason ?? rule] ?? []
+function mayCause(problem: Problem, concern: Concern): boolean {
+  const { about, values: { reason } = {} } = concern
+  const parts: readonly ClusterComponent[] = (reason ? origins[reason] : listOrigins(concern)) ?? []
   // The IPVS tables are simulated as configured, so only a mistake in a file changes them.
   const isPlayed: boolean = about.services === undefined || isMistakeInFile(problem.check, problem.rule)
   return isPlayed && parts.some(part => problem.shows === part || problem.breaks?.includes(part))

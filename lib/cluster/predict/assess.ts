@@ -203,7 +203,7 @@ export function addDirectors(predictions: readonly Prediction[], cluster: Cluste
   }))
 }
 
-/** True if the prediction for a real server already reports this concern: the unknown tables of its own services. */
-function repeats({ rule }: Concern, { concerns }: Prediction): boolean {
-  return rule === 'table-unknown' && concerns.some(concern => concern.rule === rule)
+/** True if the prediction for a real server already has this doubt about a director, such as its unknown table. */
+function repeats({ rule, state, about }: Concern, { concerns }: Prediction): boolean {
+  return state === 'UNKNOWN' && concerns.some(own => own.rule === rule && own.about.host === about.host)
 }

@@ -4,11 +4,11 @@
  */
 
 import type { Action } from '@lvs/checks/core'
-import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
+import { type ClusterComponent, isListedInExplains, type Rule } from '@lvs/checks/rules'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
 import type { Concern, Problem } from '#model/problem.ts'
-import { hasTrait } from '#rules/rule-index.ts'
+import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { SimulatedServer } from '#simulation/ipvs/pool.ts'
 import { addHost } from './sentences.ts'
 
@@ -91,10 +91,10 @@ const ofServer: ReadonlySet<ClusterComponent> = new Set(['host', 'program', 'del
 
 export function findBrokenServer(cluster: Cluster, address: string, service: string): Problem | undefined {
   return listProblems(cluster, cluster.index.nameOf(address)).find(
-    ({ place, state, rule, values, services, vips, breaks = [] }) =>
+    ({ place, state, values, services, vips, breaks = [] }) =>
       place === 'real server' &&
       // A permanent neighbour entry for the gateway may be wrong already.
-      (state === 'CRITICAL' || (rule === 'gateway' && values.mac !== undefined)) &&
+      (state === 'CRITICAL' || (breaks.includes('gateway') && values.mac !== undefined)) &&
       breaks.some(part => ofServer.has(part)) &&
       cluster.index
         .findServices(service)
@@ -115,4 +115,10 @@ export function explainByProblem(
 ): Pick<Concern, 'because' | 'actions' | 'values'> {
   const actions: Action[] = problem.actions.map(action => addHost(action, problem.host))
   return { because: describeProblem(problem, cluster, 'short'), actions, values: { reason: problem.rule } }
+}
+
+/** True if a problem says that a check cannot read this source. */
+export function lacksSource({ check, rule }: Problem, source: NonNullable<Rule['reads']>[number]): boolean {
+  const { state, reads = [] } = findRule(check, rule) ?? {}
+  return state === 'UNKNOWN' && reads.includes(source)
 }

@@ -10,6 +10,7 @@ import { describeProblem } from '#model/names.ts'
 import type { Director } from '#model/parts.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import { adviseReload } from './gaps.ts'
 import { adviseUpgrade, cannotPredict, checkLogAccess, findCauseOn } from './sentences.ts'
 
@@ -82,10 +83,13 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
   const fromProblem = (problem: Problem) =>
     doubt(problem.host, problem.rule, describeProblem(problem, cluster, 'short'), problem.actions)
   if (isFilesOnly)
-    return problems
-      .filter(({ state, rule }) => state !== 'WARNING' && rule !== 'balanced-vip-dropped')
-      .slice(0, 1)
-      .map(fromProblem)
+    return (
+      problems
+        // The path of the clients shows which packets do not arrive.
+        .filter(({ state, breaks }) => state !== 'WARNING' && !breaks?.includes('arrival'))
+        .slice(0, 1)
+        .map(fromProblem)
+    )
   const doubts = directors.flatMap(({ name, description, copy, next, silence, isUp }) => {
     if (description === undefined && copy === undefined && isUp.or(true))
       return doubt(name, 'undescribed', describeSilence(name, silence), silence?.hint)
@@ -111,7 +115,7 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
     if (isAlone || (stranger !== undefined && directors.length === 1))
       doubts.push(doubt(host, 'alone', because, [addOthers]))
   }
-  const filters = directors.length > 2 ? problems.filter(filtersAdverts) : []
+  const filters = directors.length > 2 ? problems.filter(({ variant }) => variant === 'adverts') : []
   return [...doubts, ...[...problems.filter(contradictsRoles), ...filters].map(fromProblem)]
 }
 
@@ -126,9 +130,5 @@ export function describeSilence(host: string, silence: Director['silence']): str
 export function contradictsRoles({ rule, place, state, breaks = [] }: Problem): boolean {
   const isSerious: boolean = state === 'CRITICAL' || (state === 'WARNING' && breaks.includes('keepalived'))
   if (place !== 'director' || !isSerious) return false
-  return breaks.includes('sole owner') || rule === 'vip-partly-bound' || rule === 'vip-missing-on-master'
-}
-
-function filtersAdverts({ rule, variant }: Problem): boolean {
-  return variant === 'adverts' && (rule === 'firewall' || rule === 'firewall-refuses')
+  return breaks.includes('sole owner') || hasTrait(rule, 'contradicts role')
 }

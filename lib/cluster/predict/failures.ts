@@ -30,7 +30,7 @@ import {
 import { listKnownPrograms, listSelfFinding, predictUntracked } from './programs.ts'
 import { cannotPredict, describeUnknownVipOwner, joinServices, unpredictable } from './sentences.ts'
 import { findServerOn, findUsedServer, listPrograms } from './services/places.ts'
-import { predictServerFailure } from './services/server.ts'
+import { predictLoss, predictServerFailure } from './services/server.ts'
 import { listSubjects } from './services/subjects.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
 
@@ -132,8 +132,7 @@ function judgeLostLink(failure: FailureEvent, rest: Cluster): Concern[] {
   const { host, tracker } = failure
   const subject = tracker?.kind === 'interface' ? findUsedServer(host, rest) : undefined
   if (subject === undefined || isCutOff(failure, rest)) return []
-  const concerns = predictServerFailure(rest, subject).concerns.filter(({ rule }) => rule !== 'table-unknown')
-  return concerns.flatMap(({ state, text, because, about }) =>
+  return predictLoss(rest, subject).concerns.flatMap(({ state, text, because, about }) =>
     state === 'OK' || state === 'WARNING'
       ? []
       : cannotPredict(`${because}, and the other directors may reach it through ${tracker?.name}`, [], {

@@ -16,9 +16,6 @@ import { findCause, unpredictable } from './sentences.ts'
 /** What an event does to a problem that already affects clients. */
 type ProblemOutcome = 'cured' | 'lasts' | 'unknown'
 
-/** The rules that a director reports, but that a server causes. */
-const ofServer: readonly Problem['rule'][] = ['server-outlier', 'real-server-restless']
-
 /** Caches the result of `listClientProblems`, because each simulated failure needs it. */
 const known = new WeakMap<Cluster['problems'], readonly Problem[]>()
 /** Caches a judge for each list of moves. The failures of all real servers have the same moves. */
@@ -80,7 +77,8 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
   if (first === undefined) return []
   // A proxy without a back end still accepts connections, so no request may have failed.
   const shown = (lasts.length > 0 ? lasts : unknown).filter(
-    ({ place, rule, clients }) => place === 'service' || (rule === 'no-back-end' && clients === 'all fail'),
+    ({ place, rule, clients }) =>
+      place === 'service' || (hasTrait(rule, 'of backend') && clients === 'all fail'),
   )
   const services = unique(shown.flatMap(problem => [...(problem.services ?? [])]))
   const { websites = [], pools = [] } = joinAbout(lasts.map(({ about }) => about))
@@ -130,10 +128,10 @@ function findProblemOutcome(
   const outcomes = vips.map(({ address, holders, isCertain }): ProblemOutcome => {
     const after = next.get(address)
     // The next director sends clients to the same server.
-    if (ofServer.includes(rule)) return 'lasts'
+    if (hasTrait(rule, 'caused by server')) return 'lasts'
     if (after === undefined || (place === 'director' && after.includes(host))) return 'lasts'
     // The next director has the same tunnels, but it may have other routes.
-    if (rule === 'large-packets-rejected') return values.setBy === 'tunnel' ? 'lasts' : 'unknown'
+    if (values.setBy !== undefined) return values.setBy === 'tunnel' ? 'lasts' : 'unknown'
     const [holder, second] = after
     const isSameThere = (each: Problem) =>
       each.host === holder &&
@@ -167,7 +165,7 @@ function judgeMove(problem: Problem, from: readonly string[], to: string, cluste
   if (answers && service?.direct.some(({ host, problem }) => from.includes(host) && problem)) return 'cured'
   const related = listRelated(problem, cluster)
   const isThere = ({ rule, place, host }: Problem) =>
-    place === 'real server' || ofServer.includes(rule) || host === to
+    place === 'real server' || hasTrait(rule, 'caused by server') || host === to
   if (problem.breaks?.includes('address') || related.some(isThere)) return 'lasts'
   return related.some(({ host, place }) => from.includes(host) && place === 'director') ? 'cured' : 'unknown'
 }

@@ -8,7 +8,7 @@ import {
   type FailoverRisk,
   simulateFailures,
 } from '#predict/single-failures/simulate.ts'
-import { report } from '#rules/failover.ts'
+import { failoverRules, report } from '#rules/failover.ts'
 import { castToKnownValues, type Finding } from '#rules/findings.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import { noteAge } from '#site/options/sharing.ts'
@@ -33,7 +33,7 @@ export function judgeFailover(cluster: Cluster): Finding {
 
 /** Returns the level of a failover risk. No client is affected yet, so it is never CRITICAL. */
 function findLevel({ rule, state: forecast, isByDesign, isPlanned }: FailoverRisk): Level {
-  if (isPlanned || rule === 'weight-is-preference') return 'OK'
+  if (isPlanned || failoverRules[rule].state === 'OK') return 'OK'
   if (forecast === 'UNKNOWN') return forecast
   return isByDesign || forecast === 'OK' ? 'advice' : 'WARNING'
 }

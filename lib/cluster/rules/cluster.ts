@@ -128,7 +128,7 @@ export const clusterRules = {
     basis: 'observed',
     cases: { 'if it is slow, or fails less than 20 % of its pool': 'WARNING' },
     clients: 'some fail',
-    traits: ['of traffic'],
+    traits: ['of traffic', 'caused by server'],
     when: 'a server that is in use fails its clients or lets them wait, but the others of its pool do not',
     breaks: [],
   },

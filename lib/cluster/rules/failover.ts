@@ -1,11 +1,15 @@
 import { makeReporter } from '@lvs/checks/core'
-import type { Rules } from '@lvs/checks/rules'
+import type { ClusterComponent, Rules } from '@lvs/checks/rules'
 import { clusterRules } from './cluster.ts'
 
-const risk = (when: string) => ({ state: 'WARNING', basis: 'risk', breaks: [], when }) as const
+export const ofElection: readonly ClusterComponent[] = ['adverts', 'instance', 'holder']
+export const ofServers: readonly ClusterComponent[] = ['entry', 'member', 'pool', 'forwarding']
+
+const risk = (when: string, followsFrom?: readonly ClusterComponent[]) =>
+  ({ state: 'WARNING', basis: 'risk', breaks: [], when, followsFrom }) as const
 /** Defines a failover risk that is only advice in the case `design`, in which the cluster is built that way. */
-const riskUnless = (design: string, when: string) =>
-  ({ ...risk(when), cases: { [design]: 'advice' } }) as const
+const riskUnless = (design: string, when: string, followsFrom?: readonly ClusterComponent[]) =>
+  ({ ...risk(when, followsFrom), cases: { [design]: 'advice' } }) as const
 
 /**
  * The rules of check_lvs_failover. Each id is that of a concern in lib/cluster/predict/.
@@ -16,29 +20,48 @@ export const failoverRules = {
     'with only one director',
     'a VIP would stay on a director after one of its trackers has failed',
   ),
-  'vip-would-vanish': riskUnless('with only one director', 'no director would have a VIP after a failure'),
-  'vip-would-split': risk('several directors would have a VIP after a failure, or it would keep moving'),
+  'vip-would-vanish': riskUnless(
+    'with only one director',
+    'no director would have a VIP after a failure',
+    ofElection,
+  ),
+  'vip-would-split': risk(
+    'several directors would have a VIP after a failure, or it would keep moving',
+    ofElection,
+  ),
   'failover-slow': riskUnless(
     'if keepalived needs so long to notice it',
     'clients would get no answer for more than 30 s after a failure',
   ),
   'service-would-fail': risk('the director that takes over could not serve the clients'),
-  'service-would-be-missing': risk('the director that takes over lacks a virtual server'),
+  'service-would-be-missing': risk('the director that takes over lacks a virtual server', ['entry']),
   'no-server-would-remain': {
-    ...riskUnless('with only one real server', 'a virtual server would have no real server after a failure'),
+    ...riskUnless(
+      'with only one real server',
+      'a virtual server would have no real server after a failure',
+      ofServers,
+    ),
     traits: ['of draining'],
   },
   'sorry-server-would-answer': {
-    ...riskUnless('with only one real server', 'clients would get the sorry server after a failure'),
+    ...riskUnless(
+      'with only one real server',
+      'clients would get the sorry server after a failure',
+      ofServers,
+    ),
     traits: ['of draining'],
   },
   'quorum-would-be-lost': {
-    ...risk('a virtual server would lose its quorum after a failure, although clients are still served'),
+    ...risk(
+      'a virtual server would lose its quorum after a failure, although clients are still served',
+      ofServers,
+    ),
     traits: ['of draining'],
   },
-  'fewer-servers-would-remain': risk('the director that takes over uses fewer real servers'),
+  'fewer-servers-would-remain': risk('the director that takes over uses fewer real servers', ofServers),
   'failure-would-go-unnoticed': risk(
     'a real server has no health check, so it would get clients after its death',
+    ['choice'],
   ),
   'clients-would-be-refused': risk(
     'IPVS would refuse some clients after a failure, because of its scheduler or uthreshold',
@@ -46,6 +69,7 @@ export const failoverRules = {
   'clients-would-stay': risk('persistent clients or UDP flows would stay on a dead real server'),
   'gateway-would-part': risk(
     'a VIP and the gateway of its real servers would be on different directors after a failure',
+    ['NAT'],
   ),
   'dead-server-would-be-used': risk(
     'the director that takes over would send clients to a dead real server at first',

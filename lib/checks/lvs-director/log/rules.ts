@@ -67,6 +67,7 @@ const logs = ['journal', 'log file'] as const
 /** The rules for what only the log of keepalived and the kernel shows. */
 export const logRules = {
   'real-server-restless': {
+    traits: ['caused by server'],
     state: 'WARNING',
     basis: 'observed',
     clients: 'some fail',

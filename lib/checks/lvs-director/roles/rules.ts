@@ -41,6 +41,7 @@ export const rolesRules = {
     reads: vipSources,
   },
   'vip-partly-bound': {
+    traits: ['contradicts role'],
     state: 'CRITICAL',
     basis: 'inferred',
     cases: softerCases,
@@ -59,6 +60,7 @@ export const rolesRules = {
     reads: vipSources,
   },
   'vip-missing-on-master': {
+    traits: ['contradicts role'],
     state: 'CRITICAL',
     basis: 'inferred',
     clients: 'all fail',

@@ -11,6 +11,7 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { describeDifference } from '#model/settings/sentences.ts'
 import { readTranslated } from '#parsers/settings/filter.ts'
+import { findRule } from '#rules/rule-index.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { Move } from '../moves.ts'
@@ -67,7 +68,7 @@ export function judgeGateway(
     const isTested: boolean = vips.some(cluster.isVouched) || proven.some(failover => failover.host === host)
     // The rule for NAT of IPVS knows more.
     const isReported: boolean = cluster.problems.some(
-      problem => problem.host === host && problem.rule === 'ip-forward-off',
+      problem => problem.host === host && findRule(problem.check, problem.rule)?.sysctl === 'forward',
     )
     const lack = (isScripted && isTested) || isReported ? undefined : findLack(handover, cluster)
     if (lack === undefined) return []
@@ -105,15 +106,15 @@ function findLack(
     readTranslated(rule)?.some(network =>
       vips.some(vip => contains(readAddressRange(network), readAddressRange(vip))),
     ) === true
-  const findRule = (name: string): Setting | undefined =>
+  const findSnat = (name: string): Setting | undefined =>
     settings.list(name, 'filter').find(each => namesVip(each) || readTranslated(each)?.length === 0)
-  const rule: Setting | undefined = findRule(holder)
+  const rule: Setting | undefined = findSnat(holder)
   if (
     rule === undefined ||
     settings.list(holder, 'sysctl').find(({ name }) => name === forwarding)?.value !== '1'
   )
     return undefined
-  const hasRule: boolean = findRule(host) !== undefined
+  const hasRule: boolean = findSnat(host) !== undefined
   // On one director alone, a rule for all senders may belong to a VPN.
   if (!hasRule && !namesVip(rule)) return undefined
   const differences: readonly SectionDifference[] = compareNetworks(cluster, holder, host)

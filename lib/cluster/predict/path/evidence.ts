@@ -15,7 +15,7 @@ import { translateKey } from '#simulation/ipvs/matching-marks.ts'
 import { predictOutcome } from '#simulation/ipvs/outcome.ts'
 import { hasHealthCheck, isServing, poolsOf, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import type { PredictedServiceImpact, ServiceOutcome } from '#simulation/ipvs/service-impact.ts'
-import { findBrokenCheck } from '../broken.ts'
+import { findBrokenCheck, lacksSource } from '../broken.ts'
 import { describeSilence } from '../doubts.ts'
 import { findProxyGap } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'
@@ -57,8 +57,8 @@ export function checkFiles(cluster: Cluster, after: SimulatedCluster): Hop {
   return yes
 }
 
-/** The rules that other code handles: the election judges the log, and `checkService` the table. */
-const judgedElsewhere: ReadonlySet<string> = new Set(['log-unreadable', 'log-silent', 'table-unreadable'])
+/** The sources that other code handles: the election judges the log, and `checkService` the table. */
+const judgedElsewhere = ['journal', 'ip_vs table'] as const
 const ofHost: ReadonlySet<string> = new Set(['check_lvs_director', 'check_lvs_realserver'])
 
 /** Caches the hops of each director, because each simulated failure needs them. */
@@ -71,11 +71,14 @@ export function checkSources(hop: 'address' | 'filter', { cluster, director, isP
 
 function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<'address' | 'filter', Hop> {
   const unread = cluster.problems.filter(
-    ({ host, state, check, rule }) =>
-      host === name && state === 'UNKNOWN' && ofHost.has(check) && !judgedElsewhere.has(rule),
+    problem =>
+      problem.host === name &&
+      problem.state === 'UNKNOWN' &&
+      ofHost.has(problem.check) &&
+      !judgedElsewhere.some(source => lacksSource(problem, source)),
   )
   const findUnread = (isFilter: boolean): Hop | undefined => {
-    const first = unread.find(({ rule }) => (rule === 'firewall-unreadable') === isFilter)
+    const first = unread.find(problem => lacksSource(problem, 'firewall') === isFilter)
     return (
       first &&
       makeUnknownHop(name, first.rule, describeProblem(first, cluster, 'short'), { actions: first.actions })

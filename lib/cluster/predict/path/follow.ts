@@ -159,7 +159,7 @@ function listObjections(cluster: Cluster, afterEvent: StateAfterEvent | undefine
   const { vips, after, services, isPlanned } = afterEvent
   const { entries = [], servers = [] } = Object.groupBy(
     judgeServices(cluster, services, { isPlanned }),
-    ({ rule }) => (rule === 'service-would-be-missing' ? 'entries' : 'servers'),
+    ({ values }) => (values?.outcome === 'missing' ? 'entries' : 'servers'),
   )
   return {
     holder: judgeVips(vips, cluster),

@@ -8,7 +8,7 @@ import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
 import type { Director, Service } from '#model/parts.ts'
-import { type Concern, lacksPool, type Problem } from '#model/problem.ts'
+import type { Concern, Problem } from '#model/problem.ts'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import { explainByProblem, findBrokenScript } from '../broken.ts'
 import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
@@ -32,9 +32,9 @@ export function judgeStandbyFaults(moves: readonly Move[], cluster: Cluster): Co
 }
 
 function isStandbyFault(problem: Problem): boolean {
-  const { rule, check, place, state, shows, breaks = [] } = problem
+  const { rule, check, place, state, shows, values, breaks = [] } = problem
   if (place !== 'director' || state === 'UNKNOWN') return false
-  if (rule === 'standby-unready' || rule === 'standby-failed' || lacksPool(problem)) return true
+  if (values.role === 'standby') return true
   if (hasTrait(rule, 'of own host')) return findRule(check, rule)?.clients !== undefined
   // The simulation reads which entries and weights a table has, but not how they forward.
   if (shows === 'loaded file') return breaks.includes('forwarding') || breaks.includes('choice')
@@ -43,7 +43,7 @@ function isStandbyFault(problem: Problem): boolean {
     check === 'check_lvs_director' &&
     !breaks.includes('interface') &&
     !breaks.includes('keepalived') &&
-    rule !== 'sync-group-torn' &&
+    shows !== 'roles' &&
     breaks.some(component => onThePath.has(component))
   )
 }
@@ -74,7 +74,7 @@ function judgeStandbyFault(
     state,
     text: `${host} takes over, but ${outcome}`,
     because:
-      rule === 'standby-unready' && values.symptom
+      problem.check === 'check_lvs_realserver' && values.symptom
         ? `on ${host}, ${values.symptom}`
         : describeProblem(problem, cluster, 'short'),
     actions: problem.actions.map(action => addHost(action, host)),
@@ -99,8 +99,9 @@ function findFailing(
   { weighed, findDirector }: Cluster,
 ): 'all' | 'some' | 'unknown' | 'none' {
   const { host, rule, check, values } = problem
-  if (rule === 'standby-unready') return 'all'
-  if (rule === 'standby-failed') {
+  if (values.role === 'standby') {
+    if (check === 'check_lvs_realserver') return 'all'
+    // A test request to the standby has failed.
     const affects = ({ direct }: Service): boolean =>
       direct.some(each => each.host === host && each.problem?.doesHurt)
     return (values.isHarmful ?? concerned.some(affects)) ? 'all' : 'none'
@@ -114,14 +115,15 @@ function findFailing(
   if (state === 'CRITICAL') return 'all'
   // If the VIP owner has the same problem, a failover makes nothing worse.
   if (weighed.some(problem => problem.rule === rule && problem.host !== host)) return 'none'
-  if (rule === 'real-server-stray' || rule === 'port-differs') return 'unknown'
+  // The table has a server or a port that no health check tests.
+  if (problem.shows === 'loaded file') return 'unknown'
   return clients === 'some fail' && check === 'check_lvs_director' ? 'some' : 'none'
 }
 
 /** Reports real servers whose gateway does not follow a failover. They send their responses to the wrong director. */
 export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Concern[] {
   const fixed: Problem[] = cluster.problems.filter(
-    ({ rule, clients }) => rule === 'gateway' && clients === 'nothing yet',
+    ({ breaks, clients }) => breaks?.includes('gateway') && clients === 'nothing yet',
   )
   if (fixed.length === 0) return []
   return [...groupArrivals(moves)].flatMap(([host, arrived]) =>

@@ -86,7 +86,7 @@ function judgeOthers(
   const file: string | undefined = findRulesFile(description)
   const own = problems.filter(problem => problem.host === host && problem.check === 'check_ipvs_drift')
   const mistake =
-    own.find(({ rule }) => rule === 'rules-file-error') ??
+    own.find(({ values }) => values.losesService !== undefined) ??
     (file ? own.find(({ rule }) => rule === 'config-error') : undefined)
   if (mistake !== undefined) return judgeRulesMistake(mistake, getsClients)
   const restored: PredictedChange[] = file
@@ -107,13 +107,13 @@ function judgeOthers(
 }
 
 function judgeRulesMistake(
-  { rule, text, values, actions, host }: Problem,
+  { rule, state, text, values, actions, host }: Problem,
   getsClients: () => boolean,
 ): Judged {
   const [subject, because] = ['the IPVS table', formatPhrase(text)]
   // On Red Hat, a clean shutdown may replace the file with the table.
   const isLost: boolean = values.losesService === true && values.file !== rulesFiles.redHat
-  const isUnknown: boolean = rule === 'config-error'
+  const isUnknown: boolean = state === 'UNKNOWN'
   const concern: Concern = {
     rule: isLost ? 'lost-at-boot' : isUnknown ? 'boot-unknown' : 'not-found-at-boot',
     state: isLost && getsClients() ? 'CRITICAL' : isUnknown ? 'UNKNOWN' : 'WARNING',

@@ -8,6 +8,7 @@ import type { TableRow } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
+import { findConfigRule } from '#rules/rule-index.ts'
 import type { SimulatedPool } from '#simulation/ipvs/pool.ts'
 import type { Outline } from '#simulation/reload/outline.ts'
 import { judgeIdle } from '../assess.ts'
@@ -25,7 +26,7 @@ export function isAlreadyLoaded(
   cluster: Cluster,
 ): boolean {
   const hasNewMistake =
-    loaded.mistakes !== undefined && mistakes.some(({ rule }) => rule !== 'include-not-seen')
+    loaded.mistakes !== undefined && mistakes.some(({ rule }) => findConfigRule(rule)?.state !== 'OK')
   return (
     plan.edits.length === 0 &&
     plan.result === 'loaded' &&

@@ -59,13 +59,7 @@ export function judgeRejection(
 export function judgeMistakes({ host, loaded, mistakes }: PendingReload): Concern[] {
   return mistakes.flatMap((mistake): Concern | [] => {
     const rule = findConfigRule(mistake.rule)
-    if (
-      mistake.isFatal ||
-      rule?.state === 'OK' ||
-      rule?.state === 'advice' ||
-      mistake.rule === 'include-not-seen'
-    )
-      return []
+    if (mistake.isFatal || rule?.state === 'OK' || rule?.state === 'advice') return []
     const state: State = rule?.state === 'CRITICAL' && isRuinous(rule) ? 'CRITICAL' : 'WARNING'
     const text = `keepalived loads a file with a ${loaded.mistakes === undefined ? '' : 'new '}mistake`
     return { rule: 'file-has-mistake', state, text, ...explain(mistake, host) }

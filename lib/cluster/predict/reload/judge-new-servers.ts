@@ -5,6 +5,8 @@ import type { Gap } from '@lvs/plugin'
 import { formatPhrase, joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
+import type { RuleId } from '#rules/findings.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import { isServing } from '#simulation/ipvs/pool.ts'
 import type { SentProblem } from '#wire/answer.ts'
 import type { Prediction } from '../prediction.ts'
@@ -53,7 +55,7 @@ function judgeProblems(all: readonly Readiness[], loader: ReloadingDirector): Co
     const [{ name, problem, delay }] = same
     const services = same.map(({ server }) => server.service)
     // The check takes a server without its service and its VIP for one that gets no clients.
-    const affects: boolean = isHarmful(problem) || problem.rule === 'drained'
+    const affects: boolean = isHarmful(problem) || hasTrait(problem.rule as RuleId, 'absence')
     const text: string = affects
       ? `${delay}clients of ${nameServices(services)} go to ${name}, which is not ready for them`
       : `${name} has a problem as a new server of ${nameServices(services)}`

@@ -151,7 +151,7 @@ export function preventsStart({ isFatal, rule }: Mistake): boolean {
 export function findTestFailure(mistakes: readonly Mistake[], isInsecure: boolean): Mistake | undefined {
   const reported = mistakes.find(({ rule }) => {
     const known = findConfigRule(rule)
-    return known !== undefined && known.silence === undefined && rule !== 'include-not-seen'
+    return known !== undefined && known.silence === undefined && known.state !== 'OK'
   })
   if (reported !== undefined || !isInsecure) return reported
   const actions = [fix('Add enable_script_security to global_defs')]

@@ -80,16 +80,14 @@ function predictSequence(
   const isCorrect = best.concerns.every(({ rule }) => rule !== 'file-has-mistake')
   const end = detour?.last ?? (isUsable && isLoaded ? last : undefined)
   const later = end === undefined ? [] : judgeLaterFailures(cluster, end.after, others.length > 0)
-  const isMismatch = later.length > 0 || last.concerns.some(({ rule }) => rule === 'vip-would-split')
+  const isMismatch = later.length > 0 || last.concerns.some(isSplit)
   const addAll = others.map(other => `--reload ${other}=FILE`).join(' ')
   const notes = describeOrder(orders, detour !== undefined)
   if (isMismatch && others.length > 0)
     notes.push(`${withVerb(others, 'keeps its', 'keep their')} file. To change all directors, add ${addAll}`)
   const steps = detour?.steps ?? (isUsable && isLoaded && isCorrect ? listSteps(best, cluster) : undefined)
   const advise = (concern: Concern) =>
-    detour && concern.rule === 'vip-would-split'
-      ? { ...concern, actions: [detour.action], location: undefined }
-      : concern
+    detour && isSplit(concern) ? { ...concern, actions: [detour.action], location: undefined } : concern
   return best.played.map(played => {
     const concerns = played.concerns.map(advise)
     if (played !== last) return { ...played, concerns }
@@ -100,6 +98,10 @@ function predictSequence(
       steps,
     }
   })
+}
+
+function isSplit({ rule }: Concern): boolean {
+  return rule === 'vip-would-split'
 }
 
 function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean): string[] {
@@ -208,13 +210,11 @@ function findDetour(
   { reloads, played }: Sequence,
   cluster: Cluster,
 ): { readonly action: Action; readonly steps: WorkStep[]; readonly last?: SimulatedPrediction } | undefined {
-  const isSplit = played
+  const splits = played
     .slice(0, -1)
-    .some(({ concerns }) =>
-      concerns.some(({ rule, state }) => rule === 'vip-would-split' && state === 'CRITICAL'),
-    )
+    .some(({ concerns }) => concerns.some(concern => isSplit(concern) && concern.state === 'CRITICAL'))
   const [master, ...standbys] = reloads.toSorted((one, other) => compareHeld(other, one, cluster))
-  if (!isSplit || master === undefined) return undefined
+  if (!splits || master === undefined) return undefined
   const stops = standbys.map(({ host }): Event => ({ kind: 'stops', director: host }))
   const stopped = assess(cluster, { kind: 'reload', host: master.host }, stops)
   const rest = playOrder([master, ...standbys], { ...cluster, situation: stopped.after })

@@ -11,7 +11,7 @@ import { joinWords } from '@lvs/plugin/text'
 import { summarize } from '#agent/summarize.ts'
 import { dependsOnTunnelType } from '#model/normalize/tunnels.ts'
 import type { RuleId } from '#rules/findings.ts'
-import { hasTrait } from '#rules/rule-index.ts'
+import { findLinks, hasTrait } from '#rules/rule-index.ts'
 import type { SentProblem } from '#wire/answer.ts'
 import type { TunnelEnds } from '#wire/tunnels.ts'
 import type { NewServer } from './new-servers.ts'
@@ -97,7 +97,7 @@ function isAbout(server: NewServer, problem: SentProblem, result: CheckResult): 
   const { about = {}, values = {} } = problem
   const rule = problem.rule as RuleId
   if (isLocal && !hasTrait(rule, 'no socket')) return false
-  if (rule === 'gateway' && (values.family ?? familyOf(server.address)) !== familyOf(server.address))
+  if (breaksGateway(problem) && (values.family ?? familyOf(server.address)) !== familyOf(server.address))
     return false
   const named: readonly string[] | undefined = values.vip === undefined ? about.vips : [`${values.vip}`]
   if (method !== 'NAT' && named?.some(vip => vips.includes(vip)) === false) return false
@@ -196,12 +196,13 @@ function judgeReturnPath(
       .flatMap(({ observed }) => observed?.defaultGateways ?? [])
       .filter(each => familyOf(each) === familyOf(address))
   const [[own], others] = [listUsed(results), listUsed(working)]
-  const mayUseSnat = ({ rule, clients }: SentProblem): boolean => rule === 'gateway' && clients === 'unknown'
+  const mayUseSnat = (problem: SentProblem): boolean =>
+    breaksGateway(problem) && problem.clients === 'unknown'
   const certain: SentProblem[] = problems.filter(problem => !mayUseSnat(problem))
   const isRouted: boolean =
     results.some(({ observed }) => observed?.usesGatewayVip) ||
     (own !== undefined && [...gateways, ...others].includes(own))
-  if (isRouted || certain.some(({ rule }) => rule === 'gateway')) return { problems: certain }
+  if (isRouted || certain.some(breaksGateway)) return { problems: certain }
   if (problems.some(mayUseSnat) && others.length > 0 && others.every(other => gateways.includes(other)))
     return {
       problems: problems.map(problem =>
@@ -212,4 +213,8 @@ function judgeReturnPath(
     own === undefined ? 'its agent has not shown a default route' : `its default route leads to ${own}`
   const expected: string = gateways.length === 0 ? 'the director' : joinWords(gateways, 3)
   return { problems: certain, doubt: `${found}, expected ${expected} unless the directors use SNAT` }
+}
+
+function breaksGateway(problem: SentProblem): boolean {
+  return findLinks('check_lvs_realserver', problem).breaks?.includes('gateway') === true
 }

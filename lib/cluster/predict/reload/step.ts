@@ -6,6 +6,7 @@ import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { count, joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
+import { findConfigRule } from '#rules/rule-index.ts'
 import type { ReloadPlan } from '#simulation/reload/plan.ts'
 import { applyServices } from '#simulation/reload/services.ts'
 import { assess, assessStart, changeDirector } from '../assess.ts'
@@ -190,7 +191,10 @@ function judgeIntended(
   cluster: Cluster,
 ): Concern {
   const { vips = [] } = concern.about
-  if (concern.rule !== 'vip-would-vanish' || vips.length === 0) return concern
+  const isVacant: boolean = courses.some(
+    course => course.after.length === 0 && course.vips.includes(vips[0] ?? ''),
+  )
+  if (concern.state !== 'CRITICAL' || !isVacant) return concern
   const has = ({ instances }: DescribedModel, vip: string) =>
     instances.some(instance => instance.vips.some(({ address }) => address === vip))
   const names = joinWords(vips, 3)
@@ -238,7 +242,7 @@ function playRejection(reload: PlannedReload, cluster: Cluster): SimulatedPredic
   // The VRRP process ends without removing its VIPs. Only if another process ends first does it remove them.
   const isCertain =
     plan.result === 'fatal' &&
-    mistakes.every(({ rule, isFatal }) => !isFatal || /^(?:vrrp-stops|duplicate-vrid|interface-)/.test(rule))
+    mistakes.every(({ rule, isFatal }) => !isFatal || findConfigRule(rule)?.breaks?.includes('keepalived'))
   const leave = (course: VipFailoverResult): VipFailoverResult => {
     if (!course.before.includes(host)) return course
     const { vips, instance, before, obstacles } = course

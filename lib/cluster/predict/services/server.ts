@@ -12,7 +12,13 @@ import { isDnsServiceKey } from '#simulation/ipvs/pool.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import type { PlacedPool } from '#simulation/ipvs/vip-owners.ts'
 import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
-import { countBroken, makePrediction, type Prediction, type WhatIfQuestion } from '../prediction.ts'
+import {
+  countBroken,
+  makePrediction,
+  type Prediction,
+  sortConcerns,
+  type WhatIfQuestion,
+} from '../prediction.ts'
 import { judgeSuccessors } from '../replicas.ts'
 import {
   aboutServices,
@@ -39,7 +45,13 @@ import type { ServerOrHost } from './subjects.ts'
 
 /** Predicts what the clients of the active directors get if a server stops responding. */
 export function predictServerFailure(cluster: Cluster, host: ServerOrHost): Prediction {
-  const first: PlacedPool[] = listActivePlaces(cluster, host)
+  const loss: Prediction = predictLoss(cluster, host)
+  const doubts: Concern[] = judgeTables(cluster, listActivePlaces(cluster, host))
+  return { ...loss, concerns: sortConcerns([...loss.concerns, ...doubts]) }
+}
+
+/** Predicts the loss of a server. It takes the configuration for each IPVS table that is unknown, without a doubt about that. */
+export function predictLoss(cluster: Cluster, host: ServerOrHost): Prediction {
   const services: PredictedServiceImpact[] = simulateServerLoss(cluster, host)
   const question: WhatIfQuestion = { kind: 'fail', host: host.name }
   const { concerns: ofOthers, unseen } = judgeRemoval(cluster, host)
@@ -54,11 +66,10 @@ export function predictServerFailure(cluster: Cluster, host: ServerOrHost): Pred
       ...judgeOutcomes(cluster, services, host.name),
       ...ofReplicas.concerns,
       ...judgeFlows(services, host.name),
-      ...judgeTables(cluster, first),
     ],
     services,
     broken: cluster.isFilesOnly || ofOthers.length > 0 ? undefined : countBroken(services),
-    unseen: [...unseen, ...listAbridged(first), ...ofReplicas.unseen],
+    unseen: [...unseen, ...listAbridged(listActivePlaces(cluster, host)), ...ofReplicas.unseen],
   })
 }
 
@@ -74,7 +85,7 @@ export function predictServerStop(cluster: Cluster, host: ServerOrHost): Predict
   const doubts: Concern[] = doubtRemoval(cluster, host, true)
   if (doubts.length > 0 && progress.uses.length === 0)
     return makePrediction(question, { outcome: `keepalived does not manage ${name}`, concerns: doubts })
-  const { services, concerns, unseen } = predictServerFailure(cluster, host)
+  const { services, concerns, unseen } = predictLoss(cluster, host)
   const ask = inspect('Ask the directors: run the command without --files-only')
   const unread = isFilesOnly
     ? [reportUncounted(`files do not show the connections of ${name}`, { realServers: addresses }, ask)]
@@ -113,25 +124,17 @@ export function predictServerStop(cluster: Cluster, host: ServerOrHost): Predict
 }
 
 /** True for a concern of a failure that has its own wording for planned work, or that a drain avoids. */
-function isJudgedAgain(concern: Concern, { serving, leading }: DrainProgress): boolean {
-  const { rule, values, about } = concern
-  if (rule === 'failure-would-go-unnoticed') return about.backEnds !== undefined
+function isJudgedAgain({ values, about }: Concern, { serving, leading }: DrainProgress): boolean {
+  if (values?.outcome === 'some fail' && values.cause === 'no health check')
+    return about.backEnds !== undefined
   const led = new Set(
     leading.flatMap(({ isCertain, services }) => (isCertain ? services.map(({ key }) => key) : [])),
   )
   const isOfLeader: boolean =
     values?.outcome !== undefined && about.services?.every(key => led.has(key)) === true
   // After a drain, judgeClients() counts the UDP flows that are left.
-  return (
-    rule === 'table-unknown' ||
-    values?.reason === 'other program' ||
-    isOfLeader ||
-    (isOfFlows(concern) && serving.length === 0)
-  )
-}
-
-function isOfFlows({ rule, values }: Concern): boolean {
-  return rule === 'clients-would-stay' && values?.cause !== 'persistence'
+  const isOfFlows: boolean = values?.cause?.startsWith('flows') === true
+  return values?.reason === 'other program' || isOfLeader || (isOfFlows && serving.length === 0)
 }
 
 function describeLoss(

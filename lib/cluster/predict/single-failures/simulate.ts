@@ -132,7 +132,7 @@ const allDown: FailoverRisk = {
   actions: [findCause],
   about: {},
   values: { reason: 'host down' },
-  keys: ['cannot-predict'],
+  keys: [unpredictable.rule],
 }
 
 /**

@@ -45,11 +45,13 @@ export const virtualServerRules = {
     when: 'keepalived does not know the method in lb_kind or lvs_method, and uses NAT or the method before',
   },
   'unknown-protocol': {
+    explains: ['clients-would-stay:flows stay', 'clients-would-stay:flows wait'],
     state: 'CRITICAL',
     breaks: ['entry'],
     when: 'protocol is not TCP, UDP or SCTP',
   },
   'no-protocol': {
+    explains: ['clients-would-stay:flows stay', 'clients-would-stay:flows wait'],
     state: 'WARNING',
     breaks: ['entry'],
     when: 'a virtual server has no protocol, so that keepalived uses UDP',

@@ -42,7 +42,7 @@ function summarize(prediction: Prediction): string[] {
   const gap = findMax(vips, vip => findOutageSeconds(vip)?.most)
   // A replica with old data does answer.
   const worst = concerns.find(({ values }) => values?.reason !== 'replica-outdated')
-  const isLasting = worst?.state === 'CRITICAL' && worst.rule !== 'failover-slow'
+  const isLasting = worst?.state === 'CRITICAL' && worst.values?.seconds === undefined
   return [
     [...vipOwners, ...pools].join('; ') || 'no change',
     isLasting ? 'until a fix' : describeSilence(gap, services),
