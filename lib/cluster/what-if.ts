@@ -18,7 +18,7 @@ import { findSimulated } from './predict/moves.ts'
 import { hasKeepalived } from './predict/other-servers.ts'
 import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predict/planned-work.ts'
 import type { Prediction } from './predict/prediction.ts'
-import { listUnprovenTrackers } from './predict/programs.ts'
+import { addAssumptions } from './predict/programs.ts'
 import { judgeRebootOutcome } from './predict/reboot/judge.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/server.ts'
 import { findSubject, listSubjects, type ServerOrHost } from './predict/services/subjects.ts'
@@ -181,12 +181,7 @@ async function answer(
       addReturn(prediction, restored),
     )
   }
-  if (fail.length > 0) return predictNamed(fail, cluster)
-  const unproven = new Map(cluster.directors.map(({ name }) => [name, listUnprovenTrackers(name, cluster)]))
-  return predictFailures(cluster).map(prediction => ({
-    ...prediction,
-    unseen: [...prediction.unseen, ...(unproven.get(prediction.question.host) ?? [])],
-  }))
+  return addAssumptions(fail.length > 0 ? predictNamed(fail, cluster) : predictFailures(cluster), cluster)
 }
 
 /** Returns the name of the director that `word` names. Throws a UserError if it has no keepalived. */

@@ -32,6 +32,7 @@ import { listProvenFailovers } from './path/past-failovers.ts'
 import { listScripts } from './path/standby-faults.ts'
 import {
   countBroken,
+  listAssumptions,
   makePrediction,
   type Prediction,
   type SimulatedPrediction,
@@ -147,6 +148,7 @@ export function combinePredictions(main: Prediction, others: readonly Prediction
     broken: countBroken(all),
     notes: keepDistinct(all.flatMap(({ notes }) => notes)),
     unseen: keepDistinct(all.flatMap(({ unseen }) => unseen)),
+    assumptions: listAssumptions(all),
   }
 }
 

@@ -100,7 +100,10 @@ export function predictFailure(
     ...events.map(event => applyStoppingScript(event, cluster)),
     ...promotions,
   ])
-  const { after, ...prediction } = qualifyScripts(played, events, cluster)
+  const { after, ...prediction } = events.reduce(
+    (earlier, event) => qualifyScript(earlier, event, cluster),
+    played,
+  )
   const condition = joinWords(failures.map(failure => describeQuestion({ kind: 'fail', ...failure })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
   const rest = { ...cluster, situation: after }
@@ -230,12 +233,6 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
   }
 }
 
-/**
- * The programs that only test something, and so never stop keepalived.
- * Another tracked script may stop it, and then all VIPs of its director move, whatever its weight is.
- */
-const plainTest: RegExp = /^(?:(?:\/usr)?\/s?bin\/)?(?:curl|wget|nc|ping|test|true|false|pgrep|pidof)$/
-
 /** Returns the tracked script that fails in this event. keepalived does not run a script that every instance ignores. */
 function findFailedScript(event: Event, { situation }: Cluster): DetailedTracker | undefined {
   if (event.kind !== 'fails' || event.tracker.kind !== 'script') return undefined
@@ -256,19 +253,11 @@ function applyStoppingScript(event: Event, cluster: Cluster): Event {
     : event
 }
 
-/** Names what a prediction has assumed about each failed script. */
-function qualifyScripts(
-  played: SimulatedPrediction,
-  events: readonly Event[],
-  cluster: Cluster,
-): SimulatedPrediction {
-  return events.reduce((prediction, event) => qualifyScript(prediction, event, cluster), played)
-}
-
+/** Names what a prediction has assumed about a failed script. One that stops keepalived moves all VIPs, whatever its weight is. */
 function qualifyScript(played: SimulatedPrediction, event: Event, cluster: Cluster): SimulatedPrediction {
   const script: DetailedTracker | undefined = findFailedScript(event, cluster)
   if (script === undefined) return played
-  const { name, looksFor, program = '' } = script
+  const { name, looksFor } = script
   const assume = (subject: string, reason: string): Gap[] => [
     ...played.unseen,
     { subject, reason, actions: [] },
@@ -293,7 +282,7 @@ function qualifyScript(played: SimulatedPrediction, event: Event, cluster: Clust
     case 'no':
       return played
     default:
-      if (looksFor !== undefined || plainTest.test(program) || !played.concerns.some(isStay)) return played
+      if (looksFor !== undefined || !played.concerns.some(isStay)) return played
       return {
         ...played,
         unseen: assume(

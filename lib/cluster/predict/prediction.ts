@@ -28,6 +28,17 @@ export interface Prediction {
   readonly steps?: readonly WorkStep[]
   /** What the prediction could not check. A gap that could change the verdict is a concern too. */
   readonly unseen: readonly Gap[]
+  /** What a good verdict takes on trust. Its first line names them. */
+  readonly assumptions?: readonly Assumption[]
+}
+
+/** The belief that a script notices a failure. Neither its name nor its text proves that. */
+export interface Assumption {
+  /** `chk_haproxy notices the death of HAProxy` */
+  readonly claim: string
+  /** Follows "the prediction assumes that". */
+  readonly detail: string
+  readonly test: Action
 }
 
 /** A prediction, with the simulated situation after its events. */
@@ -96,6 +107,14 @@ export function listUnseen(predictions: readonly Prediction[]): Gap[] {
   return uniqueBy(
     predictions.flatMap(({ unseen }) => unseen),
     gap => gap.subject,
+  )
+}
+
+/** Returns the assumptions of all predictions, each once. */
+export function listAssumptions(predictions: readonly Prediction[]): Assumption[] {
+  return uniqueBy(
+    predictions.flatMap(({ assumptions = [] }) => assumptions),
+    ({ claim }) => claim,
   )
 }
 

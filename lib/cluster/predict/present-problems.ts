@@ -8,7 +8,7 @@ import { severity } from '@lvs/plugin'
 import { joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
-import { type Concern, doClientsNotice, isOfWebsite, type Problem } from '#model/problem.ts'
+import { type Concern, doClientsNotice, findBasis, isOfWebsite, type Problem } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Move } from './moves.ts'
 import { findCause, unpredictable } from './sentences.ts'
@@ -99,10 +99,20 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
     return [{ ...unpredictable, text, ...common }]
   }
   const state = lasts.some(last => last.state === 'CRITICAL') ? 'CRITICAL' : 'WARNING'
-  const [one, several] =
-    state === 'CRITICAL' ? ['still fails', 'still fail'] : ['still has a problem', 'still have a problem']
-  const text = `${names.length === 0 ? 'clients are still at risk' : withVerb(names, one, several, 3)}, as now`
+  const still: string = lasts.some(last => last.state === state && isSeen(last)) ? 'still' : 'probably still'
+  const [one, several] = state === 'CRITICAL' ? ['fails', 'fail'] : ['has a problem', 'have a problem']
+  const text = `${names.length === 0 ? 'clients are still at risk' : withVerb(names, `${still} ${one}`, `${still} ${several}`, 3)}, as now`
   return [{ rule: 'service-would-fail', state, text, ...common }]
+}
+
+/** True if failed requests show a problem. A setting, or clients that no longer come, only suggest an outage. */
+function isSeen(problem: Problem): boolean {
+  const { rule, isDoubted, traffic } = problem
+  return (
+    findBasis(problem) === 'observed' &&
+    !isDoubted &&
+    (traffic !== undefined || !hasTrait(rule, 'of traffic'))
+  )
 }
 
 /** Returns the one real server behind a problem. When it is gone, health checks keep clients away from it. */

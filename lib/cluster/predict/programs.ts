@@ -1,10 +1,9 @@
 /** Predicts the death of a program that serves a VIP. If a tracker notices it, the failure of that tracker is its prediction. */
 
 import { findBalancer, type OwnProgram } from '@lvs/checks/balancers'
-import { elsewhere, fix, groupAlike, unique } from '@lvs/checks/core'
+import { elsewhere, fix, groupAlike, inspect, unique } from '@lvs/checks/core'
 import type { DescribedInstance, DetailedTracker } from '@lvs/checks/parsers'
 import { isSameTracker, keyOf, listWatches } from '@lvs/checks/simulation'
-import type { Gap } from '@lvs/plugin'
 import { joinWords, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -13,9 +12,11 @@ import type { Concern } from '#model/problem.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { findSimulated } from './moves.ts'
 import { explainStay } from './no-failover.ts'
-import { makePrediction, type Prediction } from './prediction.ts'
-import { joinServices, makeGap } from './sentences.ts'
+import { type Assumption, makePrediction, type Prediction } from './prediction.ts'
+import { joinServices } from './sentences.ts'
 import { listPrograms } from './services/places.ts'
+
+type ServingProgram = Pick<OwnProgram, 'name' | 'services' | 'unit' | 'process'>
 
 /** Whether a tracker notices the death of a program. */
 type TrackerDetection = 'notices' | 'may notice' | 'blind'
@@ -48,23 +49,43 @@ export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
 }
 
 /**
- * Returns a gap for each program whose death only a script or a file could show.
- * A tracker that is named after the program is trusted.
+ * Adds an assumption to the failure of each tracker that stands for the death of a program.
+ * It is left out if this tracker has started a real failover that still counts.
  */
-export function listUnprovenTrackers(host: string, cluster: Cluster): Gap[] {
-  return listKnownPrograms(host, cluster).flatMap(program =>
-    listDependents(host, program, cluster).flatMap(({ trackers }) => {
-      const isNamedAfter = ({ name, program: path = '' }: DetailedTracker): boolean =>
-        listNames(program).some(each => `${name} ${path}`.includes(each))
-      const able = trackers.filter(({ detection }) => detection !== 'blind')
-      if (able.length === 0 || able.some(tracker => tracker.detection === 'notices' || isNamedAfter(tracker)))
-        return []
-      const names: string[] = namesOf(able)
-      return makeGap(
-        `whether ${withVerb(names, 'notices', 'notice', 3)} the death of ${program.name}`,
-        'the prediction runs no script',
-        fix(`Stop ${program.name} on the standby, and check that lvs-checks status reports a failed tracker`),
-      )
+export function addAssumptions(predictions: readonly Prediction[], cluster: Cluster): Prediction[] {
+  const byHost = new Map<string, TrustedTrackers[]>()
+  return predictions.map(prediction => {
+    const { question, precedents = [], assumptions = [] } = prediction
+    if (question.kind !== 'fail' || question.tracker === undefined || precedents.length > 0) return prediction
+    const { host, tracker } = question
+    const own = byHost
+      .getOrInsertComputed(host, () => listTrustedTrackers(host, cluster))
+      .filter(({ trackers }) => trackers.some(each => isSameTracker(each, tracker)))
+    return { ...prediction, assumptions: [...assumptions, ...own] }
+  })
+}
+
+type TrustedTrackers = Assumption & Pick<DependentInstance, 'trackers'>
+
+/** Lists the trackers that may notice the death of a program. Only a process that keepalived tracks itself is certain. */
+function listTrustedTrackers(host: string, cluster: Cluster): TrustedTrackers[] {
+  if (cluster.directors.length < 2) return []
+  const known: OwnProgram[] = listKnownPrograms(host, cluster)
+  const services: string[] = cluster.services.flatMap(({ key }) =>
+    known.some(program => program.services.includes(key)) ? [] : key,
+  )
+  return [...known, { name: 'the service', services }].flatMap(program =>
+    listDependents(host, program, cluster).flatMap(instance => {
+      const trackers = instance.trackers.filter(({ detection }) => detection !== 'blind')
+      if (trackers.every(({ kind, detection }) => kind === 'process' && detection === 'notices')) return []
+      return {
+        trackers,
+        claim: `${namesOf(trackers).join(' or ')} notices the death of ${program.name}`,
+        detail: 'it fails on that director, and on no other',
+        test: inspect(
+          `Stop ${program.name} on the standby for a minute, and check that lvs-checks status reports a failed tracker`,
+        ),
+      }
     }),
   )
 }
@@ -89,7 +110,7 @@ export function listSelfFinding(host: string, { problems }: Cluster): Set<string
   )
 }
 
-function listDependents(host: string, program: OwnProgram, cluster: Cluster): DependentInstance[] {
+function listDependents(host: string, program: ServingProgram, cluster: Cluster): DependentInstance[] {
   const { model, instances: states = {}, failing = [] } = findSimulated(cluster.situation, host) ?? {}
   const all: readonly DescribedInstance[] = model?.instances ?? []
   const others: OwnProgram[] = listKnownPrograms(host, cluster).filter(ownProgram => ownProgram !== program)
@@ -124,11 +145,11 @@ function listDependents(host: string, program: OwnProgram, cluster: Cluster): De
 
 function findTrackerDetection(
   { looksFor }: DetailedTracker,
-  program: OwnProgram,
+  program: ServingProgram,
   others: readonly OwnProgram[],
 ): TrackerDetection {
   if (looksFor === undefined) return 'may notice'
-  const matches = (program: OwnProgram): boolean =>
+  const matches = (program: ServingProgram): boolean =>
     listNames(program).some(name =>
       looksFor.startsWith('*') ? name.includes(looksFor.slice(1)) : name === looksFor,
     )
@@ -137,7 +158,7 @@ function findTrackerDetection(
   return findBalancer(program.name).proxy !== undefined || others.some(matches) ? 'blind' : 'may notice'
 }
 
-function listNames({ name, unit, process }: OwnProgram): string[] {
+function listNames({ name, unit, process }: ServingProgram): string[] {
   const names = [process ?? findBalancer(name).proxy?.process, unit?.replace(/\.service$/, '')]
   return names.filter(name => name !== undefined)
 }

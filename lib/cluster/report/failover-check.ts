@@ -21,7 +21,8 @@ export function judgeFailover(cluster: Cluster): Finding {
   const command = writeCommandLine('what-if', naming)
   const findings = outlook.weaknesses.map(weakness => reportFailoverRisk(weakness, command))
   const text = `${name}: ${describeOutlook(outlook, planned)}`
-  const extras = { metrics: listMetrics(outlook), details: [`see each failure: ${command}`] }
+  const assumed: string[] = outlook.assumptions.map(({ claim }) => `the check assumes that ${claim}`)
+  const extras = { metrics: listMetrics(outlook), details: [...assumed, `see each failure: ${command}`] }
   const finding = findings.length === 0 ? state('OK', text, extras) : group(text, findings, extras)
   const notes: string[] = noteAge(cluster.age, finding.state)
   return {

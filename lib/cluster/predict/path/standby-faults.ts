@@ -31,10 +31,15 @@ export function judgeStandbyFaults(moves: readonly Move[], cluster: Cluster): Co
   return cluster.problems.flatMap(problem => judgeStandbyFault(problem, arrivals.get(problem.host), cluster))
 }
 
+/** True if a problem concerns the program that serves the clients, such as a second process on its port. The trees judge its pools. */
+function impairsProgram({ rule, breaks }: Problem): boolean {
+  return breaks?.includes('program') === true && !hasTrait(rule, 'of backend')
+}
+
 function isStandbyFault(problem: Problem): boolean {
   const { rule, check, place, state, shows, values, breaks = [] } = problem
   if (place !== 'director' || state === 'UNKNOWN') return false
-  if (values.role === 'standby') return true
+  if (values.role === 'standby' || impairsProgram(problem)) return true
   if (hasTrait(rule, 'of own host')) return findRule(check, rule)?.clients !== undefined
   // The simulation reads which entries and weights a table has, but not how they forward.
   if (shows === 'loaded file') return breaks.includes('forwarding') || breaks.includes('choice')
@@ -65,7 +70,7 @@ function judgeStandbyFault(
   const outcomes = {
     all: ['CRITICAL', `cannot serve ${names}`],
     some: ['CRITICAL', `cannot serve all clients of ${names}`],
-    unknown: ['UNKNOWN', `sends clients of ${names} to a server that no health check tests`],
+    unknown: ['UNKNOWN', `may not serve all clients of ${names}`],
     none: ['WARNING', `serves ${names} with a problem`],
   } as const
   const [state, outcome] = outcomes[findFailing(problem, concerned, cluster)]
@@ -107,6 +112,8 @@ function findFailing(
     return (values.isHarmful ?? concerned.some(affects)) ? 'all' : 'none'
   }
   if (hasTrait(rule, 'of own host')) return 'none'
+  // A test request only shows what one process does for one client.
+  if (impairsProgram(problem)) return 'unknown'
   // The health checks have removed these servers, and the simulation judges those that remain.
   const { realServers = [] } = problem.about
   const isRemoved = (address: string): boolean => !mayUseServer(findDirector(host), address)

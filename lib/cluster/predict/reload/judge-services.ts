@@ -284,7 +284,7 @@ function* judgeManualChanges(
   if (undone.length > 0) {
     const describe = (group: Group) => ({
       text: `${group.servers} in ${group.services} gets the weight of the file again`,
-      because: 'somebody has changed it with ipvsadm, and this reload sends the real server to the kernel',
+      because: 'its weight in the kernel differs from the loaded file, and this reload sets it again',
       actions: [fix('Write the weight that it should have into the file'), checkDrift(host)],
     })
     const mark = undone[0]?.real.mark
@@ -293,7 +293,7 @@ function* judgeManualChanges(
   if (after && (kept.length > 0 || after.isMissing || after.scheduler !== after.block.scheduler)) {
     const describe = ({ services }: Group) => ({
       text: `the kernel still differs from the file in ${services}`,
-      because: 'a reload does not undo what somebody has changed with ipvsadm',
+      because: 'a reload only applies what differs between the two files',
       actions: [checkDrift(host)],
     })
     yield { rule: 'change-by-hand-stays', state: 'OK', members: kept, describe }

@@ -310,7 +310,7 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
     elsewhere(fix('Bring another real server back first')),
     ...(cluster.isFilesOnly ? [] : [compare]),
   ]
-  return { ...words, because: `${server} is the last real server that gets their clients`, actions }
+  return { ...words, because: `${server} is the last real server that gets new clients`, actions }
 }
 
 /** Explains that a named pool loses its only or its last working server. */

@@ -8,11 +8,12 @@ import type { Gap } from '@lvs/plugin'
 import { count, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { isDnsServiceKey } from '#simulation/ipvs/pool.ts'
+import { isDnsServiceKey, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import type { PlacedPool } from '#simulation/ipvs/vip-owners.ts'
 import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
 import {
+  type Assumption,
   countBroken,
   makePrediction,
   type Prediction,
@@ -56,6 +57,10 @@ export function predictLoss(cluster: Cluster, host: ServerOrHost): Prediction {
   const question: WhatIfQuestion = { kind: 'fail', host: host.name }
   const { concerns: ofOthers, unseen } = judgeRemoval(cluster, host)
   const ofReplicas = judgeSuccessors(services, host, cluster)
+  const places: PlacedPool[] = listActivePlaces(cluster, host)
+  const isOnlyScripted = ({ address, real }: SimulatedServer): boolean =>
+    host.addresses.includes(address) &&
+    `${unique(real?.checkers.map(({ type }) => type) ?? [])}` === 'MISC_CHECK'
   return makePrediction(question, {
     outcome:
       services.length === 0 && ofOthers.length > 0
@@ -69,8 +74,15 @@ export function predictLoss(cluster: Cluster, host: ServerOrHost): Prediction {
     ],
     services,
     broken: cluster.isFilesOnly || ofOthers.length > 0 ? undefined : countBroken(services),
-    unseen: [...unseen, ...listAbridged(listActivePlaces(cluster, host)), ...ofReplicas.unseen],
+    unseen: [...unseen, ...listAbridged(places), ...ofReplicas.unseen],
+    assumptions: places.some(({ pool }) => pool.members.some(isOnlyScripted)) ? [miscCheckWorks] : [],
   })
+}
+
+const miscCheckWorks: Assumption = {
+  claim: 'each MISC_CHECK notices the death of its real server',
+  detail: 'its script fails then',
+  test: inspect('Drain a real server, stop its service, and check that lvs-checks status reports it as down'),
 }
 
 /**
@@ -174,7 +186,9 @@ function describeRemoval(
   services: readonly PredictedServiceImpact[],
   { name, addresses }: ServerOrHost,
 ): string {
-  const impacts = services.filter(({ before }) => before.some(each => addresses.includes(each)))
+  const impacts = services.filter(
+    ({ before, noticed }) => noticed || before.some(each => addresses.includes(each)),
+  )
   if (impacts.length === 0) return `${name} gets no new clients anyway`
   const seconds: number = findLongestNotice(impacts)
   const counts = impacts.map(({ after, outcome }) => (outcome === 'sorry server' ? 0 : after.length))
@@ -262,6 +276,6 @@ function judgeFlows(courses: readonly PredictedServiceImpact[], server: string):
   })
 }
 
-function losesServer({ before, after }: PredictedServiceImpact): boolean {
-  return before.some(each => !after.includes(each))
+function losesServer({ before, after, noticed }: PredictedServiceImpact): boolean {
+  return noticed !== undefined || before.some(each => !after.includes(each))
 }

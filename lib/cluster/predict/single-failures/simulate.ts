@@ -11,7 +11,8 @@ import type { ReasonId } from '#rules/concerns.ts'
 import type { FailoverRule } from '#rules/failover.ts'
 import { predictFailures } from '../failures.ts'
 import { findOutageSeconds } from '../moves.ts'
-import { listUnseen, type Prediction } from '../prediction.ts'
+import { type Assumption, listAssumptions, listUnseen, type Prediction } from '../prediction.ts'
+import { addAssumptions } from '../programs.ts'
 import { findCause, unpredictable } from '../sentences.ts'
 
 const maxConditions = 10
@@ -57,6 +58,7 @@ export function makeOutlook(
     longestGap: gaps.length === 0 ? undefined : gaps.reduce((max, gap) => Math.max(max, gap)),
     weaknesses: groupAlike(worstFirst, identify).map(join),
     unseen: listUnseen(predictions).slice(0, gapLimit),
+    assumptions: listAssumptions(predictions).slice(0, gapLimit),
   }
 }
 
@@ -109,6 +111,7 @@ export interface FailoverOutlook {
   /** The failover risks, worst first. */
   readonly weaknesses: readonly FailoverRisk[]
   readonly unseen: readonly Gap[]
+  readonly assumptions: readonly Assumption[]
 }
 
 /** A failover risk: one reason why some single failures are not safe. Its text is that of the first failure. */
@@ -142,7 +145,7 @@ const allDown: FailoverRisk = {
 export function simulateFailures(cluster: Cluster): FailoverOutlook {
   if (cluster.situation.directors.every(({ keepalived }) => keepalived === 'host down'))
     return { ...makeOutlook([]), weaknesses: [allDown] }
-  const present = predictFailures(cluster)
+  const present = addAssumptions(predictFailures(cluster), cluster)
   const isAffected = matchPlanned(cluster)
   if (isAffected === undefined) return makeOutlook(present)
   const excused = makeOutlook(present, concern => isProblem(concern) && isAffected(concern))

@@ -2,6 +2,7 @@ import { failChecks, isOverloaded, predictOutcome } from './outcome.ts'
 import {
   addressesOf,
   countOpen,
+  type DirectorPool,
   hasFlows,
   hasHealthCheck,
   isDown,
@@ -25,7 +26,9 @@ export function loseServer(
   const isLost = ({ address }: SimulatedServer) => addresses.has(address)
   const isChecked = (member: SimulatedServer) => hasHealthCheck(member) && !isBlind(member)
   const lost = pool.members.filter(isLost)
-  const serving = lost.filter(isServing)
+  const getsClients = (member: SimulatedServer) =>
+    isServing(member) || (hasPersistentClients(placed, member) && !isDown(member, pool))
+  const serving = lost.filter(getsClients)
   const { after: before, outcome: was } = predictOutcome(pool)
   const { pool: rest, quorum } = failChecks(pool, server => isLost(server) && isChecked(server))
   const result = predictOutcome(rest)
@@ -42,7 +45,9 @@ export function loseServer(
   }
   const flows = findFlows(placed, lost)
   // A sorry server has no health check either.
-  const unnoticed = rest.members.filter(member => isLost(member) && isServing(member))
+  const unnoticed = rest.members.filter(
+    member => isLost(member) && (isServing(member) || (!isChecked(member) && getsClients(member))),
+  )
   if (unnoticed.length > 0) {
     const after = result.after.filter(each => !addresses.has(each))
     const outcome = after.length > 0 ? 'some fail' : 'no server'
@@ -57,12 +62,25 @@ export function loseServer(
   }
   if (result.outcome !== 'served') return course
   if (serving.length === 0) return { ...course, flows }
-  const keepsClients =
-    pool.block.persistence !== undefined && director.kernel?.settings.expire_quiescent_template === 0
-  if (keepsClients && serving.some(({ real }) => real?.inhibitOnFailure))
+  if (keepsClients(placed) && serving.some(({ real }) => real?.inhibitOnFailure))
     return { ...course, outcome: 'some fail', cause: 'persistence', wrong: addressesOf(serving) }
   const isFull = isOverloaded(rest, pool) && !isOverloaded(pool, pool)
   return isFull ? { ...course, outcome: 'some refused', cause: 'threshold' } : { ...course, flows }
+}
+
+/** True if the kernel sends persistent clients to their real server even at weight 0. */
+function keepsClients({ director, pool }: DirectorPool): boolean {
+  return pool.block.persistence !== undefined && director.kernel?.settings.expire_quiescent_template === 0
+}
+
+/** True if a real server has weight 0, but the connections show that persistence still sends clients there. */
+export function hasPersistentClients(
+  place: DirectorPool,
+  { address, weight, entries }: SimulatedServer,
+): boolean {
+  if (weight !== 0 || entries === 0 || !keepsClients(place)) return false
+  const { sample } = place.director.kernel ?? {}
+  return !sample?.isWhole || sample.remembered.some(([each]) => each === address)
 }
 
 /**

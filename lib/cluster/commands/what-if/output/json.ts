@@ -3,20 +3,20 @@ import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { exitCodes, type State } from '@lvs/plugin'
 import { renderFacts } from '@lvs/plugin/runner'
 import { findOutageSeconds, hasMoved, listRivals, nameVipOwners } from '#predict/moves.ts'
-import { listPastFailovers, listUnseen, type Prediction, stateOf } from '#predict/prediction.ts'
+import { listPastFailovers, type Prediction, stateOf } from '#predict/prediction.ts'
 import type { UserError } from '#site/options/user-error.ts'
 import type { WhatIfResult } from '#what-if.ts'
-import { describeLimit, findVerdict, verdicts, type WhatIfStyle } from './verdict.ts'
+import { describeLimit, findVerdict, listAllGaps, verdicts, type WhatIfStyle } from './verdict.ts'
 
 /** Renders everything as one JSON object. It names each key explicitly, so that the model can change without changing the JSON. */
 export function renderJson({ cluster, predictions }: WhatIfResult, { isTable }: WhatIfStyle): string {
   return `${renderFacts({
     cluster: cluster.name,
     ...describeState(findVerdict(predictions)),
-    limit: describeLimit(cluster),
+    limit: describeLimit({ cluster, predictions }),
     version,
     predictions: predictions.map(prediction => describePrediction(prediction, isTable)),
-    unseen: listUnseen(predictions),
+    unseen: listAllGaps(predictions),
   })}\n`
 }
 

@@ -1,22 +1,15 @@
 import { type Action, groupAlike, orderBy } from '@lvs/checks/core'
 import { type Gap, type State, severity } from '@lvs/plugin'
 import { paint } from '@lvs/plugin/runner'
-import { clean, cleanCommand, cleanStep, count, formatAction, formatHint } from '@lvs/plugin/text'
+import { clean, cleanCommand, cleanStep, count, formatAction, formatHint, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import {
-  isAllowed,
-  listPastFailovers,
-  listUnseen,
-  type Prediction,
-  stateOf,
-  type WorkStep,
-} from '#predict/prediction.ts'
+import { isAllowed, listPastFailovers, type Prediction, stateOf, type WorkStep } from '#predict/prediction.ts'
 import { describeBroken, lowerFirst } from '#predict/sentences.ts'
 import type { UserError } from '#site/options/user-error.ts'
 import type { WhatIfResult } from '#what-if.ts'
 import { alignColumns, cutList, renderFailures, renderServices, renderVips } from './tables.ts'
-import { describeLimit, findVerdict, verdicts, type WhatIfStyle } from './verdict.ts'
+import { describeLimit, findVerdict, listAllGaps, verdicts, type WhatIfStyle } from './verdict.ts'
 
 const max = { concerns: 4, changes: 20, gaps: 6 }
 
@@ -24,12 +17,13 @@ const max = { concerns: 4, changes: 20, gaps: 6 }
 export function renderText({ cluster, predictions }: WhatIfResult, style: WhatIfStyle): string {
   const blocks = style.isTable
     ? renderAll(predictions, cluster, style)
-    : predictions.flatMap(prediction => renderOne(prediction, cluster, style))
-  // The first line is about all failures, or about the first question.
-  const isGood = (style.isTable ? predictions : predictions.slice(0, 1)).every(isAllowed)
-  const limit = isGood ? describeLimit(cluster) : undefined
+    : [
+        renderWhole(predictions, style),
+        ...predictions.flatMap(prediction => renderOne(prediction, cluster, style)),
+      ]
+  const limit = predictions.every(isAllowed) ? describeLimit({ cluster, predictions }) : undefined
   const [[first = '', ...more] = [], ...others] = blocks.filter(({ length }) => length > 0)
-  const head = limit === undefined ? first : `${first} (${limit})`
+  const head = limit === undefined ? first : `${first} (${clean(limit)})`
   return joinBlocks([[head, ...more], ...others, renderGaps(predictions, style)])
 }
 
@@ -43,6 +37,19 @@ function joinBlocks(blocks: readonly (readonly string[])[]): string {
 
 function label(state: State, text: string, style: Pick<WhatIfStyle, 'colour'>): string {
   return `${paint(state, style, verdicts[state])}: ${clean(text)}`
+}
+
+/** Renders the verdict of an operation with several steps, which is that of its worst step. */
+function renderWhole(steps: readonly Prediction[], style: WhatIfStyle): string[] {
+  if (steps.length < 2) return []
+  const state: State = findVerdict(steps)
+  const worst: Concern | undefined = steps
+    .flatMap(({ concerns }) => concerns)
+    .find(concern => concern.state === state)
+  const hosts: string = joinWords(steps.map(({ question }) => question.host))
+  return [
+    label(state, `if you reload ${hosts}, ${state === 'OK' ? 'each step is safe' : worst?.text}`, style),
+  ]
 }
 
 function renderAll(
@@ -106,16 +113,23 @@ function renderConcerns(predictions: readonly Prediction[], style: WhatIfStyle):
     return [
       state === 'OK' ? `advice: ${clean(sentence)}` : label(state, sentence, style),
       ...(because === undefined ? [] : [clean(`because: ${because}`)]),
-      ...renderActions(actions, location),
+      ...renderActions(actions, location, state !== 'UNKNOWN'),
     ]
   })
   return [...blocks, rest]
 }
 
-function renderActions(actions: readonly Action[], place?: string): string[] {
+/** Renders advice. Unless `isProven` is true, no fault is known, so no step is called a fix. */
+function renderActions(actions: readonly Action[], place?: string, isProven = true): string[] {
   const where = (text: string, at: number) => (at === 0 && place !== undefined ? `${text} (${place})` : text)
   const lines = actions.map(({ kind, text, command, isAlternative, isLasting }, at) => {
-    const start = isLasting ? 'to keep it' : isAlternative ? 'or' : kind === 'fix' ? 'fix it' : 'next step'
+    const start = isLasting
+      ? 'to keep it'
+      : isAlternative
+        ? 'or'
+        : kind === 'fix' && isProven
+          ? 'fix it'
+          : 'next step'
     const words: string = clean(`${start}: ${where(lowerFirst(text), at)}`)
     return command === undefined ? words : `${words}: ${cleanCommand(command)}`
   })
@@ -139,7 +153,7 @@ function renderSteps(steps: readonly WorkStep[]): string[] {
 }
 
 function renderGaps(predictions: readonly Prediction[], style: WhatIfStyle): string[] {
-  const { shown, rest } = cutList(listUnseen(predictions), max.gaps, 'gap', style)
+  const { shown, rest } = cutList(listAllGaps(predictions), max.gaps, 'gap', style)
   const describe = ({ subject, reason, actions }: Gap) =>
     clean([`not seen: ${subject}: ${reason}`, formatHint(actions) ?? []].flat().join('. '))
   return [...shown.map(describe), ...rest]

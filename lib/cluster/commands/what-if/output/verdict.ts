@@ -1,6 +1,8 @@
-import { type State, worst } from '@lvs/plugin'
-import type { Cluster } from '#model/cluster.ts'
-import { type Prediction, stateOf } from '#predict/prediction.ts'
+import { type Gap, type State, worst } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import { listAssumptions, listUnseen, type Prediction, stateOf } from '#predict/prediction.ts'
+import { makeGap } from '#predict/sentences.ts'
+import type { WhatIfResult } from '#what-if.ts'
 import type { TextStyle } from '../../status/output/text.ts'
 
 export interface WhatIfStyle extends TextStyle {
@@ -19,8 +21,21 @@ export function findVerdict(predictions: readonly Prediction[]): State {
   return worst(predictions.map(stateOf))
 }
 
-/** Returns why a prediction does not cover the whole path of the clients; undefined if it does. */
-export function describeLimit({ isFilesOnly, services }: Cluster): string | undefined {
+/** Returns what the predictions do not cover or take on trust; undefined if there is nothing. */
+export function describeLimit({
+  cluster: { isFilesOnly, services },
+  predictions,
+}: WhatIfResult): string | undefined {
   if (services.length === 0) return 'covers only the VIPs: no service is known'
-  return isFilesOnly ? 'covers only the VIPs and the files: no host was asked' : undefined
+  if (isFilesOnly) return 'covers only the VIPs and the files: no host was asked'
+  const claims: string[] = listAssumptions(predictions).map(({ claim }) => claim)
+  return claims.length === 0 ? undefined : `assumes that ${joinWords(claims, 2)}`
+}
+
+/** Lists all that the predictions have not seen, their assumptions first. */
+export function listAllGaps(predictions: readonly Prediction[]): Gap[] {
+  const assumed: Gap[] = listAssumptions(predictions).map(({ claim, detail, test }) =>
+    makeGap(`whether ${claim}`, `the prediction assumes that ${detail}`, test),
+  )
+  return [...assumed, ...listUnseen(predictions)]
 }
