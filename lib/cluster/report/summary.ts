@@ -34,6 +34,7 @@ import {
   mentionUnchecked,
 } from './sentences/gaps.ts'
 import { describeUntested, mentionUntestedStandbys } from './sentences/local-services.ts'
+import { describePersistentClients } from './sentences/persistence.ts'
 import { describeTrafficEvidence, mentionTrafficDoubt } from './sentences/traffic.ts'
 import { adviseOnServices, mentionUncheckedServices } from './sentences/unchecked-services.ts'
 import { countAnswering, describeWebsites } from './sentences/websites.ts'
@@ -95,6 +96,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
     ...describeFailoverRisks(outlook, cluster),
     ...describeUntested(cluster),
     ...makeLines('remark', describeShares(cluster)),
+    ...makeLines('remark', describePersistentClients(cluster)),
     ...makeLines('gap', [...adviseOnServices(cluster), ...describeUnchecked(cluster)]),
     ...describeWebsites(cluster),
     ...makeLines('gap', describeSkipped(cluster.directors.flatMap(({ programs }) => programs))),
