@@ -13,7 +13,7 @@ import type { Concern } from '#model/problem.ts'
 import type { OwnSubnet } from '#model/settings/settings.ts'
 import { type Move, simulateEvents } from './moves.ts'
 import type { WhatIfQuestion } from './prediction.ts'
-import { cannotPredict, makeGap } from './sentences.ts'
+import { adviseVouching, cannotPredict, makeGap } from './sentences.ts'
 
 /** A tracked link on which no other host is known. */
 interface Cable extends OwnSubnet {
@@ -55,9 +55,7 @@ export function judgeCables(
       continue
     }
     const because: string = `${device} may be a direct cable, since its network has only two addresses. Then ${impact}`
-    const vouch = fix(
-      `Switch a director off once. If clients are served, list ${joinWords(vips, 3)} under failover-tested in the site file`,
-    )
+    const vouch = adviseVouching('Switch a director off once. If clients are served', vips)
     concerns.push(
       cannotPredict(because, [action, orElse(vouch)], {
         text: `${peer.name} may lose its link on ${end} too`,

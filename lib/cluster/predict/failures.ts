@@ -166,14 +166,17 @@ function judgeUnnoticed({ host, tracker }: FailureEvent, cluster: Cluster): Conc
   const kind = found.state === 'not run' ? 'not-run' : 'finds-itself'
   const [because, action] = explainStay({ kind, trackers: [found] }, { instance, vips, trackers: [] })
   return {
-    rule: 'vip-would-stay',
-    state: 'CRITICAL',
-    text: `keepalived does not notice it, and keeps ${joinWords(vips, 3)} there`,
+    ...describeUnnoticed(vips),
     because,
     actions: [elsewhere(action)],
     about: { host, vips, instances: namesOf(users), trackers: [found.name] },
     values: { reason: kind === 'not-run' ? 'not run' : 'finds itself' },
   }
+}
+
+function describeUnnoticed(vips: readonly string[]): Pick<Concern, 'rule' | 'state' | 'text'> {
+  const text: string = `keepalived does not notice it, and keeps ${joinWords(vips, 3) || 'the role MASTER'} there`
+  return { rule: 'vip-would-stay', state: 'CRITICAL', text }
 }
 
 /**
@@ -200,8 +203,7 @@ function judgeBrokenTracker({ host, tracker }: FailureEvent, cluster: Cluster): 
     about: { host, vips, instances, trackers: [tracker.name] },
   }
   if (!isCertain(problem)) return { ...common, ...unpredictable, text: 'keepalived may not notice it' }
-  const text: string = `keepalived does not notice it, and keeps ${joinWords(vips, 3) || 'the role MASTER'} there`
-  return { ...common, rule: 'vip-would-stay', state: 'CRITICAL', text }
+  return { ...common, ...describeUnnoticed(vips) }
 }
 
 /**

@@ -94,10 +94,7 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
     about: { services: services.map(({ key }) => key) },
     values: { reason: first.rule, isPresent: true },
   }
-  if (lasts.length === 0) {
-    const text = `it is unknown whether that ends the problem of ${joinWords(names, 3) || 'clients'}`
-    return [{ ...unpredictable, text, ...common }]
-  }
+  if (lasts.length === 0) return [{ ...doubtCure(names), ...common }]
   const state = lasts.some(last => last.state === 'CRITICAL') ? 'CRITICAL' : 'WARNING'
   const still: string = lasts.some(last => last.state === state && isSeen(last)) ? 'still' : 'probably still'
   const [one, several] = state === 'CRITICAL' ? ['fails', 'fail'] : ['has a problem', 'have a problem']
@@ -194,4 +191,12 @@ function listRelated({ services: [service] = new Set() }: Problem, cluster: Clus
     problem =>
       problem.place !== 'service' && problem.shows !== 'answers' && isOnThePath(problem) && isFelt(problem),
   )
+}
+
+/** Returns the doubt whether an event ends a present problem. The model does not know every cause of an outage. */
+export function doubtCure(names: readonly string[]): Pick<Concern, 'rule' | 'state' | 'text'> {
+  return {
+    ...unpredictable,
+    text: `it is unknown whether that ends the problem of ${joinWords(names, 3) || 'clients'}`,
+  }
 }

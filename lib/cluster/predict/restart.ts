@@ -2,7 +2,6 @@
 
 import { daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
 import type { VipFailoverResult } from '@lvs/checks/simulation'
-import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { poolsOf } from '#simulation/ipvs/pool.ts'
@@ -18,11 +17,12 @@ import {
   type WhatIfQuestion,
   type WorkStep,
 } from './prediction.ts'
+import { doubtCure } from './present-problems.ts'
 import { reportFatal } from './reload/judge-file.ts'
 import { preventsStart } from './reload/pending.ts'
 import type { Readiness } from './reload/readiness.ts'
 import { addNewServers } from './reload/step.ts'
-import { aboutServices, fitToHost, formatSeconds, nameServices, unpredictable } from './sentences.ts'
+import { aboutServices, fitToHost, formatSeconds, nameServices } from './sentences.ts'
 import { judgeSchedulers } from './services/schedulers.ts'
 
 /** The approximate seconds that keepalived needs to stop and to start. */
@@ -90,10 +90,16 @@ function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPred
   }
   // The start shows which of the present problems last.
   const stop = { ...down, concerns: down.concerns.filter(concern => !concern.values?.isPresent).map(limit) }
+  // An outage may be the reason for the restart.
+  const getsVips: boolean = up.vips.some(({ after }) => after.includes(host))
   const start = {
     ...up,
     outcome: `after the start, ${up.outcome}`,
-    concerns: up.concerns.map(concern => doubtCure(concern, up)),
+    concerns: up.concerns.map(concern =>
+      concern.values?.isPresent && getsVips
+        ? { ...concern, ...doubtCure(concern.about.services?.map(key => nameServices([{ key }])) ?? []) }
+        : concern,
+    ),
   }
   const vips = down.vips.map((first): VipFailoverResult => {
     const second = findLater(first) ?? first
@@ -110,17 +116,6 @@ function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPred
   const broken = moved.some(({ after }) => after.length === 0) ? undefined : down.broken
   const whole = combinePredictions(stop, [start])
   return { ...whole, ...outcome, vips, services, broken: up.broken ? whole.broken : broken, after: up.after }
-}
-
-/**
- * Turns a present problem into a doubt. An outage may be the reason for the restart, and the model does not know every
- * cause, so it cannot predict whether the outage lasts.
- */
-function doubtCure(concern: Concern, { question, vips }: SimulatedPrediction): Concern {
-  if (!concern.values?.isPresent || !vips.some(({ after }) => after.includes(question.host))) return concern
-  const services = joinWords(concern.about.services?.map(key => nameServices([{ key }])) ?? [], 3)
-  const text = `it is unknown whether that ends the problem of ${services || 'clients'}`
-  return { ...concern, ...unpredictable, text }
 }
 
 /** Reports virtual servers that the edited file lacks. Without a standby no virtual server moves, so nothing else notices that. */

@@ -19,6 +19,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
+import type { RuleId } from '#rules/findings.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 
 /** Formats seconds as `0.6 s`, `45 s` or `5 min`. */
@@ -131,4 +132,26 @@ export function joinServices(services: readonly Service[]): string {
 
 export function listWrong(group: readonly PredictedServiceImpact[]): string[] {
   return unique(group.flatMap(({ wrong = [] }) => wrong))
+}
+
+export const maxVouched: number = 4
+
+/** Returns the step that lists services or VIPs as tested in the site file. `how` describes the test. */
+export function adviseVouching(how: string, names: readonly string[]): Action {
+  const quoted: string[] = names.slice(0, maxVouched).map(each => `"${each}"`)
+  return fix(
+    `${how}, write into the site file: failover-tested: [${quoted.join(', ')}${names.length > maxVouched ? ', …' : ''}]`,
+  )
+}
+
+/** Returns the rule, the reason and the advice for a director whose IPVS table is unknown. */
+export function explainUnknownTable(
+  host: string,
+): Required<Pick<Concern, 'because' | 'actions'>> & { rule: RuleId; describe(names: string): string } {
+  return {
+    rule: 'table-unknown',
+    because: `the agent of ${host} has not sent its IPVS table`,
+    actions: [checkDrift(host)],
+    describe: (names: string): string => `the real servers of ${names} on ${host} are unknown`,
+  }
 }

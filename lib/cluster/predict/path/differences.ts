@@ -38,21 +38,17 @@ function listHandovers(moves: readonly Move[], { findVip, settings }: Cluster): 
   )
 }
 
-const maxShown: number = 3
-
-/** Describes the differences for whoever plans a failover. standby.ts judges those on the path of the clients. */
+/** Counts the differences for whoever plans a failover. standby.ts judges those on the path of the clients. */
 export function describeDifferences(moves: readonly Move[], cluster: Cluster): string[] {
-  const { settings, ended, naming } = cluster
+  const { settings, naming } = cluster
   return listHandovers(moves, cluster).flatMap(({ holder, host }) => {
     // The prediction itself compares the tables.
-    const all = settings
+    const { length } = settings
       .compare(settings.of(holder), settings.of(host))
       .differences.filter(({ kind }) => kind !== 'ipvs')
-    const lines = all
-      .slice(0, maxShown)
-      .map(difference => `a difference: ${describeDifference(difference, holder, host, ended)}`)
-    const rest: string = `${count(all.length - maxShown, 'more difference')}: ${writeCommandLine('diff', naming)}`
-    return all.length > maxShown ? [...lines, rest] : lines
+    return length === 0
+      ? []
+      : `${holder} and ${host} differ in ${count(length, 'setting')}: ${writeCommandLine('diff', naming)}`
   })
 }
 

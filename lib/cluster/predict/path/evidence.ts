@@ -19,7 +19,13 @@ import { findBrokenCheck, lacksSource } from '../broken.ts'
 import { describeSilence } from '../doubts.ts'
 import { findProxyGap } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'
-import { adviseUpgrade, checkDrift, describeUnknownVipOwner, fitToHost } from '../sentences.ts'
+import {
+  adviseUpgrade,
+  checkDrift,
+  describeUnknownVipOwner,
+  explainUnknownTable,
+  fitToHost,
+} from '../sentences.ts'
 import { type Hop, type HopContext, type HopReason, yes } from './hop.ts'
 
 /** Returns a hop whose result is unknown, with its reason. */
@@ -154,11 +160,7 @@ export function checkService(visit: HopContext, course: PredictedServiceImpact |
     isUnread &&
     (service.origin !== undefined || findSimulated(cluster.situation, name)?.keepalived === 'running')
   )
-    return makeUnknownHop(name, 'table unseen', `the agent of ${name} has not sent its IPVS table`, {
-      rule: 'table-unknown',
-      actions: [checkDrift(name)],
-      describe: names => `the real servers of ${names} on ${name} are unknown`,
-    })
+    return { is: 'unknown', reason: { id: 'table unseen', host: name, ...explainUnknownTable(name) } }
   return findOutcome(visit, service, course) === 'missing'
     ? refuse(visit, 'it lacks the virtual server')
     : yes

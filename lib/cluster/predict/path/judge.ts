@@ -1,10 +1,10 @@
-import { type Action, elsewhere, fix, groupAlike, orElse, unique } from '@lvs/checks/core'
+import { type Action, elsewhere, groupAlike, orElse, unique } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Concern } from '#model/problem.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
-import { serviceFails, unpredictable } from '../sentences.ts'
+import { adviseVouching, maxVouched, serviceFails, unpredictable } from '../sentences.ts'
 import { findEnd, followClients, type StateAfterEvent } from './follow.ts'
 import type { HopReason } from './hop.ts'
 
@@ -41,17 +41,13 @@ export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent)
   return [...objections, ...concerns]
 }
 
-const maxListed: number = 4
-
 /** Adds the step that declares a failover as tested in the site file. */
 export function addVouching(
   { actions, test: how = 'Test a failover once. If it works' }: Pick<HopReason, 'actions' | 'test'>,
   names: readonly string[],
   vips: readonly string[],
 ): Action[] {
-  const all: readonly string[] = names.length > maxListed && vips.length > 0 ? vips : names
-  const quoted: string[] = all.slice(0, maxListed).map(each => `"${each}"`)
-  const line: string = `failover-tested: [${quoted.join(', ')}${all.length > maxListed ? ', …' : ''}]`
-  const test: Action = fix(`${how}, write into the site file: ${line}`)
+  const all: readonly string[] = names.length > maxVouched && vips.length > 0 ? vips : names
+  const test: Action = adviseVouching(how, all)
   return [...actions, actions.length > 0 ? orElse(test) : test]
 }

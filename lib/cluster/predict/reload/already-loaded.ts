@@ -3,13 +3,12 @@
  * Checks that the IPVS table in the kernel matches it too.
  */
 
-import { inspect, unique } from '@lvs/checks/core'
+import { inspect } from '@lvs/checks/core'
 import type { TableRow } from '@lvs/checks/simulation'
-import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { findConfigRule } from '#rules/rule-index.ts'
-import type { SimulatedPool } from '#simulation/ipvs/pool.ts'
+import type { SimulatedPool, SimulatedServer } from '#simulation/ipvs/pool.ts'
 import type { Outline } from '#simulation/reload/outline.ts'
 import { judgeIdle } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
@@ -28,6 +27,7 @@ export function isAlreadyLoaded(
   const hasNewMistake =
     loaded.mistakes !== undefined && mistakes.some(({ rule }) => findConfigRule(rule)?.state !== 'OK')
   return (
+    plan.compared !== 'only the model' &&
     plan.edits.length === 0 &&
     plan.result === 'loaded' &&
     !hasNewMistake &&
@@ -82,31 +82,23 @@ function* judgeTable({ host, plan, loaded }: PendingReload, table: readonly Tabl
   // With nftables_ipvs, keepalived makes services of its own.
   const left =
     loaded.model.global.nftablesIpvsStart === undefined ? table.filter(({ key }) => !configured.has(key)) : []
-  const different = pools.flatMap(pool => {
-    const reason = findDifference(pool)
-    return reason === undefined ? [] : { ...pool, reason }
-  })
-  const all = [...different, ...left.map(({ key }) => ({ key, reason: 'the file lacks the virtual server' }))]
+  const all = [...pools.filter(differsFromFile), ...left]
   if (all.length === 0) return
   yield {
     rule: 'kernel-differs',
     state: 'WARNING',
     text: `nothing changes: keepalived has loaded the file, but the kernel differs in ${nameServices(all)}`,
-    because: joinWords(unique(all.map(({ reason }) => reason)), 3),
+    because: 'the IPVS table has other virtual servers, schedulers, real servers or weights',
     actions: [checkDrift(host)],
     about: aboutServices(all, host),
   }
 }
 
-function findDifference({ block, isMissing, scheduler, members }: SimulatedPool): string | undefined {
-  if (isMissing) return block.haSuspend ? undefined : 'the kernel lacks the virtual server'
-  if (scheduler !== block.scheduler) return `the scheduler is ${scheduler} instead of ${block.scheduler}`
-  for (const { address, real, weight, isSorry } of members) {
-    if (real === undefined && !isSorry) return `the file lacks ${address}`
-    if (real === undefined) continue
-    if (weight === undefined) return `${address} is missing`
-    if (weight !== real.weight && real.dynamicWeight === false)
-      return `${address} has weight ${weight} instead of ${real.weight}`
-  }
-  return undefined
+function differsFromFile({ block, isMissing, scheduler, members }: SimulatedPool): boolean {
+  if (isMissing) return !block.haSuspend
+  const differs = ({ real, weight, isSorry }: SimulatedServer): boolean =>
+    real === undefined
+      ? !isSorry
+      : weight === undefined || (weight !== real.weight && real.dynamicWeight === false)
+  return scheduler !== block.scheduler || members.some(differs)
 }

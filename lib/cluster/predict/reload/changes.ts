@@ -50,9 +50,10 @@ function describeLines(
   if (before.length === 0) return `${list(after)} is new`
   if (after.length === 0) return `${list(before)} is gone`
   const [old, current] = [before, after].map(lines => joinWords(lines.map(formatValue), 3))
-  if (current === '' && old !== '') return `${keyword} loses its value`
   if (old === current) return `${keyword} gets another value`
-  return old === '' ? `${list(before)} becomes ${list(after)}` : `${keyword} ${old} becomes ${current}`
+  return old === '' || current === ''
+    ? `${list(before)} becomes ${list(after)}`
+    : `${keyword} ${old} becomes ${current}`
 }
 
 function formatEntry(entry: OutlineEntry): string {

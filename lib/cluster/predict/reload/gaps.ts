@@ -23,7 +23,7 @@ export function* listDoubts({
 }: PendingReload): Generator<Concern> {
   const about = { host }
   if (plan.compared === 'only the model') {
-    const text = 'other keywords may change too, and keepalived may refuse them'
+    const text = 'not all changes are known, and keepalived may refuse them'
     const compare = `lvs-checks what-if --files-only ${host}=OLD.conf … --reload ${host}=NEW.conf`
     const actions = [adviseUpgrade(host), orElse(fix('Compare the files', compare))]
     yield cannotPredict(`${host} has only described the main settings`, actions, { text, about })

@@ -10,7 +10,7 @@ import { hasTrait } from '#rules/rule-index.ts'
 import { isServing } from '#simulation/ipvs/pool.ts'
 import type { SentProblem } from '#wire/answer.ts'
 import type { Prediction } from '../prediction.ts'
-import { aboutServices, lowerFirst, makeGap, nameServices } from '../sentences.ts'
+import { aboutServices, addHost, makeGap, nameServices } from '../sentences.ts'
 import type { NewCheckResults } from './health.ts'
 import type { NewServer } from './new-servers.ts'
 import type { Readiness } from './readiness.ts'
@@ -64,7 +64,7 @@ function judgeProblems(all: readonly Readiness[], loader: ReloadingDirector): Co
       state: affects && delay === '' ? 'CRITICAL' : 'WARNING',
       text,
       because: describeProblem(problem, name),
-      actions: listFixes(problem).map((fix, at) => (at === 0 ? moveTo(name, fix) : elsewhere(fix))),
+      actions: listFixes(problem).map((fix, at) => (at === 0 ? addHost(fix, name) : elsewhere(fix))),
       about: aboutServices(services, loader.host, unique(same.map(({ server }) => server.address))),
       values: { rule: problem.rule },
     }
@@ -98,12 +98,6 @@ function listFixes({ rule, actions = [] }: SentProblem): readonly Action[] {
   if (rule !== 'drained') return actions
   const text: string = 'Run this, then start the service'
   return actions.flatMap(action => (action.isLasting ? action : action.command ? { ...action, text } : []))
-}
-
-function moveTo(name: string, action: Action): Action {
-  return action.isElsewhere
-    ? action
-    : elsewhere({ ...action, text: `On ${name}, ${lowerFirst(action.text)}` })
 }
 
 function reportDoubt(group: Group, { host }: ReloadingDirector): Concern {

@@ -68,8 +68,7 @@ function predictSequence(
   cluster: Cluster,
   others: readonly string[],
 ): Prediction[] {
-  const orders = rankOrders(reloads, cluster)
-  const [best] = orders
+  const [best] = rankOrders(reloads, cluster)
   const last = best?.played.at(-1)
   if (best === undefined || last === undefined) return []
   const detour = findDetour(best, cluster)
@@ -82,7 +81,7 @@ function predictSequence(
   const later = end === undefined ? [] : judgeLaterFailures(cluster, end.after, others.length > 0)
   const isMismatch = later.length > 0 || last.concerns.some(isSplit)
   const addAll = others.map(other => `--reload ${other}=FILE`).join(' ')
-  const notes = describeOrder(orders, detour !== undefined)
+  const notes = describeOrder(best, detour !== undefined)
   if (isMismatch && others.length > 0)
     notes.push(`${withVerb(others, 'keeps its', 'keep their')} file. To change all directors, add ${addAll}`)
   const steps = detour?.steps ?? (isUsable && isLoaded && isCorrect ? listSteps(best, cluster) : undefined)
@@ -104,21 +103,14 @@ function isSplit({ rule }: Concern): boolean {
   return rule === 'vip-would-split'
 }
 
-function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean): string[] {
-  const worst = rest.at(-1)
-  if (best === undefined || worst === undefined || stateOf(best) === 'UNKNOWN') return []
+function describeOrder(best: Sequence, hasDetour: boolean): string[] {
+  if (best.reloads.length < 2 || stateOf(best) === 'UNKNOWN') return []
   if (stateOf(best) === 'CRITICAL')
     return [
       hasDetour ? 'no order of reloads is safe, so take these steps instead' : 'no order of reloads is safe',
     ]
-  const name = ({ reloads }: Sequence) => reloads[0]?.host
-  const known = new Set(best.concerns.map(({ rule }) => rule))
-  const isWorse = stateOf(worst) !== stateOf(best)
-  const impact = worst.concerns.find(({ rule, state }) => isWorse && state !== 'OK' && !known.has(rule))
-  const order = joinWords(best.reloads.slice(1).map(({ host }) => host))
-  return [
-    `reload ${name(best)} first, then ${order}${impact === undefined ? '' : `. If you begin with ${name(worst)}, ${impact.text}`}`,
-  ]
+  const [first, ...later] = best.reloads.map(({ host }) => host)
+  return [`reload ${first} first, then ${joinWords(later)}`]
 }
 
 /**

@@ -5,6 +5,7 @@ import type { DescribedModel } from '@lvs/checks/parsers'
 import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { count, joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
+import { nameService } from '#model/names.ts'
 import type { Concern } from '#model/problem.ts'
 import { findConfigRule } from '#rules/rule-index.ts'
 import type { ReloadPlan } from '#simulation/reload/plan.ts'
@@ -19,7 +20,8 @@ import {
   sortConcerns,
   type WhatIfQuestion,
 } from '../prediction.ts'
-import { joinServices, unpredictable } from '../sentences.ts'
+import { doubtCure } from '../present-problems.ts'
+import { joinServices } from '../sentences.ts'
 import { listPrograms } from '../services/places.ts'
 import { listUntriedSchedulers } from '../services/schedulers.ts'
 import { listReloadChanges } from './changes.ts'
@@ -176,11 +178,7 @@ function judgeRepair(concern: Concern, { plan, isActive }: ReloadContext, { serv
   const { services: keys = [] } = concern.about
   const failing = services.filter(({ key }) => keys.includes(key))
   if (plan.edits.length === 0 || !failing.every(isActive)) return concern
-  return {
-    ...concern,
-    ...unpredictable,
-    text: `it is unknown whether the new file ends the outage of ${joinServices(failing) || 'clients'}`,
-  }
+  return { ...concern, ...doubtCure(failing.map(nameService)) }
 }
 
 /** Rewords the concern about a VIP that has no owner on purpose: it is new, or the new file removes it. */

@@ -23,6 +23,7 @@ import { explainByProblem, findBrokenCheck, findBrokenServer, isCertain } from '
 import { findMax } from '../prediction.ts'
 import {
   aboutServices,
+  adviseVouching,
   checkDrift,
   expireTemplates,
   formatPlace,
@@ -196,8 +197,7 @@ function isOnlyServer(course: PredictedServiceImpact, cluster: Cluster, server: 
 
 function describeUntestable(group: CourseGroup, noun: string): Words {
   const [{ cause }] = group
-  const keys: string[] = unique(group.map(({ key }) => `"${toSiteKey(key)}"`))
-  const test: string = `Test that once. If it works, write into the site file: failover-tested: [${keys.slice(0, 4).join(', ')}]`
+  const keys: string[] = unique(group.map(({ key }) => toSiteKey(key)))
   const steps: Partial<Record<OutcomeReason, Action>> = {
     'pool unseen': inspect('See why', 'lvs-checks status'),
     etcd: fix('Bring the other API servers back first'),
@@ -206,7 +206,7 @@ function describeUntestable(group: CourseGroup, noun: string): Words {
     rule: 'cannot-predict',
     text: `it is unknown whether another ${noun} serves ${nameServices(group)}`,
     because: untestable.get(cause)?.because,
-    actions: [elsewhere((cause && steps[cause]) ?? fix(test))],
+    actions: [elsewhere((cause && steps[cause]) ?? adviseVouching('Test that once. If it works', keys))],
     isByDesign: true,
   }
 }
@@ -251,16 +251,12 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
       actions: [edit('Put the instances of the VIP and of the gateway into one vrrp_sync_group')],
     }
   const scheduler = pool?.scheduler ?? ''
-  if (cause === 'threshold' && findScheduler(scheduler).isLimitedByWeight) {
-    const because = `with ${scheduler}, the weights on ${director} limit the connections, and too few would remain`
-    return {
-      ...report('some refused'),
-      ...editBlock(because, 'Raise the weights and any uthreshold, or add a real server,'),
-    }
-  }
   if (cause === 'threshold') {
-    const because = `the remaining real servers on ${director} would reach their uthreshold with the present connections`
-    return { ...report('some refused'), ...editBlock(because, 'Raise uthreshold, or add a real server,') }
+    const limit: string = findScheduler(scheduler).isLimitedByWeight
+      ? `weights, which limit ${scheduler}`
+      : 'uthreshold'
+    const because = `with the present connections, the remaining real servers on ${director} would reach their ${limit}`
+    return { ...report('some refused'), ...editBlock(because, 'Raise that limit, or add a real server,') }
   }
   if (cause === 'hash' && (outcome === 'some refused' || outcome === 'unknown')) {
     const because = explainHash(scheduler, ` on ${director}`, outcome !== 'unknown')

@@ -5,7 +5,7 @@
 
 import { elsewhere, fix, groupAlike, inspect, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
-import { count, joinWords } from '@lvs/plugin/text'
+import { count, joinWords, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { isDnsServiceKey, type SimulatedServer } from '#simulation/ipvs/pool.ts'
@@ -23,7 +23,7 @@ import {
 import { judgeSuccessors } from '../replicas.ts'
 import {
   aboutServices,
-  checkDrift,
+  explainUnknownTable,
   formatSeconds,
   makeGap,
   nameServices,
@@ -193,11 +193,7 @@ function describeRemoval(
   const seconds: number = findLongestNotice(impacts)
   const counts = impacts.map(({ after, outcome }) => (outcome === 'sorry server' ? 0 : after.length))
   const min = counts.reduce((one, other) => Math.min(one, other))
-  const each = counts.some(number => number > min) ? (min > 0 ? 'at least ' : undefined) : ''
-  const rest =
-    each === undefined
-      ? 'some services have no real server left'
-      : `${each}${count(min, 'real server')} ${min === 1 ? 'remains' : 'remain'}`
+  const rest = `${counts.some(number => number > min) ? 'at least ' : ''}${count(min, 'real server')} ${plural(min, 'remains', 'remain')}`
   return Number.isFinite(seconds)
     ? `health checks remove ${name} within ${formatSeconds(seconds)}, and ${rest}`
     : rest
@@ -209,12 +205,11 @@ function judgeTables({ isFilesOnly }: Cluster, places: readonly PlacedPool[]): C
   return groupAlike(unread, ({ director }) => director).map(own => {
     const { name } = own[0].director
     const pools = own.map(({ pool }) => pool)
+    const { describe, ...doubt } = explainUnknownTable(name)
     return {
-      rule: 'table-unknown',
+      ...doubt,
       state: 'UNKNOWN',
-      text: `the real servers of ${nameServices(pools)} on ${name} are unknown`,
-      because: `the agent of ${name} has not sent its IPVS table`,
-      actions: [checkDrift(name)],
+      text: describe(nameServices(pools)),
       about: aboutServices(pools, name),
     }
   })

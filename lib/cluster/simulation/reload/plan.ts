@@ -56,7 +56,7 @@ export interface ReloadPlan {
    */
   readonly result: 'loaded' | 'refused' | 'test fails' | 'fatal' | 'strict'
   readonly edits: readonly Edit[]
-  /** What was compared. With `not the virtual servers` or `only the model`, other keywords may differ too. */
+  /** What was compared. `not the virtual servers`: only their main keywords. `only the model`: nothing but those. */
   readonly compared: 'all' | 'not the virtual servers' | 'only the model'
   /** This field and the following ones describe the new file, even if keepalived does not load it. */
   readonly instances: readonly InstanceMatch[]
@@ -140,11 +140,11 @@ function listMovedVips(successions: readonly InstanceMatch[]): MovedVip[] {
 
 /** Returns the outline of one side for the comparison. Both sides must be of the same kind. */
 function chooseLines({ model, outline }: Configuration, compared: ReloadPlan['compared']): Outline {
-  if (outline === undefined || compared === 'only the model') return outlineModel(model)
-  if (compared === 'all') return outline.entries
+  if (outline !== undefined && compared === 'all') return outline.entries
+  const entries: Outline = compared === 'only the model' ? [] : (outline?.entries ?? [])
   return [
-    ...outline.entries.filter(([keyword]) => keyword !== 'virtual_server'),
-    ...outlineModel(model).filter(([keyword]) => keyword === 'virtual_server'),
+    ...entries.filter(([keyword]) => keyword !== 'virtual_server'),
+    ...model.virtualServers.map(outlineServer),
   ]
 }
 
@@ -216,60 +216,7 @@ function hasTest({ outline }: Configuration): boolean {
 
 type Value = string | number | boolean | undefined
 
-/** Builds an outline from the model, which each description has, also that of an old agent. The model must be without secrets. */
-function outlineModel({ global, instances, syncGroups, virtualServers }: DescribedModel): Outline {
-  const daemon = global.syncDaemon?.value
-  return [
-    ...toLines({ net_namespace: global.netNamespace, net_namespace_ipvs: global.ipvsNamespace }),
-    toBlock(
-      'global_defs',
-      '',
-      toLines({
-        router_id: global.routerId?.value,
-        lvs_sync_daemon:
-          daemon && join(daemon.interface, daemon.instance, daemon.id, daemon.group, daemon.port),
-      }),
-    ),
-    ...instances.map(outlineInstance),
-    ...syncGroups.map(group =>
-      toBlock('vrrp_sync_group', group.name, [toList('group', group.members), ...outlineTrackers(group)]),
-    ),
-    ...virtualServers.map(outlineServer),
-  ]
-}
-
-function outlineInstance(instance: DescribedInstance): OutlineEntry {
-  const { authentication, vips } = instance
-  const listVips = (isExcluded: boolean) =>
-    vips.flatMap(({ address, prefix, excluded }) =>
-      excluded === isExcluded ? { value: `${address}/${prefix}` } : [],
-    )
-  return toBlock('vrrp_instance', instance.name, [
-    ...toLines({
-      interface: instance.interface?.value,
-      state: instance.state.value,
-      virtual_router_id: instance.routerId?.value,
-      priority: instance.priority.value,
-      advert_int: instance.advertInterval.value,
-      version: instance.version.value,
-      nopreempt: instance.nopreempt !== undefined,
-      unicast_src_ip: instance.unicastSource?.value,
-      mcast_dst_ip: instance.multicastGroup,
-      use_vmac: instance.useVmac,
-      auth_type: authentication?.type,
-    }),
-    ...(authentication === undefined ? [] : [['auth_pass', '', authentication.password] as const]),
-    toList('unicast_peer', instance.unicastPeers),
-    toList('virtual_ipaddress', listVips(false)),
-    toList('virtual_ipaddress_excluded', listVips(true)),
-    ...outlineTrackers(instance),
-  ])
-}
-
-function outlineTrackers(owner: Pick<DescribedInstance, 'trackScripts' | 'trackInterfaces'>): OutlineEntry[] {
-  return [toList('track_script', owner.trackScripts), toList('track_interface', owner.trackInterfaces)]
-}
-
+/** Builds the outline of a virtual server from the model, for a description that is too long for its lines. */
 function outlineServer(block: DescribedVirtualServer): OutlineEntry {
   const { persistence, sorryServer: sorry } = block
   const targets = block.targets.map(target => ({

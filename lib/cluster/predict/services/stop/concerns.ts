@@ -4,13 +4,12 @@
  */
 
 import { elsewhere, fix, inspect, orElse, unique } from '@lvs/checks/core'
-import { findScheduler } from '@lvs/checks/parsers'
 import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { predictOutcome } from '#simulation/ipvs/outcome.ts'
-import { hasHealthCheck, isDown, isServing, type SimulatedServer } from '#simulation/ipvs/pool.ts'
+import { isDown, isServing, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { findMax } from '../../prediction.ts'
 import {
@@ -21,7 +20,7 @@ import {
   setOnDirectors,
 } from '../../sentences.ts'
 import { reportUncounted } from '../broken-connections.ts'
-import { adviseOnHash, impacts } from '../outcomes.ts'
+import { adviseOnHash, explainHash, impacts } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
 import {
   type DrainProgress,
@@ -68,57 +67,35 @@ export function* judgeLeading({ host, leading }: DrainProgress): Generator<Conce
   }
 }
 
-/** True if keepalived has a health check for the server in each of these virtual servers. */
-function isChecked(uses: readonly PoolUse[]): boolean {
-  return uses.every(({ share }) => share?.own.some(hasHealthCheck))
-}
-
 /** Warns if the server still gets new clients, or would get them after a failover. */
 export function* judgeWeights(
   progress: DrainProgress,
   courses: readonly PredictedServiceImpact[],
 ): Generator<Concern> {
   const { host, uses } = progress
-  const { active = [], standby = [] } = Object.groupBy(
-    uses.filter(({ isServing }) => isServing),
-    ({ isActive }) => (isActive ? 'active' : 'standby'),
-  )
-  const hasWeights: boolean = [...active, ...standby].every(({ share }) => share)
-  // The weights change on the standby first.
-  const ordered: readonly PoolUse[] = hasWeights ? [...standby, ...active] : uses.filter(use => use.isServing)
-  const where: string = joinWords(describeUses(ordered, progress).directors)
-  const drain = elsewhere(
-    fix(hasWeights ? `Set the weight of ${host.name} to 0 on ${where} first` : `Drain ${host.name} first`),
-  )
-  if (active.length > 0) {
-    const { services, directors, about } = describeUses(active, progress)
-    const seconds = findMax(courses, ({ noticed }) => noticed?.most)
-    const time = seconds > 0 ? ` for up to ${formatSeconds(seconds)}` : ''
-    const sends: string = isChecked(active)
-      ? `${withVerb(directors, 'sends', 'send')} them to ${host.name} until a health check has failed`
-      : `${withVerb(directors, 'still sends', 'still send')} them to ${host.name}`
-    yield {
-      rule: 'server-not-drained',
-      state: 'WARNING',
-      text: hasWeights
-        ? `some new clients of ${services} fail${time}`
-        : `some requests to ${services} may fail`,
-      because: hasWeights ? sends : `${host.name} is not drained on ${where}`,
-      actions: [drain],
-      about,
-      values: { seconds: seconds || undefined },
-    }
-  } else if (standby.length > 0) {
-    const { services, about } = describeUses(standby, progress)
-    yield {
-      rule: 'standby-not-drained',
-      state: 'WARNING',
-      text: `a failover may send clients of ${services} to ${host.name}`,
-      because: hasWeights ? `it still has a weight on ${where}` : `it is not drained on ${where}`,
-      actions: [drain],
-      about,
-    }
-  }
+  const serving: PoolUse[] = uses.filter(({ isServing }) => isServing)
+  if (serving.length === 0) return
+  const active: PoolUse[] = serving.filter(({ isActive }) => isActive)
+  const { services, about } = describeUses(active.length > 0 ? active : serving, progress)
+  const seconds: number = findMax(courses, ({ noticed }) => noticed?.most)
+  const common = {
+    state: 'WARNING',
+    because: `${host.name} is not drained on ${joinWords(describeUses(serving, progress).directors)}`,
+    actions: [elsewhere(fix(`Drain ${host.name} first`))],
+    about,
+  } as const
+  yield active.length > 0
+    ? {
+        ...common,
+        rule: 'server-not-drained',
+        text: `some requests to ${services} may fail${seconds > 0 ? ` for up to ${formatSeconds(seconds)}` : ''}`,
+        values: { seconds: seconds || undefined },
+      }
+    : {
+        ...common,
+        rule: 'standby-not-drained',
+        text: `a failover may send clients of ${services} to ${host.name}`,
+      }
 }
 
 /** Reports the clients that the server still has, or that come back although it has weight 0. */
@@ -209,14 +186,12 @@ export function* judgeOrder(progress: DrainProgress): Generator<Concern> {
     const isOwn = same.some(({ own }) => own.some(({ weight }) => weight === 0))
     if (outcome === 'some refused' && isOwn) {
       const scheduler = same[0]?.pool.scheduler ?? ''
-      const { fallback } = findScheduler(scheduler)
-      const advice: string = `${adviseOnHash(scheduler, services)} on all directors, then run`
       yield {
         rule: 'clients-would-be-refused',
         state: 'CRITICAL',
         text: `some clients of ${services} are refused, as is already the case`,
-        because: `${directors} keeps choosing ${host.name} despite weight 0, because ${fallback ? `${fallback} is not set` : `${scheduler} has no fallback`}`,
-        actions: [elsewhere(fix(advice, 'systemctl reload keepalived'))],
+        because: explainHash(scheduler, ` on ${directors}`, true),
+        actions: [elsewhere(fix(`${adviseOnHash(scheduler, services)} on all directors`))],
         about,
       }
     }

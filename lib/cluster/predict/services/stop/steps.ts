@@ -141,10 +141,16 @@ function* draftDrain(
 function* draftSteps(progress: DrainProgress, { isSeen, short, hasStandby }: Findings): Generator<Draft> {
   const { host, uses, shares, leading, service, binding, vips } = progress
   yield* draftLeader(progress)
-  const lacking = short.filter(
+  const isShort: boolean = short.some(
     ({ key }) => !leading.some(({ services }) => services.some(service => service.key === key)),
   )
-  if (lacking.length > 0) yield [false, fix(describeNeed(lacking, uses))]
+  if (isShort)
+    yield [
+      false,
+      fix(
+        `Make sure that the other ${uses[0]?.balancer.noun ?? 'real server'}s can serve all clients, or schedule a downtime`,
+      ),
+    ]
   yield* draftDrain(progress, isSeen, ({ isActive }) => isActive)
   const ofProxies: PoolUse[] = uses.filter(({ membership }) => membership)
   if (shares.length === 0 && ofProxies.length > 0) yield [false, fix(`Do your work on ${host.name}`)]
@@ -159,16 +165,6 @@ function* draftSteps(progress: DrainProgress, { isSeen, short, hasStandby }: Fin
   const order: string = hasStandby ? ', on the standby first' : ''
   if (shares.length > 0 || ofProxies.length === 0)
     yield [false, fix(`If ${host.name} leaves for good, remove it from keepalived.conf${order}`)]
-}
-
-function describeNeed(lacking: readonly PredictedServiceImpact[], [first]: readonly PoolUse[]): string {
-  const names: string[] = unique(
-    lacking.flatMap(
-      ({ websites, pool }) => websites?.map(website => website.replace(/\/.*/, '')) ?? pool ?? [],
-    ),
-  )
-  const rest: string = names.length === 0 ? '' : `, or schedule a downtime for ${joinWords(names, 3)}`
-  return `Make sure that the other ${first?.balancer.noun ?? 'real server'}s can serve all clients${rest}`
 }
 
 /**
