@@ -2,12 +2,17 @@ import { expect, test } from 'vitest'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
+import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
+import { predictFailure } from '../../../lib/cluster/predict/failures.ts'
+import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
+import { listAssumptions } from '../../../lib/cluster/predict/prediction.ts'
+import { addAssumptions } from '../../../lib/cluster/predict/programs.ts'
 import { registry as checks } from '../../../lib/cluster/registry.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import { makeDirectory } from '../../support/temporary.ts'
 import { instance, pair, probesOf, siteFile, stopped, vip } from '../lvs-failover/cluster.ts'
 import { gather } from '../lvs-failover/gather.ts'
-import { reportOf, show } from '../support.ts'
+import { reportOf, show, withReports } from '../support.ts'
 
 const services: string[] = [`TCP ${vip}:80`]
 const websites = [{ names: [], services, routes: [{}] }]
@@ -58,12 +63,57 @@ test.each([
   [haproxy, ['/usr/bin/pgrep proxy']],
   [haproxy, ['/usr/bin/pgrep -x app', '/usr/bin/killall -0 haproxy']],
   [haproxy, ['/etc/keepalived/check_haproxy.sh']],
-  [nginx, ['process nginx']],
+  [haproxy, ['/opt/alive.sh']],
+  [haproxy, ['process haproxy', '/usr/bin/curl -sf http://192.0.2.10/']],
   [{ ...nginx, process: 'openresty' }, ['/usr/bin/pgrep -x openresty']],
   [{ ...nginx, unit: 'web.service' }, ['/bin/systemctl is-active web.service']],
   [app, ['/bin/systemctl is-active app']],
-])('the death of %j is a failure of the trackers %j', async (program, lines) => {
-  expect(await ask(program, lines)).not.toMatch(/ dies on lvs1|the death of/)
+])(
+  'it is only an assumption that the death of %j is a failure of the trackers %j',
+  async (program, lines) => {
+    const output: string = await ask(program, lines)
+    const claim: string = `t\\d(?: or t\\d)? notices the death of ${program.name}`
+    expect(output).toMatch(new RegExp(`^safe: .*assumes that ${claim}`))
+    expect(output).toMatch(new RegExp(`\nnot seen: whether ${claim}: .* Stop ${program.name} on the standby`))
+  },
+)
+
+test('a process that keepalived tracks itself needs no assumption', async () => {
+  expect(await ask(nginx, ['process nginx'])).toMatch(/^safe: (?!.*the death of)/s)
+})
+
+test('the script of an unknown program is an assumption too, until it has started a failover', async () => {
+  const site: string = `services: { "${vip}:80": { check: tcp } }`
+  const cluster = makeCluster(
+    await gather(
+      pair(priority => track(['/opt/alive.sh'], priority)),
+      { site },
+    ),
+  )
+  const predicted = predictFailure(cluster, [{ host: 'lvs1', tracker: { kind: 'script', name: 't0' } }])
+  const list = (precedents: string[]): string[] =>
+    listAssumptions(addAssumptions([{ ...predicted, precedents }], cluster)).map(({ claim }) => claim)
+  expect(list([])).toEqual(['t0 notices the death of the service'])
+  expect(list(['lvs2 served it'])).toEqual([])
+})
+
+test('a second process on the port of the standby leaves a failover in doubt', async () => {
+  const twice = (host: string): Report =>
+    reportOf({ host, check: 'check_lvs_realserver' }, 'proxy-runs-twice', 'HAProxy runs twice', {
+      state: 'WARNING',
+      about: { vips: [vip], services },
+      values: { role: 'proxy' },
+    })
+  const view = { services: [{ key: services[0], isHeld: true, socket: 'open' }], programs: [haproxy] }
+  const directors = pair(
+    priority => track(['process haproxy'], priority),
+    { view } as never,
+    { view } as never,
+  )
+  const snapshot = await gather(directors, { site: `services: { "${vip}:80": { check: tcp } }` })
+  const stop = (host: string) => predictStop(makeCluster(withReports(snapshot, twice(host))), 'lvs1').concerns
+  expect(stop('lvs2')).toMatchObject([{ state: 'UNKNOWN', because: expect.stringContaining('runs twice') }])
+  expect(stop('lvs1')).toEqual([])
 })
 
 test('a tracker that already fails everywhere cannot notice the death of its program', async () => {
@@ -84,10 +134,6 @@ test.each([
   const directors = pair(config, { view, failing: ['t0'] } as never, { failing: ['t0'], ...standby })
   const snapshot = await gather(directors, { site: `services: { "${vip}:80": { check: tcp } }` })
   expect(show(snapshot)).toMatch(/^not safe: if HAProxy dies on lvs1, .*t0 already fails\. Correct t0/m)
-})
-
-test('a script with unknown content is an assumption', async () => {
-  expect(await ask(haproxy, ['/opt/alive.sh'])).toContain('not seen: whether t0 notices the death of HAProxy')
 })
 
 test('a script that finds itself does not help beside another tracker', async () => {

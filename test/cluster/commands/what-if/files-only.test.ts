@@ -254,3 +254,22 @@ describe('what-if --files-only', () => {
     expect((await whatIf({ 'a.yaml': '', 'b.yaml': '' }, [])).stdout).toContain('several clusters: a and b')
   })
 })
+
+test('the first line of several reloads is the verdict of the worst step', async () => {
+  const write = (priority: number, ...servers: string[]): string =>
+    instance({ priority }) + virtualServer(servers)
+  const reload = async (...servers: string[]): Promise<string> => {
+    const files = {
+      ...pair(priority => write(priority, '192.0.2.21', '192.0.2.22')),
+      'new1.conf': write(150, ...servers),
+      'new2.conf': write(100, ...servers),
+    }
+    return (await fromFiles(files, '--reload', 'lvs1=@new1.conf', '--reload', 'lvs2=@new2.conf')).stdout
+  }
+  expect(await reload('192.0.2.21')).toMatch(
+    /^degraded: if you reload lvs2 and lvs1, any open connections to 192.0.2.22 break.*\n\nsafe: if you reload lvs2,/,
+  )
+  expect(await reload('192.0.2.21', '192.0.2.22', '192.0.2.23')).toMatch(
+    /^safe: if you reload lvs2 and lvs1, each step/,
+  )
+})

@@ -49,7 +49,7 @@ test.each<[string, string, Side, RegExp | undefined]>([
     'ovf without',
     virtualServer('lb_algo ovf', each('weight 5')),
     { open: { [web1]: 6, [web2]: 6 } },
-    /^CRITICAL.*limit the connections/,
+    /^CRITICAL.*weights, which limit ovf/,
   ],
   [
     'sh with one uthreshold',

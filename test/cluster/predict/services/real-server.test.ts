@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure, predictServerStop } from '../../../../lib/cluster/predict/services/server.ts'
+import { describePersistentClients } from '../../../../lib/cluster/report/sentences/persistence.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
 import { findHost, format, makePair, type Side, virtualServer, web1, web2, web3 } from './pair.ts'
 
@@ -103,6 +104,43 @@ describe('a real server dies', () => {
     expect(format(fail(makePair(config, active)).concerns)).toEqual(
       expected ? [expect.stringMatching(expected)] : [],
     )
+  })
+  test('a server with only a MISC_CHECK rests on an assumption', () => {
+    const misc: string = 'MISC_CHECK {\nmisc_path /opt/ask\n}'
+    const assume = (check: string) => fail(makePair(virtualServer('', undefined, { check }))).assumptions
+    expect(assume(misc)).toMatchObject([{ claim: expect.stringContaining('MISC_CHECK') }])
+    expect(assume(`${misc}\nTCP_CHECK {\n}`)).toEqual([])
+  })
+  describe('with weight 0 and persistence', () => {
+    const drain = (lines: string, side: Side = {}): Cluster =>
+      makePair(virtualServer('persistence_timeout 300', { [web1]: `weight 0\n${lines}`, [web2]: '' }), {
+        open: { [web1]: 4 },
+        sample: { remembered: [[web1, 4, 300]] },
+        ...side,
+      })
+    test('it still has clients', () => {
+      expect(fail(drain('')).outcome).toMatch(/^health checks remove web1 .*some requests wait or fail/)
+      expect(format(fail(drain('inhibit_on_failure')).concerns)).toEqual([
+        expect.stringMatching(/^CRITICAL clients-would-stay/),
+      ])
+    })
+    test.each<Side>([{ sample: {} }, { settings: { expire_quiescent_template: 1 } }])(
+      'it has none with %j',
+      side => {
+        expect(fail(drain('inhibit_on_failure', side))).toMatchObject({
+          outcome: 'web1 gets no new clients anyway',
+          concerns: [],
+        })
+      },
+    )
+    test('status names it on the director with the clients', () => {
+      const list = (isActive: boolean): string[] =>
+        describePersistentClients({ ...drain(''), findDirector: () => ({ isActive }) as never })
+      expect(list(true)).toEqual([
+        expect.stringMatching(/^web1 has weight 0, but persistent clients .* on lvs1$/),
+      ])
+      expect(list(false)).toEqual([])
+    })
   })
   test('only a service that has no other real server is built that way', () => {
     expect(fail(makePair(virtualServer('', { [web1]: '' }))).concerns).toMatchObject([{ isByDesign: true }])
@@ -208,12 +246,6 @@ describe('may I stop a real server?', () => {
   test('an active director without the virtual server shows no end of the connections', () => {
     const empty = { also: { table: [] } }
     expect(stop(makePair(plain, empty, empty)).steps).not.toContain('done')
-  })
-  test('only a server with a health check loses its clients after a while', () => {
-    const explain = (config: string) =>
-      stop(makePair(config)).prediction.concerns.find(({ rule }) => rule === 'server-not-drained')?.because
-    expect(explain(plain)).toBe('lvs1 sends them to web1 until a health check has failed')
-    expect(explain(virtualServer('', undefined, { check: '' }))).toBe('lvs1 still sends them to web1')
   })
   test('with NAT it has no VIP', () => {
     expect(stop(makePair(drain('lb_kind NAT'), {}, {}, agent(1, 0))).steps).toBe('done done done next later')
