@@ -37,7 +37,7 @@ import {
   makeOutlook,
 } from '#predict/single-failures/simulate.ts'
 import type { ReasonId } from '#rules/concerns.ts'
-import { ofElection, ofServers } from '#rules/failover.ts'
+import { type FailoverRule, ofElection, ofServers } from '#rules/failover.ts'
 import { findLinks, findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 
 /** The failover risks that raise an alarm, and what could not be predicted. */
@@ -82,13 +82,13 @@ export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined 
         place === 'director' && state === 'UNKNOWN' && !hasTrait(rule, 'of monitoring'),
     ) ||
     (problems.length > 0 && doubts.some(({ isByDesign }) => !isByDesign))
-  const isSyncOpen: boolean = isSyncUnproven(cluster) && !accepted.includes('sync-would-not-help')
+  const unproven: FailoverRule[] = isSyncUnproven(cluster) ? ['sync-would-not-help'] : []
   return {
     isChanging: changing.length > 0,
     waiting: listRiskKeys(own).difference(
       listRiskKeys(selectConcerns(own, (concern, prediction) => !involves(prediction, concern, changing))),
     ),
-    undecided: mayHide ? 'all' : isSyncOpen ? ['sync-would-not-help'] : [],
+    undecided: mayHide ? 'all' : unproven.filter(rule => !accepted.includes(rule)),
     weaknesses: risks.filter(isRisk),
     unseen: directors.length < 2 ? [] : listUnseen(older, unsettled, doubts, cluster),
   }
@@ -177,8 +177,7 @@ function predictLasting(cluster: Cluster): Prediction[] {
     const { about, values } = concern
     if (about.vips?.length && about.vips.map(cluster.findVip).every(isVacant)) return false
     // A failing tracker and a broken hop belong to one director. They last, even if the repair gives the VIP to another one.
-    if ('program' in question)
-      return Boolean(findSimulated(situation, about.host ?? '')?.failing.length)
+    if ('program' in question) return Boolean(findSimulated(situation, about.host ?? '')?.failing.length)
     return values?.hop !== undefined || afterRepair.has(keyOf(concern))
   }
   return [...selectConcerns(predictDirectorFailures(cluster), isLasting), ...predictServerFailures(cluster)]

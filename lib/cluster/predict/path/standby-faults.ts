@@ -9,6 +9,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
 import type { Director, Service } from '#model/parts.ts'
 import type { Concern, Problem } from '#model/problem.ts'
+import { doClientsNotice } from '#model/problem.ts'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import { explainByProblem, findBrokenScript } from '../broken.ts'
 import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
@@ -31,9 +32,13 @@ export function judgeStandbyFaults(moves: readonly Move[], cluster: Cluster): Co
   return cluster.problems.flatMap(problem => judgeStandbyFault(problem, arrivals.get(problem.host), cluster))
 }
 
-/** True if a problem concerns the program that serves the clients, such as a second process on its port. The trees judge its pools. */
-function impairsProgram({ rule, breaks }: Problem): boolean {
-  return breaks?.includes('program') === true && !hasTrait(rule, 'of backend')
+/**
+ * True if a problem concerns the program that would serve the clients, such as a second process on its port.
+ * The trees judge its pools, and `judgePresent` what clients notice already.
+ */
+function impairsProgram(problem: Problem): boolean {
+  const { rule, breaks = [] } = problem
+  return breaks.includes('program') && !hasTrait(rule, 'of backend') && !doClientsNotice(problem)
 }
 
 function isStandbyFault(problem: Problem): boolean {

@@ -87,7 +87,7 @@ function judgeOthers(
   const own = problems.filter(problem => problem.host === host && problem.check === 'check_ipvs_drift')
   const mistake =
     own.find(({ values }) => values.losesService !== undefined) ??
-    (file ? own.find(({ rule }) => rule === 'config-error') : undefined)
+    (file ? own.find(({ shows }) => shows === 'file') : undefined)
   if (mistake !== undefined) return judgeRulesMistake(mistake, getsClients)
   const restored: PredictedChange[] = file
     ? [{ effect: 'restored', subject: 'the IPVS table', detail: `by ${file}` }]
@@ -147,8 +147,7 @@ export function judgeTable(cluster: Cluster, host: string, getsVips: () => boole
     const setByHand = check === 'check_ipvs_drift' ? findRule(check, rule)?.setByHand : undefined
     if (problem.host !== host || setByHand === undefined || values.otherOwner !== undefined) continue
     const { realServers = [], services = [] } = about
-    const isOfServers: boolean = realServers.length > 0 && rule !== 'virtual-server-stray'
-    const owner = `${isOfServers ? `${joinWords(realServers, 3)} in ` : ''}${joinWords(services, 3) || 'the IPVS table'}`
+    const owner = `${realServers.length > 0 ? `${joinWords(realServers, 3)} in ` : ''}${joinWords(services, 3) || 'the IPVS table'}`
     const subject = `${setByHand} of ${owner}`
     changes.push({ effect: 'not found', subject })
     concerns.push({
