@@ -79,6 +79,8 @@ export interface RequestResult {
   readonly seconds?: number
   /** True if a datagram was neither refused nor answered, and needs no response. */
   readonly isUnconfirmed?: boolean
+  /** The network of the host that has sent them, such as `192.0.2.0/24`. Only set if no connection has opened. */
+  readonly network?: string
   /** The real servers that have a result. */
   readonly servers: readonly DirectResult[]
 }

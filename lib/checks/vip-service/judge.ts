@@ -145,7 +145,9 @@ function judgeService<Attempt extends ServiceAttempt, Options extends ServiceOpt
   return {
     ...whole,
     notes,
-    observed: { requests: [observeRequest(override(finding, states), asked, direct)] },
+    observed: {
+      requests: [{ ...observeRequest(override(finding, states), asked, direct), network: firstHop?.network }],
+    },
   }
 }
 

@@ -53,6 +53,8 @@ const service = z.object({
   servers: z.array(server),
   /** The test request of the monitoring host; undefined unless it uses HTTP. */
   request: pageRequest.optional(),
+  /** True if the test request asks for `/` without a host name. A proxy or an application may refuse only that. */
+  lacksHostName: flag,
   /** The kind of a test request that is not HTTP. `one-way`: a datagram that needs no response. */
   question: z.enum(['dns', 'datagram', 'one-way']).optional(),
   sendsProxyHeader: flag,

@@ -31,6 +31,7 @@ const request = z.object({
   answers: fact,
   seconds: seconds.optional(),
   isUnconfirmed: fact,
+  network: name.optional(),
   servers: z.array(direct).max(20_000),
 } satisfies KeysOf<RequestResult>)
 

@@ -5,7 +5,7 @@
 
 import type { Deadline } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
-import { isInSubnet } from '#core/subnet.ts'
+import { isInSubnet, networkOf } from '#core/subnet.ts'
 import { macsOf } from '#parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
 import { isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
@@ -21,6 +21,8 @@ export interface FirstHop {
   /** Set if this host has no route, or one that discards the packets. */
   readonly lack?: 'no route' | 'blackhole' | 'prohibit' | 'unreachable'
   readonly route?: MatchedRoute
+  /** The network of this host in which the packets start: `192.0.2.0/24`. */
+  readonly network?: string
   /** The neighbour entry of the router, or of the address itself if it is on the link. */
   readonly neighbour?: Neighbour
   /** The interface whose network contains the address, although the route leads to a router. */
@@ -68,12 +70,21 @@ export async function findFirstHop(
   }
   const neighbour = await findNeighbour()
   if (neighbour === 'unknown') return { address, route: route.value }
-  const hop = { address, route: route.value, neighbour }
+  const link = interfaces.ok ? interfaces.value.find(({ name }) => name === device) : undefined
+  const source =
+    link?.addresses.find(
+      own => own.scope === 'global' && isInSubnet(gateway ?? address, own.address, own.prefix),
+    ) ?? link?.addresses.find(own => own.scope === 'global' && own.family === familyOf(address))
+  const hop = {
+    address,
+    route: route.value,
+    neighbour,
+    network: source && networkOf(source.address, source.prefix),
+  }
   const ownLink = interfaces.ok && gateway !== undefined ? findLink(address, interfaces.value) : undefined
   if (ownLink !== undefined) {
     return { ...hop, ownLink, answersDirectly: await isBypassBetter(address, ownLink, probes, deadline) }
   }
-  const link = interfaces.ok ? interfaces.value.find(({ name }) => name === device) : undefined
   if (isUnused(neighbour) && link !== undefined && needsNeighbours(link)) {
     const reply = await probes.ping(singlePing(address), deadline)
     const now = reply.ok ? await findNeighbour() : 'unknown'

@@ -125,9 +125,18 @@ function addRequests(
     })
     if (isDnsOrUdpCall(call)) return { ...service, servers, question: describeQuestion(call) }
     const sendsProxyHeader = Object.keys(proxyOptions).some(name => name in call.options) || undefined
-    const request = service.scheduler === undefined ? undefined : describeCall(call)
+    const page: PageRequest | undefined = describeCall(call)
+    const request = service.scheduler === undefined ? undefined : page
+    const lacksHostName = (page?.path === '/' && page.host === undefined) || undefined
     const onlyConnects = (call.mode === 'tcp' && !(call.options.expect ?? call.options.protocol)) || undefined
-    return { ...service, servers, request, sendsProxyHeader, ...(onlyConnects && { onlyConnects }) }
+    return {
+      ...service,
+      servers,
+      request,
+      lacksHostName,
+      sendsProxyHeader,
+      ...(onlyConnects && { onlyConnects }),
+    }
   })
 }
 
