@@ -39,13 +39,12 @@ export function holdAlarm(
   { brief = [], evidence, ended }: Cluster,
   status: string,
 ): Finding | undefined {
-  const [last] = previous.states
+  const [last = 'OK'] = previous.states
   const impact = brief.find(({ place }) => place === 'service')
   const awaited = evidence.silences.filter(({ outageEnd }) => outageEnd !== undefined)
   const reason: Phrase | undefined =
     impact?.text ?? (awaited.length > 0 ? describeSilences(awaited, ended) : undefined)
-  if (reason === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL'))
-    return undefined
+  if (reason === undefined || !previous.isHard || last === 'OK') return undefined
   const text: string = `${beginSentence(formatPhrase(reason))}, so the alarm stays`
   const actions: Action[] = [inspect('Next step on the monitoring host', status)]
   return { ...state(last, sanitizeForNotification(text), { actions }), memory: repeatMemory(previous) }
