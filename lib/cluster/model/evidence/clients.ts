@@ -24,7 +24,7 @@ import {
 import { unique } from '@lvs/checks/core'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
 import type { DirectorTree } from '../parts.ts'
-import { listPoolTraffic, listTreeTraffic } from '../traffic.ts'
+import { listPoolTraffic, listTreeTraffic, type ServiceTraffic } from '../traffic.ts'
 import { type EvidenceEntry, isSuspicious, type KeyedEntry } from './evidence.ts'
 import { countOwnRequests, findRecentDrop } from './silence.ts'
 
@@ -117,6 +117,39 @@ export function listServiceTraffic(tree: DirectorTree, context: TrafficContext):
       assign(pool.services, [...listSuspicious(listPoolTraffic(pool)), ...listUnseen(pool)]),
     ),
   ]
+}
+
+/**
+ * Returns the traffic that only belongs to services to which the monitoring host gets no connection.
+ * `findNetwork` returns the network of that host for such a service.
+ */
+export function listOwnTraffic(
+  tree: DirectorTree,
+  context: TrafficContext,
+  findNetwork: (key: string) => string | undefined,
+): KeyedEntry[] {
+  const all: ServiceTraffic[] = tree.balancer.proxy
+    ? listTreeTraffic(tree)
+    : tree.pools.flatMap(listNewConnections)
+  return all.flatMap(({ services, traffic }) =>
+    services.every(findNetwork)
+      ? services.map(key => ({ key, entry: { ...readTraffic(traffic, context), detail: findNetwork(key) } }))
+      : [],
+  )
+}
+
+/**
+ * Returns the connections that IPVS has forwarded to each real server. Its log may have the clients of other VIPs too.
+ * A server with many open connections has no entry, because these count again in each minute.
+ */
+function listNewConnections({ services, servers }: Pool): ServiceTraffic[] {
+  return servers.flatMap(({ traffic: all = [], connections = 0 }) =>
+    all.flatMap(traffic =>
+      traffic.source === 'connections' && connections <= sumPresent(traffic).requests / 4
+        ? { services, traffic }
+        : [],
+    ),
+  )
 }
 
 export function makeUnknown(

@@ -26,6 +26,7 @@ import type { ClusterParts, DirectorTree, Service, Vip } from '../parts.ts'
 import { findTrafficThresholds, listActiveTrees } from '../traffic.ts'
 import { type ClientRates, followClientRates } from './client-rates.ts'
 import {
+  listOwnTraffic,
   listServiceTraffic,
   listWebsiteTraffic,
   makeUnknown,
@@ -80,6 +81,11 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     ...listVisitEntries(snapshot, findVipOwner),
     ...readTrees(active, listWebsiteTraffic),
   ])
+  const findNetwork = (key: string): string | undefined =>
+    reports.get(key)?.[0]?.observed?.requests?.[0]?.network
+  const ofOthers: EntriesByName = toRecords(
+    readTrees(active, (tree, context) => listOwnTraffic(tree, context, findNetwork)),
+  )
   const byKey = new Map(parts.services.map(service => [service.key, service]))
   return {
     ...clients,
@@ -88,6 +94,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     ofService: key => services.get(key) ?? [],
     ofWebsite: name => websites.get(name) ?? [],
     ofVip: address => [readPing(parts.findVip(address), time)],
+    ofOtherNetworks: key => ofOthers.get(key) ?? [],
     ofFailover: indexFailovers(snapshot, parts),
     listServers: () =>
       toRecords(readTrees(parts.trees, (tree, context) => listServerEntries(tree, context, byKey))),

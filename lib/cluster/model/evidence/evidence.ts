@@ -73,6 +73,11 @@ export interface Evidence extends ClientRates {
   /** Returns a past failover like the next one; undefined if no run has seen the VIP of this service move in that direction. */
   readonly ofFailover: (service: Service, next: PossibleFailover) => PastFailover | undefined
   readonly websites: EntriesByName
+  /**
+   * Returns the traffic of a service to which the monitoring host gets no connection. Its `detail` is the network of that host.
+   * It omits traffic that may have come through another service.
+   */
+  readonly ofOtherNetworks: (key: string) => readonly EvidenceEntry[]
   /** Returns the entries of the real servers and backends, as each director sees them. */
   readonly listServers: () => EntriesByName
 }

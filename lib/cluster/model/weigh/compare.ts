@@ -5,15 +5,12 @@ import { shareOf } from '@lvs/checks/balancers'
 import { addressesOf } from '@lvs/checks/core'
 import type { EvidenceBasis } from '@lvs/checks/rules'
 import { hasTrait, isMisreading } from '#rules/rule-index.ts'
-import { isCurrent } from '#wire/occurrence-times.ts'
-import type { Occurrence } from '#wire/occurrences.ts'
-import type { WebsiteRequest } from '#wire/websites.ts'
 import type { EvidenceEntry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { ClientTarget } from '../fault.ts'
-import { identifyPage, identifyProblem } from '../occurrences/incidents.ts'
 import type { ClusterParts, Director, Service, Vip } from '../parts.ts'
-import { findBasis, isOfWebsite, type Problem } from '../problem.ts'
+import { findBasis, type Problem } from '../problem.ts'
+import { findServedNetworks, findWitness, isBypassed, type Witness } from './witnesses.ts'
 
 /** How the evidence relates to the claim of a problem. */
 export type EvidenceSupport =
@@ -23,6 +20,7 @@ export type EvidenceSupport =
   | 'disproves' // they work, and its claim does not depend on the path
   | 'notLoaded' // they work, because the keepalived with the clients does not use this file
   | 'noClients' // nobody uses its services
+  | 'bypassed' // its director shares a VIP, and the clients use the other one
 
 export interface EvidenceComparison {
   readonly support: EvidenceSupport
@@ -30,6 +28,8 @@ export interface EvidenceComparison {
   readonly targets: readonly ClientTarget[]
   /** The best evidence against the problem. */
   readonly against?: EvidenceEntry | undefined
+  /** For a failed test request: who is served all the same. */
+  readonly witness?: Witness | undefined
 }
 
 export function compareWithEvidence(
@@ -40,9 +40,15 @@ export function compareWithEvidence(
   const unused: Service[] = listUnused(problem, facts)
   if (unused.length > 0) return { support: 'noClients', targets: unused }
   if (problem.place === 'service') {
-    const against: EvidenceEntry | undefined = findServedClients(problem, facts)
+    const witness: Witness | undefined = findWitness(problem, [...(problem.services ?? [])], facts)
     const targets: ClientTarget[] = problem.services?.size ? [...problem.services] : [problem.host]
-    return { support: against ? 'contradicts' : 'agrees', against, targets }
+    return { support: witness ? 'contradicts' : 'agrees', witness, targets }
+  }
+  // A ping of a VIP is a test request too.
+  if (problem.place === 'VIP' && hasTrait(problem.rule, 'silent host')) {
+    const targets: Service[] = facts.services.filter(({ vip }) => vip === problem.host)
+    const witness: Witness | undefined = findServedNetworks(problem, targets, facts)
+    if (witness) return { support: 'contradicts', witness, targets }
   }
   return hasClaim(problem, basis, facts)
     ? compareClaim(problem, basis, facts)
@@ -68,6 +74,7 @@ function compareClaim(problem: Problem, basis: EvidenceBasis, facts: Facts): Evi
   const { works = [], fails = [] } = Object.groupBy(all, each => entries.get(each)?.result ?? 'unknown')
   const against: EvidenceEntry | undefined = entries.get(works[0] ?? '')
   if (isDisprovedOnStandby(problem, facts)) return { support: 'disproves', targets: all, against }
+  if (isBypassed(problem, all, facts)) return { support: 'bypassed', targets: all }
   // Only test requests and pings can confirm an assumption.
   if (
     problem.isAssumed &&
@@ -223,83 +230,6 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
     (lacksSocket && isHidden(service)) ||
     (lacksSocket && hasTrait(reason, 'absence') && facts.evidence.ofService(service.key).some(isOwnAnswer))
   return services.values().every(works)
-}
-
-/**
- * Returns the evidence that real clients are served although a test request fails.
- * The checks request the start page, but an API may never have had one.
- * Many real clients outweigh the test request, but only if their log would show the same error.
- */
-function findServedClients(problem: Problem, facts: Facts): EvidenceEntry | undefined {
-  const {
-    rule,
-    servers,
-    values: { reason = rule, status = 0 },
-  } = problem
-  // With 502 to 504, the application has not answered.
-  const isOfApplication: boolean = hasTrait(reason, 'error answer') && status >= 400 && status < 502
-  if (!isOfApplication || servers !== undefined) return undefined
-  const records: EvidenceEntry[][] = listRecords(problem, facts).map(all =>
-    all.filter(({ source, covers }) => source === 'real clients' && covers.layer === 'answer'),
-  )
-  const entries: EvidenceEntry[] = records.flat()
-  if (entries.some(({ result, reason }) => result === 'fails' || reason === 'some fail')) return undefined
-  const served = records.map(entries => entries.find(({ result }) => result === 'works'))
-  // The test request may have reached a server whose log is not read.
-  const isComplete: boolean = entries.every(
-    ({ result, reason }) => result === 'works' || reason === 'no visitors',
-  )
-  const earlier: Occurrence | undefined = findOccurrence('unused page', identifyPage(problem), facts)
-  if (records.length === 0 || (earlier === undefined && hasWorkedBefore(problem, facts))) return undefined
-  if (isComplete && !served.includes(undefined)) return served[0]
-  // The same failure does not become an outage only because there are no visitors.
-  return (
-    earlier && {
-      source: 'real clients',
-      result: 'works',
-      time: earlier.first,
-      covers: { path: 'VIP', layer: 'answer' },
-    }
-  )
-}
-
-function findOccurrence(
-  kind: Occurrence['kind'],
-  subject: string,
-  { snapshot }: Facts,
-): Occurrence | undefined {
-  return snapshot.sightings?.list.find(
-    each => each.kind === kind && each.subject === subject && isCurrent(each, snapshot.ended),
-  )
-}
-
-/**
- * True if the page of a service has worked before.
- * Its responses are not saved, but an earlier run without this problem shows that.
- */
-function hasWorkedBefore(problem: Problem, facts: Facts): boolean {
-  if (isOfWebsite(problem) || facts.snapshot.sightings?.run === undefined) return false
-  const own: Occurrence | undefined = findOccurrence('problem', identifyProblem(problem), facts)
-  return own === undefined || own.before !== undefined
-}
-
-/**
- * Returns the evidence of each service or website of a problem.
- * Empty for a page that matters, because the site file lists it or because it has worked.
- */
-function listRecords(
-  { about, services = new Set() }: Problem,
-  { evidence, snapshot }: Facts,
-): (readonly EvidenceEntry[])[] {
-  if (about.websites === undefined) {
-    const isStartPage = ({ request, pools, websites }: Service): boolean =>
-      request?.path === '/' && pools.length <= 1 && websites.length <= 1
-    return services.values().every(isStartPage) ? [...services].map(({ key }) => evidence.ofService(key)) : []
-  }
-  const names = new Set(about.websites)
-  const matters = ({ name, kind, answer }: WebsiteRequest): boolean =>
-    names.has(name) && (kind === 'listed' || (answer?.hasWorked === true && Number(answer.status) >= 500))
-  return snapshot.websites?.visits.some(matters) ? [] : about.websites.map(evidence.ofWebsite)
 }
 
 /** Returns the unused services of a problem, if it affects nothing else. Somebody may have left them in the IPVS table long ago. */

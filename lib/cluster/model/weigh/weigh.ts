@@ -4,7 +4,7 @@
  */
 
 import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/advice'
-import { type Action, elsewhere, fix, inspect, shortenKey } from '@lvs/checks/core'
+import { type Action, elsewhere, fix, inspect, orElse, shortenKey } from '@lvs/checks/core'
 import type { EvidenceBasis } from '@lvs/checks/rules'
 import type { State } from '@lvs/plugin'
 import { formatCount, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
@@ -20,15 +20,16 @@ import {
   type EvidenceSupport,
   hasLoadedFile,
 } from './compare.ts'
+import type { Witness } from './witnesses.ts'
 
 // biome-ignore format: it is a table
 /** What to do with a problem, by its basis (row) and by what the evidence says (column). */
 const table: Readonly<Record<EvidenceBasis | 'assumed', Readonly<Record<EvidenceSupport, Treatment>>>> = {
-  observed: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'doubt',   notLoaded: 'keep',     noClients: 'retire' },
-  inferred: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'dismiss', notLoaded: 'postpone', noClients: 'retire' },
-  assumed:  { agrees: 'keep', none: 'keep',    contradicts: 'dismiss', disproves: 'dismiss', notLoaded: 'dismiss',  noClients: 'retire' },
-  risk:     { agrees: 'keep', none: 'keep',    contradicts: 'keep',    disproves: 'dismiss', notLoaded: 'keep',     noClients: 'retire' },
-  lint:     { agrees: 'keep', none: 'keep',    contradicts: 'keep',    disproves: 'keep',    notLoaded: 'postpone', noClients: 'retire' },
+  observed: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'doubt',   notLoaded: 'keep',     noClients: 'retire', bypassed: 'isolate' },
+  inferred: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'dismiss', notLoaded: 'postpone', noClients: 'retire', bypassed: 'isolate' },
+  assumed:  { agrees: 'keep', none: 'keep',    contradicts: 'dismiss', disproves: 'dismiss', notLoaded: 'dismiss',  noClients: 'retire', bypassed: 'dismiss' },
+  risk:     { agrees: 'keep', none: 'keep',    contradicts: 'keep',    disproves: 'dismiss', notLoaded: 'keep',     noClients: 'retire', bypassed: 'keep' },
+  lint:     { agrees: 'keep', none: 'keep',    contradicts: 'keep',    disproves: 'keep',    notLoaded: 'postpone', noClients: 'retire', bypassed: 'keep' },
 }
 
 /**
@@ -80,7 +81,7 @@ export function findChosenState(
 }
 
 /** What happens to a problem after the comparison with the evidence: a cell of `table`. */
-type Treatment = 'keep' | 'doubt' | 'dismiss' | 'postpone' | 'retire'
+type Treatment = 'keep' | 'doubt' | 'dismiss' | 'postpone' | 'retire' | 'isolate'
 
 type Treat = (problem: Problem, comparison: EvidenceComparison, parts: ClusterParts) => Problem
 
@@ -90,14 +91,16 @@ const treatments: Readonly<Record<Treatment, Treat>> = {
   dismiss,
   postpone,
   retire,
+  isolate: problem => ({ ...problem, state: 'WARNING', clients: 'nothing yet' }),
 }
 
 /** Lowers a problem to WARNING, shows both its claim and the evidence against it, and removes the commands that change a host. */
-function doubt(problem: Problem, { against }: EvidenceComparison): Problem {
-  const { rule, check, place, text } = problem
+function doubt(problem: Problem, { against, witness }: EvidenceComparison): Problem {
+  const { rule, check, text } = problem
   const { look: looks = [], fix: fixes = [] } = Object.groupBy(problem.actions, ({ kind }) => kind)
   const edits: Action[] = fixes.filter(({ command }) => command === undefined)
-  const doubted: Problem = { ...problem, state: 'WARNING', isDoubted: true }
+  const doubted: Problem = { ...problem, state: 'WARNING', clients: 'some fail', isDoubted: true }
+  if (witness) return { ...doubted, ...describeDifference(problem, witness), hasOwnFix: true }
   if (check === 'check_keepalived_config')
     return {
       ...doubted,
@@ -106,19 +109,53 @@ function doubt(problem: Problem, { against }: EvidenceComparison): Problem {
       text: describeRisk(text),
       actions: [...edits, ...looks],
     }
-  const next: Action =
-    place === 'service'
-      ? fix(
-          edits[0]?.text ?? 'If clients do not need this page, give the service another url in the site file',
-        )
-      : inspect(
-          `Test it from the network of your clients. If it works there too, add to the site file: options: { ${check}: { state: [${rule}=ok] } }`,
-        )
-  return {
-    ...doubted,
-    clients: 'some fail',
-    text: showBoth(text, against),
-    actions: [elsewhere(next), ...looks],
+  const next: Action = inspect(
+    `Test it from the network of your clients. If it works there too, add to the site file: options: { ${check}: { state: [${rule}=ok] } }`,
+  )
+  return { ...doubted, text: showBoth(text, against), actions: [elsewhere(next), ...looks] }
+}
+
+/** Says how a failed test request differs from the requests that work, and what to do about that. */
+function describeDifference(
+  { text, values: { symptom = 'no answer to ping' }, actions }: Problem,
+  { entry, difference, website, isNeighbour }: Witness,
+): Pick<Problem, 'text' | 'actions'> {
+  const served: string = website ? `${website} answers` : describeEntry(entry)
+  const giveUrl: Action = fix(
+    'If clients do not need this page, give the service another url in the site file',
+  )
+  switch (difference) {
+    case 'page':
+      return {
+        text: showBoth(text, entry),
+        actions: [
+          elsewhere(fix((actions.find(({ kind, command }) => kind === 'fix' && !command) ?? giveUrl).text)),
+          ...actions.filter(({ kind }) => kind === 'look'),
+        ],
+      }
+    case 'host name':
+      return {
+        text: `${served}, but a request without a host name fails (${symptom})`,
+        actions: [
+          fix(
+            `If your clients send a host name, add it to this service in the site file: options: { hostname: ${website ?? 'NAME'} }`,
+          ),
+          ...(website ? [] : [orElse(giveUrl)]),
+        ].map(elsewhere),
+      }
+    case 'network':
+      return {
+        text: `${served}, but the monitoring host in ${entry.detail} gets no connection (${symptom})`,
+        actions: [
+          elsewhere(
+            inspect(
+              isNeighbour
+                ? `With NAT, real servers may answer hosts in ${entry.detail} directly, past the director. Check whether the directors use SNAT for this network`
+                : `Check the firewalls and routes between ${entry.detail} and the VIP, and test it from the network of your clients`,
+            ),
+          ),
+        ],
+      }
   }
 }
 
@@ -139,10 +176,10 @@ function showBoth(claim: Phrase, against: EvidenceEntry | undefined): Phrase {
 
 function describeEntry(entry: EvidenceEntry | undefined): string {
   if (entry === undefined) return 'no request fails'
-  const { source, counts } = entry
+  const { source, counts, covers } = entry
   if (source === 'our request') return 'the test request succeeds'
   return counts
-    ? `${formatCount(counts.requests - counts.failed)} requests of clients have worked`
+    ? `${formatCount(counts.requests - counts.failed)} ${covers.layer === 'answer' ? 'requests' : 'connections'} of clients have worked`
     : 'the last clients were served'
 }
 

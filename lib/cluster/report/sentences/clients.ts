@@ -121,6 +121,7 @@ export function isMeasured({ rule, place }: Problem): boolean {
 function describeEffect({ problem, isSeen, part }: ClientImpact): string {
   const { rule, clients, values, state } = problem
   if (isMeasured(problem)) return formatPhrase(problem.text)
+  if (problem.isDoubted && (isSeen || problem.shows === 'VIP')) return 'The test request fails for'
   if (rule === 'commits-hang') return clients === 'slow' ? 'Writes may hang at' : 'Writes hang at'
   if (rule === 'several-leaders') return 'Clients write to several leaders at'
   if (rule === 'no-back-end' && part !== undefined)

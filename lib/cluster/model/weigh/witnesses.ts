@@ -1,0 +1,228 @@
+/**
+ * Finds the clients that are served although a test request or a director fails.
+ * They only count if they use the same service, and if their source would show the same failure.
+ */
+
+import { freshSeconds, testRequestsPerRun } from '@lvs/checks/balancers'
+import { networkOf } from '@lvs/checks/core'
+import { hasTrait } from '#rules/rule-index.ts'
+import { isCurrent } from '#wire/occurrence-times.ts'
+import type { Occurrence } from '#wire/occurrences.ts'
+import type { WebsiteRequest } from '#wire/websites.ts'
+import { listPoolsReachedBy } from '../evaluate/trees.ts'
+import type { EvidenceEntry } from '../evidence/evidence.ts'
+import type { Facts } from '../facts.ts'
+import type { ClientTarget } from '../fault.ts'
+import { identifyPage, identifyProblem } from '../occurrences/incidents.ts'
+import type { Service } from '../parts.ts'
+import { isOfWebsite, type Problem } from '../problem.ts'
+
+/** The evidence that others are served although a test request fails. */
+export interface Witness {
+  readonly entry: EvidenceEntry
+  /** In what the test request differs from their requests. */
+  readonly difference: 'page' | 'host name' | 'network'
+  /** A website of the same service that answers. */
+  readonly website?: string
+  /** True if the monitoring host is in the network of the real servers, behind NAT. */
+  readonly isNeighbour?: boolean
+}
+
+/** Returns who is served although the test request of this problem fails. `services` are those of the problem. */
+export function findWitness(
+  problem: Problem,
+  services: readonly Service[],
+  facts: Facts,
+): Witness | undefined {
+  const { reason = problem.rule, isConnected } = problem.values
+  if (hasTrait(reason, 'no connection'))
+    return isConnected || problem.servers ? undefined : findServedNetworks(problem, services, facts)
+  const [service] = services
+  const lacksName: boolean = service?.lacksHostName === true && !isOfWebsite(problem)
+  const isRejected: boolean = hasTrait(reason, 'error answer') || hasTrait(reason, 'no answer')
+  return (
+    (service && lacksName && isRejected ? findServedWebsite(problem, service, facts) : undefined) ??
+    findServedClients(problem, services, lacksName, facts)
+  )
+}
+
+/** Returns a website that works, if the proxy has no server for a request without a name. Each website has its own alarm. */
+function findServedWebsite(problem: Problem, service: Service, facts: Facts): Witness | undefined {
+  const { evidence } = facts
+  const reached: string[] = listPoolsReachedBy(service.websites, { isTls: false, path: '/' })
+  const hasServer: boolean = service.pools.some(
+    ({ name, servers }) => reached.includes(name) && servers.length > 0,
+  )
+  if (hasServer || evidence.ofService(service.key).filter(isOfClients).some(showsFailures)) return undefined
+  // A saved response from before the failure proves nothing.
+  const lastSuccess: number = findLastSuccess(problem, facts) ?? 0
+  const answers = ({ source, result, covers, time }: EvidenceEntry): boolean =>
+    source === 'our request' && result === 'works' && covers.layer === 'answer' && time > lastSuccess
+  const asked = facts.snapshot.websites?.visits.filter(visit => visit.service === service.key) ?? []
+  for (const { name: website } of asked) {
+    const entry: EvidenceEntry | undefined = evidence.ofWebsite(website).find(answers)
+    if (entry) return { entry, difference: 'host name', website }
+  }
+  return undefined
+}
+
+/**
+ * Returns the real clients that are served although a request gets an error that it has always got.
+ * The checks request the start page, but an API may never have had one, and an application may only accept its own name.
+ */
+function findServedClients(
+  problem: Problem,
+  services: readonly Service[],
+  lacksName: boolean,
+  facts: Facts,
+): Witness | undefined {
+  const { rule, servers, clients, values } = problem
+  const { reason = rule, status = 0 } = values
+  // With 502 to 504, the application may not have answered. But 503 is also the usual response to an unknown name.
+  const isOfApplication: boolean =
+    hasTrait(reason, 'error answer') && status >= 400 && (status < 502 || (status === 503 && lacksName))
+  if (!isOfApplication || (servers !== undefined && !(lacksName && clients === 'all fail'))) return undefined
+  const all: (readonly EvidenceEntry[])[] = listRecords(problem, services, facts)
+  const records: EvidenceEntry[][] = all.map(record =>
+    record.filter(entry => isOfClients(entry) && entry.covers.layer === 'answer'),
+  )
+  // A cache may serve the clients of an empty pool.
+  const isEmpty: boolean = all
+    .flat()
+    .some(({ source, result }) => source === 'health check' && result === 'fails')
+  if (records.length === 0 || isEmpty || records.flat().some(showsFailures)) return undefined
+  const earlier: Occurrence | undefined = findOccurrence('unused page', identifyPage(problem), facts)
+  if (earlier === undefined && findLastSuccess(problem, facts) !== undefined) return undefined
+  const served = records.map(findServed)
+  // The same failure does not become an outage only because there are no visitors.
+  const entry: EvidenceEntry | undefined = served.includes(undefined)
+    ? earlier && {
+        source: 'real clients',
+        result: 'works',
+        time: earlier.first,
+        covers: { path: 'VIP', layer: 'answer' },
+      }
+    : served[0]
+  return entry && { entry, difference: lacksName ? 'host name' : 'page' }
+}
+
+/**
+ * Returns the clients that connect to one of these services, although the monitoring host cannot.
+ * Their traffic must have begun after the failure: in the first seconds of an outage, it still looks healthy.
+ * That is not needed if the request has never worked, and NAT explains why.
+ */
+export function findServedNetworks(
+  problem: Problem,
+  services: readonly Service[],
+  facts: Facts,
+): Witness | undefined {
+  const { evidence, snapshot } = facts
+  const { first = snapshot.ended } = findOccurrence('problem', identifyProblem(problem), facts) ?? {}
+  for (const { key, servers } of services) {
+    const own: readonly EvidenceEntry[] = evidence.ofOtherNetworks(key)
+    const entry: EvidenceEntry | undefined = findServed(own)
+    if (!entry || !evidence.ofService(key).filter(isOfClients).every(isCalm)) continue
+    const { time, counts, covers, detail: network = '' } = entry
+    // IPVS counts a connection that a real server has refused, and a datagram without a response.
+    if (covers.layer === 'connection' && (problem.values.reason === 'refused' || !key.startsWith('TCP')))
+      continue
+    const isNeighbour: boolean = servers.some(
+      ({ method, address }) =>
+        method === 'NAT' && networkOf(address, Number(network.split('/')[1])) === network,
+    )
+    const isLater: boolean =
+      time - 1000 * (Number(counts?.seconds) - freshSeconds) > first && first < snapshot.began
+    if (isLater || (isNeighbour && findLastSuccess(problem, facts) === undefined))
+      return { entry, difference: 'network', isNeighbour }
+  }
+  return undefined
+}
+
+/**
+ * True if the director of a problem has VIPs that another director has too, and the clients only use that one.
+ * A standby that has lost its network becomes MASTER, but nobody reaches it.
+ */
+export function isBypassed(
+  { place, host, clients }: Problem,
+  targets: readonly ClientTarget[],
+  { evidence, findVip }: Facts,
+): boolean {
+  if (place !== 'director' || clients !== 'all fail') return false
+  const held: Service[] = targets.flatMap(target =>
+    typeof target !== 'string' && findVip(target.vip).holders.includes(host) ? target : [],
+  )
+  const usesOther = ({ key, vip, answers }: Service): boolean => {
+    const { here = [], other = [] } = Object.groupBy(
+      evidence.ofService(key).filter(isOfClients),
+      ({ covers }) => (covers.director === host ? 'here' : 'other'),
+    )
+    return (
+      findVip(vip).holders.length > 1 &&
+      here.every(
+        ({ counts, reason }) => reason === 'no visitors' || Number(counts?.requests) <= testRequestsPerRun,
+      ) &&
+      other.every(isCalm) &&
+      (findServed(other) !== undefined || (here.length > 0 && answers.or(false)))
+    )
+  }
+  return held.length > 0 && held.every(usesOther)
+}
+
+function isOfClients({ source }: EvidenceEntry): boolean {
+  return source === 'real clients'
+}
+
+function showsFailures({ result, reason }: EvidenceEntry): boolean {
+  return result === 'fails' || reason === 'some fail'
+}
+
+/** True if the clients of an entry are served, or if it has none. */
+function isCalm({ result, reason }: EvidenceEntry): boolean {
+  return result === 'works' || reason === 'no visitors'
+}
+
+/** Returns an entry with served clients, unless another one leaves a doubt. */
+function findServed(entries: readonly EvidenceEntry[]): EvidenceEntry | undefined {
+  return entries.every(isCalm) ? entries.find(({ result }) => result === 'works') : undefined
+}
+
+function findOccurrence(
+  kind: Occurrence['kind'],
+  subject: string,
+  { snapshot }: Facts,
+): Occurrence | undefined {
+  return snapshot.sightings?.list.find(
+    each => each.kind === kind && each.subject === subject && isCurrent(each, snapshot.ended),
+  )
+}
+
+/**
+ * Returns when the test request of a service has last worked, or undefined if no run has seen that.
+ * Its responses are not saved, but an earlier run without this problem shows it.
+ */
+function findLastSuccess(problem: Problem, facts: Facts): number | undefined {
+  if (isOfWebsite(problem)) return undefined
+  const own: Occurrence | undefined = findOccurrence('problem', identifyProblem(problem), facts)
+  return own ? own.before : facts.snapshot.sightings?.run?.ended
+}
+
+/**
+ * Returns the evidence of each service or website of a problem.
+ * Empty for a page that matters, because the site file lists it or because it has worked.
+ * Also empty if the traffic of a service may belong to another website.
+ */
+function listRecords(
+  { about }: Problem,
+  services: readonly Service[],
+  { evidence, snapshot }: Facts,
+): (readonly EvidenceEntry[])[] {
+  if (about.websites === undefined) {
+    const isStartPage = ({ request, lacksHostName, pools }: Service): boolean =>
+      (lacksHostName ?? request?.path === '/') && pools.length <= 1
+    return services.every(isStartPage) ? services.map(({ key }) => evidence.ofService(key)) : []
+  }
+  const names = new Set(about.websites)
+  const matters = ({ name, kind, answer }: WebsiteRequest): boolean =>
+    names.has(name) && (kind === 'listed' || (answer?.hasWorked === true && Number(answer.status) >= 500))
+  return snapshot.websites?.visits.some(matters) ? [] : about.websites.map(evidence.ofWebsite)
+}
