@@ -131,14 +131,15 @@ function reportPorts({ ports: [first = '', ...others], serving, lacking }: Of<'u
       ? `${serve}, but no test request covers this port`
       : `only ${serve}, and no test request covers this port. After a failover to ${joinWords(lacking, 3)}, its clients would be refused`
   const more: string = others.length === 0 ? '' : `. The site file also lacks ${joinWords(others, 3)}`
-  const add: string = lacking.length === 0 ? 'Add it' : `Serve it on ${joinWords(lacking, 3)} too, and add it`
-  const line = (check: string): string => `"${first}": { check: ${check} }`
+  const add: string =
+    lacking.length === 0 ? `Add ${first}` : `Serve ${first} on ${joinWords(lacking, 3)} too, and add it`
   return report('port-not-monitored', text + more, {
     about: { vips: vip === undefined ? [] : [vip] },
     values: { port, directors: serving.join(' ') },
     actions: [
-      fix(`${add} to services in the site file: ${line('tcp')}`),
-      orElse(fix(`If clients do not use it, write ${line('none')}`)),
+      // A notification drops a step with quotes, which a whole line of YAML would need.
+      fix(`${add} to services in the site file, with check: http or check: tcp`),
+      orElse(fix('If clients do not use it, add it with check: none')),
     ],
   })
 }
