@@ -100,7 +100,7 @@ function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
 /** Adds to a failing service which director is behind it, and how the others respond. */
 function addComparison(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
   const [service] = problem.services ?? []
-  if (problem.state === 'UNKNOWN' || service === undefined) return problem
+  if (problem.state === 'UNKNOWN' || problem.isDoubted || service === undefined) return problem
   // Nothing shows that the directors serve it themselves.
   if (service.direct.length === 0 && parts.directors.every(({ sockets }) => sockets.length === 0))
     return problem

@@ -142,6 +142,7 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Senten
 /** Describes what the connections have shown if they are the only evidence, and whether the cause is unknown. */
 export function describeEvidence(fault: Fault, cluster: Cluster, { certainty }: RootCause): string[] {
   const { values, servers, services: [service] = [] } = fault.cause
+  if (fault.cause.isDoubted && fault.cause.hasOwnFix) return []
   if (values.change !== undefined) return [values.change]
   const unknown: string[] = certainty === 'unknown' ? ['No check has found the cause'] : []
   const numbers: string[] = problemsOf(fault).flatMap(problem => problem.values.numbers ?? [])
