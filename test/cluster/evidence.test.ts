@@ -171,9 +171,6 @@ describe('a short split brain, with a router between the monitoring host and the
 
 describe('a sign of life rules out the question whether a host is running', () => {
   const asksWhether = /whether|switched on|its power/
-  const noPing: Report = reportOf({ host: 'r1', check: 'check_lvs_realserver' }, 'no-reply', 'no ping', {
-    about: { host: '192.0.2.21' },
-  })
   /** The monitoring host reaches this host neither by ping nor by its agent. */
   const without = (name: string, snapshot: Snapshot): Snapshot => ({
     ...snapshot,
@@ -205,11 +202,6 @@ describe('a sign of life rules out the question whether a host is running', () =
 
   test.each<[string, Snapshot, RegExp]>([
     [
-      'a health check passes',
-      withReports(without('r1', healthy), noPing),
-      /r1 is running: .*health check of d1/,
-    ],
-    [
       'its agent answers',
       withReports(healthy, silentFor({ failure: 'silent' })),
       /between d1 and r1.*its agent answers/,
@@ -224,19 +216,7 @@ describe('a sign of life rules out the question whether a host is running', () =
     expect(readSteps(snapshot)).not.toMatch(asksWhether)
   })
 
-  test('but not the table of a director that has yet to notice the failure', () => {
-    const stillUsed = reportOf(
-      { host: 'd1', check: 'check_ipvs_drift' },
-      'failed-server-used',
-      'it is still used',
-      {
-        about: { realServers: ['192.0.2.21'] },
-      },
-    )
-    expect(readSteps(withReports(without('r1', healthy), noPing, stillUsed))).not.toContain('is running:')
-  })
-
-  test('and a host that is gone has none', () => {
+  test('but a host that is gone has none', () => {
     expect(readSteps(recorded('real-server-gone'))).not.toContain('is running:')
   })
 })

@@ -463,20 +463,6 @@ test.each([
   expect(findFirstStep(await own.look())).toMatch(step)
 })
 
-test.each([
-  ['a valid one', usual, /^Copy the newer certificate from d2/],
-  ['got an expired one too', expired, /^Renew/],
-])('the VIP gets an expired certificate, and the standby has %s', async (_, life, step) => {
-  const own = await start()
-  await own.look(true)
-  own.atVip[shop] = expired
-  own.onStandby[shop] = life
-  own.minutes = 6
-  const snapshot: Snapshot = await own.look(true)
-  expect(findFirstStep(snapshot)).toMatch(step)
-  expect(JSON.stringify(explainAll(snapshot).map(({ steps }) => steps))).not.toContain('from d1')
-})
-
 const tooBig: string = 'upstream sent too big header while reading response header from upstream'
 
 test.each([

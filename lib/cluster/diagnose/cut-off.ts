@@ -1,16 +1,14 @@
 /** Tells a network fault from a dead host: a host that does not respond to one peer may show elsewhere that it is running. */
 
-import { isUsable, locateDefect } from '@lvs/checks/balancers'
+import { locateDefect } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnanswered } from '#model/normalize/out-of-reach.ts'
 import type { Service } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
-import { listProxyTrees } from '#model/trees.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { CutOff, SignOfLife } from './details.ts'
-import { listUsedServerAddresses } from './health-checks.ts'
+import type { CutOff } from './details.ts'
 
 /** More silent hosts than this have a common cause, so no sign of life is searched for. */
 const maxSilent = 20
@@ -41,16 +39,15 @@ function listSilent({ rule, variant, place, host, check, servers = new Set(), va
   return isSilence ? [...servers] : []
 }
 
-function findSignOfLife(name: string, cluster: Cluster): SignOfLife | undefined {
+/** Returns what shows that a host is running, as a sentence. */
+function findSignOfLife(name: string, cluster: Cluster): string | undefined {
   const { directors, realServers, services, vips, index } = cluster
   const hosts = [...directors, ...realServers].filter(server => server.name === name)
-  if (hosts.some(({ agent }) => agent.or(false))) return { of: 'agent' }
+  if (hosts.some(({ agent }) => agent.or(false))) return 'its agent answers'
   const answersDirectly = ({ servers, findDirect }: Service): boolean =>
     servers.some(server => index.nameOf(server.address) === name && findDirect(server)?.answers)
-  if (services.some(answersDirectly)) return { of: 'request' }
-  if (hosts.some(({ answersPing }) => answersPing.or(false))) return { of: 'ping' }
-  const director: string | undefined = findPassingCheck(name, cluster)
-  if (director !== undefined) return { of: 'health check', director }
+  if (services.some(answersDirectly)) return 'it answers a direct request'
+  if (hosts.some(({ answersPing }) => answersPing.or(false))) return 'it answers ping'
   const others = directors.filter(director => director.name !== name)
   const served = vips.find(
     ({ address, holders, instances, answersPing, floating }) =>
@@ -60,38 +57,6 @@ function findSignOfLife(name: string, cluster: Cluster): SignOfLife | undefined 
       (answersPing.or(false) || services.some(({ vip, answers }) => vip === address && answers.or(false))),
   )
   return served !== undefined && others.length < directors.length
-    ? { of: 'VIP', vip: served.address }
+    ? `its VIP ${served.address} answers`
     : undefined
-}
-
-/** Returns a director on which the host passes a health check. */
-function findPassingCheck(name: string, cluster: Cluster): string | undefined {
-  const { directors, services, problems, index } = cluster
-  if (problems.some(({ rule, servers }) => rule === 'failed-server-used' && servers?.has(name)))
-    return undefined
-  // keepalived may not have noticed a failure yet. But then some connections through the VIP would fail.
-  const tested = services.flatMap(service =>
-    service.servers.flatMap(({ address, checks = [] }) =>
-      service.answers.or(false) &&
-      index.nameOf(address) === name &&
-      checks.some(check => check.address === address)
-        ? { service, address }
-        : [],
-    ),
-  )
-  const behindProxies = listProxyTrees(cluster).flatMap(({ director, pools }) =>
-    pools.flatMap(({ servers }) => servers.map(server => ({ director, server }))),
-  )
-  const hosts = new Set(behindProxies.flatMap(({ server }) => (server.name === name ? [server.host] : [])))
-  const passing = new Set(
-    behindProxies.flatMap(({ director, server }) =>
-      hosts.has(server.host) && isUsable(server) && !server.isUnchecked ? director : [],
-    ),
-  )
-  return directors.find(
-    ({ name: host, isActive }) =>
-      passing.has(host) ||
-      (isActive &&
-        tested.some(({ service, address }) => listUsedServerAddresses(host, service, cluster)?.has(address))),
-  )?.name
 }

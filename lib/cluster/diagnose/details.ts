@@ -18,15 +18,9 @@ export interface CutOff {
   readonly hosts: readonly string[]
   /** The director that gets no response; undefined for the monitoring host. */
   readonly from: string | undefined
-  /** The sign of life of the first host. */
-  readonly sign: SignOfLife
+  /** What shows that the first host is running: `its agent answers`. */
+  readonly sign: string
 }
-
-/** What shows that a host is running. */
-export type SignOfLife =
-  | { readonly of: 'agent' | 'request' | 'ping' }
-  | { readonly of: 'health check'; readonly director: string }
-  | { readonly of: 'VIP'; readonly vip: string }
 
 /** Why a failover has not saved a service: its VIP stays on the director where it fails, or a notify script had no effect. */
 export interface MissedFailover {

@@ -122,7 +122,7 @@ function comparePages(check: PageRequest, client: PageRequest): HealthCheckDiffe
 }
 
 /** Returns the addresses of the real servers to which a director sends new clients; undefined if its table is unknown. */
-export function listUsedServerAddresses(
+function listUsedServerAddresses(
   host: string,
   { key }: Service,
   { findDirector }: Cluster,

@@ -28,7 +28,6 @@ import { unpackHandover } from '#wire/handover-content.ts'
 import {
   findCertificateLoss,
   identifyVisit,
-  indexCertificates,
   intervals,
   isExpiring,
   makeBadTest,
@@ -130,27 +129,7 @@ async function sendDue(
     // The alarm about many websites must end when their fault does.
     while (bad.length > 0 && areGood.every(Boolean)) areGood = await runInTurns(bad.splice(0, size), send)
   })
-  const reachable: PlannedVisit[] = all
-    .filter(({ visit }) => !unreached.has(`${visit.service} ${visit.standby}`))
-    .map(visit => addAnswer(visit, answers))
-  await runInTurns(selectStandbysToRecheck(reachable, now).slice(0, budget.ofPort), send)
   return [...unreached.values()]
-}
-
-/**
- * Selects the requests to standbys that must be repeated because a certificate expires at the VIP.
- * The next step depends on the certificate that each standby has at present.
- */
-function selectStandbysToRecheck(all: readonly PlannedVisit[], now: number): PlannedVisit[] {
-  const findAtVip = indexCertificates(all.map(({ visit }) => visit))
-  return all.filter(
-    ({ visit }) =>
-      visit.standby !== undefined &&
-      visit.answer?.certificate !== undefined &&
-      visit.answer.time < now &&
-      !isExpiring(visit.answer, now) &&
-      isExpiring({ certificate: findAtVip(visit) }, now),
-  )
 }
 
 function isDue(visit: WebsiteRequest, now: number, isRepeated: boolean): boolean {

@@ -72,10 +72,10 @@ export function judgeWebsites(facts: Facts): Problem[] {
       own => reportFailure(own, facts),
     ),
     ...report(group(rejected, findCertificateLoss), own => reportLoss(own, facts)),
-    ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, onStandby, facts)),
+    ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, facts)),
     ...report(
       group(onStandby.filter(isUnready), each => each.answer?.certificate?.isForeign ?? endOf(each)),
-      own => reportStandby(own, findAtVip(own[0]), facts),
+      own => reportStandby(own, facts),
     ),
   ]
 }
@@ -229,32 +229,22 @@ function reportLoss(own: Group, parts: ClusterParts): Problem {
 }
 
 /** Returns a sentence such as `the certificate of shop.example.com expired 3 days ago`. */
-function describeExpiry(own: Group, where = ''): string {
+function describeExpiry(own: Group): string {
   const [{ answer }] = own
   const days: number = (endOf(own[0]) - (answer?.time ?? 0)) / dayMs
   const issuer: string = answer?.certificate?.issuer ? `${answer.certificate.issuer} ` : ''
   const end: string = days < 0 ? `expired ${describeDays(-days)} ago` : `expires in ${describeDays(days)}`
-  return `the ${issuer}certificate of ${joinWords(listNames(own), 2)}${where} ${end}`
+  return `the ${issuer}certificate of ${joinWords(listNames(own), 2)} ${end}`
 }
 
 function listNames(own: Group): string[] {
   return unique(namesOf(own))
 }
 
-function reportExpiry(own: Group, onStandby: readonly WebsiteRequest[], parts: Facts): Problem {
-  const [{ answer, vip, service, name }] = own
+function reportExpiry(own: Group, parts: ClusterParts): Problem {
+  const [{ answer }] = own
   const certificate = answer?.certificate as SeenCertificate
   const days: number = (certificate.end - (answer?.time ?? 0)) / dayMs
-  // A response from an earlier run does not show what a standby has today.
-  const isRenewed = (each: WebsiteRequest): boolean =>
-    each.answer?.certificate !== undefined &&
-    each.answer.time >= Math.min(parts.snapshot.began, answer?.time ?? 0) &&
-    !each.answer.certificate.isForeign &&
-    !isExpiring(each.answer, each.answer.time)
-  const renewed: string[] = onStandby.flatMap(each =>
-    each.service === service && each.name === name && isRenewed(each) ? (each.standby ?? []) : [],
-  )
-  const vipOwners: string = joinWords(parts.findVip(vip).holders, 3)
   const renew: string = certificate.issuer
     ? 'Get a new chain from the issuer, install it'
     : 'Renew the certificate'
@@ -263,24 +253,20 @@ function reportExpiry(own: Group, onStandby: readonly WebsiteRequest[], parts: F
     rule: 'certificate-expires',
     variant: `${certificate.end}`,
     state: days < findLimits(certificate).critical ? 'CRITICAL' : 'WARNING',
-    text: describeExpiry(own, renewed.length > 0 ? ` on ${vipOwners}` : ''),
+    text: describeExpiry(own),
     clients: days < 0 ? 'all fail' : 'nothing yet',
-    values: { reason: 'certificate-expires', witnesses: renewed.join(' ') || undefined },
+    values: { reason: 'certificate-expires' },
     actions: [fix(`${renew}, and reload the service`)],
   }
 }
 
-function reportStandby(own: Group, atVip: SeenCertificate | undefined, parts: ClusterParts): Problem {
-  const [{ standby: host = '', vip, answer }] = own
+function reportStandby(own: Group, parts: ClusterParts): Problem {
+  const [{ standby: host = '', answer }] = own
   const isMissing: boolean = answer?.certificate?.isForeign === true
   const isHarmful: boolean = isMissing || hasExpired(own[0])
   const symptom: string = isMissing
     ? `it has no certificate for ${joinWords(listNames(own), 2)}`
     : describeExpiry(own)
-  const source: string = parts.findVip(vip).holders[0] ?? 'the MASTER'
-  const canCopy: boolean =
-    atVip !== undefined && !atVip.isForeign && !isExpiring({ certificate: atVip }, answer?.time ?? 0)
-  const install: string = canCopy ? `Copy the certificate from ${source} to` : 'Install a new certificate on'
   const reason = isMissing ? 'certificate-untrusted' : 'certificate-expires'
   return {
     ...locate(own, listNames(own), parts),
@@ -294,6 +280,6 @@ function reportStandby(own: Group, atVip: SeenCertificate | undefined, parts: Cl
       : say`on the standby ${thisHost}, ${symptom}`,
     clients: 'nothing yet',
     values: { role: 'standby', reason, symptom, isHarmful },
-    actions: [elsewhere(fix(`${install} ${host}, and reload the service there`))],
+    actions: [elsewhere(fix(`Install a valid certificate on ${host}, and reload the service there`))],
   }
 }

@@ -15,15 +15,13 @@ export function adviseOnExpiry(problem: Problem, parts: ClusterParts): Hint {
   const name: string | undefined = about.websites?.[0] ?? service.request?.host
   const reload: Action | undefined = adviseReload(service.key, name, hosts, parts)
   if (reload !== undefined) return [reload, fix('If the alarm stays, install a new certificate')]
-  if (place === 'director' || hosts.length === 0) return problem.actions
-  const source: string | undefined = isOfWebsite(problem)
-    ? problem.values.witnesses?.split(' ')[0]
-    : service.direct.find(
-        each =>
-          !hosts.includes(each.host) &&
-          !each.problem &&
-          Number(each.certificateEnd) > Number(service.certificateEnd),
-      )?.host
+  if (place === 'director' || hosts.length === 0 || isOfWebsite(problem)) return problem.actions
+  const source: string | undefined = service.direct.find(
+    each =>
+      !hosts.includes(each.host) &&
+      !each.problem &&
+      Number(each.certificateEnd) > Number(service.certificateEnd),
+  )?.host
   if (source === undefined) return problem.actions
   return [fix(`Copy the newer certificate from ${source} to ${joinWords(hosts, 3)}, and reload the service`)]
 }

@@ -2,7 +2,7 @@
 
 import { type Action, elsewhere, inspect } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
-import type { CutOff, SignOfLife } from '#diagnose/details.ts'
+import type { CutOff } from '#diagnose/details.ts'
 
 /** Returns the advice to check firewalls and routes. It replaces the advice to check whether these hosts are running. */
 export function adviseCutOff({ hosts, from, sign }: CutOff, addresses: readonly string[] = []): Action {
@@ -10,21 +10,6 @@ export function adviseCutOff({ hosts, from, sign }: CutOff, addresses: readonly 
   const path = `the firewalls and routes between ${from ?? 'the monitoring host'} and ${joinWords(hosts, 3)}`
   const packets: string =
     from === undefined || addresses[0] === undefined ? 'icmp or icmp6' : `host ${addresses[0]}`
-  const text = `Check ${path}. ${first} is running: ${describeSign(sign)}. On ${first}, watch what arrives`
+  const text = `Check ${path}. ${first} is running: ${sign}. On ${first}, watch what arrives`
   return elsewhere(inspect(text, `tcpdump -c 20 -ni any ${packets}`))
-}
-
-function describeSign(sign: SignOfLife): string {
-  switch (sign.of) {
-    case 'agent':
-      return 'its agent answers'
-    case 'request':
-      return 'it answers a direct request'
-    case 'ping':
-      return 'it answers ping'
-    case 'health check':
-      return `it passes a health check of ${sign.director}`
-    case 'VIP':
-      return `its VIP ${sign.vip} answers`
-  }
 }

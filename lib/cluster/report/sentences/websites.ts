@@ -74,8 +74,13 @@ export function describeWebsites(cluster: Cluster): OutputLine[] {
   const waiting: WebsiteRequest[] = active.filter(
     each => !each.answer && !closed.has(`${each.service} ${each.standby}`),
   )
+  const unchecked = new Set(findClaim(cluster).uncheckedWebsites)
   const unproven: WebsiteRequest[] = active.filter(
-    each => ratePage(each) === 'unproven' || (each.standby && each.answer?.failure),
+    each =>
+      ratePage(each) === 'unproven' ||
+      (each.standby
+        ? each.answer?.failure
+        : each.answer?.rejected && each.kind !== 'listed' && unchecked.has(each.name)),
   )
   const foreign: WebsiteRequest[] = active.filter(
     each =>
@@ -83,10 +88,6 @@ export function describeWebsites(cluster: Cluster): OutputLine[] {
       each.name !== each.vip &&
       each.answer?.certificate?.isForeign &&
       !findCertificateLoss(each),
-  )
-  const unchecked = new Set(findClaim(cluster).uncheckedWebsites)
-  const resting: WebsiteRequest[] = active.filter(
-    each => each.answer?.rejected !== undefined && each.kind !== 'listed' && unchecked.has(each.name),
   )
   const list = (some: readonly WebsiteRequest[]): string => joinWords(unique(some.map(nameVisit)), 3)
   const oldest: string | undefined = describeOldest(active, cluster)
@@ -108,14 +109,8 @@ export function describeWebsites(cluster: Cluster): OutputLine[] {
       .slice(0, maxRemarks)
       .map(own =>
         own[0].standby === undefined
-          ? `not checked: ${list(own)}: the request has never worked (${describeFailure(own[0])}). ${addUrl}`
+          ? `not checked: ${list(own)}: the request fails (${describeFailure(own[0])}), perhaps on purpose. ${addUrl}`
           : `not checked: the certificate of ${list(own)} on ${own[0].standby}: ${describeFailure(own[0])}`,
-      ),
-    ...groupAlike(resting, describeFailure)
-      .slice(0, maxRemarks)
-      .map(
-        own =>
-          `not checked: ${list(own)}: after ${describeFailure(own[0])}, the check only asks once an hour. ${addUrl}`,
       ),
   ]
   return [
