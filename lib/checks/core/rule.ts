@@ -57,6 +57,7 @@ export type Trait =
   | 'of own host' // check_lvs_cluster has found it on a host itself, and not from outside
   | 'contradicts role' // the director has other VIPs than the role of its instance says
   | 'caused by server' // a director reports it, but the next one sends clients to the same server
+  | 'past event' // a log shows that it has happened. It only lasts if its values say so
   | 'of draining' // weight 0 in keepalived.conf can cause it
 
 /** A problem that a check can report, with what is known about its impact, its causes and its sources. */
@@ -64,6 +65,8 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly basis: EvidenceBasis
   /** The impact on clients, unless a finding sets its own. Default: `nothing yet`. */
   readonly clients?: Impact
+  /** For each impact, the words before the name of the service, if the general ones do not fit: `Writes hang at`. */
+  readonly effects?: Readonly<Partial<Record<Impact, string>>>
   /** From declareValues(). A rule needs that if other code reads its values. */
   readonly values?: object
   readonly traits?: readonly Trait[]

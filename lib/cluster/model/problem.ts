@@ -111,6 +111,14 @@ export function lacksPool({ rule, values }: Problem): boolean {
   return rule === 'no-back-end' && values.role === 'standby'
 }
 
+/** True if a problem leaves a pool without a usable server. */
+export function emptiesPool({ check, rule, shows }: Problem): boolean {
+  return (
+    shows === 'pool' ||
+    (hasTrait(rule, 'of backend') && findRule(check, rule)?.breaks?.includes('pool') === true)
+  )
+}
+
 /** Returns the problem under another rule of its check, with the links of that rule. */
 export function withRule(problem: Problem, rule: RuleId, variant?: string): Problem {
   const { shows, breaks, explains } = findLinks(problem.check, { rule, variant })

@@ -41,6 +41,7 @@ export const outageRules = {
     shows: 'pool',
     breaks: ['choice', 'pool'],
     explains: serversDown,
+    effects: { 'all fail': 'Clients only get the sorry server at' },
     when: 'the sorry server answers clients instead of the real servers',
   },
   'quorum-lost': {

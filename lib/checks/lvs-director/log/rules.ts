@@ -98,6 +98,7 @@ export const logRules = {
       times?: number
     }>(),
     variants: logErrorLinks,
+    traits: ['past event'],
     when: 'the log contains errors of keepalived or the kernel: events within the time of --since, and faults that last, however old they are; a mail that keepalived cannot send is advice',
     reads: [...logs, 'kernel log'],
   },
@@ -105,6 +106,7 @@ export const logRules = {
     state: 'range',
     basis: 'risk',
     values: declareValues<{ instance?: string; changes?: number; window?: string; cause?: string }>(),
+    traits: ['past event'],
     shows: 'roles',
     breaks: [],
     explains: [

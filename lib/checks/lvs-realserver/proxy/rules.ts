@@ -57,6 +57,7 @@ export const proxyRules = {
     values: declareValues<PoolValues>(),
     cases: { 'on a standby, or if the others are backups': 'WARNING' },
     clients: 'some fail',
+    effects: { 'some fail': 'Clients write to several leaders at' },
     breaks: [],
     traits: ['of backend'],
     when: 'several servers of a pool pass a health check that asks for the leader of a database',

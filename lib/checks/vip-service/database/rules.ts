@@ -21,6 +21,7 @@ export const databaseRules = {
     state: 'CRITICAL',
     cases: { 'if the check has seen no such commit': 'WARNING' },
     clients: 'some fail',
+    effects: { 'some fail': 'Writes hang at', slow: 'Writes may hang at' },
     when: 'with --protocol and --auth-file: commits wait for 30 s or for disk space, or the primary lacks a synchronous replica',
   },
   'replication-stopped': {

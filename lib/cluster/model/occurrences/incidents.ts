@@ -23,7 +23,7 @@ export const gracePeriods: number = 3
 
 /** True if a problem only shows that something has happened, not that it lasts. */
 export function isTrace({ rule, values }: Problem): boolean {
-  return rule === 'flapping' || (rule === 'log-errors' && values.lasts === undefined)
+  return hasTrait(rule, 'past event') && values.lasts === undefined
 }
 
 /**

@@ -215,7 +215,7 @@ function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], 
   if (hasTrait(cause.rule, 'of traffic') || !traces.some(trace => trace?.began !== undefined)) return false
   const location = findFailureLocation(cause)
   const answers: boolean =
-    (location === 'port' || location === 'program' || cause.rule === 'service-down') &&
+    (location === 'port' || location === 'program' || hasTrait(cause.rule, 'no socket')) &&
     cause.values.defect !== 'recovering'
   return traces.every(trace => trace?.left !== undefined && (answers || now - trace.left >= maxLagMs))
 }

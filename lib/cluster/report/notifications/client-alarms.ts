@@ -95,11 +95,16 @@ export function reportClientAlarms(summary: Summary): AlarmReport {
  * A director that is down has no clients, and is left out.
  */
 function listUncheckedHosts(cluster: Cluster): string[] {
-  const isUnseen = ({ rule, state, place, host }: Problem): boolean =>
-    state === 'UNKNOWN' &&
-    rule !== 'source-lost' &&
-    (place === 'real server' || cluster.findDirector(host)?.isUp.or(true) === true)
+  const isUnseen = (problem: Problem): boolean =>
+    problem.state === 'UNKNOWN' &&
+    !isBlindSpot(problem) &&
+    (problem.place === 'real server' || cluster.findDirector(problem.host)?.isUp.or(true) === true)
   return hostsOf(cluster.problems.filter(isUnseen))
+}
+
+/** True if the monitoring has lost a source, although the checks of its host still run. */
+export function isBlindSpot({ rule, state }: Problem): boolean {
+  return state === 'UNKNOWN' && hasTrait(rule, 'of monitoring')
 }
 
 /**

@@ -9,7 +9,7 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isDoubt } from '#model/group/impacts.ts'
 import { isInGrace, listLostServers, listPausedReplicas } from '#model/occurrences/incidents.ts'
-import { isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
+import { emptiesPool, isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import { type AlarmLevels, findWorst, joinLevels, toLevels } from '#wire/levels.ts'
@@ -19,7 +19,13 @@ import { mentionUnchecked } from '../sentences/gaps.ts'
 import { mentionUntestedStandbys } from '../sentences/local-services.ts'
 import type { Summary } from '../summary.ts'
 import { type Cause, dropEmpty, type LevelsByCause } from './causes.ts'
-import { type AlarmReport, describeAffectedClients, listClientAlarms, listLevels } from './client-alarms.ts'
+import {
+  type AlarmReport,
+  describeAffectedClients,
+  isBlindSpot,
+  listClientAlarms,
+  listLevels,
+} from './client-alarms.ts'
 
 /**
  * Computes the alarms about faults that do not affect clients yet.
@@ -31,7 +37,9 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   const ofClients = listClientAlarms(summary)
   const named = new Set<Cause>(causes.filter(({ harms }) => harms.length > 0))
   const lacksTakeover = causes.some(
-    cause => named.has(cause) && cause.alike.some(({ rule }) => rule === 'no-takeover'),
+    cause =>
+      named.has(cause) &&
+      cause.alike.some(({ shows, clients }) => shows === 'tracker' && clients === 'all fail'),
   )
   const isFelt = (fault: Fault) => {
     const { cause } = fault
@@ -80,11 +88,12 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
     .map(describeFailoverRisk)
   const describeClear = (): string => {
-    const lost = new Set([...waiting].flatMap(listFaults).flatMap(listLostServers))
     const start: string = isServed ? '' : 'No alarm yet. '
-    if (lost.size > 0)
-      return `${start}The loss of ${joinWords([...lost], 3)} only notifies after ${describeAge(cluster.grace)}`
-    if (waiting.size > 0) return `${start}A paused replica only notifies after ${describeAge(cluster.grace)}`
+    const lost: string[] = [...waiting]
+      .flatMap(listFaults)
+      .flatMap(each => [...listLostServers(each), ...listPausedReplicas(each)])
+    if (lost.length > 0)
+      return `${start}The loss of ${joinWords(unique(lost), 3)} only notifies after ${describeAge(cluster.grace)}`
     if (heldRisks.length > 0)
       return `${start}A failover is not safe, but that only notifies after the work on the director`
     if (!isWell) return 'Nothing is broken beyond what the service Clients reports'
@@ -130,10 +139,6 @@ export function explainUnknownRedundancy(summary: Summary): string | undefined {
   return isStarved && isInDoubt(listClientAlarms(summary)) && summary.state === 'UNKNOWN'
     ? overload.text
     : undefined
-}
-
-function emptiesPool({ rule, shows }: Problem): boolean {
-  return shows === 'pool' || rule === 'no-back-end'
 }
 
 /**
@@ -244,7 +249,7 @@ function keyOfAbsence(host: string): string {
  */
 function listFaults({ alike, consequences, absorbed = [] }: Fault): Problem[] {
   const problems: Problem[] = consequences.filter(
-    consequence => isDeadOnDirector(consequence) || consequence.rule === 'source-lost',
+    consequence => isDeadOnDirector(consequence) || isBlindSpot(consequence),
   )
   return [...alike, ...problems, ...absorbed.flatMap(listFaults)]
 }

@@ -7,12 +7,12 @@ import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/te
 import type { Cluster } from '#model/cluster.ts'
 import type { ClientImpact, ClientTarget } from '#model/fault.ts'
 import type { Service } from '#model/parts.ts'
-import type { Problem } from '#model/problem.ts'
+import { emptiesPool, type Problem } from '#model/problem.ts'
 import { isLeftOver } from '#model/services.ts'
 import { listTargets, nounOf } from '#model/target-names.ts'
 import { listVipOwners } from '#model/vips.ts'
 import { findClaim } from '#model/weigh/claim.ts'
-import { hasTrait } from '#rules/rule-index.ts'
+import { findRule, hasTrait } from '#rules/rule-index.ts'
 import { beginSentence } from './first-line.ts'
 
 const shortList = 23
@@ -119,14 +119,13 @@ export function isMeasured({ rule, place }: Problem): boolean {
 }
 
 function describeEffect({ problem, isSeen, part }: ClientImpact): string {
-  const { rule, clients, values, state } = problem
+  const { rule, check, clients, values, state } = problem
   if (isMeasured(problem)) return formatPhrase(problem.text)
   if (problem.isDoubted && (isSeen || problem.shows === 'VIP')) return 'The test request fails for'
-  if (rule === 'commits-hang') return clients === 'slow' ? 'Writes may hang at' : 'Writes hang at'
-  if (rule === 'several-leaders') return 'Clients write to several leaders at'
-  if (rule === 'no-back-end' && part !== undefined)
+  const own: string | undefined = findRule(check, rule)?.effects?.[clients]
+  if (own !== undefined) return own
+  if (part !== undefined && !isSeen && emptiesPool(problem))
     return state === 'WARNING' ? 'Some clients may get no answer from' : 'Clients get errors from'
-  if (rule === 'sorry-server-active') return 'Clients only get the sorry server at'
   if (clients === 'slow') return isSeen ? 'Clients wait too long for' : 'Clients may wait too long for'
   const who = clients === 'some fail' ? 'Some clients' : 'Clients'
   if (!isSeen) return `${who} may get no answer from`
