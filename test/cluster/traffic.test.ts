@@ -198,6 +198,8 @@ describe('a mail', () => {
       line: expect.stringMatching(/^49 % .*, so the alarm stays$/),
       rest: [expect.stringContaining('hint: Next step on the monitoring host: lvs-checks status --site ')],
     })
+    expect(askAfter([well, broken], 'HARD,2,UNKNOWN').state).toBe('UNKNOWN')
+    expect(askAfter([well, well], 'HARD,2,UNKNOWN').state).toBe('OK')
     expect(askAfter([well, well], 'HARD,1,CRITICAL').state).toBe('OK')
     expect(askAfter([well, broken], 'SOFT,0,CRITICAL').state).toBe('OK')
   })

@@ -1,5 +1,6 @@
 /** The notifications if clients stop coming, although each test request succeeds. The traffic ends at minute 20. */
 import { describe, expect, test } from 'vitest'
+import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { reportOf, show, withReports } from '../../cluster/support.ts'
 import { generate, minute, type Request } from './generate.ts'
@@ -170,6 +171,16 @@ describe('after an outage', () => {
     expect(await play(replay, 38)).toBe('CRITICAL')
     expect(await firstLine(replay)).toMatch(/is CRITICAL: .* stopped coming/)
     expect(await play(replay, 43)).toBe('CRITICAL OK')
+  })
+
+  test('it also waits if the check was UNKNOWN in between', async () => {
+    const replay = await playOutage(without(busy, end, 40 * minute))
+    const problem = { text: 'the site file is unreadable', actions: [] }
+    replay.edit = snapshot => ({ ...snapshot, problem, layout: emptyLayout('shop'), reports: [], views: [] })
+    expect(await play(replay, 29)).toBe('CRITICAL UNKNOWN')
+    replay.edit = snapshot => snapshot
+    expect(await play(replay, 38)).not.toContain('OK')
+    expect(await play(replay, 43)).toMatch(/OK$/)
   })
 
   test('it comes at once if they are back', async () => {

@@ -120,7 +120,6 @@ function describeDifference(
   { text, values: { symptom = 'no answer to ping' }, actions }: Problem,
   { entry, difference, website, isNeighbour }: Witness,
 ): Pick<Problem, 'text' | 'actions'> {
-  const served: string = website ? `${website} answers` : describeEntry(entry)
   const giveUrl: Action = fix(
     'If clients do not need this page, give the service another url in the site file',
   )
@@ -135,17 +134,21 @@ function describeDifference(
       }
     case 'host name':
       return {
-        text: `${served}, but a request without a host name fails (${symptom})`,
+        text: `a request without a host name fails (${symptom}), but ${website ? `${website} answers` : describeEntry(entry)}`,
         actions: [
           fix(
             `If your clients send a host name, add it to this service in the site file: options: { hostname: ${website ?? 'NAME'} }`,
           ),
-          ...(website ? [] : [orElse(giveUrl)]),
+          orElse(
+            website
+              ? inspect('If some clients need a default backend, check that the proxy has one')
+              : giveUrl,
+          ),
         ].map(elsewhere),
       }
     case 'network':
       return {
-        text: `${served}, but the monitoring host in ${entry.detail} gets no connection (${symptom})`,
+        text: `the monitoring host in ${entry.detail} cannot connect (${symptom}), but clients can`,
         actions: [
           elsewhere(
             inspect(
@@ -176,10 +179,10 @@ function showBoth(claim: Phrase, against: EvidenceEntry | undefined): Phrase {
 
 function describeEntry(entry: EvidenceEntry | undefined): string {
   if (entry === undefined) return 'no request fails'
-  const { source, counts, covers } = entry
+  const { source, counts } = entry
   if (source === 'our request') return 'the test request succeeds'
   return counts
-    ? `${formatCount(counts.requests - counts.failed)} ${covers.layer === 'answer' ? 'requests' : 'connections'} of clients have worked`
+    ? `${formatCount(counts.requests - counts.failed)} requests of clients have worked`
     : 'the last clients were served'
 }
 

@@ -38,7 +38,9 @@ export function findWitness(
   if (hasTrait(reason, 'no connection'))
     return isConnected || problem.servers ? undefined : findServedNetworks(problem, services, facts)
   const [service] = services
-  const lacksName: boolean = service?.lacksHostName === true && !isOfWebsite(problem)
+  // If a director answers the same request, its name is not the reason.
+  const lacksName: boolean =
+    service?.lacksHostName === true && !isOfWebsite(problem) && service.direct.every(each => each.problem)
   const isRejected: boolean = hasTrait(reason, 'error answer') || hasTrait(reason, 'no answer')
   return (
     (service && lacksName && isRejected ? findServedWebsite(problem, service, facts) : undefined) ??
