@@ -60,6 +60,20 @@ export type Trait =
   | 'past event' // a log shows that it has happened. It only lasts if its values say so
   | 'of draining' // weight 0 in keepalived.conf can cause it
 
+type FindingValues = Readonly<Record<string, unknown>>
+
+/** How new client connections that get a response contradict a finding. */
+export interface Refutation {
+  /** The kind of subject of the finding. Each of its subjects of this kind needs a connection. */
+  readonly of: 'services' | 'vips' | 'realServers'
+  /** Only connections with this forwarding method count. */
+  readonly method?: string
+  /** Selects the findings that connections can contradict; by default all. `isTotal`: it claims that all clients of its subjects fail. */
+  readonly if?: (values: FindingValues, isTotal: boolean) => boolean
+  /** What remains true, after "although". */
+  readonly although: (values: FindingValues) => string
+}
+
 /** A problem that a check can report, with what is known about its impact, its causes and its sources. */
 export interface Rule extends PluginRule, CausalLinks {
   readonly basis: EvidenceBasis
@@ -74,6 +88,10 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly blames?: readonly SettingKind[]
   /** For a failover risk: the components whose present faults can lead to it. */
   readonly followsFrom?: readonly ClusterComponent[]
+  /** The connections that lower it to the state of its case `if clients connect`. */
+  readonly refutedBy?: Refutation
+  /** If it rests on the forwarding method in keepalived.conf, but the IPVS table has another: what its real servers would do. */
+  readonly ifOtherMethod?: string
   /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
   readonly setByHand?: string
   /** For each variant, the links that replace those of the rule. */

@@ -2,7 +2,7 @@
 
 import { count, joinWords } from '@lvs/plugin/text'
 import { sumOf } from '#core/lists.ts'
-import type { Impact, Rules } from '#core/rule.ts'
+import type { Impact, Refutation, Rules } from '#core/rule.ts'
 import type { Finding } from '#findings.ts'
 
 /** Connections from other hosts that began during the check, and got a response. Plain JSON. */
@@ -30,42 +30,31 @@ const minConnections: number = 3
 /** The name of the rule case that applies if connections contradict a finding. */
 export const ifClientsConnect = 'if clients connect'
 
-/** How connections contradict a problem. */
-export interface Contradiction {
-  /** The kind of subject of the problem. Each of its subjects of this kind needs a connection. */
-  readonly of: 'services' | 'vips' | 'realServers'
-  /** Only connections with this forwarding method count. */
-  readonly method?: string
-  /** What remains true, after "although". */
-  readonly although: string
-}
-
 /**
  * Replaces each finding that client connections contradict.
  * Other clients may take another path, so most problems remain a WARNING.
- * `findContradiction` returns undefined for a problem that no connection can contradict.
  */
 export function downgradeIfClientsConnect(
   findings: readonly Finding[],
   connected: readonly ClientConnections[] = [],
   rules: Rules,
-  findContradiction: (finding: Finding) => Contradiction | undefined,
 ): Finding[] {
   return findings.map(finding => {
-    const level = rules[finding.rule ?? '']?.cases?.[ifClientsConnect]
-    const contradiction =
-      level === undefined || finding.state === 'OK' ? undefined : findContradiction(finding)
-    const witnesses: ClientConnections[] = contradiction
-      ? selectContradictingConnections(finding, contradiction, connected)
-      : []
+    const { cases, refutedBy } = rules[finding.rule ?? ''] ?? {}
+    const level = cases?.[ifClientsConnect]
+    if (level === undefined || refutedBy === undefined || finding.state === 'OK') return finding
+    const values = { ...finding.values }
+    const isTotal: boolean = finding.clients === 'all fail' || finding.about?.realServers !== undefined
+    if (refutedBy.if?.(values, isTotal) === false) return finding
+    const witnesses: ClientConnections[] = selectContradictingConnections(finding, refutedBy, connected)
     const total: number = sumOf(witnesses, witness => witness.connections)
-    if (level === undefined || total < minConnections) return finding
+    if (total < minConnections) return finding
     const endpoints: string = joinWords([...new Set(witnesses.map(({ endpoint }) => endpoint))], 2)
     const clients: Impact = level === 'advice' ? 'nothing yet' : 'unknown'
     return {
       ...finding,
       ...(level === 'advice' ? { state: 'OK', advice: true } : { state: level }),
-      text: `clients connect to ${endpoints}, although ${contradiction?.although}`,
+      text: `clients connect to ${endpoints}, although ${refutedBy.although(values)}`,
       clients,
       details: [
         ...finding.details,
@@ -78,7 +67,7 @@ export function downgradeIfClientsConnect(
 /** Returns the connections that contradict a problem. Returns none unless each subject of the problem has one. */
 function selectContradictingConnections(
   { about = {} }: Finding,
-  { of, method }: Contradiction,
+  { of, method }: Refutation,
   connected: readonly ClientConnections[],
 ): ClientConnections[] {
   const namesOf = (each: ClientConnections) => ({
@@ -95,10 +84,4 @@ function selectContradictingConnections(
   )
     ? witnesses
     : []
-}
-
-/** Describes how connections contradict a finding about a firewall rule, for both checks that read the firewall. */
-export function contradictFilter({ values }: Finding): Contradiction {
-  const rule: string = values?.filterRule === undefined ? '' : ` (${values.filterRule})`
-  return { of: 'services', although: `the firewall seems to stop them${rule}` }
 }

@@ -1,8 +1,15 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
-import { firewallRules } from '#shared/firewall/rules.ts'
+import type { Refutation, Rules } from '#core/rule.ts'
+import { firewallRefutation, firewallRules } from '#shared/firewall/rules.ts'
+
+/** Every new connection needs these packets. Others are optional: a neighbour may know the MAC already, and a rule may only drop data. */
+const refutedBy: Refutation = {
+  ...firewallRefutation,
+  if: ({ packets }, isTotal) => isTotal && (packets === 'first' || packets === 'forwarded'),
+}
 
 const blocking = {
+  refutedBy,
   cases: {
     'on a standby': 'WARNING',
     'if clients connect': 'WARNING',
@@ -47,6 +54,7 @@ export const filterRules = {
     clients: 'all fail',
     breaks: ['forwarding'],
     blames: ['filter'],
+    refutedBy: { of: 'services', although: () => 'the check finds no rule of the firewall that marks them' },
     when: 'no rule of the firewall sets the firewall mark of a virtual server, or only for a wrong interface, address or port',
     reads,
   },

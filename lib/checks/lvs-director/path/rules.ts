@@ -22,6 +22,10 @@ export const pathRules = {
     cases: { 'if clients connect': 'WARNING' },
     clients: 'all fail',
     breaks: ['holder'],
+    refutedBy: {
+      of: 'vips',
+      although: values => `the VIP is on ${values.interface}, and its network on ${values.expected}`,
+    },
     when: 'an IPv6 VIP is on another interface than its network, so clients do not find it',
     reads: ['ip address', 'keepalived.conf'],
   },
@@ -63,6 +67,12 @@ export const pathRules = {
     breaks: ['holder', 'arrival'],
     variants: { adverts: { breaks: ['holder', 'arrival', 'adverts'] } },
     blames: ['sysctl'],
+    refutedBy: {
+      of: 'vips',
+      if: ({ setting }) => setting === 'rp_filter',
+      although: values =>
+        `rp_filter is 1 on the vmac ${values.interface}: it may drop those of other networks`,
+    },
     when: 'rp_filter, arp_filter or arp_ignore keeps clients or adverts away from a vmac',
     reads: ['ip address', 'keepalived.conf', 'sysctls'],
   },
@@ -102,6 +112,12 @@ export const pathRules = {
     clients: 'some fail',
     breaks: ['way'],
     blames: ['route'],
+    refutedBy: {
+      of: 'realServers',
+      method: 'DR',
+      although: ({ gateway }) => `the route to a real server with DR leads to ${gateway}`,
+    },
+    ifOtherMethod: 'would use DR behind a router',
     when: 'a real server with DR is behind a router: its clients get no answer, although its health checks succeed',
     reads: ['keepalived.conf', 'ip address', 'ip route get'],
   },

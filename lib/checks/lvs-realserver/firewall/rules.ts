@@ -1,9 +1,15 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
-import { firewallRules } from '#shared/firewall/rules.ts'
+import type { Refutation, Rules } from '#core/rule.ts'
+import { firewallRefutation, firewallRules } from '#shared/firewall/rules.ts'
+
+/** A client connection shows nothing about health checks, and a director may know the MAC of this host already. */
+const refutedBy: Refutation = {
+  ...firewallRefutation,
+  if: ({ blocks }) => blocks === 'request' || blocks === 'answer' || blocks === 'tunnel',
+}
 
 const onRealServer = { clients: 'some fail', breaks: ['program'] } as const
-const blocking = { ...onRealServer, cases: { 'if clients connect': 'WARNING' } } as const
+const blocking = { ...onRealServer, refutedBy, cases: { 'if clients connect': 'WARNING' } } as const
 
 export const filterRules = {
   'firewall-refuses': { ...firewallRules['firewall-refuses'], ...blocking },

@@ -27,6 +27,11 @@ export const pathRules = {
     breaks: ['delivery'],
     traits: ['way back'],
     blames: ['sysctl', 'route'],
+    refutedBy: {
+      of: 'vips',
+      although: values =>
+        `rp_filter is ${values.rpFilter} on ${values.interface}: the directors may not use this tunnel`,
+    },
     when: 'rp_filter drops packets from clients, because the route to them leads to another interface (TUN: because they come from the tunnel)',
     reads: ['ip address', 'sysctls', 'routes', 'ip route get', 'clients'],
   },

@@ -9,6 +9,11 @@ export const tunnelRules = {
     clients: 'some fail',
     breaks: ['tunnel'],
     blames: ['link'],
+    refutedBy: {
+      of: 'vips',
+      although: values =>
+        `${values.interface} cannot unpack their packets (${values.status}): the directors may not use this tunnel`,
+    },
     when: 'TUN: the interface for this type of tunnel is missing or down, or its mode or its GRE checksum does not fit',
     reads: ['ip address'],
   },
@@ -18,6 +23,10 @@ export const tunnelRules = {
     cases: { 'if clients connect': 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
+    refutedBy: {
+      of: 'vips',
+      although: ({ port }) => `UDP port ${port} does not unpack GUE: the directors may not use this tunnel`,
+    },
     when: 'TUN with GUE: the kernel does not unpack GUE on the UDP port that the directors send to',
     reads: ['keepalived.conf', 'ip fou'],
   },

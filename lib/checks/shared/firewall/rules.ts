@@ -1,4 +1,4 @@
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { type Refutation, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 /** Where and how the firewall stops a packet. */
@@ -22,6 +22,13 @@ const blocking = {
   clients: 'all fail',
   blames: ['filter'],
 } as const
+
+/** How connections contradict a finding about a firewall rule. Each check adds which packets a connection proves to pass. */
+export const firewallRefutation: Refutation = {
+  of: 'services',
+  although: ({ filterRule }) =>
+    `the firewall seems to stop them${filterRule === undefined ? '' : ` (${filterRule})`}`,
+}
 
 /** What check_lvs_director and check_lvs_realserver report about the firewall. Their rule tables add the links to other rules. */
 export const firewallRules = {
