@@ -1,6 +1,6 @@
 /** Reinterprets the finding of a single check, which sees only one host, with the facts of the other hosts. */
 
-import { type Action, fix, makeReporter, thisHost } from '@lvs/checks/core'
+import { fix, makeReporter, thisHost } from '@lvs/checks/core'
 import { namesAddress } from '@lvs/checks/parsers'
 import { remoteRules, reportDirector as reportOfDirector } from '@lvs/checks/rules'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
@@ -48,8 +48,6 @@ export function interpretFinding(finding: Problem, facts: Facts): Problem | unde
       return interpretUnanswered(finding, facts)
     case 'stale-neighbour':
       return interpretNeighbour(finding, facts)
-    case 'keepalived-not-running':
-      return interpretStop(finding, facts)
     case 'login-refused':
       return interpretRefusal(finding, facts)
     default:
@@ -98,22 +96,6 @@ function interpretNeighbour(finding: Problem, { directors, realServers }: Cluste
   return isOnMember && finding.values.entry === 'permanent'
     ? { ...finding, breaks: [], explains: undefined }
     : finding
-}
-
-/** Adds to a stopped keepalived the tracked script that can stop it. Until keepalived has ended, such a script is only advice. */
-function interpretStop(finding: Problem, { snapshot }: Facts): Problem {
-  const { host, values, actions } = finding
-  const [stopper] = snapshot.reports.flatMap(report => (report.host === host ? (report.stoppers ?? []) : []))
-  if (stopper === undefined) return finding
-  const script: string = `${stopper.values?.script ?? ''}`
-  const change: Action = fix(
-    'Let the tracked script end with exit 1 instead of stopping keepalived, and remove its weight',
-  )
-  return {
-    ...finding,
-    values: { ...values, stopper: /\/(?:ba|da)?sh$/.test(script) ? '' : script },
-    actions: actions.toSpliced(1, 0, change),
-  }
 }
 
 /**

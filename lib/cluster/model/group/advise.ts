@@ -25,7 +25,6 @@ import { hasTrait } from '#rules/rule-index.ts'
 import { findProgram } from '../hosts.ts'
 import type { ClusterParts, Director, Service } from '../parts.ts'
 import { isOfWebsite, type Problem, shareService } from '../problem.ts'
-import { findStepDown } from './local-effects.ts'
 import { adviseOnExpiry } from './renewals.ts'
 
 /** Returns a problem with the text and the actions that fit the other problems. Its state stays the same. */
@@ -43,9 +42,7 @@ function adviseByRule(problem: Problem, all: readonly Problem[], parts: ClusterP
   switch (problem.rule) {
     case 'back-end-down':
     case 'no-back-end':
-      return comparePools(problem, all, parts)
-    case 'service-down':
-      return { ...problem, actions: adviseOnStart(problem, all, parts) }
+      return problem.hasOwnFix ? problem : comparePoolAcrossDirectors(problem, parts)
     case 'realserver-answers':
       return { ...problem, actions: adviseOnTakenVip(problem, parts) }
     case 'read-only':
@@ -70,17 +67,6 @@ function adviseOnTakenVip(
   if (uses.length === 0 || uses.some(({ method }) => method !== 'NAT')) return actions
   const text: string = `On ${joinWords([...servers], 3)}, remove ${joinWords([...vips], 3)}: with NAT, only a director may have a VIP`
   return [elsewhere(fix(text))]
-}
-
-/**
- * Returns the actions for a dead service that has stopped keepalived.
- * The service must start first, or keepalived would stop itself again.
- */
-function adviseOnStart(problem: Problem, all: readonly Problem[], parts: ClusterParts): Hint {
-  const [start] = findStepDown(problem, all, parts)?.actions ?? []
-  return start === undefined
-    ? problem.actions
-    : problem.actions.toSpliced(1, 0, fix('Then start keepalived', start.command))
 }
 
 /**
@@ -218,18 +204,6 @@ function findOwnError(
   const named = service.websites.filter(website => website.names.some(name => names.includes(name)))
   const pools = new Set(about.pools ?? listPoolNames(named.length > 0 ? named : service.websites))
   return error.pools?.some(pool => pools.has(pool)) === false ? undefined : error.text
-}
-
-/** Compares what the directors report about the same backends. */
-function comparePools(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
-  if (problem.hasOwnFix) return problem
-  const identify = ({ servers = new Set(), values }: Problem): string => `${[...servers]} ${values.cause}`
-  // Only the VIP owner knows who serves the clients.
-  const { text } =
-    all.findLast(
-      each => each.rule === problem.rule && each.values.isHeld && identify(each) === identify(problem),
-    ) ?? problem
-  return comparePoolAcrossDirectors({ ...problem, text }, parts)
 }
 
 /** Adds to a problem that another director can use the same backends. They work then, and the fault lies on the path to them. */

@@ -18,7 +18,7 @@ export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Cl
     case 'flapping':
       return isFlappingTraced(problem, all)
     case 'back-end-down':
-      return isLossKnown(problem, all, parts)
+      return isLossKnown(problem, all)
     // A request through a VIP only meets such a replica by chance, and cannot name it.
     case 'replication-stopped':
       return problem.services?.values().some(each => hasKnownReplicas(each, parts)) === true
@@ -68,24 +68,11 @@ function isFlappingTraced({ rule, report, values, instances }: Problem, all: rea
   )
 }
 
-/**
- * True if other problems already cover these lost servers.
- * The death of a director is one fault, with the servers that run there. So is that of a server in several pools.
- */
-function isLossKnown(
-  { variant, host, servers }: Problem,
-  all: readonly Problem[],
-  { trees, directors }: ClusterParts,
-): boolean {
-  const dead: (string | undefined)[] = directors.flatMap(({ name, isUp }) => (isUp.or(true) ? [] : name))
-  const isOnDeadDirector = (name: string): boolean =>
-    dead.length > 0 &&
-    trees
-      .flatMap(({ pools }) => pools)
-      .some(pool => pool.servers.some(server => server.name === name && dead.includes(server.host)))
+/** True if the problems of empty pools already name these lost servers. One server may be in several pools. */
+function isLossKnown({ variant, host, servers }: Problem, all: readonly Problem[]): boolean {
   const isInEmptyPool = (name: string): boolean =>
     all.some(problem => problem.rule === 'no-back-end' && problem.host === host && problem.servers?.has(name))
-  return !variant && servers?.values().every(name => isOnDeadDirector(name) || isInEmptyPool(name)) === true
+  return !variant && servers?.values().every(isInEmptyPool) === true
 }
 
 /**

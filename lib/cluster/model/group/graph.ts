@@ -5,7 +5,6 @@ import { type ClusterComponent, type Dependency, dependencies } from '@lvs/check
 import { namesOf } from '#core/lists.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
 import type { ConfiguredInstance } from '#wire/layout.ts'
-import { listInstanceVips } from '../filtered-adverts.ts'
 import type { ClusterParts, Service, Vip } from '../parts.ts'
 import { hasUnseenVipOwner } from '../vips.ts'
 
@@ -43,13 +42,10 @@ export class DependencyGraph {
   readonly #behindNat: ReadonlySet<string>
 
   constructor(parts: ClusterParts) {
-    const { directors, realServers } = parts
+    const { realServers } = parts
     this.#parts = parts
     this.#behindNat = new Set(realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
-    const reported = directors.flatMap(({ instances }) =>
-      instances.or([]).map(instance => ({ name: instance.name, vips: listInstanceVips(instance) })),
-    )
-    for (const instance of [...parts.instances, ...reported]) {
+    for (const instance of parts.instances) {
       for (const vip of instance.vips) {
         this.#instances.getOrInsert(vip, []).push(instance)
         this.#vips.getOrInsert(instance.name, []).push(vip)
@@ -72,7 +68,9 @@ export class DependencyGraph {
       services,
       servers:
         subjects.servers ??
-        (services?.size ? new Set([...services].flatMap(service => this.#listServers(service))) : undefined),
+        (services?.size
+          ? new Set([...services].flatMap(service => this.#parts.index.serversOf(service)))
+          : undefined),
       instances: subjects.instances ?? known(namesOf(own)),
       interfaces: tracked('interfaces'),
       trackers: tracked('trackers'),
@@ -97,15 +95,12 @@ export class DependencyGraph {
 
   /** Returns the subjects that need a dependency; undefined if none does. */
   #narrow(
-    { part, hosts = [], subjects, isCertain }: DependencyNode,
-    { on, if: condition }: Dependency,
+    { hosts = [], subjects }: DependencyNode,
+    { if: condition }: Dependency,
   ): Subjects<Service> | undefined {
     switch (condition) {
       case undefined:
-        // A health check may use another port than its service. That is not enough for a guess about clients.
-        return part === 'health check' && on === 'program' && isCertain
-          ? { ...subjects, services: undefined }
-          : subjects
+        return subjects
       case 'no director is MASTER':
         return this.#listVips(subjects).some(vip => !this.#parts.findVip(vip).hasMaster.or(true))
           ? subjects
@@ -155,18 +150,6 @@ export class DependencyGraph {
       case 'each real server':
         return [...(subjects.servers ?? this.#parts.realServers.map(({ name }) => name))]
     }
-  }
-
-  /**
-   * Returns the real servers of a service, from its configuration and from the tables.
-   * A director may run with another file than the one that the monitoring host has. A sorry server only counts in a table.
-   */
-  #listServers(service: Service): string[] {
-    const seen = service.branches.flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
-    return [
-      ...this.#parts.index.serversOf(service),
-      ...seen.flatMap(({ name, weight }) => (weight === undefined ? [] : name)),
-    ]
   }
 
   #listVips({ vips }: Subjects<Service>): readonly string[] {

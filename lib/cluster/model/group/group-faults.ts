@@ -70,8 +70,8 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
   const ranked = [...found, ...groupByFault([...hidden]).flatMap(collect)].toSorted(
     orderBy(
       each => each.isPlanned,
-      each => rankOf(each, parts),
-      each => !splitsBrain(each),
+      each => !each.hurtsUsers,
+      each => ['CRITICAL', 'WARNING', 'UNKNOWN'].indexOf(each.state),
       each => -countFailing(each),
       each => places.indexOf(each.cause.place),
     ),
@@ -91,18 +91,9 @@ function isWebsiteInDowntime({ values }: Problem): boolean {
   return values.downtime === 'website' && values.isHeld === true
 }
 
-/**
- * Groups the causes that have the same key into one fault.
- * A VIP that does not respond to ping belongs to the outage of its services.
- */
-function groupByFault(unsorted: readonly Problem[]): NonEmpty<Problem>[] {
-  const causes = unsorted.toSorted(byState)
-  const outages = new Map(causes.filter(isOutage).map(cause => [cause.host, cause]))
-  const standsFor = (problem: Problem) =>
-    (problem.check === 'check_vip_ping' && problem.state === 'CRITICAL'
-      ? outages.get(problem.host)
-      : undefined) ?? problem
-  return groupAlike(causes, cause => keyOf(standsFor(cause)))
+/** Groups the causes that have the same key into one fault. */
+function groupByFault(causes: readonly Problem[]): NonEmpty<Problem>[] {
+  return groupAlike(causes.toSorted(byState), keyOf)
 }
 
 function byState(one: Problem, other: Problem): number {
@@ -144,24 +135,8 @@ function findImpact(affecting: readonly Problem[]): Impact | undefined {
   return worstImpact(seen.length > 0 ? seen : affecting)
 }
 
-/**
- * True if lost adverts have caused a split brain.
- * While two directors have a VIP, a fault of the second one only affects clients because of that.
- */
-function splitsBrain({ cause, consequences }: FaultDraft): boolean {
-  return cause.breaks?.includes('adverts') === true && consequences.some(({ rule }) => rule === 'split-brain')
-}
-
 function countFailing(draft: FaultDraft): number {
   return problemsOf(draft).filter(({ place, state }) => place === 'service' && state === 'CRITICAL').length
-}
-
-function rankOf({ alike, state, hurtsUsers }: FaultDraft, parts: ClusterParts): number {
-  const isIdle =
-    !hurtsUsers &&
-    alike.every(({ place, host }) => place === 'director' && !parts.findDirector(host)?.isActive)
-  const digits = [Number(!hurtsUsers), ['CRITICAL', 'WARNING', 'UNKNOWN'].indexOf(state), Number(isIdle)]
-  return Number(digits.join(''))
 }
 
 /** True if the checks only know what clients get, but not why. */

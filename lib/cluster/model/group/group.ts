@@ -29,7 +29,7 @@ export function groupByCause(weighed: readonly Problem[], parts: ClusterParts): 
       ...refineProblemAdvice(problem, distinct, parts),
       explains: [
         ...(problem.explains ?? []),
-        ...listLocalEffects(problem, distinct, parts),
+        ...listLocalEffects(problem, distinct),
         ...(effects.get(problem) ?? []),
       ],
     }))

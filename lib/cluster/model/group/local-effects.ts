@@ -3,21 +3,18 @@
  * The dependency graph has no edges between the two.
  */
 
-import { isLoopbackAddress } from '@lvs/checks/core'
 import type { RuleId } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { ClusterParts } from '../parts.ts'
 import { doClientsNotice, isOfWebsite, type Problem } from '../problem.ts'
 
 /** Returns the problems that this one explains, each as `RULE` or `RULE:VARIANT`. */
-export function listLocalEffects(problem: Problem, all: readonly Problem[], parts: ClusterParts): string[] {
+export function listLocalEffects(problem: Problem, all: readonly Problem[]): string[] {
   return [
     ...listTrackerEffects(problem, all),
     ...(isReplicaLost(problem, all) ? ['commits-hang:replica'] : []),
     ...(stopsPing(problem) ? ['no-reply', 'unreachable'] : []),
     // A program that accepts no connection does not answer at its stats socket either.
     ...(doClientsNotice(problem) && hasTrait(problem.rule, 'of program') ? ['source-lost'] : []),
-    ...(findStepDown(problem, all, parts) ? ['keepalived-not-running'] : []),
   ]
 }
 
@@ -70,24 +67,4 @@ function stopsPing({ rule, values }: Problem): boolean {
   return rule === 'firewall-refuses'
     ? !/tcp|udp|port/.test(`${values.filterRule}`)
     : hasTrait(rule, 'way back')
-}
-
-/**
- * Returns the problem of a keepalived that has stopped itself because of this dead service.
- * A director that is its own only real server has a notify_down that stops keepalived.
- */
-export function findStepDown(
-  { rule, host }: Problem,
-  all: readonly Problem[],
-  { findDirector }: ClusterParts,
-): Problem | undefined {
-  if (rule !== 'service-down') return undefined
-  const { model, addresses = [] } = findDirector(host) ?? {}
-  const stepsDown = model?.virtualServers.some(
-    ({ realServers: [only, other] }) =>
-      !other && only?.notifiesDown && (addresses.includes(only.address) || isLoopbackAddress(only.address)),
-  )
-  return stepsDown
-    ? all.find(problem => problem.rule === 'keepalived-not-running' && problem.host === host)
-    : undefined
 }

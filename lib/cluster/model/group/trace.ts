@@ -138,11 +138,6 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
   const findAt = ({ part, hosts = [] }: DependencyNode) =>
     (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
   const naming = problems.filter(({ explains }) => explains?.length)
-  const unhealthy = new Set(
-    problems.flatMap(({ shows, servers = [] }) =>
-      shows === 'member' || shows === 'pool' ? [...servers] : [],
-    ),
-  )
   const findMisreadings = indexMisreadings(problems)
   const followed = new Map<string, number>()
 
@@ -155,7 +150,7 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
     followed.set(symptom.host, before + shares.length)
     return shares.map(share => {
       const subjects = graph.complete(share)
-      const nodes = listNodes(symptom, subjects, unhealthy, graph)
+      const nodes = listNodes(symptom, subjects, graph)
       const links = [
         ...nodes.flatMap(node =>
           findAt(node)
@@ -210,22 +205,17 @@ function listShares(symptom: Problem): Subjects<Service>[] {
   return vips === undefined ? [symptom] : [...vips].map(vip => ({ ...symptom, vips: new Set([vip]) }))
 }
 
-/**
- * Returns the part that a symptom shows, and all that it depends on.
- * `unhealthy` are the real servers that fail their health checks.
- */
+/** Returns the part that a symptom shows, and all that it depends on. */
 function listNodes(
   { shows: part, host, place }: Problem,
   subjects: Subjects<Service>,
-  unhealthy: ReadonlySet<string>,
   graph: DependencyGraph,
 ): DependencyNode[] {
   if (part === undefined) return []
   const hosts = place === 'service' ? [...(subjects.servers ?? [])] : [host]
   const nodes = [...graph.walk({ part, hosts, subjects, isCertain: true })]
-  if (part !== 'reach' && part !== 'agent') return nodes
-  // If the directors do not reach a real server either, the path from the monitoring host is not the cause.
-  return nodes.filter(node => (unhealthy.has(host) ? node.hosts === hosts : node.isCertain))
+  // A guess must not explain away a silent host.
+  return part === 'reach' || part === 'agent' ? nodes.filter(node => node.isCertain) : nodes
 }
 
 /** True if a problem of this part is about the same things as the symptom. */

@@ -58,21 +58,11 @@ export function joinSharedCauses(context: FaultContext): readonly Fault[] {
       ? open.filter(fault => isFree(fault) && isSideEffect(fault, cut, losses[0], context))
       : []
     const members: Fault[] = [...losses.map(({ fault }) => fault), ...effects]
-    if (members.length === 1 && !saysMore(group)) continue
+    if (members.length === 1) continue
     const whole: Fault = merge(group, effects, context)
     for (const member of members) joined.set(member, whole)
   }
   return unique(faults.map(fault => joined.get(fault) ?? fault))
-}
-
-/**
- * True if the shared cause says more than a single fault does alone. One fault of IPVS may cover several pools.
- * And a rule cannot blame a line that is gone.
- */
-function saysMore({ losses: [{ pools }], part, cut }: Group): boolean {
-  if (cut?.kind === 'filter' && cut.after === undefined) return true
-  const kinds = new Set(pools.map(({ servers }) => `${servers.map(({ host }) => host).sort()}`))
-  return kinds.size > 1 && (part.kind === 'all' || part.kind === 'subnet')
 }
 
 function splitByTime(losses: readonly ServerLoss[]): NonEmpty<ServerLoss>[] {
@@ -85,10 +75,7 @@ function splitByTime(losses: readonly ServerLoss[]): NonEmpty<ServerLoss>[] {
   return groupAlike(losses, loss => leaders.get(loss))
 }
 
-/**
- * Splits simultaneous losses by what their servers share. The first scope that fits decides.
- * But one edit of the directors may block the servers of several scopes.
- */
+/** Splits simultaneous losses by what their servers share. The first scope that fits decides. */
 function splitByPart(
   together: NonEmpty<ServerLoss>,
   findCut: FindBlockingChange,
@@ -97,20 +84,11 @@ function splitByPart(
   // Two hosts may well die on their own, unless a change explains both.
   const findPart = indexParts(together, findCut(together) ? 2 : 3, context)
   const identify = ({ kind, name }: SharedPart): string => `${kind} ${name}`
-  const groups: Group[] = groupAlike(together, loss => identify(findPart(loss))).map(losses => ({
+  return groupAlike(together, loss => identify(findPart(loss))).map(losses => ({
     losses,
     part: findPart(losses[0]),
     cut: findCut(losses),
   }))
-  return groupAlike(groups, group => group.cut?.kind ?? group).map(([first, ...others]) =>
-    others.length === 0
-      ? first
-      : {
-          losses: [...first.losses, ...others.flatMap(other => other.losses)],
-          part: { kind: 'director' },
-          cut: first.cut,
-        },
-  )
 }
 
 function merge({ losses, part, cut }: Group, effects: readonly Fault[], context: FaultContext): Fault {
@@ -255,13 +233,7 @@ function indexParts(
   const inSubnet: Scope = makeScope('subnet', indexSubnets(directors, context))
   const onPort: Scope = makeScope('port', findPort)
   const onHosts = indexServers(losses, findHost)
-  return loss => inAll(loss) ?? inSubnet(loss) ?? onPort(loss) ?? onDirector(loss) ?? onHosts(loss)
-}
-
-/** Blames the director if another director still reaches the servers. */
-function onDirector({ fault }: ServerLoss): SharedPart | undefined {
-  const { witnesses, reachedByOtherDirector } = fault.cause.values
-  return (witnesses ?? reachedByOtherDirector) ? { kind: 'director' } : undefined
+  return loss => inAll(loss) ?? inSubnet(loss) ?? onPort(loss) ?? onHosts(loss)
 }
 
 /** Returns a function that groups losses by their servers. The largest loss stands for those that have no further server. */

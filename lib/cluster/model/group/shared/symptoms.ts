@@ -1,6 +1,5 @@
 /** Merges faults whose requests fail at the same time and in the same way, if they share their service or their servers. */
 
-import { nameWebsites } from '@lvs/checks/balancers'
 import type { NonEmpty } from '@lvs/checks/core'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
@@ -69,26 +68,10 @@ function describeFault(fault: Fault, context: FaultContext): MergeCandidate {
   const isSymptom: boolean = cause.place === 'service' || cause.traffic !== undefined
   return {
     fault,
-    symptoms: [...symptoms, ...listExpectedTimeouts(cause, context)],
+    symptoms,
     onset: { from: cause.traffic ? from - trafficLagMs : from, until },
     hasCause: !isSymptom || symptoms.length === 0 || symptoms.length < seen.length,
   }
-}
-
-/**
- * Returns the symptom to expect from a backend that times out but still gets clients: some requests to its websites get no
- * response.
- */
-function listExpectedTimeouts(cause: Problem, { trees }: FaultContext): Symptom[] {
-  const { rule, clients, values, host, servers } = cause
-  if (rule !== 'back-end-down' || clients !== 'some fail' || values.defect !== 'timeout') return []
-  const websites: string[] = trees
-    .filter(({ director }) => director === host)
-    .flatMap(tree => {
-      const pools = tree.pools.filter(pool => pool.servers.some(({ name }) => servers?.has(name)))
-      return pools.flatMap(({ name }) => nameWebsites(tree.websites, new Set([name])))
-    })
-  return [{ problem: { ...cause, about: { websites } }, answer: 'none', servers: new Set() }]
 }
 
 /**
