@@ -35,15 +35,20 @@ export type Trait =
   | 'absence' // it is normal for a while when a host shuts down or starts
   | 'cannot take over' // this director is not a standby
   | 'hides configuration' // it explains why a director does not describe itself
+  | 'no result' // a host has sent no result, and the value `reason` says why
+  | 'nothing checked' // the run could check nothing in the cluster
   | 'unexpected role' // planned work on any director explains it
   | 'address not moved' // a script should have moved the address, or its route
   | 'no socket' // no program listens for the service
   | 'of program' // a request of the host itself would meet it too
   | 'way back' // the return path is broken for all responses of a host, also to ping
+  | 'blocks servers' // a setting of the director keeps its packets from real servers
   | 'no connection' // a request has not reached a program
+  | 'no reply' // nothing has come back from the server, not even a refusal
   | 'no answer' // a request has reached a program, but the client gets no usable response
   | 'error answer' // the server reports an error
   | 'answered' // the server has accepted the connection
+  | 'no writes' // a database responds, but accepts no changes
   | 'wrong content' // the server reports success, but its response is wrong
   | 'of monitoring' // it changes nothing in the cluster, nor in what the checks see
   | 'guess' // it only counts while a VIP fails for no proven reason

@@ -106,9 +106,14 @@ export function isOfWebsite({ check, about }: Problem): boolean {
   return check === 'check_lvs_cluster' && about.websites !== undefined
 }
 
+/** True if a pool of a proxy has no usable backend. */
+export function isEmptyPool({ rule }: Problem): boolean {
+  return rule === 'no-back-end'
+}
+
 /** True if a standby has no server in a pool that works on the director with the clients. */
-export function lacksPool({ rule, values }: Problem): boolean {
-  return rule === 'no-back-end' && values.role === 'standby'
+export function lacksPool(problem: Problem): boolean {
+  return isEmptyPool(problem) && problem.values.role === 'standby'
 }
 
 /** True if a problem leaves a pool without a usable server. */

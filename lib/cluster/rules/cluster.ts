@@ -17,7 +17,7 @@ export const clusterRules = {
   'agent-silent': {
     state: 'UNKNOWN',
     basis: 'risk',
-    traits: ['absence', 'hides configuration'],
+    traits: ['absence', 'hides configuration', 'no result'],
     when: 'a director or a real server does not answer by NRPE or ssh, or its answer is invalid',
     shows: 'agent',
     breaks: [],
@@ -25,11 +25,13 @@ export const clusterRules = {
   'not-checked': {
     state: 'UNKNOWN',
     basis: 'risk',
+    traits: ['no result'],
     when: 'a check has no result: the time was over, or its options are invalid',
   },
   'description-missing': {
     state: 'UNKNOWN',
     basis: 'risk',
+    traits: ['no result'],
     when: 'a director does not report its configuration, so the check may not know all VIPs and services',
     breaks: [],
   },
@@ -215,11 +217,13 @@ export const clusterRules = {
   'monitoring-host-cut-off': {
     state: 'UNKNOWN',
     basis: 'risk',
+    traits: ['nothing checked'],
     when: 'nothing in the cluster answers, and the router of the monitoring host does not either',
   },
   'cluster-unreadable': {
     state: 'UNKNOWN',
     basis: 'risk',
+    traits: ['nothing checked'],
     when: 'the check cannot read the site file or a keepalived.conf, or it finds nothing to check on this host',
   },
 } as const satisfies Rules

@@ -63,6 +63,7 @@ export const filterRules = {
     basis: 'risk',
     breaks: ['health check'],
     blames: ['filter'],
+    traits: ['blocks servers'],
     when: 'the firewall drops the health checks of a real server',
     reads,
   },

@@ -128,6 +128,7 @@ export const pathRules = {
     clients: 'some fail',
     breaks: ['way'],
     blames: ['route'],
+    traits: ['blocks servers'],
     when: 'this host has no route to a real server, or one that drops its packets or leads to the wrong interface',
     reads: ['keepalived.conf', 'ip_vs table', 'routes', 'ip route get', 'ip neighbour'],
   },

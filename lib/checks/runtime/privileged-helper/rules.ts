@@ -23,7 +23,7 @@ export const helperRules = {
     state: 'UNKNOWN',
     basis: 'risk',
     when: 'the check needs the privileged helper, but that is stopped, frozen or busy, or it distrusts a file',
-    traits: ['hides configuration'],
+    traits: ['hides configuration', 'no result'],
     reads: [],
     breaks: [],
     explains: lackingRights,

@@ -11,7 +11,7 @@ export const connectionRules = {
     values: declareValues<{ isConnected?: boolean; port?: number }>(),
     ...noService,
     state: 'CRITICAL',
-    traits: ['no connection'],
+    traits: ['no connection', 'no reply'],
     when: 'the server did not answer before the deadline',
   },
   refused: {
@@ -24,7 +24,7 @@ export const connectionRules = {
   unreachable: {
     ...noService,
     state: 'CRITICAL',
-    traits: ['no connection'],
+    traits: ['no connection', 'no reply'],
     when: 'a router or this host reports that the server is unreachable',
   },
   'broken-off': {

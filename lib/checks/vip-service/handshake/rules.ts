@@ -17,10 +17,12 @@ export const exchangeRules = {
   },
   'read-only': {
     ...rejection,
+    traits: [...rejection.traits, 'no writes'],
     when: 'with --protocol: the VIP leads to a server that refuses writes, and --read-only is not given',
   },
   'writes-refused': {
     ...rejection,
+    traits: [...rejection.traits, 'no writes'],
     when: 'with --protocol redis: the master has reached maxmemory, or has fewer replicas than min-replicas-to-write',
   },
   'login-refused': {

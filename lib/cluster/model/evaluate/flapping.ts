@@ -8,6 +8,7 @@ import { formatPhrase, joinWords, type Phrase, say } from '@lvs/plugin/text'
 import type { Instance, RoleDisruption } from '#wire/answer.ts'
 import type { Facts } from '../facts.ts'
 import { arePartners } from '../filtered-adverts.ts'
+import type { RuleHandlers } from '../handlers.ts'
 import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
@@ -29,6 +30,8 @@ const logErrorsOf = new Map([
   ['slow script', 'log-errors:script-slow'],
   ['crash', 'log-errors:unclean-end'],
 ])
+
+export const flappingHandlers: RuleHandlers = { flapping: { isDuplicate: isFlappingTraced } }
 
 /**
  * Reports flapping on the director that causes it.
@@ -137,4 +140,12 @@ function describe(
   const end = describeCause({ ...cause, text: '', times: undefined, detail })
   if (cause.kind !== 'no adverts' || others.length !== 1) return say`${describeCause(cause)} on ${host}${end}`
   return say`${host} ${describeCause({ ...cause, text: `missed the adverts of ${joinWords(others)}` })}${end}`
+}
+
+/** True if the cluster has found the cause of this flapping in the logs of all directors. */
+function isFlappingTraced({ rule, report, values, instances }: Problem, all: readonly Problem[]): boolean {
+  if (report === undefined || values.window === undefined) return false
+  return all.some(
+    other => other.rule === rule && !other.report && instances?.isSubsetOf(other.instances ?? new Set()),
+  )
 }

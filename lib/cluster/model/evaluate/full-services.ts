@@ -1,6 +1,16 @@
 import type { Facts } from '../facts.ts'
+import type { RuleHandlers } from '../handlers.ts'
 import { readSentProblem } from '../normalize/findings.ts'
 import type { Problem } from '../problem.ts'
+import { findTrafficThresholds } from '../traffic.ts'
+
+export const capacityHandlers: RuleHandlers = {
+  // The site file may switch off the alarms about the traffic of a service.
+  'listen-overflows': {
+    isUsual: ({ about }, { snapshot }) =>
+      findTrafficThresholds(snapshot.trafficSettings, about.services ?? []) === undefined,
+  },
+}
 
 /**
  * Reports services whose real servers are full.

@@ -7,9 +7,12 @@ import { fitToDirectors } from '@lvs/checks/advice'
 import { daemon, elsewhere, fix, groupAlike, inspect, thisHost, unique } from '@lvs/checks/core'
 import { joinWords, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
+import type { RuleHandlers } from '../handlers.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
+
+export const gatewayHandlers: RuleHandlers = { gateway: { isUsual: isAnswerToDirector } }
 
 /** Reports the gateways that are not on the director with the VIP. A service that responds needs none, as with SNAT. */
 export function judgeGateways(parts: ClusterParts): Problem[] {
@@ -50,7 +53,7 @@ export function judgeGateways(parts: ClusterParts): Problem[] {
  * True if a gateway problem is only about a response to a director, which needs no gateway.
  * A real server takes a failed health check for a client.
  */
-export function isAnswerToDirector({ values }: Problem, { directors }: ClusterParts): boolean {
+function isAnswerToDirector({ values }: Problem, { directors }: ClusterParts): boolean {
   return (
     values.gateway === undefined && directors.some(({ addresses }) => addresses.includes(`${values.client}`))
   )

@@ -1,24 +1,17 @@
 /** Reinterprets the finding of a single check, which sees only one host, with the facts of the other hosts. */
 
 import { fix, makeReporter, thisHost } from '@lvs/checks/core'
-import { namesAddress } from '@lvs/checks/parsers'
 import { remoteRules, reportDirector as reportOfDirector } from '@lvs/checks/rules'
-import { joinWords, type Phrase, say } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { type Phrase, say } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
-import { nameService } from '../names.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { FloatingRole } from '../normalize/floating-roles.ts'
 import type { ClusterParts } from '../parts.ts'
-import { type Problem, withRule } from '../problem.ts'
-import { isLeftToScript } from '../table-scripts.ts'
-import { findTrafficThresholds } from '../traffic.ts'
+import type { Problem } from '../problem.ts'
 import { findFloatingRole, interpretForRole } from './floating-roles.ts'
-import { isAnswerToDirector } from './gateways.ts'
-import { isOfFollower } from './leaders.ts'
-import { interpretSecondVipOwner, interpretUnanswered, isAboutVipOwner } from './vip-ownership.ts'
+import { findHandler } from './handler-index.ts'
 
 /** Returns what a finding means for the cluster; undefined if it is the usual state of this cluster. */
 export function interpretFinding(finding: Problem, facts: Facts): Problem | undefined {
@@ -26,33 +19,8 @@ export function interpretFinding(finding: Problem, facts: Facts): Problem | unde
   if (hasTrait(finding.rule, 'silent host')) return interpretSilence(finding, facts)
   const role: FloatingRole | undefined = findFloatingRole(finding, facts)
   if (role !== undefined) return interpretForRole(finding, role)
-  const unless = (isUsual: boolean): Problem | undefined => (isUsual ? undefined : finding)
-  switch (finding.rule) {
-    case 'script-failed':
-    case 'no-takeover':
-      return unless(isOfFollower(finding, facts))
-    case 'pair-virtual-server':
-      return unless(isLeftToScript(finding, facts))
-    case 'gateway':
-      return unless(isAnswerToDirector(finding, facts))
-    case 'address-conflict':
-      return unless(isAboutVipOwner(finding, facts))
-    case 'listen-overflows':
-      return unless(
-        findTrafficThresholds(facts.snapshot.trafficSettings, finding.about.services ?? []) === undefined,
-      )
-    case 'split-brain':
-    case 'duplicate-on-holder':
-      return interpretSecondVipOwner(finding, facts)
-    case 'vip-unanswered':
-      return interpretUnanswered(finding, facts)
-    case 'stale-neighbour':
-      return interpretNeighbour(finding, facts)
-    case 'login-refused':
-      return interpretRefusal(finding, facts)
-    default:
-      return finding
-  }
+  const { isUsual, interpret } = findHandler(finding.rule)
+  return isUsual?.(finding, facts) ? undefined : (interpret?.(finding, facts) ?? finding)
 }
 
 /**
@@ -85,38 +53,4 @@ function interpretSilence(finding: Problem, facts: Facts): Problem {
       ? reportOfDirector('no-ping-reply', text, data)
       : makeReporter(remoteRules)(rule === 'unreachable' ? rule : 'no-reply', text, ofServer)
   return { ...toProblem(host, up, facts, check), report }
-}
-
-/**
- * Removes the links to other problems from a permanent neighbour entry on a director or real server.
- * Unlike a stale entry for a VIP, one that was set by hand says nothing about the clients.
- */
-function interpretNeighbour(finding: Problem, { directors, realServers }: ClusterParts): Problem {
-  const isOnMember: boolean = [...directors, ...realServers].some(({ name }) => name === finding.host)
-  return isOnMember && finding.values.entry === 'permanent'
-    ? { ...finding, breaks: [], explains: undefined }
-    : finding
-}
-
-/**
- * Turns a refused login into an outage if the server refuses the address of a director.
- * It then refuses all clients of that proxy, not only the check.
- */
-function interpretRefusal(finding: Problem, { directors }: ClusterParts): Problem {
-  const { place, values, services: [service] = [] } = finding
-  const proxy = directors.find(({ addresses }) =>
-    addresses.some(address => namesAddress(`${values.error}`, address)),
-  )
-  if (place !== 'service' || service === undefined || proxy === undefined) return finding
-  const names: string[] = namesOf(directors)
-  const symptom: string = `the server refuses ${proxy.name}, and so all its clients: ${values.error}`
-  return {
-    ...withRule(finding, 'clients-rejected'),
-    reportedRule: finding.rule,
-    state: 'CRITICAL',
-    clients: 'all fail',
-    text: `${nameService(service)}: ${symptom}`,
-    values: { reason: 'clients-rejected', symptom, namesCause: true },
-    actions: [fix(`Let the server accept connections from ${joinWords(names, 3)}`)],
-  }
 }

@@ -11,19 +11,24 @@ import {
 } from '@lvs/checks/core'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
+import type { RuleHandlers } from '../handlers.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { ClusterParts, LeaderCandidate, Leadership } from '../parts.ts'
 import type { Problem } from '../problem.ts'
+
+export const leaderHandlers: RuleHandlers = {
+  'no-takeover': { isUsual: (finding, facts) => !facts.isOneHost && isOfFollower(finding, facts) },
+  'script-failed': { isUsual: isOfFollower },
+}
 
 /**
  * True if a problem only reports the failure of a leader script.
  * That is the usual state of a follower, unless the script has timed out.
  */
-export function isOfFollower(
-  { rule, host, about: { trackers = [] } }: Problem,
-  { leaderships, isOneHost, findDirector }: ClusterParts,
+function isOfFollower(
+  { host, about: { trackers = [] } }: Problem,
+  { leaderships, findDirector }: ClusterParts,
 ): boolean {
-  if (rule === 'no-takeover' && isOneHost) return false
   const isExpected = (name: string): boolean =>
     leaderships.some(({ script }) => script === name) &&
     findDirector(host)?.failing.some(tracker => tracker.name === name && tracker.hasTimedOut) !== true

@@ -5,6 +5,7 @@ import { say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../facts.ts'
+import type { RuleHandlers } from '../handlers.ts'
 import { toProblem } from '../normalize/findings.ts'
 import {
   type FailingSource,
@@ -15,6 +16,8 @@ import {
 import type { Service } from '../parts.ts'
 import { listVipsOf, type Problem } from '../problem.ts'
 import { findTrafficThresholds } from '../traffic.ts'
+
+export const sourceHandlers: RuleHandlers = { 'source-lost': { isDuplicate: isImpactStillSeen } }
 
 /** Reports the lost sources, at most one for each host. */
 export function judgeLostSources(facts: Facts): Problem[] {
@@ -90,4 +93,18 @@ function reportDoubt(failing: FailingSource, facts: Facts): Problem {
     services: new Set(services),
     servers: undefined,
   }
+}
+
+/**
+ * True if a test request fails for each service of a lost source.
+ * The doubt after a lost source only keeps an alarm from ending, and a failing request does the same.
+ */
+function isImpactStillSeen({ place, services = new Set() }: Problem, all: readonly Problem[]): boolean {
+  const seen: Problem[] = all.filter(
+    problem => problem.check === 'check_vip_service' && problem.clients === 'all fail',
+  )
+  return (
+    place === 'service' &&
+    services.values().every(service => seen.some(problem => problem.services?.has(service)))
+  )
 }

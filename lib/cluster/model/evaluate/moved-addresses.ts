@@ -8,11 +8,18 @@ import { type FloatingAddressState, listFloatingStates } from '#wire/floating.ts
 import type { FloatingAddress } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'
+import type { RuleHandlers } from '../handlers.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { Vip } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { orderViews } from '../vips.ts'
 import { checkAdverts } from './vip-ownership.ts'
+
+export const routeHandlers: RuleHandlers = {
+  'vip-not-routed': {
+    isDuplicate: ({ host }, all) => all.some(other => other.host === host && isSuspect(other)),
+  },
+}
 
 /** Reports the problems of addresses that need more than keepalived: a script that binds them, or a route that leads to them. */
 export function judgeMovedAddresses(facts: Facts): Problem[] {
@@ -160,6 +167,15 @@ export function isVipSilent(vip: string, { reports }: Pick<Snapshot, 'reports'>)
     if (report.check !== 'check_vip_service')
       return report.check !== 'check_vip_ping' || findOutage(report) !== undefined
     const { reason, isConnected } = findOutage(report)?.values ?? {}
-    return (reason === 'no-answer' || reason === 'unreachable') && isConnected !== true
+    return hasTrait(reason, 'no reply') && isConnected !== true
   })
+}
+
+/**
+ * True for a problem of a director that may explain its unreachable VIP.
+ * The routers are only suspects if it has no such problem.
+ */
+function isSuspect({ rule, state, clients, traffic }: Problem): boolean {
+  if (hasTrait(rule, 'guess') || traffic !== undefined) return false
+  return state === 'CRITICAL' || (state === 'WARNING' && clients !== 'nothing yet')
 }

@@ -8,7 +8,11 @@ import { reportDrift as report } from '@lvs/checks/rules'
 import { plural, withVerb } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import type { Facts } from '../facts.ts'
+import type { RuleHandlers } from '../handlers.ts'
 import type { Service } from '../parts.ts'
+import { isLeftToScript } from '../table-scripts.ts'
+
+export const tableHandlers: RuleHandlers = { 'pair-virtual-server': { isUsual: isLeftToScript } }
 
 /** Reports the needed entries that have left the table of the director with their VIP. */
 export function judgeLostEntries(director: string, { services, findVip, findings }: Facts): Finding[] {

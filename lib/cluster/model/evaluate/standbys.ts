@@ -4,11 +4,15 @@ import { formatLogCommand } from '@lvs/checks/balancers'
 import { elsewhere, fix, inspect, thisHost } from '@lvs/checks/core'
 import { say } from '@lvs/plugin/text'
 import { clusterRules } from '#rules/cluster.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
+import type { RuleHandlers } from '../handlers.ts'
 import { findProgram } from '../hosts.ts'
 import { chooseSsCommand, nameService } from '../names.ts'
 import type { Service, Vip } from '../parts.ts'
-import type { Problem } from '../problem.ts'
+import { isOfWebsite, type Problem, shareService } from '../problem.ts'
+
+export const standbyHandlers: RuleHandlers = { 'standby-failed': { isDuplicate: isExplainedByAgent } }
 
 export function judgeStandbys({ services, findings, findVip, findDirector }: Facts): Problem[] {
   const answers = services.flatMap(service => service.direct.map(each => ({ ...each, service })))
@@ -19,10 +23,8 @@ export function judgeStandbys({ services, findings, findVip, findDirector }: Fac
     const { name: program, unit, error } = findProgram(findDirector(host), key) ?? {}
     const logged: string = error === undefined ? '' : `. ${program} there has logged: ${error.text}`
     const name = nameService(service)
-    const isCertificate: boolean =
-      problem.rule === 'certificate-expires' || problem.rule === 'certificate-untrusted'
     const log: string | undefined = program && formatLogCommand({ name: program, unit })
-    const action = isCertificate
+    const action = hasTrait(problem.rule, 'certificate')
       ? fix(
           `On ${host}, install a valid certificate with its full chain, and reload ${program ?? 'the service'}`,
         )
@@ -61,4 +63,14 @@ function isOwnFault(host: string, service: Service, findings: readonly Problem[]
   const reasons = [usual?.problem?.rule, ...ofVip.map(({ rule, values }) => values.reason ?? rule)]
   // Without a response of the VIP owner, only a working VIP shows that the backends work.
   return !reasons.includes(own?.problem?.rule) && (usual !== undefined || ofVip.length === 0)
+}
+
+/** True if the agent of a standby explains why a request to it fails. */
+function isExplainedByAgent(problem: Problem, all: readonly Problem[]): boolean {
+  const isCause = ({ rule, values: { role }, breaks = [] }: Problem): boolean =>
+    role === 'proxy' ? breaks.length > 0 : role !== undefined && rule !== problem.rule
+  return (
+    !isOfWebsite(problem) &&
+    all.some(other => other.host === problem.host && isCause(other) && shareService(problem, other))
+  )
 }

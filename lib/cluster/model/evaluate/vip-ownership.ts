@@ -9,6 +9,7 @@ import {
   addressesOf,
   daemon,
   elsewhere,
+  fix,
   groupAlike,
   type Hint,
   inspect,
@@ -17,8 +18,9 @@ import {
 } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
 import type { RuleId } from '#rules/findings.ts'
-import { findLinks } from '#rules/rule-index.ts'
+import { findLinks, findRule } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
+import type { RuleHandler, RuleHandlers } from '../handlers.ts'
 import type { ClusterParts, Vip } from '../parts.ts'
 import { type Problem, withRule } from '../problem.ts'
 
@@ -27,6 +29,19 @@ const check = 'check_vip_conflict'
 export const checkAdverts: Action = elsewhere(
   inspect('On each director, check that the adverts of the other one arrive', 'tcpdump -c 20 -ni any vrrp'),
 )
+
+const ofSecondOwner: RuleHandler = { interpret: interpretSecondVipOwner, isDuplicate: isSecondVipOwnerKnown }
+
+export const ownershipHandlers: RuleHandlers = {
+  'address-conflict': { isUsual: isAboutVipOwner },
+  'duplicate-on-holder': ofSecondOwner,
+  'realserver-answers': {
+    advise: (problem, _, parts) => ({ ...problem, actions: adviseOnTakenVip(problem, parts) }),
+  },
+  'split-brain': ofSecondOwner,
+  'stale-neighbour': { interpret: interpretNeighbour },
+  'vip-unanswered': { interpret: interpretUnanswered },
+}
 
 /**
  * Reports VIPs with several owners or none.
@@ -37,7 +52,7 @@ export function judgeOwnership(facts: Facts): Problem[] {
   return [...reportDoubled(doubled), ...reportOrphans(facts)]
 }
 
-export function isDoubled({ instances, holders }: Vip): boolean {
+function isDoubled({ instances, holders }: Vip): boolean {
   return instances.size > 0 && holders.length > 1
 }
 
@@ -45,7 +60,7 @@ export function isDoubled({ instances, holders }: Vip): boolean {
  * Turns a reported split brain into an address conflict if only one director has the VIP. check_vip_conflict cannot tell the
  * other director from a foreign host.
  */
-export function interpretSecondVipOwner(finding: Problem, { findVip }: ClusterParts): Problem {
+function interpretSecondVipOwner(finding: Problem, { findVip }: ClusterParts): Problem {
   const { rule: reportedRule, servers, values, actions } = finding
   const vips: Vip[] = [...(finding.vips ?? [])].map(findVip)
   if (vips.some(isDoubled) || !vips[0]?.isCertain || vips[0].holders.length === 0) return finding
@@ -63,7 +78,7 @@ export function interpretSecondVipOwner(finding: Problem, { findVip }: ClusterPa
  * Fits the actions for an unanswered VIP to the directors. check_vip_conflict does not know how the other directors run
  * keepalived.
  */
-export function interpretUnanswered(finding: Problem, parts: ClusterParts): Problem {
+function interpretUnanswered(finding: Problem, parts: ClusterParts): Problem {
   return hasManager(parts) ? { ...finding, actions: adviseStatus(parts) } : finding
 }
 
@@ -83,7 +98,7 @@ function adviseStatus(parts: ClusterParts): Hint {
  * True if the unknown host in an address conflict is the VIP owner. A BACKUP may not know the MASTER on a second network.
  * If the MASTER sees no other host, it is the unknown one itself.
  */
-export function isAboutVipOwner({ host, vips = new Set() }: Problem, { findings, findVip }: Facts): boolean {
+function isAboutVipOwner({ host, vips = new Set() }: Problem, { findings, findVip }: Facts): boolean {
   const isContent = (name: string) =>
     name !== host && !findings.some(other => other.host === name && other.check === check)
   return vips.size > 0 && [...vips].every(vip => findVip(vip).holders.some(isContent))
@@ -127,7 +142,53 @@ function report(
   host: string,
   vips: readonly string[],
 ): Problem {
-  const clients = rule === 'split-brain' ? 'some fail' : 'all fail'
+  const { clients = 'unknown' } = findRule(check, rule) ?? {}
   const data = { about: { vips }, vips: new Set(vips), clients, values: {}, actions } as const
   return { rule, state: 'CRITICAL', text, host, check, place: 'VIP', ...data, ...findLinks(check, { rule }) }
+}
+
+/**
+ * True if another problem shows the second owner of a VIP better. The agents show two directors best.
+ * The VIP owner shows a foreign host best: to the others, that is one of two unknown hosts.
+ */
+function isSecondVipOwnerKnown(
+  problem: Problem,
+  all: readonly Problem[],
+  { findVip }: ClusterParts,
+): boolean {
+  const { report, reportedRule, host, vips = new Set() } = problem
+  if (reportedRule === undefined) return report !== undefined && vips.values().map(findVip).some(isDoubled)
+  const [vip = ''] = vips
+  const [holder] = findVip(vip).holders
+  return (
+    host !== holder && all.some(other => other.host === holder && other.reportedRule && other.vips?.has(vip))
+  )
+}
+
+/**
+ * Returns the actions for a real server that responds for a VIP.
+ * The ARP settings only hide a VIP: behind NAT, the real server would still keep the packets for that address.
+ */
+function adviseOnTakenVip(
+  { actions, servers, vips, isDoubted }: Problem,
+  { services, index }: ClusterParts,
+): Hint {
+  if (isDoubted || servers === undefined || vips === undefined) return actions
+  const uses = services
+    .flatMap(service => service.servers)
+    .filter(({ address }) => servers.has(index.nameOf(address)))
+  if (uses.length === 0 || uses.some(({ method }) => method !== 'NAT')) return actions
+  const text: string = `On ${joinWords([...servers], 3)}, remove ${joinWords([...vips], 3)}: with NAT, only a director may have a VIP`
+  return [elsewhere(fix(text))]
+}
+
+/**
+ * Removes the links to other problems from a permanent neighbour entry on a director or real server.
+ * Unlike a stale entry for a VIP, one that was set by hand says nothing about the clients.
+ */
+function interpretNeighbour(finding: Problem, { directors, realServers }: ClusterParts): Problem {
+  const isOnMember: boolean = [...directors, ...realServers].some(({ name }) => name === finding.host)
+  return isOnMember && finding.values.entry === 'permanent'
+    ? { ...finding, breaks: [], explains: undefined }
+    : finding
 }

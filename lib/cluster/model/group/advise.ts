@@ -1,86 +1,27 @@
 /** Improves the text and the actions of a problem with what the other problems and directors of the cluster show. */
 
-import {
-  findBalancer,
-  isUsable,
-  listPoolNames,
-  listServing,
-  type OwnProgram,
-  type Server,
-} from '@lvs/checks/balancers'
-import {
-  type Action,
-  elsewhere,
-  fix,
-  type Hint,
-  inspect,
-  isLoopbackAddress,
-  orElse,
-  parseEndpoint,
-  unique,
-} from '@lvs/checks/core'
-import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
+import { findBalancer, listPoolNames, listServing, type OwnProgram } from '@lvs/checks/balancers'
+import { elsewhere, fix, unique } from '@lvs/checks/core'
+import { joinWords, say, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
+import { findHandler } from '../evaluate/handler-index.ts'
 import { findProgram } from '../hosts.ts'
-import type { ClusterParts, Director, Service } from '../parts.ts'
-import { isOfWebsite, type Problem, shareService } from '../problem.ts'
+import type { ClusterParts, Service } from '../parts.ts'
+import { isOfWebsite, type Problem } from '../problem.ts'
 import { adviseOnExpiry } from './renewals.ts'
 
 /** Returns a problem with the text and the actions that fit the other problems. Its state stays the same. */
 export function refineProblemAdvice(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
-  return adviseByRule(problem.isDoubted ? problem : addKnownFix(problem, parts), all, parts)
+  const fixed: Problem = problem.isDoubted ? problem : addKnownFix(problem, parts)
+  const compared: Problem = problem.check === 'check_vip_service' ? addComparison(fixed, all, parts) : fixed
+  return findHandler(problem.rule).advise?.(compared, all, parts) ?? compared
 }
 
 function addKnownFix(problem: Problem, parts: ClusterParts): Problem {
   return (problem.values.reason ?? problem.rule) === 'certificate-expires'
     ? { ...problem, actions: adviseOnExpiry(problem, parts) }
     : addProxyFix(problem, parts)
-}
-
-function adviseByRule(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
-  switch (problem.rule) {
-    case 'back-end-down':
-    case 'no-back-end':
-      return problem.hasOwnFix ? problem : comparePoolAcrossDirectors(problem, parts)
-    case 'realserver-answers':
-      return { ...problem, actions: adviseOnTakenVip(problem, parts) }
-    case 'read-only':
-      return { ...addComparison(problem, all, parts), actions: adviseOnLeader(problem, all) }
-    default:
-      return problem.check === 'check_vip_service' ? addComparison(problem, all, parts) : problem
-  }
-}
-
-/**
- * Returns the actions for a real server that responds for a VIP.
- * The ARP settings only hide a VIP: behind NAT, the real server would still keep the packets for that address.
- */
-function adviseOnTakenVip(
-  { actions, servers, vips, isDoubted }: Problem,
-  { services, index }: ClusterParts,
-): Hint {
-  if (isDoubted || servers === undefined || vips === undefined) return actions
-  const uses = services
-    .flatMap(service => service.servers)
-    .filter(({ address }) => servers.has(index.nameOf(address)))
-  if (uses.length === 0 || uses.some(({ method }) => method !== 'NAT')) return actions
-  const text: string = `On ${joinWords([...servers], 3)}, remove ${joinWords([...vips], 3)}: with NAT, only a director may have a VIP`
-  return [elsewhere(fix(text))]
-}
-
-/**
- * Returns the actions for a read-only database.
- * A proxy that has lost the writable server may use a replica, and a promotion would then make two leaders.
- */
-function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
-  const lost = all.find(each => each.rule === 'back-end-down' && shareService(problem, each))
-  if (lost === undefined) return problem.actions
-  const names: string = joinWords([...(lost.servers ?? [])], 3)
-  const check: Action = inspect(
-    `${lost.host} cannot use ${names}. If the writable server still runs there, repair the network path to it, and promote no other`,
-  )
-  return [check, ...problem.actions.slice(0, 1).map(orElse)]
 }
 
 /** Adds to a failing service which director is behind it, and how the others respond. */
@@ -131,7 +72,7 @@ function compareDirectors(
   const start = `${holder} holds the VIP`
   if (hasTrait(reason, 'of database')) return undefined
   // The direct requests have no limit for their time, and they need no writes.
-  if (reason === 'slow' || reason === 'read-only' || reason === 'writes-refused') return start
+  if (reason === 'slow' || hasTrait(reason, 'no writes')) return start
   const { socket } = findDirector(holder)?.sockets.find(({ key }) => key === service.key) ?? {}
   if (
     socket !== 'VIP only' &&
@@ -144,7 +85,7 @@ function compareDirectors(
   if (well.length > 0) return `${start}, but ${withVerb(well, 'answers', 'answer', 3)} well`
   const failed = others.filter(({ host }) => !service.answersOn(host).or(true))
   const alike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
-  const isOfAnswer: boolean = ['status', 'broken-off', 'no-answer', 'content'].includes(`${reason}`)
+  const isOfAnswer: boolean = hasTrait(reason, 'answered') || hasTrait(reason, 'no reply')
   const outlook: string = isOfAnswer && !hasOwnFix ? ', so a failover would not help' : ''
   if (alike.length > 0)
     return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${outlook}`
@@ -166,7 +107,7 @@ const maxLeadSeconds: number = 90
  * If the fix is on the proxy, nobody needs to inspect its backends.
  */
 function addProxyFix(problem: Problem, parts: ClusterParts): Problem {
-  const { rule, place, traffic, values, services: [service] = [] } = problem
+  const { place, traffic, values, services: [service] = [] } = problem
   const failure = traffic?.kind === 'failed' ? traffic.harm.failure : undefined
   const status = values.defect === 'invalid answers' ? 502 : (failure?.code ?? values.status)
   // With `status`, the proxy has only passed on the response of a server.
@@ -183,8 +124,8 @@ function addProxyFix(problem: Problem, parts: ClusterParts): Problem {
   const step = elsewhere(fix(`On ${host}, ${found.change}. Then reload ${program.name}`, program.reload))
   const others: string[] = service.branches.flatMap(({ director }) => (director === host ? [] : director))
   const repeat = others.length === 0 ? [] : [elsewhere(fix(`Check the same on ${joinWords(others, 3)}`))]
-  // The other rules quote the log themselves.
-  const lacksQuote: boolean = rule === 'website-failed' || rule === 'back-end-down'
+  // The others get their quote from the traffic, or from the comparison of the directors.
+  const lacksQuote: boolean = traffic === undefined && problem.check !== 'check_vip_service'
   return {
     ...problem,
     text: lacksQuote ? say`${problem.text}. ${program.name} has logged: ${logged}` : problem.text,
@@ -204,54 +145,4 @@ function findOwnError(
   const named = service.websites.filter(website => website.names.some(name => names.includes(name)))
   const pools = new Set(about.pools ?? listPoolNames(named.length > 0 ? named : service.websites))
   return error.pools?.some(pool => pools.has(pool)) === false ? undefined : error.text
-}
-
-/** Adds to a problem that another director can use the same backends. They work then, and the fault lies on the path to them. */
-function comparePoolAcrossDirectors(
-  problem: Problem,
-  { directors, trees, findDirector }: ClusterParts,
-): Problem {
-  const { host, servers = new Set(), about, values, rule } = problem
-  const select = (director: Director | undefined): Server[] =>
-    trees
-      .filter(tree => tree.director === director?.name)
-      .flatMap(({ pools }) =>
-        pools.filter(({ services }) => services.some(key => about.services?.includes(key))),
-      )
-      .filter(({ name }) => about.pools?.includes(name) ?? true)
-      .flatMap(pool => pool.servers.filter(({ name }) => servers.has(name)))
-  const here: Server | undefined = select(findDirector(host)).find(({ alive }) => alive === 'no')
-  const witnesses: Director[] = directors.filter(director => {
-    const seen: Server[] = director.name === host ? [] : select(director)
-    return seen.length > 0 && seen[rule === 'no-back-end' ? 'some' : 'every'](isUsable)
-  })
-  if (witnesses.length === 0) return problem
-  const names: string[] = namesOf(witnesses)
-  const loss: string = values.isHeld
-    ? ''
-    : rule === 'no-back-end'
-      ? `, but ${host} would not serve after a failover`
-      : `, but a failover to ${host} would lose ${plural(servers.size, 'it', 'them')}`
-  const there: Server | undefined = select(witnesses[0]).find(({ name }) => name === here?.name)
-  const { host: target = '127.0.0.1', port } = parseEndpoint(here?.address ?? '') ?? {}
-  // Each director has its own loopback.
-  if (here === undefined || there === undefined || target === 'localhost' || isLoopbackAddress(target))
-    return {
-      ...problem,
-      text: say`${problem.text}. ${withVerb(names, 'does', 'do', 3)} not have this fault${loss}`,
-    }
-  const isSame: boolean = there.address === here.address
-  const evidence: string = isSame
-    ? `${withVerb(names, 'still reaches', 'still reach', 3)} ${plural(servers.size, 'it', 'them')}`
-    : `On ${joinWords(names, 3)}, ${there.name} is ${there.address}, and is up`
-  const test: string = `lvs-checks check_vip_service --tcp -H ${quoteWord(target)} -p ${port}`
-  const action: Action = isSame
-    ? inspect(`Find out why only ${names[0]} reaches it. Test the connection`, test)
-    : { kind: 'fix', text: `Give ${there.name} the same address as on ${names[0]}` }
-  return {
-    ...problem,
-    text: say`${problem.text}. ${evidence}${loss}`,
-    values: { ...values, witnesses: names.join(' ') },
-    actions: isSame && here.contrast ? problem.actions : [action],
-  }
 }

@@ -110,8 +110,7 @@ function stateOf(cause: Problem, consequences: readonly Problem[]): State {
 
 function keyOf(problem: Problem): string {
   const { rule, variant, place, shows, servers = [], trackers, values, check } = problem
-  if (['agent-silent', 'not-checked', 'description-missing', 'door-failed'].includes(rule))
-    return `${rule} ${values.reason}`
+  if (hasTrait(rule, 'no result')) return `${rule} ${values.reason}`
   if (isOfWebsite(problem)) {
     // The variant is the second in which the certificate ends, so it is the same one on each VIP.
     const where: string = rule === 'certificate-expires' ? place : problem.host
@@ -121,7 +120,7 @@ function keyOf(problem: Problem): string {
   // The rule only tells who has the VIP afterwards.
   if (shows === 'tracker' && trackers !== undefined) return `${shows} ${[...trackers].toSorted().join()}`
   const about = [...servers].toSorted().join()
-  if (shows === 'service' && rule !== 'wrong-source')
+  if (shows === 'service')
     return `${place} ${about === '' || isOutage(problem) ? (values.reason ?? rule) : about}`
   // Two errors of a kind in one file are two places to correct, but one piece of work.
   return check === 'check_keepalived_config'

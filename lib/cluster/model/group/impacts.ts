@@ -1,6 +1,7 @@
+import { hasTrait } from '#rules/rule-index.ts'
 import type { ClientImpact, ClientTarget, Fault } from '../fault.ts'
 import type { ClusterParts } from '../parts.ts'
-import { isOfWebsite, type Problem } from '../problem.ts'
+import { isEmptyPool, isOfWebsite, type Problem } from '../problem.ts'
 import { listTestedServices } from '../services.ts'
 
 /** Lists the worst impact of a fault on each target. What a request has shown comes before what a check expects. */
@@ -14,9 +15,9 @@ export function listImpacts(
   const impacts = new Map<ClientTarget, ClientImpact>()
   const findPart = (target: ClientTarget, problem: Problem): ClientImpact['part'] => {
     if (isOfWebsite(problem)) return { websites: problem.about.websites }
-    const isEmptyPool = ({ rule, services }: Problem): boolean =>
-      rule === 'no-back-end' && typeof target !== 'string' && services?.has(target) === true
-    const { websites, pools } = affecting.find(isEmptyPool)?.about ?? {}
+    const { websites, pools } =
+      affecting.find(other => isEmptyPool(other) && typeof target !== 'string' && other.services?.has(target))
+        ?.about ?? {}
     return (websites ?? pools) && { websites, pools }
   }
   const add = (problem: Problem, state: ClientImpact['state'] = problem.harm?.state ?? 'WARNING'): void => {
@@ -42,7 +43,5 @@ export function listImpacts(
 /** True if this problem leaves open whether the clients of a service are served. */
 export function isDoubt({ state, place, rule, servers, values }: Problem): boolean {
   const isAboutVip = place === 'service' && servers === undefined && values.skipped === undefined
-  return (
-    state === 'UNKNOWN' && (isAboutVip || rule === 'cluster-unreadable' || rule === 'monitoring-host-cut-off')
-  )
+  return state === 'UNKNOWN' && (isAboutVip || hasTrait(rule, 'nothing checked'))
 }

@@ -204,8 +204,7 @@ function dropDirectRequests(report: Report, isUnreached: (address: string) => bo
     const { rule, about: { realServers = [], ...about } = {}, values = {} } = problem
     if (realServers.length === 0 || !realServers.every(isUnreached)) return problem
     if (rule === 'vip-failed') return { ...problem, variant: undefined, about }
-    const isUnheard: boolean =
-      values.isConnected !== true && ['no-answer', 'unreachable'].includes(`${values.reason}`)
+    const isUnheard: boolean = values.isConnected !== true && hasTrait(values.reason, 'no reply')
     return rule === 'cannot-ask' || (rule === 'realserver-failed' && isUnheard) ? [] : problem
   })
   const requests = report.observed?.requests?.map(request => ({

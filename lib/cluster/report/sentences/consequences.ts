@@ -5,7 +5,6 @@ import { joinWords, plural, shorten, splitSentences, withVerb } from '@lvs/plugi
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
 import { hostsOf, type Problem } from '#model/problem.ts'
-import type { RuleId } from '#rules/findings.ts'
 import type { VirtualService } from '#wire/layout.ts'
 
 /** Consequences of one kind, in a few words. */
@@ -21,32 +20,23 @@ interface ConsequenceKind {
   readonly say: (problems: NonEmpty<Problem>, cluster: Cluster) => string
 }
 
-const has =
-  (...rules: readonly RuleId[]) =>
-  ({ rule }: Problem) =>
-    rules.includes(rule)
-
 /** The kinds of consequences that belong in the sentence about the cause. The most important ones come first. */
 const headlines: readonly ConsequenceKind[] = [
   {
-    is: ({ rule, variant }) =>
-      rule === 'split-brain' || (rule === 'floating-misplaced' && variant === 'two-masters'),
-    say: ([first], cluster) => describeProblem(first, cluster, 'short'),
-  },
-  { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}` },
-  { is: has('realserver-answers'), say: all => `a real server answers for ${listVips(all)}` },
-  { is: has('address-conflict', 'duplicate-on-holder'), say: all => `two hosts answer for ${listVips(all)}` },
-  {
-    is: has('no-real-server'),
-    say: all => `${sayOfServices(all, 'has', 'have')} no usable real server on ${listHosts(all)}`,
-  },
-  { is: has('quorum-lost'), say: all => `${sayOfServices(all, 'has lost its', 'have lost their')} quorum` },
-  {
-    is: has('sorry-server-active'),
-    say: all => `${sayOfServices(all, 'uses its', 'use their')} sorry server`,
+    is: ({ shows, breaks }) =>
+      (shows === 'sole owner' || shows === 'address') && breaks?.includes('VIP') === true,
+    say: ([first], cluster) => describeBriefly(first, cluster),
   },
   {
-    is: has('wrong-source'),
+    is: ({ shows, breaks }) => shows === 'holder' && breaks?.includes('VIP') === true,
+    say: all => `no host answers for ${listVips(all)}`,
+  },
+  {
+    is: ({ shows, check }) => shows === 'pool' && check === 'check_ipvs_drift',
+    say: all => `${sayOfServices(all, 'lacks', 'lack')} usable real servers on ${listHosts(all)}`,
+  },
+  {
+    is: ({ rule }) => rule === 'wrong-source',
     say: all =>
       `${sayOf(listServers(all), 'answers', 'answer')} clients of ${listServices(all)} from a wrong address`,
   },
@@ -74,38 +64,19 @@ const headlines: readonly ConsequenceKind[] = [
     is: ({ shows, state }) => shows === 'VIP' && state === 'CRITICAL',
     say: all => `ping to ${listVips(all)} fails`,
   },
-  {
-    is: ({ rule, values }) => rule === 'flapping' && values.cause !== undefined,
-    say: ([first]) =>
-      `${first.values.instance} changed its role ${first.values.changes} times within ${first.values.window}`,
-  },
 ]
 
 const kinds: readonly ConsequenceKind[] = [
   ...headlines,
   {
-    is: has('realserver-failed'),
+    is: ({ shows, place }) => shows === 'program' && place === 'service',
     say: all => `${sayOf(listServers(all), 'fails', 'fail')} a direct request`,
   },
   {
-    is: has('virtual-server-missing', 'table-empty'),
+    is: ({ shows }) => shows === 'entry' || shows === 'table',
     say: all => `virtual servers are missing on ${listHosts(all)}`,
   },
-  { is: has('role-unexpected'), say: all => `${sayOf(hostsOf(all), 'has', 'have')} an unexpected role` },
-  { is: has('log-errors'), say: all => `keepalived logs errors on ${listHosts(all)}` },
-  {
-    is: has('clients-unanswered', 'nat-answers-lost'),
-    say: all => `${sayOf(hostsOf(all), 'sees', 'see')} clients without an answer`,
-  },
-  { is: has('config-error'), say: all => `the IPVS table of ${listHosts(all)} cannot be compared` },
-  { is: has('agent-silent'), say: all => `the checks on ${listHosts(all)} have no results` },
-  { is: has('off-link'), say: all => `${listHosts(all)} cannot check who answers for ${listVips(all)}` },
-  { is: has('standby-unready'), say: all => `${listHosts(all)} would not serve after a failover` },
-  {
-    is: ({ rule, shows, place }) =>
-      rule === 'no-ping-reply' || (shows === 'reach' && place === 'real server'),
-    say: all => `ping to ${listHosts(all)} fails`,
-  },
+  { is: ({ shows }) => shows === 'agent', say: all => `the checks on ${listHosts(all)} have no results` },
 ]
 
 /** Folds the consequences of a cause into a few phrases. */
@@ -117,11 +88,20 @@ export function summarizeConsequences(problems: readonly Problem[], cluster: Clu
     .map(problems => ({ own: problems, kind: findKind(problems[0]) }))
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .map(({ own, kind }) => ({
-      text:
-        kind?.say(own, cluster) ?? shorten(splitSentences(describeProblem(own[0], cluster))[0] ?? '', 100),
+      text: kind?.say(own, cluster) ?? describeAlike(own, cluster),
       problems: own,
       isHeadline: kind !== undefined && headlines.includes(kind),
     }))
+}
+
+function describeBriefly(problem: Problem, cluster: Cluster): string {
+  return shorten(splitSentences(describeProblem(problem, cluster, 'short'))[0] ?? '', 100)
+}
+
+/** Describes the problems of one rule by the first one, and names the other hosts. */
+function describeAlike(problems: NonEmpty<Problem>, cluster: Cluster): string {
+  const others: string = joinWords(hostsOf(problems).slice(1), 3)
+  return describeBriefly(problems[0], cluster) + (others && ` (also on ${others})`)
 }
 
 function servicesOf(problems: readonly Problem[]): VirtualService[] {

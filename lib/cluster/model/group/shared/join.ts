@@ -186,7 +186,7 @@ function isSideEffect(
     if (rule === 'vip-unanswered') return cut.kind === 'link'
     if (place === 'VIP' || place === 'service') {
       const isSilent: boolean =
-        hasTrait(rule, 'silent host') || (values.reason === 'no-answer' && !values.isConnected)
+        hasTrait(rule, 'silent host') || (hasTrait(values.reason, 'no reply') && !values.isConnected)
       return isGeneral && isSilent && context.findVip(host).holders.some(holder => directors.includes(holder))
     }
     if (!directors.includes(host)) return false

@@ -44,7 +44,7 @@ export function findFailureLocation(problem: Problem): FailureLocation | undefin
 
 /** True if the rule of this problem has found the setting of the director that blocks the servers. */
 export function blamesDirector({ rule }: Problem): boolean {
-  return rule === 'real-server-filtered' || rule === 'real-server-unroutable'
+  return hasTrait(rule, 'blocks servers')
 }
 
 export function listServerLosses(faults: readonly Fault[], context: FaultContext): ServerLoss[] {

@@ -85,7 +85,7 @@ function findAnswer({ traffic, values, clients }: Problem): Symptom['answer'] | 
     const { kind, code } = traffic.harm.failure ?? {}
     return kind === 'timeout' ? 'none' : code
   }
-  if (values.reason === 'status') return Number(values.status) || undefined
+  if (hasTrait(values.reason, 'error answer')) return Number(values.status) || undefined
   return values.reason === 'no-answer' || hasTrait(values.reason, 'no answer') ? 'none' : undefined
 }
 

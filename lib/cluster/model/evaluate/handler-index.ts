@@ -1,0 +1,34 @@
+import type { RuleId } from '#rules/findings.ts'
+import type { RuleHandler, RuleHandlers } from '../handlers.ts'
+import { backendHandlers } from './backends.ts'
+import { databaseHandlers } from './databases.ts'
+import { flappingHandlers } from './flapping.ts'
+import { capacityHandlers } from './full-services.ts'
+import { gatewayHandlers } from './gateways.ts'
+import { leaderHandlers } from './leaders.ts'
+import { sourceHandlers } from './lost-sources.ts'
+import { routeHandlers } from './moved-addresses.ts'
+import { tableHandlers } from './other-servers.ts'
+import { standbyHandlers } from './standbys.ts'
+import { ownershipHandlers } from './vip-ownership.ts'
+
+export const handlerTables: readonly RuleHandlers[] = [
+  backendHandlers,
+  capacityHandlers,
+  databaseHandlers,
+  flappingHandlers,
+  gatewayHandlers,
+  leaderHandlers,
+  ownershipHandlers,
+  routeHandlers,
+  sourceHandlers,
+  standbyHandlers,
+  tableHandlers,
+]
+
+const handlers = new Map<string, RuleHandler>(handlerTables.flatMap(Object.entries))
+
+/** Returns what the cluster knows about a rule. For most rules, that is nothing. */
+export function findHandler(rule: RuleId): RuleHandler {
+  return handlers.get(rule) ?? {}
+}
