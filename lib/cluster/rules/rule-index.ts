@@ -23,7 +23,7 @@ export function findLinks(
 export function isMistakeInFile(check: string, rule: string): boolean {
   return (
     check === 'check_keepalived_config' &&
-    (!(rule in checkRules) || findRule(check, rule)?.traits?.includes('hides configuration') === true)
+    (!(rule in checkRules) || (hasTrait(rule as RuleId, 'hides configuration') && !hasTrait(rule as RuleId, 'no result')))
   )
 }
 

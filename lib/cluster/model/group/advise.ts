@@ -61,7 +61,7 @@ function describeProgram(
  * Returns undefined for a virtual server, and unless exactly one director has the VIP.
  */
 function compareDirectors(
-  { rule, values, hasOwnFix }: Problem,
+  { rule, clients, values, hasOwnFix }: Problem,
   service: Service,
   problems: readonly Problem[],
   { findVip, findDirector }: ClusterParts,
@@ -72,7 +72,7 @@ function compareDirectors(
   const start = `${holder} holds the VIP`
   if (hasTrait(reason, 'of database')) return undefined
   // The direct requests have no limit for their time, and they need no writes.
-  if (reason === 'slow' || hasTrait(reason, 'no writes')) return start
+  if (clients === 'slow' || hasTrait(reason, 'no writes')) return start
   const { socket } = findDirector(holder)?.sockets.find(({ key }) => key === service.key) ?? {}
   if (
     socket !== 'VIP only' &&

@@ -7,53 +7,56 @@ import type { RuleId } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { doClientsNotice, isOfWebsite, type Problem } from '../problem.ts'
 
-/** Returns the problems that this one explains, each as `RULE` or `RULE:VARIANT`. */
-export function listLocalEffects(problem: Problem, all: readonly Problem[]): string[] {
-  return [
-    ...listTrackerEffects(problem, all),
-    ...(isReplicaLost(problem, all) ? ['commits-hang:replica'] : []),
-    ...(stopsPing(problem) ? ['no-reply', 'unreachable'] : []),
+/** True if the first problem explains the second one. */
+type CauseTest = (cause: Problem, effect: Problem, all: readonly Problem[]) => boolean
+
+/** The test for the causes of each rule. A dead service and the tracked script that notices it are one fault. */
+const causeTests = new Map<string, CauseTest>(
+  Object.entries({
+    'commits-hang': isReplicaLost,
+    'no-reply': stopsPing,
+    'no-takeover': (cause, effect, all) => cause.values.role === 'holder' && isDeadService(cause, effect, all),
+    'script-failed': isDeadService,
+    'service-down': namesProgram,
     // A program that accepts no connection does not answer at its stats socket either.
-    ...(doClientsNotice(problem) && hasTrait(problem.rule, 'of program') ? ['source-lost'] : []),
-  ]
+    'source-lost': cause => doClientsNotice(cause) && hasTrait(cause.rule, 'of program'),
+    'standby-unready': (cause, { variant }) => variant === 'service-down' && namesProgram(cause),
+    unreachable: stopsPing,
+  } satisfies Partial<Record<RuleId, CauseTest>>),
+)
+
+/** Returns the problems that this one explains, each as `RULE:VARIANT`. */
+export function listLocalEffects(cause: Problem, all: readonly Problem[]): string[] {
+  return all
+    .filter(effect => causeTests.get(effect.rule)?.(cause, effect, all))
+    .map(({ rule, variant }) => `${rule}:${variant}`)
 }
 
-/**
- * Links a dead service with the tracked script that notices it, because they are one fault.
- * A script that names the program describes it best.
- */
-function listTrackerEffects(problem: Problem, all: readonly Problem[]): string[] {
-  const { host, rule, state, values } = problem
-  if (namesProgram(problem)) return ['service-down', 'standby-unready:service-down']
-  if (values.role === undefined || values.role === 'proxy' || state === 'UNKNOWN' || isOfWebsite(problem))
-    return []
+/** True if a service of a director is dead, and no tracked script there names the program. Such a script describes it best. */
+function isDeadService(cause: Problem, _: Problem, all: readonly Problem[]): boolean {
+  const { host, rule, state, values } = cause
+  if (values.role === undefined || values.role === 'proxy' || state === 'UNKNOWN' || isOfWebsite(cause))
+    return false
   const reason: RuleId = values.reason ?? rule
   const isDead: boolean =
     hasTrait(reason, 'no socket') || reason === 'not-accepted' || rule === 'standby-failed'
-  if (!isDead || all.some(problem => problem.host === host && namesProgram(problem))) return []
-  return values.role === 'holder' ? ['script-failed', 'no-takeover'] : ['script-failed']
+  return isDead && !all.some(problem => problem.host === host && namesProgram(problem))
 }
 
 /**
  * True if this problem of a standby explains hanging commits.
  * If the directors run the database themselves, its synchronous replica is that of a standby.
  */
-function isReplicaLost(problem: Problem, all: readonly Problem[]): boolean {
-  const { rule, place, values } = problem
+function isReplicaLost(cause: Problem, { variant, services = new Set() }: Problem): boolean {
+  const { rule, place, values } = cause
   const isDead: boolean = values.role === 'standby' && hasTrait(values.reason ?? rule, 'no socket')
-  if (place !== 'director' || !(isDead || rule === 'replica-outdated' || hasTrait(rule, 'silent host')))
-    return false
-  return all.some(
-    each =>
-      each.rule === 'commits-hang' &&
-      each.services
-        ?.values()
-        .some(
-          service =>
-            service.scheduler === undefined &&
-            service.pools.length === 0 &&
-            (!problem.services?.size || problem.services.has(service)),
-        ),
+  const isLost: boolean = isDead || rule === 'replica-outdated' || hasTrait(rule, 'silent host')
+  if (variant !== 'replica' || place !== 'director' || !isLost) return false
+  return [...services].some(
+    service =>
+      service.scheduler === undefined &&
+      service.pools.length === 0 &&
+      (!cause.services?.size || cause.services.has(service)),
   )
 }
 

@@ -88,7 +88,7 @@ function findPlace({ rule, state, values }: Content, { host, check }: Origin, pa
   if (check === 'check_vip_service') return 'service'
   if (check === 'check_vip_ping' || (check === 'check_vip_conflict' && state !== 'UNKNOWN')) return 'VIP'
   // A director that serves a VIP itself reports its role.
-  if (check === 'check_lvs_realserver' && values.role === undefined && rule !== 'door-failed')
+  if (check === 'check_lvs_realserver' && values.role === undefined && !hasTrait(rule, 'no result'))
     return 'real server'
   if (parts.findDirector(host) !== undefined) return 'director'
   return parts.realServers.some(({ name }) => name === host) ? 'real server' : 'monitoring host'

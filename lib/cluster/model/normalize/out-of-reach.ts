@@ -205,7 +205,7 @@ function dropDirectRequests(report: Report, isUnreached: (address: string) => bo
     if (realServers.length === 0 || !realServers.every(isUnreached)) return problem
     if (rule === 'vip-failed') return { ...problem, variant: undefined, about }
     const isUnheard: boolean = values.isConnected !== true && hasTrait(values.reason, 'no reply')
-    return rule === 'cannot-ask' || (rule === 'realserver-failed' && isUnheard) ? [] : problem
+    return problem.state === 'UNKNOWN' || (rule === 'realserver-failed' && isUnheard) ? [] : problem
   })
   const requests = report.observed?.requests?.map(request => ({
     ...request,

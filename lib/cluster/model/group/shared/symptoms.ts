@@ -86,7 +86,7 @@ function findAnswer({ traffic, values, clients }: Problem): Symptom['answer'] | 
     return kind === 'timeout' ? 'none' : code
   }
   if (hasTrait(values.reason, 'error answer')) return Number(values.status) || undefined
-  return values.reason === 'no-answer' || hasTrait(values.reason, 'no answer') ? 'none' : undefined
+  return hasTrait(values.reason, 'no reply') || hasTrait(values.reason, 'no answer') ? 'none' : undefined
 }
 
 function listBlamed({ traffic, servers }: Problem): ReadonlySet<string> {
