@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import { handlerTables } from '../lib/cluster/model/evaluate/handler-index.ts'
 import { tables } from '../lib/cluster/rules/findings.ts'
 import { listRuleIdUses } from './support/rule-ids.ts'
 
@@ -47,4 +48,9 @@ test('the cluster package rarely tests for a rule by its id', () => {
   ].join('\n')
   expect(total, message).toBeLessThanOrEqual(maxUses)
   expect(total, 'Lower maxUses to the new count').toBe(maxUses)
+})
+
+test('no rule has handlers in two topics, because one would replace the other', () => {
+  const handled: string[] = handlerTables.flatMap(Object.keys)
+  expect(handled).toEqual([...new Set(handled)])
 })

@@ -5,7 +5,7 @@ import type { SettingChange } from '../../lib/cluster/wire/settings/pack.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'
 import { readRecording } from '../lab/runner/recordings.ts'
-import { openSnapshot } from '../lab/runner/snapshot-files.ts'
+import { openSnapshot, readTexts } from '../lab/runner/snapshot-files.ts'
 import { ask } from './pager/support.ts'
 import { editJournals } from './settings/journals.ts'
 import { reportOf, withReports } from './support.ts'
@@ -32,6 +32,16 @@ describe('one change is one fault', () => {
     const withoutLint = (rules: string[]) => rules.filter(each => each !== 'pair-vip-prefix')
     expect(withoutLint(listCauses(open(name)))).toEqual([rule])
     expect(withoutLint(listCauses(editJournals(open(name), () => []))).length).toBeGreaterThan(1)
+  })
+
+  test('if each of two directors holds a VIP, and the same edit makes nginx deny the clients of both', () => {
+    const texts = readTexts(new URL('../fixtures/saved-looks/two-vips.txt.zst', import.meta.url))
+    const snapshot: Snapshot = openSnapshot(texts.get('denied') ?? '')
+    const { line, rest } = ask(snapshot, '--about', 'clients')
+    expect(listCauses(snapshot)).toEqual(['requests-failing'])
+    expect([line, ...rest].join()).toMatch(/192\.0\.2\.10.*192\.0\.2\.11/)
+    expect(rest.length).toBeLessThan(6)
+    expect(listCauses(editJournals(snapshot, () => []))).toHaveLength(2)
   })
 
   test('and only Clients notifies about it', () => {

@@ -21,9 +21,10 @@ export function findLinks(
  * Any such mistake can keep keepalived and the other checks from understanding the file.
  */
 export function isMistakeInFile(check: string, rule: string): boolean {
+  const { traits: own = [] } = findRule(check, rule) ?? {}
   return (
     check === 'check_keepalived_config' &&
-    (!(rule in checkRules) || (hasTrait(rule as RuleId, 'hides configuration') && !hasTrait(rule as RuleId, 'no result')))
+    (!(rule in checkRules) || (own.includes('hides configuration') && !own.includes('no result')))
   )
 }
 

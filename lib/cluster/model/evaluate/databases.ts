@@ -4,6 +4,7 @@ import { type Action, fix, type Hint, inspect, orElse } from '@lvs/checks/core'
 import { namesAddress } from '@lvs/checks/parsers'
 import { joinWords } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { RuleHandlers } from '../handlers.ts'
 import { nameService } from '../names.ts'
 import type { ClusterParts } from '../parts.ts'
@@ -48,7 +49,9 @@ function interpretRefusal(finding: Problem, { directors }: ClusterParts): Proble
  * A proxy that has lost the writable server may use a replica, and a promotion would then make two leaders.
  */
 function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
-  const lost = all.find(each => each.rule === 'back-end-down' && shareService(problem, each))
+  const lost = all.find(
+    each => each.shows === 'member' && hasTrait(each.rule, 'of backend') && shareService(problem, each),
+  )
   if (lost === undefined) return problem.actions
   const names: string = joinWords([...(lost.servers ?? [])], 3)
   const check: Action = inspect(

@@ -10,6 +10,7 @@ import { sourceHandlers } from './lost-sources.ts'
 import { routeHandlers } from './moved-addresses.ts'
 import { tableHandlers } from './other-servers.ts'
 import { standbyHandlers } from './standbys.ts'
+import { stopHandlers } from './stopping-scripts.ts'
 import { ownershipHandlers } from './vip-ownership.ts'
 
 export const handlerTables: readonly RuleHandlers[] = [
@@ -23,6 +24,7 @@ export const handlerTables: readonly RuleHandlers[] = [
   routeHandlers,
   sourceHandlers,
   standbyHandlers,
+  stopHandlers,
   tableHandlers,
 ]
 

@@ -85,8 +85,10 @@ function compareDirectors(
   if (well.length > 0) return `${start}, but ${withVerb(well, 'answers', 'answer', 3)} well`
   const failed = others.filter(({ host }) => !service.answersOn(host).or(true))
   const alike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
+  // For a server that names its own cause, such as a database, "failover" would be ambiguous.
   const isOfAnswer: boolean = hasTrait(reason, 'answered') || hasTrait(reason, 'no reply')
-  const outlook: string = isOfAnswer && !hasOwnFix ? ', so a failover would not help' : ''
+  const outlook: string =
+    isOfAnswer && !hasOwnFix && !values.namesCause ? ', so a failover would not help' : ''
   if (alike.length > 0)
     return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way${outlook}`
   const unready = problems.filter(

@@ -29,7 +29,7 @@ export function groupByCause(weighed: readonly Problem[], parts: ClusterParts): 
       ...refineProblemAdvice(problem, distinct, parts),
       explains: [
         ...(problem.explains ?? []),
-        ...listLocalEffects(problem, distinct),
+        ...listLocalEffects(problem, distinct, parts),
         ...(effects.get(problem) ?? []),
       ],
     }))

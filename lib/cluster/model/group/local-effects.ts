@@ -3,19 +3,23 @@
  * The dependency graph has no edges between the two.
  */
 
+import { isLoopbackAddress } from '@lvs/checks/core'
 import type { RuleId } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
+import type { ClusterParts } from '../parts.ts'
 import { doClientsNotice, isOfWebsite, type Problem } from '../problem.ts'
 
 /** True if the first problem explains the second one. */
-type CauseTest = (cause: Problem, effect: Problem, all: readonly Problem[]) => boolean
+type CauseTest = (cause: Problem, effect: Problem, all: readonly Problem[], parts: ClusterParts) => boolean
 
 /** The test for the causes of each rule. A dead service and the tracked script that notices it are one fault. */
 const causeTests = new Map<string, CauseTest>(
   Object.entries({
     'commits-hang': isReplicaLost,
+    'keepalived-not-running': hasSteppedDown,
     'no-reply': stopsPing,
-    'no-takeover': (cause, effect, all) => cause.values.role === 'holder' && isDeadService(cause, effect, all),
+    'no-takeover': (cause, effect, all) =>
+      cause.values.role === 'holder' && isDeadService(cause, effect, all),
     'script-failed': isDeadService,
     'service-down': namesProgram,
     // A program that accepts no connection does not answer at its stats socket either.
@@ -26,9 +30,9 @@ const causeTests = new Map<string, CauseTest>(
 )
 
 /** Returns the problems that this one explains, each as `RULE:VARIANT`. */
-export function listLocalEffects(cause: Problem, all: readonly Problem[]): string[] {
+export function listLocalEffects(cause: Problem, all: readonly Problem[], parts: ClusterParts): string[] {
   return all
-    .filter(effect => causeTests.get(effect.rule)?.(cause, effect, all))
+    .filter(effect => causeTests.get(effect.rule)?.(cause, effect, all, parts))
     .map(({ rule, variant }) => `${rule}:${variant}`)
 }
 
@@ -70,4 +74,22 @@ function stopsPing({ rule, values }: Problem): boolean {
   return rule === 'firewall-refuses'
     ? !/tcp|udp|port/.test(`${values.filterRule}`)
     : hasTrait(rule, 'way back')
+}
+
+/**
+ * True if keepalived has stopped itself because of this dead service.
+ * A director that is its own only real server has a notify_down that stops keepalived.
+ */
+function hasSteppedDown(
+  cause: Problem,
+  { host }: Problem,
+  _: unknown,
+  { findDirector }: ClusterParts,
+): boolean {
+  if (cause.host !== host || !hasTrait(cause.rule, 'no socket')) return false
+  const { model, addresses = [] } = findDirector(host) ?? {}
+  return (model?.virtualServers ?? []).some(
+    ({ realServers: [only, other] }) =>
+      !other && only?.notifiesDown && (addresses.includes(only.address) || isLoopbackAddress(only.address)),
+  )
 }

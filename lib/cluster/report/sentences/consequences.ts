@@ -23,13 +23,16 @@ interface ConsequenceKind {
 /** The kinds of consequences that belong in the sentence about the cause. The most important ones come first. */
 const headlines: readonly ConsequenceKind[] = [
   {
-    is: ({ shows, breaks }) =>
-      (shows === 'sole owner' || shows === 'address') && breaks?.includes('VIP') === true,
+    is: ({ shows, breaks }) => shows === 'sole owner' && breaks?.includes('VIP') === true,
     say: ([first], cluster) => describeBriefly(first, cluster),
   },
   {
     is: ({ shows, breaks }) => shows === 'holder' && breaks?.includes('VIP') === true,
     say: all => `no host answers for ${listVips(all)}`,
+  },
+  {
+    is: ({ shows }) => shows === 'address',
+    say: all => `${all[0].servers ? 'a real server' : 'another host'} answers for ${listVips(all)}`,
   },
   {
     is: ({ shows, check }) => shows === 'pool' && check === 'check_ipvs_drift',
@@ -75,6 +78,10 @@ const kinds: readonly ConsequenceKind[] = [
   {
     is: ({ shows }) => shows === 'entry' || shows === 'table',
     say: all => `virtual servers are missing on ${listHosts(all)}`,
+  },
+  {
+    is: ({ shows }) => shows === 'answers',
+    say: all => `${sayOf(hostsOf(all), 'sees', 'see')} clients without an answer`,
   },
   { is: ({ shows }) => shows === 'agent', say: all => `the checks on ${listHosts(all)} have no results` },
 ]

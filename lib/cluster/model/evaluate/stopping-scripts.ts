@@ -1,0 +1,23 @@
+/** Names the tracked script that may have stopped keepalived. Until keepalived has ended, such a script is only advice. */
+
+import { inspect } from '@lvs/checks/core'
+import type { Facts } from '../facts.ts'
+import type { RuleHandlers } from '../handlers.ts'
+import type { Problem } from '../problem.ts'
+
+export const stopHandlers: RuleHandlers = { 'keepalived-not-running': { interpret: addStoppingScript } }
+
+function addStoppingScript(finding: Problem, { snapshot }: Facts): Problem {
+  const { host, values, actions } = finding
+  const [stopper] = snapshot.reports.flatMap(report => (report.host === host ? (report.stoppers ?? []) : []))
+  if (stopper === undefined) return finding
+  const script: string = `${stopper.values?.script ?? ''}`
+  const check = inspect(
+    'If the tracked script has stopped it, let the script end with exit 1 instead, and remove its weight',
+  )
+  return {
+    ...finding,
+    values: { ...values, stopper: /\/(?:ba|da)?sh$/.test(script) ? '' : script },
+    actions: actions.toSpliced(1, 0, check),
+  }
+}
