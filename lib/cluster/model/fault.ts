@@ -14,8 +14,6 @@ export interface Fault {
   readonly consequences: readonly Problem[]
   /** The consequences that it may explain, but need not. */
   readonly uncertain: ReadonlySet<Problem>
-  /** True if other problems lie on the path of its service, but do not explain it. */
-  readonly hasOtherFaultOnPath: boolean
   readonly state: State
   /** The worst that its problems mean for clients. */
   readonly clients: Impact
@@ -38,8 +36,8 @@ export type FailureLocation = ReturnType<typeof locateDefect>
 
 /** What the servers that fail together have in common. */
 export interface SharedPart {
-  /** `all`: the path to each server of some directors. `director`: only these directors fail, or they were changed. */
-  readonly kind: 'all' | 'subnet' | 'port' | 'director' | 'resolver' | 'servers'
+  /** `all`: the path to each server of some directors. */
+  readonly kind: 'all' | 'subnet' | 'port' | 'resolver' | 'servers'
   /** Identifies it among others of its kind: `192.0.2.0/24`, `8080`. */
   readonly name?: string | undefined
 }

@@ -43,7 +43,6 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
         alike,
         consequences,
         uncertain,
-        hasOtherFaultOnPath: alike.some(problem => origins.get(problem)?.hasOtherFaultOnPath),
         state: stateOf(cause, consequences),
         clients: findImpact(affecting) ?? (cause.clients === 'unknown' ? 'unknown' : 'nothing yet'),
         hurting: affecting,

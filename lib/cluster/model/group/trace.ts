@@ -14,8 +14,6 @@ interface ProblemOrigin {
   readonly causes: ReadonlySet<Problem>
   /** Otherwise they are only possible causes. */
   readonly isCertain: boolean
-  /** True if there are problems on its path that do not explain it. */
-  readonly hasOtherFaultOnPath?: boolean
 }
 
 /** Follows each problem back to its causes. */
@@ -30,15 +28,12 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
         ...(problem.state === 'CRITICAL' && problem.clients !== 'slow' ? [isGrave] : []),
         isProven,
         isCertain,
-        isPossible,
+        () => true,
       ].find(counts => fill(gapsOf(problem), counts) !== undefined),
     ]),
   )
   const origins = new Map<Problem, ProblemOrigin>()
-  const begin = (problem: Problem) => {
-    const hasOtherFaultOnPath = gapsOf(problem).some(({ links }) => links.length > 0)
-    origins.set(problem, { causes: new Set([problem]), isCertain: true, hasOtherFaultOnPath })
-  }
+  const begin = (problem: Problem) => origins.set(problem, { causes: new Set([problem]), isCertain: true })
   const settle = (problem: Problem): ProblemOrigin | undefined => {
     const links = fill(
       gapsOf(problem),
@@ -56,16 +51,15 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
     if (settled.some(([, origin]) => origin !== undefined)) continue
     // These explain each other, as two services with the same broken real server do. One of them stands for all.
     const causesOf = (problem: Problem) =>
-      gapsOf(problem).flatMap(({ links }) => links.filter(isPossible).map(({ cause }) => cause))
+      gapsOf(problem).flatMap(({ links }) => links.map(({ cause }) => cause))
     const mutual = open.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))
     for (const each of [mutual ?? open.slice(0, 1)].flat()) begin(each)
   }
   return origins
 }
 
-const isCertain = ({ certainty }: CauseLink): boolean => certainty === 'certain'
+const isCertain = (link: CauseLink): boolean => link.isCertain
 const isProven = (link: CauseLink): boolean => isCertain(link) && !hasTrait(link.cause.rule, 'guess')
-const isPossible = ({ certainty }: CauseLink): boolean => certainty !== 'none'
 
 function isGrave(link: CauseLink): boolean {
   const { check, rule, state, clients, place } = link.cause
@@ -94,8 +88,8 @@ function fill(
 /** A problem on something that a symptom depends on. */
 interface CauseLink {
   readonly cause: Problem
-  /** `none`: its rule says that it cannot be the cause. */
-  readonly certainty: 'certain' | 'possible' | 'none'
+  /** Otherwise it is only a possible cause. */
+  readonly isCertain: boolean
   /** Set if the cause only explains the share of these real servers. */
   readonly servers?: ReadonlySet<string>
 }
@@ -150,7 +144,7 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
         ...nodes.flatMap(node =>
           findAt(node)
             .filter(cause => liesOn(node, cause, symptom, parts))
-            .map(cause => linkAt(node, cause, symptom)),
+            .flatMap(cause => linkAt(node, cause, symptom) ?? []),
         ),
         ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
         ...findMisreadings(symptom, share).flatMap(cause => linkMisreading(cause, symptom) ?? []),
@@ -261,23 +255,27 @@ function canCause({ check, rule, state, trackers }: Problem, { variant, values }
   return variant !== 'config-error' || !isOfScript || findRule(check, rule)?.silence === undefined
 }
 
-function linkAt({ part, isCertain }: DependencyNode, cause: Problem, symptom: Problem): CauseLink {
+function linkAt(
+  { part, isCertain }: DependencyNode,
+  cause: Problem,
+  symptom: Problem,
+): CauseLink | undefined {
   const servers = ofSomeServers.includes(part) ? cause.servers : undefined
-  if (part === 'other' && cause.breaks?.includes('other') === false) return { cause, certainty: 'none' }
+  if (part === 'other' && cause.breaks?.includes('other') === false) return undefined
   // A notify script is not tracked.
   const isUntracked = part === 'tracker' && cause.trackers === undefined && symptom.shows !== 'tracker'
   const isForeseen = part === 'other' && doClientsNotice(cause) && doClientsNotice(symptom)
-  if ((isCertain && !isUntracked) || isForeseen) return { cause, certainty: 'certain', servers }
+  if ((isCertain && !isUntracked) || isForeseen) return { cause, isCertain: true, servers }
   // If only some real servers fail, a problem of the whole director is an unlikely cause. Vanished clients have their own suspect.
   const isUnlikely: boolean =
     (symptom.servers !== undefined && servers === undefined) || hasTrait(symptom.rule, 'of traffic')
-  return { cause, certainty: isUnlikely ? 'none' : 'possible', servers }
+  return isUnlikely ? undefined : { cause, isCertain: false, servers }
 }
 
 /** Links a cause with an effect that its rule names explicitly. */
 function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>): CauseLink | undefined {
   // The model has compared their pools and servers already.
-  if (hasTrait(effect.rule, 'of traffic')) return { cause, certainty: 'certain' }
+  if (hasTrait(effect.rule, 'of traffic')) return { cause, isCertain: true }
   const isAboutServers =
     cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
   const isOfHost = ({ place, peer }: Problem) =>
@@ -290,12 +288,12 @@ function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>
     return undefined
   if (staysOnHost && cause.host !== effect.host) return undefined
   if (!doOverlap(cause, subjects, isAboutServers ? ['servers'] : ['vips', 'instances'])) return undefined
-  return { cause, certainty: 'certain', servers: isAboutServers ? cause.servers : undefined }
+  return { cause, isCertain: true, servers: isAboutServers ? cause.servers : undefined }
 }
 
 function linkMisreading(cause: Problem, difference: Problem): CauseLink | undefined {
   if (isListedInExplains(difference, cause)) return undefined
-  return { cause, certainty: cause.state === 'CRITICAL' ? 'certain' : 'possible' }
+  return { cause, isCertain: cause.state === 'CRITICAL' }
 }
 
 function listNeeded(
