@@ -4,7 +4,9 @@ import { parts } from '../../lib/checks/registry.ts'
 import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { readSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
+import { pairRecordings } from '../lab/runner/recorded.ts'
 import { ask } from './pager/support.ts'
 
 /** `status --save` wrote these looks at a pair with a real HAProxy. */
@@ -63,4 +65,9 @@ test('what-if --stop prints commands that a shell accepts', async () => {
     /next +On d1 and d2, .*: echo 'set server web\/app2 state drain' \| socat - \/run\/haproxy\/admin.sock\n/,
   )
   expect(await run(runWhatIf, 'app2-down', '--stop', 'app1')).toMatch(/not safe: if you stop app1/)
+})
+
+test('a backend with another address on one director gets no fix, because either address may be intended', () => {
+  const [fault] = makeCluster(pairRecordings.open('master-answers-503')).faults
+  expect(fault?.cause.actions).toMatchObject([{ kind: 'look', command: expect.stringContaining('-p 9081') }])
 })
