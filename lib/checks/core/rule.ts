@@ -63,6 +63,8 @@ export type Trait =
   | 'contradicts role' // the director has other VIPs than the role of its instance says
   | 'caused by server' // a director reports it, but the next one sends clients to the same server
   | 'past event' // a log shows that it has happened. It only lasts if its values say so
+  | 'follows edit' // it only sees that a service or a certificate differs from what it was
+  | 'lost packets' // packets do not reach a host that is running
   | 'of draining' // weight 0 in keepalived.conf can cause it
 
 type FindingValues = Readonly<Record<string, unknown>>

@@ -40,7 +40,8 @@ function findBlindHealthCheck(
   const { reason } = symptom.values
   if (service === undefined || holder === undefined || others.length > 0) return undefined
   // No health check goes through the VIP, so none could see the wrong source address of a response.
-  if (reason === 'slow' || reason === 'wrong-source' || hasTrait(reason, 'certificate')) return undefined
+  if (symptom.clients === 'slow' || reason === 'wrong-source' || hasTrait(reason, 'certificate'))
+    return undefined
   const isAnswer = hasTrait(reason, 'answered')
   const isProgram = cause.place === 'real server' && cause.breaks?.includes('program') === true
   const named = symptom.servers ?? (isProgram ? cause.servers : undefined)

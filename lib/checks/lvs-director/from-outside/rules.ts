@@ -28,6 +28,7 @@ export const fromOutsideRules = {
     state: 'WARNING',
     basis: 'risk',
     breaks: [],
+    traits: ['lost packets'],
     when: 'with -H: the host answers on the TCP port but not ping',
     reads,
   },

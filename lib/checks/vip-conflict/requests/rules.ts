@@ -20,6 +20,7 @@ export const requestRules = {
   },
   'off-link': {
     ...unknownRuleDefaults,
+    traits: ['lost packets'],
     when: 'this host is not in the network of the VIP, and routers do not forward ARP',
     reads: ['ip route get', 'ip address'],
   },

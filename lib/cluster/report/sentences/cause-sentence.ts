@@ -99,7 +99,7 @@ export function describeCause(
 function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string {
   const { host, values } = cause
   const servers = unique(alike.flatMap(problem => [...(problem.servers ?? [])]))
-  if (servers.length > 0 && values.reason === 'slow')
+  if (servers.length > 0 && cause.clients === 'slow')
     return `${withVerb(servers, 'is', 'are', 3)} also slow without the director`
   if (servers.length > 0)
     return `${withVerb(servers, 'fails', 'fail', 3)} a direct request too: ${values.symptom}`
@@ -117,7 +117,7 @@ function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string 
   }
   if (values.namesCause || hasTrait(values.reason, 'certificate')) return `${values.symptom}`
   const where = holding === '' ? 'The' : `The VIP is on ${holding}, but the`
-  return `${where} cause is unknown${values.reason === 'slow' ? '' : ` (${values.symptom})`}`
+  return `${where} cause is unknown${cause.clients === 'slow' ? '' : ` (${values.symptom})`}`
 }
 
 function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: SentenceLength): string {
@@ -152,7 +152,7 @@ export function describeEvidence(fault: Fault, cluster: Cluster, { certainty }: 
   // The first line says that the cause is unknown.
   if (servers === undefined || service === undefined || !values.failed)
     return [describeAlike(fault, cluster, 'whole')]
-  const effect: string = values.reason === 'slow' ? 'were too slow' : 'failed'
+  const effect: string = fault.cause.clients === 'slow' ? 'were too slow' : 'failed'
   return [
     `${values.failed} of ${values.connections} connections to ${nameService(service)} ${effect}`,
     ...unknown,

@@ -181,16 +181,16 @@ function isSideEffect(
   const setting: string = readSetting(cut)
   const [address = ''] = context.findDirector(directors[0])?.addresses ?? []
   const isGeneral: boolean = concerns(setting, { host: address })
-  const fits: boolean = fault.alike.every(({ check, rule, host, place, values }) => {
+  const fits: boolean = fault.alike.every(({ check, rule, shows, host, place, values }) => {
     // Another director reports that nobody answers ARP.
-    if (rule === 'vip-unanswered') return cut.kind === 'link'
+    if (shows === 'holder') return cut.kind === 'link'
     if (place === 'VIP' || place === 'service') {
       const isSilent: boolean =
         hasTrait(rule, 'silent host') || (hasTrait(values.reason, 'no reply') && !values.isConnected)
       return isGeneral && isSilent && context.findVip(host).holders.some(holder => directors.includes(holder))
     }
     if (!directors.includes(host)) return false
-    return rule === 'no-ping-reply' ? isGeneral : findRule(check, rule)?.blames?.includes(cut.kind)
+    return hasTrait(rule, 'lost packets') ? isGeneral : findRule(check, rule)?.blames?.includes(cut.kind)
   })
   if (!fits) return false
   const { from, until } = findOnset(fault, context)

@@ -70,8 +70,9 @@ function seesWholePath({ way: path, context }: FaultAnalysis): boolean {
 
 function hasLead([best]: readonly RatedSuspect[], ranking: SuspectRanking): boolean {
   const { own, lacksFix } = ranking
-  // Nothing fails if a change only needs to be monitored.
-  if (best === undefined || hasTrait(own.fault.cause.rule, 'of monitoring')) return false
+  // An intended change, such as a new VIP, only needs to be monitored.
+  const { cause, hurtsUsers } = own.fault
+  if (best === undefined || (hasTrait(cause.rule, 'follows edit') && !hurtsUsers)) return false
   if (!lacksFix && best.suspect.kind === 'certificate') return best.suspect.found === 'not loaded'
   if (!lacksFix) return isBetterThanRule(best, ranking)
   // A host without an agent may have changed too, so a suspect elsewhere must be a better one.

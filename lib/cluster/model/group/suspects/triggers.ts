@@ -1,6 +1,5 @@
 /** Finds the triggers of a fault: the changes that explain it well enough to act on them. */
 
-import type { RuleId } from '#rules/findings.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Problem } from '../../problem.ts'
 import { findChangeSeverity, findSettingArea } from '../../settings/effect.ts'
@@ -12,14 +11,6 @@ import { type FaultAnalysis, isBlamed, severityPoints } from './rate.ts'
 
 /** The lowest rating of a trigger. A drastic sysctl on a standby that has taken over just reaches it. */
 const minRating: number = severityPoints.drastic - 1.5
-
-/** The rules that only see that a service or a certificate differs from what it was. */
-const followingEdits: readonly RuleId[] = [
-  'website-failed',
-  'site-outdated',
-  'not-monitored',
-  'port-not-monitored',
-]
 
 /** Returns the triggers of a fault, likeliest first. */
 export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): RatedSuspect[] {
@@ -46,7 +37,7 @@ export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): Ra
         findSettingArea(suspect) === 'packets' && suspect.hosts.some(host => path.failing.has(host)),
     )
   // If the setting that a rule blames is unchanged, something else has made the rule fire.
-  const hasNoCause: boolean = lacksFix || canCompare(path) || followingEdits.includes(cause.rule)
+  const hasNoCause: boolean = lacksFix || canCompare(path) || hasTrait(cause.rule, 'follows edit')
   return hasNoCause ? likely.filter(({ rating }) => rating >= Number(changes[0]?.rating) - 1) : []
 }
 
@@ -68,6 +59,7 @@ function mayFollow({ suspect }: RatedSuspect, { fault, way: path }: FaultAnalysi
 }
 
 function showsLostPackets({ rule, shows, place }: Problem): boolean {
-  if (rule === 'no-ping-reply' || rule === 'off-link') return true
-  return shows === 'way' || (hasTrait(rule, 'silent host') && place !== 'VIP')
+  return (
+    hasTrait(rule, 'lost packets') || shows === 'way' || (hasTrait(rule, 'silent host') && place !== 'VIP')
+  )
 }
