@@ -89,11 +89,11 @@ async function openSocket(address: string, target: Target, deadline: Deadline): 
 
 /** Builds the failure for a server that did not respond because this host dropped its own outgoing packets. */
 function explainOwnDrops(seconds: number): Failure {
-  return failure(
-    'denied',
-    `no answer within ${seconds} s, but this host dropped its own packets (firewall, or full connection table)`,
-    inspectThisHost('nft list ruleset; iptables -S OUTPUT; dmesg'),
-  )
+  const text: string = `no answer within ${seconds} s, but this host dropped its own packets (firewall, or full connection table)`
+  return {
+    ...failure('denied', text, inspectThisHost('nft list ruleset; iptables -S OUTPUT; dmesg')),
+    cause: 'own-drops',
+  }
 }
 
 /**
