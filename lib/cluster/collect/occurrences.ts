@@ -43,7 +43,9 @@ export async function loadOccurrences(
   const saved: Occurrences | undefined = await file.load()
   if (file.failure !== undefined) return { observer, sightings: { list: [] }, hasNoStore: true }
   const { list, ...rest } = saved ?? (await loadOlder(layout, options, probes))
-  const kept: readonly Occurrence[] = options['forget-sources'] ? forgetSources(list) : list
+  const kept: Occurrence[] = (options['forget-sources'] ? forgetSources(list) : list).map(each =>
+    followClock(each, now),
+  )
   const change = options['confirm-repair'] ? { list: kept.map(endAlarm), confirmed: now } : { list: kept }
   return { observer, sightings: { ...rest, ...change } }
 }
@@ -55,6 +57,20 @@ export async function loadOccurrences(
 function forgetSources(list: readonly Occurrence[]): Occurrence[] {
   const unseen = new Set(list.flatMap(({ after, alarms = [] }) => (after === undefined ? [] : alarms)))
   return list.filter(({ kind, alarm }) => kind !== 'source' && !alarm?.services.some(key => unseen.has(key)))
+}
+
+/** Moves an open alarm to the present if the clock was set back. As an entry from the future, it would end without a repair. */
+function followClock(occurrence: Occurrence, now: number): Occurrence {
+  const { alarm, first, last, after } = occurrence
+  const ahead: number = last - now
+  if (alarm === undefined || after !== undefined || ahead <= clusterFiles.sightings.maxAhead)
+    return occurrence
+  return {
+    ...occurrence,
+    first: first - ahead,
+    last: now,
+    alarm: { ...alarm, lastHarm: alarm.lastHarm - ahead },
+  }
 }
 
 /** Ends an alarm, for --confirm-repair. Failures after its last run open a new one. */
