@@ -57,6 +57,7 @@ export const resourceRules = {
     basis: 'observed',
     clients: 'slow',
     traits: ['of own host', 'of traffic', 'hides clients'],
+    explains: ['packets-lost', 'loss'],
     when: 'a host resends 3 % of its TCP segments, and pings to its neighbours get lost too; or it resends 4 %, to many peers',
   },
 } as const satisfies Rules

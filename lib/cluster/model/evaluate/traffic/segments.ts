@@ -4,15 +4,14 @@
  */
 
 import { findImpact, type Server, shareOf, splitAddress, type TrafficImpact } from '@lvs/checks/balancers'
-import { type Action, elsewhere, groupAlike, inspect, sumOf } from '@lvs/checks/core'
-import { formatCount, joinWords } from '@lvs/plugin/text'
+import { type Action, elsewhere, groupAlike, inspect, orderBy, sumOf } from '@lvs/checks/core'
+import { formatCount } from '@lvs/plugin/text'
 import { describeWindow } from '#balancers/traffic/sentences.ts'
 import { resentLimits } from '#balancers/traffic/thresholds.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { HostView } from '#wire/answer.ts'
 import { measureSince } from '#wire/occurrence-times.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import type { Segments } from '#wire/traffic.ts'
 import type { Facts } from '../../facts.ts'
 import { listEarlierOccurrences } from '../../occurrences/outages.ts'
 import type { ClusterParts } from '../../parts.ts'
@@ -22,11 +21,14 @@ import { findTrafficThresholds } from '../../traffic.ts'
 interface PacketLoss {
   readonly host: string
   readonly harm: TrafficImpact
-  /** `link`: its pings to each neighbour get lost too. `way`: the loss may be anywhere on the path. */
-  readonly place: 'link' | 'way'
-  /** Only the pings to this server get lost. */
-  readonly server: string | undefined
-  readonly pings: NonNullable<Segments['pings']>
+  /**
+   * `link`: its pings to each neighbour get lost too. `server`: of all pings of another host, only those to this one get lost.
+   * `way`: the loss may be anywhere on the path. `common`: all real servers behind this director have a loss.
+   */
+  readonly place: 'link' | 'server' | 'way' | 'common'
+  readonly text: string
+  readonly numbers: string
+  readonly isIdle: boolean
 }
 
 /** The share of retransmitted segments that clients on the Internet cause anyway. */
@@ -42,22 +44,26 @@ export function judgePacketLoss(facts: Facts): Problem[] {
   const since: number = findCalmSeconds(snapshot)
   const slowLinks = new Set(facts.findings.flatMap(({ rule, host }) => (rule === 'slow-link' ? host : [])))
   const all: PacketLoss[] = snapshot.views.flatMap(view =>
-    slowLinks.has(view.host) ? [] : (findLoss(view, since) ?? []),
+    slowLinks.has(view.host) ? [] : (findLoss(view, since, facts) ?? []),
   )
-  const losses: PacketLoss[] = all.filter(({ server }) => server === undefined)
-  const ofServers: Problem[] = groupAlike(all, ({ server }) => server)
-    .flatMap(([loss]) => blameServer(loss, facts) ?? [])
-    .filter(({ servers }) => !losses.some(({ host }) => servers?.has(host)))
-  const servers = snapshot.views.filter(({ host, segments }) => segments && !findDirector(host))
-  const shared: PacketLoss[] = losses.filter(({ host }) => !findDirector(host))
-  const [director] = facts.directors.filter(({ isActive }) => isActive)
+  // Several hosts may show the loss of one. Its own numbers come first.
+  const losses: PacketLoss[] = groupAlike(
+    all.toSorted(orderBy(({ place }) => place === 'server')),
+    ({ host }) => host,
+  ).map(([loss]) => loss)
+  const shared: PacketLoss[] = losses.filter(({ host, place }) => place !== 'server' && !findDirector(host))
+  const { length } = snapshot.views.filter(({ host, segments }) => segments && !findDirector(host))
+  const host: string | undefined = facts.directors.find(({ isActive }) => isActive)?.name
   const [first] = shared
-  if (first === undefined || director === undefined || shared.length < Math.max(2, servers.length))
-    return [...ofServers, ...losses.map(loss => reportLoss(loss, facts))]
-  const ofDirectors = losses.flatMap(loss => (shared.includes(loss) ? [] : reportLoss(loss, facts)))
-  const isKnown: boolean = slowLinks.has(director.name) || losses.some(({ host }) => host === director.name)
-  const common: Problem = reportLoss({ ...first, host: director.name }, facts)
-  return [...ofServers, ...ofDirectors, ...(isKnown ? [] : [blameCommonPath(common, shared)])]
+  if (first === undefined || host === undefined || shared.length < Math.max(2, length))
+    return losses.map(loss => reportLoss(loss, facts))
+  // All real servers have lost packets. That is one fault, on the path through the director.
+  const text: string = 'all real servers resend lost packets, probably on the network path that they share'
+  const isKnown: boolean = slowLinks.has(host) || losses.some(loss => loss.host === host)
+  return [
+    ...losses.filter(loss => !shared.includes(loss)),
+    ...(isKnown ? [] : [{ ...first, host, text, place: 'common' as const }]),
+  ].map(loss => reportLoss(loss, facts))
 }
 
 /** Returns the seconds since the last failover or outage. */
@@ -81,7 +87,7 @@ function findCalmSeconds(snapshot: Snapshot): number {
  * Finds packet loss on one host.
  * Counters cannot tell one client with a bad line from a loss for all, so pings or several peers must confirm them.
  */
-function findLoss({ host, segments }: HostView, since: number): PacketLoss | undefined {
+function findLoss({ host, segments }: HostView, since: number, parts: ClusterParts): PacketLoss | undefined {
   const { traffic, pings = [], others = { peers: 0, sent: 0, resent: 0 } } = segments ?? {}
   const lossy = pings.filter(({ lost }) => lost > 0)
   const limit: number = lossy.length > 0 ? resentLimits.withPings : resentLimits.withPeers
@@ -97,109 +103,57 @@ function findLoss({ host, segments }: HostView, since: number): PacketLoss | und
   // After a heavy loss, old connections still resend for a while. So it ends at a higher share.
   const isHeavy: boolean = lossy.length === 0 && shareOf(impact) >= heavyLoss.begin
   if (isHeavy && !findImpact(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined
-  const server = lossy.length === 1 && pings.length > 1 ? lossy[0]?.server : undefined
+  const address: string | undefined = lossy.length === 1 && pings.length > 1 ? lossy[0]?.server : undefined
+  const sum = (key: 'sent' | 'lost'): number => sumOf(address ? lossy : pings, ping => ping[key])
+  const ofPings: string = `${sum('lost')} of ${sum('sent')} pings`
+  const numbers: string = `${host} has resent ${formatCount(impact.failed)} of ${formatCount(impact.requests)} segments ${describeWindow(impact.age + impact.seconds)}`
+  if (address !== undefined) {
+    const own: Server[] = parts.trees
+      .flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
+      .filter(server => splitAddress(server.address).host === address)
+    const name: string = own[0]?.name ?? parts.index.nameOf(address)
+    const text: string = `${name} loses packets: it has not answered ${ofPings} of ${host}`
+    const isIdle: boolean = own.every(({ inUse }) => inUse === 'no')
+    return { host: name, harm: impact, place: 'server', text, numbers, isIdle }
+  }
+  const isLink: boolean = lossy.length > 0 && lossy.length === pings.length
+  const subject: string = isLink ? `${host} loses packets` : `packets between ${host} and others get lost`
   return {
     host,
     harm: impact,
-    pings,
-    server,
-    place: lossy.length > 0 && lossy.length === pings.length ? 'link' : 'way',
+    place: isLink ? 'link' : 'way',
+    text: `${subject}: it has resent ${Math.round(100 * shareOf(impact))} % of its TCP segments`,
+    numbers: pings.length > 0 ? `${numbers}. ${ofPings} to its neighbours got lost` : numbers,
+    isIdle: parts.findDirector(host)?.isActive === false,
   }
 }
 
-function describeShare({ harm }: PacketLoss): string {
-  return `${Math.round(100 * shareOf(harm))} %`
-}
-
-function reportLoss(loss: PacketLoss, { findDirector }: ClusterParts): Problem {
-  const { host, harm, place, pings } = loss
-  const director = findDirector(host)
-  const subject: string =
-    place === 'link' ? `${host} loses packets` : `packets between ${host} and others get lost`
-  const text: string = `${subject}: it has resent ${describeShare(loss)} of its TCP segments`
-  const sum = (key: 'sent' | 'lost'): number => sumOf(pings, ping => ping[key])
-  const ofPings: string =
-    sum('lost') > 0
-      ? `. ${sum('lost')} of ${sum('sent')} pings to its neighbours got lost too`
-      : pings.length > 0
-        ? ', but its neighbours answer each ping'
-        : ''
-  const actions: Action[] =
-    place === 'link'
-      ? [inspect('Check its cable and its switch port, and look for errors and drops', 'ip -s -s link')]
-      : [
-          inspect('See which peers get the resent segments (retrans)', 'ss -tin'),
-          inspect('Check the switches, the routers and the uplink on the path to them'),
-        ]
+function reportLoss(
+  { host, harm, place, text, numbers, isIdle }: PacketLoss,
+  { findDirector }: ClusterParts,
+): Problem {
+  const isServer: boolean = place === 'server' || !findDirector(host)
+  const ofHost: Action =
+    place === 'way'
+      ? inspect(`On ${host}, see which peers get the resent segments (retrans)`, 'ss -tin')
+      : inspect(
+          `On ${host}, check the cable and the switch port, and look for errors and drops`,
+          'ip -s -s link',
+        )
+  const ofPath: Action = inspect('Check the switches, the routers and the uplink on the path')
   return {
     rule: 'segments-resent',
     variant: place,
     state: clusterRules['segments-resent'].state,
     text,
-    clients: director?.isActive === false ? 'nothing yet' : 'slow',
-    values: {
-      lasted: harm.lasted,
-      symptom: text,
-      numbers: `${host} has resent ${formatCount(harm.failed)} of ${formatCount(harm.requests)} segments ${describeWindow(harm.age + harm.seconds)}${ofPings}`,
-    },
-    actions,
+    clients: isIdle ? 'nothing yet' : 'slow',
+    values: { lasted: harm.lasted, symptom: text, numbers },
+    actions: [ofHost, ofPath].map(elsewhere),
     host,
     check: 'check_lvs_cluster',
-    place: director === undefined ? 'real server' : 'director',
+    place: isServer ? 'real server' : 'director',
     about: {},
-    servers: director === undefined ? new Set([host]) : undefined,
-    explains: place === 'link' ? ['packets-lost', 'loss'] : undefined,
-  }
-}
-
-function blameServer(loss: PacketLoss, parts: ClusterParts): Problem | undefined {
-  const { host, server: address, pings } = loss
-  const { sent = 0, lost = 0 } = pings.find(({ server }) => server === address) ?? {}
-  if (address === undefined) return undefined
-  const own: Server[] = parts.trees
-    .flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
-    .filter(server => splitAddress(server.address).host === address)
-  const name: string = own[0]?.name ?? parts.index.nameOf(address)
-  const text: string = `${name} loses packets: it has not answered ${lost} of ${sent} pings of ${host}`
-  const usual: Problem = reportLoss(loss, parts)
-  return {
-    ...usual,
-    variant: 'server',
-    text,
-    clients: own.some(({ inUse }) => inUse !== 'no') ? 'slow' : 'nothing yet',
-    values: { ...usual.values, symptom: text, numbers: `The other neighbours of ${host} answer each ping` },
-    actions: [
-      elsewhere(
-        inspect(
-          `On ${name}, check its cable and its switch port, and look for errors and drops`,
-          'ip -s -s link',
-        ),
-      ),
-    ],
-    host: name,
-    place: 'real server',
-    servers: new Set([name]),
-    explains: ['packets-lost', 'loss'],
-  }
-}
-
-function blameCommonPath(ofDirector: Problem, losses: readonly PacketLoss[]): Problem {
-  const { host } = ofDirector
-  const text: string = 'all real servers resend lost packets, so the network path that they share is suspect'
-  const shares: string[] = losses.map(loss => `${describeShare(loss)} on ${loss.host}`)
-  return {
-    ...ofDirector,
-    variant: 'common',
-    text,
-    values: {
-      lasted: Math.max(...losses.map(({ harm }) => harm.lasted)),
-      symptom: text,
-      numbers: `The share of resent TCP segments is ${joinWords(shares, 3)}`,
-    },
-    actions: [
-      inspect('Check the cable and the switch port of this director', 'ip -s -s link'),
-      elsewhere(inspect(`If ${host} is fine, check the switch, the router and the uplink`)),
-    ],
-    explains: ['packets-lost', 'loss'],
+    servers: isServer ? new Set([host]) : undefined,
+    explains: place === 'way' ? undefined : clusterRules['segments-resent'].explains,
   }
 }
