@@ -282,6 +282,17 @@ test('a wrong route blames the proxy, and not the servers', () => {
   )
 })
 
+test('a log that shows no pool blames neither the proxy nor a server', () => {
+  const snapshot: Snapshot = lookWith([pool('shop', [{}, {}])])
+  const views = snapshot.views.map(view => ({
+    ...view,
+    programs: view.programs?.map(each => ({ ...each, name: 'nginx', ...seen(200, 100) })),
+  }))
+  const text: string | undefined = show({ ...snapshot, views })
+  expect(text).toMatch(/nginx on d1 or a server behind it answers 500.*log of the application/s)
+  expect(text).not.toContain('read the log of nginx')
+})
+
 describe('many 4xx without a proof', () => {
   const rejecting = {
     traffic: seen(100, 0).traffic.map(each => ({ ...each, rejected: { code: 404, share: 0.3 } })),
@@ -393,7 +404,7 @@ test.each([
   const rejected = seen(200, 100, { failure: { kind, code: 413 } })
   const text: string = JSON.stringify(lookWith([pool('shop', [{}], rejected)]))
   const output: string = show(JSON.parse(text.replaceAll('"HAProxy"', '"nginx"'))) ?? ''
-  expect(output).toContain('413 (request too large)')
+  expect(output).toMatch(/answers 413\W+request too large/)
   expect(output.includes('fix it: On d1, raise client_max_body_size')).toBe(expected)
 })
 

@@ -24,6 +24,11 @@ function start(requests: readonly Request[], options: Partial<ReplayOptions> = {
   return new Replay(all, { source: 'nginx', isValidated: true, ...options }, begin - 1.5 * minute)
 }
 
+/** Without the pollers. */
+function startAlone(requests: readonly Request[], source: ReplayOptions['source'] = 'nginx'): Replay {
+  return new Replay(sortRequests(requests), { source, isValidated: true }, begin - 1.5 * minute)
+}
+
 async function play(replay: Replay, minutes: number): Promise<string> {
   return (await replay.playUntil(minutes * minute)).map(({ state }) => state).join(' ')
 }
@@ -218,8 +223,24 @@ describe('a few visitors are not everybody', () => {
     ['the slow batch of one client', repeat(2, () => ({ path: '/article-0', ms: 4_000, server: 0 }))],
     ['downloads', repeat(10, at => ({ visitor: 9_000 + at, path: '/app.zip', ms: at < 20 ? 300 : 40_000 }))],
     ['workers whose queue is empty', workers],
+    [
+      'browsers whose polls begin to wait',
+      repeat(1, at => ({ visitor: 100 + (at % 20), path: '/socket.io/', ms: at < 100 ? 20 : 25_000 })),
+    ],
   ])('%s', async (_, more) => {
     expect(await play(start([...visitors, ...more]), 32)).toBe('')
+  })
+
+  test('a crawler that only gets errors, on a website with three regular visitors', async () => {
+    const regulars = repeat(100, at => ({ time: at * 100_000, visitor: 9_000 + (at % 3) }))
+    const crawler = repeat(2, at => ({ path: `/archive/p${at}`, status: 500 }))
+    expect(await play(startAlone([...regulars, ...crawler]), 16)).toBe('')
+  })
+
+  test('but the addresses of a proxy are, behind which the website has just moved', async () => {
+    const all = generate({ seed: 1, hours: 1, visitsPerHour: 600 })
+    const moved = during(({ visitor }) => ({ visitor: 70 + (visitor % 2), status: 500 }), 40, all)
+    expect(await play(startAlone(moved), 14)).toBe('CRITICAL')
   })
 
   test('but a CDN is, although many visitors bypass it', async () => {
@@ -254,6 +275,74 @@ test.each([2_500, 5_000, 16_000, 300_000])(
     expect(await play(start(during(({ path }) => path.startsWith('/article') && { ms })), 18)).toBe('WARNING')
   },
 )
+
+/** One request a second from the start, of 51 visitors for seven pages. */
+const steady: Request[] = repeat(1, at => ({
+  time: at * 1_000,
+  visitor: 100 + (at % 51),
+  path: `/p${at % 7}`,
+}))
+
+test('many pages that stall now and then alarm', async () => {
+  const all = during((_, random) => random.chance(0.15) && { ms: 8_000 }, 20, steady)
+  expect(await play(startAlone(all), 16)).toBe('WARNING')
+})
+
+test('a single error some minutes before a burst does not make the burst last', async () => {
+  const errors = repeat(1, at => ({
+    visitor: 9_000 + at,
+    status: 500,
+    ...(at === 0 && { time: 3 * minute }),
+  }))
+  expect(await play(startAlone(errors.slice(0, 20)), 14)).toBe('')
+})
+
+describe('an alarm only claims what the log shows', () => {
+  const showAt = async (replay: Replay, minutes: number): Promise<string> => {
+    await play(replay, minutes)
+    return show(await replay.takeSnapshot())
+  }
+
+  test('a server is drained if its sibling serves the broken page', async () => {
+    const all = during(({ path, server }) => path === '/p0' && server === 1 && { status: 500 }, 20, steady)
+    expect(await showAt(startAlone(all), 14)).toMatch(/app2 answers 500.*fix it: app1 will get/s)
+  })
+
+  test.each([403, 500])('no server is drained for %d if only one is asked for the page', async status => {
+    const byUrl = steady.map(each => ({ ...each, server: Number(each.path < '/p3') }))
+    const all = during(({ path }) => path === '/p0' && { status }, 20, byUrl)
+    const text: string = await showAt(startAlone(all), 14)
+    expect(text).toMatch(/app2 answers.*No other server was seen to serve these pages/s)
+    expect(text).not.toContain('fix it')
+  })
+
+  test('a server with too few requests for a comparison is not blamed', async () => {
+    const rare = steady.map((each, at) => ({ ...each, server: Number(at % 200 > 0) }))
+    const [mail] = await startAlone(during(faults['one server fails'], 20, rare)).playUntil(14 * minute)
+    expect(mail?.text).toMatch(/\. app2 answers 500/)
+  })
+
+  test('the RECOVERY does not deny the 403 of the alarm', async () => {
+    const replay = startAlone(
+      during(() => ({ status: 403 }), 12, steady),
+      'combined',
+    )
+    expect(await showAt(replay, 11.5)).toContain('nginx on d1 or a server behind it answers 403')
+    replay.director.advance(12.8 * minute)
+    expect(show(await replay.takeSnapshot())).toMatch(/is OK.*\n +\d+ requests in the last minute(?!,|\. \d)/)
+    expect(await showAt(replay, 16)).toContain('none failed')
+  })
+})
+
+test('an alarm outlasts a clock that is set back, and then ends as usual', async () => {
+  const replay = start(withSilence(during(faults['all fail']), 16, 24))
+  await play(replay, 18)
+  // The new director has no errors that could open the alarm again.
+  replay.failOver()
+  replay.edit = snapshot => ({ ...snapshot, began: snapshot.began - hour, ended: snapshot.ended - hour })
+  expect(await play(replay, 24)).toBe('CRITICAL')
+  expect(await play(replay, 36)).toBe('CRITICAL OK')
+})
 
 test('no address is in an answer or in a stored file', async () => {
   const replay = start(during(faults['half fail']))

@@ -62,7 +62,7 @@ function withTimings(requests: number = 3): Snapshot {
 describe('a slow real server', () => {
   test('is named, and notifies in the second look', () => {
     expect(showFirst(slow)).toMatchInlineSnapshot(`
-      "shop is WARNING: some clients wait 4 s for 192.0.2.10:80. web2 is slow: a connection lasts 4 s there, but less than 1 s on web1
+      "shop is WARNING: some clients wait 4 s for 192.0.2.10:80. web2 is probably slow: a connection lasts 4 s there
         web2: 4 s for 7 connections. web1: less than 1 s for 5 connections
       next step: On web2, check the load, and what the application waits for
       or: if long connections are normal, find out why the others end theirs at once

@@ -177,7 +177,6 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Traffi
       source,
       harm: impact,
       minMs,
-      usualMs: usual?.ms,
       slowShare: impact.visitors ? shareOf(impact) : slowShare,
       outliers: [],
       siblings: [],

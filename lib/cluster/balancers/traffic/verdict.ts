@@ -1,9 +1,9 @@
 /** The result of judging traffic, and the thresholds for comparing servers. */
 
-import type { Server, TimeBucket, TrafficImpact, TrafficSource } from '@lvs/checks/balancers'
+import type { Server, TrafficImpact, TrafficSource, TrafficWindow } from '@lvs/checks/balancers'
 
 /** A server and the traffic that was measured for it. */
-export interface MeasuredServer<Seen extends TimeBucket = TimeBucket> {
+export interface MeasuredServer<Seen extends TrafficWindow = TrafficWindow> {
   readonly server: Server
   readonly seen: Seen
 }
@@ -15,7 +15,6 @@ export interface TrafficVerdict {
   readonly harm: TrafficImpact
   /** A response counts as slow from so many milliseconds. */
   readonly minMs?: number | undefined
-  readonly usualMs?: number | undefined
   /** Only this share of the requests is slow. */
   readonly slowShare?: number | undefined
   /** The servers that differ from their siblings. Empty if all are alike, or unknown. */

@@ -56,11 +56,9 @@ function describeTree(tree: DirectorTree, findSharing: (pool: Pool) => readonly 
     .map(pool => ({ pool, rates: measureTraffic(pool) }))
     .toSorted(orderBy(each => -(each.rates?.failed ?? 0)))
     .flatMap(({ pool, rates }) => {
-      const sharing: readonly Pool[] = findSharing(pool)
-      const other: Pool | undefined = sharing.find(each => each !== pool)
-      const more: string = sharing.length > 2 ? ` and ${sharing.length - 2} more` : ''
+      const shared: string = findSharing(pool).length > 0 ? ', together with other services' : ''
       return [
-        ...write(`  ${namePool(pool)}${other ? `, together with ${namePool(other)}${more}` : ''}`, rates),
+        ...write(`  ${namePool(pool)}${shared}`, rates),
         ...pool.servers.flatMap(server => write(`    ${server.name}`, measureTraffic(server))),
       ]
     })

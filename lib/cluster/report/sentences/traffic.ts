@@ -61,7 +61,7 @@ export function describeTrafficEvidence(
   const silence: string | undefined = describeSilence(cluster)
   const sentences = [
     silence && !isSilenceKnown ? upperFirst(silence) : [],
-    hasClients ? describeRequests(requests, ofAnswers) : [],
+    hasClients ? describeRequests(requests, ofAnswers, cluster) : [],
     hasClients && servers.length > 0
       ? `No log or counter shows the responses of ${joinWords(servers, 3)}`
       : [],
@@ -125,15 +125,29 @@ function sum(all: readonly ServiceTraffic[]): TimeBucket {
   return sumBuckets(all.map(({ traffic }) => sumPresent(traffic)))
 }
 
-function describeRequests(whole: TimeBucket, all: readonly ServiceTraffic[]): string[] {
+function describeRequests(
+  whole: TimeBucket,
+  all: readonly ServiceTraffic[],
+  { sightings, ended }: Cluster,
+): string[] {
   const { requests, failed, seconds } = whole
   const amount: string = `${formatCount(requests)} ${plural(requests, 'request', 'requests')} ${describeWindow(seconds)}`
-  const rejected: string[] = describeRejected(all, whole)
+  // Once a lost page works again, the agent no longer counts its earlier 4xx as failures. The RECOVERY must not deny them.
+  const followsAlarm: boolean = sightings.some(
+    ({ alarm, after = ended }) => Number(alarm?.shown.failure?.code) < 500 && ended - after < seconds * 1000,
+  )
+  const rejected: string[] = followsAlarm ? [] : describeRejected(all, whole)
+  if (failed > 0)
+    return [
+      `${amount}, ${formatCount(failed)} failed${failed > 1 && rejected.length === 0 ? describeLastFailure(all) : ''}`,
+      ...rejected,
+    ]
   // Clients that get a 4xx would not agree with "none".
-  if (rejected.length > 0)
-    return [failed === 0 ? amount : `${amount}, ${formatCount(failed)} failed`, ...rejected]
-  const numbers: string = `${amount}, ${failed === 0 ? 'none' : formatCount(failed)} failed`
+  return followsAlarm || rejected.length > 0 ? [amount, ...rejected] : [`${amount}, none failed`]
+}
+
+function describeLastFailure(all: readonly ServiceTraffic[]): string {
   const ends = all.flatMap(({ traffic }) => traffic.stretches.find(stretch => stretch.failed > 0)?.age ?? [])
   const since: number = Math.min(...ends)
-  return [failed > 1 && since >= 2 ? `${numbers}, but none ${describeWindow(since)}` : numbers]
+  return since >= 2 ? `, but none ${describeWindow(since)}` : ''
 }

@@ -1,16 +1,18 @@
 /** Chooses the actions for failed or slow requests of real clients: which log to read, and whether to drain a server. */
 
 import { formatLogCommand, type Server, slowMs, splitAddress } from '@lvs/checks/balancers'
-import { type Action, fix, inspect, orElse, shortenKey, sumOf } from '@lvs/checks/core'
+import { type Action, elsewhere, fix, inspect, orElse, shortenKey, sumOf } from '@lvs/checks/core'
 import type { TableRow } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { MeasuredServer } from '#balancers/traffic/verdict.ts'
 import { namesOf } from '#core/lists.ts'
 import { canDrain } from '#simulation/ipvs/drain.ts'
 import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
+import { writeCommandLine } from '#site/options/command-line.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
 import { findProgramOfTree } from '../../hosts.ts'
 import type { ClusterParts } from '../../parts.ts'
-import { lacksServers, listSuspects } from './sentences.ts'
+import { isUncompared, lacksServers, listCandidates, listCulprits, mayBeOfProxy } from './culprits.ts'
 import type { TrafficFinding } from './subject.ts'
 
 /** The maximum factor by which a drain may raise the load of the other servers. Nothing shows whether they can take more. */
@@ -22,76 +24,61 @@ export function adviseOnTraffic(
   all: readonly TrafficFinding[],
   parts: ClusterParts,
 ): Action[] {
-  const { tree, harm } = finding
-  const actions: Action[] = adviseOnImpact(finding, all, parts)
-  const { logServers } = tree.balancer
-  if (logServers === undefined || harm.failure?.kind === 'proxy' || !lacksServers(finding)) return actions
-  return [...actions.slice(0, 1), inspect(`To see which server it is, ${logServers}`)]
-}
-
-function adviseOnImpact(
-  finding: TrafficFinding,
-  all: readonly TrafficFinding[],
-  parts: ClusterParts,
-): Action[] {
-  const { tree, harm, outliers, kind } = finding
+  const { tree, harm, outliers, source } = finding
   const { director, balancer } = tree
-  const names: string = joinWords(namesOf(listSuspects(finding)), 3)
+  const { kind: failure, code, isMisrouted } = harm.failure ?? {}
+  const culprits: Server[] = listCulprits(finding)
+  const names: string =
+    joinWords(namesOf(culprits.length > 0 ? culprits : listCandidates(finding)), 3) ||
+    `the servers behind ${balancer.name}`
   const program = findProgramOfTree(tree, parts)
   const log: string | undefined = program && formatLogCommand(program)
   const ofProxy: Action = inspect(`On ${director}, read the log of ${balancer.name}`, log && `sudo ${log}`)
-  const failure = kind === 'slow' ? undefined : harm.failure?.kind
-  if (failure === 'proxy' && harm.failure?.isMisrouted && balancer.proxy)
+  if (isMisrouted && balancer.proxy)
     return [
       inspect(`On ${director}, check the names and the paths in the routes of ${balancer.name}`),
       orElse(fix('If you have removed these pages on purpose, answer 410 for them')),
     ]
-  if (harm.failure?.code === 429)
-    return [fix('Raise the limit. Behind a CDN or a proxy, count by the address of the real client')]
-  if (finding.source === 'handshakes')
+  if (source === 'handshakes')
     return [
       inspect(`On ${names}, check the firewall, and the route back to the clients`),
       inspect(`On ${director}, list the clients that wait (SYN_RECV)`, 'sudo ipvsadm -Lnc'),
     ]
-  if (names === '' || (failure === 'proxy' && balancer.proxy)) return [ofProxy]
-  if (failure === 'suspended')
-    return [ofProxy, fix('If only some requests fail there, add max_fails=0 to these servers, and reload')]
-  const isLate: boolean = kind === 'slow' || failure === 'timeout' || failure === 'queue'
+  if (failure === 'proxy' && balancer.proxy) return [ofProxy]
+  const isLate: boolean = finding.kind === 'slow' || failure === 'timeout' || failure === 'queue'
   const ofServer: Action = inspect(
-    isLate
-      ? `On ${names}, check the load, and what the application waits for`
-      : `On ${names}, read the log of the application`,
+    `On ${names}, ${isLate ? 'check the load, and what the application waits for' : 'read the log of the application'}`,
   )
+  if (failure === 'suspended' || (mayBeOfProxy(finding) && Number(code) < 500)) return [ofProxy, ofServer]
+  if (balancer.logServers && culprits.length === 0 && lacksServers(finding))
+    return [ofServer, inspect(`To see which server it is, ${balancer.logServers}`)]
   if (outliers.length === 0)
-    return failure === 'timeout' && harm.failure?.code !== 499 && balancer.timeoutSetting !== undefined
+    return failure === 'timeout' && code !== 499 && balancer.timeoutSetting
       ? [
           ofServer,
           orElse(fix(`If this time is normal, raise ${balancer.timeoutSetting} of ${balancer.name}`)),
         ]
       : [ofServer, ...(balancer.proxy && failure !== 'status' ? [ofProxy] : [])]
+  if (isUncompared(finding))
+    return [ofServer, inspect('Request one of these pages from another server of the pool')]
   // Another server that refuses its work also ends its connections at once.
-  if (finding.source === 'lifetimes' && kind === 'slow')
+  if (source === 'lifetimes' && finding.kind === 'slow')
     return [
       ofServer,
       orElse(inspect('If long connections are normal, find out why the others end theirs at once')),
     ]
   const drain: Action | undefined = adviseDrain(finding, all, names, parts)
   if (drain === undefined) return [ofServer]
-  const again: string = '. Check again after the drain, because its other pools may fail too'
-  return [drain, hasOtherPools(finding, all) ? inspect(ofServer.text + again) : ofServer]
+  // A pool with fewer requests needs longer to prove the same fault, so the drain omits it.
+  const hasOtherPools: boolean = tree.pools.some(pool => !all.some(other => other.pool === pool))
+  const again: string = '. Check again after the drain, because other pools may fail too'
+  return [drain, hasOtherPools ? inspect(ofServer.text + again) : ofServer]
 }
 
-/**
- * True if the outliers also serve a pool without a finding.
- * A pool with fewer requests needs longer to prove the same fault, so the drain omits it.
- */
-function hasOtherPools({ tree, outliers }: TrafficFinding, all: readonly TrafficFinding[]): boolean {
-  const hosts = new Set(outliers.map(({ server }) => splitAddress(server.address).host))
-  return tree.pools.some(
-    pool =>
-      pool.servers.some(({ address }) => hosts.has(splitAddress(address).host)) &&
-      !all.some(finding => finding.pool === pool),
-  )
+/** Returns the action with which a person ends an alarm that no traffic can end. */
+export function adviseConfirmation(condition: string, { naming = [] }: Snapshot): Action {
+  const command: string = `${writeCommandLine('status', naming)} --confirm-repair`
+  return elsewhere(fix(`If ${condition}, run on the monitoring host`, command))
 }
 
 /** Returns the action that drains the outliers; undefined unless the other servers of the pool can take over. */

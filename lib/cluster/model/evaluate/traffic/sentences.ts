@@ -1,19 +1,11 @@
 /** The sentences about failed and slow requests of real clients. */
 
-import {
-  bucketRangeSeconds,
-  listServing,
-  type RequestFailure,
-  rateImpact,
-  type Server,
-  shareOf,
-  type TimeBucket,
-  tooLarge,
-} from '@lvs/checks/balancers'
+import { bucketRangeSeconds, type Server, shareOf, type TimeBucket, tooLarge } from '@lvs/checks/balancers'
 import { describeAge, shortenKey, unique } from '@lvs/checks/core'
 import { formatCount, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import { describeUnit, describeWait, describeWindow } from '#balancers/traffic/sentences.ts'
 import { namesOf } from '#core/lists.ts'
+import { isUncompared, listCandidates, listCulprits, mayBeOfProxy } from './culprits.ts'
 import type { TrafficFinding } from './subject.ts'
 
 const maxNamed: number = 3
@@ -29,13 +21,8 @@ export function describeImpact(finding: TrafficFinding): string {
   const end: string = `until ${describeAge(harm.lastSeen)} ago, and a recovery is not confirmed`
   if (kind === 'slow') return isPresent ? `${clients} wait ${wait}` : `${clients} waited ${wait} ${end}`
   const time: string = isPresent ? describeWindow(harm.age + harm.seconds) : end
-  const have: string = isPresent ? 'have ' : ''
-  const { visitors } = harm
-  // A crawler or a monitor may send most requests.
-  if (visitors?.equal && rateImpact(harm) > 2 * shareOf(harm))
-    return `${formatCount(visitors.hurt)} of ${formatCount(visitors.count)} visitors of ${subject} ${have}got errors ${time}`
   const percent: number = Math.max(1, Math.round(100 * shareOf(harm)))
-  return `${percent} % of the ${describeUnit(source)}s for ${subject} ${have}failed ${time}`
+  return `${percent} % of the ${describeUnit(source)}s for ${subject} ${isPresent ? 'have ' : ''}failed ${time}`
 }
 
 function isSeenNow({ held, harm }: TrafficFinding): boolean {
@@ -58,93 +45,76 @@ function nameSubject({ websites, pool, services, tree }: TrafficFinding): string
   return isPart ? `the pool ${pool?.name}` : joinWords(services.map(shortenKey), 1)
 }
 
-export function listSuspects({ outliers, pool, part }: TrafficFinding): Server[] {
-  if (outliers.length > 0) return outliers.map(({ server }) => server)
-  return part ? [...part.servers] : pool ? listServing(pool) : []
-}
-
-/** True if the source does not show which of several servers has got a request. */
-export function lacksServers({ pool, tree, source }: TrafficFinding): boolean {
-  const servers: Server[] = (pool ? [pool] : tree.pools).flatMap(pool => listServing(pool))
-  return (
-    servers.length > 1 && !servers.some(({ traffic }) => traffic?.some(traffic => traffic.source === source))
-  )
-}
-
-/** Describes the cause: `app2 answers 500, although it passes its health check`. */
+/** Describes who has given the bad responses: `app2 answers 500, although it passes its health check`. */
 export function describeCause(finding: TrafficFinding): string {
-  return `${isSeenNow(finding) ? '' : 'Last seen: '}${describeAnswers(finding)}`
+  const doubt: string = isUncompared(finding) ? '. No other server was seen to serve these pages' : ''
+  return `${isSeenNow(finding) ? '' : 'Last seen: '}${describeAnswers(finding)}${doubt}`
+}
+
+/** Returns the subject and the verb of a sentence about the servers, or the proxy. It only names what the traffic proves. */
+function blame(finding: TrafficFinding, one: string, several: string): string {
+  const { tree, harm } = finding
+  const proxy: string = nameProxy(finding)
+  // Behind IPVS, it is the proxy of a real server.
+  if (harm.failure?.kind === 'proxy' && tree.balancer.proxy) return `${proxy} itself ${one}`
+  if (mayBeOfProxy(finding)) return `${proxy} or a server behind it ${one}`
+  const culprits: Server[] = listCulprits(finding)
+  if (culprits.length > 0) return withVerb(namesOf(culprits), one, several, maxNamed)
+  // Since the last error of an open alarm, its server may have left the pool.
+  const isKnown: boolean = listCandidates(finding).length > 1 && !finding.held
+  return `${isKnown ? `At least one of ${nameCandidates(finding)}` : `A server behind ${proxy}`} ${one}`
+}
+
+function nameProxy({ tree }: TrafficFinding): string {
+  return `${tree.balancer.name} on ${tree.director}`
+}
+
+function nameCandidates(finding: TrafficFinding): string {
+  return joinWords(namesOf(listCandidates(finding)), maxNamed)
 }
 
 function describeAnswers(finding: TrafficFinding): string {
-  const { kind, harm, tree, usualMs, outliers, siblings } = finding
-  const servers: Server[] = listSuspects(finding)
-  const names: string[] = namesOf(servers)
-  const proxy: string = `${tree.balancer.name} on ${tree.director}`
-  const subject = (one: string, several: string): string =>
-    names.length === 0
-      ? `A server behind ${proxy} ${one}`
-      : lacksServers(finding)
-        ? `At least one of ${joinWords(names, maxNamed)} ${one}`
-        : withVerb(names, one, several, maxNamed)
-  if (kind === 'slow') {
-    const [other] = siblings.filter(({ seen }) => seen.ms !== undefined && seen.requests > 0)
-    if (finding.source === 'lifetimes')
-      return `${subject('is', 'are')} slow: a connection lasts ${describeWait(harm.ms ?? 0)} there, but ${describeTime(other?.seen, finding)} on ${other?.server.name}`
-    if (isOfSomePages(finding))
-      return `${subject('needs', 'need')} ${describeWait(harm.ms ?? 0)} for pages that used to be quick`
-    const usual: string = usualMs === undefined ? '' : `, instead of the usual ${describeWait(usualMs)}`
-    const contrast: string =
-      outliers.length > 0 && other
-        ? `, but ${other.server.name} only ${describeWait(other.seen.ms ?? 0)}`
-        : usual
-    return `${subject('needs', 'need')} ${describeWait(harm.ms ?? 0)}${contrast}`
-  }
-  const { kind: failure = 'status', code } = harm.failure ?? {}
-  // Behind IPVS, it is the proxy of a real server.
-  const isOfProxy: boolean = failure === 'proxy' && tree.balancer.proxy !== undefined
-  const answer: string = describeStatus(code, outliers.length > 0)
-  if (finding.source === 'handshakes')
-    return `The clients reach ${tree.director}, but get no answer from ${joinWords(names, maxNamed)}`
-  if (isOfProxy && harm.failure?.isMisrouted)
-    return `${proxy} has stopped sending them to ${joinWords(names, maxNamed) || 'their website'}, so they get ${code}`
-  if (code === 499) return `${subject('lets', 'let')} clients wait until they give up`
-  if (Number(code) < 300)
-    return `${isOfProxy ? `${proxy} breaks` : subject('breaks', 'break')} off the answers, after status ${code}`
-  if (Number(code) < 400)
-    return `${isOfProxy ? `${proxy} redirects` : subject('redirects', 'redirect')} the clients in a loop (${code})`
-  if (code === 429) return 'A rate limit rejects most clients with 429'
-  if (failure === 'proxy')
-    return `${isOfProxy ? `${proxy} itself answers` : subject('answers', 'answer')} ${answer}`
+  const { kind, harm, tree, source, outliers } = finding
+  if (kind === 'slow') return describeWaits(finding)
+  const { kind: failure = 'status', code, isMisrouted } = harm.failure ?? {}
+  const { name, proxy, addHealthCheck } = tree.balancer
+  const servers: string = nameCandidates(finding) || 'their servers'
+  if (source === 'handshakes') return `The clients reach ${tree.director}, but get no answer from ${servers}`
+  if (isMisrouted && proxy)
+    return `${nameProxy(finding)} has stopped sending them to ${servers}, so they get ${code}`
   if (failure === 'suspended')
-    return `${proxy} keeps suspending ${joinWords(names, maxNamed) || 'the servers'} after their errors (max_fails)`
-  if (failure === 'queue') return `They wait too long in the queue of ${proxy}`
-  const isChecked: boolean =
-    names.length > 0 &&
-    tree.balancer.addHealthCheck !== undefined &&
-    servers.every(server => !server.isUnchecked)
-  const passes: string = `, although ${plural(names.length, 'it passes its health check', 'they pass their health checks')}`
-  if (failure === 'status' && names.length === 0) return `${proxy} answers ${answer}`
-  const [one, several] = verbs[failure]
-  if (failure === 'status')
-    return `${subject(one, several)} ${answer}${isChecked && !(Number(code) < 500) ? passes : ''}`
-  return `${subject(one, several)}${code === undefined ? (isChecked ? passes : '') : `, so ${tree.balancer.proxy ? `${tree.balancer.name} answers` : 'clients get'} ${code}`}`
+    return `${nameProxy(finding)} keeps suspending ${servers} after their errors (max_fails)`
+  if (failure === 'queue') return `They wait too long in the queue of ${nameProxy(finding)}`
+  if (code === 499) return `${blame(finding, 'lets', 'let')} clients wait until they give up`
+  if (Number(code) < 300) return `${blame(finding, 'breaks', 'break')} off the answers, after status ${code}`
+  const culprits: Server[] = failure === 'proxy' ? [] : listCulprits(finding)
+  const passes: string =
+    addHealthCheck && culprits.length > 0 && culprits.every(server => !server.isUnchecked)
+      ? `, although ${plural(culprits.length, 'it passes its health check', 'they pass their health checks')}`
+      : ''
+  if (failure !== 'status' && failure !== 'proxy')
+    return `${blame(finding, ...verbs[failure])}${code ? `, so ${proxy ? `${name} answers` : 'clients get'} ${code}` : passes}`
+  const answer: string = `${blame(finding, 'answers', 'answer')} ${code ?? 'with 5xx'}`
+  if (code === undefined || code >= 500) return answer + passes
+  if (tooLarge.has(code)) return `${answer} (request too large)`
+  // An outlier may never have had the page, and a rate limit meets any page.
+  return outliers.length > 0 || code === 429 ? answer : `${answer} for pages that have worked`
 }
 
-function describeStatus(code: number | undefined, isOfOutlier: boolean): string {
-  if (tooLarge.has(code)) return `${code} (request too large)`
-  return Number(code) < 500
-    ? `${code} for pages that ${isOfOutlier ? 'work elsewhere' : 'have worked'}`
-    : `${code ?? 'with 5xx'}`
-}
-
-const verbs: Readonly<
-  Record<Exclude<RequestFailure['kind'], 'proxy' | 'suspended' | 'queue'>, readonly [string, string]>
-> = {
-  status: ['answers', 'answer'],
+const verbs = {
   timeout: ['times out', 'time out'],
   'no connection': ['does not accept the connections', 'do not accept the connections'],
   'broken off': ['gives no complete answer', 'give no complete answer'],
+} satisfies Record<string, [one: string, several: string]>
+
+function describeWaits(finding: TrafficFinding): string {
+  const wait: string = describeWait(finding.harm.ms ?? 0)
+  // A long connection may also be a keep-alive, or the others may end theirs with an error.
+  if (finding.source === 'lifetimes')
+    return `${blame(finding, 'is', 'are')} probably slow: a connection lasts ${wait} there`
+  const other = finding.siblings.find(({ seen }) => seen.ms !== undefined && seen.requests > 0)
+  const contrast: string = other ? `, but ${other.server.name} only ${describeWait(other.seen.ms ?? 0)}` : ''
+  return `${blame(finding, 'needs', 'need')} ${wait}${isOfSomePages(finding) ? ' for some pages' : contrast}`
 }
 
 /** Formats a response time. A time from the list of connections is only exact to a second. */
@@ -165,7 +135,7 @@ export function describeNumbers(finding: TrafficFinding): string {
     return `These pages get ${Math.round(100 * Number(finding.slowShare))} % of the requests`
   if (outliers.length === 0)
     return kind === 'slow'
-      ? `That is the usual time of ${formatCount(harm.requests)} ${unit}s${finding.held ? '' : ` ${describeWindow(harm.age + harm.seconds)}`}`
+      ? describe(harm)
       : `${describe(harm)} ${unit}s have failed${describeVisitors(harm)}`
   const busy = siblings.filter(
     ({ seen }) => seen.requests > 0 && (kind === 'failed' || seen.ms !== undefined),

@@ -1,24 +1,21 @@
 /** Reports the clients that have vanished together with a failover, a change or an outage. */
 
-import { type Action, describeAge, elsewhere, fix, groupAlike, inspect } from '@lvs/checks/core'
+import { type Action, describeAge, elsewhere, groupAlike, inspect } from '@lvs/checks/core'
 import { count, joinWords } from '@lvs/plugin/text'
 import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
 import type { ClientSilence } from '../../evidence/client-rates.ts'
 import type { Facts } from '../../facts.ts'
 import { listVipsOf, type Problem } from '../../problem.ts'
 import { listTargets } from '../../target-names.ts'
+import { adviseConfirmation } from './actions.ts'
 
 export function judgeSilences(facts: Facts): Problem[] {
-  const { ended: now, naming = [] } = facts.snapshot
+  const { ended: now } = facts.snapshot
   // A failed test request has an alarm of its own, and after its repair the clients need a moment.
   const isAlarm = ({ service, suspect, outageEnd }: ClientSilence): boolean =>
     service.answers.or(true) &&
     (outageEnd === undefined ? suspect !== undefined : now - outageEnd >= minSecondsForNotification * 1000)
-  const command: string = `${writeCommandLine('status', naming)} --confirm-repair`
-  const confirmation: Action = elsewhere(
-    fix('If the clients have left on purpose, run on the monitoring host', command),
-  )
+  const confirmation: Action = adviseConfirmation('the clients have left on purpose', facts.snapshot)
   return groupAlike(
     facts.evidence.silences.filter(isAlarm),
     ({ suspect, isUnseen }) => `${suspect?.change ?? suspect?.text} ${isUnseen}`,

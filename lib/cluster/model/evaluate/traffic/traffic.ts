@@ -12,18 +12,17 @@ import {
   presentSeconds,
   type Website,
 } from '@lvs/checks/balancers'
-import { type Action, elsewhere, fix, orderBy, type ProblemSubjects, unique } from '@lvs/checks/core'
+import { type Action, orderBy, type ProblemSubjects, unique } from '@lvs/checks/core'
 import { showsStatus } from '#balancers/traffic/judge.ts'
 import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
 import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../../facts.ts'
 import { findProgramOfTree } from '../../hosts.ts'
 import type { ClusterParts, DirectorTree, Service } from '../../parts.ts'
 import { listVipsOf, type Problem } from '../../problem.ts'
 import { findOutliers, listActiveTrees } from '../../traffic.ts'
 import { listUnseenServices } from '../lost-sources.ts'
-import { adviseOnTraffic } from './actions.ts'
+import { adviseConfirmation, adviseOnTraffic } from './actions.ts'
 import { describeCause, describeImpact, describeNumbers } from './sentences.ts'
 import {
   type EarlierRuns,
@@ -57,7 +56,11 @@ export function judgeTraffic(facts: Facts): Problem[] {
     .slice(0, maxFindings)
   return findings.flatMap((traffic, at) => {
     const advice: Action[] = adviseOnTraffic(traffic, findings, facts)
-    const confirmation: Action | undefined = adviseConfirmation(traffic, facts)
+    // Without visitors, only a person can tell that a fault is fixed.
+    const confirmation: Action | undefined =
+      traffic.sighting && traffic.harm.lastSeen >= bucketRangeSeconds
+        ? adviseConfirmation('you have fixed and tested it', facts.snapshot)
+        : undefined
     const actions: Action[] = confirmation ? [confirmation, ...advice.slice(0, 1)] : advice
     // The variant lets a cause name this problem, and no other.
     const impact: Problem = {
@@ -78,13 +81,6 @@ export function judgeTraffic(facts: Facts): Problem[] {
       ]
     return traffic.outliers.length === 0 ? [impact] : [reportOutliers(traffic, impact), impact]
   })
-}
-
-/** Returns the action with which a person confirms a repair. Without visitors, only a person can tell that a fault is fixed. */
-function adviseConfirmation({ harm, sighting }: TrafficFinding, { snapshot }: Facts): Action | undefined {
-  if (sighting === undefined || harm.lastSeen < bucketRangeSeconds) return undefined
-  const command: string = `${writeCommandLine('status', snapshot.naming ?? [])} --confirm-repair`
-  return elsewhere(fix('If you have fixed and tested it, run on the monitoring host', command))
 }
 
 function reportImpact(finding: TrafficFinding, parts: ClusterParts): Omit<Problem, 'actions'> {

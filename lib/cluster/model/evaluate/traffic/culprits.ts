@@ -1,0 +1,61 @@
+/** Decides which servers the traffic proves to give failed or slow responses, and what it leaves open. */
+
+import { listServing, type Server, slowMs, type TimeBucket, type Traffic } from '@lvs/checks/balancers'
+import type { TrafficFinding } from './subject.ts'
+
+/** Returns the servers that may have got the affected requests. Empty if the source does not show the pool. */
+export function listCandidates({ pool, part }: TrafficFinding): readonly Server[] {
+  return part?.servers ?? (pool ? listServing(pool) : [])
+}
+
+/** Returns the servers whose own traffic shows the impact, or the only server of the pool. */
+export function listCulprits(finding: TrafficFinding): Server[] {
+  const { kind, source, harm, outliers, pool, minMs = slowMs } = finding
+  if (outliers.length > 0) return outliers.map(({ server }) => server)
+  const { kind: how, code } = harm.failure ?? {}
+  const showsImpact = ({ age, failure, late, ms = 0 }: TimeBucket): boolean =>
+    age <= harm.lastSeen + harm.seconds &&
+    (kind === 'slow'
+      ? Boolean(late) || ms >= minMs
+      : failure !== undefined && failure.kind === how && failure.code === code)
+  // Each real server needs its own proof that a 4xx is a failure. Until then, it only reports the status.
+  const isAffected = ({ stretches, past = [], rejected }: Traffic): boolean =>
+    [...stretches, ...past].some(showsImpact) || (rejected !== undefined && rejected.code === code)
+  return listCandidates(finding).filter(
+    ({ traffic }) =>
+      pool?.servers.length === 1 || traffic?.some(own => own.source === source && isAffected(own)),
+  )
+}
+
+/** True if the source does not show which server has got a request, as with the default log format of nginx. */
+export function lacksServers({ pool, tree, source }: TrafficFinding): boolean {
+  return !(pool ? [pool] : tree.pools).some(({ servers }) =>
+    servers.some(({ traffic }) => traffic?.some(own => own.source === source)),
+  )
+}
+
+/**
+ * True if nothing shows whether the proxy or a server has chosen the status.
+ * For a 5xx of a pool, the error log shows that: the proxy logs its own errors there.
+ */
+export function mayBeOfProxy(finding: TrafficFinding): boolean {
+  const { tree, pool, harm, outliers } = finding
+  if (!tree.balancer.proxy || harm.failure?.kind !== 'status' || outliers.length > 0) return false
+  return pool === undefined || (Number(harm.failure.code) < 500 && lacksServers(finding))
+}
+
+/**
+ * True if some pages have most of the impact on an outlier, and no sibling has served them meanwhile.
+ * A proxy may choose the server by the URL, so these pages may be broken everywhere. IPVS never sees a URL.
+ */
+export function isUncompared({ tree, outliers, siblings, held }: TrafficFinding): boolean {
+  return (
+    tree.balancer.proxy !== undefined &&
+    held === undefined &&
+    outliers.some(({ seen }) => Number(seen.visitors?.brokenPages?.failed) > seen.failed / 2) &&
+    !siblings.some(({ seen }) => {
+      const { requests = 0, failed = 0 } = seen.visitors?.brokenPages ?? {}
+      return requests > failed
+    })
+  )
+}
