@@ -28,6 +28,7 @@ test('a real server is compared with its siblings', () => {
   expect(showWith({ r1: serve(web, 0), r2: serve(web, 198) })).toMatchInlineSnapshot(`
     "shop is CRITICAL: 50 % of the requests for 192.0.2.10:80 on r1 and r2 have failed in the last minute. r2 answers 502, although it passes its health check
       r2: 198 of 200 failed. r1: 0 of 200
+      No check has found the cause
     fix it: r1 will get twice the load. Set the weight of r2 for 192.0.2.10:80 to 0 in keepalived.conf of d1 and d2, then run there: systemctl reload keepalived
     also: On r2, read the log of the application. Check again after the drain, because other pools may fail too
     more: lvs-checks explain server-outlier"
@@ -39,6 +40,7 @@ test('two virtual servers with one log have one fault, and their requests count 
     "shop is CRITICAL: 50 % of the requests for 192.0.2.10:80 and 192.0.2.10:443 on r1 and r2 have failed in the last minute
       r2 answers 502, although it passes its health check
       r2: 198 of 200 failed. r1: 0 of 200
+      No check has found the cause
     fix it: r1 will get twice the load. Set the weight of r2 for 192.0.2.10:80 and 192.0.2.10:443 to 0 in keepalived.conf of d1 and d2, then run there: systemctl reload keepalived
     also: On r2, read the log of the application. Check again after the drain, because other pools may fail too
     more: lvs-checks explain server-outlier"
@@ -50,6 +52,7 @@ test('one real server does not stand for those without a log', () => {
   expect(showWith({ r2: serve(web, 60) })).toMatchInlineSnapshot(`
     "shop is WARNING: 30 % of the requests for 192.0.2.10:80 on r2 have failed in the last minute. r2 answers 502, although it passes its health check
       60 of 200 requests have failed
+      No check has found the cause
     next step: On r2, read the log of the application
     more: lvs-checks explain requests-failing"
   `)
@@ -63,6 +66,7 @@ test('behind NAT, the port of the real server counts', () => {
     "shop is CRITICAL: 50 % of the requests for 192.0.2.10:8081 and [2001:db8::10]:8081 have failed in the last minute. n1 answers 502, although it passes...
       ... its health check
       100 of 200 requests have failed
+      No check has found the cause
     next step: On n1, read the log of the application
     more: lvs-checks explain requests-failing"
   `)

@@ -81,6 +81,7 @@ describe('one server that fails', () => {
     expect(show(snapshot)).toMatchInlineSnapshot(`
       "shop is CRITICAL: 49 % of the requests for shop.example.com have failed in the last minute. shop2 answers 500, although it passes its health check
         shop2: 191 of 193 failed. shop1: 0 of 195
+        No check has found the cause
       fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root: echo 'set server shop/shop2 state drain' | socat - /run/haproxy/admin.sock
       also: On shop2, read the log of the application
       more: lvs-checks explain server-outlier"
@@ -127,6 +128,7 @@ test('a slow server is named beside its sibling', () => {
   expect(show(lookWith([pool('shop', [well, seen(100, 0, { ms: 4_000 })])]))).toMatchInlineSnapshot(`
     "shop is WARNING: some clients wait 4 s for shop.example.com. shop2 needs 4 s, but shop1 only 4 ms
       shop2: 4 s for 100 requests. shop1: 4 ms for 195 requests
+      No check has found the cause
     fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root: echo 'set server shop/shop2 state drain' | socat - /run/haproxy/admin.sock
     also: On shop2, check the load, and what the application waits for
     more: lvs-checks explain server-outlier"
@@ -141,6 +143,7 @@ describe('a pool that fails', () => {
     expect(show(lookWith(pools))).toMatchInlineSnapshot(`
       "shop is WARNING: 10 % of the requests for shop.example.com have failed in the last minute. shop1 and shop2 time out, so HAProxy answers 504
         20 of 200 requests have failed
+        No check has found the cause
       next step: On shop1 and shop2, check the load, and what the application waits for
       or: if this time is normal, raise timeout server of HAProxy
       more: lvs-checks explain requests-failing"
