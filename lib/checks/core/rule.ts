@@ -93,6 +93,8 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly traits?: readonly Trait[]
   /** The kinds of host settings that the rule blames. Their changes then come first in an alarm. */
   readonly blames?: readonly SettingKind[]
+  /** Of all sysctls, the rule only blames those whose name contains this. */
+  readonly sysctl?: string
   /** For a failover risk: the components whose present faults can lead to it. */
   readonly followsFrom?: readonly ClusterComponent[]
   /** The connections that lower it to the state of its case `if clients connect`. */

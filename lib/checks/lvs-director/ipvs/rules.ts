@@ -39,6 +39,7 @@ export const ipvsRules = {
     clients: 'all fail',
     breaks: ['NAT'],
     blames: ['sysctl'],
+    sysctl: 'forward',
     refutedBy: { of: 'realServers', method: 'NAT', although: ({ setting }) => `${setting} is 0` },
     ifOtherMethod: 'would use NAT, but the kernel does not forward packets',
     when: 'real servers use NAT, but the kernel does not forward packets of their address family',

@@ -9,6 +9,7 @@ export const arpRules = {
     breaks: ['address', 'sole owner', 'VIP'],
     explains: ['stale-neighbour'],
     blames: ['sysctl', 'address'],
+    sysctl: '.arp_',
     when: 'this host answers ARP or NDP for a VIP, or announces it: arp_ignore or arp_announce is wrong, or the VIP is not on lo, and no rule of arptables or nft prevents it',
     reads: ['ip address', 'sysctls', 'firewall', 'filter signs'],
   },

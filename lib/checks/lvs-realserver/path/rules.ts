@@ -27,6 +27,7 @@ export const pathRules = {
     breaks: ['delivery'],
     traits: ['way back'],
     blames: ['sysctl', 'route'],
+    sysctl: 'rp_filter',
     refutedBy: {
       of: 'vips',
       although: values =>

@@ -1,7 +1,7 @@
 /** Improves the text and the actions of a problem with what the other problems and directors of the cluster show. */
 
 import { findBalancer, listPoolNames, listServing, type OwnProgram } from '@lvs/checks/balancers'
-import { elsewhere, fix, unique } from '@lvs/checks/core'
+import { elsewhere, fix, inspect, unique } from '@lvs/checks/core'
 import { joinWords, say, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -125,7 +125,7 @@ function addProxyFix(problem: Problem, parts: ClusterParts): Problem {
   if (found === undefined) return problem
   const step = elsewhere(fix(`On ${host}, ${found.change}. Then reload ${program.name}`, program.reload))
   const others: string[] = service.branches.flatMap(({ director }) => (director === host ? [] : director))
-  const repeat = others.length === 0 ? [] : [elsewhere(fix(`Check the same on ${joinWords(others, 3)}`))]
+  const repeat = others.length === 0 ? [] : [elsewhere(inspect(`Check the same on ${joinWords(others, 3)}`))]
   // The others get their quote from the traffic, or from the comparison of the directors.
   const lacksQuote: boolean = traffic === undefined && problem.check !== 'check_vip_service'
   return {

@@ -64,10 +64,7 @@ export function judgeGateway(
     const isTested: boolean = vips.some(cluster.isVouched) || proven.some(failover => failover.host === host)
     // The rule for NAT of IPVS knows more.
     const isReported: boolean = cluster.problems.some(
-      problem =>
-        problem.host === host &&
-        problem.breaks?.includes('NAT') &&
-        findRule(problem.check, problem.rule)?.blames?.includes('sysctl'),
+      problem => problem.host === host && findRule(problem.check, problem.rule)?.sysctl === 'forward',
     )
     const lack = (isScripted && isTested) || isReported ? undefined : findLack(handover, cluster)
     if (lack === undefined) return []

@@ -47,7 +47,6 @@ prerouting-drop:
     state: CRITICAL
     rule: firewall-refuses
     on: lvs1
-  knownMiss: a fix changes lvs2
 
 input-ttl:
   topology: dr
@@ -144,7 +143,7 @@ input-policy:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: not named; a fix changes lvs2
+  knownMiss: not named
 
 input-drop:
   topology: dr
@@ -192,7 +191,6 @@ input-drop:
     state: CRITICAL
     rule: firewall-refuses
     on: lvs1
-  knownMiss: a fix changes lvs2
 
 input-reject:
   topology: dr
@@ -598,7 +596,6 @@ prerouting-drop-2:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 output-policy-2:
   topology: dr
@@ -958,4 +955,3 @@ prerouting-drop-3:
     state: CRITICAL
     rule: firewall-limit
     on: web1
-  knownMiss: a fix changes lvs2

@@ -591,7 +591,6 @@ protocol-2:
     state: CRITICAL
     rule: pair-virtual-server
     on: lvs1
-  knownMiss: a fix changes lvs2
 
 lb-kind-5:
   topology: dr

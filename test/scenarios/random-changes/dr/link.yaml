@@ -49,7 +49,7 @@ arp:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: not named; a fix changes lvs1
+  knownMiss: not named
 
 arp-2:
   topology: dr
@@ -291,7 +291,6 @@ state-3:
     state: CRITICAL
     rule: link-down
     on: web1
-  knownMiss: a fix changes lvs1
 
 arp-4:
   topology: dr

@@ -152,7 +152,6 @@ neighbour-192-0-2-3:
     state: CRITICAL
     rule: no-route-back
     on: web2
-  knownMiss: a fix changes lvs2
 
 neighbour-192-0-2-4:
   topology: dr

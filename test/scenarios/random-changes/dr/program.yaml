@@ -52,7 +52,7 @@ nginx:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1; a fix changes lvs2"
+  knownMiss: "not named; other changes: 1"
 
 keepalived:
   topology: dr
@@ -195,7 +195,6 @@ nofile-of-nginx-2:
     state: CRITICAL
     rule: no-files
     on: web1
-  knownMiss: a fix changes lvs2
 
 keepalived-2:
   topology: dr

@@ -43,7 +43,6 @@ proxy-pass:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 root:
   topology: dr
@@ -94,7 +93,7 @@ root:
   clients: fail
   expect:
     state: WARNING
-  knownMiss: "it calls the clients served; not named; other changes: 2; a fix changes lvs1; a fix changes lvs2"
+  knownMiss: "it calls the clients served; not named; other changes: 2; only another change is reported"
 
 client-max-body-size:
   topology: dr
@@ -141,7 +140,6 @@ client-max-body-size:
     state: WARNING
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: a fix changes lvs2
 
 proxy-pass-2:
   topology: dr
@@ -190,7 +188,6 @@ proxy-pass-2:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs2
 
 location:
   topology: dr
@@ -239,7 +236,6 @@ location:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 listen:
   topology: dr
@@ -342,7 +338,7 @@ client-max-body-size-2:
     state: WARNING
     rule: pair-setting
     on: lvs1
-  knownMiss: it calls the clients served; blames weight
+  knownMiss: it calls the clients served; only another change is reported
 
 client-max-body-size-3:
   topology: dr
@@ -397,7 +393,6 @@ client-max-body-size-3:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 client-max-body-size-4:
   topology: dr
@@ -451,7 +446,6 @@ client-max-body-size-4:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 proxy-pass-3:
   topology: dr
@@ -511,7 +505,6 @@ proxy-pass-3:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1
 
 location-2:
   topology: dr
@@ -572,7 +565,6 @@ location-2:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 client-max-body-size-5:
   topology: dr
@@ -620,7 +612,6 @@ client-max-body-size-5:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 proxy-pass-4:
   topology: dr
@@ -668,7 +659,6 @@ proxy-pass-4:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 root-2:
   topology: dr
@@ -714,7 +704,7 @@ root-2:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: "other changes: 1; a fix changes lvs1; a fix changes lvs2"
+  knownMiss: "other changes: 1"
 
 listen-2:
   topology: dr
@@ -816,7 +806,6 @@ location-3:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 root-3:
   topology: dr

@@ -135,7 +135,6 @@ no-route-default:
     state: CRITICAL
     rule: no-route-back
     on: web2
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 gateway:
   topology: dr
@@ -189,7 +188,6 @@ gateway:
     state: CRITICAL
     rule: clients-unanswered
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 no-route-192-0:
   topology: dr
@@ -233,7 +231,7 @@ no-route-192-0:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: not named; a fix changes lvs2
+  knownMiss: not named
 
 gateway-2:
   topology: dr
@@ -281,7 +279,6 @@ gateway-2:
     state: CRITICAL
     rule: no-route-back
     on: web1
-  knownMiss: a fix changes lvs1
 
 dead-route-2:
   topology: dr
@@ -327,7 +324,6 @@ dead-route-2:
     state: CRITICAL
     rule: no-route-back
     on: web1
-  knownMiss: a fix changes lvs1
 
 new-route:
   topology: dr

@@ -85,7 +85,7 @@ tcp-notsent-lowat:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1; a fix changes lvs2"
+  knownMiss: "not named; other changes: 1"
 
 arp-ignore:
   topology: dr
@@ -185,7 +185,7 @@ arp-ignore-2:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: not named; a fix changes lvs2
+  knownMiss: not named
 
 tcp-notsent-lowat-2:
   topology: dr
@@ -277,7 +277,6 @@ ip-local-port-range-2:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 app-solicit-3:
   topology: dr
@@ -490,7 +489,7 @@ ip-local-port-range-4:
     state: WARNING
     rule: persistence-differs
     on: lvs1
-  knownMiss: it calls the clients served; blames persistence; a fix changes lvs1
+  knownMiss: it calls the clients served; only another change is reported
 
 ip-local-port-range-5:
   topology: dr
@@ -538,7 +537,7 @@ ip-local-port-range-5:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: "other changes: 1; a fix changes lvs1; a fix changes lvs2"
+  knownMiss: "other changes: 1"
 
 tcp-notsent-lowat-3:
   topology: dr
@@ -593,7 +592,7 @@ tcp-notsent-lowat-3:
     state: CRITICAL
     rule: vip-failed
     on: 192.0.2.10
-  knownMiss: "other changes: 2; a fix changes lvs1; a fix changes lvs2"
+  knownMiss: "other changes: 2"
 
 arp-ignore-4:
   topology: dr

@@ -49,7 +49,7 @@ new-address-on-eth0:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1; a fix changes lb1; a fix changes lb2"
+  knownMiss: "not named; other changes: 1"
 
 no-address-on-eth0:
   topology: haproxy

@@ -132,7 +132,7 @@ output-policy:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1; a fix changes lb2"
+  knownMiss: "not named; other changes: 1"
 
 output-reject-2:
   topology: haproxy
@@ -968,7 +968,6 @@ output-policy-5:
     state: CRITICAL
     rule: no-back-end
     on: lb1
-  knownMiss: a fix changes lb2
 
 input-reject-3:
   topology: haproxy
@@ -1058,7 +1057,6 @@ output-drop-3:
     state: CRITICAL
     rule: firewall-refuses
     on: lb1
-  knownMiss: a fix changes lb2
 
 output-policy-6:
   topology: haproxy

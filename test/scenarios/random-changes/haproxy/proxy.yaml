@@ -219,7 +219,7 @@ bind:
     state: CRITICAL
     rule: service-down
     on: lb1
-  knownMiss: a fix changes lb2
+  knownMiss: "other changes: 1"
 
 mode:
   topology: haproxy
@@ -281,7 +281,7 @@ mode:
     state: CRITICAL
     rule: vrrp-value
     on: lb1
-  knownMiss: "other changes: 1; blames advert_int"
+  knownMiss: "other changes: 1"
 
 frontend:
   topology: haproxy
@@ -343,7 +343,7 @@ frontend:
     state: CRITICAL
     rule: keepalived-not-running
     on: lb1
-  knownMiss: "it calls the clients served; other changes: 1; a fix changes lb1"
+  knownMiss: "it calls the clients served; other changes: 1; only another change is reported"
 
 blog-example-com-2:
   topology: haproxy
@@ -396,7 +396,7 @@ blog-example-com-2:
   clients: fail
   expect:
     state: WARNING
-  knownMiss: "it calls the clients served; not named; other changes: 1; blames advert_int"
+  knownMiss: "it calls the clients served; not named; other changes: 1; only another change is reported"
 
 backend:
   topology: haproxy

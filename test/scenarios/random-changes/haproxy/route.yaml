@@ -45,7 +45,6 @@ no-route-default:
     state: CRITICAL
     rule: no-route-back
     on: lb1
-  knownMiss: blames vrrp_script
 
 no-route-default-2:
   topology: haproxy
@@ -625,7 +624,7 @@ new-route-2:
   clients: fail
   expect:
     state: WARNING
-  knownMiss: "it calls the clients served; not named; other changes: 1; blames check_haproxy; a fix changes lb2"
+  knownMiss: "it calls the clients served; not named; other changes: 1; only another change is reported"
 
 no-route-default-7:
   topology: haproxy
@@ -673,7 +672,6 @@ no-route-default-7:
     state: CRITICAL
     rule: no-route-back
     on: lb1
-  knownMiss: a fix changes lb2
 
 no-route-default-8:
   topology: haproxy

@@ -127,7 +127,6 @@ no-address-on-lo-2:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 no-address-on-lo-3:
   topology: nat
@@ -176,7 +175,6 @@ no-address-on-lo-3:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 no-address-on-lo-4:
   topology: nat

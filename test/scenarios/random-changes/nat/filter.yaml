@@ -129,7 +129,6 @@ forward-policy:
     state: CRITICAL
     rule: firewall
     on: lvs1
-  knownMiss: blames qdisc
 
 forward-drop:
   topology: nat
@@ -208,7 +207,6 @@ output-drop:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: blames qdisc; a fix changes lvs1; a fix changes lvs2
 
 forward-policy-2:
   topology: nat
@@ -440,7 +438,7 @@ output-reject-2:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: "other changes: 1; a fix changes lvs1; a fix changes lvs2"
+  knownMiss: "other changes: 1"
 
 output-ttl:
   topology: nat

@@ -199,7 +199,6 @@ method-dr:
     state: CRITICAL
     rule: forward-differs
     on: lvs1
-  knownMiss: blames qdisc; a fix changes lvs2
 
 service:
   topology: nat

@@ -93,7 +93,6 @@ protocol:
     state: CRITICAL
     rule: no-protocol
     on: lvs1
-  knownMiss: blames qdisc
 
 virtual-server:
   topology: nat
@@ -138,7 +137,7 @@ virtual-server:
     state: CRITICAL
     rule: refused
     on: 192.0.2.10
-  knownMiss: "other changes: 1; blames qdisc"
+  knownMiss: "other changes: 1"
 
 address:
   topology: nat
@@ -720,7 +719,7 @@ vrrp-instance-4:
     state: CRITICAL
     rule: vrrp-block-refused
     on: lvs1
-  knownMiss: "other changes: 1; a fix changes lvs2"
+  knownMiss: "other changes: 1"
 
 address-3:
   topology: nat
@@ -1041,7 +1040,6 @@ vrrp-instance-6:
     state: CRITICAL
     rule: vrrp-block-refused
     on: lvs1
-  knownMiss: a fix changes lvs2
 
 interface-4:
   topology: nat

@@ -141,7 +141,6 @@ root-2:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 location:
   topology: nat
@@ -297,7 +296,6 @@ root-3:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 root-4:
   topology: nat
@@ -349,7 +347,6 @@ root-4:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2
 
 root-5:
   topology: nat
@@ -406,7 +403,6 @@ root-5:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: a fix changes lvs1
 
 proxy-pass-3:
   topology: nat
@@ -501,4 +497,3 @@ proxy-pass-4:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: a fix changes lvs1; a fix changes lvs2

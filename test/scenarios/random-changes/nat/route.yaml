@@ -284,7 +284,6 @@ no-route-default-3:
     state: CRITICAL
     rule: gateway
     on: web1
-  knownMiss: a fix changes lvs1
 
 dead-route-2:
   topology: nat

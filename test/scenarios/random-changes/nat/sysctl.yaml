@@ -177,7 +177,7 @@ mcast-solicit:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: not named; blames qdisc; a fix changes lvs2
+  knownMiss: not named
 
 forwarding:
   topology: nat
@@ -736,7 +736,7 @@ mcast-solicit-3:
     state: CRITICAL
     rule: clients-unanswered
     on: lvs1
-  knownMiss: "other changes: 1; a fix changes lvs1; a fix changes lvs2"
+  knownMiss: "other changes: 1"
 
 forwarding-4:
   topology: nat

@@ -89,7 +89,6 @@ new-address-on-eth0-2:
     state: CRITICAL
     rule: clients-vanished
     on: 192.0.2.10
-  knownMiss: blames vrrp_script
 
 new-address-on-eth0-3:
   topology: nginx

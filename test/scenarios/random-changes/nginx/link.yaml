@@ -173,7 +173,7 @@ arp-2:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: not named; blames vrrp_script; a fix changes lb1; a fix changes lb2
+  knownMiss: not named
 
 arp-3:
   topology: nginx

@@ -84,7 +84,6 @@ neighbour-192-0-2-2:
     state: CRITICAL
     rule: no-route-back
     on: lb1
-  knownMiss: blames vrrp_script
 
 neighbour-192-0-2-3:
   topology: nginx
@@ -308,7 +307,6 @@ neighbour-192-0-2-7:
     state: CRITICAL
     rule: back-end-down
     on: lb1
-  knownMiss: blames vrrp_script
 
 neighbour-192-0-2-8:
   topology: nginx

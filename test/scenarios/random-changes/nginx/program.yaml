@@ -90,7 +90,7 @@ nginx-2:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: not named; blames vrrp_script; a fix changes lb1
+  knownMiss: not named
 
 nginx-3:
   topology: nginx

@@ -140,7 +140,6 @@ client-max-body-size-2:
     state: WARNING
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: a fix changes lb2
 
 ssl-certificate:
   topology: nginx
@@ -293,7 +292,7 @@ listen-2:
   expect:
     state: WARNING
     rule: port-not-monitored
-  knownMiss: it calls the clients served; a fix changes lb2
+  knownMiss: it calls the clients served; only another change is reported
 
 server-name:
   topology: nginx
@@ -440,7 +439,6 @@ client-max-body-size-3:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: a fix changes lb2
 
 location-2:
   topology: nginx
@@ -603,7 +601,6 @@ ssl-certificate-2:
     state: CRITICAL
     rule: website-failed
     on: 192.0.2.10
-  knownMiss: blames vrrp_script; a fix changes lb2
 
 client-max-body-size-4:
   topology: nginx
@@ -652,7 +649,6 @@ client-max-body-size-4:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: a fix changes lb2
 
 server-name-3:
   topology: nginx
@@ -706,7 +702,7 @@ server-name-3:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "it calls the clients served; not named; other changes: 1; blames vrrp_script"
+  knownMiss: "it calls the clients served; not named; other changes: 1; only another change is reported"
 
 location-3:
   topology: nginx
@@ -807,7 +803,6 @@ proxy-pass:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: blames vrrp_script
 
 proxy-pass-2:
   topology: nginx
@@ -909,7 +904,6 @@ client-max-body-size-5:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: a fix changes lb1
 
 listen-3:
   topology: nginx
@@ -1068,7 +1062,6 @@ client-max-body-size-6:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: a fix changes lb1
 
 listen-4:
   topology: nginx
@@ -1625,7 +1618,6 @@ client-max-body-size-8:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: a fix changes lb1
 
 return-4:
   topology: nginx

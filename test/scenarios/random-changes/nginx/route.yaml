@@ -139,7 +139,7 @@ no-route-192-0:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: not named; blames vrrp_script; a fix changes lb1
+  knownMiss: not named
 
 new-route:
   topology: nginx

@@ -135,7 +135,6 @@ ip-local-port-range-2:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: blames vrrp_script; a fix changes lb2
 
 mcast-solicit:
   topology: nginx
@@ -183,7 +182,6 @@ mcast-solicit:
     state: CRITICAL
     rule: no-back-end
     on: lb1
-  knownMiss: blames vrrp_script
 
 ip-local-port-range-3:
   topology: nginx
@@ -238,7 +236,6 @@ ip-local-port-range-3:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: blames vrrp_script
 
 tcp-notsent-lowat-2:
   topology: nginx

@@ -1,5 +1,6 @@
 /** Detects that a rule blames a setting with which the cluster has worked. The fix of that rule would change healthy hosts. */
 
+import { findRule } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
@@ -36,10 +37,12 @@ export function hasWorkedWithSameSettings(
   if (good === undefined || !canCompare(path)) return false
   // A failover brings other settings into play.
   if (context.directors.some(({ name }) => hasTakenOver(name, good, context))) return false
-  const isBlamed = ({ kind }: Pick<SectionDifference, 'kind'>): boolean => path.blamed.includes(kind)
+  const { sysctl = '' } = findRule(fault.cause.check, fault.cause.rule) ?? {}
+  const isBlamed = ({ kind, name }: SectionDifference): boolean =>
+    path.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(sysctl))
   const isSame = ({ host }: Problem): boolean =>
     isCoveredByJournal(host, good, context) &&
-    !context.settings.listUncovered(host, good.time).some(isBlamed) &&
+    !context.settings.listUncovered(host, good.time).some(({ kind }) => path.blamed.includes(kind)) &&
     !changes.some(change => change.hosts.includes(host) && isBlamed(change))
   const hasNewDemand: boolean = changes.some(
     change =>

@@ -36,7 +36,7 @@ export function matchPackets(
   if (isLoopback && isOnDirector)
     return endpoints.some(({ host = '' }) => loopback.test(host)) ? 'failing' : 'unlikely'
   const matches: PacketMatch[] = [
-    matchPorts(setting, isOnDirector, path),
+    matchPorts(setting, isOnDirector, path, context),
     matchAddress(name.startsWith('route ') ? name : setting, isOnDirector, path, context),
   ]
   return (['others', 'unlikely', 'failing'] as const).find(each => matches.includes(each))
@@ -63,12 +63,25 @@ function matchPorts(
   rule: string,
   isOnDirector: boolean,
   { services, endpoints, defect, isOfElection }: FaultPath,
+  { directors }: FaultContext,
 ): PacketMatch {
   const [, side, list] = /\b([ds])ports? ([\d,:-]+)(?: |$)/.exec(rule) ?? []
   if (list === undefined) return undefined
   const isOutgoing: boolean = (side === 'd' ? / (?:output|postrouting) /i : / (?:input|prerouting) /i).test(
     rule,
   )
+  // Nobody knows which ports the application of a real server needs.
+  if (isOutgoing && !isOnDirector) return undefined
+  // A proxy only accepts connections on the ports of its services.
+  const isIncoming: boolean = !isOutgoing && / (?:input|output|prerouting|postrouting) /i.test(rule)
+  const hasLocalTarget: boolean = endpoints.some(
+    ({ host = '' }) =>
+      loopback.test(host) ||
+      directors.some(({ name, addresses }) => name === host || addresses.includes(host)),
+  )
+  // A range may contain the ports at which the responses of the backends arrive.
+  if (isIncoming && isOnDirector && defect === 'way' && !hasLocalTarget)
+    return /[:-]/.test(list) ? undefined : 'others'
   const targets = isOutgoing || defect !== undefined ? endpoints : [...services, ...endpoints]
   const isHit: boolean = list
     .split(',')
@@ -94,6 +107,9 @@ function matchAddress(
     return isOnDirector || !/^(?:permanent neighbour|route [\d.]+$)/.test(setting) ? 'failing' : 'unlikely'
   if (services.some(({ vip }) => isNamed(vip)) && defect === undefined) return 'failing'
   const hosts = [...directors, ...realServers].filter(({ addresses }) => addresses.some(isNamed))
+  // The destination of an incoming packet is an address of this host, or that of VRRP.
+  const isForStranger: boolean = hosts.length === 0 && / input rule .*(?:-d|daddr) (?!224\.)/i.test(setting)
+  if (isForStranger && isOnDirector) return 'others'
   if (endpoints.length === 0 || isOfElection) return undefined
   if (hosts.length > 0) return hosts.some(({ name }) => path.hosts.has(name)) ? undefined : 'unlikely'
   // Any other address may be that of a client, or of a back end with a name.

@@ -1,6 +1,6 @@
 /** Rates how well a setting can explain a fault. The rating only selects facts to show, and proves nothing. */
 
-import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
+import { findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import type { OnHosts } from '../../settings/changes.ts'
@@ -52,6 +52,8 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
     [packets === 'others' || packets === 'unlikely', -5],
     [kind === 'proxy' && path.isAnswered && path.defect === undefined, 1],
     [takesAddress(difference, context), 4],
+    // A mark only acts through another setting.
+    [kind === 'filter' && /-j (?:CONN)?MARK\b|\bmark set\b/.test(difference.after ?? ''), -2],
     // Most sysctls only tune.
     [kind === 'sysctl', -1],
     // A setting for all packets would hit the other back ends too, and one of a single director would spare the others.
@@ -69,7 +71,7 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
     // Another director reaches the back ends with this setting.
     [isOfBackend && isOn(new Set(fault.cause.values.witnesses?.split(' '))), -4],
     // A director treats all servers of a pool alike, unless a setting names one.
-    [fault.cause.traffic !== undefined && path.siblings.size > 0 && isOnDirector && !isAimed, -4],
+    [Boolean(fault.cause.traffic?.outliers.length) && isOnDirector && !isAimed, -4],
     // Other real servers work with this setting, or behind this director.
     [isOn(path.siblings) || (isOnDirector && path.siblings.size > 0 && !isOn(path.failing)), -2],
   ]
@@ -98,6 +100,7 @@ export function isBlamed(
   if (isWeak || !hosts.some(host => (kind === 'certificate' ? path.hosts : path.failing).has(host)))
     return false
   if (isMistakeInFile(check, rule)) return kind === 'keepalived' && !fault.isUnproven
+  if (kind === 'sysctl' && !name.includes(findRule(check, rule)?.sysctl ?? '')) return false
   if (kind === 'program' && name === 'max open files')
     return path.blamed.includes(kind) && findChangeSeverity(difference) !== 'mild'
   return path.blamed.includes(kind) && !isUnrelatedSetting(difference, path)
@@ -136,7 +139,7 @@ function fitsSymptom(
   if ((area === 'balancing' || area === 'requests') && fault.cause.place === 'VIP') return false
   switch (area) {
     case 'election':
-      return isOfElection || services.length === 0
+      return isOfElection || services.length === 0 || (isDrastic && !isAnswered && defect === undefined)
     case 'balancing':
       return defect === undefined && !isAnswered
     case 'requests':
