@@ -4,6 +4,7 @@ import {
   flag,
   type Given,
   type IneffectiveOptions,
+  inSection,
   many,
   type OptionValueType,
   parseRange,
@@ -106,95 +107,87 @@ export const driftOptions = {
     section: 'Configuration',
     since: '0.13.0',
   }),
-  table: single(tableFile, {
-    help: 'Read a saved table instead of the kernel: a copy of /proc/net/ip_vs, or the output of ipvsadm -Sn or -Ln.',
-    section: 'IPVS table',
-    main: true,
+  ...inSection('IPVS table', {
+    table: single(tableFile, {
+      help: 'Read a saved table instead of the kernel: a copy of /proc/net/ip_vs, or the output of ipvsadm -Sn or -Ln.',
+      main: true,
+    }),
+    ipvsadm: flag({
+      help: 'Run ipvsadm with sudo, for the settings that /proc/net/ip_vs lacks, such as tunnel types and thresholds. As root, the check runs it anyway.',
+    }),
+    'pid-file': single(pidFile, {
+      help: 'Pid file of keepalived. The check reads the table of its network namespace. Default: its usual pid files in /run, then all processes.',
+    }),
   }),
-  ipvsadm: flag({
-    help: 'Run ipvsadm with sudo, for the settings that /proc/net/ip_vs lacks, such as tunnel types and thresholds. As root, the check runs it anyway.',
-    section: 'IPVS table',
+  ...inSection('Health checks', {
+    'no-health-checks': flag({
+      help: 'Do not connect to real servers. By default the check repeats the health checks of those that are down, and of a few others.',
+      since: '0.2.0',
+    }),
+    'run-scripts': flag({
+      help: 'Run the programs of MISC_CHECK, too, for real servers that are down.',
+      since: '0.2.0',
+    }),
   }),
-  'pid-file': single(pidFile, {
-    help: 'Pid file of keepalived. The check reads the table of its network namespace. Default: its usual pid files in /run, then all processes.',
-    section: 'IPVS table',
+  ...inSection('Thresholds', {
+    warning: withDefault(serverShare('100:'), '100:', {
+      short: 'w',
+      help: 'WARNING if the share of real servers that are up is outside this range, for any virtual server.',
+      main: true,
+    }),
+    critical: single(serverShare('50:'), {
+      short: 'c',
+      help: 'CRITICAL if this share is outside this range. Without any usable real server it is always CRITICAL.',
+      main: true,
+    }),
+    'up-warning': single(serverCount('3:'), {
+      help: 'WARNING if the number of real servers that are up is outside this range, for any virtual server. It replaces the default of -w.',
+      since: '0.13.0',
+    }),
+    'up-critical': single(serverCount('2:'), {
+      help: 'CRITICAL if this number is outside this range.',
+      since: '0.13.0',
+    }),
+    'connections-warning': single(range('', '5000'), {
+      help: 'WARNING if the open connections or UDP flows of a virtual server are outside this range. A standby has no lower threshold.',
+      since: '0.13.0',
+    }),
+    'connections-critical': single(range('', '8000'), {
+      help: 'CRITICAL if they are outside this range.',
+      since: '0.13.0',
+    }),
+    'server-connections-warning': single(range('', '1000'), {
+      help: 'WARNING if those of a real server are outside this range. With weight 0, it has no lower threshold.',
+      since: '0.13.0',
+    }),
+    'server-connections-critical': single(range('', '2000'), {
+      help: 'CRITICAL if they are outside this range.',
+      since: '0.13.0',
+    }),
   }),
-  'no-health-checks': flag({
-    help: 'Do not connect to real servers. By default the check repeats the health checks of those that are down, and of a few others.',
-    section: 'Health checks',
-    since: '0.2.0',
+  ...inSection('Selection', {
+    'virtual-server': many(serviceFilter, {
+      help: 'Check only these virtual servers. Also takes a network, or fwmark:MARK. Repeatable.',
+      main: true,
+    }),
+    ignore: many(serviceFilter, {
+      help: 'Skip these virtual servers. Also takes a network such as 198.51.100.0/24, or fwmark:MARK. Repeatable.',
+      main: true,
+    }),
   }),
-  'run-scripts': flag({
-    help: 'Run the programs of MISC_CHECK, too, for real servers that are down.',
-    section: 'Health checks',
-    since: '0.2.0',
-  }),
-  warning: withDefault(serverShare('100:'), '100:', {
-    short: 'w',
-    help: 'WARNING if the share of real servers that are up is outside this range, for any virtual server.',
-    section: 'Thresholds',
-    main: true,
-  }),
-  critical: single(serverShare('50:'), {
-    short: 'c',
-    help: 'CRITICAL if this share is outside this range. Without any usable real server it is always CRITICAL.',
-    section: 'Thresholds',
-    main: true,
-  }),
-  'up-warning': single(serverCount('3:'), {
-    help: 'WARNING if the number of real servers that are up is outside this range, for any virtual server. It replaces the default of -w.',
-    section: 'Thresholds',
-    since: '0.13.0',
-  }),
-  'up-critical': single(serverCount('2:'), {
-    help: 'CRITICAL if this number is outside this range.',
-    section: 'Thresholds',
-    since: '0.13.0',
-  }),
-  'connections-warning': single(range('', '5000'), {
-    help: 'WARNING if the open connections or UDP flows of a virtual server are outside this range. A standby has no lower threshold.',
-    section: 'Thresholds',
-    since: '0.13.0',
-  }),
-  'connections-critical': single(range('', '8000'), {
-    help: 'CRITICAL if they are outside this range.',
-    section: 'Thresholds',
-    since: '0.13.0',
-  }),
-  'server-connections-warning': single(range('', '1000'), {
-    help: 'WARNING if those of a real server are outside this range. With weight 0, it has no lower threshold.',
-    section: 'Thresholds',
-    since: '0.13.0',
-  }),
-  'server-connections-critical': single(range('', '2000'), {
-    help: 'CRITICAL if they are outside this range.',
-    section: 'Thresholds',
-    since: '0.13.0',
-  }),
-  'virtual-server': many(serviceFilter, {
-    help: 'Check only these virtual servers. Also takes a network, or fwmark:MARK. Repeatable.',
-    section: 'Selection',
-    main: true,
-  }),
-  ignore: many(serviceFilter, {
-    help: 'Skip these virtual servers. Also takes a network such as 198.51.100.0/24, or fwmark:MARK. Repeatable.',
-    section: 'Selection',
-    main: true,
-  }),
-  'per-service': flag({
-    help: 'Add performance data for each virtual server: the share of real servers that are up, and its connections.',
-    section: 'Output',
-    main: true,
-  }),
-  'per-real-server': flag({
-    help: 'Add performance data for each real server: its weight and its connections.',
-    section: 'Output',
-    since: '0.13.0',
-  }),
-  counters: flag({
-    help: 'Add the counters of packets and bytes. Those of each virtual server or real server need root or --ipvsadm.',
-    section: 'Output',
-    since: '0.13.0',
+  ...inSection('Output', {
+    'per-service': flag({
+      help: 'Add performance data for each virtual server: the share of real servers that are up, and its connections.',
+      main: true,
+    }),
+    'per-real-server': flag({
+      help: 'Add performance data for each real server: its weight and its connections.',
+      since: '0.13.0',
+    }),
+    counters: flag({
+      help: 'Add the counters of packets and bytes. Those of each virtual server or real server need root or --ipvsadm.',
+      since: '0.13.0',
+    }),
   }),
 } as const
 

@@ -2,6 +2,7 @@ import {
   file,
   flag,
   type Given,
+  inSection,
   many,
   type OptionValueType,
   parseRange,
@@ -62,44 +63,42 @@ export const configOptions = {
     main: true,
   }),
   'config-id': configIdOption('Configuration', 'i'),
-  'keepalived-version': single(keepalivedVersion, {
-    help: `Version of keepalived that will read the file. Default: the running or installed one. Without keepalived or with --copy: ${newestVersion}.`,
-    section: 'Configuration',
-    main: true,
+  ...inSection('Configuration', {
+    'keepalived-version': single(keepalivedVersion, {
+      help: `Version of keepalived that will read the file. Default: the running or installed one. Without keepalived or with --copy: ${newestVersion}.`,
+      main: true,
+    }),
+    copy: flag({
+      help: 'The file belongs to another host: do not look for its scripts, users, interfaces and addresses on this one.',
+      main: true,
+    }),
+    'keepalived-test': flag({
+      help: 'Run keepalived -t of this host too, and show what only keepalived reports.',
+      main: true,
+    }),
   }),
-  copy: flag({
-    help: 'The file belongs to another host: do not look for its scripts, users, interfaces and addresses on this one.',
-    section: 'Configuration',
-    main: true,
+  ...inSection('The other director', {
+    peer: single(peerFile, {
+      help: "A copy of the other director's keepalived.conf. Reports settings that must be equal but differ, and settings that must differ but are equal.",
+      main: true,
+    }),
+    'peer-id': single(configId, {
+      help: 'Id of the other director, if its file has lines with @ID.',
+    }),
+    preference: many(text('NAME', 'chk_disk'), {
+      help: 'The weight of this tracker is only a preference: its failure need not move a VIP. Repeatable.',
+      since: '0.9.0',
+    }),
   }),
-  'keepalived-test': flag({
-    help: 'Run keepalived -t of this host too, and show what only keepalived reports.',
-    section: 'Configuration',
-    main: true,
-  }),
-  peer: single(peerFile, {
-    help: "A copy of the other director's keepalived.conf. Reports settings that must be equal but differ, and settings that must differ but are equal.",
-    section: 'The other director',
-    main: true,
-  }),
-  'peer-id': single(configId, {
-    help: 'Id of the other director, if its file has lines with @ID.',
-    section: 'The other director',
-  }),
-  preference: many(text('NAME', 'chk_disk'), {
-    help: 'The weight of this tracker is only a preference: its failure need not move a VIP. Repeatable.',
-    section: 'The other director',
-    since: '0.9.0',
-  }),
-  backup: single(backupPath, {
-    help: 'A backup that must be identical to the file, or a directory with backups of the file and its includes.',
-    section: 'Backup',
-    main: true,
-  }),
-  'backup-age': single(ageRange, {
-    help: 'WARNING if the backup is older: 7 means 7 days, 26h means 26 hours.',
-    section: 'Backup',
-    main: true,
+  ...inSection('Backup', {
+    backup: single(backupPath, {
+      help: 'A backup that must be identical to the file, or a directory with backups of the file and its includes.',
+      main: true,
+    }),
+    'backup-age': single(ageRange, {
+      help: 'WARNING if the backup is older: 7 means 7 days, 26h means 26 hours.',
+      main: true,
+    }),
   }),
 } as const
 

@@ -4,6 +4,7 @@ import {
   flag,
   type Given,
   type IneffectiveOptions,
+  inSection,
   many,
   type Option,
   type OptionValueType,
@@ -51,7 +52,6 @@ const expectedRole: OptionValueType<ExpectedRole> = {
 const logFile: OptionValueType<string> = { ...file, example: '/var/log/keepalived.log' }
 const onDirector = 'On the director'
 const fromMonitor = 'From the monitoring host'
-const thresholds = 'Thresholds'
 
 /** Defaults that are not in the table of options: there, a default would count as given together with -H. */
 export const directorDefaults = {
@@ -99,59 +99,54 @@ export const directorOptions = {
     help: 'How long keepalived may take to load a changed keepalived.conf. Default: 5m.',
     section: onDirector,
   }),
-  log: single(logFile, {
-    help: 'Read this log file instead of the journal or the usual files of syslog.',
-    section: 'Log',
-    main: true,
+  ...inSection('Log', {
+    log: single(logFile, {
+      help: 'Read this log file instead of the journal or the usual files of syslog.',
+      main: true,
+    }),
+    'no-log': flag({ help: 'Ignore the log.' }),
   }),
-  'no-log': flag({ help: 'Ignore the log.', section: 'Log' }),
-  'errors-warning': single(range('', '0'), {
-    help: 'WARNING if the number of errors in the log is outside this range. Default: 0.',
-    section: thresholds,
-    main: true,
+  ...inSection('Thresholds', {
+    'errors-warning': single(range('', '0'), {
+      help: 'WARNING if the number of errors in the log is outside this range. Default: 0.',
+      main: true,
+    }),
+    'errors-critical': single(range('', '10'), {
+      help: 'CRITICAL if it is outside this range. Default: CRITICAL if an error means an outage.',
+    }),
+    'transitions-warning': single(range('', '4'), {
+      help: 'WARNING if the number of role changes of an instance is outside this range. Default: 4.',
+      main: true,
+    }),
+    'transitions-critical': single(range('', '20'), {
+      help: 'CRITICAL if it is outside this range.',
+    }),
+    'conntrack-warning': single(percentRange(`${conntrackLimits.warning}`), {
+      help: 'WARNING if the connection tracking table is fuller than this, in percent. Default: 80.',
+    }),
+    'conntrack-critical': single(percentRange(`${conntrackLimits.critical}`), {
+      help: 'CRITICAL if it is fuller than this. Default: 95.',
+    }),
   }),
-  'errors-critical': single(range('', '10'), {
-    help: 'CRITICAL if it is outside this range. Default: CRITICAL if an error means an outage.',
-    section: thresholds,
-  }),
-  'transitions-warning': single(range('', '4'), {
-    help: 'WARNING if the number of role changes of an instance is outside this range. Default: 4.',
-    section: thresholds,
-    main: true,
-  }),
-  'transitions-critical': single(range('', '20'), {
-    help: 'CRITICAL if it is outside this range.',
-    section: thresholds,
-  }),
-  'conntrack-warning': single(percentRange(`${conntrackLimits.warning}`), {
-    help: 'WARNING if the connection tracking table is fuller than this, in percent. Default: 80.',
-    section: thresholds,
-  }),
-  'conntrack-critical': single(percentRange(`${conntrackLimits.critical}`), {
-    help: 'CRITICAL if it is fuller than this. Default: 95.',
-    section: thresholds,
-  }),
-  hostname: single(host, {
-    short: 'H',
-    help: 'Host check: test from here whether this director answers ping and on a TCP port.',
-    section: fromMonitor,
-    main: true,
-  }),
-  port: single(port, {
-    short: 'p',
-    help: 'The TCP port on which the director answers, for example 5666 for NRPE. Default: 22.',
-    section: fromMonitor,
-    main: true,
-  }),
-  nrpe: flag({
-    help: 'An NRPE agent uses this port: ask for its version, so that it does not log an error. Default for port 5666.',
-    section: fromMonitor,
-    since: '0.2.0',
-  }),
-  'ping-first': flag({
-    help: 'Connect to the port only if ping gets no answer. Its server then logs nothing, but a closed port goes unnoticed.',
-    section: fromMonitor,
-    since: '0.11.0',
+  ...inSection(fromMonitor, {
+    hostname: single(host, {
+      short: 'H',
+      help: 'Host check: test from here whether this director answers ping and on a TCP port.',
+      main: true,
+    }),
+    port: single(port, {
+      short: 'p',
+      help: 'The TCP port on which the director answers, for example 5666 for NRPE. Default: 22.',
+      main: true,
+    }),
+    nrpe: flag({
+      help: 'An NRPE agent uses this port: ask for its version, so that it does not log an error. Default for port 5666.',
+      since: '0.2.0',
+    }),
+    'ping-first': flag({
+      help: 'Connect to the port only if ping gets no answer. Its server then logs nothing, but a closed port goes unnoticed.',
+      since: '0.11.0',
+    }),
   }),
 } as const
 

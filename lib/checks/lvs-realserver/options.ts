@@ -4,6 +4,7 @@ import {
   flag,
   type Given,
   type IneffectiveOptions,
+  inSection,
   integer,
   many,
   type OptionValueType,
@@ -85,84 +86,79 @@ const localOptions = {
     here,
     "Take VIPs and ports from this copy of the directors' keepalived.conf. The check uses the entries with an address of this host.",
   ),
-  method: single(choice('DR', 'NAT', 'TUN'), {
-    help: 'How the directors forward to the VIPs of --vip. Default: DR. With --config, the file contains the method.',
-    section: here,
-    main: true,
-  }),
-  gateway: many(address, {
-    help: 'NAT: the address of the active director to which answers must return, unless the directors use SNAT. Default: the VIPs of --config in the network of this host.',
-    section: here,
-    main: true,
-  }),
-  interface: many(interfaceName, {
-    help: 'An interface that leads to the directors. Default: the interfaces in the network of a VIP or of the real server.',
-    section: here,
-  }),
-  'local-service': many(vipWithPort, {
-    help: 'On a director: a service that it serves itself, for example with HAProxy. Add /udp for UDP. Without the VIP, a problem is a WARNING. --config names its own keepalived.conf.',
-    section: here,
-    since: '0.7.0',
-  }),
-  'unused-pool': many(text('POOL', 'old-shop'), {
-    help: 'With --local-service: no client uses this pool of HAProxy or nginx, so it needs no backend. Repeatable.',
-    section: here,
-    since: '0.12.0',
+  ...inSection(here, {
+    method: single(choice('DR', 'NAT', 'TUN'), {
+      help: 'How the directors forward to the VIPs of --vip. Default: DR. With --config, the file contains the method.',
+      main: true,
+    }),
+    gateway: many(address, {
+      help: 'NAT: the address of the active director to which answers must return, unless the directors use SNAT. Default: the VIPs of --config in the network of this host.',
+      main: true,
+    }),
+    interface: many(interfaceName, {
+      help: 'An interface that leads to the directors. Default: the interfaces in the network of a VIP or of the real server.',
+    }),
+    'local-service': many(vipWithPort, {
+      help: 'On a director: a service that it serves itself, for example with HAProxy. Add /udp for UDP. Without the VIP, a problem is a WARNING. --config names its own keepalived.conf.',
+      since: '0.7.0',
+    }),
+    'unused-pool': many(text('POOL', 'old-shop'), {
+      help: 'With --local-service: no client uses this pool of HAProxy or nginx, so it needs no backend. Repeatable.',
+      since: '0.12.0',
+    }),
   }),
   firewall: firewallOption(here),
-  'vip-script': single(
-    { ...file, example: '/etc/init.d/lvs_real' },
-    {
-      help: 'The script that adds the VIPs to this host. It must be able to run: mode, first line and line ends. The check does not run it.',
-      section: script,
+  ...inSection(script, {
+    'vip-script': single(
+      { ...file, example: '/etc/init.d/lvs_real' },
+      {
+        help: 'The script that adds the VIPs to this host. It must be able to run: mode, first line and line ends. The check does not run it.',
+        since: '0.9.0',
+      },
+    ),
+    backup: single(
+      { ...configOptions.backup.kind, example: '/var/backups/lvs_real' },
+      {
+        help: 'A backup that must be identical to the script, or a directory with such a backup.',
+        since: '0.9.0',
+      },
+    ),
+    'backup-age': single(configOptions['backup-age'].kind, {
+      help: configOptions['backup-age'].help,
       since: '0.9.0',
-    },
-  ),
-  backup: single(
-    { ...configOptions.backup.kind, example: '/var/backups/lvs_real' },
-    {
-      help: 'A backup that must be identical to the script, or a directory with such a backup.',
-      section: script,
-      since: '0.9.0',
-    },
-  ),
-  'backup-age': single(configOptions['backup-age'].kind, {
-    help: configOptions['backup-age'].help,
-    section: script,
-    since: '0.9.0',
+    }),
   }),
-  warning: single(loadRanges, {
-    short: 'w',
-    help: 'WARNING if the load average per core over 1, 5 and 15 minutes is outside these ranges.',
-    section: 'Thresholds',
-    main: true,
-  }),
-  critical: single(loadRanges, {
-    short: 'c',
-    help: 'CRITICAL if the load average per core is outside these ranges.',
-    section: 'Thresholds',
-    main: true,
+  ...inSection('Thresholds', {
+    warning: single(loadRanges, {
+      short: 'w',
+      help: 'WARNING if the load average per core over 1, 5 and 15 minutes is outside these ranges.',
+      main: true,
+    }),
+    critical: single(loadRanges, {
+      short: 'c',
+      help: 'CRITICAL if the load average per core is outside these ranges.',
+      main: true,
+    }),
   }),
 } as const
 
 /** Options for the HTTP request of -u, which only the monitoring host sends. */
 const pageOptions = {
-  vhost: single(host, {
-    help: 'Name for the Host header, SNI and the certificate. Default: the value of -H.',
-    section: remote,
+  ...inSection(remote, {
+    vhost: single(host, {
+      help: 'Name for the Host header, SNI and the certificate. Default: the value of -H.',
+    }),
+    expect: single(statusTexts, {
+      short: 'e',
+      help: 'One of these texts must be in the status line. Default: any status below 400.',
+    }),
+    string: many(text('TEXT', 'welcome'), {
+      short: 's',
+      help: 'The page must contain this text.',
+    }),
+    ssl: flag({ short: 'S', help: 'Use HTTPS.', main: true }),
+    'no-verify': flag({ help: 'Accept any certificate.' }),
   }),
-  expect: single(statusTexts, {
-    short: 'e',
-    help: 'One of these texts must be in the status line. Default: any status below 400.',
-    section: remote,
-  }),
-  string: many(text('TEXT', 'welcome'), {
-    short: 's',
-    help: 'The page must contain this text.',
-    section: remote,
-  }),
-  ssl: flag({ short: 'S', help: 'Use HTTPS.', section: remote, main: true }),
-  'no-verify': flag({ help: 'Accept any certificate.', section: remote }),
 } as const
 
 export const realServerOptions = {

@@ -2,6 +2,7 @@ import {
   chosenFamily,
   type Given,
   type IneffectiveOptions,
+  inSection,
   integer,
   many,
   type OptionValueType,
@@ -66,15 +67,15 @@ const program: OptionValueType<string> = {
 }
 
 export const conflictOptions = {
-  hostname: many(vip, {
-    short: 'H',
-    help: 'A VIP, with or without -H. Repeatable.',
-    section: 'Target',
-    main: true,
-  }),
-  config: single(configFile, {
-    help: 'Check all VIPs of this keepalived.conf, or of a copy. Its real servers and unicast peers are known by their addresses.',
-    section: 'Target',
+  ...inSection('Target', {
+    hostname: many(vip, {
+      short: 'H',
+      help: 'A VIP, with or without -H. Repeatable.',
+      main: true,
+    }),
+    config: single(configFile, {
+      help: 'Check all VIPs of this keepalived.conf, or of a copy. Its real servers and unicast peers are known by their addresses.',
+    }),
   }),
   'config-id': configIdOption('Target'),
   'keepalived-version': keepalivedVersionOption('Target'),
@@ -88,43 +89,39 @@ export const conflictOptions = {
     section: 'Target',
     main: true,
   }),
-  director: many(namedHost, {
-    help: 'A director, with its MAC or its own address (not a VIP). Repeatable.',
-    section: 'Known hosts',
-    main: true,
+  ...inSection('Known hosts', {
+    director: many(namedHost, {
+      help: 'A director, with its MAC or its own address (not a VIP). Repeatable.',
+      main: true,
+    }),
+    realserver: many(namedHost, {
+      help: 'A real server, with its MAC or its own address. Not needed with --config. Repeatable.',
+      main: true,
+    }),
+    owner: single(hostName, {
+      help: 'Name of the director that should hold the VIPs.',
+      main: true,
+    }),
+    peer: single(configFile, {
+      help: 'The keepalived.conf of the other director, for its name (router_id) and its address (unicast_src_ip).',
+    }),
+    neighbour: many(configFile, {
+      help: 'The keepalived.conf of another cluster in this network. Each cluster needs its own VRIDs. Repeatable.',
+    }),
   }),
-  realserver: many(namedHost, {
-    help: 'A real server, with its MAC or its own address. Not needed with --config. Repeatable.',
-    section: 'Known hosts',
-    main: true,
+  ...inSection('Requests', {
+    count: withDefault(integer(3, 20, 'N', 'a number of requests'), `${usualCount}`, {
+      help: 'Requests for each VIP, one per second. They are broadcasts, so that every host with the VIP answers.',
+    }),
+    listen: single(integer(1, 600, 'SECONDS', 'a time in seconds'), {
+      help: 'Also listen for VRRP adverts, with tcpdump. Finds two MASTERs, no MASTER, and a VRID that two clusters use.',
+      main: true,
+    }),
+    arping: withDefault(program, 'arping', {
+      help: 'The arping to use: that of iputils, Thomas Habets or BusyBox. With any other, the check sends no ARP requests.',
+    }),
+    ndisc6: withDefault(program, 'ndisc6', { help: 'The ndisc6 to use.' }),
   }),
-  owner: single(hostName, {
-    help: 'Name of the director that should hold the VIPs.',
-    section: 'Known hosts',
-    main: true,
-  }),
-  peer: single(configFile, {
-    help: 'The keepalived.conf of the other director, for its name (router_id) and its address (unicast_src_ip).',
-    section: 'Known hosts',
-  }),
-  neighbour: many(configFile, {
-    help: 'The keepalived.conf of another cluster in this network. Each cluster needs its own VRIDs. Repeatable.',
-    section: 'Known hosts',
-  }),
-  count: withDefault(integer(3, 20, 'N', 'a number of requests'), `${usualCount}`, {
-    help: 'Requests for each VIP, one per second. They are broadcasts, so that every host with the VIP answers.',
-    section: 'Requests',
-  }),
-  listen: single(integer(1, 600, 'SECONDS', 'a time in seconds'), {
-    help: 'Also listen for VRRP adverts, with tcpdump. Finds two MASTERs, no MASTER, and a VRID that two clusters use.',
-    section: 'Requests',
-    main: true,
-  }),
-  arping: withDefault(program, 'arping', {
-    help: 'The arping to use: that of iputils, Thomas Habets or BusyBox. With any other, the check sends no ARP requests.',
-    section: 'Requests',
-  }),
-  ndisc6: withDefault(program, 'ndisc6', { help: 'The ndisc6 to use.', section: 'Requests' }),
 } as const
 
 export type ConflictOptions = Given<typeof conflictOptions>

@@ -1,4 +1,13 @@
-import { flag, type Given, type IneffectiveOptions, integer, many, single, withDefault } from '@lvs/plugin'
+import {
+  flag,
+  type Given,
+  type IneffectiveOptions,
+  inSection,
+  integer,
+  many,
+  single,
+  withDefault,
+} from '@lvs/plugin'
 import { count } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { host } from '#runtime/address-kinds.ts'
@@ -30,86 +39,79 @@ export const pingOptions = {
     'Target',
     "Ping all VIPs of this keepalived.conf, or of a copy of the director's file.",
   ),
-  warning: withDefault(limits(usualLimits.warning), '200,40%', {
-    short: 'w',
-    help: 'WARNING if the round trip time or the packet loss is at least this high. The time is in ms unless it ends in us or s.',
-    lastWins: true,
-    section: 'Thresholds',
-    main: true,
+  ...inSection('Thresholds', {
+    warning: withDefault(limits(usualLimits.warning), '200,40%', {
+      short: 'w',
+      help: 'WARNING if the round trip time or the packet loss is at least this high. The time is in ms unless it ends in us or s.',
+      lastWins: true,
+      main: true,
+    }),
+    critical: withDefault(limits(usualLimits.critical), '500,80%', {
+      short: 'c',
+      help: 'CRITICAL if the round trip time or the packet loss is at least this high.',
+      lastWins: true,
+      main: true,
+    }),
+    'min-alive': single(integer(1, 100_000, 'N', 'a number of targets'), {
+      short: 'm',
+      help: 'The state is OK if this many targets are OK. Default: all of them.',
+      lastWins: true,
+      since: '0.10.0',
+    }),
   }),
-  critical: withDefault(limits(usualLimits.critical), '500,80%', {
-    short: 'c',
-    help: 'CRITICAL if the round trip time or the packet loss is at least this high.',
-    lastWins: true,
-    section: 'Thresholds',
-    main: true,
+  ...inSection('Packets', {
+    packets: single(packetCount, {
+      short: 'p',
+      help: `Packets to send to each target. Default: ${usualPackets}.`,
+      lastWins: true,
+      main: true,
+    }),
+    number: single(packetCount, {
+      short: 'n',
+      help: 'The same as -p, with the letter of check_icmp.',
+      lastWins: true,
+    }),
+    interval: withDefault(interval, '0.2', {
+      short: 'i',
+      help: 'Time between two packets, in seconds unless it ends in us or ms. A number above 60 means ms. Older versions of ping allow less than 0.2 s only to root.',
+      lastWins: true,
+      main: true,
+    }),
+    size: single(sizeOrSource, {
+      short: 's',
+      help: `Data bytes in a packet. With fewer than 16, ping cannot measure the time. An address or an interface means --source, as in check_icmp. Default: ${usualBytes}.`,
+    }),
+    bytes: single(dataBytes, {
+      short: 'b',
+      help: 'The same as -s BYTES, with the letter of check_icmp.',
+      lastWins: true,
+      since: '0.10.0',
+    }),
+    ttl: single(integer(1, 255, 'HOPS', 'a number of hops'), {
+      short: 'l',
+      help: 'Time to live: how many routers a packet may pass.',
+      lastWins: true,
+    }),
+    source: single(source, {
+      help: 'Source address or interface of this host.',
+      main: true,
+    }),
+    'target-interval': single(maxPause, {
+      short: 'I',
+      help: 'For compatibility with check_icmp: the longest pause between two targets. The check makes none.',
+      since: '0.10.0',
+    }),
   }),
-  'min-alive': single(integer(1, 100_000, 'N', 'a number of targets'), {
-    short: 'm',
-    help: 'The state is OK if this many targets are OK. Default: all of them.',
-    lastWins: true,
-    section: 'Thresholds',
-    since: '0.10.0',
-  }),
-  packets: single(packetCount, {
-    short: 'p',
-    help: `Packets to send to each target. Default: ${usualPackets}.`,
-    lastWins: true,
-    section: 'Packets',
-    main: true,
-  }),
-  number: single(packetCount, {
-    short: 'n',
-    help: 'The same as -p, with the letter of check_icmp.',
-    lastWins: true,
-    section: 'Packets',
-  }),
-  interval: withDefault(interval, '0.2', {
-    short: 'i',
-    help: 'Time between two packets, in seconds unless it ends in us or ms. A number above 60 means ms. Older versions of ping allow less than 0.2 s only to root.',
-    lastWins: true,
-    section: 'Packets',
-    main: true,
-  }),
-  size: single(sizeOrSource, {
-    short: 's',
-    help: `Data bytes in a packet. With fewer than 16, ping cannot measure the time. An address or an interface means --source, as in check_icmp. Default: ${usualBytes}.`,
-    section: 'Packets',
-  }),
-  bytes: single(dataBytes, {
-    short: 'b',
-    help: 'The same as -s BYTES, with the letter of check_icmp.',
-    lastWins: true,
-    section: 'Packets',
-    since: '0.10.0',
-  }),
-  ttl: single(integer(1, 255, 'HOPS', 'a number of hops'), {
-    short: 'l',
-    help: 'Time to live: how many routers a packet may pass.',
-    lastWins: true,
-    section: 'Packets',
-  }),
-  source: single(source, {
-    help: 'Source address or interface of this host.',
-    section: 'Packets',
-    main: true,
-  }),
-  'target-interval': single(maxPause, {
-    short: 'I',
-    help: 'For compatibility with check_icmp: the longest pause between two targets. The check makes none.',
-    section: 'Packets',
-    since: '0.10.0',
-  }),
-  link: flag({
-    short: 'L',
-    help: 'For compatibility with check_ping. The output contains no HTML: use notes_url for a link.',
-    section: 'Output',
-    since: '0.10.0',
-  }),
-  nohtml: flag({
-    help: 'For compatibility with check_ping, as is -n without a number.',
-    section: 'Output',
-    since: '0.14.0',
+  ...inSection('Output', {
+    link: flag({
+      short: 'L',
+      help: 'For compatibility with check_ping. The output contains no HTML: use notes_url for a link.',
+      since: '0.10.0',
+    }),
+    nohtml: flag({
+      help: 'For compatibility with check_ping, as is -n without a number.',
+      since: '0.14.0',
+    }),
   }),
 } as const
 

@@ -3,6 +3,7 @@ import {
   file,
   flag,
   type Given,
+  inSection,
   integer,
   many,
   maybe,
@@ -19,39 +20,37 @@ import { certificateDays, responseTime, tlsVersion } from './option-types.ts'
 
 /** The options that all modes of check_vip_service have. */
 export const serviceOptions = {
-  warning: single(responseTime('2'), {
-    short: 'w',
-    help: 'WARNING if the answer takes longer, in seconds.',
-    lastWins: true,
-    mayBeEmpty: true,
-    section: 'Thresholds',
-    main: true,
+  ...inSection('Thresholds', {
+    warning: single(responseTime('2'), {
+      short: 'w',
+      help: 'WARNING if the answer takes longer, in seconds.',
+      lastWins: true,
+      mayBeEmpty: true,
+      main: true,
+    }),
+    critical: single(responseTime('5'), {
+      short: 'c',
+      help: 'CRITICAL if the answer takes longer, in seconds.',
+      lastWins: true,
+      mayBeEmpty: true,
+      main: true,
+    }),
   }),
-  critical: single(responseTime('5'), {
-    short: 'c',
-    help: 'CRITICAL if the answer takes longer, in seconds.',
-    lastWins: true,
-    mayBeEmpty: true,
-    section: 'Thresholds',
-    main: true,
-  }),
-  connections: withDefault(integer(1, 200), '1', {
-    help: 'Open this many connections through the VIP at the same time. If one of four real servers is broken, a quarter of them fails, but a single connection usually succeeds. With persistence, all of them reach the same real server.',
-    section: 'Behind the VIP',
-    main: true,
-  }),
-  'failed-warning': withDefault(percentRange('10'), '0', {
-    help: 'WARNING if more of the connections fail than this, in percent.',
-    section: 'Behind the VIP',
-  }),
-  'failed-critical': withDefault(percentRange('30'), '20', {
-    help: 'CRITICAL if more of the connections fail than this, in percent.',
-    section: 'Behind the VIP',
-  }),
-  realserver: many(endpoint, {
-    help: 'Send the same request to this real server directly, to see whether the director or a real server is at fault. Default port: that of the VIP.',
-    section: 'Behind the VIP',
-    main: true,
+  ...inSection('Behind the VIP', {
+    connections: withDefault(integer(1, 200), '1', {
+      help: 'Open this many connections through the VIP at the same time. If one of four real servers is broken, a quarter of them fails, but a single connection usually succeeds. With persistence, all of them reach the same real server.',
+      main: true,
+    }),
+    'failed-warning': withDefault(percentRange('10'), '0', {
+      help: 'WARNING if more of the connections fail than this, in percent.',
+    }),
+    'failed-critical': withDefault(percentRange('30'), '20', {
+      help: 'CRITICAL if more of the connections fail than this, in percent.',
+    }),
+    realserver: many(endpoint, {
+      help: 'Send the same request to this real server directly, to see whether the director or a real server is at fault. Default port: that of the VIP.',
+      main: true,
+    }),
   }),
   ...configOptionsFor(
     'Behind the VIP',
@@ -66,15 +65,15 @@ export const serviceOptions = {
 
 /** The options for the PROXY protocol, for a service that expects a proxy in front of it. */
 export const proxyOptions = {
-  'haproxy-protocol': flag({
-    help: 'Begin each connection with a header of the PROXY protocol, also to real servers and after redirects.',
-    section: 'Where',
-    since: '0.10.0',
-  }),
-  'proxy-protocol': single(choice('1', '2'), {
-    help: 'Version of the PROXY protocol. Implies --haproxy-protocol, which alone uses version 1.',
-    section: 'Where',
-    since: '0.10.0',
+  ...inSection('Where', {
+    'haproxy-protocol': flag({
+      help: 'Begin each connection with a header of the PROXY protocol, also to real servers and after redirects.',
+      since: '0.10.0',
+    }),
+    'proxy-protocol': single(choice('1', '2'), {
+      help: 'Version of the PROXY protocol. Implies --haproxy-protocol, which alone uses version 1.',
+      since: '0.10.0',
+    }),
   }),
 } as const
 
@@ -87,23 +86,22 @@ export function proxyVersionOf(options: ProxyChoice): ProxyVersion | undefined {
 }
 
 export const tlsOptions = {
-  ssl: maybe(tlsVersion, {
-    short: 'S',
-    help: 'Use TLS. 1.2 allows only this version, 1.2+ also later ones.',
-    lastWins: true,
-    section: 'TLS',
-    main: true,
-  }),
-  'no-verify': flag({ help: 'Accept any certificate.', section: 'TLS' }),
-  'ca-cert': single(file, {
-    help: 'Trust the certificates in this PEM file, not those of the system.',
-    section: 'TLS',
-  }),
-  'client-cert': single(file, { short: 'J', help: 'PEM file with a client certificate.', section: 'TLS' }),
-  'private-key': single(file, {
-    short: 'K',
-    help: 'PEM file with the key of the client certificate.',
-    section: 'TLS',
+  ...inSection('TLS', {
+    ssl: maybe(tlsVersion, {
+      short: 'S',
+      help: 'Use TLS. 1.2 allows only this version, 1.2+ also later ones.',
+      lastWins: true,
+      main: true,
+    }),
+    'no-verify': flag({ help: 'Accept any certificate.' }),
+    'ca-cert': single(file, {
+      help: 'Trust the certificates in this PEM file, not those of the system.',
+    }),
+    'client-cert': single(file, { short: 'J', help: 'PEM file with a client certificate.' }),
+    'private-key': single(file, {
+      short: 'K',
+      help: 'PEM file with the key of the client certificate.',
+    }),
   }),
 } as const
 

@@ -5,6 +5,7 @@ export { chosenFamily, type Given } from '../options/common.ts'
 export type { IneffectiveOptions } from '../options/ineffective-options.ts'
 export {
   flag,
+  inSection,
   many,
   maybe,
   type Option,

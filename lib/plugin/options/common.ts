@@ -1,52 +1,56 @@
 import type { IneffectiveOptions } from './ineffective-options.ts'
-import { counter, flag, many, maybe, type OptionTable, type OptionValues, withDefault } from './option.ts'
+import {
+  counter,
+  flag,
+  inSection,
+  many,
+  maybe,
+  type OptionTable,
+  type OptionValues,
+  withDefault,
+} from './option.ts'
 import { choice, locator, ruleState, seconds, text } from './option-types.ts'
 
 const checksNothing = 'the call would check nothing'
 
 /** The options of every check. */
 export const commonOptions = {
-  timeout: withDefault(seconds(0.1, 3600), '10', {
-    short: 't',
-    help: 'Time limit of the check, in seconds.',
-    lastWins: true,
-    section: 'Common',
-    main: true,
-  }),
-  'use-ipv4': flag({ short: '4', help: 'Resolve names to IPv4 addresses only.', section: 'Common' }),
-  'use-ipv6': flag({ short: '6', help: 'Resolve names to IPv6 addresses only.', section: 'Common' }),
-  state: many(ruleState, {
-    help: 'Report this problem with another state: ok, warning, critical or unknown. Repeatable.',
-    section: 'Common',
-  }),
-  strict: flag({
-    help: 'Report advice as WARNING. Without this option it is shown, but the state is OK.',
-    section: 'Common',
-    since: '0.2.0',
-  }),
-  output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
-    help: 'Plugin output for Nagios, the whole result as JSON, or metrics for the textfile collector of node_exporter.',
-    section: 'Common',
-  }),
-  'extra-opts': many(locator, {
-    help: 'Read options from a section of an INI file, so that the process list shows no password. The command line has priority. Default: the name of the check, in /etc/monitoring-plugins.ini.',
-    section: 'Common',
-    since: '0.10.0',
-    valueIsOptional: true,
-    notInFile: 'use it several times on the command line',
-  }),
-  verbose: counter({
-    short: 'v',
-    help: 'Print more lines. -vvv adds all facts that the check has gathered, as JSON.',
-    section: 'Common',
-    main: true,
-  }),
-  version: flag({ short: 'V', help: 'Print the version.', section: 'Common', notInFile: checksNothing }),
-  help: maybe(text('WORD', 'all'), {
-    short: 'h',
-    help: 'Print the main options, all options with --help all, or those about a subject, as with --help timeout.',
-    section: 'Common',
-    notInFile: checksNothing,
+  ...inSection('Common', {
+    timeout: withDefault(seconds(0.1, 3600), '10', {
+      short: 't',
+      help: 'Time limit of the check, in seconds.',
+      lastWins: true,
+      main: true,
+    }),
+    'use-ipv4': flag({ short: '4', help: 'Resolve names to IPv4 addresses only.' }),
+    'use-ipv6': flag({ short: '6', help: 'Resolve names to IPv6 addresses only.' }),
+    state: many(ruleState, {
+      help: 'Report this problem with another state: ok, warning, critical or unknown. Repeatable.',
+    }),
+    strict: flag({
+      help: 'Report advice as WARNING. Without this option it is shown, but the state is OK.',
+      since: '0.2.0',
+    }),
+    output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
+      help: 'Plugin output for Nagios, the whole result as JSON, or metrics for the textfile collector of node_exporter.',
+    }),
+    'extra-opts': many(locator, {
+      help: 'Read options from a section of an INI file, so that the process list shows no password. The command line has priority. Default: the name of the check, in /etc/monitoring-plugins.ini.',
+      since: '0.10.0',
+      valueIsOptional: true,
+      notInFile: 'use it several times on the command line',
+    }),
+    verbose: counter({
+      short: 'v',
+      help: 'Print more lines. -vvv adds all facts that the check has gathered, as JSON.',
+      main: true,
+    }),
+    version: flag({ short: 'V', help: 'Print the version.', notInFile: checksNothing }),
+    help: maybe(text('WORD', 'all'), {
+      short: 'h',
+      help: 'Print the main options, all options with --help all, or those about a subject, as with --help timeout.',
+      notInFile: checksNothing,
+    }),
   }),
 } as const
 

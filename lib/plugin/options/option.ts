@@ -140,6 +140,12 @@ export function maybe<T>(kind: OptionValueType<T>, about: OptionMetadata): Maybe
   return { type: 'maybe', kind, ...about }
 }
 
+/** Puts options under one heading of `--help all`. Spread the result into the table of the check. */
+export function inSection<const T extends OptionTable>(section: string, options: T): T {
+  const entries = Object.entries(options).map(([name, option]) => [name, { ...option, section }])
+  return Object.fromEntries(entries)
+}
+
 export type WithValue = Exclude<Option, Flag | Count>
 
 /** True unless the option is a flag or a counter. */

@@ -1,4 +1,4 @@
-import { choice, flag, type Given, many, port, single, withDefault } from '@lvs/plugin'
+import { choice, flag, type Given, inSection, many, port, single, withDefault } from '@lvs/plugin'
 import { checkThresholds, serviceOptions, withoutTls } from '../options.ts'
 import { tcpOptions } from '../tcp/options.ts'
 import { queryName, recordData, recordType, responseCode } from './option-types.ts'
@@ -6,53 +6,49 @@ import { queryName, recordData, recordType, responseCode } from './option-types.
 /** The options of `check_vip_service --dns`. They have the letters and names of check_dig, and some of check_dns. */
 export const dnsOptions = {
   hostname: tcpOptions.hostname,
-  port: single(port, { short: 'p', help: 'Port. Default: 53.', section: 'Where' }),
-  transport: withDefault(choice('udp', 'tcp', 'both'), 'udp', {
-    help: 'How to ask. Over UDP, the check repeats a lost query, and fetches a truncated answer as clients do.',
-    section: 'Where',
-    main: true,
+  ...inSection('Where', {
+    port: single(port, { short: 'p', help: 'Port. Default: 53.' }),
+    transport: withDefault(choice('udp', 'tcp', 'both'), 'udp', {
+      help: 'How to ask. Over UDP, the check repeats a lost query, and fetches a truncated answer as clients do.',
+      main: true,
+    }),
   }),
   ...serviceOptions,
-  query: single(queryName, {
-    short: 'l',
-    aliases: ['query_address', 'query-address'],
-    help: 'Name to ask for. An address stands for its reverse name. Default: with --config, that of the DNS_CHECK.',
-    section: 'Query',
-    main: true,
+  ...inSection('Query', {
+    query: single(queryName, {
+      short: 'l',
+      aliases: ['query_address', 'query-address'],
+      help: 'Name to ask for. An address stands for its reverse name. Default: with --config, that of the DNS_CHECK.',
+      main: true,
+    }),
+    type: single(recordType, {
+      short: 'T',
+      aliases: ['record_type', 'record-type', 'querytype'],
+      help: 'Type of the record, such as AAAA, MX or SOA. Default: A, PTR for an address, or that of the DNS_CHECK.',
+      main: true,
+    }),
+    answer: many(recordData, {
+      short: 'a',
+      aliases: ['expected_address', 'expected-address'],
+      help: 'Data that a record must have. It is an address, a network, whole words such as mail.example.com, or a part of a TXT record. If there are several, one is enough unless -L is given. Without -a, any record counts.',
+      main: true,
+    }),
+    all: flag({
+      short: 'L',
+      help: 'The answer must have all records of -a, and no others of this type.',
+    }),
+    rcode: many(responseCode, {
+      help: 'Accept this response code, such as NOERROR or NXDOMAIN, even without a record. A DNS_CHECK of keepalived works like --rcode NOERROR.',
+    }),
+    'expect-nxdomain': flag({
+      short: 'n',
+      help: 'The name must not exist, as with --rcode NXDOMAIN.',
+    }),
+    'any-answer': flag({
+      help: 'Accept NOERROR, NXDOMAIN and REFUSED, even without a record. This only shows that a name server runs.',
+    }),
+    'expect-authority': flag({ help: 'The answer must be authoritative.' }),
   }),
-  type: single(recordType, {
-    short: 'T',
-    aliases: ['record_type', 'record-type', 'querytype'],
-    help: 'Type of the record, such as AAAA, MX or SOA. Default: A, PTR for an address, or that of the DNS_CHECK.',
-    section: 'Query',
-    main: true,
-  }),
-  answer: many(recordData, {
-    short: 'a',
-    aliases: ['expected_address', 'expected-address'],
-    help: 'Data that a record must have. It is an address, a network, whole words such as mail.example.com, or a part of a TXT record. If there are several, one is enough unless -L is given. Without -a, any record counts.',
-    section: 'Query',
-    main: true,
-  }),
-  all: flag({
-    short: 'L',
-    help: 'The answer must have all records of -a, and no others of this type.',
-    section: 'Query',
-  }),
-  rcode: many(responseCode, {
-    help: 'Accept this response code, such as NOERROR or NXDOMAIN, even without a record. A DNS_CHECK of keepalived works like --rcode NOERROR.',
-    section: 'Query',
-  }),
-  'expect-nxdomain': flag({
-    short: 'n',
-    help: 'The name must not exist, as with --rcode NXDOMAIN.',
-    section: 'Query',
-  }),
-  'any-answer': flag({
-    help: 'Accept NOERROR, NXDOMAIN and REFUSED, even without a record. This only shows that a name server runs.',
-    section: 'Query',
-  }),
-  'expect-authority': flag({ help: 'The answer must be authoritative.', section: 'Query' }),
 } as const
 
 export type DnsGiven = Given<typeof dnsOptions>

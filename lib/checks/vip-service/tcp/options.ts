@@ -3,6 +3,7 @@ import {
   file,
   flag,
   type Given,
+  inSection,
   integer,
   many,
   port,
@@ -18,93 +19,85 @@ import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOp
 
 /** The options of `check_vip_service --tcp`. They have the letters and names of check_tcp. */
 export const tcpOptions = {
-  hostname: single(
-    { ...endpoint, placeholder: 'HOST[:PORT]' },
-    {
-      short: 'H',
-      help: 'Address or name to connect to: the VIP. -H can be omitted.',
-      claimsEmptyWord: true,
-      section: 'Where',
-      main: true,
-    },
-  ),
-  port: single(port, { short: 'p', help: 'TCP port.', section: 'Where', main: true }),
+  ...inSection('Where', {
+    hostname: single(
+      { ...endpoint, placeholder: 'HOST[:PORT]' },
+      {
+        short: 'H',
+        help: 'Address or name to connect to: the VIP. -H can be omitted.',
+        claimsEmptyWord: true,
+        main: true,
+      },
+    ),
+    port: single(port, { short: 'p', help: 'TCP port.', main: true }),
+  }),
   ...proxyOptions,
   ...serviceOptions,
-  protocol: single(choice(...protocols), {
-    help: 'Begin a session as a client does, to see whether the server serves. mysql also fits MariaDB.',
-    section: 'Protocol handshake',
-    since: '0.11.0',
+  ...inSection('Protocol handshake', {
+    protocol: single(choice(...protocols), {
+      help: 'Begin a session as a client does, to see whether the server serves. mysql also fits MariaDB.',
+      since: '0.11.0',
+    }),
+    'read-only': flag({
+      help: 'Accept a replica at the VIP. Redis without a password shows its role; the others need --auth-file.',
+      since: '0.11.0',
+    }),
+    'auth-file': single(file, {
+      help: 'File with USER:PASSWORD in its first line. The check logs in, and sees whether the server is writable.',
+      since: '0.11.0',
+    }),
+    user: single(text('NAME', 'monitor'), {
+      help: 'For PostgreSQL without --auth-file: a user that pg_hba.conf accepts. Default: lvs_checks.',
+      since: '0.11.0',
+    }),
+    database: single(text('NAME', 'shop'), {
+      help: 'For PostgreSQL: the database to ask for. Default: postgres.',
+      since: '0.11.0',
+    }),
   }),
-  'read-only': flag({
-    help: 'Accept a replica at the VIP. Redis without a password shows its role; the others need --auth-file.',
-    section: 'Protocol handshake',
-    since: '0.11.0',
-  }),
-  'auth-file': single(file, {
-    help: 'File with USER:PASSWORD in its first line. The check logs in, and sees whether the server is writable.',
-    section: 'Protocol handshake',
-    since: '0.11.0',
-  }),
-  user: single(text('NAME', 'monitor'), {
-    help: 'For PostgreSQL without --auth-file: a user that pg_hba.conf accepts. Default: lvs_checks.',
-    section: 'Protocol handshake',
-    since: '0.11.0',
-  }),
-  database: single(text('NAME', 'shop'), {
-    help: 'For PostgreSQL: the database to ask for. Default: postgres.',
-    section: 'Protocol handshake',
-    since: '0.11.0',
-  }),
-  escape: flag({
-    short: 'E',
-    help: 'Interpret \\n, \\r, \\t and \\\\ in -s and -q.',
-    section: 'Conversation',
-  }),
-  send: single(text('TEXT', 'QUIT'), {
-    short: 's',
-    help: 'Text to send.',
-    mayBeEmpty: true,
-    section: 'Conversation',
-    main: true,
-  }),
-  expect: many(expectedText('220'), {
-    short: 'e',
-    help: 'Text that the answer must contain. If there are several, one is enough unless -A is given.',
-    mayBeEmpty: true,
-    section: 'Conversation',
-    main: true,
-  }),
-  all: flag({ short: 'A', help: 'The answer must contain all texts of -e.', section: 'Conversation' }),
-  quit: single(text('TEXT', 'QUIT'), {
-    short: 'q',
-    help: 'Text to send before closing the connection. Without -E, a line end follows it.',
-    mayBeEmpty: true,
-    section: 'Conversation',
-  }),
-  refuse: withDefault(stateWord('crit', 'warn', 'ok'), 'crit', {
-    short: 'r',
-    help: 'State if the connection is refused.',
-    lastWins: true,
-    section: 'Conversation',
-  }),
-  mismatch: withDefault(stateWord('warn', 'crit', 'ok'), 'warn', {
-    short: 'M',
-    help: 'State if the answer does not contain the text of -e.',
-    lastWins: true,
-    section: 'Conversation',
-  }),
-  maxbytes: withDefault(integer(1, 10_000_000, 'BYTES', 'a number of bytes'), '65536', {
-    short: 'm',
-    help: 'Stop reading after this many bytes.',
-    lastWins: true,
-    section: 'Conversation',
-  }),
-  delay: withDefault(seconds(0, 3600), '0', {
-    short: 'd',
-    help: 'Seconds to wait between sending and reading.',
-    lastWins: true,
-    section: 'Conversation',
+  ...inSection('Conversation', {
+    escape: flag({
+      short: 'E',
+      help: 'Interpret \\n, \\r, \\t and \\\\ in -s and -q.',
+    }),
+    send: single(text('TEXT', 'QUIT'), {
+      short: 's',
+      help: 'Text to send.',
+      mayBeEmpty: true,
+      main: true,
+    }),
+    expect: many(expectedText('220'), {
+      short: 'e',
+      help: 'Text that the answer must contain. If there are several, one is enough unless -A is given.',
+      mayBeEmpty: true,
+      main: true,
+    }),
+    all: flag({ short: 'A', help: 'The answer must contain all texts of -e.' }),
+    quit: single(text('TEXT', 'QUIT'), {
+      short: 'q',
+      help: 'Text to send before closing the connection. Without -E, a line end follows it.',
+      mayBeEmpty: true,
+    }),
+    refuse: withDefault(stateWord('crit', 'warn', 'ok'), 'crit', {
+      short: 'r',
+      help: 'State if the connection is refused.',
+      lastWins: true,
+    }),
+    mismatch: withDefault(stateWord('warn', 'crit', 'ok'), 'warn', {
+      short: 'M',
+      help: 'State if the answer does not contain the text of -e.',
+      lastWins: true,
+    }),
+    maxbytes: withDefault(integer(1, 10_000_000, 'BYTES', 'a number of bytes'), '65536', {
+      short: 'm',
+      help: 'Stop reading after this many bytes.',
+      lastWins: true,
+    }),
+    delay: withDefault(seconds(0, 3600), '0', {
+      short: 'd',
+      help: 'Seconds to wait between sending and reading.',
+      lastWins: true,
+    }),
   }),
   jail: flag({ short: 'j', help: 'Do not show the answer.', section: 'Output' }),
   ...tlsOptions,

@@ -1,46 +1,41 @@
-import { flag, type Given, many, port, range, single } from '@lvs/plugin'
+import { flag, type Given, inSection, many, port, range, single } from '@lvs/plugin'
 import { expectedText } from '../option-types.ts'
 import { checkThresholds, serviceOptions, withoutTls } from '../options.ts'
 import { tcpOptions, vipOf } from '../tcp/options.ts'
 import { datagramText, hexBytes, hexPattern, maxDatagramBytes } from './option-types.ts'
-
-const section = 'Datagram'
 
 /** The options of `check_vip_service --udp`. They have the letters and names of check_udp. */
 export const udpOptions = {
   hostname: tcpOptions.hostname,
   port: single(port, { short: 'p', help: 'UDP port.', section: 'Where', main: true }),
   ...serviceOptions,
-  send: single(datagramText, {
-    short: 's',
-    help: 'Text to send. Without an answer, the check sends it again from the same port. Default: with --config, the payload of the UDP_CHECK.',
-    section,
-    main: true,
+  ...inSection('Datagram', {
+    send: single(datagramText, {
+      short: 's',
+      help: 'Text to send. Without an answer, the check sends it again from the same port. Default: with --config, the payload of the UDP_CHECK.',
+      main: true,
+    }),
+    'send-hex': single(hexBytes, { help: 'Bytes to send, in hexadecimal.' }),
+    escape: flag({ short: 'E', help: 'Interpret \\n, \\r, \\t and \\\\ in -s.' }),
+    expect: many(expectedText('pong'), {
+      short: 'e',
+      help: 'Text that the answer must contain. If there are several, one is enough unless -A is given. Without an expectation, any answer counts.',
+      mayBeEmpty: true,
+      main: true,
+    }),
+    all: flag({ short: 'A', help: 'The answer must contain all texts of -e.' }),
+    'expect-hex': single(hexPattern, {
+      help: 'Bytes that the answer must contain, in hexadecimal. An x stands for any digit.',
+    }),
+    size: single(range('bytes', '48:68', 65_527), {
+      help: 'Length of the answer in bytes, such as 48:68.',
+    }),
+    'no-reply-needed': flag({
+      help: 'The service never answers, as with syslog. The check sends one datagram, and waits one second for a refusal.',
+    }),
+    refuse: { ...tcpOptions.refuse, help: 'State if the datagram is refused.' },
+    mismatch: { ...tcpOptions.mismatch, help: 'State if the answer differs from the expected one.' },
   }),
-  'send-hex': single(hexBytes, { help: 'Bytes to send, in hexadecimal.', section }),
-  escape: flag({ short: 'E', help: 'Interpret \\n, \\r, \\t and \\\\ in -s.', section }),
-  expect: many(expectedText('pong'), {
-    short: 'e',
-    help: 'Text that the answer must contain. If there are several, one is enough unless -A is given. Without an expectation, any answer counts.',
-    mayBeEmpty: true,
-    section,
-    main: true,
-  }),
-  all: flag({ short: 'A', help: 'The answer must contain all texts of -e.', section }),
-  'expect-hex': single(hexPattern, {
-    help: 'Bytes that the answer must contain, in hexadecimal. An x stands for any digit.',
-    section,
-  }),
-  size: single(range('bytes', '48:68', 65_527), {
-    help: 'Length of the answer in bytes, such as 48:68.',
-    section,
-  }),
-  'no-reply-needed': flag({
-    help: 'The service never answers, as with syslog. The check sends one datagram, and waits one second for a refusal.',
-    section,
-  }),
-  refuse: { ...tcpOptions.refuse, help: 'State if the datagram is refused.', section },
-  mismatch: { ...tcpOptions.mismatch, help: 'State if the answer differs from the expected one.', section },
   jail: tcpOptions.jail,
 } as const
 
