@@ -114,6 +114,11 @@ export function ignoredWithout<Draft>(value: Value<Draft>, columns?: OtherColumn
   return { missing: 'ignored', value, ...columns }
 }
 
+/** Builds the row of a keyword whose braces contain values, not keywords. */
+export function valueList<Draft>(value: Value<Draft>): WithValue<Draft> {
+  return { shape: 'values', value }
+}
+
 type WithValue<Draft> = Keyword<Draft> & { readonly value: Value<Draft> }
 type OtherColumns = Omit<Keyword, 'missing' | 'value'>
 

@@ -5,7 +5,7 @@
 
 import { countBytes, cutBytes } from '#core/bytes.ts'
 import type { LineMark } from '#core/mark.ts'
-import type { BlockDraft, Value, ValueRules, Written } from './keyword.ts'
+import type { BlockDraft, Keyword, Value, ValueRules, Written } from './keyword.ts'
 import { type Note, quoted, valueMark } from './report.ts'
 import type { ParserRule } from './rules.ts'
 import type { Statement, Word } from './tree.ts'
@@ -189,6 +189,9 @@ export function onOff<Draft extends BlockDraft>(into?: Into<Draft, boolean>): Va
     },
   }
 }
+
+/** The row of a switch whose value no check needs. */
+export const anySwitch: Keyword<BlockDraft> = { value: onOff() }
 
 /** A switch without a value: its keyword alone sets it. */
 export function flag<Draft extends BlockDraft>(into?: Into<Draft, boolean>, value = true): Value<Draft> {

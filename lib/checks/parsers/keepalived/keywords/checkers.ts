@@ -1,6 +1,6 @@
 import { exitsWithout, ignoredWithout, type Keyword, type Keywords } from '../keyword.ts'
 import { block } from '../reader.ts'
-import { flag, oneOf, onOff, seconds, text, timerMax, whole } from '../value.ts'
+import { anySwitch, flag, oneOf, onOff, seconds, text, timerMax, whole } from '../value.ts'
 import { unsignedMax } from '../values/numbers.ts'
 import { bindInterface, bindTo, check, checkLinkLocal, connectIp } from '../virtual-server/checker.ts'
 import {
@@ -51,7 +51,7 @@ const common: Keywords<CheckerDraft> = {
   retry: exitsWithout(whole(0, unsignedMax, 'retry')),
   ...intervals,
   alpha: { value: onOff('alpha') },
-  log_all_failures: { value: onOff() },
+  log_all_failures: anySwitch,
 }
 
 /** Keywords of checkers that open connections. */
@@ -94,7 +94,7 @@ const http: Keywords<CheckerDraft> = {
   http_protocol: ignoredWithout(oneOf(['1.0', '1.0c', '1.0C', '1.1'], 'protocol')),
   enable_sni: { value: onOff('sni') },
   sni_name: exitsWithout(text('sniName'), { since: '2.4.4' }),
-  fast_recovery: { value: onOff() },
+  fast_recovery: anySwitch,
   url: block(url, openUrl, closeUrl),
 }
 

@@ -9,7 +9,7 @@ import {
 import { block } from '../reader.ts'
 import { noteFirst } from '../report.ts'
 import type { Statement } from '../tree.ts'
-import { flag, onOff, shortName, single, text, whole } from '../value.ts'
+import { anySwitch, flag, onOff, shortName, single, text, whole } from '../value.ts'
 import { unsignedMax } from '../values/numbers.ts'
 import { notify } from '../values/scripts.ts'
 import {
@@ -72,7 +72,7 @@ const common: Keywords<TimingDraft> = {
   retry: exitsWithout(whole(1, unsignedMax, 'retry'), { strict: true }),
   ...intervals,
   connect_timeout: connectTimeout,
-  smtp_alert: { value: onOff() },
+  smtp_alert: anySwitch,
   virtualhost: ignoredWithout(text('virtualHost')),
   snmp_name: ignoredWithout(single(text()), { since: '2.2.3' }),
 }

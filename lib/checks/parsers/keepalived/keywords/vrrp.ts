@@ -1,6 +1,13 @@
-import { exitsWithout, ignoredWithout, type Keyword, type Keywords, type RootKeywords } from '../keyword.ts'
+import {
+  exitsWithout,
+  ignoredWithout,
+  type Keyword,
+  type Keywords,
+  type RootKeywords,
+  valueList,
+} from '../keyword.ts'
 import { block } from '../reader.ts'
-import { flag, garpInterfaces, oneOf, onOff, seconds, single, text, whole } from '../value.ts'
+import { anySwitch, flag, garpInterfaces, oneOf, onOff, seconds, single, text, whole } from '../value.ts'
 import { signedMax, unsignedMax } from '../values/numbers.ts'
 import { notify } from '../values/scripts.ts'
 import { excludedAddresses, virtualAddresses } from '../vrrp/address-line.ts'
@@ -56,18 +63,18 @@ const garpRepeat = exitsWithout(whole(0, unsignedMax), { zeroIsOne: true })
 
 /** Keywords of both vrrp_instance and vrrp_sync_group. */
 const common: Keywords<InstanceDraft | GroupDraft> = {
-  track_interface: { shape: 'values', value: tracks('interface') },
-  track_script: { shape: 'values', value: tracks('script') },
-  track_file: { shape: 'values', value: tracks('file') },
-  track_process: { shape: 'values', value: tracks('process') },
-  track_bfd: { shape: 'values', value: tracks('bfd') },
+  track_interface: valueList(tracks('interface')),
+  track_script: valueList(tracks('script')),
+  track_file: valueList(tracks('file')),
+  track_process: valueList(tracks('process')),
+  track_bfd: valueList(tracks('bfd')),
   notify_backup: script,
   notify_master: script,
   notify_fault: script,
   notify_stop: script,
   notify: script,
-  smtp_alert: { value: onOff() },
-  notify_priority_changes: { value: onOff() },
+  smtp_alert: anySwitch,
+  notify_priority_changes: anySwitch,
 }
 
 /** Keywords of a vrrp_instance: init_vrrp_keywords() of keepalived's vrrp_parser.c. */
@@ -77,7 +84,7 @@ const instance: Keywords<InstanceDraft> = {
   use_vmac_addr: { since: '2.2.0', value: flag('vmacForAll') },
   vmac_xmit_base: { value: flag('transmitBase') },
   use_ipvlan: { repeated: 'first', value: ipvlan },
-  unicast_peer: { shape: 'values', value: impliesUnicast(peers) },
+  unicast_peer: valueList(impliesUnicast(peers)),
   unicast_fault_no_peer: { since: '2.2.5', value: impliesUnicast(flag('faultWithoutPeers')) },
   check_unicast_src: { since: '2.1.0', value: impliesUnicast(flag()) },
   old_unicast_checksum: { value: impliesUnicast(oneOf(['never'])) },
@@ -95,8 +102,8 @@ const instance: Keywords<InstanceDraft> = {
   version: exitsWithout(version),
   priority: exitsWithout(whole(1, 255, 'priority'), { strict: true, instead: 100 }),
   advert_int: exitsWithout(seconds(0.01, 255, 'advertInterval')),
-  virtual_ipaddress: { shape: 'values', value: virtualAddresses },
-  virtual_ipaddress_excluded: { shape: 'values', value: excludedAddresses },
+  virtual_ipaddress: valueList(virtualAddresses),
+  virtual_ipaddress_excluded: valueList(excludedAddresses),
   no_virtual_ipaddress: { since: '2.2.8', value: flag('withoutVips') },
   promote_secondaries: { value: flag('promoteSecondaries') },
   linkbeat_use_polling: {
@@ -104,11 +111,11 @@ const instance: Keywords<InstanceDraft> = {
     value: flag(),
   },
   v3_checksum_as_v2: { since: '2.2.8', value: onOff() },
-  virtual_routes: { shape: 'values', value: routes },
-  virtual_rules: { shape: 'values', value: rules },
+  virtual_routes: valueList(routes),
+  virtual_rules: valueList(rules),
   accept: { value: flag('accept') },
   no_accept: { value: flag('accept', false) },
-  skip_check_adv_addr: { value: onOff() },
+  skip_check_adv_addr: anySwitch,
   strict_mode: { value: onOff('strict') },
   preempt: { value: flag('nopreempt', false) },
   nopreempt: { value: flag('nopreempt') },
@@ -201,7 +208,7 @@ const garpGroup: Keywords<GarpDraft> = {
   garp_interval: garpInterval,
   gna_interval: garpInterval,
   interface: exitsWithout(garpInterface),
-  interfaces: { shape: 'values', value: garpInterfaceList },
+  interfaces: valueList(garpInterfaceList),
 }
 
 const processes = ['vrrp'] as const
