@@ -1,6 +1,7 @@
 /** What an agent reports about the programs that serve VIPs on a director. */
 
 import { joinWords, plural } from '@lvs/plugin/text'
+import { unique } from '#core/lists.ts'
 import type { LoggedError } from '#probe/host/unit-log.ts'
 import { describeDefect } from './defect.ts'
 import type { ConnectionUsage } from './proxy/proxy.ts'
@@ -97,7 +98,7 @@ export function publishPool(pool: Pool): PublishedPool {
 /** Returns sentences about the pools that are not checked, if there are any. */
 export function describeSkipped(programs: readonly OwnProgram[]): string[] {
   const describe = (key: 'skippedPools' | 'foreignPools', one: string, several: string): string | [] => {
-    const names: string[] = [...new Set(programs.flatMap(program => program[key] ?? []))]
+    const names: string[] = unique(programs.flatMap(program => program[key] ?? []))
     const subject: string = `the ${plural(names.length, 'pool', 'pools')} ${joinWords(names, 5)}`
     return names.length === 0 ? [] : `skipped: ${subject}, which ${plural(names.length, one, several)}`
   }

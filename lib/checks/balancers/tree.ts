@@ -3,6 +3,7 @@
  * servers.
  */
 
+import { unique } from '#core/lists.ts'
 import type { Replication } from '#core/replication.ts'
 import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import type { Defect, HealthCheckContrast } from './defect.ts'
@@ -259,11 +260,11 @@ export function nameWebsites(websites: readonly Website[], pools: ReadonlySet<st
     const isWhole: boolean = own.length === routes.length || own.some(({ path }) => path === undefined)
     return isWhole ? name : own.map(({ path }) => name + path)
   })
-  return [...new Set(names)]
+  return unique(names)
 }
 
 export function listPoolNames(websites: readonly Pick<Website, 'routes'>[]): string[] {
-  return [...new Set(websites.flatMap(({ routes }) => routes.flatMap(({ pool }) => pool ?? [])))]
+  return unique(websites.flatMap(({ routes }) => routes.flatMap(({ pool }) => pool ?? [])))
 }
 
 /** The host and the port in the address of a server. A socket has neither. Port 0 stands for that of the client. */

@@ -1,3 +1,5 @@
+import { unique } from './lists.ts'
+
 /** The families of distributions, by the names that users write. */
 export const families = ['debian', 'redhat'] as const
 
@@ -136,5 +138,5 @@ export function formatForDistribution(family: DistributionFamily | undefined, wr
 /** The command that installs these programs. */
 export function install(...programs: readonly Tool[]): BySystem {
   return ({ installer, packages }) =>
-    `${installer} install ${[...new Set(programs.map(program => packages[program]))].join(' ')}`
+    `${installer} install ${unique(programs.map(program => packages[program])).join(' ')}`
 }

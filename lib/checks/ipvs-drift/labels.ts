@@ -1,3 +1,4 @@
+import { unique } from '#core/lists.ts'
 import { compare, type ServiceDrift } from './compare/compare.ts'
 import type { DriftFacts, TableFacts } from './facts.ts'
 import { measureLoad } from './load/metrics.ts'
@@ -26,7 +27,7 @@ export function listDriftLabels(options: DriftOptions, facts?: DriftFacts): stri
   )
   // The labels of a sorry server come last, unless a healthy table has it too.
   const withSorry = services.filter(({ expected }) => expected.sorry !== undefined)
-  return [...new Set([...list(services.map(asHealthy)), ...list(withSorry)])]
+  return unique([...list(services.map(asHealthy)), ...list(withSorry)])
 }
 
 /** True if the labels name virtual servers or real servers. */

@@ -3,6 +3,7 @@
 import { count, type Phrase, plural, say } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
+import { unique } from '#core/lists.ts'
 import type { LineMark } from '#core/mark.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import { formatService, type ServiceId } from '#core/service.ts'
@@ -16,7 +17,7 @@ export function nameService(service: ServiceId): string {
 
 /** Each virtual server once. */
 export function nameServices(drifts: readonly ServiceDrift[]): string[] {
-  return [...new Set(drifts)].map(({ expected }) => nameService(expected.service))
+  return unique(drifts).map(({ expected }) => nameService(expected.service))
 }
 
 export function hostOf({ expected }: ServerPair): string {
@@ -56,8 +57,8 @@ export function aboutServices(
   drifts: readonly ServiceDrift[],
   addresses: readonly string[] = [],
 ): ProblemSubjects {
-  const services = [...new Set(drifts)].map(({ expected }) => formatService(expected.service))
-  return addresses.length === 0 ? { services } : { services, realServers: [...new Set(addresses)] }
+  const services = unique(drifts).map(({ expected }) => formatService(expected.service))
+  return addresses.length === 0 ? { services } : { services, realServers: unique(addresses) }
 }
 
 export function aboutServers(servers: readonly ServerInService[]): ProblemSubjects {

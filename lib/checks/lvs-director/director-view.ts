@@ -3,6 +3,7 @@ import { type Action, inspect } from '#core/action.ts'
 import { addressesOf, familyOf, isLoopbackAddress, vipsOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
+import { unique } from '#core/lists.ts'
 import type { Impact } from '#core/rule.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Values } from '#core/values.ts'
@@ -123,7 +124,7 @@ function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts 
     // keepalived creates it again if it is missing. Without the interface below, it has no carrier.
     return vmac !== undefined && stateOf(vmac) === 'down' ? [...down, vmac] : down
   })
-  return [...new Set(found.flatMap(name => name ?? []))]
+  return unique(found.flatMap(name => name ?? []))
 }
 
 /**

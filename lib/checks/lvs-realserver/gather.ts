@@ -1,5 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { parseAddress } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { listBonded } from '#parsers/host/interface.ts'
 import { localRouteOf } from '#parsers/host/local-route.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
@@ -76,7 +77,7 @@ async function gatherLocal(
     return { from, expected, interfaces, facing: {}, routes: {}, load, firewall }
   const { targets: named, likely = [], gateways, directors = [], ofDirector = [] } = expected.value
   const all = interfaces.ok ? interfaces.value : []
-  const vips = [...new Set(named.flatMap(({ vip }) => vip ?? []))]
+  const vips = unique(named.flatMap(({ vip }) => vip ?? []))
   const ripsOf = (vip: string) => named.flatMap(service => (service.vip === vip ? (service.rip ?? []) : []))
   const facing = Object.fromEntries(
     vips.map(vip => [

@@ -8,6 +8,7 @@ import { count, formatPhrase, joinPhrases, joinWords, type Phrase, say, withVerb
 import { addressesOf, familyOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import { type CheckedVip, maxChecked, type ObservedFacts } from '#core/observed.ts'
 import { listPorts, namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
@@ -213,7 +214,7 @@ function listChecked(targets: readonly ForwardedService[]): CheckedVip[] {
 }
 
 function describeVip(vip: ExpectedServerVip, ports: readonly ServicePortState[]): string {
-  const methods = [...new Set(vip.targets.map(({ method }) => method))].join(' and ')
+  const methods = unique(vip.targets.map(({ method }) => method)).join(' and ')
   const own = ports
     .filter(({ target }) => target.method !== 'NAT' && vip.targets.includes(target))
     .map(
@@ -233,7 +234,7 @@ function describeLocations(vips: readonly ExpectedServerVip[]): Phrase[] {
 
 /** Returns the text for an OK result if the check knows that no interface answers ARP or NDP for a VIP. */
 function describeQuiet(vips: readonly ExpectedServerVip[], facts: LocalServerFacts): string[] {
-  const names = [...new Set(vips.flatMap(({ address }) => facts.facing[address] ?? []))]
+  const names = unique(vips.flatMap(({ address }) => facts.facing[address] ?? []))
   // An active director does answer.
   if (names.length === 0 || facts.director !== undefined) return []
   if (vips.some(vip => listUnfilteredExposures(vip, facts).length > 0)) return []

@@ -2,6 +2,7 @@
 
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
 import type { ProblemSubjects } from '#core/finding.ts'
+import { unique } from '#core/lists.ts'
 import type { Impact } from '#core/rule.ts'
 import { keyOfService } from '#core/service.ts'
 import type { ForwardedService } from './facts.ts'
@@ -35,7 +36,7 @@ export function aboutTargets(targets: readonly ForwardedService[]): ProblemSubje
 }
 
 function ifComplete(names: readonly (string | undefined)[]): string[] | undefined {
-  return names.length > 0 && names.every(name => name !== undefined) ? [...new Set(names)] : undefined
+  return names.length > 0 && names.every(name => name !== undefined) ? unique(names) : undefined
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Downgrades findings that infer from a setting that clients fail, if clients did connect during the check. */
 
 import { count, joinWords } from '@lvs/plugin/text'
-import { sumOf } from '#core/lists.ts'
+import { sumOf, unique } from '#core/lists.ts'
 import type { Impact, Refutation, Rules } from '#core/rule.ts'
 import type { Finding } from '#findings.ts'
 
@@ -49,7 +49,7 @@ export function downgradeIfClientsConnect(
     const witnesses: ClientConnections[] = selectContradictingConnections(finding, refutedBy, connected)
     const total: number = sumOf(witnesses, witness => witness.connections)
     if (total < minConnections) return finding
-    const endpoints: string = joinWords([...new Set(witnesses.map(({ endpoint }) => endpoint))], 2)
+    const endpoints: string = joinWords(unique(witnesses.map(({ endpoint }) => endpoint)), 2)
     const clients: Impact = level === 'advice' ? 'nothing yet' : 'unknown'
     return {
       ...finding,

@@ -12,6 +12,7 @@ import {
 import { families } from '@lvs/plugin/runner'
 import { count } from '@lvs/plugin/text'
 import { familyOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { parseMac } from '#parsers/arp/mac.ts'
 import { address, interfaceName } from '#runtime/address-kinds.ts'
 import {
@@ -181,7 +182,7 @@ function validateTime({ hostname, count: requests, listen, timeout }: ConflictOp
 
 /** The VIPs of the command line, then those of --config, each once. */
 export function listVips(options: ConflictOptions, configured: readonly string[]): string[] {
-  return selectFamily([...new Set([...options.hostname, ...configured])], options)
+  return selectFamily(unique([...options.hostname, ...configured]), options)
 }
 
 export function selectFamily(vips: readonly string[], options: ConflictOptions): string[] {

@@ -1,5 +1,6 @@
 import { joinWords, plural } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
+import { unique } from '#core/lists.ts'
 import type { Balancer, ServerAdminState, SwitchRequest } from '../balancer.ts'
 
 const switches: Readonly<Record<ServerAdminState, { state: string; purpose: string; edit: string }>> = {
@@ -46,7 +47,7 @@ export const haproxy: Balancer = {
   },
   // ss would also list the idle connections that HAProxy keeps for later requests.
   formatCount({ servers, socket }) {
-    const names: string[] = [...new Set(servers.map(({ server }) => server.name))]
+    const names: string[] = unique(servers.map(({ server }) => server.name))
     if (socket === undefined || !/^[\w./:-]+$/.test(names.join('') + socket)) return undefined
     const filter: string = names.map(formatFilter).join('; ')
     return `echo 'show stat' | socat - ${socket} | cut -d, -f1,2,5 | awk -F, '${filter}'`

@@ -1,4 +1,5 @@
 /** The conditions of rules in haproxy.cfg (configuration.txt of HAProxy, chapter 7), as far as they choose a website. */
+import { unique } from '#core/lists.ts'
 import { type ProxyListener, readHostName } from '../proxy/proxy.ts'
 import { type HaproxyLine, type HaproxySection, listFollowing, select } from './sections.ts'
 
@@ -129,7 +130,7 @@ function readTest(
     const names: string[] = [...values, ...listed].flatMap(value => readName(value, method) ?? [])
     // Most clients send the name without a port.
     const isCertain: boolean = listed.length > 0 || values.some(each => !/:\d+$/.test(each))
-    return names.length === 0 ? other : [{ names: [...new Set(names)], isCertain }]
+    return names.length === 0 ? other : [{ names: unique(names), isCertain }]
   }
   if (fetchesPath(sample) && values.length > 0)
     return values.slice(0, maxAlternatives).map(path => ({ ...everything, path }))
@@ -158,7 +159,7 @@ function joinNames(matches: readonly AclMatch[]): AclMatch[] {
   const { named = [], others = [] } = Object.groupBy(matches, ({ names }) =>
     names.length > 0 ? 'named' : 'others',
   )
-  const names: string[] = [...new Set(named.flatMap(each => each.names))]
+  const names: string[] = unique(named.flatMap(each => each.names))
   return [
     ...(names.length > 0 ? [{ names, isCertain: named.some(each => each.isCertain) }] : []),
     ...others.slice(0, maxAlternatives),

@@ -2,6 +2,7 @@
 
 import { parseAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
+import { unique } from '#core/lists.ts'
 import { asksForActiveVault, findAskedRole } from '#parsers/role.ts'
 import { patroniPort } from '../proxy/patroni.ts'
 import {
@@ -69,7 +70,7 @@ export function parseHaproxyConfig(
   return {
     entrances: fronts.flatMap(front => readEntrances(front, follow, lists)),
     pools,
-    needs: [...new Set(sections.flatMap(({ lines }) => lines.flatMap(line => listNeeds(line, global))))],
+    needs: unique(sections.flatMap(({ lines }) => lines.flatMap(line => listNeeds(line, global)))),
     certificates: listCertificates(fronts, global, lists),
     lists: lists.size === 0 ? undefined : [...lists.keys()],
     statistics: [...fronts.flatMap(readPages), ...sockets],
@@ -265,7 +266,7 @@ function readEntrances(section: HaproxySection, follow: Follow, lists: Targets['
     if (conditional.includes(line)) return { name: section.name, ...listening, ...doubtful }
     const bind: Bind = { ports: listening.ports, usesTls: options.includes('ssl') }
     const path: HaproxyRouting = paths.getOrInsertComputed(JSON.stringify([bind, options]), () => {
-      const certificates = [...new Set(listCertificateFiles(options))].flatMap(file =>
+      const certificates = unique(listCertificateFiles(options)).flatMap(file =>
         readCertificateList(lists.get(file) ?? ''),
       )
       const found: HaproxyRouting = follow(
@@ -322,11 +323,11 @@ function listCertificates(
 ): string[] {
   const options: HaproxyLine = fronts.flatMap(({ lines }) => select(lines, 'bind').flat())
   const named: string[] = listFollowing(options, 'crt')
-  const listed: string[] = [...new Set(listCertificateFiles(options))].flatMap(
+  const listed: string[] = unique(listCertificateFiles(options)).flatMap(
     file => lists.get(file)?.match(/^[^\s#]+/gm) ?? [],
   )
   const bases: HaproxyLine[] = global.filter(([key]) => key === 'crt-base')
-  return [...new Set([...named, ...listed])].flatMap(path => listNeeds(['crt', path], bases))
+  return unique([...named, ...listed]).flatMap(path => listNeeds(['crt', path], bases))
 }
 
 /**

@@ -3,6 +3,7 @@
  * hrsp_5xx of a backend also has its deliberate errors, and the clients that gave up. So only three columns count as failures:
  * hrsp_5xx of its servers, econ and eresp. A request that a retry has saved is in none of them.
  */
+import { sumOf } from '#core/lists.ts'
 import type { RequestCounts } from '../traffic/counters.ts'
 
 export type StatisticsRow = (column: string) => string
@@ -20,7 +21,7 @@ const answers: readonly string[] = ['hrsp_2xx', 'hrsp_3xx', 'hrsp_4xx', 'hrsp_5x
 const window: number = 512
 
 function add(row: StatisticsRow, ...columns: readonly string[]): number {
-  return columns.reduce((sum, column) => sum + (/^\d{1,15}$/.test(row(column)) ? Number(row(column)) : 0), 0)
+  return sumOf(columns, column => (/^\d{1,15}$/.test(row(column)) ? Number(row(column)) : 0))
 }
 
 export function countPool(backend: StatisticsRow, servers: ReadonlyMap<string, StatisticsRow>): PoolCounts {

@@ -1,5 +1,6 @@
 /** Reads the lines that HAProxy logs for requests (configuration.txt of HAProxy, chapters 8.2 and 8.5). */
 
+import { unique } from '#core/lists.ts'
 import { getOwn } from '#core/own-property.ts'
 import type { RequestLog } from '../proxy/proxy.ts'
 import type { RequestFailure } from '../traffic/traffic.ts'
@@ -34,7 +35,7 @@ export function readRequestLog(
   fronts: readonly HaproxySection[],
   all: readonly HaproxySection[],
 ): RequestLog {
-  const formats: string[] = [...new Set(fronts.flatMap(front => findFormat(inherit(front)) ?? []))]
+  const formats: string[] = unique(fronts.flatMap(front => findFormat(inherit(front)) ?? []))
   const isSafe: boolean =
     formats.length <= maxFormats && formats.every(format => toLinePattern(format).includes('(?<pool>'))
   const filters = /^(?:dontlog-normal|log-separate-errors|set-log-level|sample)$/

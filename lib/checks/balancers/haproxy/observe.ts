@@ -5,6 +5,7 @@ import { fix, type Hint, inspect } from '#core/action.ts'
 import { isLoopbackAddress } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { limits } from '#core/limits.ts'
+import { sumOf } from '#core/lists.ts'
 import { advisePermissions } from '#probe/files/grant-access.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { readUnitLog, type UnitLine } from '#probe/host/unit-log.ts'
@@ -237,8 +238,7 @@ function listTight({ usage, pools }: HaproxyState): ConnectionUsage[] {
     const able = [...servers.values()].filter(({ status }) => ['up', 'changing', 'no check'].includes(status))
     const chosen = able.some(({ isBackup }) => !isBackup) ? able.filter(({ isBackup }) => !isBackup) : able
     if (chosen.length === 0 || chosen.some(({ limit = 0 }) => limit < smallestLimit)) return []
-    const add = (key: 'connections' | 'limit'): number =>
-      chosen.reduce((sum, state) => sum + (state[key] ?? 0), 0)
+    const add = (key: 'connections' | 'limit'): number => sumOf(chosen, state => state[key] ?? 0)
     return { scope: 'pool', name, used: add('connections'), limit: add('limit') }
   })
   return [...usage, ...ofPools].filter(({ used, limit }) => used >= nearly * limit)

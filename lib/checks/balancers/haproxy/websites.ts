@@ -3,6 +3,7 @@
 import { formatCount } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { limits } from '#core/limits.ts'
+import { unique } from '#core/lists.ts'
 import { choosePages, isForAcme, type ListedWebsite, type ProxyListener, readPath } from '../proxy/proxy.ts'
 import { maxDetours, type WebsitePage, type WebsiteRoute } from '../tree.ts'
 import { listCertificateFiles } from './access.ts'
@@ -56,7 +57,7 @@ export function listNameFiles(text: string): string[] {
       ]
     }),
   )
-  return [...new Set(files)].filter(each => each.startsWith('/'))
+  return unique(files).filter(each => each.startsWith('/'))
 }
 
 /** Lists the rules with which HAProxy responds itself. After an `allow`, later ones may not apply. */
@@ -103,7 +104,7 @@ export function listDetours(fronts: readonly HaproxySection[]): Detours {
       for (const name of group.filter(each => each !== other))
         detours.set(
           name,
-          [...new Set([...(detours.get(name) ?? []), ...group])]
+          unique([...(detours.get(name) ?? []), ...group])
             .filter(each => each !== name)
             .slice(0, maxDetours),
         )

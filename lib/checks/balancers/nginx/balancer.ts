@@ -1,5 +1,6 @@
 import { joinWords, plural } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
+import { unique } from '#core/lists.ts'
 import type { Balancer, ErrorFix } from '../balancer.ts'
 import { splitAddress } from '../tree.ts'
 
@@ -61,7 +62,7 @@ export const nginx: Balancer = {
       const change: string = `${to === 'ready' ? 'Add' : 'Remove'} ${splitAddress(shared.address).host} ${to === 'ready' ? 'to' : 'from'}`
       return fix(`${change} the addresses of ${shared.ofName}. Then run on ${directors}`, reload)
     }
-    const lines: string[] = [...new Set(servers.map(({ server }) => `server ${server.address}`))]
+    const lines: string[] = unique(servers.map(({ server }) => `server ${server.address}`))
     const place: string = `${plural(lines.length, 'line', 'lines')} ${joinWords(lines)}`
     const edit: string = to === 'ready' ? 'remove down from' : 'add down to'
     return fix(`On ${directors}, ${edit} the ${place}, then run`, reload)

@@ -1,6 +1,7 @@
 /** Reads from nginx.conf which ports lead to which websites and pools. */
 
 import { groupAlike } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import { type ConfiguredPool, type ProxyListener, parseListening } from '../proxy/proxy.ts'
 import type { WebsiteAccess } from '../tree.ts'
 import { type Directive, flatten, select } from './directives.ts'
@@ -66,13 +67,12 @@ export function readNginxConfig(top: readonly Directive[], prefix?: string): Ngi
     if (module.words[0] === 'http') sites = listSites(own, preparePlaces(block, prefix))
   }
   const all: Directive[] = flatten(top)
-  const listPaths = (keys: RegExp): string[] => [
-    ...new Set(
+  const listPaths = (keys: RegExp): string[] =>
+    unique(
       all.flatMap(({ words: [key = '', path = ''] }) =>
         keys.test(key) && /^\/[^$]*$/.test(path) ? path : [],
       ),
-    ),
-  ]
+    )
   return {
     entrances,
     pools: [...pools.values()],

@@ -1,5 +1,7 @@
 /** What nginx needs from its host, and what it logs if that runs out. */
+
 import { posix } from 'node:path'
+import { unique } from '#core/lists.ts'
 import type { ProxyResources, ResourceError } from '../proxy/proxy.ts'
 import { type Directive, flatten, select } from './directives.ts'
 
@@ -22,7 +24,7 @@ export function listNeeds(top: readonly Directive[]): ProxyResources {
       ? paths
       : [],
   )
-  const cut = (paths: readonly string[]): string[] => [...new Set(paths)].slice(0, maxDirectories)
+  const cut = (paths: readonly string[]): string[] => unique(paths).slice(0, maxDirectories)
   return {
     temporary: cut([...usual, ...listPaths(/_temp_path$/)]),
     logs: cut(listPaths(/^(?:access|error)_log$/).map(path => posix.dirname(path))),

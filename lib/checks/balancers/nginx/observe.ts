@@ -7,6 +7,7 @@ import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { parseAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { limits } from '#core/limits.ts'
+import { unique } from '#core/lists.ts'
 import { nameError } from '#parsers/redaction/errors.ts'
 import { advisePermissions } from '#probe/files/grant-access.ts'
 import { noteGap } from '#probe/gaps.ts'
@@ -204,7 +205,7 @@ async function resolveServers(
   const soon: Deadline = withinSeconds(resolveSeconds, deadline)
   const entries = named.slice(0, limits.askedBackEnds).map(async ({ address, host, port }) => {
     const found = await probes.resolve(host, 4, soon)
-    const all: string[] = found.ok ? [...new Set(found.value)].toSorted().slice(0, maxAddresses) : []
+    const all: string[] = found.ok ? unique(found.value).toSorted().slice(0, maxAddresses) : []
     return [address, all.map(each => formatEndpoint(each, port))] as const
   })
   return new Map(await Promise.all(entries))

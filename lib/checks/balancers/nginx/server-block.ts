@@ -2,6 +2,7 @@
 
 import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import { removeLogin } from '#core/url-login.ts'
 import {
   type ConfiguredBackend,
@@ -189,7 +190,7 @@ function readWebsite(
     if (other === undefined || other.name === pool.name) return
     pools.set(pool.name, {
       ...known,
-      detours: [...new Set([...(known.detours ?? []), other.name])].slice(0, maxDetours),
+      detours: unique([...(known.detours ?? []), other.name]).slice(0, maxDetours),
     })
   }
   const domains = new Set<string>(names.map(findDomain))

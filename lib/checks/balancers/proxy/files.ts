@@ -2,7 +2,7 @@ import { explainLookalike, formatCount, formatSize, listPastedLines } from '@lvs
 import { limits } from '#core/limits.ts'
 import { matches } from '#probe/files/glob.ts'
 import { readTextFile } from '#probe/host/text-file.ts'
-import { type Failure, failure, success } from '#probe/outcome.ts'
+import { type Failure, failure, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { checkPathTrust, restrictProbes, type UntrustedSourceFailure } from '#probe/untrusted-source.ts'
 
@@ -59,7 +59,7 @@ export class ProxyFiles {
   async readList(path: string): Promise<string | undefined> {
     const text = await readTextFile(path, Math.max(0, this.#left), this.#probes)
     this.#left -= text.ok ? text.value.length : 0
-    return text.ok ? text.value : undefined
+    return valueIfOk(text)
   }
 
   /** Lists the files of a directory that match a pattern. Returns undefined if it is not a directory. */

@@ -7,6 +7,7 @@ import type { Deadline } from '@lvs/plugin'
 import { clean, formatCount, shorten } from '@lvs/plugin/text'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { limits } from '#core/limits.ts'
+import { unique } from '#core/lists.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { listListeners } from '#probe/host/listeners.ts'
 import { findFrequentError, readUnitLog, selectErrors } from '#probe/host/unit-log.ts'
@@ -150,12 +151,12 @@ async function gatherProxy(
     servers: pool.servers.map(({ link: _, ...server }) => server),
   }))
   const listSkipped = (key: 'forAcme' | 'foreign'): string[] | undefined => {
-    const names: string[] = [...new Set(reached.flatMap(listener => listener[key] ?? []))].filter(
+    const names: string[] = unique(reached.flatMap(listener => listener[key] ?? [])).filter(
       each => !leading.has(each),
     )
     return names.length === 0 ? undefined : names.slice(0, maxPerWebsite)
   }
-  const patterns: string[] = [...new Set(reached.flatMap(({ namePatterns = [] }) => namePatterns))]
+  const patterns: string[] = unique(reached.flatMap(({ namePatterns = [] }) => namePatterns))
   const listServices = (frontend: string): string[] =>
     services.filter(key =>
       entrances.get(key)?.some(listener => frontend === '' || listener.name === frontend),

@@ -2,7 +2,7 @@
 
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatEndpoint } from '#core/endpoint.ts'
-import { sumOf } from '#core/lists.ts'
+import { sumOf, unique } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
 import { networkOf } from '#core/subnet.ts'
 import { formatHexEndpoint, type IpvsConnection, selectNewConnections } from '#parsers/ipvs/connections.ts'
@@ -46,7 +46,7 @@ async function readFileAges(
   deadline: Deadline,
 ): Promise<ShareFacts['fileAges']> {
   const drained = listServers(services).filter(({ pair }) => pair.status === 'drained')
-  const paths = [...new Set(drained.map(({ pair }) => pair.expected.real.mark.file))].slice(0, maxFiles)
+  const paths = unique(drained.map(({ pair }) => pair.expected.real.mark.file)).slice(0, maxFiles)
   const ages = paths.map(async path => {
     const file = await probes.describeFile(path)
     if (!file.ok || file.value.modified < earliest) return []
@@ -112,7 +112,7 @@ function countFresh(skew: Skew, fresh: readonly IpvsConnection[]): ShareFact {
 
 function countClients(skew: Skew, connections: readonly IpvsConnection[]): ShareFact {
   const { granularity = 0 } = skew.drift.found?.persistence ?? {}
-  const clients = [...new Set(connections.map(({ client }) => client))].map(formatHexEndpoint)
+  const clients = unique(connections.map(({ client }) => client)).map(formatHexEndpoint)
   const networks = new Set(clients.map(client => networkOf(client, granularity)))
   return { service: keyOf(skew), clients: { addresses: clients.length, networks: networks.size } }
 }

@@ -1,4 +1,5 @@
 import type { Phrase } from '@lvs/plugin/text'
+import { unique } from '#core/lists.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import type { ConfigRuleId } from '../rules.ts'
 
@@ -34,5 +35,5 @@ export interface ConfigAnalysis {
 
 /** The ids that conditions such as `@lvs1` and `@^lvs1` name, each once. */
 export function listIds(conditions: Iterable<string>): string[] {
-  return [...new Set([...conditions].map(condition => condition.replace(/^@\^?/, '')))]
+  return unique([...conditions].map(condition => condition.replace(/^@\^?/, '')))
 }

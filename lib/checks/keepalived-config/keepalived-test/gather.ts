@@ -5,6 +5,7 @@ import { fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { listLimit } from '#core/finding.ts'
 import { outputLimits } from '#core/limits.ts'
+import { unique } from '#core/lists.ts'
 import { messagePlace } from '#parsers/keepalived/file/message-place.ts'
 import type { ReadConfig } from '#parsers/keepalived/read.ts'
 import type { Statement } from '#parsers/keepalived/tree.ts'
@@ -136,9 +137,9 @@ export function findUnreported(
   const known = new Set(namesOf(config.read))
   const marks = diagnostics.flatMap(listMarks)
   const places = new Set(marks.map(({ file, line }) => `${posix.basename(file)}:${line}`))
-  const rules = [...new Set(diagnostics.map(({ rule }) => rule))]
+  const rules = unique(diagnostics.map(({ rule }) => rule))
   const nestings = new Set(marks.map(indexNestings([config], marks, listLimit)))
-  const words = new Set([...new Set([...nestings].flat(2))].flatMap(listWords))
+  const words = new Set(unique([...nestings].flat(2)).flatMap(listWords))
   for (const { values } of diagnostics) if (values?.keyword !== undefined) words.add(String(values.keyword))
   const isReported = ({ line, file, text }: TestMessage) =>
     (line !== undefined && places.has(`${posix.basename(file ?? path)}:${line}`)) ||

@@ -1,6 +1,7 @@
 import { joinWords } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
+import { unique } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
 import type { BalancedService } from './facts.ts'
 
@@ -24,7 +25,7 @@ export function aboutService({
 }
 
 export function nameServices(journeys: readonly { readonly service: BalancedService }[]): string {
-  return joinWords([...new Set(journeys.map(({ service }) => nameService(service)))], 3)
+  return joinWords(unique(journeys.map(({ service }) => nameService(service))), 3)
 }
 
 export function nameService({ address, port = 0, protocol }: BalancedService): string {

@@ -5,6 +5,7 @@
 
 import { type Deadline, remaining } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
 import { readVirtualMac } from '#parsers/arp/mac.ts'
 import type { Interface } from '#parsers/host/interface.ts'
@@ -126,9 +127,7 @@ async function watchConnections(
   if (!second.ok) return []
   const added: IpvsConnection[] = selectNewConnections(first.value, second.value)
   // The packets of this host itself meet other rules and routes than those of clients.
-  const own = new Set(
-    await selectLocal([...new Set(added.map(({ client }) => formatHexEndpoint(client)))], probes),
-  )
+  const own = new Set(await selectLocal(unique(added.map(({ client }) => formatHexEndpoint(client))), probes))
   return countConnected(
     added.filter(({ client }) => !own.has(formatHexEndpoint(client))),
     table,
@@ -152,7 +151,7 @@ export function countConnected(
     const method = own && findServer(own)?.forward
     const answered: number = same.filter(({ state }) => isAnswered(state, method)).length
     if (own === undefined || other !== undefined || answered * 2 <= same.length) return []
-    const names: string[] = [...new Set([formatService(own.service), `TCP ${endpoint}`])]
+    const names: string[] = unique([formatService(own.service), `TCP ${endpoint}`])
     const vip: string = formatHexEndpoint(virtual.split(' ')[0] ?? '')
     return { services: names, endpoint, vip, realServer, method, connections: answered }
   })

@@ -9,6 +9,7 @@ import {
 import { type Action, elsewhere, fix, inspect, joinCommands, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'
 import {
   type ArpSettings,
@@ -44,7 +45,7 @@ export function judgeArp(vips: readonly ExpectedServerVip[], facts: LocalServerF
   )
   return [
     ...groupAlike(found, ({ exposure }) => JSON.stringify(exposure)).map(same =>
-      reportAnswers([...new Set(same.map(({ vip }) => vip))], same[0].exposure, settings, facts),
+      reportAnswers(unique(same.map(({ vip }) => vip)), same[0].exposure, settings, facts),
     ),
     ...silent.map(reportSilence),
     ...(facts.arp?.ok === false ? [reportUnreadableSetting('the ARP settings are unknown', facts.arp)] : []),

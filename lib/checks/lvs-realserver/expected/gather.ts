@@ -4,6 +4,7 @@ import { chosenFamily, type Deadline } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { familyOf, isLoopbackAddress, ownAddressesOf, vipsOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { type Interface, isLoopback } from '#parsers/host/interface.ts'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
@@ -93,7 +94,7 @@ export function findMarkVips(
     service.kind === 'fwmark' && marks.includes(service.mark) ? service.family : [],
   )
   const named = new Set(services.flatMap(service => (service.kind === 'address' ? service.address : [])))
-  const all = [...new Set(vipsOf(model.instances))].filter(vip => families.includes(familyOf(vip)))
+  const all = unique(vipsOf(model.instances)).filter(vip => families.includes(familyOf(vip)))
   const free = all.filter(vip => !named.has(vip))
   const own = new Set(ownAddressesOf(interfaces))
   const candidates = free.length > 0 ? free : all

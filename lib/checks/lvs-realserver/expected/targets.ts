@@ -1,6 +1,7 @@
 /** Builds the list of services that the directors forward to this real server, from the options or from keepalived.conf. */
 
 import { familyOf, isLoopbackAddress, parseAddress, vipsOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import type { ServiceId, ServicePort } from '#core/service.ts'
 import type {
   DescribedModel,
@@ -87,7 +88,7 @@ export function targetsOfModel(
   // A VIP of this host itself cannot be its gateway.
   const here = new Set([...targets.values()].flatMap(({ method, vip }) => (method === 'NAT' ? [] : vip)))
   const vips = vipsOf(model.instances)
-  const gateways = [...new Set(vips.filter(vip => !here.has(vip)))]
+  const gateways = unique(vips.filter(vip => !here.has(vip)))
   const directors = new Set(
     model.instances
       .flatMap(({ unicastSource, unicastPeers }) => [unicastSource, ...unicastPeers])
@@ -130,7 +131,7 @@ export function listLikelyIpv6Vips(
   const vips = lost.flatMap(({ service }) =>
     service.kind === 'address' ? service.address : named.filter(each => familyOf(each) === 6),
   )
-  return [...new Set(vips)]
+  return unique(vips)
 }
 
 type ExpectedServer = Pick<DescribedRealServer, 'address' | 'port' | 'method'> &

@@ -1,5 +1,6 @@
 import { joinWords, say } from '@lvs/plugin/text'
 import { forecast } from '#advice/forecast.ts'
+import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import { namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
@@ -60,9 +61,7 @@ function blockadeKeyOf({ target, kind }: ServerJourney): string {
 
 function namePlace(journeys: readonly ServerJourney[]): string {
   const ports = namePorts(journeys.flatMap(({ target }) => socketEndpointOf(target).service ?? []))
-  const addresses = joinWords([
-    ...new Set(journeys.flatMap(({ packet }) => packet.address ?? packet.source ?? [])),
-  ])
+  const addresses = joinWords(unique(journeys.flatMap(({ packet }) => packet.address ?? packet.source ?? [])))
   return addresses === '' ? ports : `${ports} of ${addresses}`
 }
 

@@ -1,4 +1,5 @@
 import { defaultsOf } from '@lvs/plugin/runner'
+import { unique } from '#core/lists.ts'
 import { type PingOptions, pingOptions } from '#vip-ping/options.ts'
 import { type HttpGiven, httpOptions } from '#vip-service/http/options.ts'
 import { type TcpGiven, tcpOptions } from '#vip-service/tcp/options.ts'
@@ -38,6 +39,6 @@ function pagePort({ port, ssl }: RealServerOptions): number {
 
 /** Returns the ports that only get a TCP connection. The port of the page is left out, because its request connects anyway. */
 export function portsToAsk(options: RealServerOptions): number[] {
-  const ports = [...new Set(options.port.map(({ port }) => port))]
+  const ports = unique(options.port.map(({ port }) => port))
   return options.url === undefined ? ports : ports.filter(port => port !== pagePort(options))
 }

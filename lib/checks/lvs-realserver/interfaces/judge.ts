@@ -3,6 +3,7 @@ import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
 import { fix, repeatFor, runCommand } from '#core/action.ts'
 import { hostPrefixLength } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { findAddressAssignments, isLoopback } from '#parsers/host/interface.ts'
@@ -82,7 +83,7 @@ function judgeOwnAddresses(targets: readonly ForwardedService[], facts: LocalSer
         ],
       })
     }),
-    ...[...new Set(mute.map(assignment => assignment.interface.name))].map(name =>
+    ...unique(mute.map(assignment => assignment.interface.name)).map(name =>
       report('link-down', say`ARP is switched off on ${name}: the directors cannot find ${thisHost}`, {
         values: { interface: name, status: 'no ARP' },
         actions: [keepNetwork(runCommand(`ip link set ${quoteWord(name)} arp on`))],

@@ -3,6 +3,7 @@ import { findAbsentVips } from '#balancers/proxy/absent-vips.ts'
 import { gatherPrograms, listProxyProcesses } from '#balancers/proxy/programs.ts'
 import { findProxies } from '#balancers/proxy/running.ts'
 import { familyOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { keyOfService } from '#core/service.ts'
 import { findAddressAssignments, type Interface, isLoopback } from '#parsers/host/interface.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
@@ -44,7 +45,7 @@ export async function gatherOnDirector(
     ({ vip, ...service }): ForwardedService => ({ method: 'DR', vip, rip: undefined, service }),
   )
   const all = interfaces.ok ? interfaces.value : []
-  const vips = [...new Set(options['local-service'].map(({ vip }) => vip))]
+  const vips = unique(options['local-service'].map(({ vip }) => vip))
   const isLocal = (vip: string): boolean => findAddressAssignments(vip, all).length > 0
   const findRole = (vip: string): OwnVip['role'] => {
     if (isLocal(vip)) return 'holder'
@@ -101,7 +102,7 @@ async function addAbsentVips(
   const closed: number[] = findListening(targets, sockets.value).flatMap(({ port, isOpen, openOn }) =>
     isOpen || openOn.length > 0 ? [] : port.port,
   )
-  const absentVips = await findAbsentVips([...new Set(closed)], [...absent], probes)
+  const absentVips = await findAbsentVips(unique(closed), [...absent], probes)
   return absentVips.length === 0 ? sockets : success({ ...sockets.value, absentVips })
 }
 

@@ -1,5 +1,6 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatEndpoint } from '#core/endpoint.ts'
+import { unique } from '#core/lists.ts'
 import { keyOfService } from '#core/service.ts'
 import { selectLocal } from '#probe/host/local-addresses.ts'
 import { readTcpConnections } from '#probe/host/sockets.ts'
@@ -57,7 +58,7 @@ async function watchConnections(
   const known = new Set(first.map(connection => JSON.stringify(connection)))
   const added = ((await read()) ?? []).filter(connection => !known.has(JSON.stringify(connection)))
   // The packets of this host itself use neither the tunnel nor the rules for clients.
-  const own = new Set(await selectLocal([...new Set(added.map(({ peer }) => peer))], probes))
+  const own = new Set(await selectLocal(unique(added.map(({ peer }) => peer)), probes))
   const groups = Map.groupBy(
     added.filter(({ peer }) => !own.has(peer)),
     ({ address, port }) => formatEndpoint(address, port),

@@ -7,7 +7,7 @@ import { familyOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { joinAlike } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
-import { sumOf } from '#core/lists.ts'
+import { sumOf, unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import { listPorts, namePorts, type ServicePort } from '#core/service.ts'
 import type { Finding, RuleId } from '#findings.ts'
@@ -40,7 +40,7 @@ export function judgeClosedPorts(
     const { ports, openOn, checksPass } = alike[0].problem
     const all = alike.flatMap(({ same }) => same)
     const targets = all.map(({ target }) => target)
-    const place = joinWords([...new Set(targets.flatMap(target => socketEndpointOf(target).address ?? []))])
+    const place = joinWords(unique(targets.flatMap(target => socketEndpointOf(target).address ?? [])))
     const own = all.map(({ port }) => port)
     const names = namePorts(own)
     const effect = forecast('are refused', checksPass)
@@ -101,7 +101,7 @@ export function judgeQueues(
   const program = programOf(full, facts)
   const reason = program?.suspended ? 'is suspended by a signal' : 'hangs or is overloaded'
   const text = `${waiting} on ${namePorts(full)} for ${waitingSeconds} s: ${nameProgram(program)} ${reason}${effect}`
-  const filter = [...new Set(full.map(({ port }) => `sport = :${port}`))].join(' or ')
+  const filter = unique(full.map(({ port }) => `sport = :${port}`)).join(' or ')
   const isHung = (target: ForwardedService): boolean => full.some(socket => isSocketOf(target, socket))
   return [
     report('not-accepted', text, {

@@ -1,5 +1,6 @@
 import { isLoopbackAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
+import { unique } from '#core/lists.ts'
 import type { ServicePort } from '#core/service.ts'
 import { isWildcard, type Socket, servesAddress } from '#parsers/host/socket.ts'
 import { type ForwardedService, type SocketFacts, servedAddress } from '../facts.ts'
@@ -74,5 +75,5 @@ function findPort(
       ? outward.some(socket => socket.address !== address && isLikeVip(socket))
       : isChecked(rip)
   const openOn = sockets.map(socket => socket.address)
-  return { target, port, isOpen, checksPass, openOn: [...new Set(openOn)] }
+  return { target, port, isOpen, checksPass, openOn: unique(openOn) }
 }

@@ -1,5 +1,6 @@
 import { addressesOf, familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
@@ -16,7 +17,7 @@ export function groupByTunnel(targets: readonly ForwardedService[]): TunnelTraff
   })
   return groupAlike(all, ({ way: path }) => JSON.stringify(path)).map(same => ({
     ...same[0].way,
-    vips: [...new Set(same.map(({ vip }) => vip))],
+    vips: unique(same.map(({ vip }) => vip)),
     about: aboutTargets(same.map(({ target }) => target)),
   }))
 }

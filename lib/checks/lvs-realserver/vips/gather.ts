@@ -1,5 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { parseAddress } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { type LocalRoute, localRouteOf, parseLocalRoutes } from '#parsers/host/local-route.ts'
 import { queryIp } from '#probe/host/iproute.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
@@ -20,7 +21,7 @@ export async function readLocalRoutes(
     if (own.length === 0) return undefined
     const argv = [`-${family}`, '-j', 'route', 'show', 'table', 'local', 'type', 'local']
     const all = await queryIp(argv, parseLocalRoutes, probes, deadline)
-    return all.ok ? success([...new Set(own.flatMap(each => localRouteOf(each, all.value) ?? []))]) : all
+    return all.ok ? success(unique(own.flatMap(each => localRouteOf(each, all.value) ?? []))) : all
   }
   const [four, six] = await Promise.all([read(4), read(6)])
   return { 4: four, 6: six }

@@ -3,6 +3,7 @@
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { familyOf } from '#core/address.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
+import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import { type AddressAssignment, findAddressAssignments, isRunning } from '#parsers/host/interface.ts'
 import { type LocalRoute, localRouteOf } from '#parsers/host/local-route.ts'
@@ -71,7 +72,7 @@ export interface VipStatus {
 
 export function locateVip(vip: ExpectedServerVip): VipStatus {
   const { holdings, route, targets } = vip
-  const interfaces = [...new Set(holdings.map(holding => holding.interface.name))]
+  const interfaces = unique(holdings.map(holding => holding.interface.name))
   if (route === 'unknown') return { status: route, interfaces }
   if (route !== 'missing') {
     const network = holdings.length === 0 ? `${route.address}/${route.prefix}` : undefined

@@ -1,3 +1,4 @@
+import { sumOf } from '#core/lists.ts'
 import { parseMac } from './mac.ts'
 import { type ArpRound, makeRound } from './round.ts'
 
@@ -23,7 +24,7 @@ export function parseNdisc(stdout: string): ArpRound | undefined {
 /** Merges consecutive calls of ndisc6, with one solicitation each, into one round. */
 export function joinRounds(rounds: readonly ArpRound[]): ArpRound {
   const answers = rounds.flatMap((round, request) => round.answers.map(answer => ({ ...answer, request })))
-  const total = (field: 'sent' | 'replies') => rounds.reduce((sum, round) => sum + (round[field] ?? 0), 0)
+  const total = (field: 'sent' | 'replies') => sumOf(rounds, round => round[field] ?? 0)
   const gap = rounds.find(round => round.gap !== undefined)?.gap
   return { ...makeRound(answers, total('sent')), replies: total('replies'), ...(gap && { gap }) }
 }

@@ -3,6 +3,8 @@
  * that have it.
  */
 
+import { unique } from '#core/lists.ts'
+
 /** A response to an ARP request or to a neighbour solicitation. */
 export interface ArpAnswer {
   /** Lower case with colons. */
@@ -54,7 +56,7 @@ export function joinSimultaneous(rounds: readonly ArpRound[]): ArpRound {
 
 /** The MACs that answered, each once, in the order of their first answers. */
 export function macsOf({ answers }: ArpRound): string[] {
-  return [...new Set(answers.map(({ mac }) => mac))]
+  return unique(answers.map(({ mac }) => mac))
 }
 
 /**
@@ -64,7 +66,7 @@ export function macsOf({ answers }: ArpRound): string[] {
  */
 export function mayHaveMoved({ answers, sent, replies }: ArpRound): boolean {
   const order = answers.map(({ mac }) => mac)
-  const macs = [...new Set(order)]
+  const macs = unique(order)
   if (macs.length < 2) return false
   if (sent !== undefined && replies <= sent) return true
   return macs.some(one => macs.some(other => other !== one && order.lastIndexOf(one) < order.indexOf(other)))

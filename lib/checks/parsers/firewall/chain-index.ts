@@ -1,5 +1,6 @@
 /** Indexes of firewall chains and rules, so that packets can be traced quickly through a large ruleset. */
 
+import { sumOf } from '#core/lists.ts'
 import { type AddressRange, readAddressRange } from './address-range.ts'
 import { type Chain, listPorts, listValues, type Rule, type Ruleset } from './ruleset.ts'
 
@@ -91,7 +92,7 @@ export function countReachable(ruleset: Ruleset): number {
     counts.set(chain, sum)
     return sum
   }
-  return ruleset.reduce((sum, chain) => sum + (chain.base === undefined ? 0 : countFrom(chain)), 0)
+  return sumOf(ruleset, chain => (chain.base === undefined ? 0 : countFrom(chain)))
 }
 
 /** Returns the destination port of a rule, if it has exactly one. */

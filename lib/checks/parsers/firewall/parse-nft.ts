@@ -1,3 +1,4 @@
+import { unique } from '#core/lists.ts'
 import { type Fields, isObject, numberIn, objectsIn, parseJson, textIn } from '../host/json.ts'
 import { type ArpRule, readNftArpRule } from './arp-rules.ts'
 import { listOf } from './nft-condition.ts'
@@ -57,7 +58,7 @@ export function parseNftRuleset(text: string): ParsedNftRuleset | undefined {
   return {
     readRuleset: (shown = new Set()) => readChains(selectUnshown(chains, shown), text, sets),
     hooked: hooked.map(chain => ({ table: tableOf(chain), name: textIn(chain.name) ?? '' })),
-    foreign: [...new Set([...withMatches, ...chains.filter(hasForeignName).map(tableOf)])],
+    foreign: unique([...withMatches, ...chains.filter(hasForeignName).map(tableOf)]),
     opaque: [...withMatches].filter(each => /^ip6? /.test(each)),
     arpRules: arpRules.flatMap(rule => {
       const table = tableOf(rule)

@@ -1,5 +1,6 @@
 /** Reduces a firewall ruleset to the chains and rules that can matter for some sample packets, to keep the facts small. */
 
+import { unique } from '#core/lists.ts'
 import { type AddressRange, isWhole, readAddressRange } from './address-range.ts'
 import { mapReached } from './chain-index.ts'
 import { meetsNat, type Packet } from './packet.ts'
@@ -34,13 +35,13 @@ class RuleTrimmer {
   /** `meeting` are those of the packets that meet these rules. `friends` are senders whose bans matter too. */
   constructor(packets: readonly Packet[], meeting: readonly Packet[], friends: readonly string[]) {
     const bits = (text: string | undefined) => (text === undefined ? undefined : readAddressRange(text).first)
-    this.#addresses = new SortedNumbers([...new Set(meeting.map(({ address }) => address))].map(bits))
+    this.#addresses = new SortedNumbers(unique(meeting.map(({ address }) => address)).map(bits))
     this.#sources = new SortedNumbers(
       [...new Set(packets.map(({ source }) => source)), ...friends].flatMap(each => bits(each) ?? []),
     )
     const hasPort = ({ protocol }: Packet) => ['tcp', 'udp', 'sctp'].includes(protocol)
     this.#ports = new SortedNumbers(meeting.filter(hasPort).map(({ port }) => port))
-    this.#outside = [...new Set(packets.flatMap(({ outside = [] }) => outside))].map(readAddressRange)
+    this.#outside = unique(packets.flatMap(({ outside = [] }) => outside)).map(readAddressRange)
   }
 
   trim(rule: Rule): Rule | undefined {

@@ -3,6 +3,7 @@
  * not checked.
  */
 
+import { sumOf } from '#core/lists.ts'
 import { contains, readAddressRange } from './address-range.ts'
 import { follow } from './follow.ts'
 import { type Assume, type Match, matchAll, type TracedPacket } from './match.ts'
@@ -139,10 +140,7 @@ function isClientPort({ on }: Condition, { port, sourcePort }: TracedPacket): bo
  * Up to `few` values make no difference.
  */
 function matchMost(ranges: readonly ValueRange[], [from, to]: ValueRange, few = 100): Match {
-  const count = ranges.reduce(
-    (sum, [low, high]) => sum + Math.max(0, Math.min(high, to) - Math.max(low, from) + 1),
-    0,
-  )
+  const count = sumOf(ranges, ([low, high]) => Math.max(0, Math.min(high, to) - Math.max(low, from) + 1))
   if (count <= few) return 'no'
   return count > to - from - few ? 'yes' : 'maybe'
 }

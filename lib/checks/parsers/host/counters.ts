@@ -1,3 +1,5 @@
+import { sumOf } from '#core/lists.ts'
+
 /**
  * Parses the counters of /proc/net/snmp and /proc/net/netstat (the kernel's net/ipv4/proc.c): pairs of lines, `TcpExt:
  * ListenDrops …` and `TcpExt: 12 …`.
@@ -30,6 +32,6 @@ export function parseStatistics(text: string): ReadonlyMap<string, number> {
     titles
       .trim()
       .split(/\s+/)
-      .map((name, at) => [name, rows.reduce((sum, row) => sum + Number.parseInt(row[at] ?? '0', 16), 0)]),
+      .map((name, at) => [name, sumOf(rows, row => Number.parseInt(row[at] ?? '0', 16))]),
   )
 }

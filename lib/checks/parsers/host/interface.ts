@@ -1,3 +1,4 @@
+import { unique } from '#core/lists.ts'
 import { networkOf } from '#core/subnet.ts'
 import { readVirtualMac } from '../arp/mac.ts'
 
@@ -93,7 +94,7 @@ export function selectRouted(vips: readonly string[], interfaces: readonly Inter
   const moving = new Set(vips)
   const own = interfaces.flatMap(({ addresses }) => addresses.filter(({ address }) => !moving.has(address)))
   const networks = new Set(own.map(({ address, prefix }) => networkOf(address, prefix)))
-  const prefixes = [...new Set(own.map(({ prefix }) => prefix))]
+  const prefixes = unique(own.map(({ prefix }) => prefix))
   return vips.filter(
     vip => !vip.startsWith('fe80:') && !prefixes.some(prefix => networks.has(networkOf(vip, prefix))),
   )
@@ -107,7 +108,7 @@ const loopbackMac = '00:00:00:00:00:00'
  */
 export function ownMacsOf(interfaces: readonly Interface[]): string[] {
   const macs = interfaces.flatMap(({ mac }) => mac ?? [])
-  return [...new Set(macs.filter(mac => mac !== loopbackMac && readVirtualMac(mac) === undefined))]
+  return unique(macs.filter(mac => mac !== loopbackMac && readVirtualMac(mac) === undefined))
 }
 
 /** Returns the links of all bonds that still work. Other rules report a bond without any link. */

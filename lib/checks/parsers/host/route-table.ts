@@ -1,5 +1,6 @@
 /** Parses the routing tables in /proc/net, and looks up routes in them without starting a process. */
 
+import { unique } from '#core/lists.ts'
 import { isInSubnet, networkOf } from '#core/subnet.ts'
 
 /** A line of the routing table. Plain JSON. */
@@ -68,7 +69,7 @@ export function makeRouter(routes: readonly MatchedRoute[]): (address: string) =
   const byNetwork = new Map<string, MatchedRoute>()
   // The kernel prefers the first of several routes to the same network.
   for (const route of routes) byNetwork.getOrInsert(route.network, route)
-  const prefixes = [...new Set(routes.map(({ prefix }) => prefix))].toSorted((one, other) => other - one)
+  const prefixes = unique(routes.map(({ prefix }) => prefix)).toSorted((one, other) => other - one)
   return address => {
     for (const prefix of prefixes) {
       const found = byNetwork.get(networkOf(address, prefix) ?? '')

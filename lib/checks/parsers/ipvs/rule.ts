@@ -1,6 +1,7 @@
 /** Reads one line of a rules file or of `ipvsadm -Sn`, as parse_options() and process_options() in ipvsadm.c of 1.31 do. */
 
 import { quote } from '@lvs/plugin/text'
+import { unique } from '#core/lists.ts'
 import type { Protocol, ServiceId } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import { type NumericEndpoint, readMark, readMask, splitWords } from './field.ts'
@@ -222,7 +223,7 @@ function readFlags(list: string | undefined, scheduler: string, context: RuleCon
       context.refuse(`the scheduler ${quote(scheduler)} has no flag ${quote(flag)}`)
     return names[Number(number) - 1] ?? flag
   })
-  return [...new Set(flags)]
+  return unique(flags)
 }
 
 function readServer(

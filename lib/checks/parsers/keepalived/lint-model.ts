@@ -2,6 +2,7 @@ import { quoteWord } from '@lvs/plugin/text'
 import { daemon, fix, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import type { Model, VirtualServerTarget, VrrpInstance } from './model.ts'
 import { nameOf } from './report.ts'
@@ -32,7 +33,7 @@ function findStrayAddresses({ instances, virtualServers }: Model): Diagnostic[] 
   const targets = virtualServers.flatMap(server => server.targets).filter(target => target.kind === 'address')
   // Checks only the two ends of a range: VIPs are listed one by one, and a gap inside is rarely intended.
   const uses = targets.flatMap(target =>
-    [...new Set([target.first, target.last])].map(address => ({ address, target })),
+    unique([target.first, target.last]).map(address => ({ address, target })),
   )
   const strays = uses.filter(({ address }) => !vips.has(address))
   return groupAlike(strays, ({ address }) => address).map(strayAddress)

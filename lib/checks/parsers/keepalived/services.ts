@@ -1,4 +1,5 @@
 import { parseAddress } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import type { Protocol, ServiceId } from '#core/service.ts'
 import type { DescribedModel, DescribedVirtualServer } from './configuration.ts'
 import type { Model, SyncDaemon } from './model.ts'
@@ -42,7 +43,7 @@ export function listVipsWithoutVrrp({
   | undefined {
   if (instances.length > 0 || mayHideInstances || virtualServers.length === 0) return undefined
   const services = virtualServers.values().flatMap(servicesOf).take(maxServices)
-  return [...new Set(services.flatMap(service => (service.kind === 'address' ? [service.address] : [])))]
+  return unique(services.flatMap(service => (service.kind === 'address' ? [service.address] : [])))
 }
 
 /**

@@ -6,6 +6,7 @@
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
+import { unique } from '#core/lists.ts'
 import { redactKeepalivedMessage } from '../redaction/keepalived.ts'
 import { redactCommandLine } from '../redaction/redact.ts'
 import { isHarmlessComplaint, type JudgedConfig, unavailableConfig } from './complaints.ts'
@@ -67,7 +68,7 @@ const kindsOf: Readonly<Record<LogLine['source'], readonly LogErrorKind[]>> = {
 }
 
 /** The distinct `endedBy` patterns. Many kinds share one, so each is tried only once. */
-const endings = [...new Set(logErrorKinds.flatMap(({ endedBy }) => endedBy ?? []))]
+const endings = unique(logErrorKinds.flatMap(({ endedBy }) => endedBy ?? []))
 
 /** Matches frequent lines that are never a log error. Skipping them saves time. */
 const harmless =
@@ -131,7 +132,7 @@ function findHintContext(
   return {
     device: quoteWord(interfaces?.get(instance) ?? (others.length === 0 ? first : undefined) ?? 'any'),
     vip: vips?.get(instance),
-    modules: [...new Set(schedulers)].map(each => quoteWord(`ip_vs_${each}`)),
+    modules: unique(schedulers).map(each => quoteWord(`ip_vs_${each}`)),
   }
 }
 

@@ -1,5 +1,6 @@
 /** Selects the lines of this host from a log file that contains lines of several hosts. */
 
+import { unique } from '#core/lists.ts'
 import type { LogLine } from './event.ts'
 
 /** What identifies this host in a log. */
@@ -13,7 +14,7 @@ const maxAliases = 10
 
 /** Whether the lines name more than one host: the log is a central one, or the host was renamed. */
 export function hasSeveralHosts(lines: readonly LogLine[]): boolean {
-  const written = [...new Set(lines.map(({ host }) => host))]
+  const written = unique(lines.map(({ host }) => host))
   return new Set(written.flatMap(host => nameOf({ host }) ?? [])).size > 1
 }
 

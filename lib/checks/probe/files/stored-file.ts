@@ -1,7 +1,7 @@
 import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
 import { type GapRecorder, noteGap } from '../gaps.ts'
-import { type Failure, failure, type Outcome } from '../outcome.ts'
+import { type Failure, failure, type Outcome, valueIfOk } from '../outcome.ts'
 import type { StateArea, StateDirectory } from './state-directory.ts'
 import type { Shape, StateFileDeclaration } from './stored-files.ts'
 
@@ -89,7 +89,7 @@ export class StoredFile<Value> {
             `the stored file ${this.#name} would exceed the limit of ${formatSize(this.#maxBytes)}`,
           )
         : await this.#probes.store.write(this.#name, text, this.#area)
-    this.path = written.ok ? written.value : undefined
+    this.path = valueIfOk(written)
     if (written.ok) return true
     const { gap } = this.#declared
     if (written.kind === 'missing' && gap !== undefined) noteGap(gap, written, this.#probes)

@@ -1,3 +1,4 @@
+import { sumOf } from '#core/lists.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
 import { type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -18,6 +19,6 @@ export async function watchConfig(
   const { outcome, isCurrent } = watchConfigFiles(path, configId, deadline, reader, owner)
   if (!outcome.ok) return outcome
   const { main, includes } = outcome.value.sources
-  const bytes = [main, ...includes.values()].flat().reduce((sum, { text }) => sum + text.length, 0)
+  const bytes = sumOf([main, ...includes.values()].flat(), ({ text }) => text.length)
   return success({ value: { ...outcome.value, read: readConfigOf(outcome.value) }, bytes, isCurrent })
 }

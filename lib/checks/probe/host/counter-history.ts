@@ -4,6 +4,7 @@
  */
 
 import type { Deadline } from '@lvs/plugin'
+import { sumOf } from '#core/lists.ts'
 import { openStored } from '../files/stored-file.ts'
 import { storedFiles } from '../files/stored-files.ts'
 import type { Probes } from '../probes.ts'
@@ -68,7 +69,7 @@ export async function findRises(
   await file.save(next)
   return new Map(
     next.flatMap(([name, , steps]): [string, CounterRise][] => {
-      const by: number = steps.reduce((sum, [each]) => sum + each, 0)
+      const by: number = sumOf(steps, ([each]) => each)
       const [first, last] = [steps[0], steps.at(-1)]
       if (first === undefined || last === undefined) return []
       const measure = (from: number, until: number): number => Math.max(0, Math.ceil((until - from) / 1000))

@@ -1,4 +1,5 @@
 import { addressesOf, familyOf, hostPrefixLength, parseAddress } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { formats } from '#parsers/host/formats.ts'
 import { type Outcome, success } from '../outcome.ts'
@@ -20,9 +21,7 @@ export async function readLocalAddresses(
   // A kernel without IPv6 does not have this file.
   const listed = await readKernelFile(`${net}/if_inet6`, limit, formats.addresses6, probes)
   if (!listed.ok && listed.kind !== 'missing') return listed
-  return success([
-    ...new Set([...readFibTrie(routes.value), ...(listed.ok ? readIfInet6(listed.value) : [])]),
-  ])
+  return success(unique([...readFibTrie(routes.value), ...(listed.ok ? readIfInet6(listed.value) : [])]))
 }
 
 /** Parses the local addresses in /proc/net/fib_trie. Each address has its own line, followed by its type: `/32 host LOCAL`. */

@@ -1,7 +1,9 @@
 /// <reference path="ping-package.d.ts" />
+
 import { type Deadline, remaining } from '@lvs/plugin'
 import LinuxParser from 'ping/lib/parser/linux.js'
 import { fix } from '#core/action.ts'
+import { sumOf } from '#core/lists.ts'
 import { formatForDistribution, install } from '#core/systems.ts'
 import { explainPingError } from '#parsers/ping/failure.ts'
 import { type PingNotice, type PingOutput, parsePingOutput } from '#parsers/ping/output.ts'
@@ -160,7 +162,7 @@ function readTimes(
   const found = parser.getResult()
   const times = (found.times ?? []).filter((time): time is number => Number.isFinite(time))
   if (times.length === 0) return { times }
-  const sum = times.reduce((total, time) => total + time, 0)
+  const sum = sumOf(times, time => time)
   const own = (figure: unknown, fallback: number) =>
     output.overrun || !Number.isFinite(Number(figure)) ? fallback : Number(figure)
   return {

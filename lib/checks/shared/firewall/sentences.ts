@@ -3,6 +3,7 @@
 import { joinWords, plural, quoteWord, shorten } from '@lvs/plugin/text'
 import { keepFilterRule } from '#advice/persistent-fixes.ts'
 import { type Action, disruptiveStep, fix, runCommand } from '#core/action.ts'
+import { unique } from '#core/lists.ts'
 import type { Values } from '#core/values.ts'
 import { describeRule as summarizeRule } from '#parsers/firewall/describe-rule.ts'
 import type { FilterPosition, PacketStop } from '#parsers/firewall/follow.ts'
@@ -74,9 +75,7 @@ export function hintToPass(stop: PacketStop, packets: readonly [Packet, ...Packe
 function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
   const [packet] = packets
   const { protocol, port } = packet
-  const ports = [
-    ...new Set(packets.flatMap(packet => (packet.protocol === protocol ? (packet.port ?? []) : []))),
-  ]
+  const ports = unique(packets.flatMap(packet => (packet.protocol === protocol ? (packet.port ?? []) : [])))
   const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
   // Programs that manage the rules would remove one that they do not know.
   const manager = port === undefined ? undefined : findManager(chain)
@@ -89,7 +88,7 @@ function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
     ].join(' ')
     return runCommand(`firewall-cmd ${add}; firewall-cmd --permanent ${add}`)
   }
-  const sources = [...new Set(packets.flatMap(({ source }) => source ?? []))]
+  const sources = unique(packets.flatMap(({ source }) => source ?? []))
   const command =
     program === 'nft'
       ? `nft insert rule ${names.join(' ')} ${quoteWord(chain.name)} ${describeForNft(packet, ports, sources)} accept`

@@ -1,3 +1,4 @@
+import { unique } from '#core/lists.ts'
 import { isLoopback } from '#parsers/host/interface.ts'
 import { listenForAdverts } from '#probe/host/adverts.ts'
 import type { Outcome } from '#probe/outcome.ts'
@@ -29,10 +30,8 @@ function chooseInterfaces(
   const isVmac = (name: string) => present.some(link => link.name === name && link.kind === 'macvlan')
   const ofVips = places.flatMap(place => (place.ok && place.value.running ? place.value.interface : []))
   const ofInstances = instances.flatMap(instance => present.filter(({ name }) => name === instance.interface))
-  return [
-    ...new Set([
-      ...ofVips.filter(name => !isVmac(name)),
-      ...(ofVips.some(isVmac) ? ofInstances.map(({ name }) => name) : []),
-    ]),
-  ]
+  return unique([
+    ...ofVips.filter(name => !isVmac(name)),
+    ...(ofVips.some(isVmac) ? ofInstances.map(({ name }) => name) : []),
+  ])
 }

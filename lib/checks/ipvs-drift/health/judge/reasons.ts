@@ -3,6 +3,7 @@
 import { count, joinPhrases, type Phrase, plural, say } from '@lvs/plugin/text'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import { listPhrases, thisDirector, thisHost } from '#core/phrase.ts'
 import { formatService } from '#core/service.ts'
 import { type FailedVerdict, type FailureCause, isNetworkCause } from '#probe/host/health/verdict.ts'
@@ -173,7 +174,9 @@ export function valuesOf(pairs: readonly ServerPair[]): HealthValues {
   const tally = (test: (pair: ServerPair) => unknown) => pairs.filter(test).length || undefined
   const failures = pairs.flatMap(pair => failureOf(pair) ?? [])
   const list = (of: (failure: FailedVerdict) => string | number | undefined) =>
-    [...new Set(failures.flatMap(failure => of(failure) ?? []))].slice(0, 10).join() || undefined
+    unique(failures.flatMap(failure => of(failure) ?? []))
+      .slice(0, 10)
+      .join() || undefined
   return {
     missing: tally(({ status }) => status === 'missing'),
     weightless: tally(({ found }) => found?.weight === 0),

@@ -1,3 +1,4 @@
+import { unique } from '#core/lists.ts'
 import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import { conceal } from '#parsers/keepalived/file/conceal.ts'
@@ -21,7 +22,7 @@ export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Co
   return {
     configId,
     conditional: read.parsed.conditions.size > 0,
-    files: [...new Set(files.filter(({ status }) => status === 'read').map(({ path }) => path))],
+    files: unique(files.filter(({ status }) => status === 'read').map(({ path }) => path)),
     global: { nftablesIpvsStart, netNamespace, ipvsNamespace, instance },
     timeouts: read.model.global.timeouts,
     syncDaemon: syncDaemonOf(read.model),

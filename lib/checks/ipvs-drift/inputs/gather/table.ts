@@ -18,7 +18,7 @@ import { type ConfigLocation, findKeepalivedOf } from '#probe/host/keepalived-co
 import { processOf } from '#probe/host/keepalived-process.ts'
 import { compareNetworkNamespace, isInNamespace } from '#probe/host/processes.ts'
 import { netDirectory } from '#probe/host/sources.ts'
-import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
+import { type Failure, failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { nameOf } from '../../compare/compare.ts'
 import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
@@ -217,7 +217,7 @@ async function addLimits(
   const ask = async (question: IpvsadmQuery) => {
     const output = await queryIpvsadm(question, enter, probes, deadline)
     if (!output.ok) unread ??= output
-    return output.ok ? output.value : undefined
+    return valueIfOk(output)
   }
   const [limits, seconds, daemons] = await Promise.all([
     ask('thresholds'),

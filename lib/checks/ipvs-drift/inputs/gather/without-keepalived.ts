@@ -13,7 +13,7 @@ import { findOtherOwner } from '#probe/host/ipvs-owners.ts'
 import { type RulesFile, readBootRules } from '#probe/host/ipvs-rules.ts'
 import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
 import { selectLocal } from '#probe/host/local-addresses.ts'
-import { type Failure, type Outcome, success } from '#probe/outcome.ts'
+import { type Failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { nameTarget } from '#shared/ipvs-commands.ts'
 import { type DirectorSetup, selectUnowned } from '#shared/other-servers/find.ts'
@@ -69,7 +69,7 @@ export async function expectWithoutKeepalived(
   deadline: Deadline,
 ): Promise<ExpectedTableFacts> {
   const rules: Outcome<RulesFile> | undefined = await readBootRules(table.services, probes, deadline)
-  const file: RulesFile | undefined = rules?.ok ? rules.value : undefined
+  const file: RulesFile | undefined = valueIfOk(rules)
   if (file?.isComplete && file.virtualServers.length > 0) return expectRules(file)
   const present: TableService[] = await selectUnowned(table.services, director, probes, deadline)
   const now: number = deadline.today()

@@ -5,6 +5,7 @@
 
 import type { ProblemSubjects } from '#core/finding.ts'
 import { listLimit } from '#core/finding.ts'
+import { unique } from '#core/lists.ts'
 import type { LineMark } from '#core/mark.ts'
 import { formatService } from '#core/service.ts'
 import type { Values } from '#core/values.ts'
@@ -134,7 +135,7 @@ function listNames(all: readonly DefinedObjects[], budget: { names: number }): P
       .take(limit + 1)
       .toArray()
     budget.names -= names.length
-    return names.length === 0 || names.length > limit ? undefined : [...new Set(names)]
+    return names.length === 0 || names.length > limit ? undefined : unique(names)
   }
   return {
     instances: list('instances', instances => instances.values().map(({ name }) => name)),

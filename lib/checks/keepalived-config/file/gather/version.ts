@@ -1,4 +1,5 @@
 import { fix, inspect } from '#core/action.ts'
+import { unique } from '#core/lists.ts'
 import { readFiles } from '#parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
 import {
@@ -60,7 +61,7 @@ export function findFailingVersion(
     all.some(({ rule }) => !['OK', 'advice'].includes(stateOf(rule)))
   if (!assumesVersion(files) || read.parsed.lines > maxLines || hasProblem(diagnostics)) return undefined
   const { sources, configId } = files
-  return [...new Set([oldestVersion, ...Object.values(changes).map(({ since }) => since)])].findLast(
+  return unique([oldestVersion, ...Object.values(changes).map(({ since }) => since)]).findLast(
     version =>
       isKnown(version) &&
       hasProblem(

@@ -1,5 +1,6 @@
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { type Action, fix, inspect, runCommand } from '#core/action.ts'
+import { unique } from '#core/lists.ts'
 import type { GlobalModel, Model, Script } from '#parsers/keepalived/model.ts'
 import { changesOf } from '#parsers/keepalived/version.ts'
 import type { FileFacts, NonRootWritablePath } from '#probe/files/file-facts.ts'
@@ -60,7 +61,7 @@ export function atScripts(problem: HostDiagnostic, scripts: readonly Script[]): 
  * A prediction needs them, because the monitoring host does not know the programs of health checks.
  */
 export function listKeywords(scripts: readonly Script[]): string {
-  return [...new Set(scripts.map(({ keyword }) => keyword))].join(' ')
+  return unique(scripts.map(({ keyword }) => keyword)).join(' ')
 }
 
 /**

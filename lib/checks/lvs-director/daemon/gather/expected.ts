@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import { sumOf } from '#core/lists.ts'
+import { sumOf, unique } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
 import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
 import type { Model, SyncGroup, VirtualServer, VrrpInstance } from '#parsers/keepalived/model.ts'
@@ -106,8 +106,8 @@ function listTracked(trackers: readonly (VrrpInstance | SyncGroup)[]) {
   const interfaces = trackers.flatMap(tracker => tracker.trackInterfaces).filter(link => link.causesFault)
   const scripts = trackers.flatMap(tracker => tracker.trackScripts).filter(script => !script.isReversed)
   return {
-    trackedInterfaces: [...new Set(interfaces.map(({ value }) => value))],
-    scripts: [...new Set(scripts.map(({ value }) => value))],
+    trackedInterfaces: unique(interfaces.map(({ value }) => value)),
+    scripts: unique(scripts.map(({ value }) => value)),
   }
 }
 

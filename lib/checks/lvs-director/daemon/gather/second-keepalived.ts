@@ -1,5 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { vipsOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import type { Model, VrrpInstance } from '#parsers/keepalived/model.ts'
 import { readModel } from '#probe/host/config-model.ts'
 import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
@@ -51,7 +52,7 @@ function listClaims(model: Model, only: Keepalived['arguments']['only']): (reado
   const instances = only === 'checkers' ? [] : model.instances
   const virtualServers = only === 'vrrp' ? [] : model.virtualServers
   return [
-    [...new Set(vipsOf(instances))],
+    unique(vipsOf(instances)),
     virtualServers.map(({ name }) => `virtual server ${name}`),
     instances.map(nameRouter),
   ]

@@ -4,7 +4,7 @@ import { addressesOf, vipsOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
 import { limits } from '#core/limits.ts'
-import { sumOf } from '#core/lists.ts'
+import { sumOf, unique } from '#core/lists.ts'
 import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
 import { makeRouter } from '#parsers/host/route-table.ts'
 import { formatHexEndpoint } from '#parsers/ipvs/connections.ts'
@@ -115,7 +115,7 @@ async function placeMarks(
   return services.map(configured => {
     const { family, mark } = configured
     if (mark === undefined) return configured
-    const addresses = [...new Set(findMarkedValues(ruleset, family, mark, 'address'))]
+    const addresses = unique(findMarkedValues(ruleset, family, mark, 'address'))
     const ports = findMarkedPorts(ruleset, family, mark)
     // A hint repeats them in a command, and iptables has no short form for a range of addresses.
     const isNamed =
@@ -165,7 +165,7 @@ async function findLinks(
   localServers: readonly string[],
   probes: Pick<Probes, 'readFileStart'>,
 ): Promise<DirectorFirewallFacts['links']> {
-  const servers = [...new Set(services.flatMap(service => addressesOf(service.servers)))]
+  const servers = unique(services.flatMap(service => addressesOf(service.servers)))
   if (servers.length === 0) return {}
   const findEntry = makeRouter(await readRoutesFor(servers, probes))
   return Object.fromEntries(

@@ -1,3 +1,4 @@
+import { unique } from '#core/lists.ts'
 import { networkOf } from '#core/subnet.ts'
 import { contains, readAddressRange } from '#parsers/firewall/address-range.ts'
 import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
@@ -17,6 +18,6 @@ export function listSenders(ruleset: Ruleset, { interfaces }: NetworkFacts): str
     const { family, first, last } = readAddressRange(value)
     return [first, last].some(end => spans.some(span => contains(span, { family, first: end, last: end })))
   })
-  const senders = [...new Set([...networks, ...parts])]
+  const senders = unique([...networks, ...parts])
   return senders.length > max ? [] : senders
 }

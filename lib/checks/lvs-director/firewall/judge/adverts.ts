@@ -1,6 +1,7 @@
 import { joinWords, type Phrase, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { type Action, fix, orElse, runCommand } from '#core/action.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import { placeholder, thisDirector } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { follow, type PacketStop } from '#parsers/firewall/follow.ts'
@@ -135,7 +136,7 @@ function receivesAdverts(
 
 function reportLoss({ stop, journeys }: BlockedPackets<LostAdvert>, ruleset: Ruleset): Finding {
   const [{ direction, loss, isMaster }] = journeys
-  const instances = [...new Set(journeys.map(({ instance }) => instance))]
+  const instances = unique(journeys.map(({ instance }) => instance))
   const forecast = placeholder('forecast', `: ${describeEffect(journeys[0], instances)}`)
   const text = say`the firewall drops ${describeAdverts(journeys)}${describeRule(stop)}${forecast}`
   const facts = {
@@ -157,7 +158,7 @@ function reportLoss({ stop, journeys }: BlockedPackets<LostAdvert>, ruleset: Rul
 
 function describeAdverts(journeys: NonEmpty<LostAdvert>): Phrase {
   const [{ direction, loss, packet }] = journeys
-  const peers = joinWords([...new Set(journeys.flatMap(({ peer }) => peer ?? []))], 3)
+  const peers = joinWords(unique(journeys.flatMap(({ peer }) => peer ?? [])), 3)
   const which = { all: 'the', first: 'the first', 'by chance': 'some' }[loss]
   const adverts = `${which} VRRP adverts${packet.protocol === 'ah' ? ' (protocol AH)' : ''}`
   if (direction === 'out') return say`${adverts} of ${thisDirector}${peers && ` to ${peers}`}`

@@ -3,6 +3,7 @@ import { type Phrase, say } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
 import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
+import { unique } from '#core/lists.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { PacketStop } from '#parsers/firewall/follow.ts'
@@ -108,7 +109,7 @@ function describeBlockade(
     values: { ...valuesOfStop(stop), packets: shown.kind },
     actions: hint ?? hintToPass(stop, [shown.packet, ...journeys.map(({ packet }) => packet)]),
   }
-  const realServers = [...new Set(journeys.flatMap(({ server }) => server?.address ?? []))]
+  const realServers = unique(journeys.flatMap(({ server }) => server?.address ?? []))
   const servers = listHosts(realServers)
   if (clients.length === 0) {
     const direction = shown.kind === 'check' ? 'to' : 'from'

@@ -4,6 +4,7 @@ import { type Action, disruptiveStep, fix, joinCommands } from '#core/action.ts'
 import { familyOf, vipsOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
+import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import { formatService } from '#core/service.ts'
 import type { Values } from '#core/values.ts'
@@ -89,7 +90,7 @@ function findMissing(
   const missing = marks.filter(({ isSet }) => !isSet)
   if (missing.length === 0) return [...replaced, ...misplaced]
   const names = missing.map(({ mark, family }) => `fwmark ${mark}${family === 6 ? ' (IPv6)' : ''}`)
-  const numbers = [...new Set(missing.map(({ mark }) => String(mark)))]
+  const numbers = unique(missing.map(({ mark }) => String(mark)))
   const text = `no rule of the firewall sets ${plural(numbers.length, 'mark', 'marks')} ${joinWords(numbers)}: virtual ${plural(names.length, 'server', 'servers')} ${withVerb(names, 'gets', 'get')} no packets`
   return [describe(missing, text, {}, hintToMark(...missing)), ...replaced, ...misplaced]
 }

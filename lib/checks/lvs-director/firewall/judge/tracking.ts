@@ -8,6 +8,7 @@ import { commandToSet, keepFilterRule, keepSysctls, type SysctlSetting } from '#
 import { type Action, fix } from '#core/action.ts'
 import { joinAbout } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'
 import { follow } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
@@ -110,7 +111,14 @@ export function hintForTracking(
       ({ protocol, source, sourcePort }) =>
         `ufw route allow proto ${protocol} from ${source}${sourcePort ? ` port ${sourcePort}` : ''}`,
     )
-    return [fix('Allow the answers', [...new Set(rules)].slice(0, 2 * maxRules).join(' && '))]
+    return [
+      fix(
+        'Allow the answers',
+        unique(rules)
+          .slice(0, 2 * maxRules)
+          .join(' && '),
+      ),
+    ]
   }
   const targets = groupTargets(services.filter(({ family }) => family === packet.family)).slice(0, maxRules)
   if (isUfw) return [acceptInUfw(packet.family, targets)]
@@ -219,7 +227,7 @@ function groupTargets(services: readonly BalancedService[]): TcpMatch[] {
   return groupAlike(services.flatMap(listTargets), ({ address }) => address).flatMap(same => {
     const whole = same.find(({ ports }) => ports.length === 0)
     if (whole !== undefined) return whole
-    const ports = [...new Set(same.flatMap(match => match.ports))].sort(
+    const ports = unique(same.flatMap(match => match.ports)).sort(
       (one, other) => Number.parseInt(one, 10) - Number.parseInt(other, 10),
     )
     const chunks = Map.groupBy(ports, (_, at) => Math.floor(at / maxPorts))

@@ -1,5 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { addressesOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { networkOf } from '#core/subnet.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import { isPartOf, type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
@@ -26,7 +27,7 @@ export async function findOffLink(
 ): Promise<OffLink[]> {
   const addresses = interfaces.flatMap(link => link.addresses)
   const networks = new Set(addresses.map(({ address, prefix }) => networkOf(address, prefix)))
-  const prefixes = [...new Set(addresses.map(({ prefix }) => prefix))]
+  const prefixes = unique(addresses.map(({ prefix }) => prefix))
   const isNear = (address: string) => prefixes.some(prefix => networks.has(networkOf(address, prefix)))
   const direct = servers.filter(({ method }) => method === 'DR')
   const far = direct.filter(({ address }) => !isNear(address))

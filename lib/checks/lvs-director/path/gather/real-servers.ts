@@ -1,4 +1,5 @@
 import { isLoopbackAddress } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import type { VirtualServer } from '#parsers/keepalived/model.ts'
 import type { NetworkFacts } from '../../facts.ts'
 import type { ListedServer } from '../facts.ts'
@@ -32,7 +33,7 @@ export function findLocalServers(
   const local = servers.flatMap(({ address }) =>
     own.has(address) || isLoopbackAddress(address) ? address : [],
   )
-  return local.length === 0 ? {} : { localServers: [...new Set(local)] }
+  return local.length === 0 ? {} : { localServers: unique(local) }
 }
 
 /**

@@ -8,7 +8,7 @@ import type { Deadline } from '@lvs/plugin'
 import { isStarved } from '@lvs/plugin/runner'
 import { familyOf } from '#core/address.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
-import { sumOf } from '#core/lists.ts'
+import { sumOf, unique } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
 import { parseRouteMtu } from '#parsers/host/route.ts'
 import { formatHexEndpoint, isRecent } from '#parsers/ipvs/connections.ts'
@@ -157,13 +157,13 @@ async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline
   const open = (list.ok ? list.value : []).filter(
     connection => connection.state !== 'SYN_RECV' && isRecent(connection),
   )
-  const used = new Set([...new Set(open.map(({ server }) => server))].map(formatHexEndpoint))
+  const used = new Set(unique(open.map(({ server }) => server)).map(formatHexEndpoint))
   const ports = new Set(open.map(({ serverPort }) => Number.parseInt(serverPort, 16)))
   const servers: BusyServer[] = busy.filter(
     ({ address, port }) => used.has(address) && (port === 0 || ports.has(port)),
   )
   const behindNat: BusyServer[] = servers.filter(({ forward }) => forward === 'NAT')
-  const clients: string[] = [...new Set(open.map(({ client }) => client))]
+  const clients: string[] = unique(open.map(({ client }) => client))
     .map(formatHexEndpoint)
     .filter(address => behindNat.length > 0 && familyOf(address) === family)
   const ofRequests = pickSample(servers).map(async servers => {
@@ -194,7 +194,7 @@ function pickSample(servers: readonly BusyServer[]): NonEmpty<BusyServer>[] {
 }
 
 function nameServices(servers: readonly BusyServer[]): string[] {
-  return [...new Set(servers.map(({ of }) => formatService(of.service)))]
+  return unique(servers.map(({ of }) => formatService(of.service)))
 }
 
 /**
@@ -206,9 +206,7 @@ async function findNarrowest(paths: readonly Promise<Bottleneck | undefined>[]):
     path && path.mtu < standardMtu ? path : [],
   )
   const [first] = narrow.toSorted((one, other) => one.mtu - other.mtu)
-  return first === undefined
-    ? []
-    : [{ ...first, services: [...new Set(narrow.flatMap(path => path.services))] }]
+  return first === undefined ? [] : [{ ...first, services: unique(narrow.flatMap(path => path.services)) }]
 }
 
 async function readMtu(

@@ -3,6 +3,7 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
+import { unique } from '#core/lists.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import type { Interface } from '#parsers/host/interface.ts'
@@ -112,7 +113,7 @@ async function findLossOfOtherNetworks(
   return {
     interface: name,
     network: route.network,
-    networks: [...new Set([route, ...others].map(({ network }) => network))].slice(0, 100),
+    networks: unique([route, ...others].map(({ network }) => network)).slice(0, 100),
     via: others.every(({ device }) => device === route.device) ? `${route.device}` : 'other interfaces',
     dropped: Math.ceil(dropped / (active + idle)),
     ...(located < minSeconds && { isDoubtful: true }),

@@ -2,6 +2,7 @@
 
 import { type Deadline, remaining } from '@lvs/plugin'
 import { addressesOf, familyOf, vipsOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { macsOf } from '#parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
@@ -33,7 +34,7 @@ export async function findServerPaths(
   deadline: Deadline,
 ): Promise<ServerPathFacts[]> {
   const regular = (expected.realServers ?? []).filter(({ isSorry }) => isSorry !== true)
-  const servers = [...new Set(addressesOf(regular))]
+  const servers = unique(addressesOf(regular))
   const used = new Set(listUsedServerAddresses(table.services.values()))
   const silent = new Set(
     answers.flatMap(({ servers }) =>
@@ -45,7 +46,7 @@ export async function findServerPaths(
   // Most hosts have no route that drops packets. That saves a route lookup for thousands of real servers.
   const dropped = routes.some(isDropped) ? servers.filter(address => isDropped(findEntry(address))) : []
   const idle = servers.filter(address => silent.has(address) || !used.has(address))
-  const all = [...new Set([...dropped, ...idle])]
+  const all = unique([...dropped, ...idle])
   if (all.length === 0) return []
   const [neighbours, interfaces] = await Promise.all([
     readNeighbours(probes, deadline),

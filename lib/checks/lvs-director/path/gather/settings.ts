@@ -1,6 +1,7 @@
 /** Reads the sysctls that decide whether the kernel accepts and forwards the packets of clients. */
 
 import { familyOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import { formats } from '#parsers/host/formats.ts'
 import type { MatchedRoute } from '#parsers/host/route-table.ts'
@@ -23,7 +24,7 @@ export async function readPathSettings(
   const natServers = realServers.flatMap(({ method, address }) =>
     method === 'NAT' && familyOf(address) === 4 ? [address] : [],
   )
-  const devices = [...new Set(natServers.flatMap(address => findRoute(address)?.device ?? []))]
+  const devices = unique(natServers.flatMap(address => findRoute(address)?.device ?? []))
   const forwarding = await Promise.all(devices.map(device => ask('conf', device, 'forwarding')))
   const dropPacket = await ask('vs', 'drop_packet')
   return {
@@ -44,7 +45,7 @@ export async function readArpIgnore(
   instances: ExpectedFacts['instances'],
   probes: Pick<Probes, 'readFile'>,
 ): Promise<PathSettings['arpIgnore']> {
-  const arriving = [...new Set(instances.flatMap(({ interface: own }) => own ?? []))]
+  const arriving = unique(instances.flatMap(({ interface: own }) => own ?? []))
   const [ignoredByAll = 0, ...ignoredByOne] = await Promise.all(
     ['all', ...arriving].map(async device => {
       const answer = await readSysctl(['net', 'ipv4', 'conf', device, 'arp_ignore'], probes)

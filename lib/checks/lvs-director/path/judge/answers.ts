@@ -8,7 +8,7 @@ import { addressesOf } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
-import { sumOf } from '#core/lists.ts'
+import { sumOf, unique } from '#core/lists.ts'
 import { hostAt, thisDirector, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
@@ -159,10 +159,10 @@ function aboutVirtuals(virtuals: readonly VirtualAnswers[]): ProblemSubjects {
 }
 
 function reportServers(lost: readonly Connections[]): Finding | undefined {
-  const realServers = [...new Set(lost.map(({ server }) => server.address))]
+  const realServers = unique(lost.map(({ server }) => server.address))
   if (realServers.length === 0) return undefined
   const busiest = lost.toSorted((one, other) => other.server.unanswered - one.server.unanswered)
-  const names = joinWords([...new Set(busiest.map(({ virtual }) => virtual.virtual))], 2)
+  const names = joinWords(unique(busiest.map(({ virtual }) => virtual.virtual)), 2)
   const number = sumOf(lost, ({ server }) => server.unanswered)
   const virtuals = lost.map(({ virtual }) => virtual)
   const isTunnel = virtuals.every(({ method }) => method === 'TUN')
@@ -193,7 +193,7 @@ const failures: Readonly<Record<DeadServer['failure'], string>> = {
 /** Reports a dead real server that keeps its clients. `uses` has one entry for each of its virtual servers. */
 function reportDeadServer(uses: NonEmpty<DeadServer>): Finding {
   const [{ address, port, weight, failure }] = uses
-  const virtuals: string[] = [...new Set(uses.map(({ virtual }) => virtual))]
+  const virtuals: string[] = unique(uses.map(({ virtual }) => virtual))
   const connections: number = sumOf(uses, server => server.connections)
   const reason: string = weight === 0 ? 'persistence keeps them there despite weight 0' : 'IPVS still uses it'
   const text = say`clients of ${joinWords(virtuals, 2)} get no answer from ${nameRealServers([address])}: it ${failures[failure]}, but ${reason}`
@@ -244,7 +244,7 @@ function checkGateway(server: string | undefined, client: string | undefined): A
 function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
   const [first] = silent
   if (first === undefined) return undefined
-  const servers: string[] = [...new Set(silent.flatMap(each => addressesOf(each.servers)))]
+  const servers: string[] = unique(silent.flatMap(each => addressesOf(each.servers)))
   const isOne: boolean = silent.every(isOfOneClient)
   const number: number = countUnanswered(silent)
   const text = say`${describeSilence(silent)}: the route back from ${listHosts(servers, 2)} probably bypasses ${thisDirector} (NAT)`

@@ -8,6 +8,7 @@ import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
 import { type Action, daemon, inspect, joinCommands, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
+import { unique } from '#core/lists.ts'
 import type { ObservedFacts } from '#core/observed.ts'
 import { placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -129,7 +130,7 @@ export function judgeStuck({ facts: { stuck = [], now }, instances }: DirectorVi
 }
 
 function judgeInterfaces(view: DirectorView): Finding[] {
-  return [...new Set(view.instances.flatMap(instance => instance.downInterfaces))].map(device => {
+  return unique(view.instances.flatMap(instance => instance.downInterfaces)).map(device => {
     const users = view.instances.filter(instance => instance.downInterfaces.includes(device))
     const link = view.network?.interfaces.find(({ name }) => name === device)?.state ?? 'missing'
     const isLoaded = view.loaded === 'yes' || users.some(isInFault)

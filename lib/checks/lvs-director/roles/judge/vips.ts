@@ -3,6 +3,7 @@ import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { keepVips } from '#advice/persistent-fixes.ts'
 import { type Action, daemon, elsewhere, fix, inspect, orElse, runCommand } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { allowForChange, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
@@ -89,7 +90,7 @@ export function judgeDuplicates({ expected, locations }: InstanceView): Finding[
   if (first === undefined) return []
   const device = first.interface ?? expected.interface ?? 'its interface'
   const text = `another host uses ${nameAddresses(refused)} of ${expected.name}, so the kernel disabled ${plural(refused.length, 'it', 'them')} on ${device} (dadfailed)`
-  const interfaces = [...new Set(refused.map(vip => vip.interface ?? device))]
+  const interfaces = unique(refused.map(vip => vip.interface ?? device))
   const about = { instances: [expected.name], vips: addressesOf(refused), interfaces }
   const actions = [
     inspect('Find that host', `ndisc6 ${first.address} ${quoteWord(device)}`),

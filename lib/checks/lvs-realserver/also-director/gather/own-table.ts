@@ -3,6 +3,7 @@
 import type { Deadline } from '@lvs/plugin'
 import { isLoopbackAddress, ownAddressesOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import { formats } from '#parsers/host/formats.ts'
 import { findAddressAssignments, type Interface } from '#parsers/host/interface.ts'
 import type { Neighbour } from '#parsers/host/neighbour.ts'
@@ -122,7 +123,7 @@ async function findLoop(
   const director = sent[0].server
   const neighbours = await readNeighbours(probes, deadline)
   const mac = neighbours.ok ? neighbours.value.find(({ address }) => address === director)?.mac : undefined
-  return { vips: [...new Set(sent.map(({ vip }) => vip))], director, mac, connections: sent.length }
+  return { vips: unique(sent.map(({ vip }) => vip)), director, mac, connections: sent.length }
 }
 
 /** Maximum number of addresses to examine. Each costs one ping. */
@@ -140,7 +141,7 @@ async function findVipsWithUnlistedDirector(
   probes: Probes,
   deadline: Deadline,
 ): Promise<string[]> {
-  const addresses: string[] = [...new Set([...servers].flat(2))]
+  const addresses: string[] = unique([...servers].flat(2))
   if (addresses.length === 0 || addresses.length > maxPinged) return []
   // The kernel learns the MAC address even if the host drops ping.
   await Promise.all(addresses.map(address => probes.ping(singlePing(address), deadline)))

@@ -1,5 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { networkOf } from '#core/subnet.ts'
 import { contains, readAddressRange } from '#parsers/firewall/address-range.ts'
 import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
@@ -57,5 +58,5 @@ function listBanned(ruleset: Ruleset, { addresses }: Interface): string[] {
     const span = readAddressRange(value)
     return networks.some(network => contains(network, span))
   })
-  return [...new Set(banned.map(value => value.replace(/\/32$/, '')))]
+  return unique(banned.map(value => value.replace(/\/32$/, '')))
 }

@@ -1,5 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { addressesOf } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { readClients } from '#probe/host/clients.ts'
 import { success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -31,7 +32,7 @@ export async function selectFirewall(
   const { findBannedDirectors } = await import('./banned-directors.ts')
   const { ruleset } = read.value
   const banned = await findBannedDirectors(ruleset, targets, about.facing, all, probes, deadline)
-  const directors = [...new Set([...about.directors, ...banned])]
+  const directors = unique([...about.directors, ...banned])
   const clients = await findFewClients(probes, deadline)
   const journeys = listJourneys(targets, { ...about, directors, clients })
   const trimmed = await trimFirewall(read.value, journeys, probes)
@@ -69,7 +70,7 @@ export async function selectFirewall(
 async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalServerFacts['clients']> {
   const others = (await readClients(probes, deadline)).filter(({ address, served }) => address !== served)
   const known = [...Map.groupBy(others, ({ served }) => served)].map(
-    ([served, own]) => [served, [...new Set(addressesOf(own))]] as const,
+    ([served, own]) => [served, unique(addressesOf(own))] as const,
   )
   return Object.fromEntries(known.filter(([, clients]) => clients.length <= fewClients))
 }

@@ -5,6 +5,7 @@
 
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { familyOf, parseAddress } from '#core/address.ts'
+import { unique } from '#core/lists.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import type { Client } from '#parsers/host/clients.ts'
@@ -62,7 +63,7 @@ export async function gatherPath(
   const began = deadline.elapsed()
   const first = await readCounters(probes)
   const findLink = (names: readonly string[]) => interfaces.find(({ name }) => names.includes(name))
-  const vips = [...new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? [] : (vip ?? []))))]
+  const vips = unique(targets.flatMap(({ method, vip }) => (method === 'NAT' ? [] : (vip ?? []))))
   const served = vips.filter(isLocal).flatMap((address): ServedAddress[] => {
     const link = findLink(facing[address] ?? [])
     const isTunnelled = targets.every(({ vip, method }) => vip !== address || method === 'TUN') || undefined
@@ -209,7 +210,7 @@ async function findMissingIpv6(
   links: readonly Interface[],
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Ipv6Facts | undefined> {
-  const vips = [...new Set([...missing, ...likely])]
+  const vips = unique([...missing, ...likely])
   if (vips.length === 0) return undefined
   const settings = await Promise.all(
     ['lo', ...links.map(({ name }) => name)].map(async name => {

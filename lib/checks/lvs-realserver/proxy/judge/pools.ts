@@ -22,6 +22,7 @@ import {
 import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
+import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { report } from '../rules.ts'
@@ -61,7 +62,7 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Po
   // Each pool may have its own reason for the same server.
   const byName = Map.groupBy(down, ({ server }) => server.name)
   return groupAlike(down, ({ server }) => JSON.stringify(server.defect)).map(same => {
-    const own: Pool[] = [...new Set(same.map(({ pool }) => pool))]
+    const own: Pool[] = unique(same.map(({ pool }) => pool))
     const servers: Server[] = same.map(({ server }) => server)
     const names: string[] = listNames(servers)
     const first: Server = same[0].server
@@ -265,7 +266,7 @@ function reportLoss(loss: EmptyPoolGroup, tree: Tree, circumstances: PoolContext
     values: {
       role: hasClients || (isLostEverywhere && pools.every(isLostEverywhere)) ? 'proxy' : 'standby',
       cause: causes.join().slice(0, 500),
-      summary: use === 'used' ? joinWords([...new Set(causes)], 2).slice(0, 500) : undefined,
+      summary: use === 'used' ? joinWords(unique(causes), 2).slice(0, 500) : undefined,
       defect: dead?.defect?.kind,
       pool: name,
       isHeld: hasClients,

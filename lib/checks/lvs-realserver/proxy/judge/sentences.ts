@@ -8,19 +8,20 @@ import { addressesOf, isLoopbackAddress } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
+import { unique } from '#core/lists.ts'
 import { shortenKey } from '#core/service.ts'
 import { adviseMysqlUnblock, isMysqlHostBlocked } from '#shared/blocked-host.ts'
 
 export function listNames(servers: readonly Server[]): string[] {
-  return [...new Set(servers.map(({ name }) => name))]
+  return unique(servers.map(({ name }) => name))
 }
 
 export function describeAbout(
   pools: readonly Pick<Pool, 'services'>[],
   servers: readonly Server[] = [],
 ): ProblemSubjects {
-  const services: string[] = [...new Set(pools.flatMap(pool => pool.services))]
-  const vips: string[] = [...new Set(services.flatMap(key => parseEndpoint(shortenKey(key))?.host ?? []))]
+  const services: string[] = unique(pools.flatMap(pool => pool.services))
+  const vips: string[] = unique(services.flatMap(key => parseEndpoint(shortenKey(key))?.host ?? []))
   return { vips, services, ...(servers.length > 0 && { backEnds: listNames(servers) }) }
 }
 
@@ -33,7 +34,7 @@ export function nameServices({ services = [], vips = [] }: ProblemSubjects): str
 
 /** `192.0.2.21:80`, or `192.0.2.21, ports 80 and 443` */
 export function describeAddresses(servers: readonly Server[]): string {
-  const addresses: string[] = [...new Set(addressesOf(servers))]
+  const addresses: string[] = unique(addressesOf(servers))
   const places = addresses.map(splitAddress)
   const host: string | undefined = places[0]?.host
   const ports: string[] = places.flatMap(place => (place.host === host && place.port ? `${place.port}` : []))
@@ -77,12 +78,10 @@ export function adviseOnDefect(
     (target.startsWith('/') ? undefined : parseEndpoint(target)) ?? { host: '', port: undefined }
   const { host, port } = locate(address)
   const alike = all.flatMap(server => (server.defect?.kind === defect?.kind ? locate(server.address) : []))
-  const ports: string[] = [
-    ...new Set(alike.flatMap(endpoint => (endpoint.host === host ? `${endpoint.port}` : []))),
-  ]
-  const hosts: string[] = [
-    ...new Set(alike.flatMap(endpoint => (endpoint.port === port && endpoint.host) || [])),
-  ]
+  const ports: string[] = unique(
+    alike.flatMap(endpoint => (endpoint.host === host ? `${endpoint.port}` : [])),
+  )
+  const hosts: string[] = unique(alike.flatMap(endpoint => (endpoint.port === port && endpoint.host) || []))
   const where: string = `${plural(ports.length, 'port', 'ports')} ${joinWords(ports, 4)}`
   const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))

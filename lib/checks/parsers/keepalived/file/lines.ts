@@ -1,6 +1,7 @@
 /** Looks up the lines of keepalived.conf that diagnostics point to, and shows them without their secrets. */
 
 import { decodeBytes } from '#core/bytes.ts'
+import { unique } from '#core/lists.ts'
 import type { LineMark } from '#core/mark.ts'
 import { renderSnippet } from '#core/snippet.ts'
 import { type ConfigFiles, listFiles } from '../sources.ts'
@@ -90,7 +91,9 @@ export function createLines(
       foreign: foreign ? split(text, foreign).map(decodeBytes) : [],
     }
   })
-  const known = [...new Set(secrets)].filter(({ length }) => length >= 4).slice(0, secretLimit)
+  const known = unique(secrets)
+    .filter(({ length }) => length >= 4)
+    .slice(0, secretLimit)
   return {
     find: ({ file, line }) => find(`${line} ${file}`),
     secrets: known.toSorted((a, b) => b.length - a.length),

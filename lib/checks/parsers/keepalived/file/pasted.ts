@@ -6,6 +6,7 @@
 import { findLookalikes, type Lookalike, quoteWord, toAscii, writeFix } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
 import { decodeBytes, encodeBytes } from '#core/bytes.ts'
+import { unique } from '#core/lists.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { mapFiles, type SourceFile, type Sources } from '../sources.ts'
 import { findComment } from '../syntax/lex.ts'
@@ -141,7 +142,7 @@ export function fixPasted(pasted: LineLookalike, file: SourceFile, line: number)
   if (fullWidth.test(character)) return fix(advice)
   const pattern: string = Buffer.from(bytes, 'latin1').toString('hex').toUpperCase().replace(/../g, '\\x$&')
   const range = rangesOfFiles.getOrInsertComputed(file, findRanges).get(`${line} ${bytes}`) ?? [line]
-  const script: string = `${[...new Set(range)].join()}s/${pattern}/${ascii}/g`
+  const script: string = `${unique(range).join()}s/${pattern}/${ascii}/g`
   return fix(advice, `sed -i ${quoteWord(script)} ${quoteWord(file.identity)}`)
 }
 

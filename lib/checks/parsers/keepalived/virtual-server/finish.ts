@@ -1,5 +1,6 @@
 /** Turns the draft of a virtual server into its model. Applies keepalived's defaults and corrections, and reports them. */
 
+import { sumOf } from '#core/lists.ts'
 import type { Method, VirtualServer } from '../model.ts'
 import { reportIgnored } from '../value.ts'
 import { unsignedMax } from '../values/numbers.ts'
@@ -37,7 +38,7 @@ export function finishVirtualServer(
   const sorry = finishSorry(draft, kept)
   const portOf = choosePorts(draft, byMark)
   checkPorts(draft, kept, method)
-  const weight = kept.reduce((sum, server) => sum + weightOf(server, draft), 0)
+  const weight = sumOf(kept, server => weightOf(server, draft))
   return {
     name: draft.name,
     mark,

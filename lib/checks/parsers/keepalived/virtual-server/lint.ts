@@ -1,4 +1,5 @@
 import { count, listSome } from '@lvs/plugin/text'
+import { sumOf } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
 import type { Checker, RealServer, VirtualServer } from '../model.ts'
 import type { VirtualServerDraft } from './draft.ts'
@@ -85,7 +86,7 @@ function reportLowUpperThreshold(
   servers: readonly RealServer[],
 ): void {
   if (servers.length === 0 || !servers.every(({ upper }) => upper > 0 && upper < minUpperThreshold)) return
-  const max = servers.reduce((sum, { upper }) => sum + upper, 0)
+  const max = sumOf(servers, ({ upper }) => upper)
   const text = `uthreshold limits all real servers together to ${count(max, 'connection')}: IPVS refuses further clients (${owner})`
   report('low-threshold', mark, text, 'Raise uthreshold, or remove it')
 }

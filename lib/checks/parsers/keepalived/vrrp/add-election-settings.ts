@@ -3,6 +3,7 @@
  * and trackers.
  */
 
+import { sumOf } from '#core/lists.ts'
 import {
   type DetailedTracker,
   type ElectionSettings,
@@ -94,7 +95,7 @@ const interfaceWords: ReadonlyMap<string, readonly string[]> = new Map([
 ])
 
 function countTracked(draft: StateDraft | undefined): number {
-  return kinds.reduce((sum, kind) => sum + (draft?.tracks[kind].length ?? 0), 0)
+  return sumOf(kinds, kind => draft?.tracks[kind].length ?? 0)
 }
 
 /**

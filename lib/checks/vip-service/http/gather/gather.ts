@@ -1,6 +1,7 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatSize, listSome, quote, shorten } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
+import { unique } from '#core/lists.ts'
 import { redactForeignUrl } from '#parsers/redaction/redact.ts'
 import type { HttpReply } from '#probe/http/http.ts'
 import type { HttpRequest } from '#probe/http/request.ts'
@@ -107,7 +108,7 @@ async function followRedirects(
       bodyCut,
       decodeProblem,
       lacksDecoder: reply.lacksDecoder,
-      flaws: flaws ? [...new Set([...(earlierFlaws ?? []), ...flaws])] : earlierFlaws,
+      flaws: flaws ? unique([...(earlierFlaws ?? []), ...flaws]) : earlierFlaws,
       excerpt: body.toString('utf8', 0, 1_000),
       failedParts: status >= 500 ? findFailedParts(body) : undefined,
       firstByteMs: spentMs + reply.firstByteMs,

@@ -1,6 +1,7 @@
 /** Hides the secrets of a request in the server's response, because a server may echo them, also encoded or cut off. */
 
 import { clean } from '@lvs/plugin/text'
+import { unique } from '#core/lists.ts'
 
 /** The headers that contain no secret. Any other header may contain a credential. */
 const harmless =
@@ -43,7 +44,7 @@ function listValues(form: string): string[] {
  * the middle of a secret. So it compares only letters and digits, and hides parts too.
  */
 export function hideEchoes(secrets: readonly string[]): (text: string) => string {
-  const forms = [...new Set(secrets.flatMap(encode))].toSorted((one, other) => other.length - one.length)
+  const forms = unique(secrets.flatMap(encode)).toSorted((one, other) => other.length - one.length)
   const skeletons = forms
     .map(form => form.toLowerCase().replace(/[^a-z\d]/g, ''))
     .filter(({ length }) => length >= minPartLength)
