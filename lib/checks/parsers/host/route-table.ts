@@ -1,5 +1,6 @@
 /** Parses the routing tables in /proc/net, and looks up routes in them without starting a process. */
 
+import { countBits } from '#core/ipv4-number.ts'
 import { unique } from '#core/lists.ts'
 import { isInSubnet, networkOf } from '#core/subnet.ts'
 
@@ -24,7 +25,7 @@ export function parseRoutes4(text: string): MatchedRoute[] {
     /^(\S+)\t([\dA-F]{8})\t([\dA-F]{8})\t[\dA-F]{4}\t\d+\t\d+\t-?\d+\t([\dA-F]{8})\t.*\n/gm,
   )
   return Array.from(lines, ([, device = '', network = '', gateway, mask = '']) => {
-    const prefix = Number.parseInt(mask, 16).toString(2).replaceAll('0', '').length
+    const prefix = countBits(Number.parseInt(mask, 16))
     const bits = Number.parseInt(network, 16)
     const address = [0, 8, 16, 24].map(shift => (bits >>> shift) & 255)
     return {

@@ -3,6 +3,7 @@
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
+import { countBits, formatIpv4Number, parseIpv4Number } from '#core/ipv4-number.ts'
 import { TableError } from './table-error.ts'
 
 /** An address with a port, 0 for every port. */
@@ -40,7 +41,7 @@ export function readHexEndpoint(word: string): NumericEndpoint {
   const value = parseHex(host, 8)
   if (port !== undefined && word.at(-5) === ':') {
     if (value !== undefined) {
-      return { family: 4, address: [24, 16, 8, 0].map(shift => (value >>> shift) & 255).join('.'), port }
+      return { family: 4, address: formatIpv4Number(value), port }
     }
     const address = /^\[[^%]*\]$/.test(host) ? parseAddress(host.slice(1, -1)) : undefined
     if (address?.family === 6) return { family: 6, address: address.text, port }
@@ -75,13 +76,6 @@ export function refuseName(name: string): never {
   )
 }
 
-/** How many bits of a netmask are set: `255.255.255.0` is 24. */
-export function countBits(mask: number): number {
-  let bits = 0
-  for (let rest = mask >>> 0; rest !== 0; rest = (rest & (rest - 1)) >>> 0) bits++
-  return bits
-}
-
 /**
  * Parses the mask of a persistent virtual server into a number of bits. ipvsadm writes it dotted for IPv4, and as a number
  * of bits for IPv6.
@@ -90,7 +84,7 @@ export function readMask(word: string | undefined, family: 4 | 6): number {
   const address = family === 4 ? parseAddress(word ?? '') : undefined
   const bits =
     address?.family === 4
-      ? countBits(address.text.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0))
+      ? countBits(parseIpv4Number(address.text) ?? 0)
       : parseDecimal(word, family === 6 ? 128 : -1)
   if (bits !== undefined && (bits > 0 || family === 4)) return bits
   const expected = family === 6 ? 'a number of bits from 1 to 128' : 'a netmask such as 255.255.255.0'

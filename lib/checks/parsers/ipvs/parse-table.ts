@@ -1,10 +1,10 @@
 import { explainLookalike, quote, toAscii } from '@lvs/plugin/text'
 import { type Action, fix, type Hint, runCommand } from '#core/action.ts'
+import { countBits } from '#core/ipv4-number.ts'
 import { formatService, type Protocol } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import { addServer, finishDrafts, type ServiceDraft } from './drafts.ts'
 import {
-  countBits,
   type NumericEndpoint,
   parseDecimal,
   parseHex,

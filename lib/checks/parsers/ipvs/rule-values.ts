@@ -2,6 +2,7 @@
 
 import { quote } from '@lvs/plugin/text'
 import { parseAddress } from '#core/address.ts'
+import { formatIpv4Number, numericAddress, parseIpv4Number } from '#core/ipv4-number.ts'
 import type { Protocol } from '#core/service.ts'
 import { explainAddress, type NumericEndpoint } from './field.ts'
 import { TableError } from './table-error.ts'
@@ -40,12 +41,11 @@ export function readNumber(
 
 /** Resolves a host name, or parses an IPv4 address as inet_aton(3) does: `10.1` is 10.0.0.1, and `010` is 8. */
 export function readHost(word: string, context: RuleContext): string | undefined {
-  if (!/^(?:(?:0x[\da-f]+|0[0-7]*|[1-9]\d*)(?:\.(?!$)|$)){1,4}$/i.test(word))
-    return /^(?=.*[a-z])\w[\w.-]{0,252}$/i.test(word) ? context.findHost(word) : undefined
-  const parts: number[] = word.split('.').map(part => Number(part.replace(/^0(?=\d)/, '0o')))
-  const last: number = parts.pop() ?? 0
-  if (parts.some(part => part > 255) || last >= 256 ** (4 - parts.length)) return undefined
-  return [24, 16, 8, 0].map((shift, at) => parts[at] ?? (last >>> shift) & 255).join('.')
+  const value: number | undefined = parseIpv4Number(word)
+  if (value !== undefined) return formatIpv4Number(value)
+  return !numericAddress.test(word) && /^(?=.*[a-z])\w[\w.-]{0,252}$/i.test(word)
+    ? context.findHost(word)
+    : undefined
 }
 
 /**

@@ -1,5 +1,7 @@
 /** The header of the PROXY protocol, as in doc/proxy-protocol.txt of HAProxy. */
+
 import type { Socket } from 'node:net'
+import { bytesOf } from '#core/subnet.ts'
 
 export type ProxyVersion = 1 | 2
 
@@ -17,7 +19,7 @@ export function formatProxyHeader(version: ProxyVersion, ends: Ends): Buffer {
   const isIpv6 = addresses.some(address => address.includes(':'))
   if (version === 1)
     return Buffer.from(`PROXY TCP${isIpv6 ? 6 : 4} ${[...addresses, ...ports].join(' ')}\r\n`)
-  const bytes = [...addresses.flatMap(listBytes), ...ports.flatMap(splitWord)]
+  const bytes = [...addresses.flatMap(address => bytesOf(address) ?? []), ...ports.flatMap(splitWord)]
   return Buffer.of(...signature, command, isIpv6 ? tcp6 : tcp4, ...splitWord(bytes.length), ...bytes)
 }
 
@@ -27,18 +29,6 @@ export function formatProxyHeader(version: ProxyVersion, ends: Ends): Buffer {
  */
 function trimAddress(address = ''): string {
   return address.replace(/%.*|^::ffff:(?=\d+\.)/g, '')
-}
-
-function listBytes(address: string): number[] {
-  const [head = [], tail] = address.split('::').map(half => half.split(':').flatMap(listGroupBytes))
-  return tail === undefined
-    ? head
-    : [...head, ...Array<number>(16 - head.length - tail.length).fill(0), ...tail]
-}
-
-function listGroupBytes(group: string): number[] {
-  if (group === '') return []
-  return group.includes('.') ? group.split('.').map(Number) : splitWord(Number.parseInt(group, 16))
 }
 
 function splitWord(word: number): number[] {

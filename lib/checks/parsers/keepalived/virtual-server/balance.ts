@@ -1,6 +1,7 @@
 /** Parses the lines of a virtual_server that control how it balances. See check_parser.c of keepalived. */
 
 import { advise, quote } from '@lvs/plugin/text'
+import { countBits, formatIpv4Number, parseIpv4Number } from '#core/ipv4-number.ts'
 import { schedulers as known } from '../../ipvs/schedulers.ts'
 import type { BlockDraft, Value } from '../keyword.ts'
 import type { Method } from '../model.ts'
@@ -118,14 +119,14 @@ export const granularity = oneWord<VirtualServerDraft>(
       if (value === undefined) return false
       draft.granularity = value
     } else {
-      const mask = readNumericAddress(word.text)
+      const mask = parseIpv4Number(word.text)
       if (mask === undefined) return refuseWord(draft, keyword, word, 'is not a mask', exampleMask)
       const bits = mask.toString(2).padStart(32, '0')
-      draft.granularity = bits.replaceAll('0', '').length
+      draft.granularity = countBits(mask)
       if (/01|^0/.test(bits)) {
-        const text = `keepalived reads ${keyword} ${quote(word.text)} as the mask ${dotted(mask)}: unrelated clients share a real server${inBlock(draft)}`
+        const text = `keepalived reads ${keyword} ${quote(word.text)} as the mask ${formatIpv4Number(mask)}: unrelated clients share a real server${inBlock(draft)}`
         const isLength = /^\d+$/.test(word.text) && mask >= 1 && mask <= 32
-        const hint = isLength ? `Write ${dotted(2 ** 32 - 2 ** (32 - mask))}` : exampleMask
+        const hint = isLength ? `Write ${formatIpv4Number(2 ** 32 - 2 ** (32 - mask))}` : exampleMask
         draft.report('odd-granularity', word.mark, text, hint)
       }
     }
@@ -134,21 +135,3 @@ export const granularity = oneWord<VirtualServerDraft>(
     return true
   },
 )
-
-/**
- * Reads an address like inet_aton(3): one to four numbers, decimal, octal or hexadecimal. The last one fills the
- * remaining bytes.
- */
-function readNumericAddress(text: string): number | undefined {
-  const parts = text.split('.')
-  if (parts.length > 4 || !parts.every(part => /^(?:0[xX][0-9A-Fa-f]+|0[0-7]*|[1-9]\d*)$/.test(part)))
-    return undefined
-  const numbers = parts.map(part => (/^0\d/.test(part) ? Number.parseInt(part, 8) : Number(part)))
-  const last = numbers.pop() ?? 0
-  if (numbers.some(number => number > 255) || last >= 256 ** (4 - numbers.length)) return undefined
-  return numbers.reduce((sum, number, at) => sum + number * 256 ** (3 - at), last)
-}
-
-function dotted(mask: number): string {
-  return [24, 16, 8, 0].map(shift => Math.floor(mask / 2 ** shift) % 256).join('.')
-}
