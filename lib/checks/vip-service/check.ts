@@ -109,6 +109,11 @@ function listLabels(
   return [...ofVip, ...phases, ...servers.map(name => `${name}_time`)]
 }
 
+const ofEachMode = {
+  positional: 'hostname',
+  isLight: ({ config }: Pick<ServiceOptions, 'config'>): boolean => config === undefined,
+} as const
+
 export const check: Check = defineCheck({
   name: 'check_vip_service',
   service: 'VIP SERVICE',
@@ -117,11 +122,11 @@ export const check: Check = defineCheck({
   rules: serviceRules,
   modes: [
     defineMode({
+      ...ofEachMode,
       flag: 'http',
       summary:
         'An HTTP or HTTPS page answers through the VIP and on each real server, with the options of check_http',
       options: httpOptions,
-      positional: 'hostname',
       replaces: ['check_http', 'check_curl'],
       declined: httpDeclined,
       examples: [
@@ -144,16 +149,15 @@ export const check: Check = defineCheck({
       idle: httpIdle,
       listRules: () => rulesOfModes.http,
       describeImplied: describeImpliedHttp,
-      isLight: ({ config }) => config === undefined,
       gather: async (...given) => (await import('./http/gather/gather.ts')).gatherHttp(...given),
       listLabels: listHttpLabels,
       judge: judgeHttpService,
     }),
     defineMode({
+      ...ofEachMode,
       flag: 'tcp',
       summary: 'A TCP port answers through the VIP and on each real server, with the options of check_tcp',
       options: tcpOptions,
-      positional: 'hostname',
       replaces: ['check_tcp'],
       examples: [
         {
@@ -165,17 +169,16 @@ export const check: Check = defineCheck({
       idle: tcpIdle,
       listRules: () => rulesOfModes.tcp,
       describeImplied: describeImpliedTcp,
-      isLight: ({ config }) => config === undefined,
       gather: async (...given) => (await import('./tcp/gather.ts')).gatherTcp(...given),
       listLabels: listTcpLabels,
       judge: judgeTcpService,
     }),
     defineMode({
+      ...ofEachMode,
       flag: 'dns',
       summary: 'A name server answers through the VIP and on each real server, with the options of check_dig',
       since: '0.10.0',
       options: dnsOptions,
-      positional: 'hostname',
       replaces: ['check_dig'],
       declined: dnsDeclined,
       examples: [
@@ -195,17 +198,16 @@ export const check: Check = defineCheck({
       validate: validateDns,
       idle: serviceIdle,
       listRules: () => rulesOfModes.dns,
-      isLight: ({ config }) => config === undefined,
       gather: async (...given) => (await import('./dns/gather.ts')).gatherDns(...given),
       listLabels: listDnsLabels,
       judge: judgeDnsService,
     }),
     defineMode({
+      ...ofEachMode,
       flag: 'udp',
       summary: 'A UDP port answers through the VIP and on each real server, with the options of check_udp',
       since: '0.10.0',
       options: udpOptions,
-      positional: 'hostname',
       replaces: ['check_udp'],
       declined: udpDeclined,
       examples: [
@@ -221,7 +223,6 @@ export const check: Check = defineCheck({
       validate: validateUdp,
       idle: udpIdle,
       listRules: () => rulesOfModes.udp,
-      isLight: ({ config }) => config === undefined,
       gather: async (...given) => (await import('./udp/gather.ts')).gatherUdp(...given),
       listLabels: listUdpLabels,
       judge: judgeUdpService,

@@ -24,6 +24,7 @@ const differing = <S extends Level>(state: S, when: string, links: CausalLinks =
     reads: ['keepalived.conf', 'peer and backups'],
   }) as const
 
+const ofAdverts: CausalLinks = { breaks: ['adverts'] }
 const otherServers: CausalLinks = {
   breaks: [],
   explains: ['fewer-servers-would-remain', 'drained-server-would-be-used'],
@@ -39,7 +40,7 @@ export const differenceRules = {
   'pair-vrid': differing(
     'CRITICAL',
     'virtual_router_id of a VRRP instance differs: both directors become MASTER',
-    { breaks: ['adverts'] },
+    ofAdverts,
   ),
   'pair-vips': differing(
     'CRITICAL',
@@ -50,12 +51,12 @@ export const differenceRules = {
   'pair-authentication': differing(
     'CRITICAL',
     'auth_type or the first eight characters of auth_pass differ: both directors become MASTER',
-    { breaks: ['adverts'] },
+    ofAdverts,
   ),
   'pair-hmac': differing(
     'CRITICAL',
     'only one director has auth_hmac, or their keys or modes do not fit: a director refuses the adverts of the other, and both can be MASTER',
-    { breaks: ['adverts'] },
+    ofAdverts,
   ),
   'pair-hmac-later': differing(
     'advice',
@@ -64,7 +65,7 @@ export const differenceRules = {
   'pair-advert-interval': differing(
     'CRITICAL',
     'advert_int differs, and VRRP version 2 refuses such adverts: both directors become MASTER',
-    { breaks: ['adverts'] },
+    ofAdverts,
   ),
   'pair-advert-interval-v3': differing(
     'WARNING',
@@ -74,12 +75,12 @@ export const differenceRules = {
   'pair-version': differing(
     'CRITICAL',
     'the VRRP version of an instance differs: both directors become MASTER',
-    { breaks: ['adverts'] },
+    ofAdverts,
   ),
   'pair-unicast': differing(
     'CRITICAL',
     'adverts do not reach the other director: the unicast peers do not match, or only one director uses unicast, or the multicast group differs',
-    { breaks: ['adverts'] },
+    ofAdverts,
   ),
   'pair-priority': differing(
     'advice',

@@ -34,3 +34,12 @@ export function isUnanswered(state = ''): boolean {
 export function isPermanent(state = ''): boolean {
   return state.includes('PERMANENT')
 }
+
+/** Returns the entry for an address on one link. */
+export function findNeighbourEntry(
+  neighbours: readonly Neighbour[],
+  address: string,
+  device: string | undefined,
+): Neighbour | undefined {
+  return neighbours.find(neighbour => neighbour.address === address && neighbour.device === device)
+}

@@ -8,7 +8,7 @@ import { familyOf } from '#core/address.ts'
 import { isInSubnet, networkOf } from '#core/subnet.ts'
 import { macsOf } from '#parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
-import { isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
+import { findNeighbourEntry, isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
 import { type MatchedRoute, parseRouteError } from '#parsers/host/route.ts'
 import { singlePing } from '../net/single-ping.ts'
 import type { Probes } from '../probes.ts'
@@ -64,9 +64,7 @@ export async function findFirstHop(
   const findNeighbour = async () => {
     const neighbours = await readNeighbours(probes, deadline, 'with times')
     const next = gateway ?? address
-    return neighbours.ok
-      ? neighbours.value.find(neighbour => neighbour.address === next && neighbour.device === device)
-      : 'unknown'
+    return neighbours.ok ? findNeighbourEntry(neighbours.value, next, device) : 'unknown'
   }
   const neighbour = await findNeighbour()
   if (neighbour === 'unknown') return { address, route: route.value }

@@ -6,7 +6,7 @@ import { unique } from '#core/lists.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { macsOf } from '#parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
-import { isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
+import { findNeighbourEntry, isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
 import { type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import { noteGap } from '#probe/gaps.ts'
@@ -84,9 +84,7 @@ async function readServerPath(
 ): Promise<ServerPathFacts> {
   const route = await readRoute(address, probes, deadline)
   const device = valueIfOk(route)?.device
-  const neighbour = about.neighbours.find(
-    neighbour => neighbour.address === address && neighbour.device === device,
-  )
+  const neighbour = findNeighbourEntry(about.neighbours, address, device)
   const isLocal = route.ok && route.value.type === 'local'
   return {
     address,

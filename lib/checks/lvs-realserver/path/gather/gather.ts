@@ -11,7 +11,7 @@ import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import type { Client } from '#parsers/host/clients.ts'
 import { formats } from '#parsers/host/formats.ts'
 import { findAddressAssignments, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
-import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
+import { findNeighbourEntry, isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
 import { parseRouteGet, type Route } from '#parsers/host/route.ts'
 import { type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
 import { readClients } from '#probe/host/clients.ts'
@@ -386,8 +386,7 @@ function makePathLookup(
     const find = async (all: ReturnType<typeof readNeighbours>) => {
       const neighbours = await all
       if (!neighbours.ok) return undefined
-      return neighbours.value.find(neighbour => neighbour.address === address && neighbour.device === device)
-        ?.state
+      return findNeighbourEntry(neighbours.value, address, device)?.state
     }
     first ??= readNeighbours(probes, deadline)
     const state = await find(first)

@@ -5,6 +5,7 @@ import { familyOf } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { ArpingRequest } from '#parsers/arp/arping.ts'
 import { type ArpRound, macsOf } from '#parsers/arp/round.ts'
+import { findNeighbourEntry } from '#parsers/host/neighbour.ts'
 import { probeArp, probeNdisc } from '#probe/host/arp.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
@@ -30,9 +31,7 @@ export async function probeVipOwners(
   const facts = { vip, family: familyOf(vip), place }
   if (!place.ok || !place.value.running) return facts
   const { interface: device, held, onLoopback } = place.value
-  const oldEntry = context.neighbours.find(
-    neighbour => neighbour.address === vip && neighbour.device === device,
-  )
+  const oldEntry = findNeighbourEntry(context.neighbours, vip, device)
   const glanced = mayUseQuickRound(total, context)
     ? await beginWithQuickRound(vip, place.value, context)
     : undefined
@@ -139,9 +138,7 @@ async function askKernel(
 ): Promise<VipFacts['byKernel']> {
   const reply = await probes.ping(singlePing(target, maxWait), deadline)
   const table = await readNeighbours(probes, deadline)
-  const entry = table.ok
-    ? table.value.find(neighbour => neighbour.address === target && neighbour.device === device)
-    : undefined
+  const entry = table.ok ? findNeighbourEntry(table.value, target, device) : undefined
   return { answered: reply.ok && reply.value.received > 0, entry }
 }
 
