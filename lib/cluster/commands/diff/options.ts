@@ -1,4 +1,3 @@
-import { version } from '@lvs/checks/runtime'
 import {
   choice,
   duration,
@@ -14,6 +13,7 @@ import { renderSections } from '@lvs/plugin/runner'
 import { directorsOptions } from '#site/options/directors-options.ts'
 import { statusOptions } from '#site/options/options.ts'
 import { moment } from '#site/options/time-option.ts'
+import { renderUsage } from '../help/usage.ts'
 
 /** The value of --since: a time or an age. It parses to a function of the snapshot's time, to which the value is relative. */
 const start: OptionValueType<(now: number) => number> = {
@@ -71,14 +71,10 @@ const examples: Readonly<Record<string, string>> = {
 }
 
 export function diffHelp(): string {
-  return `${[
-    `lvs-checks diff ${version} - How the settings of hosts differ, and what has changed`,
-    '',
-    'Usage',
-    ...Object.entries(examples).flatMap(([command, about]) => [`  ${command}`, `      ${about}`]),
+  return renderUsage('diff', 'How the settings of hosts differ, and what has changed', examples, [
     ...renderSections(diffOptions, ''),
     '',
     'The exit code is 1 for a difference. Otherwise it is 3 if something was not compared, or else 0.',
     'What it compares: lvs-checks docs changes',
-  ].join('\n')}\n`
+  ])
 }

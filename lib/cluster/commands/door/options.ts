@@ -1,6 +1,6 @@
-import { version } from '@lvs/checks/runtime'
 import { flag, many, single, text } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
+import { helpFlag, renderUsage } from '../help/usage.ts'
 
 /** The options of `lvs-checks door`. */
 export const doorOptions = {
@@ -16,21 +16,19 @@ export const doorOptions = {
     help: 'With --open: remove an earlier --allow with exactly this value. Repeatable.',
     since: '0.13.0',
   }),
-  help: flag({ short: 'h', help: 'Print this help.' }),
+  help: helpFlag,
 } as const
 
 export function doorHelp(): string {
-  return `${[
-    `lvs-checks door ${version} - A privileged helper that lets the agent read what root reads`,
-    '',
-    'Usage',
-    '  lvs-checks door --open --user nagios',
-    '      Run it as root on a director or a real server. It prints each change.',
-    '      lvs-checks permissions prints this command with the options that it needs.',
-    '  lvs-checks door --close --user nagios',
-    '      Undo it. This also works after the user is deleted.',
-    ...renderSections(doorOptions, ''),
-    '',
-    'Exit codes: 0 done, 3 failed.',
-  ].join('\n')}\n`
+  return renderUsage(
+    'door',
+    'A privileged helper that lets the agent read what root reads',
+    {
+      'lvs-checks door --open --user nagios':
+        'Run it as root on a director or a real server. It prints each change.\n' +
+        'lvs-checks permissions prints this command with the options that it needs.',
+      'lvs-checks door --close --user nagios': 'Undo it. This also works after the user is deleted.',
+    },
+    [...renderSections(doorOptions, ''), '', 'Exit codes: 0 done, 3 failed.'],
+  )
 }

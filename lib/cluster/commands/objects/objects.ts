@@ -310,7 +310,7 @@ function listExamples(family: DistributionFamily | undefined): Record<string, st
       'Verify them together with your configuration, then write them.',
     [`lvs-checks objects nagios --site shop.yaml -o ${folder} --check`]:
       'Check that the files are up to date.',
-    'lvs-checks objects nrpe --site shop.yaml -o agents': `Write a file for each host. Copy it there, to\n      ${formatForDistribution(undefined, ({ nrpe }) => nrpe.folder)}.`,
+    'lvs-checks objects nrpe --site shop.yaml -o agents': `Write a file for each host. Copy it there, to\n${formatForDistribution(undefined, ({ nrpe }) => nrpe.folder)}.`,
     'lvs-checks objects prometheus --site shop.yaml -o /etc/lvs-checks/prometheus':
       'Write alert rules, and a timer that collects the metrics.',
     'lvs-checks objects grafana >lvs.json': 'Print a dashboard to import.',

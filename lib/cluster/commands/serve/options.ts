@@ -1,6 +1,6 @@
-import { version } from '@lvs/checks/runtime'
 import { file, flag, integer, type OptionValues, port, single, withDefault } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
+import { helpFlag, renderUsage } from '../help/usage.ts'
 
 /** The CheckCommands for Icinga 2 rely on these four constants. */
 export const runDirectory = '/run/lvs-checks'
@@ -19,7 +19,7 @@ export const serveOptions = {
     help: 'Checks that read keepalived.conf or examine this host at once, each in a thread of about 40 MB. The others wait.',
   }),
   folder: withDefault(directory, runDirectory, { help: 'Directory for the files of the running process.' }),
-  help: flag({ short: 'h', help: 'Print this help.' }),
+  help: helpFlag,
   nagios: single(
     { ...file, placeholder: 'SOCKET' },
     {
@@ -45,16 +45,16 @@ export const serveOptions = {
 export type ServeOptions = OptionValues<typeof serveOptions>
 
 export function serveHelp(): string {
-  return `${[
-    `lvs-checks serve ${version} - Runs the checks for Nagios, Naemon or Icinga 2 in one process`,
-    '',
-    'Usage',
-    '  systemctl enable --now lvs-checks@nagios',
-    '      Start it as the user of the monitoring system, which needs no change.',
-    '  lvs-checks serve --status',
-    '      See that it is used.',
-    ...renderSections(serveOptions, ''),
-  ].join('\n')}\n`
+  return renderUsage(
+    'serve',
+    'Runs the checks for Nagios, Naemon or Icinga 2 in one process',
+    {
+      'systemctl enable --now lvs-checks@nagios':
+        'Start it as the user of the monitoring system, which needs no change.',
+      'lvs-checks serve --status': 'See that it is used.',
+    },
+    renderSections(serveOptions, ''),
+  )
 }
 
 /**

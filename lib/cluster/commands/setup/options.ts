@@ -2,6 +2,7 @@ import { version } from '@lvs/checks/runtime'
 import { choice, file, flag, many, type OptionValues, type OptionValueType, single, text } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 import { clusterName, mailAddress } from '#site/file/site.ts'
+import { helpOption } from '#site/options/directors-options.ts'
 import { monitoringSystems } from '#site/options/generated-option.ts'
 import { sshSetupOptions } from '../ssh/options.ts'
 
@@ -62,7 +63,7 @@ export const setupOptions = {
   yes: flag({ short: 'y', help: 'Do not ask before the changes.', section: 'Common' }),
   'replace-key': { ...sshSetupOptions['replace-key'], section: 'Common' },
   undo: flag({ help: 'Remove what the setup has made. Keep what another cluster needs.', section: 'Common' }),
-  help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
+  help: helpOption,
 } as const
 
 export type SetupOptions = OptionValues<typeof setupOptions>

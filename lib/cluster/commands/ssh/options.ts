@@ -1,14 +1,12 @@
-import { version } from '@lvs/checks/runtime'
 import { file, flag, many, type OptionValueType, single, text } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
+import { helpFlag, renderUsage } from '../help/usage.ts'
 
 /** The option type for a user name. Directory servers have names such as `EXAMPLE\admin` and `admin@example.com`. */
 function user(example: string): OptionValueType<string> {
   const parse = (name: string) => (/^\w[\w.@\\-]{0,255}$/.test(name) ? name : undefined)
   return { placeholder: 'USER', expected: 'the name of a user', example, parse }
 }
-
-const help = flag({ short: 'h', help: 'Print this help.' })
 
 /** The options of `lvs-checks ssh-setup`. */
 export const sshSetupOptions = {
@@ -32,7 +30,7 @@ export const sshSetupOptions = {
   owner: single(user('nagios'), {
     help: 'User of the monitoring system, which gets the private key. Default: icinga, nagios or naemon.',
   }),
-  help,
+  help: helpFlag,
 } as const
 
 /** The options of `lvs-checks ssh-command`. */
@@ -40,33 +38,34 @@ export const sshCommandOptions = {
   allow: many(text('OPTION=VALUE', 'log=/var/log/vrrp.log'), {
     help: 'Also allow this option of a check, with exactly this value. For a flag, give only its name. Repeatable.',
   }),
-  help,
+  help: helpFlag,
 } as const
 
 export function sshSetupHelp(): string {
-  return `${[
-    `lvs-checks ssh-setup ${version} - Set up a key for ssh that can only run the agent`,
-    '',
-    'Usage',
-    '  lvs-checks ssh-setup --site FILE',
-    '      Print a shell script for all directors and real servers. Change nothing.',
-    '  lvs-checks ssh-setup --site FILE --run',
-    '      Run it, as root on the monitoring host. It logs in with your own ssh.',
-    '  lvs-checks ssh-setup --site FILE --replace-key --run',
-    '      Replace the key. The checks keep working meanwhile.',
-    '  lvs-checks ssh-setup --site FILE --undo --run',
-    '      Undo it. Without --run, print that script.',
-    ...renderSections(sshSetupOptions, ''),
-  ].join('\n')}\n`
+  return renderUsage(
+    'ssh-setup',
+    'Set up a key for ssh that can only run the agent',
+    {
+      'lvs-checks ssh-setup --site FILE':
+        'Print a shell script for all directors and real servers. Change nothing.',
+      'lvs-checks ssh-setup --site FILE --run':
+        'Run it, as root on the monitoring host. It logs in with your own ssh.',
+      'lvs-checks ssh-setup --site FILE --replace-key --run':
+        'Replace the key. The checks keep working meanwhile.',
+      'lvs-checks ssh-setup --site FILE --undo --run': 'Undo it. Without --run, print that script.',
+    },
+    renderSections(sshSetupOptions, ''),
+  )
 }
 
 export function sshCommandHelp(): string {
-  return `${[
-    `lvs-checks ssh-command ${version} - Run only the agent for a key of ssh`,
-    '',
-    'Usage',
-    '  restrict,command="lvs-checks ssh-command" ssh-ed25519 AAAA...',
-    '      A line of authorized_keys. lvs-checks ssh-setup writes it.',
-    ...renderSections(sshCommandOptions, ''),
-  ].join('\n')}\n`
+  return renderUsage(
+    'ssh-command',
+    'Run only the agent for a key of ssh',
+    {
+      'restrict,command="lvs-checks ssh-command" ssh-ed25519 AAAA...':
+        'A line of authorized_keys. lvs-checks ssh-setup writes it.',
+    },
+    renderSections(sshCommandOptions, ''),
+  )
 }

@@ -241,7 +241,7 @@ const examples = {
   'lvs-checks status lvs1 lvs2 --ssh': 'A whole cluster, by the names of its directors.',
   'lvs-checks status jane@lvs1:2222 lvs2:2222 --ssh': 'The same with another user and port.',
   'lvs-checks status':
-    'On a director or a real server: all checks of this host.\n      On a monitoring host: every cluster in /etc/lvs-checks, the worst first.',
+    'On a director or a real server: all checks of this host.\nOn a monitoring host: every cluster in /etc/lvs-checks, the worst first.',
   'lvs-checks status --cluster shop': 'Only one of these clusters.',
   'lvs-checks status shop.yaml': 'The cluster of a site file in any directory.',
   'lvs-checks status --since 3h': 'Also show what has happened.',

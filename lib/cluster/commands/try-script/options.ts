@@ -1,7 +1,7 @@
 import { configDefault, configFile, configIdOption } from '@lvs/checks/options'
-import { version } from '@lvs/checks/runtime'
 import { flag, single, text } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
+import { helpFlag, renderUsage } from '../help/usage.ts'
 
 export const tryScriptOptions = {
   script: single(text('NAME', 'chk_haproxy'), {
@@ -12,21 +12,23 @@ export const tryScriptOptions = {
   'may-stop-keepalived': flag({
     help: 'Run the script although it may stop keepalived, which moves the VIPs.',
   }),
-  help: flag({ short: 'h', help: 'Print this help.' }),
+  help: helpFlag,
 } as const
 
 export function tryScriptHelp(): string {
-  return `${[
-    `lvs-checks try-script ${version} - Runs a tracked script once, as keepalived does`,
-    '',
-    'Usage',
-    '  lvs-checks try-script',
-    '      List each vrrp_script and MISC_CHECK of this director. It runs nothing.',
-    '  lvs-checks try-script chk_haproxy',
-    '      As root, run this script with the user, environment, directory and time limit',
-    '      of keepalived. The script really runs: it may restart a service.',
-    ...renderSections(tryScriptOptions, ''),
-    '',
-    'Exit codes: 0 keepalived counts a success, 2 a failure, 3 it did not run.',
-  ].join('\n')}\n`
+  return renderUsage(
+    'try-script',
+    'Runs a tracked script once, as keepalived does',
+    {
+      'lvs-checks try-script': 'List each vrrp_script and MISC_CHECK of this director. It runs nothing.',
+      'lvs-checks try-script chk_haproxy':
+        'As root, run this script with the user, environment, directory and time limit\n' +
+        'of keepalived. The script really runs: it may restart a service.',
+    },
+    [
+      ...renderSections(tryScriptOptions, ''),
+      '',
+      'Exit codes: 0 keepalived counts a success, 2 a failure, 3 it did not run.',
+    ],
+  )
 }

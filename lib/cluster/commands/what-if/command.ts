@@ -1,5 +1,4 @@
 import { fix } from '@lvs/checks/core'
-import { version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import {
   commonOptions,
@@ -18,6 +17,7 @@ import { joinMoment } from '#site/options/time-option.ts'
 import { UserError } from '#site/options/user-error.ts'
 import { askWhatIf, predictFromSnapshot, type WhatIfResult } from '#what-if.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
+import { renderUsage } from '../help/usage.ts'
 import { adviseSudo } from '../status/advise-sudo.ts'
 import type { CommandContext } from '../status/command.ts'
 import { loadSnapshots, mentionMoment } from '../status/from.ts'
@@ -134,34 +134,35 @@ function refuseSeveral(owner: string, names: readonly string[], more = ''): neve
 }
 
 const examples = {
-  'lvs1 lvs2 --ssh': 'Every single failure, in a table. Name the cluster as for lvs-checks status.',
-  '--site shop.yaml --fail lvs1:chk_haproxy': 'One tracker fails on one director.',
-  '--site shop.yaml --stop web2': 'May I take this host out now, and what is the next step?',
-  '--site shop.yaml --reboot lvs2': 'The same, and will it come back as it is?',
-  '--site shop.yaml --reload lvs2=new.conf': 'What does loading this file do? Afterwards: has it arrived?',
-  '--site shop.yaml --restart lvs2': 'May I restart its keepalived now?',
-  '--from snapshot.json --stop lvs1':
+  'lvs-checks what-if lvs1 lvs2 --ssh':
+    'Every single failure, in a table. Name the cluster as for lvs-checks status.',
+  'lvs-checks what-if --site shop.yaml --fail lvs1:chk_haproxy': 'One tracker fails on one director.',
+  'lvs-checks what-if --site shop.yaml --stop web2':
+    'May I take this host out now, and what is the next step?',
+  'lvs-checks what-if --site shop.yaml --reboot lvs2': 'The same, and will it come back as it is?',
+  'lvs-checks what-if --site shop.yaml --reload lvs2=new.conf':
+    'What does loading this file do? Afterwards: has it arrived?',
+  'lvs-checks what-if --site shop.yaml --restart lvs2': 'May I restart its keepalived now?',
+  'lvs-checks what-if --from snapshot.json --stop lvs1':
     'A prediction for a snapshot that lvs-checks status --save has written.',
-  '--files-only lvs1=a.conf lvs2=b.conf': 'Without any host, for CI and Ansible.',
+  'lvs-checks what-if --files-only lvs1=a.conf lvs2=b.conf': 'Without any host, for CI and Ansible.',
 }
 
 export function whatIfHelp(): string {
-  return `${[
-    `lvs-checks what-if ${version} - Will clients notice a failure, a stop, a reboot or a reload? It changes nothing.`,
-    '',
-    'Usage',
-    ...Object.entries(examples).flatMap(([words, about]) => [
-      `  lvs-checks what-if ${words}`,
-      `      ${about}`,
-    ]),
-    ...renderSections(whatIfOptions, ''),
-    '',
-    'Exit codes',
-    '  0  safe: clients are served, after the usual short gap',
-    '  1  degraded: they are served, but something gets worse',
-    '  2  not safe: clients are affected',
-    '  3  cannot tell',
-    '',
-    'How to read the output: lvs-checks docs what-if',
-  ].join('\n')}\n`
+  return renderUsage(
+    'what-if',
+    'Will clients notice a failure, a stop, a reboot or a reload? It changes nothing.',
+    examples,
+    [
+      ...renderSections(whatIfOptions, ''),
+      '',
+      'Exit codes',
+      '  0  safe: clients are served, after the usual short gap',
+      '  1  degraded: they are served, but something gets worse',
+      '  2  not safe: clients are affected',
+      '  3  cannot tell',
+      '',
+      'How to read the output: lvs-checks docs what-if',
+    ],
+  )
 }
