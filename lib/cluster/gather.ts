@@ -5,10 +5,10 @@
 
 import { type Probes, shareSources } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
-import { commonOptions, defaultsOf } from '@lvs/plugin/runner'
+import { defaultClusterOptions } from '#site/options/options.ts'
 import type { CheckLoaders, Context } from './agent/run-check.ts'
 import type { FailoverOptions } from './site/options/failover-options.ts'
-import { type ClusterOptions, clusterOptions, namesCluster } from './site/options/options.ts'
+import { type ClusterOptions, namesCluster } from './site/options/options.ts'
 import { emptyLayout } from './site/plan/layout.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
@@ -51,7 +51,7 @@ export async function gatherFailover(
 ): Promise<Snapshot> {
   // --state and --strict are about the rules of this check.
   const options: ClusterOptions = {
-    ...defaultsOf({ ...commonOptions, ...clusterOptions }),
+    ...defaultClusterOptions(),
     ...given,
     state: [],
     strict: false,

@@ -19,7 +19,7 @@ import type { Site } from '#site/file/site.ts'
 import { listStates } from '#site/file/site-options.ts'
 import { nameCluster } from '#site/options/command-line.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
-import { UserError } from '#site/options/user-error.ts'
+import { toUserError, UserError } from '#site/options/user-error.ts'
 import { emptyLayout } from '#site/plan/layout.ts'
 import { addBoundServices, listBoundPorts, narrowToStandbys } from '#site/plan/local-calls.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
@@ -285,8 +285,8 @@ function hasFailures({ traffic = [], pools }: SentProgram): boolean {
 }
 
 function refuse(error: unknown, { cluster }: ClusterOptions): UntimedSnapshot {
-  if (!(error instanceof UserError || error instanceof RangeError)) throw error
-  const problem = describeFailure(error.message, error instanceof UserError ? error.hint : undefined)
+  const { message, hint } = toUserError(error)
+  const problem = describeFailure(message, hint)
   return { problem, layout: emptyLayout(cluster ?? 'lvs'), reports: [], views: [] }
 }
 

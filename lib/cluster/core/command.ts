@@ -12,9 +12,9 @@ export function unknownCheck(name: string, names: readonly string[], noun = 'che
   return reportUnknown(`unknown ${noun} ${quote(name)}, ${advice}`)
 }
 
-/** The result if the program itself cannot continue, outside of any check. */
-export function reportUnknown(text: string): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(programService, 'UNKNOWN', text) }
+/** The result if the program or one of its commands cannot continue, outside of any check. */
+export function reportUnknown(text: string, service: string = programService): Result {
+  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(service, 'UNKNOWN', text) }
 }
 
 /** Parses the options of a command. For an unknown one, it suggests the option that has this meaning. */
@@ -24,4 +24,9 @@ export function parseCommand<T extends OptionTable>(
   positional?: string,
 ): Parsed<T> {
   return parseOptions(table, argv, positional, synonyms)
+}
+
+/** Joins blocks of lines, with an empty line between two blocks. */
+export function joinBlocks(blocks: readonly (readonly string[])[]): string {
+  return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
 }

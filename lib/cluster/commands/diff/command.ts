@@ -1,16 +1,9 @@
 import { fix, groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
-import {
-  commonOptions,
-  containsFlag,
-  defaultsOf,
-  type Result,
-  renderFacts,
-  renderLine,
-} from '@lvs/plugin/runner'
+import { containsFlag, type Result, renderFacts } from '@lvs/plugin/runner'
 import { advise, clean, count, joinWords, quote } from '@lvs/plugin/text'
-import { parseCommand } from '#core/command.ts'
+import { parseCommand, reportUnknown } from '#core/command.ts'
 import { namesOf } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import { type Cluster, makeCluster } from '#model/cluster.ts'
@@ -23,7 +16,7 @@ import {
   formatSection,
   publishDifference,
 } from '#model/settings/sentences.ts'
-import { type ClusterOptions, clusterOptions } from '#site/options/options.ts'
+import { type ClusterOptions, defaultClusterOptions } from '#site/options/options.ts'
 import { expandWords } from '#site/options/positional-arguments.ts'
 import { joinMoment } from '#site/options/time-option.ts'
 import { UserError } from '#site/options/user-error.ts'
@@ -48,7 +41,7 @@ export async function runDiff(
     const all: Diff[] = await listDiffs(parsed.values, signal, program)
     return parsed.values.output === 'json' ? renderJson(all) : renderText(all)
   } catch (error) {
-    return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS DIFF', 'UNKNOWN', formatRefusal(error)) }
+    return reportUnknown(formatRefusal(error), 'LVS DIFF')
   }
 }
 
@@ -113,7 +106,7 @@ async function separateNames(
     (site ?? files[0] ?? from[0] ?? at) !== undefined || (!ssh && usual.ok && usual.value.length > 0)
   const given = await expandWords({ ...values, config: isKnown ? files : config }, probes)
   const options = {
-    ...defaultsOf({ ...commonOptions, ...clusterOptions }),
+    ...defaultClusterOptions(),
     ...given,
     since: undefined,
     help: undefined,

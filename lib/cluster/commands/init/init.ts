@@ -12,15 +12,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { fix, type Hint, orElse } from '@lvs/checks/core'
 import { listParents, type Probes } from '@lvs/checks/probe'
 import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
-import {
-  commonOptions,
-  containsFlag,
-  defaultsOf,
-  type Result,
-  renderLine,
-  renderSections,
-  startDeadline,
-} from '@lvs/plugin/runner'
+import { containsFlag, type Result, renderLine, renderSections, startDeadline } from '@lvs/plugin/runner'
 import { clean, codeOf, formatAction, quote, quoteWord } from '@lvs/plugin/text'
 import type { CheckLoaders, Context } from '#agent/run-check.ts'
 import { findCluster } from '#collect/find-cluster.ts'
@@ -30,7 +22,7 @@ import { validateClusterName } from '#site/file/read-cluster.ts'
 import { readSite } from '#site/file/read-site.ts'
 import { clusterName, emptySite, type Site } from '#site/file/site.ts'
 import { siteDirectory } from '#site/file/site-directory.ts'
-import { clusterOptions } from '#site/options/options.ts'
+import { defaultClusterOptions } from '#site/options/options.ts'
 import { expandWords } from '#site/options/positional-arguments.ts'
 import { quotePath, refuseAfter, UserError } from '#site/options/user-error.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
@@ -72,7 +64,7 @@ async function init(options: InitOptions, program: InitContext, deadline: Deadli
   if (director.length === 0) throw new UserError('no director is given: lvs-checks init lvs1 lvs2 --ssh')
   const cluster: string = chooseName(options)
   const given = await expandWords(
-    { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...options, cluster, config: director },
+    { ...defaultClusterOptions(), ...options, cluster, config: director },
     probes,
   )
   const { ssh } = given

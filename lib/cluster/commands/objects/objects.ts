@@ -32,7 +32,7 @@ import { siteDirectory } from '#site/file/site-directory.ts'
 import { type CheckCall, writeOption } from '#site/options/call.ts'
 import { monitoringSystems } from '#site/options/generated-option.ts'
 import { expandWords, siteEnding } from '#site/options/positional-arguments.ts'
-import { refuseAfter, refuseWithoutDirector, UserError } from '#site/options/user-error.ts'
+import { refuseAfter, refuseWithoutDirector, toUserError, UserError } from '#site/options/user-error.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { renderUsage } from '../help/usage.ts'
 import { renderAdvice, renderNotes } from './advice.ts'
@@ -85,11 +85,8 @@ export async function runObjects(
       ? makeMetricsFiles(format, options, program, deadline)
       : makeObjects(format, options, program, deadline, word === 'naemon'))
   } catch (error) {
-    if (error instanceof UserError)
-      return show(state('UNKNOWN', error.message, { actions: error.hint, details: error.details }), program)
-    // No file of this format can contain one of the texts.
-    if (error instanceof RangeError) return show(state('UNKNOWN', error.message), program)
-    throw error
+    const { message, hint, details } = toUserError(error)
+    return show(state('UNKNOWN', message, { actions: hint, details }), program)
   }
 }
 

@@ -4,7 +4,7 @@ import { exitCodes } from '@lvs/plugin'
 import { containsFlag, type Result } from '@lvs/plugin/runner'
 import { count, formatAction } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
-import { UserError } from '#site/options/user-error.ts'
+import { toUserError, UserError } from '#site/options/user-error.ts'
 import { nameSetupOperation } from '../ssh/setup.ts'
 import { readDirectors } from './directors.ts'
 import { thisMachine } from './machines.ts'
@@ -135,14 +135,9 @@ async function showStatus(session: SetupSession, { path }: SiteFile, user: strin
   return Object.values(exitCodes).find(each => each === exitCode) ?? exitCodes.UNKNOWN
 }
 
-/**
- * Prints a `UserError`, or a RangeError, which reports a text that a file cannot contain.
- * Any other error is a bug, and is thrown again.
- */
 function printFailure(terminal: Terminal, error: unknown): void {
-  if (!(error instanceof UserError || error instanceof RangeError)) throw error
-  const { details = [], hint = [] } = error instanceof UserError ? error : {}
-  terminal.print(`LVS SETUP UNKNOWN - ${error.message}`)
+  const { message, details, hint = [] } = toUserError(error)
+  terminal.print(`LVS SETUP UNKNOWN - ${message}`)
   for (const line of details) terminal.print(`  ${line}`)
   for (const action of hint) terminal.print(formatAction(action))
 }

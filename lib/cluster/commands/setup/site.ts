@@ -2,13 +2,12 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fix, orElse } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
-import { commonOptions, defaultsOf } from '@lvs/plugin/runner'
 import { quoteWord } from '@lvs/plugin/text'
 import { readSiteFile } from '#site/file/read-cluster.ts'
 import { refuseSkipped } from '#site/file/read-site.ts'
 import { emptySite, type Site, type SiteDirector } from '#site/file/site.ts'
 import { siteDirectory } from '#site/file/site-directory.ts'
-import { clusterOptions } from '#site/options/options.ts'
+import { defaultClusterOptions } from '#site/options/options.ts'
 import { siteEnding } from '#site/options/positional-arguments.ts'
 import { UserError } from '#site/options/user-error.ts'
 import { removeAgentMarks } from '../init/render.ts'
@@ -117,7 +116,7 @@ export function refuseUnsupportedSite({ path, site }: SiteFile): void {
 /** Returns the options for a snapshot of directors that no site file names yet. */
 export function makeOptionsWithoutSite(cluster: string, directors: readonly NamedDirector[]) {
   const config: string[] = directors.map(({ word }) => word)
-  return { ...defaultsOf({ ...commonOptions, ...clusterOptions }), cluster, config, ssh: true }
+  return { ...defaultClusterOptions(), cluster, config, ssh: true }
 }
 
 /**

@@ -13,7 +13,7 @@ import type { Site } from '#site/file/site.ts'
 import { acceptsSetup, findOwnPort, findSshUser, setupDirectory, setupKey } from '#site/file/ssh-login.ts'
 import { type Checks, checkOf, wordsOf } from '#site/options/call.ts'
 import { directorsOptions } from '#site/options/directors-options.ts'
-import { UserError } from '#site/options/user-error.ts'
+import { toUserError, UserError } from '#site/options/user-error.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
 import { validateCalls } from '../objects/validate-plan.ts'
 import { nameRequest } from './allowed.ts'
@@ -48,10 +48,8 @@ export async function runSshSetup(
     const script: string = await writeScript(parsed.values, program, deadline)
     return parsed.values.run ? runScript(script, work) : { exitCode: exitCodes.OK, stdout: script }
   } catch (error) {
-    if (!(error instanceof UserError || error instanceof RangeError)) throw error
-    const finding = state('UNKNOWN', error.message, {
-      actions: error instanceof UserError ? error.hint : undefined,
-    })
+    const { message, hint } = toUserError(error)
+    const finding = state('UNKNOWN', message, { actions: hint })
     const stderr: string = renderText(finding, {
       explainCommand,
       service: 'LVS SSH SETUP',

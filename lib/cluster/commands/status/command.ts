@@ -5,20 +5,17 @@ import { explainSystemError } from '@lvs/checks/probe'
 import { exitCodes } from '@lvs/plugin'
 import {
   afterFailedWrite,
-  commonOptions,
   containsFlag,
-  defaultsOf,
   describeUnwritten,
   type Result,
-  renderLine,
   renderSections,
 } from '@lvs/plugin/runner'
 import { codeOf, quote } from '@lvs/plugin/text'
-import { parseCommand } from '#core/command.ts'
+import { parseCommand, reportUnknown } from '#core/command.ts'
 import { ignoreExpiring } from '#model/certificates.ts'
 import {
   type ClusterOptions,
-  clusterOptions,
+  defaultClusterOptions,
   type StatusOptions,
   statusOptions,
 } from '#site/options/options.ts'
@@ -54,7 +51,7 @@ export async function runStatus(
   if (!parsed.ok) return refuse(parsed.problem)
   const values = await expandWords(parsed.values, program.probes)
   const options: ClusterOptions = {
-    ...defaultsOf({ ...commonOptions, ...clusterOptions }),
+    ...defaultClusterOptions(),
     ...values,
     help: undefined,
   }
@@ -234,7 +231,7 @@ function print(stream: NodeJS.WriteStream, text: string): Promise<Error | null |
 }
 
 function refuse(text: string): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS STATUS', 'UNKNOWN', text) }
+  return reportUnknown(text, 'LVS STATUS')
 }
 
 const examples = {

@@ -96,12 +96,8 @@ async function hasOwnChecks(
   { checks, probes }: StatusContext,
 ): Promise<boolean> {
   const { findOwnCalls } = await import('#agent/own-calls.ts')
-  const deadline = startDeadline(timeout, signal)
-  try {
-    return (await findOwnCalls({ checks, probes, deadline })).length > 0
-  } finally {
-    deadline.stop()
-  }
+  using deadline = startDeadline(timeout, signal)
+  return (await findOwnCalls({ checks, probes, deadline })).length > 0
 }
 
 function mentionSiteFiles(paths: readonly string[]): string {
@@ -150,18 +146,14 @@ async function gatherInTime(
   signal: AbortSignal,
   { checks, probes, progress, isForPage }: StatusContext,
 ): Promise<Snapshot> {
-  const deadline = startDeadline(options.timeout, signal)
+  using deadline = startDeadline(options.timeout, signal)
   const began = deadline.today()
-  try {
-    const facts = await Promise.race([
-      gatherCluster(checks, options, probes, deadline, { progress, isForPage }),
-      deadline.overdue,
-    ])
-    const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [
-      fix('Use a larger -t'),
-    ])
-    return facts ?? makeFailedSnapshot(options.cluster ?? 'lvs', problem, began, deadline.today())
-  } finally {
-    deadline.stop()
-  }
+  const facts = await Promise.race([
+    gatherCluster(checks, options, probes, deadline, { progress, isForPage }),
+    deadline.overdue,
+  ])
+  const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [
+    fix('Use a larger -t'),
+  ])
+  return facts ?? makeFailedSnapshot(options.cluster ?? 'lvs', problem, began, deadline.today())
 }

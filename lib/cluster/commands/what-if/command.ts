@@ -1,20 +1,17 @@
 import { fix } from '@lvs/checks/core'
 import { exitCodes } from '@lvs/plugin'
-import {
-  commonOptions,
-  containsFlag,
-  defaultsOf,
-  type Result,
-  renderSections,
-  startDeadline,
-  validateCommon,
-} from '@lvs/plugin/runner'
+import { containsFlag, type Result, renderSections, startDeadline, validateCommon } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
-import { type ClusterOptions, clusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
+import {
+  type ClusterOptions,
+  defaultClusterOptions,
+  namesCluster,
+  validateCluster,
+} from '#site/options/options.ts'
 import { expandWords } from '#site/options/positional-arguments.ts'
 import { joinMoment } from '#site/options/time-option.ts'
-import { UserError } from '#site/options/user-error.ts'
+import { toUserError, UserError } from '#site/options/user-error.ts'
 import { askWhatIf, predictFromSnapshot, type WhatIfResult } from '#what-if.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { renderUsage } from '../help/usage.ts'
@@ -43,7 +40,7 @@ export async function runWhatIf(
   try {
     const mistake = validateWhatIf(values)
     if (mistake !== undefined) throw new UserError(mistake)
-    const given = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...values, help: undefined }
+    const given = { ...defaultClusterOptions(), ...values, help: undefined }
     const now = Date.now()
     const saved = await loadSnapshots(values, given, program, now)
     const forecast = await runPrediction(values, given, saved, signal, program)
@@ -60,8 +57,7 @@ export async function runWhatIf(
       ? mentionMoment(result, saved, { ...values, colour: program.colour }, now)
       : await adviseSudo(result, program.probes)
   } catch (error) {
-    if (!(error instanceof UserError || error instanceof RangeError)) throw error
-    const refusal = error instanceof UserError ? error : new UserError(error.message)
+    const refusal: UserError = toUserError(error)
     return {
       exitCode: exitCodes.UNKNOWN,
       stdout: isJson ? renderJsonRefusal(refusal) : renderRefusal(refusal, program),
@@ -89,22 +85,18 @@ async function runPrediction(
   const problem = validateCommon(options) ?? validateCluster(options)
   if (problem !== undefined) throw new UserError(problem)
   const { checks, probes } = program
-  const deadline = startDeadline(options.timeout, signal)
-  try {
-    const forecast = await withProgress(values.output, progress => {
-      const context = { checks, probes, deadline, progress }
-      return Promise.race([
-        saved ? predictFromSnapshot(values, saved.look, context) : askWhatIf(values, options, context),
-        deadline.overdue,
-      ])
-    })
-    if (signal.aborted) throw new UserError('lvs-checks what-if was stopped before it finished')
-    if (forecast === undefined)
-      throw new UserError(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
-    return forecast
-  } finally {
-    deadline.stop()
-  }
+  using deadline = startDeadline(options.timeout, signal)
+  const forecast = await withProgress(values.output, progress => {
+    const context = { checks, probes, deadline, progress }
+    return Promise.race([
+      saved ? predictFromSnapshot(values, saved.look, context) : askWhatIf(values, options, context),
+      deadline.overdue,
+    ])
+  })
+  if (signal.aborted) throw new UserError('lvs-checks what-if was stopped before it finished')
+  if (forecast === undefined)
+    throw new UserError(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
+  return forecast
 }
 
 /**

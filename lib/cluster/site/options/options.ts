@@ -15,7 +15,7 @@ import {
   text,
   withDefault,
 } from '@lvs/plugin'
-import { commonOptions, families, idleOnMetrics } from '@lvs/plugin/runner'
+import { commonOptions, defaultsOf, families, idleOnMetrics } from '@lvs/plugin/runner'
 import { alarmCount, previousResults } from '#wire/alarm-state.ts'
 import { handoverLine } from '#wire/handover.ts'
 import {
@@ -171,6 +171,11 @@ export const clusterOptions = {
 } as const
 
 export type ClusterOptions = Given<typeof clusterOptions>
+
+/** The options of check_lvs_cluster without any argument. A command that takes a snapshot adds its own. */
+export function defaultClusterOptions(): ClusterOptions {
+  return defaultsOf({ ...commonOptions, ...clusterOptions })
+}
 
 /** True if the options name a whole cluster, and not only this host. */
 export function namesCluster({ site, config }: Pick<ClusterOptions, 'site' | 'config'>): boolean {

@@ -12,6 +12,7 @@ import {
   maxFirstLineLength,
   separateBrackets,
 } from '@lvs/plugin/text'
+import { joinBlocks } from '#core/command.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { findUnprovenImpact } from '#model/group/suspects/suspected-impact.ts'
@@ -58,7 +59,7 @@ export function renderStatus(status: Status, style: TextStyle): string {
     style.isVerbose && picture !== undefined ? listRateLines(cluster).map(clean) : [],
     renderTimeline(status, style).map(clean),
   ]
-  return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
+  return joinBlocks(blocks)
 }
 
 /**

@@ -2,6 +2,7 @@ import { type Action, groupAlike, orderBy } from '@lvs/checks/core'
 import { type Gap, type State, severity } from '@lvs/plugin'
 import { paint } from '@lvs/plugin/runner'
 import { clean, cleanCommand, cleanStep, count, formatAction, formatHint, joinWords } from '@lvs/plugin/text'
+import { joinBlocks } from '#core/command.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { isAllowed, listPastFailovers, type Prediction, stateOf, type WorkStep } from '#predict/prediction.ts'
@@ -29,10 +30,6 @@ export function renderText({ cluster, predictions }: WhatIfResult, style: WhatIf
 
 export function renderRefusal({ message, hint }: UserError, style: Pick<WhatIfStyle, 'colour'>): string {
   return joinBlocks([[label('UNKNOWN', message, style), ...renderActions(hint ?? [])]])
-}
-
-function joinBlocks(blocks: readonly (readonly string[])[]): string {
-  return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
 }
 
 function label(state: State, text: string, style: Pick<WhatIfStyle, 'colour'>): string {
