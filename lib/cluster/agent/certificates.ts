@@ -1,4 +1,4 @@
-import { parseEndpoint } from '@lvs/checks/core'
+import { orderBy, parseEndpoint } from '@lvs/checks/core'
 import type { ServiceAttempt, ServiceFacts } from '@lvs/checks/facts'
 import type { ServiceOptions } from '@lvs/checks/options'
 import { findEarliestExpiry } from '@lvs/checks/probe'
@@ -60,5 +60,5 @@ function findFirstToExpire(attempts: readonly ServiceAttempt[]): CertificateChai
       issuer,
     }))
     .filter(({ end }) => Number.isFinite(end))
-    .toSorted((one, other) => one.end - other.end)[0]
+    .toSorted(orderBy(each => each.end))[0]
 }

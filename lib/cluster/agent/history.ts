@@ -3,6 +3,7 @@
  * its agent.
  */
 
+import { orderBy } from '@lvs/checks/core'
 import type { InstanceLog, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
 import {
   externalCauseKinds,
@@ -40,7 +41,7 @@ export async function readHistory(
   const lines = log.ok ? log.value.lines.filter(line => !isCrashOfOtherProgram(line, log.value)) : []
   const all = [...listEventsWithoutLog(director), ...listLogged(lines)]
     .filter(({ time }) => time >= since)
-    .toSorted((one, other) => one.time - other.time)
+    .toSorted(orderBy(each => each.time))
   const events = all.slice(-maxEvents)
   if (!log.ok) return { events, problem: shorten(log.text, 300) }
   const begins = all.length > maxEvents ? events[0]?.time : log.value.completeSince

@@ -1,7 +1,7 @@
 /** Reads the settings, connections and counters of IPVS from the kernel, for the response of a director's agent. */
 
 import { type NoteSource, reportSource } from '@lvs/checks/balancers'
-import { formatEndpoint, formatService } from '@lvs/checks/core'
+import { formatEndpoint, formatService, sumOf } from '@lvs/checks/core'
 import type { DriftFacts, ExpectedTableFacts, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
 import { withoutQueued } from '@lvs/checks/facts'
 import { formats, type IpvsConnection, parseConnections, type TableService } from '@lvs/checks/parsers'
@@ -56,7 +56,7 @@ export async function readKernel(pid: number | undefined, probes: Probes): Promi
   const isWhole = text.value.length < sampleSize - maxLineLength
   const connections: IpvsConnection[] = parseConnections(text.value)
   const { prints, ...counts } = summarizeConnections(text.value, connections)
-  const templates: number = counts.remembered.reduce((sum, [, clients]) => sum + clients, 0)
+  const templates: number = sumOf(counts.remembered, ([, clients]) => clients)
   const entries: number = text.value.split('\n').length - templates
   const sample = { isWhole, hasFingerprints: isWhole && prints !== undefined, ...counts }
   return { settings, sample, prints: isWhole ? prints : undefined, list: { connections, entries } }

@@ -3,7 +3,7 @@
  * NRPE takes no arguments, so the server cannot learn its future services. It checks all that it could serve instead.
  */
 
-import { isLoopbackAddress, listPorts } from '@lvs/checks/core'
+import { isLoopbackAddress, listPorts, orderBy } from '@lvs/checks/core'
 import { findRedirectSigns, maxChecked } from '@lvs/checks/facts'
 import { parseLocalRoutes } from '@lvs/checks/parsers'
 import { queryIp, readInterfaces, readSockets } from '@lvs/checks/probe'
@@ -39,7 +39,7 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
   if (!sockets.ok) return { problem: describeFailure(sockets.text, sockets.hint), reports: [], views: [] }
   const open = sockets.value.sockets.filter(({ address }) => !isLoopbackAddress(address))
   // Low ports come first, because client sockets have high ones.
-  const ports: string[] = listPorts(open.toSorted((one, other) => one.port - other.port))
+  const ports: string[] = listPorts(open.toSorted(orderBy(each => each.port)))
   const vips: string[] = interfaces.value.flatMap(listVips)
   const calls = [
     // Only the configured calls know a VIP that a firewall rule redirects.

@@ -18,6 +18,7 @@ import {
   type Result,
 } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -126,7 +127,7 @@ export async function runCheck(
       isHurried,
     })
     if (facts !== undefined) context.onResult?.([name, ...words], present(call, { finding, facts }))
-    const states = values.state.length === 0 ? undefined : values.state
+    const states = undefinedIfEmpty(values.state)
     return {
       report: {
         check: name,

@@ -32,7 +32,7 @@ import { group, severity, state } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
 import { formatPhrase } from '@lvs/plugin/text'
 import { summarize } from '#agent/summarize.ts'
-import { namesOf } from '#core/lists.ts'
+import { namesOf, undefinedIfEmpty } from '#core/lists.ts'
 import type { Finding } from '#rules/findings.ts'
 import {
   type ConfiguredDirector,
@@ -334,7 +334,7 @@ function indexBlocks(directors: readonly ComparedDirector[]): ReadonlyMap<object
 
 function aboutInstances(instances: readonly DescribedInstance[]): ProblemSubjects {
   const vips = instances.flatMap(vipsOf)
-  return { instances: namesOf(instances), vips: vips.length === 0 ? undefined : vips }
+  return { instances: namesOf(instances), vips: undefinedIfEmpty(vips) }
 }
 
 function aboutServices(server: DescribedVirtualServer): ProblemSubjects {

@@ -14,7 +14,7 @@ import { redactToolMessage } from '@lvs/checks/parsers'
 import { type CommandResult, type Failure, failure } from '@lvs/checks/probe'
 import { overload } from '@lvs/plugin/runner'
 import { quote, quoteWord, quoteWords, shorten } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { namesOf, undefinedIfEmpty } from '#core/lists.ts'
 import { sshService } from '#core/ssh-call.ts'
 import { emptySite, type Site } from '#site/file/site.ts'
 import { findSshPort, findSshUser, setupKey } from '#site/file/ssh-login.ts'
@@ -41,7 +41,7 @@ const dropReasons = 'MaxStartups (too many logins) or a penalty (after refused l
 const loginRefusal = /Permission denied \(|Too many authentication failures/
 
 function explain(text: string, ...hint: Hint): Failure {
-  return failure('malformed', text, hint.length === 0 ? undefined : hint)
+  return failure('malformed', text, undefinedIfEmpty(hint))
 }
 
 /** Describes a refused connection. It names an unusual port, because that may be the mistake. */

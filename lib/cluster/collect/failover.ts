@@ -1,6 +1,6 @@
 /** Finds the results that a failover during the run has made outdated, so that their checks can run again. */
 
-import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
+import { addressesOf, formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import type { ServiceReadiness } from '@lvs/checks/facts'
 import { pause } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
@@ -90,7 +90,7 @@ export async function awaitFloating(
 ): Promise<readonly AgentResults[]> {
   const listUnsettled = (all: readonly AgentResults[]) => {
     const views = all.flatMap(({ view }) => view ?? [])
-    return new Set(floating.filter(each => isUnsettled(each, views)).map(({ address }) => address))
+    return new Set(addressesOf(floating.filter(each => isUnsettled(each, views))))
   }
   const hasTime = (): boolean => secondsLeft(deadline) >= forScript.look
   const unsettled = listUnsettled(heard)

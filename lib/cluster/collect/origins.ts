@@ -1,4 +1,5 @@
 import { unique } from '@lvs/checks/core'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
 import { type ConfiguredDirector, vipsOf } from '#site/file/directors.ts'
 import { listLocalPorts } from '#site/plan/listeners.ts'
@@ -23,7 +24,7 @@ export function listOrigins(directors: readonly ConfiguredDirector[]): Configura
       loaded: description?.loaded,
       age,
       silence: silence?.text,
-      strangers: strangers.length === 0 ? undefined : strangers,
+      strangers: undefinedIfEmpty(strangers),
       ports: open.length === 0 ? undefined : unique(open.map(({ port }) => port)),
       isAlone: isAlone || undefined,
     }

@@ -3,7 +3,7 @@
 import { isPaused, type Pool, type Server, splitAddress } from '@lvs/checks/balancers'
 import { formatEndpoint, groupAlike, parseAddress, type Replication } from '@lvs/checks/core'
 import type { DatabaseResult } from '@lvs/checks/facts'
-import { namesOf } from '#core/lists.ts'
+import { namesOf, undefinedIfEmpty } from '#core/lists.ts'
 import { AddressIndex } from '#site/plan/address-index.ts'
 import { identifyReplica, isCurrent, isWaitingReplica } from '#wire/occurrence-times.ts'
 import type { Occurrences } from '#wire/occurrences.ts'
@@ -29,7 +29,7 @@ export function findReplicas(
     const { first = now } = earlier?.find(({ subject }) => subject === identifyReplica(replica)) ?? {}
     return { ...replica, seconds: Math.max(replica.seconds ?? 0, Math.floor((now - first) / 1000)) }
   })
-  return replicas.length === 0 ? undefined : replicas
+  return undefinedIfEmpty(replicas)
 }
 
 export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSources): Replica[] {

@@ -3,7 +3,7 @@
  * For a director that does not respond, it uses the last saved description or a copy of keepalived.conf.
  */
 
-import { unique } from '@lvs/checks/core'
+import { orderBy, unique } from '@lvs/checks/core'
 import {
   type DescribedModel,
   type DescribedVirtualServer,
@@ -272,7 +272,7 @@ export class Survey {
         .map(({ value }) => value)
         .filter(each => !description?.addresses.includes(each) && !each.startsWith('fe80:')),
     )
-    const [longest = []] = lists.toSorted((one, other) => other.length - one.length)
+    const [longest = []] = lists.toSorted(orderBy(each => -each.length))
     const peers = unique(longest).slice(0, maxDirectors - 1)
     this.#entries = this.#entries.filter(({ isPeer, address }) => !isPeer || peers.includes(address))
     const added = peers.filter(peer => !this.#entries.some(entry => entry.isPeer && entry.address === peer))

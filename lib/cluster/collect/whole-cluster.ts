@@ -11,6 +11,7 @@ import { quoteWord } from '@lvs/plugin/text'
 import { type Context, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
 import { describeFailure } from '#agent/summarize.ts'
 import { showsUse } from '#balancers/pool-use.ts'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { shareRoutes } from '#probe/share-routes.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { type DirectorSource, hasOnlyCopies, nameDirectors } from '#site/file/directors.ts'
@@ -121,7 +122,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       reports: [...gathered.reports, ...compared],
       lapses: [...(gathered.lapses ?? []), ...lapses],
       origins: listOrigins(directors),
-      states: options.state.length === 0 ? undefined : options.state,
+      states: undefinedIfEmpty(options.state),
       isOnlyConfiguration: options.configuration || undefined,
       sources: directors.map(director => toSource(director, deadline.today())),
       preferences: [...site.preferences, ...options.preference],

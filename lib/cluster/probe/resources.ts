@@ -1,5 +1,6 @@
 /** Measures how much is left of the disks, the ports and the tasks that a program may use. */
 
+import { orderBy } from '@lvs/checks/core'
 import { findMount, formats, type Mount, parseMounts, translatePath } from '@lvs/checks/parsers'
 import {
   type DiskSpace,
@@ -53,7 +54,7 @@ export function findLack({
     { lacks: 'space', left: available, total } as const,
   ]
     .filter(each => each.left < Math.min(each.total / 10, enough[each.lacks].tight))
-    .toSorted((one, other) => one.left / one.total - other.left / other.total)[0]
+    .toSorted(orderBy(each => each.left / each.total))[0]
   return tight && { ...tight, isFull: tight.left < Math.min(tight.total / 50, enough[tight.lacks].full) }
 }
 
@@ -137,7 +138,7 @@ export async function findCrowdedPorts(
     const used: number = Math.min(limit, Math.round(((open + waiting) * limit) / length))
     return { peer, used, limit, range: [first, last], areClosed: waiting > open }
   })
-  return uses.filter(({ used }) => used >= limit * share).toSorted((one, other) => other.used - one.used)[0]
+  return uses.filter(({ used }) => used >= limit * share).toSorted(orderBy(each => -each.used))[0]
 }
 
 /** The resource use of the service or the container of a process. */

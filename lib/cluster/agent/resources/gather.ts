@@ -14,7 +14,7 @@ import {
   type ResourceError,
   recentMs,
 } from '@lvs/checks/balancers'
-import { sumOf } from '@lvs/checks/core'
+import { orderBy, sumOf } from '@lvs/checks/core'
 import {
   aboutTargets,
   type ForwardedService,
@@ -197,7 +197,7 @@ async function countConnections(
   const [logs = 0, ...all] = await Promise.all(
     [proxy.family.pid, ...workers].map(async pid => (await readOpenFiles(pid, probes))?.open ?? 0),
   )
-  return { used: all.reduce((sum, open) => sum + Math.min(ofWorker, Math.max(0, open - logs)), 0), limit }
+  return { used: sumOf(all, open => Math.min(ofWorker, Math.max(0, open - logs))), limit }
 }
 
 async function findFileLimit(proxy: FoundProxy, { probes }: Context): Promise<ProgramShortages['files']> {
@@ -298,7 +298,7 @@ async function findOverflow(
     ports.includes(queue.port) ? 'own' : 'others',
   )
   const dropped: number = sumOf(own, each => each.dropped)
-  const [worst] = own.toSorted((one, other) => other.dropped - one.dropped)
+  const [worst] = own.toSorted(orderBy(each => -each.dropped))
   if (worst === undefined || dropped < rise.by / 2 || others.some(other => other.waiting > other.backlog))
     return undefined
   return { ...rise, by: Math.min(rise.by, dropped), port: worst.port, backlog: worst.backlog }

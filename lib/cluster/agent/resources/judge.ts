@@ -4,6 +4,7 @@ import {
   type Action,
   fix,
   inspect,
+  orderBy,
   orElse,
   type ProblemSubjects,
   repeatFor,
@@ -62,7 +63,7 @@ const minForData = { space: 1_000_000, inodes: 1 } as const
 function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: Describe): Finding[] {
   const isKnown = ({ purpose }: UsedDisk): boolean => purpose !== 'logs' && purpose !== 'unknown'
   const suspects: UsedDisk[] = disks.some(isKnown) ? disks.filter(isKnown) : disks.filter(disk => disk.isFull)
-  const [culprit] = logged.includes('disk') ? suspects.toSorted((one, other) => one.left - other.left) : []
+  const [culprit] = logged.includes('disk') ? suspects.toSorted(orderBy(each => each.left)) : []
   return disks.flatMap(disk => {
     const { place, lacks, left, total, isFull, purpose } = disk
     if (disk !== culprit && !(isFull && purpose in uses))

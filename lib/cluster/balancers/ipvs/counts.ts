@@ -2,7 +2,9 @@
  * Counts the answered and unanswered connections of each real server in time buckets.
  * The IPVS connection list is also a log of the last minute: it shows when each connection ended, and which got no response.
  */
+
 import { keyOfServer, type TimeBucket } from '@lvs/checks/balancers'
+import { orderBy } from '@lvs/checks/core'
 import type { Entry, PoolEntries } from './entries.ts'
 
 /** After so many seconds in SYN_RECV, a connection counts as unanswered. A client answers a SYN-ACK at once. */
@@ -51,7 +53,7 @@ export function isUnanswered({ state }: Pick<Entry, 'state'>): boolean {
 }
 
 function keepNewestOfEachClient(entries: readonly Entry[]): Entry[] {
-  const oldestFirst: Entry[] = entries.toSorted((one, other) => other.age - one.age)
+  const oldestFirst: Entry[] = entries.toSorted(orderBy(each => -each.age))
   return [...new Map(oldestFirst.map(entry => [entry.client, entry])).values()]
 }
 

@@ -3,6 +3,7 @@
  * servers in the pool. Keep-alive and websockets last long too, and many clients end with a reset.
  * So only a difference between siblings counts.
  */
+
 import {
   keyOfServer,
   klDivergence,
@@ -11,6 +12,7 @@ import {
   slowMs,
   type TimeBucket,
 } from '@lvs/checks/balancers'
+import { groupAlike, orderBy, sumOf } from '@lvs/checks/core'
 import { type Entry, hasEnded, type PoolEntries, type ServerEntries } from './entries.ts'
 
 /** One reading of the connection list. Readings are about a second apart. */
@@ -61,7 +63,7 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
       reset: isNat ? recent.filter(({ state }) => state === 'CLOSE').length : 0,
     }
   })
-  const sum = (key: 'open' | 'ended' | 'reset'): number => loads.reduce((all, load) => all + load[key], 0)
+  const sum = (key: 'open' | 'ended' | 'reset'): number => sumOf(loads, load => load[key])
   const all = { open: sum('open'), ended: sum('ended'), reset: sum('reset') }
   return loads.some(({ open, waiting, ended, reset }) => {
     const ofSiblings: number = all.ended - ended
@@ -128,32 +130,30 @@ function listConnectionOutcomes(
     const entries = pool.servers.find(server => server.endpoint === endpoint)?.entries ?? []
     return entries.map(entry => ({ entry, seconds, at }))
   })
-  return [...Map.groupBy(occurrences, ({ entry }) => entry.id).values()].flatMap(
-    (own): ConnectionOutcome | [] => {
-      const open = own.filter(({ entry }) => entry.state === 'ESTABLISHED')
-      const end = own.find(({ entry }) => hasEnded(entry))
-      const [first] = own
-      const last = end ?? open.at(-1)
-      if (first === undefined || last === undefined) return []
-      // A long list is cut at another place each time, so an old entry may appear.
-      const isNew: boolean = first.at > 0 && first.entry.age <= first.seconds + 1
-      if (!isNew && (end === undefined || end === first)) return []
-      const who = { client: first.entry.client, isNew }
-      const began: number = first.seconds - first.entry.age
-      const seconds: number = open.length === 0 ? 0 : last.seconds - (end?.entry.age ?? 0) - began
-      if (Math.round(seconds) >= longSeconds) return { ...who, kind: 'long', seconds }
-      const kind = end === undefined ? 'open' : isNat && end.entry.state === 'CLOSE' ? 'reset' : 'quick'
-      // The chance that a reading sees a short connection equals its duration in seconds.
-      return { ...who, kind, seconds: open.length }
-    },
-  )
+  return groupAlike(occurrences, ({ entry }) => entry.id).flatMap((own): ConnectionOutcome | [] => {
+    const open = own.filter(({ entry }) => entry.state === 'ESTABLISHED')
+    const end = own.find(({ entry }) => hasEnded(entry))
+    const [first] = own
+    const last = end ?? open.at(-1)
+    if (last === undefined) return []
+    // A long list is cut at another place each time, so an old entry may appear.
+    const isNew: boolean = first.at > 0 && first.entry.age <= first.seconds + 1
+    if (!isNew && (end === undefined || end === first)) return []
+    const who = { client: first.entry.client, isNew }
+    const began: number = first.seconds - first.entry.age
+    const seconds: number = open.length === 0 ? 0 : last.seconds - (end?.entry.age ?? 0) - began
+    if (Math.round(seconds) >= longSeconds) return { ...who, kind: 'long', seconds }
+    const kind = end === undefined ? 'open' : isNat && end.entry.state === 'CLOSE' ? 'reset' : 'quick'
+    // The chance that a reading sees a short connection equals its duration in seconds.
+    return { ...who, kind, seconds: open.length }
+  })
 }
 
 function keepUsualOfEachClient(outcomes: readonly ConnectionOutcome[]): ConnectionOutcome[] {
-  return [...Map.groupBy(outcomes, ({ client }) => client).values()].flatMap(outcomes => {
+  return groupAlike(outcomes, ({ client }) => client).flatMap(outcomes => {
     const decided: ConnectionOutcome[] = selectDecided(outcomes)
     const kinds = Map.groupBy(decided.length > 0 ? decided : outcomes, ({ kind }) => kind)
-    return [...kinds.values()].toSorted((one, other) => other.length - one.length)[0]?.at(-1) ?? []
+    return [...kinds.values()].toSorted(orderBy(each => -each.length))[0]?.at(-1) ?? []
   })
 }
 
@@ -215,5 +215,5 @@ function measureLong(outcomes: readonly ConnectionOutcome[]): number {
 function measureQuick(outcomes: readonly ConnectionOutcome[]): number | undefined {
   const quick: ConnectionOutcome[] = outcomes.filter(({ kind }) => kind === 'quick')
   if (quick.length === 0 || quick.length < outcomes.length * (1 - minShares.long)) return undefined
-  return Math.round((1000 * quick.reduce((sum, { seconds }) => sum + seconds, 0)) / quick.length)
+  return Math.round((1000 * sumOf(quick, ({ seconds }) => seconds)) / quick.length)
 }

@@ -1,4 +1,4 @@
-import { fix, groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
+import { fix, groupAlike, type NonEmpty, orderBy, unique } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import { containsFlag, type Result, renderFacts } from '@lvs/plugin/runner'
@@ -135,7 +135,7 @@ function toClusters(found: SavedSnapshot | string, names: readonly string[]): Cl
 }
 
 function listHosts({ directors, realServers }: Cluster): string[] {
-  return [...directors, ...realServers].map(({ name }) => name)
+  return namesOf([...directors, ...realServers])
 }
 
 function findHost(word: string, { directors, realServers }: Cluster): string | undefined {
@@ -180,13 +180,11 @@ function listLines(same: NonEmpty<Diff>): string[] {
     ),
   )
   if (same[0].with === 'disk') return joined.map(each => describePending(each, ended))
-  return joined
-    .sort((one, other) => (one.until ?? 0) - (other.until ?? 0))
-    .map(each => {
-      const { from, until, hosts } = each
-      const span: string = from && until ? ` ${describeSpan({ from, until }, ended)},` : ''
-      return `changed${span} on ${joinWords(hosts, hosts.length)}: ${describeEdit(each, ended)}`
-    })
+  return joined.sort(orderBy(each => each.until ?? 0)).map(each => {
+    const { from, until, hosts } = each
+    const span: string = from && until ? ` ${describeSpan({ from, until }, ended)},` : ''
+    return `changed${span} on ${joinWords(hosts, hosts.length)}: ${describeEdit(each, ended)}`
+  })
 }
 
 function renderJson(all: readonly Diff[]): Result {

@@ -1,6 +1,6 @@
 /** Chooses the check of each service for `lvs-checks init`, by connecting to it. */
 
-import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
+import { addressesOf, formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import { type Context, runCheck } from '#agent/run-check.ts'
 import type { PortWithoutDefaultSite } from '#balancers/proxy/defaults.ts'
 import { runInTurns } from '#probe/concurrency.ts'
@@ -237,10 +237,7 @@ export function assignToMarks(
 }
 
 function listAddresses({ block }: ConfiguredService): string {
-  return block.realServers
-    .map(({ address }) => address)
-    .toSorted()
-    .join()
+  return addressesOf(block.realServers).toSorted().join()
 }
 
 /** The timeout of the test requests to name servers and other UDP services. */

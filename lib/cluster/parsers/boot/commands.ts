@@ -1,6 +1,6 @@
 /** Recognises what the commands of boot scripts (ip, ifconfig, route, modprobe) do to a host. */
 
-import { parseAddress } from '@lvs/checks/core'
+import { parseAddress, unique } from '@lvs/checks/core'
 
 /** Something that a command or a setting does to a host. */
 export interface BootChange {
@@ -113,7 +113,7 @@ export function raiseInterface(label: string): BootChange {
 
 /** Returns the names and addresses in any text. */
 export function listWords(text: string): string[] {
-  return [...new Set(text.split(/[^\w.:@-]+/))].flatMap(word =>
+  return unique(text.split(/[^\w.:@-]+/)).flatMap(word =>
     word === ''
       ? []
       : (parseAddress(word.replace(/^([\d.]{7,15}):\d+$/, '$1'))?.text ?? word.replace(/:$/, '')),

@@ -1,6 +1,6 @@
 /** Parses what the kernel and ss show about the resources of a program: mounts, control groups, listen queues and connections. */
 
-import { groupAlike } from '@lvs/checks/core'
+import { groupAlike, orderBy } from '@lvs/checks/core'
 import { findMount, type Mount, parseMounts } from '@lvs/checks/parsers'
 
 /** Matches a writable local file system. Querying the free space of a network file system may hang. */
@@ -14,7 +14,7 @@ export function parseWritableMounts(text: string): Mount[] {
     .filter(
       ({ place }) => !/^\/(?:proc|sys|dev(?!\/shm$)|run\/(?:user|credentials|lock))(?:\/|$)/.test(place),
     )
-    .toSorted((one, other) => one.place.length - other.place.length)
+    .toSorted(orderBy(each => each.place.length))
   return groupAlike(mounts, ({ device }) => device)
     .slice(0, 30)
     .flatMap(same => same.slice(0, 5).find(({ id, place }) => findMount(place, all)?.id === id) ?? [])
@@ -93,5 +93,5 @@ export function parsePeerSegments(text: string): PeerSegments[] {
     peer.sent += sent
     peer.resent += Number(/ retrans:\d+\/(\d+)/.exec(details)?.[1] ?? 0)
   }
-  return [...peers.values()].toSorted((one, other) => other.resent - one.resent)
+  return [...peers.values()].toSorted(orderBy(each => -each.resent))
 }

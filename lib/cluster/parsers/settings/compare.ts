@@ -1,5 +1,5 @@
 /** Compares two lists of settings. It serves to compare a host with its past, with another host, and with its files on disk. */
-import { type Setting, withChecksum } from '@lvs/checks/core'
+import { groupAlike, type Setting, withChecksum } from '@lvs/checks/core'
 import { wordOfSetting } from '#core/setting-values.ts'
 
 export interface SettingDifference {
@@ -133,7 +133,7 @@ function findMoves(pairs: readonly Pair[], before: readonly Setting[], after: re
     for (const [at, each] of same.entries()) positions.set(each, at + 1)
   const measure = ({ from, to }: Move): number => Math.abs(from - to)
   const inNewOrder: Setting[] = after.filter(each => paired.has(each))
-  return [...Map.groupBy(inNewOrder, ({ name }) => name).values()].flatMap(same =>
+  return groupAlike(inNewOrder, ({ name }) => name).flatMap(same =>
     same
       .map((setting, at): Move => ({ setting, from: positions.get(setting) ?? 0, to: at + 1 }))
       .filter(move => measure(move) > 0)

@@ -3,7 +3,7 @@
  * The prediction of a reboot uses the result.
  */
 
-import { networkDirectories } from '@lvs/checks/core'
+import { groupAlike, networkDirectories } from '@lvs/checks/core'
 import type { Interface } from '@lvs/checks/parsers'
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
@@ -117,7 +117,7 @@ async function startManagers(
   )
   if (firewalld) await loadFirewalld(firewalld, programs)
   const hasUdev: boolean = programs.services.hasMetConditions('systemd-udevd.service')
-  const hardware: string[] = hasUdev ? interfaces.filter(isPreexistingInterface).map(({ name }) => name) : []
+  const hardware: string[] = hasUdev ? namesOf(interfaces.filter(isPreexistingInterface)) : []
   if (ifupdown && (await programs.testFile('-x', '/sbin/ifup')) !== false)
     await startIfupdown(ifupdown, hardware, programs)
   // netplan starts it without enabling it.
@@ -184,7 +184,7 @@ function listNamedUnits(effects: readonly BootEffect[]): Set<string> {
   const words: BootEffect[] = effects.filter(
     ({ kind, obstacle }) => kind === 'mention' && obstacle === undefined,
   )
-  const lines = [...Map.groupBy(words, ({ place }) => place).values()].map(line => namesOf(line))
+  const lines = groupAlike(words, ({ place }) => place).map(line => namesOf(line))
   return new Set(lines.filter(line => /\bsystemctl\b.*\b(?:re)?start\b/.test(line.join())).flat())
 }
 

@@ -1,6 +1,6 @@
 /** Finds the VIPs that serve as the default gateway of real servers behind NAT. */
 
-import { networkOf, uniqueBy } from '@lvs/checks/core'
+import { addressesOf, networkOf, uniqueBy } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
 import { poolsOf } from './pool.ts'
 
@@ -38,7 +38,7 @@ function findGateways(model: DescribedModel): Map<string, readonly string[]> {
       .filter(({ family }) => family === real.family)
       .flatMap(({ prefix }) => networks.get(`${networkOf(real.address, prefix)} ${prefix}`) ?? [])
     const certain = near.filter(({ isGuess }) => !isGuess)
-    const addresses: string[] = (certain.length > 0 ? certain : near).map(({ address }) => address)
+    const addresses: string[] = addressesOf(certain.length > 0 ? certain : near)
     if (addresses.length > 0) gateways.set(key, addresses)
   }
   return gateways

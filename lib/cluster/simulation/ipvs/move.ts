@@ -14,6 +14,7 @@ import type {
   VipFailoverResult,
   VirtualServerConnections,
 } from '@lvs/checks/simulation'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { gatewaysOf } from './gateways.ts'
 import { translateKey } from './matching-marks.ts'
 import { failChecks, isOverloaded, predictOutcome } from './outcome.ts'
@@ -227,7 +228,7 @@ function findUndrainedServers(old: SimulatedPool | undefined, pool: SimulatedPoo
   const drained = new Set(addressesOf(old?.members.filter(isDrained) ?? []))
   for (const { address } of old?.members.filter(isServing) ?? []) drained.delete(address)
   const wrong = addressesOf(pool.members.filter(member => isServing(member) && drained.has(member.address)))
-  return { pool, wrong: wrong.length > 0 ? wrong : undefined }
+  return { pool, wrong: undefinedIfEmpty(wrong) }
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Determines which director gets the clients of each VIP and virtual server in a simulated cluster. */
 
+import { addressesOf } from '@lvs/checks/core'
 import type { SimulatedCluster, SimulatedDirector } from '@lvs/checks/simulation'
 import { translateKey } from './matching-marks.ts'
 import { countEntries } from './outcome.ts'
@@ -59,7 +60,7 @@ function listHeld({ model, instances }: SimulatedDirector): ReadonlySet<string> 
   const own = model.instances.filter(
     ({ name }) => Object.hasOwn(instances, name) && instances[name]?.role === 'MASTER',
   )
-  return new Set(own.flatMap(({ name, vips }) => [name, ...vips.map(({ address }) => address)]))
+  return new Set(own.flatMap(({ name, vips }) => [name, ...addressesOf(vips)]))
 }
 
 /** Guesses who has the clients if no instance shows it: any MASTER, or else any director. The busiest one comes first. */

@@ -1,6 +1,6 @@
 /** Predicts the virtual servers in the IPVS table after a reload of keepalived. */
 
-import { sumOf } from '@lvs/checks/core'
+import { addressesOf, sumOf } from '@lvs/checks/core'
 import type { DescribedModel, DescribedRealServer, DescribedVirtualServer } from '@lvs/checks/parsers'
 import type { SimulatedDirector } from '@lvs/checks/simulation'
 import {
@@ -71,7 +71,7 @@ function planService(
   const formers = new Map(listFormers(before).map(former => [keyOf(former.loaded), former]))
   const reals = configured.members.flatMap(({ real }) => real ?? [])
   const kept = new Set(reals.map(keyOf))
-  const addresses = new Set(reals.map(({ address }) => address))
+  const addresses = new Set(addressesOf(reals))
   const servers = reals.map(real => planServer(real, formers.get(keyOf(real)), isKnown))
   const old = (before?.members ?? []).filter(({ weight }) => weight !== undefined)
   const strangers = old.filter(

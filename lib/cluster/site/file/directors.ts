@@ -222,7 +222,7 @@ export function listMovingAddresses(
   directors: readonly Pick<ConfiguredDirector, 'model'>[],
   site: Site,
 ): string[] {
-  return [...directors.flatMap(listOwnVips), ...listFloating(site).map(({ address }) => address)]
+  return [...directors.flatMap(listOwnVips), ...addressesOf(listFloating(site))]
 }
 
 /** Real servers and sorry servers of a block. */

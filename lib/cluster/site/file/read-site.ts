@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { fix, type Hint, inspect } from '@lvs/checks/core'
+import { fix, type Hint, inspect, orderBy } from '@lvs/checks/core'
 import { formatAction } from '@lvs/plugin/text'
 import {
   type Document,
@@ -156,7 +156,7 @@ function validate(
     if (read.success) return { site: read.data, skipped }
     // A misspelt setting may be the reason why another one is missing.
     const isUnknown = ({ code }: z.core.$ZodIssue): number => Number(code === 'unrecognized_keys')
-    const issues = read.error.issues.toSorted((one, other) => isUnknown(other) - isUnknown(one))
+    const issues = read.error.issues.toSorted(orderBy(each => -isUnknown(each)))
     const settings: Path[] = issues.flatMap(issue => {
       const skippable = findSkippable(issue, readShape())
       if (skippable === undefined) throw refuse(issue)

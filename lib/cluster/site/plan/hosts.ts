@@ -1,6 +1,14 @@
 /** Plans the hosts to monitor (directors, real servers and VIPs), with their names, parents and host checks. */
 
-import { familyOf, fix, groupAlike, isLoopbackAddress, parseAddress } from '@lvs/checks/core'
+import {
+  addressesOf,
+  familyOf,
+  fix,
+  groupAlike,
+  isLoopbackAddress,
+  orderBy,
+  parseAddress,
+} from '@lvs/checks/core'
 import { proxyOptions } from '@lvs/checks/options'
 import { findOwnServers } from '@lvs/checks/parsers'
 import { namesOf } from '#core/lists.ts'
@@ -53,7 +61,7 @@ export function listRealServers(
       names.set(address, name)
     }
   }
-  const all = new Set(services.flatMap(({ block }) => serversOf(block)).map(({ address }) => address))
+  const all = new Set(addressesOf(services.flatMap(({ block }) => serversOf(block))))
   // A service has the block of its first director, but each later one may have itself as a server.
   for (const { director, address } of findOwnServers(directors))
     if (director.addresses.includes(address)) all.add(address)
@@ -68,10 +76,7 @@ export function listRealServers(
     const name = pair.map(nameOf).find(each => each !== undefined) ?? `${cluster}-rs-${pair[0]}`
     for (const address of pair) if (nameOf(address) === undefined) names.set(address, name)
   }
-  const byName = Map.groupBy(
-    addresses.toSorted((one, other) => familyOf(one) - familyOf(other)),
-    hostOf,
-  )
+  const byName = Map.groupBy(addresses.toSorted(orderBy(familyOf)), hostOf)
   return [...byName].map(([name, own]) => ({
     name,
     addresses: own,

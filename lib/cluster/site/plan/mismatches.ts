@@ -1,4 +1,4 @@
-import { fix, formatEndpoint, type Hint, inspect, parseAddress, unique } from '@lvs/checks/core'
+import { addressesOf, fix, formatEndpoint, type Hint, inspect, parseAddress, unique } from '@lvs/checks/core'
 import { advise, plural, quote, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
@@ -69,7 +69,7 @@ export function findMismatches(
  * Without a configuration file, a failed real server and a removed one look the same.
  */
 function refuseUnknownServers(named: readonly string[], blocks: readonly ConfiguredService['block'][]): void {
-  const known = new Set(blocks.flatMap(serversOf).map(({ address }) => address))
+  const known = new Set(addressesOf(blocks.flatMap(serversOf)))
   const missing: string[] = named.filter(each => !known.has(each))
   if (missing.length > 0 && blocks.some(({ origin }) => origin === 'table'))
     throw new UserError(

@@ -10,6 +10,7 @@ import { Socket } from 'node:net'
 import { constants } from 'node:os'
 import { basename, join } from 'node:path'
 import { setImmediate as afterReading, setTimeout as sleep } from 'node:timers/promises'
+import { sumOf } from '@lvs/checks/core'
 import { BoundedBytes, FileChangeTracker, killGroup, startGuarded, statOf } from '@lvs/checks/probe'
 import { type Signal, state } from '@lvs/plugin'
 import { codeOf, count, quote } from '@lvs/plugin/text'
@@ -162,7 +163,7 @@ export async function inheritJobs(
   log: Log,
 ): Promise<void> {
   const journals = Array.from({ length: Number(pairs) }, (_, at) => new OpenJobs(4 + 2 * at))
-  const begun = journals.reduce((sum, { open }) => sum + open.size, 0)
+  const begun = sumOf(journals, ({ open }) => open.size)
   if (begun > 0) log.event(`lvs-checks serve has died: finishing ${count(begun, 'check')} that it had begun`)
   const { run } = new Jobs(runner, log)
   const links = journals.map(
@@ -205,7 +206,7 @@ async function disconnectFromNagios(
     await close()
     break
   }
-  const lost = links.reduce((sum, link) => sum + link.crossed, 0)
+  const lost = sumOf(links, link => link.crossed)
   if (lost > 0)
     log.event(
       `Nagios has sent ${count(lost, 'check')} just as we left, and waits eleven minutes for the result`,

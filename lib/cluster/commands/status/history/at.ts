@@ -3,6 +3,7 @@
 import { type Hint, orderBy, inspect as runTask } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
 import { describeFailure } from '#agent/summarize.ts'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import { makeFailedSnapshot } from '#model/normalize/layout.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
@@ -61,7 +62,7 @@ export async function loadSnapshotsAt(
     else if (!isRetired(cluster)) snapshots.push(describeUncovered(cluster, span))
   const [snapshot, ...others] = snapshots
   if (snapshot === undefined) throw new UserError('no history was found on this host')
-  return { look: snapshot, others: others.length > 0 ? others : undefined, remarks }
+  return { look: snapshot, others: undefinedIfEmpty(others), remarks }
 }
 
 function listPlaced({ histories }: RecordedCluster): PeriodWithNeighbours[] {
@@ -147,10 +148,8 @@ function isSetBack({ periods }: SnapshotHistory, at: number): boolean {
 
 function describeUncovered(cluster: RecordedCluster, span: TypedTimeSpan): Snapshot {
   const all = listPlaced(cluster)
-  const [before] = all.filter(each => each.period.end < span.from).sort((a, b) => b.period.end - a.period.end)
-  const [after] = all
-    .filter(each => each.period.start >= span.to)
-    .sort((a, b) => a.period.start - b.period.start)
+  const [before] = all.filter(each => each.period.end < span.from).sort(orderBy(each => -each.period.end))
+  const [after] = all.filter(each => each.period.start >= span.to).sort(orderBy(each => each.period.start))
   const gap = before?.after && findGap(before.period, before.after)
   const isPruned = after !== undefined && after.period.number > 1
   const reason =

@@ -66,7 +66,7 @@ export async function findRecorded(
   const stores = [...(await probes.monitoringStateDirectories()), probes.store]
   const histories = (await Promise.all(stores.map(listHistories))).flat()
   const byKey = Map.groupBy(
-    histories.sort((one, other) => findEnd(other) - findEnd(one)).slice(0, maxHistories),
+    histories.sort(orderBy(each => -findEnd(each))).slice(0, maxHistories),
     ({ periods }) => periods[0]?.key ?? '',
   )
   if (byKey.size === 0)

@@ -1,4 +1,4 @@
-import { unique } from '@lvs/checks/core'
+import { orderBy, unique } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
 import { makeCluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
@@ -60,6 +60,6 @@ export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
 export function makeStatusResult({ look, others, remarks = [], since }: SavedSnapshot): StatusResult {
   const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
     .map(snapshot => makeStatus(snapshot, since))
-    .toSorted((one, other) => severity(one.state) - severity(other.state))
+    .toSorted(orderBy(each => severity(each.state)))
   return { worst: addNotes(first, makeLines('notice', remarks)), others: others && rest }
 }

@@ -1,4 +1,4 @@
-import { describeAge, uniqueBy } from '@lvs/checks/core'
+import { describeAge, orderBy, uniqueBy } from '@lvs/checks/core'
 import { count } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
 import { listRolePeriods } from '#report/sentences/role-periods.ts'
@@ -35,7 +35,7 @@ export function renderTimeline(
     const distinct = uniqueBy([...bands, ...marks], ({ text }) => text)
     return html`<span>${name}</span><div>${distinct}</div>`
   })
-  const all = [...moments, ...changes].toSorted((one, other) => one.time - other.time).toReversed()
+  const all = [...moments, ...changes].toSorted(orderBy(each => each.time)).toReversed()
   const list = (some: readonly TimelineEntry[]) =>
     html`<ol>${some.map(({ time, text }) => html`<li><time>${formatTime(time, cluster.ended)}</time><span>${text}</span></li>`)}</ol>`
   const shown = countFitting(all, max.lines - 2 * forecasts.length)

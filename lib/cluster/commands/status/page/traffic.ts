@@ -118,7 +118,7 @@ function describeTotals(
     service.servers.map(({ address }) => cluster.index.nameOf(address)),
   )
   const all = new Set([...configured, ...namesOf(servers)])
-  const broken = unique(servers.filter(isNoteworthy).map(({ name }) => name))
+  const broken = unique(namesOf(servers.filter(isNoteworthy)))
   const withProblems = services.filter(({ health }) => health === 'troubled').length
   const websites = new Set(
     services.flatMap(service => service.websites.flatMap(({ names: [name] }) => name ?? [])),

@@ -64,9 +64,7 @@ export interface FoldLimits extends ServiceFoldLimits {
 export function foldPicture({ vips, directors, services }: Picture, capacity: FoldLimits): FoldedPicture {
   const byHealth = Object.groupBy(services, ({ health }) => health)
   const { troubled: withProblems = [], well = [], 'not checked': unchecked = [] } = byHealth
-  const sorted = groupAlike(withProblems, describeProblems).toSorted(
-    (one, other) => rankOf(one) - rankOf(other),
-  )
+  const sorted = groupAlike(withProblems, describeProblems).toSorted(orderBy(rankOf))
   // Each of the first faults has its place in the diagram, however many services the ones before it affect.
   const leading = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
   const groups = sorted.toSorted(orderBy(each => !leading.has(each)))
@@ -148,7 +146,7 @@ function foldServers(
   max: number,
   noun: string,
 ): Pick<FoldedService, 'servers' | 'moreServers'> {
-  const byUrgency = servers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one))
+  const byUrgency = servers.toSorted(orderBy(each => -urgencyOf(each)))
   const kept = new Set(servers.length <= max ? servers : byUrgency.slice(0, max - 1))
   const rest = servers.filter(server => !kept.has(server))
   const withProblems = rest.filter(isNoteworthy).length

@@ -1,5 +1,6 @@
 /** Decides which elements of the cluster diagram are marked as the cause or an effect of each fault. */
 
+import { orderBy } from '@lvs/checks/core'
 import { type State, severity, worst } from '@lvs/plugin'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
 import type { Summary } from '#report/summary.ts'
@@ -26,7 +27,7 @@ export type Marks = ReadonlyMap<string, FaultMark>
 export function placeMarks({ causes }: Summary): Marks {
   const marks = new Map<string, FaultMark>()
   const add = (problems: readonly Problem[], fault: number, isCause: boolean) => {
-    for (const problem of problems.toSorted((one, other) => severity(one.state) - severity(other.state)))
+    for (const problem of problems.toSorted(orderBy(each => severity(each.state))))
       for (const key of listPlaces(problem, isCause))
         marks.getOrInsert(key, { state: problem.state, fault, isCause })
   }

@@ -1,3 +1,4 @@
+import { orderBy } from '@lvs/checks/core'
 import { paint } from '@lvs/plugin/runner'
 import { clean, count, shorten } from '@lvs/plugin/text'
 import type { Rates } from '#report/rates.ts'
@@ -78,7 +79,7 @@ function drawVips({ addresses, holder, mark }: VipGroup, style: Style): string {
 /** Draws the directors, up to three boxes in a row. The line from the clients leads through the first director that has a VIP. */
 function drawDirectors(directors: readonly DirectorBox[], hasBelow: boolean, style: Style): string[] {
   const urgencyOf = ({ mark, isActive }: DirectorBox) => 2 * Number(mark !== undefined) + Number(isActive)
-  const kept = directors.toSorted((one, other) => urgencyOf(other) - urgencyOf(one)).slice(0, maxDirectors)
+  const kept = directors.toSorted(orderBy(each => -urgencyOf(each))).slice(0, maxDirectors)
   const shown = directors.filter(director => kept.includes(director))
   const rows =
     shown.length === 4 ? [shown.slice(0, 2), shown.slice(2)] : [shown].filter(({ length }) => length)
