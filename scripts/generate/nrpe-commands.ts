@@ -1,7 +1,7 @@
-import type { Check } from '@lvs/checks/runtime'
-import { type CheckCall, wordsOf } from '#site/options/call.ts'
-import { loadLimit } from './command-comment.ts'
-import { aboutPluginDirectory, nrpeCall } from './nrpe-call.ts'
+import type { Check } from '../../lib/checks/runtime/check.ts'
+import { loadLimit } from '../../lib/cluster/commands/objects/write/command-comment.ts'
+import { aboutPluginDirectory, nrpeCall } from '../../lib/cluster/commands/objects/write/nrpe-call.ts'
+import { type CheckCall, wordsOf } from '../../lib/cluster/site/options/call.ts'
 
 const config = '/etc/keepalived/keepalived.conf'
 
