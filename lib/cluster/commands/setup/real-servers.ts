@@ -57,7 +57,7 @@ export async function queryRealServerAddresses(
   return queryWithSiteFile(session, file, directors, async context => {
     const found = await findCluster(given, context)
     refuseSilent(found, context.probes)
-    const all = nameDirectors(found.sources, new Set())
+    const all = nameDirectors(found.sources)
     return listRealServers(all, listVirtualServices(all), found.site, new Set())
       .filter(({ isDirector, isUnreachable }) => !isDirector && !isUnreachable)
       .flatMap(({ addresses }) => addresses[0] ?? [])

@@ -66,5 +66,5 @@ function describeVipOwner(address: string, written: Site): KeyHolder {
 
 /** Returns the directors of a site file with their names and addresses, without querying them. */
 export function listDirectors(site: Site): ConfiguredDirector[] {
-  return nameDirectors((site.directors ?? []).map(undescribed), new Set())
+  return nameDirectors((site.directors ?? []).map(undescribed))
 }

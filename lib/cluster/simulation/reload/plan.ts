@@ -59,7 +59,6 @@ export interface ReloadPlan {
   /** What was compared. `not the virtual servers`: only their main keywords. `only the model`: nothing but those. */
   readonly compared: 'all' | 'not the virtual servers' | 'only the model'
   /** This field and the following ones describe the new file, even if keepalived does not load it. */
-  readonly instances: readonly InstanceMatch[]
   readonly movedVips: readonly MovedVip[]
   readonly services: readonly ServicePlan[]
   readonly defects: readonly DefectName[]
@@ -88,7 +87,6 @@ export function planReload(
     result: findResult(loaded, next, edits),
     edits,
     compared,
-    instances,
     movedVips: listMovedVips(instances),
     services,
     defects: listDefects({ differences, services, loaded: loaded.model, next: next.model }),

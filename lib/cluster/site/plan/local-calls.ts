@@ -20,7 +20,7 @@ import { isDnsOrUdpCall, keyOfCall } from './dns-udp-calls.ts'
 import { withFirewall } from './firewall.ts'
 import { listBoundServices } from './listeners.ts'
 import type { DirectRequest, Plan, PlanHost, PlanService } from './plan.ts'
-import { callService, endpointOf, type VipEndpoint } from './virtual-services.ts'
+import { callService, endpointOf } from './virtual-services.ts'
 
 /**
  * Adds the checks of local services to the hosts of the directors.
@@ -56,7 +56,7 @@ export function addLocalCalls(
     const own = checked.filter(({ vip }) => director !== undefined && mayHold(director, vip))
     if (director === undefined || own.length === 0) return host
     const keys = own.map(({ key }) => key)
-    const requests = own.flatMap(each => (each.call ? planRequest(each.call, each, host.address) : []))
+    const requests = own.flatMap(({ call, vip }) => (call ? planRequest(call, vip, host.address) : []))
     return { ...host, local: { keys, call: callLocalServices(keys, director, site), requests } }
   })
 }
@@ -136,12 +136,10 @@ function callLocalServices(
   return withFirewall({ check, options }, site)
 }
 
-function planRequest(call: CheckCall, { vip, port }: VipEndpoint, address: string): DirectRequest {
+function planRequest(call: CheckCall, vip: string, address: string): DirectRequest {
   const onDirector = redirect(call, vip, familyOf(vip) === 4 ? '127.0.0.1' : '::1')
   return {
     key: keyOfCall(vip, call),
-    address,
-    port,
     call: redirect(call, vip, address),
     agentCall: isPublic(onDirector) ? onDirector : undefined,
   }

@@ -101,8 +101,6 @@ interface LocalServices {
 export interface DirectRequest {
   /** The service, as formatService() writes it. */
   readonly key: string
-  readonly address: string
-  readonly port: number
   readonly call: CheckCall
   /** The same for its agent; undefined if the request needs something of the monitoring host, such as a secret. */
   readonly agentCall: CheckCall | undefined

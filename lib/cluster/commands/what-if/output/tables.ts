@@ -35,7 +35,7 @@ function summarize(prediction: Prediction): string[] {
     vip => hasMoved(vip) || vip.after.length !== 1 || (vip.isTracked && vip.after.includes(question.host)),
   )
   const vipOwners = [...Map.groupBy(concerned, describeVipOwners)].map(
-    ([holder, own]) => `${nameSome(own.flatMap(listNames), 'VIP')} on ${holder}`,
+    ([holder, own]) => `${nameSomeVips(own.flatMap(listNames))} on ${holder}`,
   )
   const left = services.map(({ after }) => after.length)
   const pools = vipOwners.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
@@ -81,8 +81,8 @@ function nameServers(services: readonly PredictedServiceImpact[]): string {
   return other === undefined ? noun : 'server'
 }
 
-function nameSome(names: readonly string[], noun: string): string {
-  return names.length > 2 ? count(names.length, noun) : joinWords(names)
+function nameSomeVips(names: readonly string[]): string {
+  return names.length > 2 ? count(names.length, 'VIP') : joinWords(names)
 }
 
 function describeVipOwners(course: VipFailoverResult): string {
