@@ -11,7 +11,7 @@ import type { DirectorSource } from '#site/file/directors.ts'
 import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import type { Site } from '#site/file/site.ts'
 import { acceptsSetup, findOwnPort, findSshUser, setupDirectory, setupKey } from '#site/file/ssh-login.ts'
-import { type Checks, checkOf, wordsOf } from '#site/options/call.ts'
+import { type Checks, checkOf, wordsOf, writeCall } from '#site/options/call.ts'
 import { directorsOptions } from '#site/options/directors-options.ts'
 import { toUserError, UserError } from '#site/options/user-error.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
@@ -217,7 +217,7 @@ export function listTargets(
       port: findOwnPort(name, site),
       trialSite: writeTrialSite(name, site),
       allowed: [...new Set(calls.flatMap(listRiskyOptions)), ...requests],
-      calls: calls.map(call => [call.check, ...wordsOf(call, checkOf(call, checks))]),
+      calls: calls.map(call => writeCall(call, checks)),
     }
   })
 }

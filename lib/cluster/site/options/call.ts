@@ -50,6 +50,14 @@ export function wordsOf(call: CheckCall, check: CallableCheck): string[] {
 }
 
 /**
+ * The name of the check, and its options.
+ * @throws RangeError if the check does not exist, or does not take one of them
+ */
+export function writeCall(call: CheckCall, checks: Checks): string[] {
+  return [call.check, ...wordsOf(call, checkOf(call, checks))]
+}
+
+/**
  * The whole command line for a run of the cluster. If the check does not have an option, it refuses this one call itself, and the
  * others still run.
  */

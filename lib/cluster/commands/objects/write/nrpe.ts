@@ -7,7 +7,7 @@ import {
   describeWords,
   readinessWords,
 } from '#site/options/agent-commands.ts'
-import { type CheckCall, type Checks, checkOf, wordsOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, writeCall } from '#site/options/call.ts'
 import { UserError } from '#site/options/user-error.ts'
 import { systemOf } from '#site/plan/agent-system.ts'
 import { withoutFirewall } from '#site/plan/firewall.ts'
@@ -86,11 +86,6 @@ function renderClusterCommands(
   const history = render(agentCommands.history, named => agentWords(named, seconds, week))
   const describe = renderLine(agentCommands.describe, describeWords(description, seconds), directory)
   return [status, history, omitIfTooLong(describe), boot, readiness]
-}
-
-/** The name of the check, and its options. */
-function writeCall(call: CheckCall, checks: Checks): string[] {
-  return [call.check, ...wordsOf(call, checkOf(call, checks))]
 }
 
 /**

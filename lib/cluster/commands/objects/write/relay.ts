@@ -2,7 +2,7 @@ import { formatEndpoint } from '@lvs/checks/core'
 import { quoteWords } from '@lvs/plugin/text'
 import type { Site } from '#site/file/site.ts'
 import { findOwnPort, findSshPort } from '#site/file/ssh-login.ts'
-import { type CheckCall, type Checks, checkOf, wordsOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, writeCall } from '#site/options/call.ts'
 import type { Plan, PlanService } from '#site/plan/plan.ts'
 
 /** Returns a function that finds the call of a service on the monitoring host. It returns undefined if check_nrpe makes the call. */
@@ -29,7 +29,7 @@ export function chooseCalls(
   return ({ host, call, command, shared }) => {
     if (call !== undefined && command === undefined) return call
     if (!isSsh && (command === undefined || shared === undefined)) return undefined
-    const words = call && [call.check, ...wordsOf(call, checkOf(call, checks))]
+    const words = call && writeCall(call, checks)
     const options: CheckCall['options'] = {
       on: formatEndpoint(addresses.get(host) ?? host, findOwnPort(host, site) ?? usualPort),
       ...(file !== undefined && { site: file }),
