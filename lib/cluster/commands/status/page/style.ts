@@ -122,11 +122,11 @@ const traffic = `
 .pool:has(.trees) .servers { flex: none }
 .screen:has(.trees) { min-height: 0 }
 .websites { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr)); gap: .2rem; margin: .2rem 0 }
-.websites > li { min-width: 0; padding: .15rem .45rem; border-left: .25rem solid var(--flow); border-radius: .25rem; background: var(--card) }
+.websites > li { padding: .15rem .45rem; border-left: .25rem solid var(--flow); border-radius: .25rem; background: var(--card) }
 .websites > [data-health="not checked"] { border-left: .25rem dashed var(--quiet) }
 .websites > [data-health="troubled"] { grid-column: 1 / -1; padding-bottom: .35rem; border-color: var(--state) }
 .websites > [data-health="troubled"] > p > b { color: var(--state); font-size: 1.15rem }
-.websites p { flex-wrap: wrap; row-gap: 0; overflow-wrap: anywhere }
+.websites p { flex-wrap: wrap; row-gap: 0 }
 .services:not(:has(> :nth-child(7))) { grid-template-columns: repeat(auto-fit, minmax(min(100%, max(24rem, 30%)), 1fr)); gap: .6rem }
 .few > li { gap: .3rem; padding: .6rem .9rem .7rem; font-size: 1.4rem }
 .few :is(.servers, small, .mark) { font-size: 1.05rem }
@@ -204,7 +204,6 @@ const smallScreens = `
   .verdict p, .calm, .trouble ul, .vips > li { font-size: 1rem }
   .trouble { padding: .8rem 1rem .8rem 1.2rem; column-gap: 2rem }
   .trouble p { font-size: 1.1rem }
-  .traffic, .upper { display: flex; flex-direction: column }
   .upper { display: contents }
   .upper .figures { display: grid; order: -1; margin-bottom: 1.2rem }
   .upper .figures > :nth-child(n) { grid-area: auto; text-align: left }
