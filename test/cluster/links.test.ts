@@ -16,6 +16,8 @@ test('rules explain only rules that exist', () => {
     'firewall-refuses:keepalived',
     'vip-would-stay:finds itself',
     'clients-would-stay:persistence',
+    'clients-would-stay:flows stay',
+    'clients-would-stay:flows wait',
     'commits-hang:disk',
     'commits-hang:unknown',
   ])

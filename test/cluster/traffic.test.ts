@@ -292,7 +292,7 @@ test('a log that shows no pool blames neither the proxy nor a server', () => {
     programs: view.programs?.map(each => ({ ...each, name: 'nginx', ...seen(200, 100) })),
   }))
   const text: string | undefined = show({ ...snapshot, views })
-  expect(text).toMatch(/nginx on d1 or a server behind it answers 500.*log of the application/s)
+  expect(text).toMatch(/nginx on d1 or a backend answers 500.*log of the application/s)
   expect(text).not.toContain('read the log of nginx')
 })
 

@@ -159,6 +159,7 @@ describe('a test request without a host name', () => {
     ['only another pool serves', { ...busy, fallback: 'other', website: [200, 0] }],
     ['the standby answers it', { ...named, answersDirectly: true }],
     ['the website fails too', { ...named, website: [503, 0] }],
+    ['the proxy fails to serve its own default page', { ...named, status: 500 }],
     ['clients need the missing default', { ...named, traffic: makeTraffic(200, 100) }],
   ])('is CRITICAL if %s', async (_, proxy) => {
     expect(await listStates(makeProxy(proxy))).toBe('CRITICAL')
@@ -185,7 +186,7 @@ describe('the monitoring host gets no connection', () => {
     readonly reason?: 'no-answer' | 'refused' | 'none'
     readonly from?: string
   }
-  const busy: Traffic[] = makeTraffic(100, 0, 0, 'connections')
+  const busy: Traffic[] = makeTraffic(200, 0, 0, 'connections')
 
   function makeIpvs({ method = 'NAT', traffic = busy, reason = 'no-answer', from = network }: Ipvs) {
     return (): Snapshot => {
@@ -222,13 +223,17 @@ describe('the monitoring host gets no connection', () => {
   test('its lost ping is no outage either', async () => {
     const ping: Report = reportOf({ host: vip, check: 'check_vip_ping' }, 'no-reply', 'no ping')
     const run = (): Snapshot => withReports(makeIpvs({ method: 'DR' })(), ping)
-    const [, result] = await play(run, run)
-    expect(result?.state).toBe('WARNING')
+    expect(await listStates(run, run, run, run)).toBe('CRITICAL WARNING WARNING WARNING')
   })
 
   test.each<[string, Ipvs]>([
     ['the clients have stopped coming', { traffic: makeTraffic(100, 0, 20, 'connections') }],
     ['clients get no answer either', { traffic: makeTraffic(100, 50, 0, 'connections') }],
+    [
+      'one script could have sent all requests',
+      { method: 'DR', traffic: makeTraffic(55, 0, 0, 'connections') },
+    ],
+    ['most clients get no answer', { traffic: [...busy, ...makeTraffic(900, 900, 0, 'handshakes')] }],
     ['the real servers refuse, which IPVS does not see', { reason: 'refused' }],
   ])('stays CRITICAL if %s', async (_, ipvs) => {
     expect(await listStates(makeIpvs(ipvs), makeIpvs(ipvs))).toBe('CRITICAL CRITICAL')
@@ -263,7 +268,7 @@ describe('a second MASTER that reaches no backend', () => {
 
   test.each([
     ['the clients use the first one', makeTraffic(200), makeTraffic(0), 'WARNING'],
-    ['it has no source of traffic, but the first one serves', makeTraffic(200), undefined, 'WARNING'],
+    ['it has no source of traffic, so it may have clients', makeTraffic(200), undefined, 'CRITICAL'],
     ['only the test request comes, and succeeds', makeTraffic(0), makeTraffic(0), 'WARNING'],
     ['it has clients too', makeTraffic(200), makeTraffic(50, 50), 'CRITICAL'],
     ['the clients have left the first one', makeTraffic(200, 0, 20), undefined, 'CRITICAL'],

@@ -30,7 +30,6 @@ export { readFirewall } from '../probe/host/firewall.ts'
 export type { FirewallSnapshot } from '../probe/host/firewall-reading.ts'
 export { probeNeighbourMacs } from '../probe/host/first-hop.ts'
 export { repeatCheck } from '../probe/host/health/repeat.ts'
-export { isNetworkCause } from '../probe/host/health/verdict.ts'
 export { nameSettings, namesPort, readSettings } from '../probe/host/idle-units.ts'
 export { installCommand } from '../probe/host/install-command.ts'
 export {

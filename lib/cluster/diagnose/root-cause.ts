@@ -20,10 +20,10 @@ export type RootCause =
 export function findRootCause(fault: Fault, inquiry: SuspectSelection | undefined): RootCause {
   const { cause } = fault
   const isSymptom: boolean = isUnexplained(cause) || (hasTrait(cause.rule, 'of traffic') && !cause.hasOwnFix)
-  if (!isSymptom && !inquiry?.isWeak)
-    return fault.isUnproven || (cause.isDoubted && fault.hurtsUsers)
-      ? { certainty: 'suspected', finding: cause }
-      : { certainty: 'proven', observation: cause }
   const [change] = inquiry?.isClear ? inquiry.suspects : []
-  return change === undefined ? { certainty: 'unknown' } : { certainty: 'suspected', change }
+  if (change && (isSymptom || inquiry?.lacksFix)) return { certainty: 'suspected', change }
+  if (isSymptom || inquiry?.isWeak) return { certainty: 'unknown' }
+  return fault.isUnproven || (cause.isDoubted && fault.hurtsUsers)
+    ? { certainty: 'suspected', finding: cause }
+    : { certainty: 'proven', observation: cause }
 }

@@ -57,9 +57,13 @@ test.each([
   ['GET /named HTTP/1.1\\r\\nHost:\\ old', 400, 'its GET /named with Host old, but'],
   ['\nhttp-check send meth GET uri /named hdr Host old', 400, 'its GET /named HTTP/1.0 with Host old, but'],
   ['GET /modern', 426, 'but 200 to GET /modern HTTP/1.1'],
-  ['GET /gone?token=secret', 404, 'restore its page. web1 answers 404 to its GET /gone?…, but 200 to GET /'],
-  ['GET /empty', 204, 'allow status 204'],
-  ['GET /\ndefault-server port 81', 0, 'Correct port 81'],
+  [
+    'GET /gone?token=secret',
+    404,
+    'correct the health check. web1 answers 404 to its GET /gone?…, but 200 to GET /',
+  ],
+  ['GET /empty', 204, '204, which http-check expect does not allow'],
+  ['GET /\ndefault-server port 81', 0, 'but the health check uses port 81'],
   ['GET /', 403, 'Read the log'],
 ])('the health check %j gets %i: %s', async (check, code, expected) => {
   const { text, requests } = await advise(check, code)

@@ -90,7 +90,7 @@ test('an edited rule is one line, and the first step restores it', () => {
     [...(changes ?? []), `${step?.label}: ${step?.text}`].map(each => each.replace(/\d\d:\d\d/, 'TIME')),
   ).toEqual([
     'changed at TIME, on lb1 and lb2: the rule "ct state established,related accept" was removed (nft inet filter input)',
-    'fix it on lb1 and lb2: Restore this rule',
+    'fix it on lb1 and lb2: Restore this rule. The change came before the fault, and is probably its cause',
   ])
 })
 

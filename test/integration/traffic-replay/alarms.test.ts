@@ -327,7 +327,7 @@ describe('an alarm only claims what the log shows', () => {
       during(() => ({ status: 403 }), 12, steady),
       'combined',
     )
-    expect(await showAt(replay, 11.5)).toContain('nginx on d1 or a server behind it answers 403')
+    expect(await showAt(replay, 11.5)).toContain('nginx on d1 or a backend answers 403')
     replay.director.advance(12.8 * minute)
     expect(show(await replay.takeSnapshot())).toMatch(/is OK.*\n +\d+ requests in the last minute(?!,|\. \d)/)
     expect(await showAt(replay, 16)).toContain('none failed')

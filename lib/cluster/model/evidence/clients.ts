@@ -142,7 +142,10 @@ export function listOwnTraffic(
  * Returns the connections that IPVS has forwarded to each real server. Its log may have the clients of other VIPs too.
  * A server with many open connections has no entry, because these count again in each minute.
  */
-function listNewConnections({ services, servers }: Pool): ServiceTraffic[] {
+function listNewConnections({ services, servers, traffic: ofPool = [] }: Pool): ServiceTraffic[] {
+  const sources = [...ofPool, ...servers.flatMap(({ traffic = [] }) => traffic)].map(({ source }) => source)
+  // Most clients get no answer then, whatever the others get.
+  if (sources.includes('handshakes')) return []
   return servers.flatMap(({ traffic: all = [], connections = 0 }) =>
     all.flatMap(traffic =>
       traffic.source === 'connections' && connections <= sumPresent(traffic).requests / 4

@@ -127,6 +127,11 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
   const findAt = ({ part, hosts = [] }: DependencyNode) =>
     (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
   const naming = problems.filter(({ explains }) => explains?.length)
+  const unhealthy = new Set(
+    problems.flatMap(({ shows, servers = [] }) =>
+      shows === 'member' || shows === 'pool' ? [...servers] : [],
+    ),
+  )
   const findMisreadings = indexMisreadings(problems)
   const followed = new Map<string, number>()
 
@@ -139,7 +144,7 @@ function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Prob
     followed.set(symptom.host, before + shares.length)
     return shares.map(share => {
       const subjects = graph.complete(share)
-      const nodes = listNodes(symptom, subjects, graph)
+      const nodes = listNodes(symptom, subjects, unhealthy, graph)
       const links = [
         ...nodes.flatMap(node =>
           findAt(node)
@@ -194,17 +199,22 @@ function listShares(symptom: Problem): Subjects<Service>[] {
   return vips === undefined ? [symptom] : [...vips].map(vip => ({ ...symptom, vips: new Set([vip]) }))
 }
 
-/** Returns the part that a symptom shows, and all that it depends on. */
+/**
+ * Returns the part that a symptom shows, and all that it depends on.
+ * `unhealthy` are the real servers that fail their health checks.
+ */
 function listNodes(
   { shows: part, host, place }: Problem,
   subjects: Subjects<Service>,
+  unhealthy: ReadonlySet<string>,
   graph: DependencyGraph,
 ): DependencyNode[] {
   if (part === undefined) return []
   const hosts = place === 'service' ? [...(subjects.servers ?? [])] : [host]
   const nodes = [...graph.walk({ part, hosts, subjects, isCertain: true })]
-  // A guess must not explain away a silent host.
-  return part === 'reach' || part === 'agent' ? nodes.filter(node => node.isCertain) : nodes
+  if (part !== 'reach' && part !== 'agent') return nodes
+  // If the directors do not reach a real server either, the path from the monitoring host is not the cause.
+  return nodes.filter(node => (unhealthy.has(host) ? node.hosts === hosts : node.isCertain))
 }
 
 /** True if a problem of this part is about the same things as the symptom. */

@@ -48,24 +48,33 @@ export function findWitness(
   )
 }
 
-/** Returns a website that works, if the proxy has no server for a request without a name. Each website has its own alarm. */
+/** Returns a website that works, if the proxy has no server for a request without a name, and no website of the service fails. */
 function findServedWebsite(problem: Problem, service: Service, facts: Facts): Witness | undefined {
   const { evidence } = facts
   const reached: string[] = listPoolsReachedBy(service.websites, { isTls: false, path: '/' })
   const hasServer: boolean = service.pools.some(
     ({ name, servers }) => reached.includes(name) && servers.length > 0,
   )
+  // A proxy rejects an unknown name with 4xx or 503. Another 5xx is a failure of what it serves itself.
+  const { status = 503 } = problem.values
+  if (status >= 500 && status !== 503) return undefined
   if (hasServer || evidence.ofService(service.key).filter(isOfClients).some(showsFailures)) return undefined
   // A saved response from before the failure proves nothing.
   const lastSuccess: number = findLastSuccess(problem, facts) ?? 0
-  const answers = ({ source, result, covers, time }: EvidenceEntry): boolean =>
-    source === 'our request' && result === 'works' && covers.layer === 'answer' && time > lastSuccess
-  const asked = facts.snapshot.websites?.visits.filter(visit => visit.service === service.key) ?? []
-  for (const { name: website } of asked) {
-    const entry: EvidenceEntry | undefined = evidence.ofWebsite(website).find(answers)
-    if (entry) return { entry, difference: 'host name', website }
-  }
-  return undefined
+  const asked =
+    facts.snapshot.websites?.visits.filter(({ service: key, standby }) => key === service.key && !standby) ??
+    []
+  const fails = ({ answer }: WebsiteRequest): boolean =>
+    Boolean(answer?.failure) || Number(answer?.status) >= 500
+  const served = asked.find(
+    ({ answer }) => Number(answer?.status) < 400 && Number(answer?.time) > lastSuccess,
+  )
+  const entry: EvidenceEntry | undefined =
+    served &&
+    evidence
+      .ofWebsite(served.name)
+      .find(({ source, result }) => source === 'our request' && result === 'works')
+  return entry && !asked.some(fails) ? { entry, difference: 'host name', website: served?.name } : undefined
 }
 
 /**
@@ -108,6 +117,9 @@ function findServedClients(
   return entry && { entry, difference: lacksName ? 'host name' : 'page' }
 }
 
+/** Fewer requests a second may all come from a tracked script of the director, or from one neighbour. */
+const minRate: number = 2
+
 /**
  * Returns the clients that connect to one of these services, although the monitoring host cannot.
  * Their traffic must have begun after the failure: in the first seconds of an outage, it still looks healthy.
@@ -119,7 +131,11 @@ export function findServedNetworks(
   facts: Facts,
 ): Witness | undefined {
   const { evidence, snapshot } = facts
-  const { first = snapshot.ended } = findOccurrence('problem', identifyProblem(problem), facts) ?? {}
+  // A lowered ping is saved as an impact, under another key.
+  const keys: string[] = [problem, { ...problem, clients: 'some fail' } as const].map(identifyProblem)
+  const first: number = Math.min(
+    ...keys.map(key => findOccurrence('problem', key, facts)?.first ?? snapshot.ended),
+  )
   for (const { key, servers } of services) {
     const own: readonly EvidenceEntry[] = evidence.ofOtherNetworks(key)
     const entry: EvidenceEntry | undefined = findServed(own)
@@ -134,7 +150,8 @@ export function findServedNetworks(
     )
     const isLater: boolean =
       time - 1000 * (Number(counts?.seconds) - freshSeconds) > first && first < snapshot.began
-    if (isLater || (isNeighbour && findLastSuccess(problem, facts) === undefined))
+    const isBusy: boolean = Number(counts?.requests) >= minRate * Number(counts?.seconds)
+    if ((isLater && isBusy) || (isNeighbour && findLastSuccess(problem, facts) === undefined))
       return { entry, difference: 'network', isNeighbour }
   }
   return undefined
@@ -160,11 +177,13 @@ export function isBypassed(
     )
     return (
       findVip(vip).holders.length > 1 &&
+      // A director without a source of traffic may have clients.
+      here.length > 0 &&
       here.every(
         ({ counts, reason }) => reason === 'no visitors' || Number(counts?.requests) <= testRequestsPerRun,
       ) &&
       other.every(isCalm) &&
-      (findServed(other) !== undefined || (here.length > 0 && answers.or(false)))
+      (findServed(other) !== undefined || answers.or(false))
     )
   }
   return held.length > 0 && held.every(usesOther)

@@ -19,10 +19,10 @@ function describeBriefly(
   stay: MissedFailover | undefined,
 ): string | undefined {
   const hosts: string = joinWords(hostsOf(alike), 3)
-  const { program, holder, ending } = cause.values
+  const { program, holder } = cause.values
   if (cause.breaks?.includes('keepalived') && cause.breaks.includes('sole owner'))
     return `keepalived on ${hosts} has ended and left its VIPs behind`
-  if (cause.shows === 'keepalived' && ending !== undefined)
+  if (cause.rule === 'keepalived-not-running')
     return `keepalived on ${hosts} ${describeEnd(alike)}${describeStoppingScript(cause)}`
   if (cause.shows !== 'tracker' || cause.trackers === undefined) return undefined
   if (program !== undefined && alike.every(({ values }) => values.program === program)) {

@@ -1,7 +1,7 @@
 /** Summarizes the consequences of a fault in short phrases, one for each kind of problem. */
 
 import { groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
-import { joinWords, plural, shorten, splitSentences, withVerb } from '@lvs/plugin/text'
+import { joinWords, plural, separateBrackets, shorten, splitSentences, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
 import { hostsOf, type Problem } from '#model/problem.ts'
@@ -108,7 +108,7 @@ function describeBriefly(problem: Problem, cluster: Cluster): string {
 /** Describes the problems of one rule by the first one, and names the other hosts. */
 function describeAlike(problems: NonEmpty<Problem>, cluster: Cluster): string {
   const others: string = joinWords(hostsOf(problems).slice(1), 3)
-  return describeBriefly(problems[0], cluster) + (others && ` (also on ${others})`)
+  return separateBrackets(describeBriefly(problems[0], cluster) + (others && ` (also on ${others})`))
 }
 
 function servicesOf(problems: readonly Problem[]): VirtualService[] {

@@ -242,19 +242,21 @@ function isOnItsHost({ rule, place, host, peer, about, check }: Problem, { index
   return !isOutside && !index.isVip(host) && peer === undefined && about.host === undefined
 }
 
+/** True if nothing has answered the connection of a test request. */
+function isSilence({ rule, values }: Problem): boolean {
+  return (values.reason ?? rule) === 'no-answer' && values.isConnected !== true
+}
+
 /**
  * Returns the steps to check the return path of a NAT service. Health checks pass without a return path.
  * No agent can see SNAT, and the agents behind NAT are often out of reach.
  */
-function adviseOnNat(
-  { rule, shows, values, services, servers: named }: Problem,
-  cluster: Cluster,
-): NextStep[] {
+function adviseOnNat(problem: Problem, cluster: Cluster): NextStep[] {
+  const { rule, shows, values, services, servers: named } = problem
   const [service] = services ?? []
   const servers = service?.servers.filter(({ method, isSorry }) => method === 'NAT' && !isSorry) ?? []
   const [holder] = cluster.findVip(service?.vip).holders
-  const isSilent: boolean = (values.reason ?? rule) === 'no-answer' && values.isConnected !== true
-  const isUnheard: boolean = shows === 'answers' || rule === 'wrong-source' || isSilent
+  const isUnheard: boolean = shows === 'answers' || rule === 'wrong-source' || isSilence(problem)
   // A real server that fails a direct connection has no problem with its return path.
   if (servers.length === 0 || holder === undefined || !isUnheard || values.direct) return []
   const hosts: string[] = [...(named ?? new Set(servers.map(({ address }) => cluster.index.nameOf(address))))]
@@ -282,12 +284,12 @@ function adviseOnProxy({ clients, rule, values, services }: Problem): NextStep[]
   return [makeStep('or', inspect(text), false)]
 }
 
-/** Returns an action for a real server that is slow or silent. The ping check has no hint if a host is slow, or behind a router. */
-function adviseOnPing({ place, check, host }: Problem, { realServers }: Cluster): Action[] {
-  if (place !== 'real server' || check !== 'check_vip_ping') return []
+/** Returns an action for a real server whose finding has none, as with a host that is slow, or behind a router. */
+function adviseOnPing({ place, host }: Problem, { realServers }: Cluster): Action[] {
+  if (place !== 'real server') return []
   const address = realServers.find(({ name }) => name === host)?.addresses[0] ?? host
   return [
-    inspect(`Check whether ${host} is running, and whether a director reaches it`, `ping -c 5 ${address}`),
+    inspect(`Check whether ${host} is running, and how fast a director reaches it`, `ping -c 5 ${address}`),
   ]
 }
 
@@ -311,7 +313,13 @@ function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, firs
   )
   const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`
   const isLocal = service !== undefined && service.scheduler === undefined
-  const serving: readonly string[] = isLocal ? directors : servers
+  // The program of a real server that answers a direct request is not the cause of silence.
+  const isCleared = (name: string): boolean =>
+    failing.slice(0, 1).some(isSilence) &&
+    service?.servers.some(
+      server => index.nameOf(server.address) === name && service.findDirect(server)?.answers,
+    ) === true
+  const serving = isLocal ? directors : servers.filter(name => !isCleared(name))
   const sockets = service && chooseSsCommand(service) + (isLocal ? ` sport = :${service.port}` : '')
   const own = cluster
     .findDirector(directors[0])

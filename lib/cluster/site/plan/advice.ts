@@ -11,6 +11,8 @@ import {
 } from '../file/directors.ts'
 import type { Site, SiteService } from '../file/site.ts'
 import { findWhyUnasked, suggestQuestion, whyUnasked } from './dns-udp-calls.ts'
+import { guessAddresses } from './dual-stack.ts'
+import type { RealServerHost } from './hosts.ts'
 import type { Advice } from './plan.ts'
 
 /**
@@ -119,6 +121,28 @@ export function adviseOptions(
   ]
   const why: string = reasons.filter(Boolean).join('. ')
   return [{ section: 'services', why, lines: [`${yamlString(key)}: ${flow({ ...given, options })}`] }]
+}
+
+/** Suggests joining an IPv4 and an IPv6 real server that may be the same host. */
+export function adviseJoins(
+  services: readonly ConfiguredService[],
+  realServers: readonly RealServerHost[],
+): Advice[] {
+  const single = new Map(
+    realServers.flatMap(({ name, addresses: [address = '', ...others] }) =>
+      others.length === 0 && name.endsWith(`-rs-${address}`) ? [[address, name] as const] : [],
+    ),
+  )
+  return guessAddresses(services).flatMap(([ipv4, ipv6]) => {
+    const name = single.get(ipv4)
+    if (name === undefined || !single.delete(ipv6)) return []
+    single.delete(ipv4)
+    return {
+      section: 'real-servers',
+      why: 'If these addresses belong to the same real servers, these lines make one host of each',
+      lines: [`${name}: [${ipv4}, ${yamlString(ipv6)}]`],
+    }
+  })
 }
 
 function yamlString(text: string): string {

@@ -24,6 +24,18 @@ export function joinAddresses(services: readonly ConfiguredService[]): AddressPa
   return pairs.filter(pair => pair.every(isUnique))
 }
 
+/** Addresses that may belong to the same real servers: they end alike, or have the same place in the same service. */
+export function guessAddresses(services: readonly ConfiguredService[]): AddressPair[] {
+  return groupAlike(services, signatureOf)
+    .flatMap(pairServers)
+    .flatMap(pairs =>
+      pairs.map(([ipv4, ipv6]) => {
+        const [, alike] = pairs.find(([, other]) => endOf(other) === endOf(ipv4)) ?? []
+        return [ipv4, alike ?? ipv6] as const
+      }),
+    )
+}
+
 /** Pairs the services of both families in their order, and returns the real servers of each pair. */
 function pairServers(alike: readonly ConfiguredService[]): AddressPair[][] {
   const { 4: four = [], 6: six = [] } = Object.groupBy(alike, ({ service }) => service.family)

@@ -18,7 +18,7 @@ import type { Site } from '../file/site.ts'
 import { describeSkippedOptions } from '../file/site-options.ts'
 import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
 import { refuseWithoutDirector, UserError } from '../options/user-error.ts'
-import { adviseNames, adviseOptions, adviseServices } from './advice.ts'
+import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { findWhyUnasked, isDnsOrUdpCall, protocolOf, refuseOtherProtocol } from './dns-udp-calls.ts'
 import { withFirewall } from './firewall.ts'
 import {
@@ -161,6 +161,7 @@ export function makePlan(
     advice: [
       ...adviseNames(sources, directors),
       ...adviseServices(unchecked, virtualServices, directors, site),
+      ...adviseJoins(virtualServices, realServers),
       ...incomplete,
     ],
     unasked: Object.fromEntries(

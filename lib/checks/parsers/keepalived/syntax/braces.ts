@@ -4,7 +4,7 @@
  */
 
 import { count, quote } from '@lvs/plugin/text'
-import { fix, inspect } from '#core/action.ts'
+import { type Action, fix, inspect } from '#core/action.ts'
 import type { LineMark } from '#core/mark.ts'
 import { getOwn } from '#core/own-property.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -119,6 +119,25 @@ function findLostBlocks(
   })
 }
 
+/**
+ * Describes how a reload differs from a start if global_defs has no closing brace. At a start, keepalived's
+ * children skip global_defs by counting braces, so they lose everything up to the end. On a reload, they read
+ * it like any other block, and the next closing brace ends it. So keepalived may seem to work until its next
+ * start.
+ */
+function describeReload(
+  { title }: UnclosedBlock,
+  swallowed: TextLine | undefined,
+  lost: readonly number[],
+): Action[] {
+  if (!/^global_defs\b/.test(title) || swallowed === undefined || lost.length < 2) return []
+  return [
+    inspect(
+      `A reload loses only ${titleOf(swallowed.text)}, but the next start of keepalived loses all of them`,
+    ),
+  ]
+}
+
 function describeMissingBrace(
   suspect: UnclosedBlock,
   lines: readonly TextLine[],
@@ -138,7 +157,7 @@ function describeMissingBrace(
   const text = `${titleOf(suspect.title)} on line ${suspect.mark.line} has no closing brace: ${effect}`
   const file = seen === undefined || seen.file === suspect.mark.file ? '' : ` of ${seen.file}`
   const place = seen === undefined ? 'Add } at its end' : `Add } before line ${seen.line}${file}`
-  const hint = [fix(place)]
+  const hint = [fix(place), ...describeReload(suspect, swallowed, lost)]
   const related = lost.flatMap(at => {
     const line = lines[at]
     return line === undefined

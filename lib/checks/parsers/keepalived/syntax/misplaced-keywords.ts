@@ -131,7 +131,12 @@ function suggest(stranger: UnknownKeywordLine, places: KeywordBlocks): Action {
   if (home !== undefined) return fix(`It belongs ${listPlaces(home)}`)
   const near = nearest(word.text, here) ?? nearest(guessKeyword(name) ?? '', here, 0)
   if (near !== undefined) return fix(`Did you mean ${near}?`)
-  // All keywords are English.
-  if (/[^\x00-\x7f]/.test(word.text)) return fix('If this is a comment, begin it with #')
-  return inspect('Look it up', 'man keepalived.conf')
+  const far = nearest(word.text, [...places.keys()])
+  if (far === undefined) {
+    // All keywords are English.
+    return /[^\x00-\x7f]/.test(word.text)
+      ? fix('If this is a comment, begin it with #')
+      : inspect('Look it up', 'man keepalived.conf')
+  }
+  return fix(`Did you mean ${far}? It belongs ${listPlaces(places.get(far) ?? [])}`)
 }

@@ -109,11 +109,16 @@ function renderFurther(status: Status, style: TextStyle): string[][] {
 
 /**
  * True for a fault that affects no client, while clients fail for another reason. Its fix, such as a reload, would only add a
- * risk. But a director or a server that is out of service may be needed for the repair.
+ * risk. But a real server, or a director that is out of service, may be needed for the repair.
  */
 function canWait({ hurtsUsers, state, cause }: Fault, { causes, cluster }: Status): boolean {
   const isMinor: boolean = !hurtsUsers && (state === 'WARNING' || isMistakeInFile(cause.check, cause.rule))
-  return isMinor && (causes.some(fault => fault.hurtsUsers) || findUnprovenImpact(cluster) !== undefined)
+  const isOfServer: boolean = cause.place === 'real server' || cause.shows === 'member'
+  return (
+    isMinor &&
+    !isOfServer &&
+    (causes.some(fault => fault.hurtsUsers) || findUnprovenImpact(cluster) !== undefined)
+  )
 }
 
 /** Renders at most `maxLines` lines. If some are left out, the last one says so. */

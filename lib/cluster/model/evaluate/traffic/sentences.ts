@@ -57,7 +57,7 @@ function blame(finding: TrafficFinding, one: string, several: string): string {
   const proxy: string = nameProxy(finding)
   // Behind IPVS, it is the proxy of a real server.
   if (harm.failure?.kind === 'proxy' && tree.balancer.proxy) return `${proxy} itself ${one}`
-  if (mayBeOfProxy(finding)) return `${proxy} or a server behind it ${one}`
+  if (mayBeOfProxy(finding)) return `${proxy} or a backend ${one}`
   const culprits: Server[] = listCulprits(finding)
   if (culprits.length > 0) return withVerb(namesOf(culprits), one, several, maxNamed)
   // Since the last error of an open alarm, its server may have left the pool.

@@ -101,6 +101,7 @@ export function isBlamed(
     return false
   if (isMistakeInFile(check, rule)) return kind === 'keepalived' && !fault.isUnproven
   if (kind === 'sysctl' && !name.includes(findRule(check, rule)?.sysctl ?? '')) return false
+  if (kind === 'program' && difference.after === 'stopped') return path.blamed.includes('listener')
   if (kind === 'program' && name === 'max open files')
     return path.blamed.includes(kind) && findChangeSeverity(difference) !== 'mild'
   return path.blamed.includes(kind) && !isUnrelatedSetting(difference, path)

@@ -13,7 +13,7 @@ import { isCoveredByJournal } from './recent-changes.ts'
 import { findUnprovenImpact } from './suspected-impact.ts'
 import { listTriggers, precedesFault } from './triggers.ts'
 
-export interface SuspectSelection extends Pick<SuspectRanking, 'good' | 'weakness'> {
+export interface SuspectSelection extends Pick<SuspectRanking, 'good' | 'weakness' | 'lacksFix'> {
   /** The chosen suspects, likeliest first. */
   readonly suspects: readonly Suspect[]
   /** True if the first suspect is a good lead, and no rule knows better. */
@@ -61,6 +61,7 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
       : [],
     isWeak,
     weakness,
+    lacksFix,
   }
 }
 
