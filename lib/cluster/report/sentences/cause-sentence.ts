@@ -20,7 +20,7 @@ function describeBriefly(
 ): string | undefined {
   const hosts: string = joinWords(hostsOf(alike), 3)
   const { program, holder } = cause.values
-  if (cause.breaks?.includes('keepalived') && cause.breaks.includes('sole owner'))
+  if (cause.rule === 'vip-bound-without-keepalived')
     return `keepalived on ${hosts} has ended and left its VIPs behind`
   if (cause.rule === 'keepalived-not-running')
     return `keepalived on ${hosts} ${describeEnd(alike)}${describeStoppingScript(cause)}`
@@ -32,9 +32,12 @@ function describeBriefly(
     return `${program} is not running on ${hosts}${stays}${error ? `. Its last error: ${error}` : ''}`
   }
   // The rule only says who has the VIP afterwards.
-  if (alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined) return undefined
-  const scripts: string[] = [...cause.trackers]
-  return `the tracked ${plural(scripts.length, 'script', 'scripts')} ${withVerb(scripts, 'fails', 'fail', 3)} on ${hosts}`
+  const isAlike: boolean = alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined
+  return isAlike ? undefined : describeScripts(cause, hosts)
+}
+
+function describeScripts({ trackers = new Set() }: Problem, hosts: string): string {
+  return `the tracked ${plural(trackers.size, 'script', 'scripts')} ${withVerb([...trackers], 'fails', 'fail', 3)} on ${hosts}`
 }
 
 /** Returns a wording that begins with the cause, for the checks that name it at the end of a long sentence. */
@@ -46,12 +49,13 @@ function describeTersely({ cause, alike }: Fault): string | undefined {
   )
   const hosts: string = joinWords(hostsOf(same), 3)
   const names: string[] = [...servers]
+  if (shows === 'tracker' && cause.trackers?.size) return describeScripts(cause, joinWords(hostsOf(alike), 3))
   if (unit && hasTrait(values.reason ?? cause.rule, 'no socket'))
     return `${unit} is not running on ${role === 'standby' ? 'the standby ' : ''}${hosts}${error ? `. Its last error: ${error}` : ''}`
   if (names.length === 0) return undefined
   if (summary !== undefined)
     return `${hosts} cannot use ${plural(names.length, 'backend', 'backends')} ${joinWords(names, 3)}: ${summary}`
-  return failure && shows === 'pool'
+  return failure && shows === 'pool' && !('quorum' in values)
     ? `${withVerb(names, 'fails', 'fail', 3)} the health checks of ${hosts}${httpStatus ? ` with ${httpStatus}` : ''}`
     : undefined
 }

@@ -32,6 +32,14 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
   const { fault, way: path, context, isOpen } = own
   const { kind, hosts } = difference
   const isOn = (some: ReadonlySet<string>): boolean => hosts.some(host => some.has(host))
+  // The first line already names the stopped unit.
+  if (
+    fault.cause.values.unit !== undefined &&
+    !own.isWeak &&
+    kind === 'program' &&
+    difference.after === 'stopped'
+  )
+    return 0
   const blamed: boolean = isBlamed(difference, own)
   if (!blamed && (!isOn(path.hosts) || isUnrelatedSetting(difference, path) || !canCause(difference, own)))
     return 0
