@@ -107,15 +107,15 @@ export function predictFailure(
   const condition = joinWords(failures.map(failure => describeQuestion({ kind: 'fail', ...failure })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
   const rest = { ...cluster, situation: after }
+  const lost = unique([...dead, ...failures.flatMap(each => (isCutOff(each, rest) ? each.host : []))])
   const concerns = sortConcerns([
     ...prediction.concerns,
     ...unnoticed,
     ...failures.flatMap(failure => judgeLostLink(failure, rest)),
-    ...dead.flatMap(each => judgeUnknownPools(rest, each)),
+    ...lost.flatMap(each => judgeUnknownPools(rest, each)),
     ...dead.flatMap(each => adviseTracking(each, cluster)),
   ])
-  const cutOff = failures.flatMap(failure => (isCutOff(failure, rest) ? failure.host : []))
-  const servers = unique([...dead, ...cutOff]).flatMap(each => findUsedServer(each, rest) ?? [])
+  const servers = lost.flatMap(each => findUsedServer(each, rest) ?? [])
   return addServers(
     { ...prediction, condition, concerns, outcome: prediction.outcome + describePromotions(promotions) },
     servers.map(server => predictServerFailure(rest, server)),

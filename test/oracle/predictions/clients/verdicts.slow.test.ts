@@ -84,4 +84,19 @@ need(
     const result = await playDesign({ instances, ...usual, ...own })
     expect(result.verdict, result.report).toBe('cannot tell')
   })
+
+  test.concurrent('cannot tell about a lost link if that director may run a backend of an unread proxy', {
+    timeout,
+  }, async () => {
+    const result = await playDesign({
+      proxy: 'haproxy',
+      hasHealthChecks: true,
+      servers: [{ name: 'app4', host: 'd2', port: 8004 }],
+      pools: [{ name: 'shop', servers: ['app4'] }],
+      hasDefault: false,
+      blindSpot: { kind: 'no proxy file', on: ['d1', 'd2'] },
+      event: { kind: 'link', on: 'd2' },
+    })
+    expect(result, result.report).toMatchObject({ verdict: 'cannot tell', isHurt: true })
+  })
 })
