@@ -6,7 +6,7 @@ import { severity } from '@lvs/plugin'
 import { findRule, hasTrait, isMisreading, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
 import type { ClusterParts, Service } from '../parts.ts'
-import { doClientsNotice, findBasis, isOutage, type Problem } from '../problem.ts'
+import { doClientsNotice, findBasis, isOutage, type Problem, places } from '../problem.ts'
 import { DependencyGraph, type DependencyNode, doOverlap, isShared } from './graph.ts'
 
 interface ProblemOrigin {
@@ -52,7 +52,13 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
     // These explain each other, as two services with the same broken real server do. One of them stands for all.
     const causesOf = (problem: Problem) =>
       gapsOf(problem).flatMap(({ links }) => links.map(({ cause }) => cause))
-    const mutual = open.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))
+    // The choice must not depend on the order of the problems.
+    const ranked = open.toSorted(
+      (one, other) =>
+        places.indexOf(other.place) - places.indexOf(one.place) ||
+        Number(one.host > other.host) - Number(one.host < other.host),
+    )
+    const mutual = ranked.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))
     for (const each of [mutual ?? open.slice(0, 1)].flat()) begin(each)
   }
   return origins
