@@ -11,18 +11,19 @@ let shared: Context | undefined
  * On the wrong text, a pattern such as `(a+)+$` runs for years, and no timer of this process can stop it.
  */
 export function matchWithin(pattern: RegExp, text: string, ms: number): Outcome<boolean> {
+  // The creation of the context needs milliseconds, which must not count for the pattern.
+  shared ??= createContext()
   const began = process.threadCpuUsage()
   for (;;) {
-    const outcome: Outcome<boolean> = matchOnce(pattern, text, ms)
+    const outcome: Outcome<boolean> = matchOnce(shared, pattern, text, ms)
     const { user, system } = process.threadCpuUsage(began)
     // The limit also runs while the thread waits for a processor. So only CPU time proves that a pattern is slow.
     if (outcome.ok || outcome.kind !== 'timeout' || (user + system) / 1000 >= ms / 2) return outcome
   }
 }
 
-function matchOnce(pattern: RegExp, text: string, ms: number): Outcome<boolean> {
-  shared ??= createContext()
-  const context = Object.assign(shared, { source: pattern.source, flags: pattern.flags, text })
+function matchOnce(context: Context, pattern: RegExp, text: string, ms: number): Outcome<boolean> {
+  Object.assign(context, { source: pattern.source, flags: pattern.flags, text })
   try {
     const script = new Script('new RegExp(source, flags).test(text)')
     return success(script.runInContext(context, { timeout: Math.max(1, Math.ceil(ms)) }) === true)

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { matchWithin } from '../../../../lib/checks/probe/http/pattern.ts'
+import { keepBusy } from '../../../support/busy.ts'
 
 test.each([
   [/shop/, 'Welcome to the shop', true],
@@ -38,6 +39,15 @@ test('a quick pattern is not called slow if the host stops the process meanwhile
   await sleep(1_200)
   child.kill('SIGCONT')
   expect((await lines.next()).value).toBe('{"ok":true,"value":false}')
+})
+
+test('a quick pattern is not called slow while it waits for a processor', () => {
+  const delays = [600]
+  const read = () => {
+    keepBusy(delays.pop() ?? 0)
+    return 'hello'
+  }
+  expect(matchWithin(/hel+o/, { length: 5, toString: read }, 400)).toEqual({ ok: true, value: true })
 })
 
 test('text that looks like code is text', () => {

@@ -10,16 +10,6 @@ import { text } from '../../../../lib/plugin/options/option-types.ts'
 import { state } from '../../../../lib/plugin/result/finding.ts'
 import { keepBusy } from '../../../support/busy.ts'
 
-/** The first search of this page gets no processor for 50 ms, as on a busy machine. */
-function makeDelayedPage(): string {
-  const delays = [50]
-  const read = () => {
-    keepBusy(delays.pop() ?? 0)
-    return 'hello'
-  }
-  return { length: 5, toString: read } as string
-}
-
 const mode = defineMode({
   options: {
     do: single(text('WHAT', 'hang'), { help: '' }),
@@ -40,7 +30,7 @@ const mode = defineMode({
     if (what === 'wait') await pause(Number(argument), deadline)
     if (what === 'steps') for (const ms of [50, 50]) await pause(ms, deadline)
     if (what === 'match') return JSON.stringify(await probes.match(/(a+)+$/, `${'a'.repeat(99)}b`, 1_000))
-    if (what === 'delayed') return JSON.stringify(await probes.match(/hel+o/, makeDelayedPage(), 1_000))
+    if (what === 'quick') return JSON.stringify(await probes.match(/hel+o/, 'hello', 1_000))
     return deadline.signal.aborted ? 'no answer' : 'done'
   },
   judge: facts => state(facts === 'no answer' ? 'CRITICAL' : 'OK', facts),
