@@ -224,7 +224,7 @@ function renderEntry({ check, rule, section }: Entry): string[] {
   ]
 }
 
-function renderRemedy({ means, confirm, fix, never }: Remedy): string[] {
+function renderRemedy({ means, confirm, fix, never, limits }: Remedy): string[] {
   return [
     `${labels.means} ${escapeText(means)}`,
     '',
@@ -237,6 +237,7 @@ function renderRemedy({ means, confirm, fix, never }: Remedy): string[] {
     ...fix.map((step, at) => `${at + 1}. ${phrase(step)}`),
     '',
     ...(never === undefined ? [] : [`**${escapeText(never)}**`, '']),
+    ...(limits === undefined ? [] : [labels.limits, '', ...bullets(limits, ''), '']),
   ]
 }
 

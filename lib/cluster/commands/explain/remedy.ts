@@ -8,6 +8,8 @@ export interface Remedy {
   readonly fix: readonly RemedyStep[]
   /** A tempting step that makes it worse or only hides it, as a sentence. */
   readonly never?: string
+  /** What the rule cannot see, its fixed thresholds, and the formats that it reads. */
+  readonly limits?: readonly RemedyStep[]
 }
 
 /** A Step is a command with the reason or the expected result, or only a sentence. */
@@ -26,6 +28,7 @@ export const labels = {
   means: 'What it means:',
   confirm: 'To confirm it:',
   fix: 'To fix it:',
+  limits: 'Limits:',
   sameAs: 'The remedy is the same as for',
 } as const
 
@@ -87,7 +90,8 @@ function parseSection(all: readonly string[], place: string): RemedySection {
     const confirm: RemedyStep[] = takeSteps(labels.confirm, '-', '- ')
     const fix: RemedyStep[] = takeSteps(labels.fix, String.raw`\d+\.`, '1. ')
     const never: string | undefined = take(String.raw`\*\*(.+)\*\*`)
-    return { means: unescapeText(means), confirm, fix, never: never && unescapeText(never) }
+    const limits = lines[0] === labels.limits ? takeSteps(labels.limits, '-', '- ') : undefined
+    return { means: unescapeText(means), confirm, fix, never: never && unescapeText(never), limits }
   }
 
   const sameAs: string | undefined = take(String.raw`${labels.sameAs} \[(\w+)\]\(#\1\)\.`)

@@ -19,6 +19,7 @@ export function renderRemedy(check: string, id: string, rule: Rule, remedy: Reme
   lines.push('', 'How to confirm it', ...remedy.confirm.flatMap(step => renderStep(step, '  ')))
   lines.push('', 'How to fix it', ...numbered(remedy.fix))
   if (remedy.never !== undefined) lines.push('', 'What not to do', ...indent(remedy.never, 2))
+  if (remedy.limits) lines.push('', 'Limits', ...remedy.limits.flatMap(step => renderStep(step, '  ')))
   lines.push('', legend)
   return `${lines.join('\n')}\n`
 }
