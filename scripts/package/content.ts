@@ -35,9 +35,14 @@ export function readText(path: string): string {
   return readFileSync(join(root, path), 'utf8')
 }
 
-/** The pages of the manual, and their picture. They keep their paths, so that the links between them work. */
+/**
+ * The pages of the manual, as `files` of package.json lists them. They keep their paths, so that the links between them work.
+ * Of the pages for developers, it only has those that a released `lvs-checks docs` has listed.
+ */
 export function listPages(): [string, Item][] {
-  const paths = globSync(['README*.md', 'docs/**/*.{md,json,txt,png}'], { cwd: root }).sort()
+  const { files } = JSON.parse(readText('package.json')) as { files: string[] }
+  const patterns = files.filter(pattern => /^README|^docs\/(?!man)/.test(pattern))
+  const paths = globSync(patterns, { cwd: root }).sort()
   return paths.map(path => [path, { text: readFileSync(join(root, path)) }])
 }
 

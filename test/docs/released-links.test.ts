@@ -29,12 +29,20 @@ test('each path that a release has printed is installed, with its anchor', () =>
   expect(readList('paths').filter(isDead)).toEqual([])
 })
 
+test('the packages have no other pages for developers', () => {
+  expect([...pages.keys()].filter(path => path.startsWith('docs/dev/'))).toEqual([
+    'docs/dev/lab.md',
+    'docs/dev/public-surface.txt',
+    'docs/dev/upgrade-node.md',
+  ])
+})
+
 test('lvs-checks docs prints each page that a release has named or listed', () => {
   const show = (name: string) => showDocs([name], [join(installed.path, 'docs')])
   expect(readList('pages').filter(name => show(name).exitCode !== 0)).toEqual([])
   // A section with another title would print its whole page.
   const isWholePage = (name: string): boolean => !show(name).stdout.startsWith('## ')
   const sections =
-    'init ssh descriptions back-ends firewalls log containers udp extra-opts bench faults unlisted'
+    'init ssh descriptions back-ends firewalls log containers udp extra-opts bench faults unlisted door changes websites logs'
   expect(sections.split(' ').filter(isWholePage)).toEqual([])
 })

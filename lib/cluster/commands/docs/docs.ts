@@ -24,14 +24,26 @@ function listManualDirectories(program: string): string[] {
 const topics: ReadonlyMap<string, string> = new Map([
   ['setup.zh-CN', 'guide.zh-CN'],
   ['init', 'site-file#How init writes it'],
-  ['ssh', 'agents#ssh'],
-  ['descriptions', 'agents#What a director reports'],
+  ['ssh', 'setup#ssh'],
+  ['descriptions', 'security#What a director reports'],
   ['back-ends', 'pairs#Backends'],
   ['firewalls', 'ipvs#Firewalls'],
   ['log', 'directors#The log'],
   ['containers', 'directors#Containers'],
   ['udp', 'services#DNS and UDP'],
   ['extra-opts', 'services#Options in a file'],
+  ['door', 'security#The privileged helper'],
+  ['agents', 'setup'],
+  ['changes', 'status#Changes'],
+  ['websites', 'pairs#Websites'],
+  ['access', 'security'],
+  ['cases', 'rules'],
+  ['formats', 'site-file'],
+  ['logs', 'directors#The log'],
+  ['sources', 'permissions'],
+  ['tested', 'supported'],
+  ['old-releases', 'upgrade'],
+  ['keepalived-values', 'keepalived'],
   ['bench', 'figures#Results'],
   ['faults', 'figures#Results'],
   ['unlisted', 'figures#Results'],
@@ -56,7 +68,7 @@ export function showDocs(
   // A link in a page works too: `site-file.md#red-hat`.
   const name: string = nameOf(word.replace(/#.*/, '').replace(/^docs\//, ''))
   const [page, title] = (topics.get(name) ?? name).split('#')
-  const file = files.find(file => [nameOf(file), shortNameOf(file)].includes(page ?? ''))
+  const file = files.find(file => nameOf(file) === page)
   if (file === undefined)
     return reportUnknown(`unknown page ${quote(word)}, list the pages with: lvs-checks docs`)
   const text: string = readFileSync(join(directory, file), 'utf8')
@@ -66,18 +78,14 @@ export function showDocs(
 
 function renderList(directory: string, files: readonly string[]): string {
   const pages: string[] = files
-    .filter(file => /^(?:reference\/)?[^/]+\.md$/.test(file) && !topics.has(nameOf(file)))
+    .filter(file => /^(?!architecture)(?:reference\/)?[^/]+\.md$/.test(file))
     .map(file => {
       const [, title] = /^# (.*)/m.exec(readFileSync(join(directory, file), 'utf8')) ?? []
-      return `  ${shortNameOf(file).padEnd(19)}${title}\n`
+      return `  ${nameOf(file).padEnd(19)}${title}\n`
     })
-  return `The manual is in ${directory}. To print a page: lvs-checks docs PAGE\nBegin with: lvs-checks docs guide\n\n${pages.join('')}`
-}
-
-function shortNameOf(file: string): string {
-  return nameOf(file).replace(/^(?:reference|dev)\//, '')
+  return `The manual is in ${directory}. To print a page: lvs-checks docs PAGE\nBegin with: lvs-checks docs README\n\n${pages.join('')}`
 }
 
 function nameOf(file: string): string {
-  return file.replace(/\.(?:md|json|txt)$/, '')
+  return file.replace(/^(?:reference|dev)\/|\.(?:md|json|txt)$/g, '')
 }

@@ -43,7 +43,7 @@ export async function planSetupUndo(
   const start: SetupRecord | undefined = readSetupRecord(cluster)
   if (start === undefined)
     throw new UserError(`this host has no record of a setup for the cluster ${cluster}`, [
-      fix('Check --cluster. For a setup by hand, see', 'lvs-checks docs agents'),
+      fix('Check --cluster. For a setup by hand, see', 'lvs-checks docs setup'),
     ])
   // Objects that stay need their agents.
   const keepsAgents: boolean = start.hadAgents || start.hadObjects
@@ -52,7 +52,7 @@ export async function planSetupUndo(
     ...(start.hadObjects ? ['the objects'] : []),
     ...(keepsAgents ? ['the agents'] : []),
   ]
-  const advice = `The undo has kept ${joinWords(kept)}, because of a setup by hand. To remove them, see: lvs-checks docs agents`
+  const advice = `The undo has kept ${joinWords(kept)}, because of a setup by hand. To remove them, see: lvs-checks docs setup`
   const steps: SetupStep[] = [
     ...(start.hadObjects ? [] : planObjectsUndo(session, start, monitoring, cluster)),
     ...planServeUndo(session, cluster),
