@@ -18,7 +18,7 @@ import { renderNrpeCommands } from './generate/nrpe-commands.ts'
 import { renderPeersPage } from './generate/peers-page.ts'
 import { renderPermissionsPage } from './generate/permissions-page.ts'
 import { renderRemoteCommands } from './generate/remote-commands.ts'
-import { renderOverviews, updateRulePages } from './generate/rule-pages.ts'
+import { renderRuleIndex, updateRulePages } from './generate/rule-pages.ts'
 import { renderSiteSchema } from './generate/site-schema.ts'
 import { readOptions } from './options.ts'
 
@@ -51,8 +51,7 @@ export async function generateFromTables(): Promise<Map<string, string>> {
     ['permissions', 'lib/checks/core/permissions.ts', renderPermissionsPage()],
   ]
   for (const [name, source, page] of reference) files.set(`docs/reference/${name}.md`, mark(source, page))
-  for (const [path, page] of renderOverviews(checks))
-    files.set(`docs/${path}`, mark('the rules and the orders of work', page))
+  files.set('docs/rules.md', mark('the rules', renderRuleIndex(checks)))
   for (const [path, page] of updateRulePages(checks, readPages())) files.set(`docs/${path}`, page)
   files.set('package-lock.json', withoutEngines(readText('package-lock.json')))
   for (const [path, text] of renderDefinitions(checks)) files.set(`nagios-cfg/${path}`, text)

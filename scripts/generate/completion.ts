@@ -1,7 +1,7 @@
 import type { Check } from '../../lib/checks/runtime/check.ts'
 import { diffOptions } from '../../lib/cluster/commands/diff/options.ts'
 import { doorOptions } from '../../lib/cluster/commands/door/options.ts'
-import { troubleshootingGuides } from '../../lib/cluster/commands/explain/troubleshooting-guides.ts'
+import { guideNames } from '../../lib/cluster/commands/explain/troubleshooting-guides.ts'
 import { initOptions } from '../../lib/cluster/commands/init/options.ts'
 import { formatSummaries, objectsOptions } from '../../lib/cluster/commands/objects/options.ts'
 import { permissionsOptions } from '../../lib/cluster/commands/permissions/options.ts'
@@ -89,7 +89,7 @@ export function programWords(checks: readonly Check[]) {
     ],
     formats: Object.keys(formatSummaries),
     /** After `explain`: a check, a starting point such as `director`, or a rule. */
-    explained: [...names, ...Object.keys(troubleshootingGuides), ...new Set(rules)],
+    explained: [...names, ...guideNames, ...new Set(rules)],
   }
 }
 

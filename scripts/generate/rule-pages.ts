@@ -11,10 +11,7 @@ import {
   type RemedyStep,
 } from '../../lib/cluster/commands/explain/remedy.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/cluster/commands/explain/render.ts'
-import {
-  type TroubleshootingGuide,
-  troubleshootingGuides,
-} from '../../lib/cluster/commands/explain/troubleshooting-guides.ts'
+import { guideNames } from '../../lib/cluster/commands/explain/troubleshooting-guides.ts'
 
 /** A rule of one check. Several checks may have a rule with the same id. */
 interface Entry {
@@ -62,13 +59,9 @@ const sharedSteps: ReadonlyMap<string, RemedyStep> = new Map([
 
 const notice: string = `<!-- Edit the remedy here, from "${labels.means}" on. \`npm run generate\` writes the rest, and the steps marked "shared". -->`
 
-/** The index of the rules and the pages of the orders of work, by their path in docs/. */
-export function renderOverviews(checks: readonly Check[]): Map<string, string> {
-  const pages = new Map<string, string>([['rules.md', joinLines(renderIndex(checks))]])
-  for (const [word, order] of Object.entries(troubleshootingGuides)) {
-    pages.set(pathOf(word), joinLines(renderOrder(order)))
-  }
-  return pages
+/** docs/rules.md: the index of the rules. */
+export function renderRuleIndex(checks: readonly Check[]): string {
+  return joinLines(renderIndex(checks))
 }
 
 /** The pages of the rules with their generated parts up to date, by their path in docs/. */
@@ -151,10 +144,10 @@ function renderIndex(checks: readonly Check[]): string[] {
     'Each rule has a page: what the alarm means, how to confirm it, how to fix it, and what not to do.',
     'An alarm names its rule in the line `lvs-checks explain RULE`. That command shows the same text in a terminal.',
     '',
-    'If no alarm names the cause, follow an order of work:',
+    'If no alarm names the cause, [troubleshoot](troubleshooting.md) these parts by hand, in this order:',
     '',
-    ...Object.entries(troubleshootingGuides).map(
-      ([word, { title }]) => `- ${renderAnchor(word)}[${title}](${pathOf(word)})`,
+    ...guideNames.map(
+      name => `- ${renderAnchor(name)}[${name.replace('-', ' ').replace('vip', 'VIP')}](${pathOf(name)})`,
     ),
     '',
     `The rules, by check: ${checks.map(({ name }) => `[${name}](#${name})`).join(', ')}.`,
@@ -179,17 +172,6 @@ function renderIndexLine(check: string, id: string, { formerId }: Rule): string 
 
 function renderAnchor(name: string): string {
   return `<a id="${name}"></a>`
-}
-
-function renderOrder({ title, about, stages }: TroubleshootingGuide): string[] {
-  return [
-    `# ${title}: where to look, in this order`,
-    '',
-    escapeText(about),
-    '',
-    ...stages.flatMap(({ name, steps }, at) => [`${at + 1}. ${name}`, '', ...bullets(steps, '   '), '']),
-    ...renderLegend(stages.flatMap(({ steps }) => steps)),
-  ]
 }
 
 function renderRulePage(id: string, entries: readonly Entry[]): string[] {
@@ -230,14 +212,14 @@ function renderRemedy({ means, confirm, fix, never, limits }: Remedy): string[] 
     '',
     labels.confirm,
     '',
-    ...bullets(confirm, ''),
+    ...bullets(confirm),
     '',
     labels.fix,
     '',
     ...fix.map((step, at) => `${at + 1}. ${phrase(step)}`),
     '',
     ...(never === undefined ? [] : [`**${escapeText(never)}**`, '']),
-    ...(limits === undefined ? [] : [labels.limits, '', ...bullets(limits, ''), '']),
+    ...(limits === undefined ? [] : [labels.limits, '', ...bullets(limits), '']),
   ]
 }
 
@@ -257,8 +239,8 @@ function joinLines(lines: readonly string[]): string {
   return `${lines.join('\n').trimEnd()}\n`
 }
 
-function bullets(steps: readonly RemedyStep[], margin: string): string[] {
-  return steps.map(step => `${margin}- ${phrase(step)}`)
+function bullets(steps: readonly RemedyStep[]): string[] {
+  return steps.map(step => `- ${phrase(step)}`)
 }
 
 function phrase({ run, text, shared }: RemedyStep): string {

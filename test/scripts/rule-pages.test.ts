@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest'
 import type { Check } from '../../lib/checks/runtime/check.ts'
 import { type Pages, readPages } from '../../lib/cluster/commands/explain/pages.ts'
 import { parseRemedy } from '../../lib/cluster/commands/explain/remedy.ts'
-import { troubleshootingGuides } from '../../lib/cluster/commands/explain/troubleshooting-guides.ts'
-import { listRuleIds, renderOverviews, updateRulePage } from '../../scripts/generate/rule-pages.ts'
+import { guideNames } from '../../lib/cluster/commands/explain/troubleshooting-guides.ts'
+import { listRuleIds, renderRuleIndex, updateRulePage } from '../../scripts/generate/rule-pages.ts'
 import { checks } from '../support/contract.ts'
 import { anchorsOf, relativeLinksOf } from '../support/markdown.ts'
 
 const pages: Pages = readPages()
-const index: string = renderOverviews(checks).get('rules.md') ?? ''
+const index: string = renderRuleIndex(checks)
 const anchors: string[] = anchorsOf(index)
 
 /** The anchors of docs/rules.md in the versions 0.1.0, 0.2.0 and 0.10.0. */
@@ -30,7 +30,7 @@ test('the index has every released anchor, and none twice', () => {
   expect(anchors.filter((anchor, at) => anchors.indexOf(anchor) !== at)).toEqual([])
 })
 
-test('each released anchor of a rule or an order of work leads on to its page', () => {
+test('each released anchor of a rule or a troubleshooting guide leads on to its page', () => {
   const renamed: Record<string, string> = {
     'check_keepalived_config-instance-fault': 'check_keepalived_config-ipvlan-without-source',
     'check_vip_conflict-interface-down': 'check_vip_conflict-no-link-to-vip',
@@ -60,7 +60,7 @@ test.each(listRuleIds(checks))('the rule %s has a well-formed page', id => {
 })
 
 test('each page belongs to a rule or to an order of work', () => {
-  const known: string[] = [...listRuleIds(checks), ...Object.keys(troubleshootingGuides)]
+  const known: string[] = [...listRuleIds(checks), ...guideNames]
   const stray: string[] = [...pages.keys()].filter(name => !known.includes(name))
   expect(stray, 'these pages in docs/rules/ have no rule: correct their names, or remove them').toEqual([])
 })
@@ -81,6 +81,8 @@ To fix it:
 1. Replace the cable.
 1. \`true\`: An outdated step. <!-- shared: reload -->
 **Do not wait.**
+Limits:
+- It sends five packets.
 ## check_two
 The remedy is the same as for [check_one](#check_one).
 `
@@ -95,6 +97,7 @@ The remedy is the same as for [check_one](#check_one).
       confirm: [{ run: 'ping -c 3 VIP', text: 'It shows the loss.' }, { run: 'check_keepalived_config -v' }],
       fix: [{ text: 'Replace the cable.' }, { run: 'systemctl reload keepalived' }],
       never: 'Do not wait.',
+      limits: [{ text: 'It sends five packets.' }],
     })
   })
 

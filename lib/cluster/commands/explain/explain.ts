@@ -7,10 +7,10 @@ import { namesOf } from '#core/lists.ts'
 import { type Pages, readPages } from './pages.ts'
 import { parseRemedy } from './remedy.ts'
 import { indent, renderRemedy, renderTroubleshootingGuide, stateOf } from './render.ts'
-import { troubleshootingGuides } from './troubleshooting-guides.ts'
+import { guideNames, readGuide } from './troubleshooting-guides.ts'
 
 /**
- * `lvs-checks explain`: lists the checks, lists the rules of a check, explains a rule, or shows where to look at a
+ * `lvs-checks explain`: lists the checks, lists the rules of a check, explains a rule, or prints the steps to troubleshoot a
  * director, a real server, a VIP or a service. Exits with 0 like git, rustc and ruff, or with 3 if it finds nothing.
  */
 export function explain(
@@ -21,11 +21,12 @@ export function explain(
   const [first, second, ...rest] = words
   if (first === undefined || first === '-h' || first === '--help') return succeed(listChecks(checks))
   if (rest.length > 0) return reportUnknown('use lvs-checks explain RULE, or lvs-checks explain CHECK RULE')
+  // Users of `lvs-checks door` search for its name.
+  if (first === 'door') return succeed('door is the privileged helper. See: lvs-checks docs door\n')
   const check = checks.find(({ name }) => name === first)
   if (second !== undefined)
     return check === undefined ? refuseCheck(first, checks) : explainIn(check, second, pages)
-  const order = Object.hasOwn(troubleshootingGuides, first) ? troubleshootingGuides[first] : undefined
-  if (order !== undefined) return succeed(renderTroubleshootingGuide(order))
+  if (guideNames.includes(first)) return succeed(renderTroubleshootingGuide(readGuide(first, pages)))
   if (check !== undefined) return succeed(listRules(check))
   const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
   if (having.length === 0) return refuseRule(first, checks)
@@ -54,7 +55,7 @@ function listChecks(checks: readonly Check[]): string {
     'lvs-checks explain RULE           explains an alarm, and how to fix its cause',
     'lvs-checks explain CHECK RULE     the same, for one check',
     'lvs-checks explain CHECK          lists the rules of a check',
-    'lvs-checks explain OBJECT         shows where to look, in which order',
+    'lvs-checks explain OBJECT         lists the steps to troubleshoot it',
     '',
     'Each alarm names its rule in one of the lines below the first.',
     'To find the cause of several alarms, run: lvs-checks status',
@@ -63,7 +64,7 @@ function listChecks(checks: readonly Check[]): string {
     ...checks.map(({ name, rules }) => `  ${name.padEnd(26)}${Object.keys(rules).length} rules`),
     '',
     'Objects',
-    ...Object.entries(troubleshootingGuides).map(([word, { title }]) => `  ${word.padEnd(26)}${title}`),
+    ...guideNames.map(name => `  ${name}`),
   ]
   return `${lines.join('\n')}\n`
 }
@@ -82,10 +83,7 @@ function refuseCheck(word: string, checks: readonly Check[]): Result {
 }
 
 function refuseRule(word: string, checks: readonly Check[]): Result {
-  const known = [
-    ...checks.flatMap(({ name, rules }) => [name, ...Object.keys(rules)]),
-    ...Object.keys(troubleshootingGuides),
-  ]
+  const known = [...checks.flatMap(({ name, rules }) => [name, ...Object.keys(rules)]), ...guideNames]
   const where = 'lvs-checks explain CHECK lists the rules of a check'
   return reportUnknown(`unknown rule ${quote(word)}, ${advise(word, known, where)}`)
 }

@@ -99,7 +99,8 @@ function parseSection(all: readonly string[], place: string): RemedySection {
   return lines.length === 0 ? section : fail('the end of the remedy')
 }
 
-function parseStep(line: string): RemedyStep {
+/** Parses a step without its bullet. */
+export function parseStep(line: string): RemedyStep {
   const [, run, text = '', shared] = /^(?:`([^`]+)`: )?(.*?) ?(?:<!-- shared: (\S+) -->)?$/.exec(line) ?? []
   return { run, text: unescapeText(text), shared }
 }

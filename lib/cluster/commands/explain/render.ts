@@ -25,7 +25,7 @@ export function renderRemedy(check: string, id: string, rule: Rule, remedy: Reme
 }
 
 export function renderTroubleshootingGuide({ title, about, stages }: TroubleshootingGuide): string {
-  const lines = [`${title}: where to look, in this order`, '', ...wrap(about, width)]
+  const lines = [title, '', ...wrap(about, width)]
   for (const [at, { name, steps }] of stages.entries()) {
     lines.push('', `${at + 1}. ${name}`, ...steps.flatMap(step => renderStep(step, '   ')))
   }

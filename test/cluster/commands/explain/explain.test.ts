@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { explain } from '../../../../lib/cluster/commands/explain/explain.ts'
-import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/troubleshooting-guides.ts'
+import { guideNames, readGuide } from '../../../../lib/cluster/commands/explain/troubleshooting-guides.ts'
 import { checks } from '../../../support/contract.ts'
 import { commandsOf, explainedRules, pages } from './steps.ts'
 
@@ -11,8 +11,8 @@ describe('lvs-checks explain', () => {
   test('without arguments: lists the checks and the objects', () => {
     const { exitCode, stdout } = runExplain()
     expect(exitCode).toBe(0)
-    for (const word of [...checks.map(({ name }) => name), ...Object.keys(troubleshootingGuides)])
-      expect(stdout).toContain(`  ${word} `)
+    for (const word of [...checks.map(({ name }) => name), ...guideNames])
+      expect(stdout).toMatch(new RegExp(`^  ${word}( |$)`, 'm'))
   })
 
   test.each(checks)('$name lists its rules with their states', ({ name, rules: own }) => {
@@ -34,15 +34,27 @@ describe('lvs-checks explain', () => {
     },
   )
 
-  test.each(Object.keys(troubleshootingGuides))('%s shows the order of work', word => {
+  test.each(guideNames)('%s prints the whole troubleshooting guide, and the text fits a terminal', word => {
     const { exitCode, stdout } = runExplain(word)
-    const order = troubleshootingGuides[word]
     expect(exitCode).toBe(0)
-    const places = (order?.stages ?? []).map(({ name }, at) => stdout.indexOf(`\n${at + 1}. ${name}\n`))
-    expect(places.every(place => place > 0)).toBe(true)
-    expect(places).toEqual(places.toSorted((one, other) => one - other))
-    const runs = (order?.stages ?? []).flatMap(({ steps }) => steps.flatMap(({ run }) => run ?? []))
-    expect(tooWide(stdout, runs)).toEqual([])
+    const listWords = (text: string) => text.match(/\w+/g)
+    const [, page = ''] = /^# (.*)^---$/ms.exec(pages.get(word) ?? '') ?? []
+    expect(listWords(stdout.replace(/^Run the commands.*/m, ''))).toEqual(listWords(page))
+    const steps = readGuide(word, pages).stages.flatMap(({ steps }) => steps)
+    expect(tooWide(stdout, commandsOf(steps))).toEqual([])
+  })
+
+  test('prints the limits of a rule', () => {
+    const remedy = 'What it means: Loss.\nTo confirm it:\n- Ping.\nTo fix it:\n1. Replace the cable.'
+    const own = new Map([['loss', `## check_vip_ping\n${remedy}\nLimits:\n- Five packets.`]])
+    expect(explain(['check_vip_ping', 'loss'], checks, own).stdout).toContain('\nLimits\n  Five packets.\n')
+  })
+
+  test('door leads to the privileged helper', () => {
+    expect(runExplain('door')).toEqual({
+      exitCode: 0,
+      stdout: expect.stringContaining('lvs-checks docs door'),
+    })
   })
 
   test('a rule of several checks is explained for each check', () => {
@@ -60,7 +72,7 @@ describe('lvs-checks explain', () => {
   })
 
   test('no rule has the name of an object or of a check', () => {
-    const words = [...Object.keys(troubleshootingGuides), ...checks.map(({ name }) => name)]
+    const words = [...guideNames, ...checks.map(({ name }) => name)]
     expect(rules.filter(({ rule }) => words.includes(rule))).toEqual([])
   })
 })

@@ -1,14 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { listSystems } from '../../../../lib/checks/core/systems.ts'
 import type { RemedyStep } from '../../../../lib/cluster/commands/explain/remedy.ts'
-import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/troubleshooting-guides.ts'
+import { guideNames, readGuide } from '../../../../lib/cluster/commands/explain/troubleshooting-guides.ts'
 import { readCall, variants } from '../../../support/contract.ts'
 import { hidesImpact } from '../../../support/hint.ts'
-import { commandsOf, explainedRules, fillIn, unknownPlaceholders } from './steps.ts'
+import { commandsOf, explainedRules, fillIn, pages, unknownPlaceholders } from './steps.ts'
 
-const orders = Object.values(troubleshootingGuides).flatMap(({ stages }) =>
-  stages.flatMap(({ steps }) => steps),
-)
+const orders = guideNames.flatMap(name => readGuide(name, pages).stages.flatMap(({ steps }) => steps))
 const confirming: readonly RemedyStep[] = [
   ...explainedRules.flatMap(({ remedy }) => remedy.confirm),
   ...orders,
