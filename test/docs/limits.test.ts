@@ -51,7 +51,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['trackers', 'checks/keepalived-config/pair/gather/simulate-failures maxWork'],
   ['output of nft', outputLimits.nft],
   ['output of iptables-save', outputLimits.iptables],
-  ['the way of one packet', limits.metRules],
+  ['the path of one packet', limits.metRules],
   ['filters of tc', 'checks/probe/host/traffic-control maxFilteredInterfaces'],
   ['output of `ip -j` and tc', outputLimits.network],
   ['output of other programs', outputLimits.other],
@@ -145,7 +145,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['UDP datagrams', 'checks/probe/net/udp-exchange maxIgnored'],
   ['connections of IPVS', 'checks/probe/host/ipvs sampleSize'],
   ['lists in a description', ...pick('cluster/wire/description/list-limits maxListed', 0, 1, 2)],
-  ['the line for the next node', clusterLimits.handover],
+  ['alarm state for another satellite', clusterLimits.handover],
   ['peers in keepalived.conf', 'cluster/collect/survey maxDirectors'],
 ])('docs/reference/limits.md states the limits of %s', (title, ...values) => {
   const row = rows.findLast(each => each.startsWith(`| ${title} |`))
