@@ -195,7 +195,7 @@ describe('after a rotation', () => {
   })
 })
 
-describe('the limits of docs/reference/logs.md', () => {
+describe('the limits of docs/rules/log-unreadable.md', () => {
   const hasCrash = async (files: Parameters<typeof read>[0]) => {
     const log = await read(files)
     return log.ok && log.value.lines.some(({ text }) => text === 'crash')
