@@ -28,12 +28,12 @@ const details = String.raw`extinfo\.cgi\?type=\d&host=([\w.-]+)(?:&service=([^'#
 /** In the tables of Nagios, a state belongs to the last link before it: host, service, state. */
 const row = new RegExp(`${details}(?:(?!${details})[^])*?class='status\\w+'>([A-Z]+)<`, 'gi')
 
-/** Opens the address in the guide as a browser does, and follows the links of its menu. */
+/** Opens the address in docs/nagios.md as a browser does, and follows the links of its menu. */
 async function expectGreenPage(
   monitor: BootedHost,
   expected: Readonly<Record<string, number>>,
 ): Promise<void> {
-  const [, path = ''] = /`http:\/\/MONITORING-HOST(\S+)`/.exec(readPage('setup')) ?? []
+  const [, path = ''] = /`http:\/\/MONITORING-HOST(\S+)`/.exec(readPage('nagios')) ?? []
   const start = `http://127.0.0.1${path}`
   const open = (link: string) => monitor.shell(`busybox wget -qO- '${new URL(link, start)}'`)
   const [, frame = ''] = /src="(side\.php)"/.exec(await open('')) ?? []
@@ -110,7 +110,7 @@ async function setUpWithoutArping(cluster: StockCluster): Promise<string[]> {
 /** By ssh alone, the services are OK in Icinga 2. */
 async function connectBySsh(cluster: StockCluster): Promise<void> {
   const { monitor, directors } = cluster
-  const [print = ''] = blocksIn(readPage('agents'), 'Give the monitoring').join('').split(' #')
+  const [print = ''] = blocksIn(readPage('setup'), 'Give the monitoring').join('').split(' #')
   await monitor.shell(`set -o pipefail; ${print} | sh`, stepSeconds)
   await monitor.shell(byHand(4, 'contacts'))
   await monitor.shell(byHand(5, 'icinga2'), stepSeconds)
@@ -179,7 +179,7 @@ async function addSatellites(cluster: StockCluster): Promise<void> {
 async function undoSsh(cluster: StockCluster, beforeSetup: readonly string[]): Promise<void> {
   const { monitor, directors } = cluster
   const undo: string =
-    blocksIn(readPage('agents'), 'Undo')
+    blocksIn(readPage('setup'), 'Undo a setup')
       .join('')
       .split('\n')
       .find(each => each.includes('--run')) ?? ''
@@ -200,7 +200,8 @@ async function undoSsh(cluster: StockCluster, beforeSetup: readonly string[]): P
 /** By NRPE, the services are OK in Nagios. */
 async function connectByNrpe(cluster: StockCluster): Promise<void> {
   const { monitor } = cluster
-  await monitor.shell(byHand(2, 'nagios4') + byHand('The pages', 'a2enmod'), stepSeconds)
+  const [enablePages = 'false'] = blocksIn(readPage('nagios'), 'The web interface')
+  await monitor.shell(byHand(2, 'nagios4') + enablePages, stepSeconds)
   await monitor.shell(nagios.connect)
   await monitor.shell(byHand(3, '--nrpe'), stepSeconds)
   await monitor.shell(byHand(4, 'contacts'))

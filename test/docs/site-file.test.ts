@@ -5,10 +5,12 @@ import { validatePlan } from '../../lib/cluster/commands/objects/validate-plan.t
 import { checks, pair, planOf, siteOf } from '../support/plan.ts'
 
 const read = (name: string): string => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8')
-const page: string = ['site-file', 'install'].map(read).join('')
 
-test('the examples in docs/site-file.md and docs/install.md are valid for the cluster of the lab', () => {
-  const yaml: string = page.match(/(?<=^```yaml\n)[^`]+/gm)?.join('') ?? ''
+test('the examples in docs/site-file.md are valid for the cluster of the lab', () => {
+  const yaml: string =
+    read('site-file')
+      .match(/(?<=^```yaml\n)[^`]+/gm)
+      ?.join('') ?? ''
   const plan = planOf(pair, yaml)
   expect(() => validatePlan(plan, siteOf(yaml), checks)).not.toThrow()
   expect(plan.hosts.map(({ name }) => name)).toEqual(expect.arrayContaining(['web1', 'mail']))
@@ -24,5 +26,7 @@ test.each<[string, BySystem]>([
   ['package and unit of Nagios', ({ nagios }) => nagios.unit],
   ['directory for objects of Nagios', ({ nagios }) => nagios.folder],
 ])('the table of systems has the %s of the program', (title, pick) => {
-  expect(page).toContain(`| ${title} | \`${pick(systems.debian)}\` | \`${pick(systems.redhat)}\` |`)
+  expect(read('install')).toContain(
+    `| ${title} | \`${pick(systems.debian)}\` | \`${pick(systems.redhat)}\` |`,
+  )
 })
