@@ -51,7 +51,7 @@ export interface Mode<T extends OptionTable = OptionTable, Facts = unknown, Prob
   describeImplied?(options: Given<T>, argv: readonly string[]): readonly string[]
   /** True if this call checks the host that it runs on. Its findings in JSON then name this host. */
   isAboutItsHost?(options: Given<T>): boolean
-  /** Collects facts as plain JSON, without evaluating them. `probes` come from the `GateEnvironment` in which the check runs. */
+  /** Collects facts as plain JSON, without evaluating them. `probes` come from the `RunEnvironment` in which the check runs. */
   gather(options: Given<T>, probes: Probes, deadline: Deadline): Promise<Facts>
   /** Judges the facts, without a clock or I/O. */
   judge(facts: Facts, options: Given<T>): Finding
