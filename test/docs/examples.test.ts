@@ -46,16 +46,16 @@ const mail =
   () =>
     `${ask(openSnapshot(looks.get(look) ?? ''), '--about', about).line}\n`
 
-/** The command in the first line, and the first line of its result. */
+/** The first line of the result of a check. */
 const checked =
-  (scene: string): Example =>
-  async command => {
-    const call = readHandbook(scene).answers?.find(({ by }) => by.endsWith(`: ${command.slice(2)}`))
-    return `${command}\n${call && (await judgeAgain(call)).text.split('\n')[0]}\n`
+  (scene: string, command: string): Example =>
+  async () => {
+    const call = readHandbook(scene).answers?.find(({ by }) => by.endsWith(`: ${command}`))
+    return `${call && (await judgeAgain(call)).text.split('\n')[0]}\n`
   }
 
 const readme: readonly Example[] = [
-  checked('service-stopped'),
+  checked('service-stopped', 'check_ipvs_drift'),
   typed('handbook-service-stopped'),
   typed('handbook'),
 ]
@@ -65,7 +65,6 @@ const guide: readonly Example[] = [
   mail('standby-stopped', 'redundancy'),
   typed('real-server-down'),
   typed('vip-stays'),
-  typed('database-full', /(?:.+\n)+?fix it.+\n/),
   typed('healthy'),
   typed('healthy'),
   typed('master-stopped', /.+\n/),

@@ -19,7 +19,7 @@ type Variables = Readonly<Record<string, unknown>>
 
 /** The variables of the manual's playbook for NRPE. */
 const printed: Variables = parse(
-  readPage('agents')
+  readPage('nrpe')
     .match(/(?<=^```yaml\n)[^`]*/gm)
     ?.find(block => block.includes('lvs_checks_agent_nrpe_commands')) ?? '',
 )[0].roles[0]

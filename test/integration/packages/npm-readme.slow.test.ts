@@ -12,7 +12,7 @@ need(
   'root',
   'npm',
   'bareRoot',
-)("the README's installation, with the npm of a bare Debian", () => {
+)('the installation of docs/install.md, with the npm of a bare Debian', () => {
   let root: BareHost
   const npm = (lines: string) => typeWithNpm(root, '9.2.0', lines)
 
