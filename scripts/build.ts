@@ -43,7 +43,7 @@ const help = `npm run build [-- OPTIONS]
 
 Makes dist/lvs-checks, a link to it for each check, and dist/SHA256SUMS. Does nothing if they are up to date.
 
-  --separate        make a file for each check instead of a link (150 MB each)
+  --separate        make a file for each check instead of a link
   --arch x64|arm64  build for this processor; files for another machine go to dist/ARCH
   --quiet           print at most one line
   --help            print this text

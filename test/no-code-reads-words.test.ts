@@ -5,8 +5,8 @@ import { expect, test } from 'vitest'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
-/** These names contain our own words, in the folders that judge and tell. */
-const words = String.raw`(?:\b(?:command|hint|because|sentence|advice|reason|text)|\bspell\w*\([^()]*\))`
+/** These names contain our own words, in the directories that judge and report. */
+const words = String.raw`(?:\b(?:command|hint|because|sentence|advice|reason|text)|\bformat\w*\([^()]*\))`
 const readers = [
   String.raw`${words}\)?\??\.(?:includes|startsWith|endsWith|match|matchAll|replace|replaceAll|split|indexOf)\(`,
   String.raw`\.(?:test|exec)\((?:\w+\??\.)*${words}\)`,
@@ -21,7 +21,7 @@ const folders = [
   'lib/checks/shared/*.ts',
   'lib/checks/balancers/{*,*/{balancer,tree,connect}}.ts',
   'lib/cluster/balancers/*/tree.ts',
-  'lib/cluster/{model,predict,diagnose,tell}/**/*.ts',
+  'lib/cluster/{model,predict,diagnose,report}/**/*.ts',
   'lib/cluster/commands/{status,what-if,permissions}/**/*.ts',
   'lib/checks/*/check.ts',
   'lib/cluster/{checks/*,program}.ts',
@@ -45,7 +45,7 @@ const readsWords = (line: string): boolean => readers.some(reader => reader.test
 test.each([
   "command?.startsWith('systemctl status keepalived')",
   '/does not know the command/.test(heard.text)',
-  'spell(phrase).includes(host)',
+  'format(phrase).includes(host)',
   'each.because?.endsWith(because)',
   "reason === 'it names no program'",
   'command !== compareFiles',

@@ -1,5 +1,5 @@
 /**
- * The reader behind the privileged helper runs on each director in each minute, or else `lvs-checks ssh-command`. This script has only their code,
+ * The worker of the privileged helper runs on each director in each minute, or else `lvs-checks ssh-command`. This script has only their code,
  * so it starts faster than the program.
  */
 

@@ -30,7 +30,7 @@ function chooseQuick(): string | undefined {
   return words.includes('--relay') ? 'quick-result' : 'quick-snapshot'
 }
 
-/** The forced command of ssh, and the keeper and the reader of the privileged helper have scripts of their own. */
+/** The forced command of ssh, and the supervisor and the worker of the privileged helper have scripts of their own. */
 function chooseCommand(): string {
   const start: string = process.argv.slice(2, 4).join(' ')
   if (start === 'door --keep') return 'supervisor'

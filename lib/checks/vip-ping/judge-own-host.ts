@@ -65,7 +65,7 @@ export function findOwnHostFault(hop: FirstHop | undefined): OwnFault | undefine
   const ip = ipFor(address)
   if (lack !== undefined) {
     const what = lack === 'no route' ? 'no route' : `a route of type ${lack}`
-    const text = `this monitoring host has ${what} to ${address}, so it cannot reach`
+    const text = `this monitoring host has ${what} to ${address}, so it cannot send a request`
     return { text, hint: [elsewhere(inspect('Run on this host', `${ip} route show match ${address}`))] }
   }
   if (hop.answersDirectly === true && route?.gateway !== undefined) {

@@ -37,7 +37,7 @@ export function runSupervisor(user: string): void {
     // The next user with this uid would own the socket.
     if (findUid(user) === uid) return startWorker(program, user, caller)
     const close: string = `lvs-checks door --close --user ${user}`
-    refuse(caller, `its user ${user} is gone, or has another number`, 'Disable it as root', close)
+    refuse(caller, `its user ${user} is gone, or has another number`, 'Disable the helper as root', close)
   }
   const serveAll = async (first: Socket): Promise<void> => {
     readers++

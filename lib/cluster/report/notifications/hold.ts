@@ -57,7 +57,8 @@ export function judgeOverload(
 ): Finding {
   if (previous === undefined) return finding
   const reason: string = formatPhrase(finding.text)
-  if (alarm !== undefined) return state(previous.states[alarm - 1] ?? 'OK', `No further alarm: ${reason}`)
+  if (alarm !== undefined)
+    return state(previous.states[alarm - 1] ?? 'OK', `Not checked, so the last state stays: ${reason}`)
   const held: Finding =
     about === 'clients' ? { ...finding, memory: repeatMemory(previous) } : holdState(previous, reason)
   return addHandover(held, handover)

@@ -218,7 +218,7 @@ function listFailoverRisks({ outlook, cluster }: Summary, notified: AlarmLevels)
     rule: 'cannot-predict',
     state: 'WARNING',
     about: {},
-    text: 'the next failover had a failover risk, and the check cannot tell yet whether it has ended',
+    text: 'there was a failover risk, and the check cannot tell yet whether it has ended',
     actions: [inspect('See each failure on the monitoring host', command)],
   }
   return [...found, [unknown, toLevels(kept, 'WARNING')]]
