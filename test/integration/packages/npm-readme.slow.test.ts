@@ -27,6 +27,7 @@ need(
 
   test('after the steps for Nagios and NRPE, their user runs the checks, and every printed command works', async () => {
     await npm(readInstallSteps('Let Nagios and NRPE find the checks').join(''))
+    await npm(readInstallSteps('After an installation with npm', 'serve').join(''))
     const asNobody = [...root.enter, 'setpriv', '--reuid=65534', '--regid=65534', '--clear-groups']
     await expectWorks('/usr/lib/nagios/plugins/check_vip_service', 'check_vip_service', asNobody)
     await expectPrintedCommandsWork(root)

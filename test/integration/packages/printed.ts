@@ -61,9 +61,9 @@ export async function mustType(...words: Parameters<typeof type>): Promise<strin
   return stdout
 }
 
-/** The commands in a section of docs/install.md. */
-export function readInstallSteps(title: string): string[] {
-  const page = readFileSync(join(project, 'docs/install.md'), 'utf8')
+/** The commands in a section of docs/install.md, or of another page. */
+export function readInstallSteps(title: string, name: string = 'install'): string[] {
+  const page = readFileSync(join(project, `docs/${name}.md`), 'utf8')
   const section = page.split(/^#+ /m).find(each => each.startsWith(`${title}\n`)) ?? ''
   const blocks = [...section.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, block = '']) => block)
   expect(blocks, title).not.toEqual([])
