@@ -4,7 +4,7 @@ import { expect } from 'vitest'
 import type { BootedHost } from '../support/hosts/systemd.ts'
 import { until } from '../support/until.ts'
 import { addAdmin, password, typeAsAdmin } from './admin.ts'
-import { checkOnce, expectStates, type MonitoringSystem, readServices } from './monitoring-system.ts'
+import { checkOnce, expectStates, icinga, type MonitoringSystem, readServices } from './monitoring-system.ts'
 import type { StockCluster } from './stock-cluster.ts'
 
 /** apt and the steps of the page compute. Beside the daemons of other tests, they get only a small share of a processor. */
@@ -190,8 +190,10 @@ export async function expectServed(
   await until('serve to work', () => ask().catch(() => undefined), stepSeconds)
   await expectStates(monitor, system, expected, new Date(Date.now() + 1000))
   const [, sent] = / has sent (\d+) check/.exec(await ask()) ?? []
-  // The host of the cluster has a dummy check.
-  const ours: string[] = Object.keys(expected).filter(name => name !== 'shop-cluster!')
+  // The host of the cluster has a dummy check. In Icinga 2, so have the numbered services while there is no alarm.
+  const isDummy = (name: string): boolean =>
+    name === 'shop-cluster!' || (system === icinga && /^shop-cluster!\w+ \d$/.test(name))
+  const ours: string[] = Object.keys(expected).filter(name => !isDummy(name))
   expect(Number(sent)).toBeGreaterThanOrEqual(ours.length)
 }
 
