@@ -10,10 +10,10 @@ import {
 import { renderNagiosCommands } from '../lib/cluster/commands/objects/write/nagios-commands.ts'
 import { renderSudoers } from '../lib/cluster/commands/objects/write/sudoers.ts'
 import { registry } from '../lib/cluster/registry.ts'
-import { renderCheckPage } from './generate/check-page.ts'
+import { renderCheckPage } from './generate/check-pages/check-page.ts'
 import { renderClassicCluster, renderExampleCluster } from './generate/example-cluster.ts'
 import { addUuids, makeBasket, renderBasket } from './generate/icinga-director/basket.ts'
-import { renderKeepalivedPage, renderValuesPage } from './generate/keepalived-page.ts'
+import { renderKeepalivedPage } from './generate/keepalived-page.ts'
 import { renderNrpeCommands } from './generate/nrpe-commands.ts'
 import { renderPeersPage } from './generate/peers-page.ts'
 import { renderPermissionsPage } from './generate/permissions-page.ts'
@@ -37,17 +37,16 @@ export async function generateFiles(): Promise<Map<string, string>> {
 /** All but the public surface, which takes seconds, because it runs the commands. */
 export async function generateFromTables(): Promise<Map<string, string>> {
   const checks = await Promise.all(Object.values(registry).map(load => load()))
-  const files = new Map(
-    checks.map(check => [
+  const files = new Map<string, string>()
+  for (const check of checks)
+    files.set(
       `docs/checks/${check.name}.md`,
-      mark('the option table of the check', renderCheckPage(check)),
-    ]),
-  )
+      mark('the check and scripts/generate/check-pages/', await renderCheckPage(check)),
+    )
   files.set('docs/site.schema.json', renderSiteSchema())
   const reference: [name: string, source: string, page: string][] = [
     ['peers', 'test/integration/other-plugins/', renderPeersPage()],
     ['keepalived', 'test/oracle/differences.ts and the keywords', renderKeepalivedPage()],
-    ['keepalived-values', 'the keywords', renderValuesPage()],
     ['permissions', 'lib/checks/core/permissions.ts', renderPermissionsPage()],
   ]
   for (const [name, source, page] of reference) files.set(`docs/reference/${name}.md`, mark(source, page))

@@ -2,6 +2,7 @@
 import { runSubcommand } from './subcommand.ts'
 
 runSubcommand('record', {
+  checks: { about: 'the runs behind the examples in docs/checks/', file: 'test/docs/record-checks.ts' },
   examples: {
     about: 'the snapshots behind the examples of the manual',
     file: 'test/docs/record.ts',

@@ -1,3 +1,4 @@
+import { schedulers } from '../../lib/checks/parsers/ipvs/schedulers.ts'
 import type { Keyword, Keywords } from '../../lib/checks/parsers/keepalived/keyword.ts'
 import { rootKeywords } from '../../lib/checks/parsers/keepalived/keywords/root.ts'
 import {
@@ -33,27 +34,16 @@ function listLater(): string[] {
     )
 }
 
-/** What keepalived takes behind each keyword, as the reader checks it. */
-function listValues(): string[] {
-  return rowsOf(rootKeywords).flatMap(({ name, keyword: { value, instead, zeroIsOne } }) => {
-    if (value?.expected === undefined) return []
-    const special = zeroIsOne
-      ? 'uses 1 for 0'
-      : instead === undefined
-        ? ''
-        : `uses ${instead} for a bad value`
-    return [`| \`${name}\` | ${value.expected} | ${special} |`]
-  })
-}
-
 /** docs/reference/keepalived.md: where check_keepalived_config and `keepalived -t` say different things, and why. */
 export function renderKeepalivedPage(): string {
   const of = (by: Difference['by']) =>
     differences.filter(difference => difference.by === by).map(({ reason }) => `- ${reason}`)
   const lines = [
-    '# What keepalived -t reports, and what we report',
+    '# keepalived -t and check_keepalived_config',
     '',
-    'The tests compare our reader with `keepalived -t` of 2.0.19, 2.1.5, 2.2.4, 2.2.7, 2.2.8, 2.3.3 and 2.4.3, line by line and both ways.',
+    'This page lists where both differ, and how the checks handle the versions of keepalived.',
+    '',
+    'The tests compare the check with `keepalived -t` of 2.0.19, 2.1.5, 2.2.4, 2.2.7, 2.2.8, 2.3.3 and 2.4.3, line by line and both ways.',
     'They use correct configurations and small files with one fault each. For 2.2.7, 2.3.3 and 2.4.3 they add hundreds of typical mistakes,',
     'and every keyword with odd values.',
     '[check_keepalived_config](../checks/check_keepalived_config.md) lists the rules that go beyond keepalived, with the reason.',
@@ -63,7 +53,7 @@ export function renderKeepalivedPage(): string {
     '',
     ...new Set(of('keepalived')),
     '',
-    '## Only we report, or at another place',
+    '## Only the check reports, or at another line',
     '',
     ...new Set(of('ours')),
     '',
@@ -94,26 +84,12 @@ export function renderKeepalivedPage(): string {
     '',
     '## Values',
     '',
-    '[keepalived-values.md](keepalived-values.md) lists the values that each keyword accepts.',
+    'If keepalived does not accept a value, check_keepalived_config says what keepalived uses instead, and what is valid.',
+    `The schedulers of \`lb_algo\` are ${[...schedulers.keys()].join(', ')}.`,
     '',
     '## A running keepalived',
     '',
-    'The tests also compare our reader with the dumps of a running keepalived (SIGUSR1), and with its table in the kernel.',
-  ]
-  return `${lines.join('\n')}\n`
-}
-
-/** docs/reference/keepalived-values.md */
-export function renderValuesPage(): string {
-  const lines: string[] = [
-    '# The values that keepalived accepts',
-    '',
-    '[check_keepalived_config](../checks/check_keepalived_config.md) compares each value in keepalived.conf with this table.',
-    'keepalived ignores a line with another value, unless the last column says otherwise.',
-    '',
-    '| keyword | value | keepalived |',
-    '| --- | --- | --- |',
-    ...listValues(),
+    'The tests also compare what the checks read from the file with the dumps of a running keepalived (SIGUSR1), and with its table in the kernel.',
   ]
   return `${lines.join('\n')}\n`
 }

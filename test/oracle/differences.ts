@@ -19,32 +19,32 @@ export const differences: readonly Difference[] = [
     by: 'keepalived',
     pattern: /^inc\/noeol\.conf:0: /,
     reason:
-      'If an included file ends without a line feed, keepalived reports its lines as line 0. We report the line.',
+      'If an included file ends without a line feed, keepalived reports its lines as line 0. The check reports the line.',
   },
   {
     by: 'keepalived',
     pattern: /^long-lines\.conf:\d+: /,
     reason:
-      'keepalived counts the rest of a line with more than 1023 characters as a new line. We report the line of the file.',
+      'keepalived counts the rest of a line with more than 1023 characters as a new line. The check reports the line of the file.',
   },
   {
     by: 'ours',
     pattern: /^long-lines\.conf:6 unknown-keyword: /,
     reason:
-      'We report the rest of a line with more than 1023 characters at that line, keepalived at a later one.',
+      'The check reports the rest of a line with more than 1023 characters at that line, keepalived at a later one.',
   },
   {
     by: 'ours',
     pattern: / (?:no-vip|vrrp-stops|duplicate-vrid|nopreempt-ignored): /,
     given: /^keepalived: \(\S+\) (?:Unknown interface!|the virtual router id must be set)$/m,
-    reason: 'The VRRP process ends at the first instance that it cannot run. We check all instances.',
+    reason: 'The VRRP process ends at the first instance that it cannot run. The check reads all instances.',
   },
   {
     by: 'keepalived',
     pattern: /^keepalived (?:crashes: SIGSEGV|does not end)$/,
     given: /^(?:track-unknown|follows): file /m,
     reason:
-      'keepalived -t hangs or crashes (2.2.7) if only some of the tracked files are missing. Without -t it reports the same as we do.',
+      'keepalived -t hangs or crashes (2.2.7) if only some of the tracked files are missing. Without -t it reports the same as the check.',
   },
   {
     by: 'keepalived',
@@ -66,13 +66,13 @@ export const differences: readonly Difference[] = [
   {
     by: 'keepalived',
     pattern: /: Invalid smtp server /,
-    reason: 'keepalived looks up host names. Our reader does not.',
+    reason: 'keepalived looks up host names. The check does not.',
   },
   {
     by: 'keepalived',
     pattern: /: SECURITY VIOLATION - /,
     reason:
-      'keepalived warns about every script. We warn if another user can change it, which only the host shows.',
+      'keepalived warns about every script. The check warns if another user can change it, which only the host shows.',
   },
   {
     by: 'keepalived',
@@ -117,14 +117,14 @@ export const differences: readonly Difference[] = [
     pattern: / (?:no-weight|quorum-reduced|hysteresis-reduced): /,
     given: /^keepalived: Real server weight .* is outside range/m,
     reason:
-      'keepalived -t ignores an invalid weight. A running keepalived uses the number at its start, or 0. We report that weight.',
+      'keepalived -t ignores an invalid weight. A running keepalived uses the number at its start, or 0. The check reports that weight.',
   },
   {
     by: 'keepalived',
     pattern: /^keepalived (?:crashes: SIGSEGV|does not end)$/,
     given: /^missing-brace: /m,
     reason:
-      'keepalived 2.1.5 crashes or hangs if a block is open at the end of the file. We report the missing brace.',
+      'keepalived 2.1.5 crashes or hangs if a block is open at the end of the file. The check reports the missing brace.',
     before: '2.2.0',
   },
   {
@@ -136,19 +136,20 @@ export const differences: readonly Difference[] = [
   {
     by: 'ours',
     pattern: /^(?:cr-only|utf-16)\.conf:1 /,
-    reason: 'We report a last line without a line feed with its number.',
+    reason: 'The check reports a last line without a line feed with its number.',
     before: '2.2.0',
   },
   {
     by: 'keepalived',
     pattern: /^include[\w-]*\.conf:1: Unknown keyword 'in_\w+'$/,
-    reason: 'keepalived 2.0 names only the line of a mistake in an included file. We name the file too.',
+    reason:
+      'keepalived 2.0 names only the line of a mistake in an included file. The check names the file too.',
     before: '2.1.0',
   },
   {
     by: 'ours',
     pattern: /^inc\/\S+ unknown-keyword: unknown keyword 'in_\w+'/,
-    reason: 'We name the included file of a mistake, also for keepalived 2.0.',
+    reason: 'The check names the included file of a mistake, also for keepalived 2.0.',
     before: '2.1.0',
   },
   {
@@ -156,7 +157,7 @@ export const differences: readonly Difference[] = [
     pattern: /^includes\.conf:3[57]: |^keepalived crashes/,
     given: /^bad-sequence: this sequence does not work/m,
     reason:
-      'keepalived 2.0 reports each part of a sequence that it misreads, and may crash. We report the sequence.',
+      'keepalived 2.0 reports each part of a sequence that it misreads, and may crash. The check reports the sequence.',
     before: '2.1.0',
   },
   {
@@ -191,21 +192,21 @@ export const differences: readonly Difference[] = [
     pattern: / (?:sync-member-unknown|sync-group-single|no-vip): /,
     given: /^keepalived: \S+ and \S+ both use VRID /m,
     reason:
-      'Before 2.2.5, keepalived -t stops at two instances with one virtual_router_id. We check the rest too.',
+      'Before 2.2.5, keepalived -t stops at two instances with one virtual_router_id. The check reads the rest too.',
     before: '2.2.5',
   },
   {
     by: 'keepalived',
     pattern: /^includes\.conf:9: Unknown keyword 'include'$/,
     reason:
-      'keepalived 2.0 calls an include with two paths an unknown keyword. We report that the file is missing.',
+      'keepalived 2.0 calls an include with two paths an unknown keyword. The check reports that the file is missing.',
     before: '2.1.0',
   },
   {
     by: 'ours',
     pattern: /^definitions\.conf:25 unknown-keyword: /,
     reason:
-      'In keepalived 2.1.5 an empty line does not end a definition of several lines. We report the line after it.',
+      'In keepalived 2.1.5 an empty line does not end a definition of several lines. The check reports the line after it.',
     before: '2.2.0',
   },
 ]

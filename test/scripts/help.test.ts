@@ -22,7 +22,7 @@ import type { OptionTable } from '../../lib/plugin/options/option.ts'
 import { findName } from '../../lib/plugin/options/parse.ts'
 import { completedOf, programWords } from '../../scripts/generate/completion.ts'
 import { renderShellFiles, type ShellFiles } from '../../scripts/package/shell-files.ts'
-import { checks } from '../support/contract.ts'
+import { checks, variants } from '../support/contract.ts'
 import { files } from './example-files.ts'
 
 const manual: string = join(import.meta.dirname, '../../docs')
@@ -69,6 +69,26 @@ test('each verb has a help', () => {
   const { subcommands, names } = programWords(checks)
   expect(subcommands.filter(each => !names.includes(each) && !ofVerbs[each])).toEqual([])
   expect(helps.filter(([, text]) => / UNKNOWN - /.test(text))).toEqual([])
+})
+
+const shortHelps: (readonly [command: string, text: string])[] = [
+  ...Object.entries(ofVerbs).filter(([verb]) => verb !== 'help'),
+  ...variants.map(({ check, mode, title }) => [title, renderHelp(check, mode, '1.0.0')] as const),
+]
+
+test.each(shortHelps)('the short help of %s lists the options of its examples', (title, text) => {
+  const [command = ''] = title.split(' ')
+  const calls: string = find(text, new RegExp(`(?<=^  (?:lvs-checks )?${command} )[^|>\\n]*`, 'gm')).join(' ')
+  // The flag of a mode selects the help itself, and `permissions` takes the call of a check.
+  const used: string[] = find(calls.replace(/ ?check_.*/, ''), /(?<!\S)--?[a-zA-Z][\w-]*/g).filter(
+    word => !title.split(' ').includes(word),
+  )
+  const listed: string[] = find(text, /(?<=^ +(?:-\w, )?)--?[\w-]+/gm)
+  expect(used.filter(word => !listed.includes(word))).toEqual([])
+})
+
+test.each(shortHelps)('the short help of %s shows a range if an option takes one', (_, text) => {
+  expect(/A RANGE .*10:20/.test(text)).toBe(/=RANGE/.test(text))
 })
 
 test.each([...helps, ...pages])('%s has no remains of a program', (name, text) => {

@@ -38,7 +38,7 @@ need('nagios4', 'root')('the services for Nagios', () => {
 need('icinga2', 'root')('the services for Icinga 2', () => {
   test('are valid in Icinga, together with the committed commands', () => {
     using folder = makeDirectory()
-    folder.write('commands.conf', files.get('nagios-cfg/icinga2/lvs-commands.conf') ?? '')
+    folder.write('commands.conf', files.get('nagios-cfg/icinga2/lvs-plain-commands.conf') ?? '')
     // Services that run on an agent must be in a zone.
     mkdirSync(join(folder.path, 'zones.d', 'test'), { recursive: true })
     folder.write('zones.d/test/objects.conf', [icingaHosts, ...icinga].join('\n'))

@@ -10,7 +10,7 @@ describe.each(pages)('the page of $check.name', ({ check, page }) => {
   })
 
   test('every example call is valid', () => {
-    const calls = page.matchAll(/^(?:command\[\w+\]=\S+|(check_\w+)) (.*)$/gm)
+    const calls = page.matchAll(/^(?:command\[\w+\]=\S+|(?:\w+\$ )?(check_\w+)) (.*)$/gm)
     // No argument in the examples contains a space or a quote.
     for (const [, name, words = ''] of calls) {
       const plain = words.replaceAll("'", '').split(' ')

@@ -97,7 +97,7 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly sysctl?: string
   /** For a failover risk: the components whose present faults can lead to it. */
   readonly followsFrom?: readonly ClusterComponent[]
-  /** The connections that lower it to the state of its case `if clients connect`. */
+  /** The connections that lower it to the state of its case `if clients get through anyway`. */
   readonly refutedBy?: Refutation
   /** If it rests on the forwarding method in keepalived.conf, but the IPVS table has another: what its real servers would do. */
   readonly ifOtherMethod?: string

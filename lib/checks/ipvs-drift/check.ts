@@ -28,7 +28,7 @@ export const check: Check = defineCheck({
         },
         {
           argv: ['-w', '75:', '-c', '50:'],
-          about: 'Accept that one real server of four is down.',
+          about: 'WARNING if less than 75 % of the real servers are up, CRITICAL below 50 %.',
         },
         {
           argv: ['--virtual-server', '192.0.2.10:80', '--per-service'],

@@ -132,20 +132,22 @@ export const driftOptions = {
   ...inSection('Thresholds', {
     warning: withDefault(serverShare('100:'), '100:', {
       short: 'w',
-      help: 'WARNING if the share of real servers that are up is outside this range, for any virtual server.',
+      help: 'WARNING if the percentage of real servers that are up is outside this range, for any virtual server.',
       main: true,
     }),
     critical: single(serverShare('50:'), {
       short: 'c',
-      help: 'CRITICAL if this share is outside this range. Without any usable real server it is always CRITICAL.',
+      help: 'CRITICAL if this percentage is outside this range. Without any usable real server it is always CRITICAL.',
       main: true,
     }),
     'up-warning': single(serverCount('3:'), {
       help: 'WARNING if the number of real servers that are up is outside this range, for any virtual server. It replaces the default of -w.',
+      main: true,
       since: '0.13.0',
     }),
     'up-critical': single(serverCount('2:'), {
       help: 'CRITICAL if this number is outside this range.',
+      main: true,
       since: '0.13.0',
     }),
     'connections-warning': single(range('', '5000'), {
@@ -177,7 +179,7 @@ export const driftOptions = {
   }),
   ...inSection('Output', {
     'per-service': flag({
-      help: 'Add performance data for each virtual server: the share of real servers that are up, and its connections.',
+      help: 'Add performance data for each virtual server: the percentage of real servers that are up, and its connections.',
       main: true,
     }),
     'per-real-server': flag({

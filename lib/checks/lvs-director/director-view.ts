@@ -193,7 +193,11 @@ export function allowForChange<const Facts extends { readonly values?: Values; r
   const { path, modified } = expected.newest
   return [
     say`${text}; ${path} was changed ${describeAge((now - modified) / 1000)} ago and may not be loaded`,
-    { ...facts, values: { ...facts.values, changedFile: path }, case: 'if a change may not be loaded' },
+    {
+      ...facts,
+      values: { ...facts.values, changedFile: path },
+      case: 'if keepalived may not have loaded the changed file yet',
+    },
   ]
 }
 

@@ -1,5 +1,5 @@
 /** The cases of each rule that compares the configuration with this host: see allowForChange(). */
 export const softerCases = {
   'while keepalived starts': 'OK',
-  'if a change may not be loaded': 'WARNING',
+  'if keepalived may not have loaded the changed file yet': 'WARNING',
 } as const

@@ -28,7 +28,7 @@ export const watchingTime: number = 1_500
 const minConnections: number = 3
 
 /** The name of the rule case that applies if connections contradict a finding. */
-export const ifClientsConnect = 'if clients connect'
+export const ifClientsConnect = 'if clients get through anyway'
 
 /**
  * Replaces each finding that client connections contradict.

@@ -37,7 +37,7 @@ export const hostRules = {
     state: 'WARNING',
     when: 'a packet was answered more than once: two hosts have the address',
   },
-  'name-not-resolved': { ...unknownRuleDefaults, when: 'the name has no address' },
+  'name-not-resolved': { ...unknownRuleDefaults, when: 'the host name cannot be resolved' },
   'no-ping': { ...unknownRuleDefaults, when: 'ping is not installed on this host' },
   'not-permitted': {
     ...unknownRuleDefaults,
@@ -71,7 +71,9 @@ export const pingRules = {
 /** The rule `asked-itself` for check_lvs_director and check_lvs_realserver with -H. */
 export const askedItselfAsHost = {
   ...pingRules['asked-itself'],
-  cases: { 'if it is on a network interface, and so may be a second address of this host': 'advice' },
+  cases: {
+    'if the address is on a network interface, and so may be a second address of this host': 'advice',
+  },
   when: 'the address looks like a VIP of this host, so the check has only tested this host',
 } as const
 

@@ -22,18 +22,32 @@ export function renderHelp(check: Manual, mode: ManualMode, version: string, wor
   return `${[...title, '', ...(found.length > 0 ? found : renderMain(check, mode))].join('\n')}\n`
 }
 
+/** The examples of the short help. With several modes, the lines that name the others need the room of the third. */
+function listMainExamples(check: Manual, mode: ManualMode): ManualMode['examples'] {
+  return mode.examples.slice(0, check.modes.length > 1 ? 2 : 3)
+}
+
+/** The options of the short help: the main ones, and those that its examples use. */
+export function listMainOptions(check: Manual, mode: ManualMode): [name: string, option: Option][] {
+  const words: string[] = listMainExamples(check, mode).flatMap(({ argv }) => argv)
+  return Object.entries({ ...mode.options, ...commonOptionsBeside([mode]) }).filter(
+    ([name, { main, short }]) => main || words.includes(`--${name}`) || words.includes(`-${short}`),
+  )
+}
+
 /** A few examples and the main options, on one screen. */
 function renderMain(check: Manual, mode: ManualMode): string[] {
   const others = check.modes.filter(manualMode => manualMode !== mode)
-  const next = others[0]?.examples.slice(0, 1) ?? []
-  const examples = [...mode.examples.slice(0, 3 - next.length), ...next]
-  const main = Object.entries({ ...mode.options, ...commonOptionsBeside([mode]) }).filter(
-    ([, option]) => option.main,
+  const options: string[] = listMainOptions(check, mode).flatMap(([name, option]) =>
+    columns(`  ${usageOf(name, option)}`, shorten(helpOf(option))),
   )
   return [
-    ...renderExamples(check, examples),
+    ...renderExamples(check, listMainExamples(check, mode)),
     '',
-    ...main.flatMap(([name, option]) => columns(`  ${usageOf(name, option)}`, shorten(helpOf(option)))),
+    ...options,
+    ...(hasRange(options)
+      ? ["  A RANGE of '10' alarms above 10, '10:' below 10, '10:20' outside of 10 to 20."]
+      : []),
     '',
     ...columns('  --help all, --help WORD', 'Show everything, or the options about a subject.'),
     ...others.flatMap(({ flag }) =>
@@ -70,8 +84,12 @@ function renderAll(check: Manual): string[] {
       return columns(`  ${id}`, `${state}: ${rule.when}`)
     }),
     '',
-    ...wrap((options.some(line => line.includes('RANGE')) ? rangeHelp : '') + exitHelp, width),
+    ...wrap((hasRange(options) ? rangeHelp : '') + exitHelp, width),
   ]
+}
+
+function hasRange(lines: readonly string[]): boolean {
+  return lines.some(line => line.includes('RANGE'))
 }
 
 function renderExamples({ name }: Manual, examples: ManualMode['examples']): string[] {

@@ -93,7 +93,6 @@ need(
         ([name, address]) =>
           `define host {\n host_name ${name}\n address ${address}\n max_check_attempts 1\n check_period 24x7\n notification_period 24x7\n contact_groups admins\n}`,
       ),
-      `define command {\n command_name check_nrpe\n command_line $USER1$/check_nrpe -H $HOSTADDRESS$ -t 30 -c $ARG1$\n}`,
       'define service {\n name generic-service\n register 0\n max_check_attempts 1\n check_period 24x7\n notification_period 24x7\n contact_groups admins\n}',
     ].join('\n')
     const examples = examplesOf('nagios')
@@ -123,7 +122,7 @@ need(
     await using icinga = await startIcinga({
       files: {
         'conf.d/around.conf': around,
-        'conf.d/commands.conf': read('nagios-cfg/icinga2/lvs-commands.conf'),
+        'conf.d/commands.conf': read('nagios-cfg/icinga2/lvs-plain-commands.conf'),
         // An Icinga agent would be another node. Here, the director runs these checks itself.
         'conf.d/examples.conf': examples
           .map(({ text }) => text.replace(/^ *command_endpoint.*\n/m, ''))

@@ -268,7 +268,7 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: '-J and -K imply TLS only without -f follow, and on ports that end in 443, because a site file may give them to all services. Otherwise a note says that they have no effect. Add -S.',
+    why: '-J and -K imply TLS only without -f follow, and on ports that end in 443, because several services may share these options. Otherwise a note says that they have no effect. Add -S.',
     cases: [
       ['web: -I 127.0.0.1 -p {port} -J {client.crt} -K {client.key}', { check_http: 2 }, 0],
       ['https, client certificate: -I 127.0.0.1 -p {port} -J {client.crt} -K {client.key}', both(0), 2],

@@ -27,9 +27,9 @@ export const healthRules = {
     basis: 'inferred',
     values: declareValues<HealthValues & { isOnce?: boolean; neededTimeout?: number; seconds?: number }>(),
     cases: {
-      'after one wrong answer': 'WARNING',
-      'after one late answer': 'advice',
-      'if -t is too short': 'advice',
+      'if the real server has given one wrong answer': 'WARNING',
+      'if the real server has answered late once': 'advice',
+      'if -t is too short to repeat the health check': 'advice',
     },
     clients: 'some fail',
     shows: 'health check',

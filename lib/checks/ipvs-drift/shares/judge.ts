@@ -47,7 +47,7 @@ function judgeSkew(skew: Skew, observed: ShareFact | undefined): Finding | undef
   const share = own === total ? `all ${total}` : `${own} of ${total}`
   const text = say`${nameServer(busy)} has ${share} connections of ${nameService(drift.expected.service)}${explained.reason}`
   return report('share-uneven', text, {
-    case: cause === 'unknown' ? undefined : 'if keepalived.conf causes it',
+    case: cause === 'unknown' ? undefined : 'if a setting in keepalived.conf explains the imbalance',
     about: aboutServices([drift], [busy, ...idle].map(hostOf)),
     values: { connections: own, total, cause },
     actions: explained.actions,

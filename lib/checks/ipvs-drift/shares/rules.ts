@@ -5,7 +5,7 @@ export const shareRules = {
   'share-uneven': {
     state: 'WARNING',
     basis: 'risk',
-    cases: { 'if keepalived.conf causes it': 'advice' },
+    cases: { 'if a setting in keepalived.conf explains the imbalance': 'advice' },
     breaks: [],
     when: 'one real server has nearly all connections, although the scheduler should share them',
     reads: ['keepalived.conf', 'ip_vs table', 'ip_vs connections'],

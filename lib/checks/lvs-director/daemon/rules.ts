@@ -35,7 +35,10 @@ export const daemonRules = {
   'started-twice': {
     state: 'WARNING',
     basis: 'inferred',
-    cases: { 'during a restart': 'OK', 'if the file of the other is unreadable': 'UNKNOWN' },
+    cases: {
+      'during a restart': 'OK',
+      'if the check cannot read the file of the second keepalived': 'UNKNOWN',
+    },
     breaks: ['keepalived', 'sole owner'],
     explains: [
       'vip-partly-bound',

@@ -12,10 +12,10 @@ const blocking = {
   refutedBy,
   cases: {
     'on a standby': 'WARNING',
-    'if clients connect': 'WARNING',
-    'for ICMP errors': 'WARNING',
-    'for the sync daemon': 'WARNING',
-    'for adverts that may not be needed yet': 'WARNING',
+    'if clients get through anyway': 'WARNING',
+    'if only ICMP errors are dropped': 'WARNING',
+    'if only packets of the sync daemon are dropped': 'WARNING',
+    'for dropped adverts (but CRITICAL if a MASTER can send none)': 'WARNING',
   },
   breaks: ['arrival'],
   variants: {
@@ -50,7 +50,7 @@ export const filterRules = {
   'mark-missing': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'on a standby': 'WARNING', 'if clients connect': 'advice' },
+    cases: { 'on a standby': 'WARNING', 'if clients get through anyway': 'advice' },
     clients: 'all fail',
     breaks: ['forwarding'],
     blames: ['filter'],

@@ -32,9 +32,9 @@ export const ipvsRules = {
     state: 'CRITICAL',
     basis: 'inferred',
     cases: {
-      'if it is unreadable': 'UNKNOWN',
+      'if the check cannot read the current value': 'UNKNOWN',
       'if the table has another forwarding method': 'WARNING',
-      'if clients connect': 'advice',
+      'if clients get through anyway': 'advice',
     },
     clients: 'all fail',
     breaks: ['NAT'],
@@ -48,7 +48,7 @@ export const ipvsRules = {
   'sync-daemon-missing': {
     state: 'WARNING',
     basis: 'risk',
-    cases: { 'if it is unreadable': 'UNKNOWN', ...softerCases },
+    cases: { 'if the check cannot read the current value': 'UNKNOWN', ...softerCases },
     breaks: [],
     explains: ['sync-daemon-differs', 'sync-would-not-help'],
     when: 'lvs_sync_daemon is configured, but the IPVS sync daemon does not run in the expected role, or has another interface or ID',
@@ -64,7 +64,7 @@ export const ipvsRules = {
   },
   'conntrack-full': {
     ...kernelRules['conntrack-full'],
-    cases: { 'if it is unreadable': 'UNKNOWN' },
+    cases: { 'if the check cannot read the current value': 'UNKNOWN' },
     breaks: ['forwarding'],
   },
   'conntrack-drops': kernelRules['conntrack-drops'],

@@ -99,7 +99,7 @@ export const logRules = {
     }>(),
     variants: logErrorLinks,
     traits: ['past event'],
-    when: 'the log contains errors of keepalived or the kernel: events within the time of --since, and faults that last, however old they are; a mail that keepalived cannot send is advice',
+    when: 'the log contains errors of keepalived or the kernel within --since, or older faults that still last. An e-mail that keepalived cannot send is only advice',
     reads: [...logs, 'kernel log'],
   },
   flapping: {
@@ -116,7 +116,7 @@ export const logRules = {
       'hand-over',
       'stale-neighbour',
     ],
-    when: 'an instance changes its role again and again within the time of --since; the check names what came before the changes',
+    when: 'an instance changes its role too often within --since. The check names what came before the changes',
     reads: logs,
   },
   'priority-lowered': {

@@ -9,7 +9,7 @@ export const pathRules = {
   'interface-without-ipv6': {
     state: 'CRITICAL',
     basis: 'risk',
-    cases: { 'if its instances run': 'WARNING' },
+    cases: { 'if the instances on this interface still work': 'WARNING' },
     breaks: ['interface', 'way', 'reach'],
     explains: ['real-server-unroutable', 'off-link'],
     blames: ['sysctl', 'link'],
@@ -19,7 +19,7 @@ export const pathRules = {
   'vip-misplaced': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'if clients connect': 'WARNING' },
+    cases: { 'if clients get through anyway': 'WARNING' },
     clients: 'all fail',
     breaks: ['holder'],
     refutedBy: {
@@ -32,7 +32,7 @@ export const pathRules = {
   'clients-unanswered': {
     state: 'CRITICAL',
     basis: 'observed',
-    cases: { 'for a single client': 'WARNING' },
+    cases: { 'if only one client is affected': 'WARNING' },
     clients: 'some fail',
     shows: 'answers',
     values: declareValues<{ connections: number; direct?: string; onlyFirstPacket?: boolean }>(),
@@ -62,7 +62,7 @@ export const pathRules = {
   'vmac-setting': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'on a standby': 'WARNING', 'if clients connect': 'WARNING' },
+    cases: { 'on a standby': 'WARNING', 'if clients get through anyway': 'WARNING' },
     clients: 'all fail',
     breaks: ['holder', 'arrival'],
     variants: { adverts: { breaks: ['holder', 'arrival', 'adverts'] } },
@@ -79,7 +79,7 @@ export const pathRules = {
   'vmac-arp-mixed': {
     state: 'WARNING',
     basis: 'risk',
-    cases: { 'for the interface below': 'advice' },
+    cases: { 'if the interface below answers for the VIPs': 'advice' },
     breaks: [],
     when: 'a vmac answers ARP requests for the addresses of the interface below it, or that interface answers for the VIPs',
     reads: ['keepalived.conf', 'sysctls'],
@@ -93,7 +93,10 @@ export const pathRules = {
   'clients-filtered': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'if only their network is known': 'WARNING', 'if the senders may be strangers': 'advice' },
+    cases: {
+      'if the check only knows the network of the senders': 'WARNING',
+      'if the senders may not be clients': 'advice',
+    },
     clients: 'some fail',
     breaks: ['arrival'],
     blames: ['sysctl', 'route'],
@@ -106,7 +109,7 @@ export const pathRules = {
     cases: {
       'if the router has not answered': 'WARNING',
       'if the table has another forwarding method': 'WARNING',
-      'if clients connect': 'advice',
+      'if clients get through anyway': 'advice',
       ...softerCases,
     },
     clients: 'some fail',
@@ -124,7 +127,7 @@ export const pathRules = {
   'real-server-unroutable': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'if it gets no clients': 'WARNING', ...softerCases },
+    cases: { 'if the real server gets no clients': 'WARNING', ...softerCases },
     clients: 'some fail',
     breaks: ['way'],
     blames: ['route'],
@@ -135,7 +138,7 @@ export const pathRules = {
   'real-server-neighbour': {
     state: 'WARNING',
     basis: 'inferred',
-    cases: { 'if it gets clients': 'CRITICAL', ...softerCases },
+    cases: { 'if the real server gets clients': 'CRITICAL', ...softerCases },
     clients: 'some fail',
     breaks: ['way'],
     blames: ['route', 'link'],
@@ -199,7 +202,10 @@ export const pathRules = {
   'ipvs-drops': {
     state: 'WARNING',
     basis: 'inferred',
-    cases: { 'with backup_only': 'CRITICAL', 'with backup_only on a real server': 'WARNING' },
+    cases: {
+      'if backup_only stops all forwarding': 'CRITICAL',
+      'if backup_only makes this director serve all clients itself': 'WARNING',
+    },
     clients: 'some fail',
     breaks: ['forwarding'],
     blames: ['sysctl'],
@@ -209,7 +215,10 @@ export const pathRules = {
   'real-servers-full': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'if only an earlier run has seen that': 'WARNING', 'if they are only close to it': 'advice' },
+    cases: {
+      'if only an earlier run has found them full': 'WARNING',
+      'if they are only nearly full': 'advice',
+    },
     clients: 'some fail',
     breaks: ['forwarding'],
     blames: ['ipvs'],

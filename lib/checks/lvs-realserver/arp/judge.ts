@@ -91,7 +91,12 @@ function reportAnswers(
   if (isMisplaced && isUnread && !isArpQuiet(facts)) {
     const text = `${name} ${does} unless arptables prevents it: the check has not read its rules`
     const actions = [hintToRead(facts.firewall), askNetwork]
-    return report('arp-answers', text, { case: 'if unread rules may prevent it', about, values, actions })
+    return report('arp-answers', text, {
+      case: 'if the check cannot read firewall rules that may suppress the answers',
+      about,
+      values,
+      actions,
+    })
   }
   // A router may send the VIP to an address of the directors. Then nobody sends ARP requests for the VIP itself.
   const effect = isNear ? 'so clients may bypass the director' : 'which matters if a router asks for it'

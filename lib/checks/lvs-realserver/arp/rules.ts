@@ -5,7 +5,10 @@ export const arpRules = {
   'arp-answers': {
     state: 'CRITICAL',
     basis: 'risk',
-    cases: { 'if the VIP is from another network': 'WARNING', 'if unread rules may prevent it': 'UNKNOWN' },
+    cases: {
+      'if the VIP is from another network': 'WARNING',
+      'if the check cannot read firewall rules that may suppress the answers': 'UNKNOWN',
+    },
     breaks: ['address', 'sole owner', 'VIP'],
     explains: ['stale-neighbour'],
     blames: ['sysctl', 'address'],

@@ -14,7 +14,7 @@ export const expectedRules = {
   },
   'too-many': {
     ...unknownRuleDefaults,
-    when: 'there are more services than the check looks at',
+    when: 'this host has too many services, so the check skips some',
     reads: ['keepalived.conf'],
   },
   'config-unreadable': {

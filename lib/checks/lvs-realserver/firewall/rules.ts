@@ -9,7 +9,11 @@ const refutedBy: Refutation = {
 }
 
 const onRealServer = { clients: 'some fail', breaks: ['program'] } as const
-const blocking = { ...onRealServer, refutedBy, cases: { 'if clients connect': 'WARNING' } } as const
+const blocking = {
+  ...onRealServer,
+  refutedBy,
+  cases: { 'if clients get through anyway': 'WARNING' },
+} as const
 
 export const filterRules = {
   'firewall-refuses': { ...firewallRules['firewall-refuses'], ...blocking },

@@ -12,7 +12,7 @@ const ofHost = { basis: 'risk', clients: 'nothing yet', shows: 'reach', breaks: 
 const ofPackets = { basis: 'risk', shows: 'reach', breaks: [] } as const
 const ofSilence = {
   ...ofHost,
-  cases: { 'in a cluster check, if its agent answers': 'WARNING' },
+  cases: { 'in check_lvs_cluster, if the agent of the server answers': 'WARNING' },
   variants: { up: ofPackets },
 } as const
 const ofPort = { basis: 'risk', clients: 'nothing yet', shows: 'program', breaks: ['program'] } as const

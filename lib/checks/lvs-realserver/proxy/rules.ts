@@ -55,7 +55,7 @@ export const proxyRules = {
     state: 'CRITICAL',
     basis: 'observed',
     values: declareValues<PoolValues>(),
-    cases: { 'on a standby, or if the others are backups': 'WARNING' },
+    cases: { 'on a standby, or if all but one are backup servers': 'WARNING' },
     clients: 'some fail',
     effects: { 'some fail': 'Clients write to several leaders at' },
     breaks: [],

@@ -52,7 +52,7 @@ export function judgeClosedPorts(
       const actions = [hintToRead(unread.firewall), fix('If this host has no such rule, start the service')]
       return report('service-down', text, {
         ...facts,
-        case: 'if unread rules may redirect it',
+        case: 'if the check cannot read firewall rules that may redirect the packets',
         values,
         actions,
       })

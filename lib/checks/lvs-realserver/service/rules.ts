@@ -7,7 +7,7 @@ export const serviceRules = {
     state: 'CRITICAL',
     basis: 'inferred',
     values: declareValues<{ ports?: string; unit?: string; error?: string; checksPass?: boolean }>(),
-    cases: { 'if unread rules may redirect it': 'UNKNOWN' },
+    cases: { 'if the check cannot read firewall rules that may redirect the packets': 'UNKNOWN' },
     breaks: ['program'],
     traits: ['absence', 'no socket', 'of program'],
     blames: ['listener', 'proxy'],

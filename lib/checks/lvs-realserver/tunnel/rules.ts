@@ -5,7 +5,7 @@ export const tunnelRules = {
   'tunnel-down': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'if clients connect': 'WARNING' },
+    cases: { 'if clients get through anyway': 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
     blames: ['link'],
@@ -20,7 +20,7 @@ export const tunnelRules = {
   'gue-port-missing': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'if clients connect': 'WARNING' },
+    cases: { 'if clients get through anyway': 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
     refutedBy: {

@@ -106,7 +106,11 @@ function reportAbsence(
     if (settings.length === 0)
       return report('vip-not-bound', text, { ...lost, actions: [byAddress, hintToRead(facts.firewall)] })
     const actions = [hintToRead(facts.firewall), byAddress]
-    return report('vip-not-bound', text, { ...lost, case: 'if unread rules may redirect it', actions })
+    return report('vip-not-bound', text, {
+      ...lost,
+      case: 'if the check cannot read firewall rules that may redirect the packets',
+      actions,
+    })
   }
   const unruled =
     isPartly && ports.length > 0 ? `, and no rule redirects ${namePorts(ports.map(({ port }) => port))}` : ''
@@ -185,7 +189,7 @@ export function judgeNetmasks(
       const command = steps.map(step => `ip address ${step} dev ${quoteWord(name)}`).join(' && ')
       // It concerns all services: this host may lose their clients, and the directors.
       return report('vip-netmask', text, {
-        ...(lost && { case: 'if answers get lost', clients: 'some fail' }),
+        ...(lost && { case: 'if answers to clients in that network get lost', clients: 'some fail' }),
         values: { vip, prefix, interface: name, client: lost?.client },
         actions: [keepNetwork(runCommand(command))],
       })

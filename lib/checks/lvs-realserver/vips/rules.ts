@@ -5,7 +5,7 @@ export const vipRules = {
   'vip-not-bound': {
     state: 'CRITICAL',
     basis: 'inferred',
-    cases: { 'if unread rules may redirect it': 'UNKNOWN' },
+    cases: { 'if the check cannot read firewall rules that may redirect the packets': 'UNKNOWN' },
     clients: 'some fail',
     breaks: ['delivery'],
     blames: ['address'],
@@ -24,7 +24,7 @@ export const vipRules = {
   'vip-netmask': {
     state: 'WARNING',
     basis: 'inferred',
-    cases: { 'if answers get lost': 'CRITICAL' },
+    cases: { 'if answers to clients in that network get lost': 'CRITICAL' },
     breaks: ['host'],
     blames: ['address'],
     when: 'the VIP on lo has a prefix length from 1 to 31 (IPv6: below 128)',

@@ -69,8 +69,6 @@ export interface ValueRules {
 
 /** The value after a keyword. */
 export interface Value<Draft = never> {
-  /** Describes a valid value in hints and docs: `a number from 1 to 255`. */
-  readonly expected?: string
   /** How many words count; keepalived ignores the others. Absent: all words count. */
   readonly words?: number
   readonly take: Take<Draft>

@@ -109,16 +109,15 @@ type TakeWord<Draft> =
   | ((draft: Draft, word: Word, keyword: string, rules: ValueRules) => boolean)
 
 /** A value of one word. `take` returns false if keepalived does not use it. */
-export function oneWord<Draft>(expected: string, take: TakeWord<Draft>): Value<Draft> {
+export function oneWord<Draft>(take: TakeWord<Draft>): Value<Draft> {
   return {
-    expected,
     words: 1,
     take: (draft, { keyword, words: [, word] }, rules) =>
       word !== undefined && take(draft, word, keyword, rules) !== false,
   }
 }
 
-/** A value that keepalived reads differently since a change. The docs describe the later form. */
+/** A value that keepalived reads differently since a change. */
 export function changedBy<Draft extends BlockDraft>(
   change: ChangeName,
   earlier: Value<Draft>,
@@ -135,7 +134,7 @@ function number<Draft extends BlockDraft>(
   read: (word: Word) => NumberParseResult,
   into: Into<Draft, number> | undefined,
 ): Value<Draft> {
-  return oneWord<Draft>(expected, (draft, word, keyword, rules) => {
+  return oneWord<Draft>((draft, word, keyword, rules) => {
     const value = takeNumber(draft, keyword, word, read(word), rules, `Write ${expected}`)
     return value !== undefined && keep(draft, into, value, word, keyword)
   })
@@ -180,7 +179,6 @@ export const timerMax = 18_446_744_073_709
 /** A switch that accepts words such as `true` and `off`. Without a value it is on. */
 export function onOff<Draft extends BlockDraft>(into?: Into<Draft, boolean>): Value<Draft> {
   return {
-    expected: 'true or false, or nothing for true',
     words: 1,
     take: (draft, { keyword, words: [head, word] }) => {
       const value = word === undefined ? true : readBoolean(word)
@@ -209,7 +207,7 @@ export function text<Draft extends BlockDraft>(into?: Into<Draft, string>, words
 
 /** A name. keepalived uses at most 15 characters of it. */
 export function shortName<Draft extends BlockDraft>(into?: Into<Draft, string>): Value<Draft> {
-  return oneWord<Draft>('a name of at most 15 characters', (draft, word, keyword) => {
+  return oneWord<Draft>((draft, word, keyword) => {
     if (countBytes(word.text) > 15) {
       const text = `${keyword} ${quoted(word)} is too long: keepalived uses its first 15 characters${inBlock(draft)}`
       draft.report(draft.report.rules.value, word.mark, text, 'Use at most 15 characters')
@@ -223,7 +221,7 @@ export function oneOf<Draft extends BlockDraft>(
   into?: Into<Draft, string>,
 ): Value<Draft> {
   const expected = joinChoices(names)
-  return oneWord<Draft>(expected, (draft, word, keyword) => {
+  return oneWord<Draft>((draft, word, keyword) => {
     if (names.includes(word.text)) return keep(draft, into, word.text, word, keyword)
     const hint = `Write ${expected}${names.length === 1 ? ' or nothing' : ''}`
     return refuseWord(draft, keyword, word, `is not ${expected}`, hint)
@@ -256,7 +254,6 @@ export function single<Draft extends BlockDraft>(value: Value<Draft>): Value<Dra
 export function garpInterfaces<Draft extends BlockDraft>(min: number): Value<Draft> {
   const expected = `seconds, from ${min} to 86400`
   return {
-    expected,
     take: (draft, statement) => {
       const { keyword, words } = statement
       const times = words.slice(1).filter(({ text }) => text !== 'all')

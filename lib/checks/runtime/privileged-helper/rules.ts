@@ -22,7 +22,7 @@ export const helperRules = {
   'door-failed': {
     state: 'UNKNOWN',
     basis: 'risk',
-    when: 'the check needs the privileged helper, but that is stopped, frozen or busy, or it distrusts a file',
+    when: 'the check needs the privileged helper, but the helper is stopped, frozen or busy, or distrusts a file',
     traits: ['hides configuration', 'no result'],
     reads: [],
     breaks: [],

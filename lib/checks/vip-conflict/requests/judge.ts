@@ -25,7 +25,10 @@ export function judgeUnprobedVip(vip: VipFacts, facts: ConflictFacts, names: str
   return [
     ...judgeEntry(vip, facts, names),
     rule === 'no-program' && vip.isExcused
-      ? report(rule, phrase, { ...more, case: 'if the setup could not install it' })
+      ? report(rule, phrase, {
+          ...more,
+          case: 'if the package of the program was not available during the installation',
+        })
       : report(rule, phrase, more),
   ]
 }

@@ -9,7 +9,7 @@ export const requestRules = {
   },
   'no-program': {
     ...unknownRuleDefaults,
-    cases: { 'if the setup could not install it': 'advice' },
+    cases: { 'if the package of the program was not available during the installation': 'advice' },
     when: 'arping, ndisc6 or tcpdump is not installed',
     reads: ['arping', 'ndisc6', 'tcpdump'],
   },

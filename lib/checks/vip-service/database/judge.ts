@@ -95,7 +95,7 @@ function judgeConnections(
   const end: string = isRejecting ? ', and rejects new clients' : ''
   const words: string = `uses ${used} of its ${limit} connections${end}`
   return report('database-nearly-full', say`${name} ${words}`, {
-    ...(isRejecting && { case: 'if it rejects connections', clients: 'some fail' }),
+    ...(isRejecting && { case: 'if the database rejects connections', clients: 'some fail' }),
     about,
     values: { used, limit, symptom: `${productNames[protocol]} ${words}`, namesCause: true },
     actions: [

@@ -8,7 +8,7 @@ const ofDatabase = { state: 'WARNING', basis: 'observed', breaks: [], traits: ['
 export const databaseRules = {
   'database-nearly-full': {
     ...ofDatabase,
-    cases: { 'if it rejects connections': 'CRITICAL' },
+    cases: { 'if the database rejects connections': 'CRITICAL' },
     when: 'with --protocol: a database uses 90 % of its connections, or Redis uses 90 % of its memory and cannot evict keys',
   },
   'clients-wait-for-lock': {

@@ -133,7 +133,7 @@ function compare(
   }
   const { name, verdicts } = vip
   const facts = {
-    case: verdict === 'WARNING' ? 'if the connections only cause a warning' : undefined,
+    case: verdict === 'WARNING' ? 'if few connections fail, or their problem is only a WARNING' : undefined,
     about: addRealServers(vip.about, failing),
     ...summarizeAttempts(verdicts),
   } as const

@@ -17,7 +17,7 @@ export const realServerRules = {
     values: declareValues<ConnectionValues>(),
     ...noService,
     state: 'CRITICAL',
-    cases: { 'if the connections only cause a warning': 'WARNING' },
+    cases: { 'if few connections fail, or their problem is only a WARNING': 'WARNING' },
     when: 'connections through the VIP fail; the real servers were asked directly as well',
     variants: {
       // Some real servers also fail if they are probed directly.

@@ -14,7 +14,7 @@ export const udpRules = {
     ...noService,
     clients: 'slow',
     state: 'WARNING',
-    when: 'over UDP: several --connections, and more than a tenth of them, had to send their datagram again',
+    when: 'over UDP with --connections: more than one datagram, and more than 10 % of them, had to be sent again',
   },
   unconfirmed: {
     state: 'advice',

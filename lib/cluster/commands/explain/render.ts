@@ -38,9 +38,11 @@ export function stateOf({ state }: Rule): string {
   return state === 'range' ? 'by thresholds' : state
 }
 
-/** Returns a sentence for each special case of a rule, such as `It is WARNING on a standby.` */
+/** Returns a sentence for each state of the special cases of a rule, such as `It is WARNING on a standby, or if …`. */
 export function describeCases({ cases = {} }: Rule): string[] {
-  return Object.entries(cases).map(([name, state]) => `It is ${state} ${name}.`)
+  return [...Map.groupBy(Object.keys(cases), name => cases[name])].map(
+    ([state, names]) => `It is ${state} ${names.join(', or ')}.`,
+  )
 }
 
 function numbered(steps: readonly RemedyStep[]): string[] {

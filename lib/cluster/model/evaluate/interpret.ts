@@ -47,7 +47,11 @@ function interpretSilence(finding: Problem, facts: Facts): Problem {
   if (variant === 'up' || !facts.snapshot.views.some(view => view.host === host)) return finding
   const text: Phrase = say`${thisHost} does not answer ping, but its agent answers, so it is up`
   const data = { about, actions: [fix('Allow ping from the monitoring host, also in firewalls on the path')] }
-  const ofServer = { ...data, case: 'in a cluster check, if its agent answers', variant: 'up' } as const
+  const ofServer = {
+    ...data,
+    case: 'in check_lvs_cluster, if the agent of the server answers',
+    variant: 'up',
+  } as const
   const up: Finding =
     check === 'check_lvs_director'
       ? reportOfDirector('no-ping-reply', text, data)

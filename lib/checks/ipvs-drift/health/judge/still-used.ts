@@ -30,8 +30,8 @@ export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
   const text = say`keepalived still sends clients to ${nameHosts(pairs)}, although the health check ${fails}: ${listReasons(pairs) ?? ''}`
   // A single late answer may even be the fault of this host.
   const once = pairs.some(pair => failureOf(pair)?.kind === 'answer')
-    ? 'after one wrong answer'
-    : 'after one late answer'
+    ? 'if the real server has given one wrong answer'
+    : 'if the real server has answered late once'
   return [
     report('failed-server-used', text, {
       case: isOnce ? once : undefined,
@@ -75,7 +75,7 @@ function judgeEarly(failed: readonly ServerInService[]): Finding[] {
   const text = say`keepalived has not yet removed ${nameHosts(pairs)}, although the health check fails: ${listReasons(pairs) ?? ''}`
   return [
     report('failed-server-used', text, {
-      case: 'if -t is too short',
+      case: 'if -t is too short to repeat the health check',
       about: aboutServers(failed),
       values: { ...valuesOf(pairs), neededTimeout: needs },
       actions: [

@@ -17,7 +17,10 @@ export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
     if (shared === undefined || shared.ok) return []
     const text = `the VIPs of another keepalived, process ${pid}, are unknown: ${shared.text}`
     const facts = { values: { pids: String(pid) }, actions: shared.hint }
-    return report('started-twice', text, { ...facts, case: 'if the file of the other is unreadable' })
+    return report('started-twice', text, {
+      ...facts,
+      case: 'if the check cannot read the file of the second keepalived',
+    })
   })
   const same = others.filter(({ shared }) => shared?.ok === true && shared.value.length > 0)
   const claims = new Set(same.flatMap(({ shared }) => (shared?.ok === true ? shared.value : [])))

@@ -152,7 +152,7 @@ function reportLoss({ stop, journeys }: BlockedPackets<LostAdvert>, ruleset: Rul
     ...facts,
     variant: 'adverts',
     observed: { lostAdverts: [direction] },
-    case: isSplitting ? undefined : 'for adverts that may not be needed yet',
+    case: isSplitting ? undefined : 'for dropped adverts (but CRITICAL if a MASTER can send none)',
   })
 }
 

@@ -123,7 +123,12 @@ function describeBlockade(
     const forecast = `: clients of ${services} never learn that large packets do not fit into the tunnel`
     const text = say`the firewall drops ICMP errors of ${thisHost}${describeRule(stop)}${placeholder('forecast', forecast)}`
     const impact = isServing ? 'some fail' : 'nothing yet'
-    return report(ruleOfStop(stop), text, { ...facts, about, case: 'for ICMP errors', clients: impact })
+    return report(ruleOfStop(stop), text, {
+      ...facts,
+      about,
+      case: 'if only ICMP errors are dropped',
+      clients: impact,
+    })
   }
   const script = stop.how === 'redirected' ? findAwaitedScript(view) : undefined
   if (script !== undefined) return reportRedirect(services, script)
@@ -196,7 +201,7 @@ function judgeSyncDaemonPackets({ expected }: DirectorView, ruleset: Ruleset): F
       const text = say`the firewall drops the ${direction === 'in' ? 'incoming' : 'outgoing'} packets of the sync daemon${describeRule(stop)}${forecast}`
       return report(ruleOfStop(stop), text, {
         variant: 'sync-daemon',
-        case: 'for the sync daemon',
+        case: 'if only packets of the sync daemon are dropped',
         clients: 'nothing yet',
         values: { ...valuesOfStop(stop), direction },
         actions: hintToPass(stop, [journeys[0].packet]),

@@ -21,7 +21,7 @@ export function judgeKernelSettings(view: DirectorView): Finding[] {
   return [...found, ...judgeLosses(view.facts.losses, found)]
 }
 
-const unreadable = 'if it is unreadable'
+const unreadable = 'if the check cannot read the current value'
 
 function judgeForwarding(view: DirectorView, family: 4 | 6): Finding | undefined {
   const realServers = listBehindNat(view, family)

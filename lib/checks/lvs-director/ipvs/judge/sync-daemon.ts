@@ -26,7 +26,12 @@ function judgeRoles(view: DirectorView): Finding[] {
     return []
   if (!syncDaemons.ok) {
     const text = `the state of the IPVS sync daemon is unknown: ${syncDaemons.text}`
-    return [report('sync-daemon-missing', text, { case: 'if it is unreadable', actions: syncDaemons.hint })]
+    return [
+      report('sync-daemon-missing', text, {
+        case: 'if the check cannot read the current value',
+        actions: syncDaemons.hint,
+      }),
+    ]
   }
   const running = syncDaemons.value
   const leading = instances.find(instance => instance.expected.name === daemon.instance)

@@ -253,7 +253,7 @@ function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
     : ''
   return report('clients-unanswered', text, {
     about: aboutVirtuals(silent),
-    case: isOne ? 'for a single client' : undefined,
+    case: isOne ? 'if only one client is affected' : undefined,
     clients: isOne ? 'some fail' : 'all fail',
     values: { connections: number },
     details: [`${count(number, 'connection')} stay half-open${counted}`],
@@ -293,7 +293,7 @@ function reportVirtualServers(
   const isKnown = isFullyRead(packetFilter?.firewall ?? 'not asked')
   return report('clients-unanswered', text, {
     ...facts,
-    case: isOne ? 'for a single client' : undefined,
+    case: isOne ? 'if only one client is affected' : undefined,
     clients: isOne ? 'some fail' : 'all fail',
     values: { connections: number },
     actions: [

@@ -38,7 +38,7 @@ export function judgeIpv6(view: DirectorView): Finding[] {
         ? `${problem}: a risk for the next start, although ${withVerb(names, 'still works', 'still work')}`
         : `${problem}, so ${joinWords(stopped)} cannot become MASTER`
     return report('interface-without-ipv6', text, {
-      case: stopped.length === 0 ? 'if its instances run' : undefined,
+      case: stopped.length === 0 ? 'if the instances on this interface still work' : undefined,
       about: { instances: names, interfaces: [loss.interface] },
       values: { cause: loss.cause, mtu: loss.mtu },
       actions: advise(repair, quoteWord(loss.interface), view, stopped.length > 0),

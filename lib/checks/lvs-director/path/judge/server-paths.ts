@@ -68,7 +68,7 @@ export function judgeServerPaths(view: DirectorView): Finding[] {
     ])
     const facts = {
       about: { realServers },
-      case: isUsed ? 'if it gets clients' : 'if it gets no clients',
+      case: isUsed ? 'if the real server gets clients' : 'if the real server gets no clients',
       clients: isUsed ? ifServing(view, 'some fail') : 'nothing yet',
       values: { ...values, isUsed },
       actions,

@@ -37,7 +37,9 @@ function judgeReversePath(view: DirectorView): Finding | undefined {
       : `${drops} on ${device}: the route back to ${senders} leads through ${via}`
     return report('clients-filtered', doubt, {
       about,
-      case: loss.isDoubtful ? 'if the senders may be strangers' : 'if only their network is known',
+      case: loss.isDoubtful
+        ? 'if the senders may not be clients'
+        : 'if the check only knows the network of the senders',
       values,
       actions: [setSysctls(accept, `If clients from ${senders} arrive on ${quoteWord(device)}, run`)],
     })
@@ -110,7 +112,7 @@ function judgeBackupOnly(view: DirectorView): Finding | undefined {
   // The service of this host then gets the clients. And without backup_only, they would loop between the directors.
   if (isRealServer(view))
     return report('ipvs-drops', say`${thisHost} gets all clients itself, because ${cause}`, {
-      case: 'with backup_only on a real server',
+      case: 'if backup_only makes this director serve all clients itself',
       clients: 'nothing yet',
       values,
       actions: [
@@ -119,7 +121,7 @@ function judgeBackupOnly(view: DirectorView): Finding | undefined {
       ],
     })
   return report('ipvs-drops', `IPVS forwards nothing, because ${cause}`, {
-    case: 'with backup_only',
+    case: 'if backup_only stops all forwarding',
     clients: 'all fail',
     values,
     actions: [setSysctls([['net.ipv4.vs.backup_only', 0]])],
@@ -152,8 +154,8 @@ const maxRejectionAge: number = 60_000
 
 const certainties = {
   full: { verb: 'refuses', case: undefined },
-  'full earlier': { verb: 'may still refuse', case: 'if only an earlier run has seen that' },
-  unknown: { verb: 'may refuse', case: 'if they are only close to it' },
+  'full earlier': { verb: 'may still refuse', case: 'if only an earlier run has found them full' },
+  unknown: { verb: 'may refuse', case: 'if they are only nearly full' },
 } as const
 
 /** Reports the virtual servers whose real servers are at their uthreshold, or may still be full after they have reached it. */

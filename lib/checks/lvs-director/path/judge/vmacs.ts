@@ -80,7 +80,7 @@ function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding
   const { interface: below = '', name } = expected
   const reportLink = (link: string, value: number, effect: string, isAdvice: boolean) =>
     report('vmac-arp-mixed', `${effect}, because arp_ignore of ${link} is ${value}`, {
-      case: isAdvice ? 'for the interface below' : undefined,
+      case: isAdvice ? 'if the interface below answers for the VIPs' : undefined,
       about: { instances: [name] },
       values: { interface: link, value },
       actions: [setKernel([[sysctlName(4, link, 'arp_ignore'), 1]], vmac.interface)],

@@ -37,7 +37,9 @@ export function judgeClientPaths(paths: readonly ClientPath[]): Finding[] {
     const [{ way: path, problem }, ...others] = same
     const { rule, text, action, cause } = problem
     return report(rule, text, {
-      case: same.some(({ way: route }) => route.clients * 2 >= route.all) ? undefined : 'for a few clients',
+      case: same.some(({ way: route }) => route.clients * 2 >= route.all)
+        ? undefined
+        : 'if fewer than half of the clients are affected',
       values: {
         cause,
         client: path.client,
@@ -63,7 +65,11 @@ export function judgeHalfOpen(paths: readonly ClientPath[] = []): Finding[] {
     inspect(`Otherwise check that the switch port or the hypervisor allows the source ${path.served}`),
   ]
   return [
-    report('no-route-back', text, { case: 'behind this host', values: { address: path.served }, actions }),
+    report('no-route-back', text, {
+      case: 'if the answers get lost after they leave this host',
+      values: { address: path.served },
+      actions,
+    }),
   ]
 }
 

@@ -55,7 +55,7 @@ function judgeFiles({ pid, name, open, most: max }: OpenFiles): Finding {
   const text = `${name} (process ${pid}) uses ${open} of ${max} file descriptors: ${effect}`
   const raise: string = raiseFileLimit(pid, max)
   return report('no-files', text, {
-    ...(!isFull && { case: 'while some are free', clients: 'nothing yet' }),
+    ...(!isFull && { case: 'while some descriptors are free', clients: 'nothing yet' }),
     values: { program: name, pid, open, limit: max },
     actions: [untilReboot(runCommand(raise), fix('Increase LimitNOFILE of its unit, for its next start'))],
   })

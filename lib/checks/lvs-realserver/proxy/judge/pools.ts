@@ -145,7 +145,7 @@ export function judgeLeaders(
     const text = say`${joinWords(listNames(leaders), 3)} pass the health check for the leader on ${thisHost}${effect}`
     return report('several-leaders', text, {
       about,
-      case: hasClients && isSpread ? undefined : 'on a standby, or if the others are backups',
+      case: hasClients && isSpread ? undefined : 'on a standby, or if all but one are backup servers',
       clients: hasClients && isSpread ? undefined : 'nothing yet',
       values: { role: 'proxy', isHeld: hasClients },
       actions: [

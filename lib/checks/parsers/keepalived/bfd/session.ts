@@ -42,14 +42,14 @@ function drop(draft: SessionDraft, mark: LineMark, problem: string, hint: string
   draft.report('bfd-instance-lost', mark, `${draft.owner} ${problem}: keepalived ignores it`, hint)
 }
 
-export const neighbour = oneWord<SessionDraft>('an IP address', (draft, word, keyword) => {
+export const neighbour = oneWord<SessionDraft>((draft, word, keyword) => {
   const place = readSocketAddress(word)
   if ('refused' in place)
     drop(draft, word.mark, `has the invalid ${keyword} ${quoted(word)}`, `Write: ${keyword} ADDRESS`)
   else draft.neighbour = place
 })
 
-export const source = oneWord<SessionDraft>('an IP address', (draft, word, keyword) => {
+export const source = oneWord<SessionDraft>((draft, word, keyword) => {
   const place = readSocketAddress(word)
   if ('refused' in place)
     refuseLine(draft, word.mark, `${keyword} ${place.refused}`, `Write: ${keyword} ADDRESS`)
@@ -61,7 +61,6 @@ export const source = oneWord<SessionDraft>('an IP address', (draft, word, keywo
  * The VRRP process reads it, but its problems are reported with those of the other settings.
  */
 export const weight: Value<SessionDraft> = {
-  expected: 'a number from -253 to 253, and perhaps reverse',
   take: (draft, statement) => {
     const { keyword } = statement
     const [, word] = statement.words

@@ -29,7 +29,6 @@ const numbers: Readonly<Record<string, readonly [number, number]>> = {
 
 /** Parses `lvs_sync_daemon INTERFACE [[inst] INSTANCE] [id N] …`, as lvs_syncd_handler() in keepalived's global_parser.c does. */
 export const syncDaemon: Value<GlobalDraft> = {
-  expected: 'an interface, and perhaps inst, id, maxlen, port, ttl and group, each with its value',
   take: (draft, { keyword, words: [head, device, ...options] }) => {
     const { report } = draft
     const example = `Write: ${keyword} eth0 VI_1`
@@ -128,7 +127,6 @@ function readOldForm(at: number, word: Word, read: Options, report: ReportDiagno
 
 /** Parses `lvs_timeouts tcp N tcpfin N udp N`. */
 export const timeouts: Value<GlobalDraft> = {
-  expected: 'tcp, tcpfin and udp, each with seconds',
   take: (draft, statement) => {
     const { report } = draft
     const words = statement.words.slice(1)

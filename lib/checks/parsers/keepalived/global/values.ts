@@ -7,18 +7,10 @@ import { endOf, quoted, valueMark } from '../report.ts'
 import { oneWord, onOff, refuseLine, refuseWord, takeNumber } from '../value.ts'
 import { parseSocketAddress } from '../values/address.ts'
 import { readBoolean, readInt, readUnsigned, signedMax, unsignedMax } from '../values/numbers.ts'
-import {
-  accountBehind,
-  accountIn,
-  quotedProgram,
-  readScript,
-  refuseScript,
-  runAs,
-} from '../values/scripts.ts'
+import { accountBehind, accountIn, readScript, refuseScript, runAs } from '../values/scripts.ts'
 import type { GlobalDraft } from './draft.ts'
 
 export const startScript: Value<GlobalDraft> = {
-  expected: quotedProgram,
   take: (draft, statement) => {
     const script = readScript(statement)
     if (!('problem' in script)) draft.scripts.push({ ...script, ...runAs(accountBehind(statement)) })
@@ -27,7 +19,6 @@ export const startScript: Value<GlobalDraft> = {
 }
 
 export const scriptUser: Value<GlobalDraft> = {
-  expected: 'a user, and perhaps a group',
   take: (draft, statement) => {
     draft.scriptUser = accountIn(statement)
   },
@@ -44,26 +35,22 @@ export function multicastFamily(text: string): 4 | 6 | undefined {
 
 export function multicastGroup(family: 4 | 6): Value<GlobalDraft> {
   const example = family === 4 ? '224.0.0.18' : 'ff02::12'
-  return oneWord<GlobalDraft>(
-    `an IPv${family} multicast address, such as ${example}`,
-    (draft, word, keyword) => {
-      const address = parseSocketAddress(word.text)
-      if (multicastFamily(word.text) !== family || address === undefined) {
-        const problem = `${keyword} ${quoted(word)} is not an IPv${family} multicast address`
-        refuseLine(draft, word.mark, problem, `Write: ${keyword} ${example}`, 'multicast-group')
-        return
-      }
-      if (family === 6 && !/^ff[0-9a-f]2:/.test(address.text)) {
-        const text = `${keyword} ${quoted(word)} is not link-local`
-        draft.report('multicast-group', word.mark, text, 'Write an address from ff02::/16')
-      }
-      draft.multicastGroups = { ...draft.multicastGroups, [family]: address.text }
-    },
-  )
+  return oneWord<GlobalDraft>((draft, word, keyword) => {
+    const address = parseSocketAddress(word.text)
+    if (multicastFamily(word.text) !== family || address === undefined) {
+      const problem = `${keyword} ${quoted(word)} is not an IPv${family} multicast address`
+      refuseLine(draft, word.mark, problem, `Write: ${keyword} ${example}`, 'multicast-group')
+      return
+    }
+    if (family === 6 && !/^ff[0-9a-f]2:/.test(address.text)) {
+      const text = `${keyword} ${quoted(word)} is not link-local`
+      draft.report('multicast-group', word.mark, text, 'Write an address from ff02::/16')
+    }
+    draft.multicastGroups = { ...draft.multicastGroups, [family]: address.text }
+  })
 }
 
 export const nftablesTable: Value<GlobalDraft> = {
-  expected: 'the name of a table, of at most 255 characters, or nothing',
   take: (draft, { keyword, words: [, word] }) => {
     if (word === undefined || countBytes(word.text) <= 255) return true
     return refuseWord(
@@ -93,7 +80,6 @@ export const ipvsNamespace: Value<GlobalDraft> = {
 }
 
 export const dynamicInterfaces: Value<GlobalDraft> = {
-  expected: 'allow_if_changes, or nothing',
   take: (draft, { keyword, words: [, word] }) => {
     draft.dynamicInterfaces = true
     if (word === undefined || word.text === 'allow_if_changes') return
@@ -103,7 +89,6 @@ export const dynamicInterfaces: Value<GlobalDraft> = {
 }
 
 export const smtpServer: Value<GlobalDraft> = {
-  expected: 'an address or a name, and perhaps a port',
   take: (draft, { keyword, words: [, , port] }) => {
     const problem = port === undefined ? undefined : readUnsigned(port, 1, 65_535).problem
     if (problem === undefined) return
@@ -113,7 +98,6 @@ export const smtpServer: Value<GlobalDraft> = {
 }
 
 export const emailAddresses: Value<GlobalDraft> = {
-  expected: 'mail addresses',
   take: (draft, statement) => {
     if (statement.block?.kind !== 'values' || statement.block.statements.length > 0) return
     const text = 'notification_email is empty: keepalived sends no mail'
@@ -123,7 +107,6 @@ export const emailAddresses: Value<GlobalDraft> = {
 
 /** Parses a list of CPU numbers. It cannot check whether a CPU exists, as that depends on the host. */
 export const processors: Value<GlobalDraft> = {
-  expected: 'numbers of processors',
   take: (draft, { keyword, words }) => {
     const bad = words.slice(1).find(word => readInt(word, 0, signedMax).problem !== undefined)
     if (bad !== undefined)
@@ -163,7 +146,6 @@ const includeChecks = ['read', 'match', 'wildcard_match', 'brace_match']
  * It uses one word, and reads the others as repetitions of it.
  */
 export const includeCheck: Value<GlobalDraft> = {
-  expected: `one of ${includeChecks.join(', ')}, or nothing for all`,
   take: (draft, { keyword, words: [, word, ...others] }) => {
     if (word !== undefined && !includeChecks.includes(word.text.replace(/^[+-]/, ''))) {
       const text = `keepalived does not know ${quoted(word)} and ignores it (${keyword})`
@@ -178,7 +160,6 @@ export const includeCheck: Value<GlobalDraft> = {
 }
 
 export const receiveBuffers: Value<GlobalDraft> = {
-  expected: 'MTU, ADVERT or a size',
   take: (draft, statement) => {
     const [head, ...words] = statement.words
     const names = words.map(({ text }) => text.toUpperCase())
@@ -197,7 +178,6 @@ export const receiveBuffers: Value<GlobalDraft> = {
 const bits = /^(?:I[RWX](?:USR|GRP|OTH)(?:\|(?=I)|$))+$/
 
 export const umask: Value<GlobalDraft> = {
-  expected: 'a number such as 0177, or bits such as IWGRP|IWOTH',
   take: (draft, { keyword, words: [, word, ...others] }) => {
     if (word === undefined) return
     const text = [word, ...others].map(word => word.text).join('')

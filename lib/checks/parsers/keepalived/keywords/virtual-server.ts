@@ -49,7 +49,7 @@ function openSsl(world: CheckerProcessDraft, statement: Statement): BlockDraft {
   return { owner: 'SSL', taken: new Map(), report: world.report }
 }
 
-const tlsFile: Value<BlockDraft> = { expected: 'a word', take: reportSecond }
+const tlsFile: Value<BlockDraft> = { take: reportSecond }
 
 const tls: Keywords<BlockDraft> = {
   password: ignoredWithout(tlsFile, { repeated: 'all' }),

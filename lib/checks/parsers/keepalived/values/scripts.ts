@@ -9,9 +9,6 @@ import type { ParserRule } from '../rules.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock, type Owner } from '../value.ts'
 
-/** Describes the value of a keyword that names a script. */
-export const quotedProgram = 'a program with its arguments, in double quotes'
-
 const hint = 'Put the program and its arguments into one pair of double quotes'
 
 /**
@@ -43,7 +40,6 @@ export function refuseScript(
  */
 export function notify(rule: ParserRule): Value<BlockDraft & { readonly scripts: Script[] }> {
   return {
-    expected: 'a program with its arguments in double quotes, and perhaps a user and a group',
     take: (draft, statement) => {
       const { keyword, raw, words } = statement
       // notify_deleted needs no program: alone it names a state.

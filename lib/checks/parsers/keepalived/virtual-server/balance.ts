@@ -13,7 +13,7 @@ import { takeMethod } from './forwarding.ts'
 
 const schedulers = [...known.keys()]
 
-export const scheduler = oneWord<VirtualServerDraft>(schedulers.join(', '), (draft, word, keyword) => {
+export const scheduler = oneWord<VirtualServerDraft>((draft, word, keyword) => {
   const { text: value, mark } = word
   const refuse = (problem: string, hint: string): false => {
     const text = `${keyword} ${problem}: keepalived uses ${draft.scheduler?.value ?? 'wlc'}${inBlock(draft)}`
@@ -34,7 +34,6 @@ export const scheduler = oneWord<VirtualServerDraft>(schedulers.join(', '), (dra
 })
 
 export const forwarding: Value<BlockDraft & { method?: Method | undefined }> = {
-  expected: 'NAT, DR or TUN; after TUN its type, port and checksum',
   take: takeMethod,
 }
 
@@ -64,7 +63,6 @@ export function hashFlag(of: 'sh' | 'mh' | undefined, bit?: 1 | 2): Value<Virtua
 }
 
 export const protocol: Value<VirtualServerDraft> = {
-  expected: 'TCP, UDP or SCTP',
   words: 1,
   take: (draft, { words: [{ mark }, word] }) => {
     if (word === undefined) return false
@@ -102,36 +100,26 @@ const exampleMask = 'Write a mask such as 255.255.255.0'
  * Parses persistence_granularity: a mask for IPv4, a prefix length for IPv6. keepalived decides by the family known so far.
  * Like ipvsadm and the kernel, it accepts any IPv4 address in any form as a mask: pgr_handler() of check_parser.c.
  */
-export const granularity = oneWord<VirtualServerDraft>(
-  'a mask such as 255.255.255.0, for IPv6 a prefix length',
-  (draft, word, keyword) => {
-    const family = draft.family ?? (word.text.includes('.') ? 4 : 6)
-    if (family === 6) {
-      const reading = readUnsigned(word, 1, 128)
-      const value = takeNumber(
-        draft,
-        keyword,
-        word,
-        reading,
-        { strict: true },
-        'Write a number from 1 to 128',
-      )
-      if (value === undefined) return false
-      draft.granularity = value
-    } else {
-      const mask = parseIpv4Number(word.text)
-      if (mask === undefined) return refuseWord(draft, keyword, word, 'is not a mask', exampleMask)
-      const bits = mask.toString(2).padStart(32, '0')
-      draft.granularity = countBits(mask)
-      if (/01|^0/.test(bits)) {
-        const text = `keepalived reads ${keyword} ${quote(word.text)} as the mask ${formatIpv4Number(mask)}: unrelated clients share a real server${inBlock(draft)}`
-        const isLength = /^\d+$/.test(word.text) && mask >= 1 && mask <= 32
-        const hint = isLength ? `Write ${formatIpv4Number(2 ** 32 - 2 ** (32 - mask))}` : exampleMask
-        draft.report('odd-granularity', word.mark, text, hint)
-      }
+export const granularity = oneWord<VirtualServerDraft>((draft, word, keyword) => {
+  const family = draft.family ?? (word.text.includes('.') ? 4 : 6)
+  if (family === 6) {
+    const reading = readUnsigned(word, 1, 128)
+    const value = takeNumber(draft, keyword, word, reading, { strict: true }, 'Write a number from 1 to 128')
+    if (value === undefined) return false
+    draft.granularity = value
+  } else {
+    const mask = parseIpv4Number(word.text)
+    if (mask === undefined) return refuseWord(draft, keyword, word, 'is not a mask', exampleMask)
+    const bits = mask.toString(2).padStart(32, '0')
+    draft.granularity = countBits(mask)
+    if (/01|^0/.test(bits)) {
+      const text = `keepalived reads ${keyword} ${quote(word.text)} as the mask ${formatIpv4Number(mask)}: unrelated clients share a real server${inBlock(draft)}`
+      const isLength = /^\d+$/.test(word.text) && mask >= 1 && mask <= 32
+      const hint = isLength ? `Write ${formatIpv4Number(2 ** 32 - 2 ** (32 - mask))}` : exampleMask
+      draft.report('odd-granularity', word.mark, text, hint)
     }
-    setFamily(draft, family, word.mark)
-    draft.persistence ??= { value: 360, mark: word.mark }
-    return true
-  },
-)
+  }
+  setFamily(draft, family, word.mark)
+  draft.persistence ??= { value: 360, mark: word.mark }
+  return true
+})

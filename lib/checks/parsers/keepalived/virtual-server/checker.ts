@@ -92,7 +92,7 @@ function readAddress(word: Word, other: 4 | 6 | undefined) {
   return { refused: `${quote(word.text)} is IPv${place.family}, but the other address is IPv${other}` }
 }
 
-export const connectIp = oneWord<CheckerDraft>('an IP address', (draft, word, keyword) => {
+export const connectIp = oneWord<CheckerDraft>((draft, word, keyword) => {
   const place = readAddress(word, draft.bindFamily)
   draft.family = 'refused' in place ? undefined : place.family
   draft.address = 'refused' in place ? undefined : place.address
@@ -102,14 +102,14 @@ export const connectIp = oneWord<CheckerDraft>('an IP address', (draft, word, ke
   return false
 })
 
-export const bindTo = oneWord<CheckerDraft>('an IP address', (draft, word, keyword) => {
+export const bindTo = oneWord<CheckerDraft>((draft, word, keyword) => {
   const place = readAddress(word, draft.family)
   draft.bindFamily = 'refused' in place ? undefined : place.family
   draft.bindAddress = 'refused' in place ? undefined : place.address
   return 'refused' in place ? refuseLine(draft, word.mark, `${keyword} ${place.refused}`) : true
 })
 
-export const bindInterface = oneWord<CheckerDraft>('the name of an interface', (draft, word, keyword) => {
+export const bindInterface = oneWord<CheckerDraft>((draft, word, keyword) => {
   if (countBytes(word.text) > 15) return refuseWord(draft, keyword, word, 'has more than 15 characters')
   draft.bindInterface = word.text
   return true

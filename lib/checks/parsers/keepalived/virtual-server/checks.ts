@@ -7,14 +7,7 @@ import { endOf, quoted } from '../report.ts'
 import { type Statement, textOf } from '../tree.ts'
 import { inBlock, oneWord, refuseLine, refuseWord, takeNumber } from '../value.ts'
 import { readInt, signedMax } from '../values/numbers.ts'
-import {
-  accountIn,
-  quotedProgram,
-  readScript,
-  refuseScript,
-  reportLostArguments,
-  runAs,
-} from '../values/scripts.ts'
+import { accountIn, readScript, refuseScript, reportLostArguments, runAs } from '../values/scripts.ts'
 import { checkLinkLocal, dropChecker, newChecker } from './checker.ts'
 import type { CheckerDraft } from './draft.ts'
 
@@ -47,7 +40,7 @@ export function closeUrl(
   return true
 }
 
-export const digest = oneWord<UrlDraft>('32 hexadecimal digits', (draft, word, keyword) => {
+export const digest = oneWord<UrlDraft>((draft, word, keyword) => {
   const problem = draft.taken.has(keyword)
     ? 'is a second one'
     : word.text.length !== 32
@@ -61,7 +54,6 @@ export const digest = oneWord<UrlDraft>('32 hexadecimal digits', (draft, word, k
 })
 
 export const statusCodes: Value<UrlDraft> = {
-  expected: 'numbers from 100 to 599, or ranges such as 200-299',
   take: (draft, { keyword, words: [, ...words] }) => {
     for (const word of words) {
       const [, from = '', to = from] = /^(\d+)(?:-(\d+))?$/.exec(word.text) ?? []
@@ -133,7 +125,7 @@ function hasConnectionSettings({ taken }: CheckerDraft): boolean {
 
 const dnsTypes = ['A', 'NS', 'CNAME', 'SOA', 'MX', 'TXT', 'AAAA', 'RRSIG', 'DNSKEY']
 
-export const dnsType = oneWord<CheckerDraft>(dnsTypes.join(', '), (draft, word, keyword) => {
+export const dnsType = oneWord<CheckerDraft>((draft, word, keyword) => {
   const type = word.text.toUpperCase()
   if (!dnsTypes.includes(type))
     return refuseWord(draft, keyword, word, 'is unknown', `Write one of ${dnsTypes.join(', ')}`)
@@ -141,7 +133,7 @@ export const dnsType = oneWord<CheckerDraft>(dnsTypes.join(', '), (draft, word, 
   return true
 })
 
-export const dnsName = oneWord<CheckerDraft>('a name without empty labels', (draft, word, keyword) => {
+export const dnsName = oneWord<CheckerDraft>((draft, word, keyword) => {
   // keepalived also treats a first label with one letter as empty.
   const problem = /^\..|^.\.|\.\./.test(word.text)
     ? 'has an empty label, or a first one of one letter'
@@ -161,7 +153,6 @@ export const dnsName = oneWord<CheckerDraft>('a name without empty labels', (dra
  */
 export function hexadecimal(digits: RegExp, into: 'payload' | 'reply'): Value<CheckerDraft> {
   return {
-    expected: 'hexadecimal digits',
     take: (draft, { keyword, words: [, ...words] }) => {
       const [first] = words
       const text = textOf(words)
@@ -193,7 +184,6 @@ export function closeUdp(draft: CheckerDraft, statement: Statement): void {
 // MISC_CHECK: check_misc.c.
 
 export const miscPath: Value<CheckerDraft> = {
-  expected: quotedProgram,
   take: (draft, statement) => {
     const script = readScript(statement)
     if ('problem' in script) {
@@ -225,19 +215,15 @@ export function closeMisc(draft: CheckerDraft, statement: Statement): void {
 
 // FILE_CHECK and BFD_CHECK: check_file.c and check_bfd.c.
 
-export const trackedFile = oneWord<CheckerDraft>(
-  'the name of a track_file block above',
-  (draft, word, keyword) => {
-    const hint = 'Put the track_file block above the virtual servers'
-    if (!draft.server.world.files.has(word.text))
-      return refuseWord(draft, keyword, word, 'is not a complete track_file block above', hint)
-    draft.subject = word.text
-    return true
-  },
-)
+export const trackedFile = oneWord<CheckerDraft>((draft, word, keyword) => {
+  const hint = 'Put the track_file block above the virtual servers'
+  if (!draft.server.world.files.has(word.text))
+    return refuseWord(draft, keyword, word, 'is not a complete track_file block above', hint)
+  draft.subject = word.text
+  return true
+})
 
 export const fileWeight: Value<CheckerDraft> = {
-  expected: 'a number, and perhaps reverse or noreverse',
   words: 2,
   take: (draft, { keyword, words: [, word, option] }) => {
     if (word === undefined) return false
@@ -255,7 +241,6 @@ export function closeFile(draft: CheckerDraft, statement: Statement): void {
 }
 
 export const bfdName: Value<CheckerDraft> = {
-  expected: 'the name of a bfd_instance block above',
   take: (draft, { words: [head, word, ...more] }) => {
     const { world, bound } = draft.server
     const problem =

@@ -5,7 +5,7 @@ import type { Statement } from '../tree.ts'
 import { inBlock, oneWord, refuseWord } from '../value.ts'
 import { type ServerDraft, setFamily, type VirtualServerDraft } from './draft.ts'
 
-export const family = oneWord<VirtualServerDraft>('inet or inet6', (draft, word, keyword) => {
+export const family = oneWord<VirtualServerDraft>((draft, word, keyword) => {
   const given = word.text === 'inet' ? 4 : word.text === 'inet6' ? 6 : undefined
   if (given === undefined)
     return refuseWord(draft, keyword, word, 'is neither inet nor inet6', 'Write inet or inet6')

@@ -10,7 +10,6 @@ import type { CheckerProcessDraft, GroupEntry } from './draft.ts'
 
 /** Parses a virtual_server_group. keepalived removes an unusable one at the end of its block: vsg_handler() of check_parser.c. */
 export const groupEntries: Value<CheckerProcessDraft> = {
-  expected: 'ADDRESS PORT, ADDRESS-LAST PORT, ADDRESS/PREFIX PORT or fwmark NUMBER, a line each',
   take: ({ groups, removed, report }, statement) => {
     const [{ mark }, name, ...first] = statement.words
     if (name === undefined) return

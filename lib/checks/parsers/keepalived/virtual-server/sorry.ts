@@ -8,7 +8,6 @@ import type { SorryDraft, VirtualServerDraft } from './draft.ts'
 import { takeMethod } from './forwarding.ts'
 
 export const sorryServer: Value<VirtualServerDraft> = {
-  expected: 'an address and a port',
   take: (draft, statement) => {
     const [, word, port] = statement.words
     if (word === undefined) return false

@@ -237,7 +237,6 @@ function finish(draft: LineDraft, word: Word): void {
 
 /** Parses virtual_ipaddress: the VIPs in the adverts. All must have the same family. */
 export const virtualAddresses: Value<InstanceDraft> = {
-  expected: 'addresses, each with dev, label and others if needed',
   take: (draft, { block }) => {
     for (const line of block?.statements ?? []) {
       const read = readAddressLine(line, draft.report)

@@ -6,7 +6,6 @@ import type { Statement, Word } from '../tree.ts'
 import { type GroupDraft, type InstanceDraft, newStateDraft, type VrrpProcessDraft } from './draft.ts'
 
 export const members: Value<GroupDraft> = {
-  expected: 'names of vrrp_instance blocks',
   take: (draft, statement) => {
     const words = (statement.block?.statements ?? []).flatMap(line => line.words)
     if (words.length > 0) draft.members ??= words

@@ -22,7 +22,6 @@ const [shortest, longest] = [32, 64]
 
 /** Parses a `key` line. No message may contain a word of this line: somebody may write the key where its id should be. */
 export const hmacKey: Value<HmacDraft> = {
-  expected: `a number from 1 to 255, and a key of ${shortest} to ${longest} bytes`,
   take: ({ keys }, { words: [{ mark }, ...words] }) => {
     const [id, key] = words
     const line = { mark, secrets: words.map(({ text }) => text) }

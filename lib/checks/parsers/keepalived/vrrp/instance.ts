@@ -48,7 +48,7 @@ export function isInterfaceName(name: string): boolean {
   return name !== '' && name !== '.' && name !== '..' && !/[/:\s]/.test(name)
 }
 
-export const state = oneWord<InstanceDraft>('MASTER or BACKUP', (draft, word) => {
+export const state = oneWord<InstanceDraft>((draft, word) => {
   const { text: value, mark } = word
   const { owner, report } = draft
   if (value === 'BACKUP' && draft.state?.value === 'MASTER') {
@@ -62,7 +62,7 @@ export const state = oneWord<InstanceDraft>('MASTER or BACKUP', (draft, word) =>
   }
 })
 
-export const device = oneWord<InstanceDraft>('the name of an interface, without a label', (draft, word) => {
+export const device = oneWord<InstanceDraft>((draft, word) => {
   const { text: value, mark } = word
   const isLong = countBytes(value) > 15
   const problem = isLong
@@ -78,7 +78,7 @@ export const device = oneWord<InstanceDraft>('the name of an interface, without 
   draft.report('interface-name', mark, text, 'Write the name of an interface, without a label')
 })
 
-export const version = oneWord<InstanceDraft>('2 or 3', (draft, word, keyword) => {
+export const version = oneWord<InstanceDraft>((draft, word, keyword) => {
   const value = takeNumber(draft, keyword, word, readInt(word, 2, 3), { strict: true }, 'Write 2 or 3')
   if (value !== 2 && value !== 3) return
   const { version: before, family, owner } = draft
@@ -105,7 +105,7 @@ export const nativeIpv6: Value<InstanceDraft> = {
 }
 
 /** Parses auth_pass, of which keepalived uses the first 8 bytes. No message may show the password. */
-export const authPass = oneWord<InstanceDraft>('a password of at most 8 characters', (draft, word) => {
+export const authPass = oneWord<InstanceDraft>((draft, word) => {
   const { text: value, mark } = word
   draft.authPass = { value: cutBytes(value, 8), mark }
   const length = countBytes(value)
@@ -130,7 +130,6 @@ export function storeForStrictMode(
 }
 
 export const syncDaemon: Value<InstanceDraft> = {
-  expected: 'an interface',
   take: (draft, statement) => {
     const { world, report } = draft
     if (world.syncDaemon === undefined) world.syncDaemon = statement.words[1]?.text

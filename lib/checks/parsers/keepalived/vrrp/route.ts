@@ -36,7 +36,6 @@ function lines(
   check: (line: Statement, read: ParsedRouteLine, report: ReportDiagnostic) => void,
 ): Value<NamingDraft> {
   return {
-    expected: `lines as ip ${kind} takes them`,
     take: (draft, statement) => {
       for (const line of statement.block?.statements ?? []) {
         const read = readWords(line, kind, draft.report)

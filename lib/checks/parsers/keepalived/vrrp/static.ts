@@ -11,7 +11,6 @@ import { readAddressLine } from './address-line.ts'
 import { noteInterfaces, type VrrpProcessDraft } from './draft.ts'
 
 export const staticAddresses: Value<VrrpProcessDraft> = {
-  expected: 'addresses, each with dev and others if needed',
   take: (world, { keyword, block }) => {
     for (const line of block?.statements ?? []) {
       const device = readAddressLine(line, world.report, world.trackGroups)?.device
@@ -30,7 +29,6 @@ export function openTrackGroup(
 
 /** Parses the members of a track_group. It does not matter here whether these instances exist. */
 export const trackMembers: Value<BlockDraft> = {
-  expected: 'names of vrrp_instance blocks',
   take: (_draft, { block }) => block !== undefined && block.statements.length > 0,
 }
 
@@ -73,7 +71,6 @@ function addInterface({ world, report }: GarpDraft, statement: Statement, word: 
 }
 
 export const garpInterface: Value<GarpDraft> = {
-  expected: 'an interface',
   take: (draft, statement) => {
     const [, word] = statement.words
     if (word !== undefined) addInterface(draft, statement, word)
@@ -81,7 +78,6 @@ export const garpInterface: Value<GarpDraft> = {
 }
 
 export const garpInterfaceList: Value<GarpDraft> = {
-  expected: 'interfaces',
   take: (draft, statement) => {
     const words = (statement.block?.statements ?? []).flatMap(line => line.words)
     for (const word of words) addInterface(draft, statement, word)
@@ -94,7 +90,6 @@ export const garpInterfaceList: Value<GarpDraft> = {
 const linkbeatTypes = ['MII', 'ETHTOOL', 'IOCTL']
 
 export const linkbeatInterfaces: Value<VrrpProcessDraft> = {
-  expected: `interfaces, each with ${linkbeatTypes.join(', ')} or nothing`,
   take: ({ report }, { keyword, block }) => {
     for (const { words } of block?.statements ?? []) {
       const [, type, more] = words
@@ -106,7 +101,6 @@ export const linkbeatInterfaces: Value<VrrpProcessDraft> = {
 }
 
 export const interfaceDelays: Value<VrrpProcessDraft> = {
-  expected: 'interfaces, each with one or two delays from 0 to 255 seconds',
   take: ({ report }, { keyword, block }) => {
     for (const word of (block?.statements ?? []).flatMap(({ words }) => words.slice(1, 3))) {
       const { problem } = readDecimal(word, 0, 255, 6)

@@ -22,7 +22,6 @@ const noWeight: Weight = { weight: 0, isReversed: false }
 /** Returns the parser for one kind of track list. See vrrp_track.c and track_file.c of keepalived. */
 export function tracks(kind: TrackKind): Value<StateDraft> {
   return {
-    expected: `names, each with weight and a number if needed`,
     take: (draft, { block }) => {
       for (const line of block?.statements ?? []) readTrack(line, kind, draft)
     },

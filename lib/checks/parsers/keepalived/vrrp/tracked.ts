@@ -8,14 +8,7 @@ import { programName } from '../sought-program.ts'
 import type { Statement, Word } from '../tree.ts'
 import { changedBy, inBlock, readReverse, refuseLine, seconds, takeNumber, whole } from '../value.ts'
 import { readInt, signedMax, unsignedMax } from '../values/numbers.ts'
-import {
-  accountIn,
-  quotedProgram,
-  readScript,
-  refuseScript,
-  reportLostArguments,
-  runAs,
-} from '../values/scripts.ts'
+import { accountIn, readScript, refuseScript, reportLostArguments, runAs } from '../values/scripts.ts'
 import type { VrrpProcessDraft, Weight } from './draft.ts'
 
 /** A vrrp_script, vrrp_track_process or track_file while it is read. */
@@ -49,7 +42,6 @@ export function openTracked(weight: number) {
 }
 
 export const trackedScript: Value<TrackedDraft> = {
-  expected: quotedProgram,
   take: (draft, statement) => {
     if (statement.words.length === 1) return
     const script = readScript(statement)
@@ -67,11 +59,10 @@ export const trackedScript: Value<TrackedDraft> = {
 export function scriptTime(into?: 'interval'): Value<TrackedDraft> {
   const wholeSeconds = whole<TrackedDraft>(0, 4294, into)
   const decimals = seconds<TrackedDraft>(0, 4294, into, 3)
-  return { ...changedBy('readsMilliseconds', wholeSeconds, decimals), expected: wholeSeconds.expected }
+  return changedBy('readsMilliseconds', wholeSeconds, decimals)
 }
 
 export const trackedUser: Value<TrackedDraft> = {
-  expected: 'a user, and perhaps a group',
   take: (draft, statement) => {
     draft.account = accountIn(statement)
   },
@@ -81,7 +72,6 @@ const weightHint = 'Write a number from -253 to 253'
 
 /** Parses the weight of a vrrp_script. keepalived uses the weight even if it is out of range. */
 export const scriptWeight: Value<TrackedDraft> = {
-  expected: 'a number from -253 to 253, and perhaps reverse',
   take: (draft, statement) => {
     const { keyword } = statement
     const [, word] = statement.words
@@ -95,7 +85,6 @@ export const scriptWeight: Value<TrackedDraft> = {
 
 /** Parses the weight of a process or file. keepalived only detects that it was set if it differs from the default. */
 export const trackedWeight: Value<TrackedDraft> = {
-  expected: 'a number from -254 to 254, and perhaps reverse',
   take: (draft, statement, rules) => {
     const { keyword } = statement
     const [, word] = statement.words
@@ -123,7 +112,6 @@ export function takeQuorumMax(draft: TrackedDraft, value: number, mark: LineMark
 }
 
 export const initialFile: Value<TrackedDraft> = {
-  expected: 'a number from -254 to 254 and overwrite, or nothing',
   take: (draft, { keyword, words: [, ...words] }) => {
     for (const word of words) {
       if (word.text === 'overwrite') continue

@@ -35,29 +35,26 @@ function takeAddress(draft: InstanceDraft, what: string, word: Word) {
   return undefined
 }
 
-export const source = oneWord<InstanceDraft>('an IP address', (draft, word, keyword) => {
+export const source = oneWord<InstanceDraft>((draft, word, keyword) => {
   const address = takeAddress(draft, keyword, word)
   if (address !== undefined) draft.source = { family: address.family, value: address.text, mark: word.mark }
   else if (parseSocketAddress(word.text) !== undefined) draft.source = undefined
 })
 
-export const multicastGroup = oneWord<InstanceDraft>(
-  'a multicast address, such as 224.0.0.18',
-  (draft, word, keyword) => {
-    if (parseSocketAddress(word.text) !== undefined) draft.multicastGroup = undefined
-    const address = takeAddress(draft, keyword, word)
-    if (address === undefined) return
-    const { family, text: value } = address
-    if (isMulticast(family, value)) {
-      draft.multicastGroup = { value, mark: word.mark }
-      return
-    }
-    const what = family === 6 ? 'link-local multicast address' : 'multicast address'
-    const text = `${keyword} ${quoted(word)} is not a ${what}: keepalived ignores it${inBlock(draft)}`
-    const hint = `Write: ${keyword} ${family === 6 ? 'ff02::12' : '224.0.0.18'}`
-    draft.report('vrrp-address', word.mark, text, hint)
-  },
-)
+export const multicastGroup = oneWord<InstanceDraft>((draft, word, keyword) => {
+  if (parseSocketAddress(word.text) !== undefined) draft.multicastGroup = undefined
+  const address = takeAddress(draft, keyword, word)
+  if (address === undefined) return
+  const { family, text: value } = address
+  if (isMulticast(family, value)) {
+    draft.multicastGroup = { value, mark: word.mark }
+    return
+  }
+  const what = family === 6 ? 'link-local multicast address' : 'multicast address'
+  const text = `${keyword} ${quoted(word)} is not a ${what}: keepalived ignores it${inBlock(draft)}`
+  const hint = `Write: ${keyword} ${family === 6 ? 'ff02::12' : '224.0.0.18'}`
+  draft.report('vrrp-address', word.mark, text, hint)
+})
 
 /** Whether the address is in 224.0.0.0/4, or for IPv6 is a link-local multicast address such as ff02::12. */
 function isMulticast(family: 4 | 6, text: string): boolean {
@@ -65,7 +62,6 @@ function isMulticast(family: 4 | 6, text: string): boolean {
 }
 
 export const peers: Value<InstanceDraft> = {
-  expected: 'IP addresses, each with min_ttl and max_ttl if needed',
   take: (draft, { block }) => {
     for (const line of block?.statements ?? []) readPeer(line, draft)
   },

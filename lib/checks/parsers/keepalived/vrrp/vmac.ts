@@ -16,7 +16,6 @@ const maxNameLength: number = 15
 const types = ['bridge', 'private', 'vepa']
 
 export const vmac: Value<InstanceDraft> = {
-  expected: 'a name for the interface and a MAC address, or nothing',
   words: 2,
   take: (draft, { words: [{ mark }, ...words] }) => {
     draft.vmac ??= { value: true, mark }
@@ -28,7 +27,6 @@ export const vmac: Value<InstanceDraft> = {
 }
 
 export const ipvlan: Value<InstanceDraft> = {
-  expected: 'an address, a name for the interface and its type, or nothing',
   take: (draft, { words: [{ mark }, ...words] }) => {
     draft.ipvlan = { value: true, mark }
     let type: Word | undefined
@@ -50,7 +48,7 @@ export const ipvlan: Value<InstanceDraft> = {
   },
 }
 
-export const vrf = oneWord<InstanceDraft>('the name of a VRF', (draft, word, keyword) => {
+export const vrf = oneWord<InstanceDraft>((draft, word, keyword) => {
   const problem =
     countBytes(word.text) > maxNameLength
       ? 'has more than 15 characters'

@@ -1,19 +1,19 @@
-import { systems } from '../../lib/checks/core/systems.ts'
-import type { AnyMode, Check } from '../../lib/checks/runtime/check.ts'
+import { systems } from '../../../lib/checks/core/systems.ts'
+import type { AnyMode, Check } from '../../../lib/checks/runtime/check.ts'
 import {
   icingaCommandName,
   icingaVariables,
   nagiosCommandName,
-} from '../../lib/cluster/commands/objects/write/command-names.ts'
+} from '../../../lib/cluster/commands/objects/write/command-names.ts'
 import {
   icingaString,
   macroFree,
   nagiosArgument,
   nagiosText,
   nrpeLine,
-} from '../../lib/cluster/commands/objects/write/escape.ts'
-import { addressOption } from '../../lib/cluster/commands/objects/write/nagios-commands.ts'
-import { type CheckCall, readCall, wordsOf } from '../../lib/cluster/site/options/call.ts'
+} from '../../../lib/cluster/commands/objects/write/escape.ts'
+import { addressOption } from '../../../lib/cluster/commands/objects/write/nagios-commands.ts'
+import { type CheckCall, readCall, wordsOf } from '../../../lib/cluster/site/options/call.ts'
 
 /** The VIP of the examples. It is the address of the host, so the service does not name it. */
 const vip = '192.0.2.10'
@@ -21,12 +21,7 @@ const vip = '192.0.2.10'
 /** A service for Nagios and one for Icinga 2 for each mode of a check, from its first example with options. */
 export function renderServiceExamples(check: Check): string[] {
   if (check.name === 'check_lvs_cluster' || check.name === 'check_lvs_failover')
-    return [
-      '## Define a service',
-      '',
-      '`lvs-checks objects` generates it: see [alarms.md](../alarms.md).',
-      '',
-    ]
+    return ['## Define a service', '', '`lvs-checks objects` generates it: see [Alarms](../alarms.md).', '']
   const isOfVip = check.name.startsWith('check_vip_')
   const calls = check.modes.map(mode => {
     const all = mode.examples.map(({ argv }) => readCall(check, argv))
@@ -35,6 +30,8 @@ export function renderServiceExamples(check: Check): string[] {
   })
   return [
     '## Define a service',
+    '',
+    'The packages install the commands that these services use. [Nagios](../nagios.md), [Icinga 2](../icinga.md) and [NRPE](../nrpe.md) explain the details.',
     '',
     ...(isOfVip
       ? calls.flatMap(call => renderOfVip(check, call.mode, call.call))
@@ -51,10 +48,10 @@ function renderOfVip(check: Check, mode: AnyMode, call: CheckCall): string[] {
   ]
   const about = check.modes.length > 1 ? ` with \`--${mode.flag}\`` : ''
   return [
-    `In Nagios${about}, for a host with the address of the VIP, with [commands.cfg](../../nagios-cfg/nagios/commands.cfg):`,
+    `In Nagios${about}, for a host with the address of the VIP:`,
     '',
     ...nagiosService(titleOf(check, mode), 'www-vip', command.join('!')),
-    `In Icinga 2${about}, with [lvs-commands.conf](../../nagios-cfg/icinga2/lvs-commands.conf):`,
+    `In Icinga 2${about}:`,
     '',
     ...icingaService(
       titleOf(check, mode),
@@ -72,16 +69,16 @@ function renderOfAgent(check: Check, call: CheckCall): string[] {
   const host = check.name === 'check_lvs_realserver' ? 'web1' : 'lvs1'
   const line = `command[${check.name}]=${nrpeLine([`${systems.debian.plugins}/${check.name}`, ...wordsOf(call, check)])}`
   return [
-    `In the NRPE configuration of the host. On Red Hat, the directory is ${systems.redhat.plugins}.`,
+    `In the NRPE configuration of the host (on Red Hat, the directory is ${systems.redhat.plugins}):`,
     '',
     '```',
     line,
     '```',
     '',
-    'In Nagios, with the command check_nrpe from the package of NRPE:',
+    'In Nagios, through NRPE:',
     '',
-    ...nagiosService(title, host, `check_nrpe!${check.name}`),
-    'In Icinga 2, for the Icinga agent on the host, with [lvs-commands.conf](../../nagios-cfg/icinga2/lvs-commands.conf) and in a zone of zones.d/:',
+    ...nagiosService(title, host, `${check.name}_by_nrpe`),
+    'In Icinga 2, for the Icinga agent on the host. Put it into a zone of zones.d/:',
     '',
     ...icingaService(
       title,
