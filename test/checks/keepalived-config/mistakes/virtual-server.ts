@@ -30,7 +30,7 @@ export const virtualServerMistakes: Scenarios = {
   'delay_loop 0': warning(inVirtualServer('delay_loop 0'), 'invalid-setting', '0'),
   'delay_loop 6s': warning(inVirtualServer('delay_loop 6s'), 'misread-number', '6s'),
   'lb_algo RR': warning(edit('lb_algo wlc', 'lb_algo RR'), ['unknown-scheduler', 'no-scheduler'], 'RR'),
-  'lb_kind dr': critical(edit('lb_kind DR', 'lb_kind dr'), ['unknown-forwarding', 'no-forwarding'], 'dr'),
+  'lb_kind dr': critical(edit('lb_kind DR', 'lb_kind dr'), ['unknown-forwarding'], 'dr'),
   'protocol tcpip': critical(
     edit('protocol TCP', 'protocol tcpip'),
     ['unknown-protocol', 'no-protocol'],

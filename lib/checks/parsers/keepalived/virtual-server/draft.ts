@@ -92,6 +92,8 @@ export interface VirtualServerDraft extends TimingDraft {
   /** The bits of IPVS's three scheduler flags. */
   readonly flags: Set<1 | 2 | 3>
   method?: Method | undefined
+  /** True if a line names a method that keepalived does not know. That line has its own diagnostic. */
+  hasUnknownMethod?: true
   tunnel?: Tunnel
   persistence?: Written<number>
   /** How many bits of the client's address count. */

@@ -105,7 +105,7 @@ function finishPersistence(draft: VirtualServerDraft): number | undefined {
 /** Returns the method for servers that do not set one. The default is NAT. */
 function finishMethod(draft: VirtualServerDraft, servers: readonly RealServerDraft[]): Method {
   const { method, sorry, owner, mark, report } = draft
-  if (method !== undefined) return method
+  if (method !== undefined || draft.hasUnknownMethod) return method ?? 'NAT'
   if ([...servers, ...(sorry === undefined ? [] : [sorry])].some(server => server.method === undefined)) {
     const text = `${owner} has no forwarding method: keepalived uses NAT`
     report('no-forwarding', mark, text, 'Write: lb_kind NAT, or the method that you need')

@@ -6,7 +6,7 @@ import { beginsComment, reportForeignComment } from '../syntax/foreign-comment.t
 import type { Statement, Word } from '../tree.ts'
 import { inBlock } from '../value.ts'
 import { readUnsigned } from '../values/numbers.ts'
-import type { ServerDraft } from './draft.ts'
+import type { ServerDraft, VirtualServerDraft } from './draft.ts'
 
 const methods: readonly Method[] = ['NAT', 'DR', 'TUN']
 
@@ -23,7 +23,7 @@ export function tunnelOf(server: Forwarding, outer: Forwarding): { readonly tunn
 
 /** Stores a forwarding method in a draft. Returns false if keepalived does not know it. */
 export function takeMethod(
-  draft: BlockDraft & Forwarding,
+  draft: BlockDraft & Forwarding & Pick<VirtualServerDraft, 'hasUnknownMethod'>,
   { keyword, words: [, word, ...options] }: Statement,
 ): boolean {
   if (word === undefined) return false
@@ -35,6 +35,7 @@ export function takeMethod(
       : 'Write NAT, DR or TUN'
     const text = `${keyword} ${quote(word.text)} is unknown: keepalived uses ${draft.method ?? 'NAT'}${inBlock(draft)}`
     draft.report('unknown-forwarding', word.mark, text, hint)
+    draft.hasUnknownMethod = true
     return false
   }
   draft.method = method
