@@ -34,7 +34,7 @@ export function judgeLoad(
     ...joinAlike(
       problems,
       ({ rule, state, about }) => `${rule} ${state} ${about?.realServers === undefined}`,
-      number => `${number} more`,
+      number => count(number, 'similar case'),
     ),
     ...judgeUnknown(table, load, options),
   ]
