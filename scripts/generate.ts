@@ -14,6 +14,7 @@ import { renderCheckPage } from './generate/check-pages/check-page.ts'
 import { renderClassicCluster, renderExampleCluster } from './generate/example-cluster.ts'
 import { addUuids, makeBasket, renderBasket } from './generate/icinga-director/basket.ts'
 import { renderKeepalivedPage } from './generate/keepalived-page.ts'
+import { renderMetricsPage } from './generate/metrics-page.ts'
 import { renderNrpeCommands } from './generate/nrpe-commands.ts'
 import { renderPeersPage } from './generate/peers-page.ts'
 import { renderPermissionsPage } from './generate/permissions-page.ts'
@@ -31,7 +32,10 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)))
 /** All generated files, by their path in the repository. */
 export async function generateFiles(): Promise<Map<string, string>> {
   const { renderSurface } = await import('../test/releases/surface.ts')
-  return (await generateFromTables()).set('docs/dev/public-surface.txt', await renderSurface())
+  const surface: string = await renderSurface()
+  return (await generateFromTables())
+    .set('docs/dev/public-surface.txt', surface)
+    .set('docs/reference/metrics.md', mark('lib/cluster/report/metrics/', renderMetricsPage(surface)))
 }
 
 /** All but the public surface, which takes seconds, because it runs the commands. */

@@ -1,4 +1,5 @@
 import { copyFileSync, mkdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Host } from '../support/hosts/host.ts'
 import { need } from '../support/need.ts'
@@ -9,8 +10,9 @@ import { clusterExamples } from './readme.ts'
 
 /** Does what the README asks for: a built checkout, the package on each other host, and logins without a password. */
 async function prepare({ monitor, directors, realServers }: LvsCluster): Promise<void> {
-  mkdirSync(monitor.path('/home/admin/dist'))
-  copyFileSync(new URL('../../dist/lvs-checks', import.meta.url), monitor.path('/home/admin/dist/lvs-checks'))
+  const dist: string = join(monitor.path('/home/admin'), 'dist')
+  mkdirSync(dist)
+  copyFileSync(new URL('../../dist/lvs-checks', import.meta.url), join(dist, 'lvs-checks'))
   await monitor.shell('apt-get install -y libatomic1', stepSeconds)
   // The real servers are known by name, but keepalived.conf has their addresses.
   await monitor.shell('echo StrictHostKeyChecking accept-new >>/etc/ssh/ssh_config')

@@ -47,7 +47,10 @@ test('a quick pattern is not called slow while it waits for a processor', () => 
     keepBusy(delays.pop() ?? 0)
     return 'hello'
   }
-  expect(matchWithin(/hel+o/, { length: 5, toString: read }, 400)).toEqual({ ok: true, value: true })
+  expect(matchWithin(/hel+o/, { length: 5, toString: read } as string, 400)).toEqual({
+    ok: true,
+    value: true,
+  })
 })
 
 test('text that looks like code is text', () => {
