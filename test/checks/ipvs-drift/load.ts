@@ -110,7 +110,7 @@ export const load: Scenarios = {
     ...withProc(web, busy, '--server-connections-warning', '30'),
     state: 'WARNING',
     rules: ['connection-count'],
-    names: ['and 1 more'],
+    names: ['and 1 similar case'],
   },
   'a virtual server has too many UDP flows': {
     ...withProc(
