@@ -1,6 +1,6 @@
 import { type FactSource, factSources } from '../../lib/checks/core/permissions.ts'
 
-/** docs/reference/permissions.md: groups and sudo, and the sources that some hosts close. */
+/** docs/reference/permissions.md: groups and sudo, and the sources that may need a permission. */
 export function renderPermissionsPage(): string {
   // The pages of the cluster tool explain its site file.
   const all = Object.values<FactSource>(factSources).filter(source => source !== factSources['site file'])
@@ -48,7 +48,7 @@ export function renderPermissionsPage(): string {
     '',
     'Instead of groups and sudo, [the privileged helper](../security.md#the-privileged-helper) can read all sources for the checks. `lvs-checks permissions` without a call prints a script that starts it, and installs missing programs such as arping.',
     '',
-    '## What some hosts close',
+    '## Sources that may need a permission',
     '',
     '| source | without it, the checks do not see | who may read it |',
     '|---|---|---|',

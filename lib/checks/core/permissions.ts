@@ -4,7 +4,7 @@ export interface FactSource {
   readonly what: string
   /** Whether every user may usually read it. A test reads it as nobody. */
   readonly everybody: boolean
-  /** What the checks do not see without it. Only for sources that some hosts close. */
+  /** What the checks do not see without it. Only for sources that may need a permission. */
   readonly why?: string
   /** Who may read the source on a host that closes it. */
   readonly who?: string

@@ -112,14 +112,14 @@ export const directorOptions = {
       main: true,
     }),
     'errors-critical': single(range('', '10'), {
-      help: 'CRITICAL if it is outside this range. Default: CRITICAL if an error means an outage.',
+      help: 'CRITICAL if the number of errors is outside this range. Default: if an error means an outage.',
     }),
     'transitions-warning': single(range('', '4'), {
       help: 'WARNING if the number of role changes of an instance is outside this range. Default: 4.',
       main: true,
     }),
     'transitions-critical': single(range('', '20'), {
-      help: 'CRITICAL if it is outside this range.',
+      help: 'CRITICAL if the number of role changes is outside this range.',
     }),
     'conntrack-warning': single(percentRange(`${conntrackLimits.warning}`), {
       help: 'WARNING if the connection tracking table is fuller than this, in percent. Default: 80.',

@@ -54,7 +54,7 @@ export const serviceOptions = {
   }),
   ...configOptionsFor(
     'Behind the VIP',
-    "Do the same for all real servers of the VIP in this keepalived.conf, or in a copy of the director's file.",
+    "Also ask each real server of the VIP in this keepalived.conf, or in a copy of the director's file.",
   ),
   'on-directors': flag({
     help: 'The directors serve this port themselves, for example with HAProxy. The hints then name no real server.',

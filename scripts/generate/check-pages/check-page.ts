@@ -110,7 +110,7 @@ const aboutRanges: readonly string[] = table(
 )
 
 const aboutNotes: string =
-  'If a threshold can never trigger, a simple pattern matches every answer, or a filter matches nothing, the output ends with a `note:` line. A note does not change the state.'
+  'If an option has no effect, such as a threshold that can never trigger, a last line `note:` says so. It does not change the state.'
 
 function renderOtherOptions(check: Check): string[] {
   const common: string[][] = check.modes.map(mode => listCommonOptions(check, mode).map(([name]) => name))

@@ -165,7 +165,7 @@ export const examplesOfParts: readonly Example[] = [
   {
     title: 'Alarm before the certificate expires',
     about:
-      'This call is WARNING 30 days before, and CRITICAL 7 days before. With `--tcp`, the option is `-D`.',
+      'This call is WARNING with fewer than 30 days left, and CRITICAL with fewer than 7. With `--tcp`, the option is `-D`.',
     command: 'check_vip_service -I 192.0.2.10 -H www.example.com -C 30,7',
     runs: [run('monitor'), run('monitor', 'certificate', 'WARNING')],
   },

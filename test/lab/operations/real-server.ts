@@ -86,7 +86,7 @@ export const addRealServer: Operation = {
 
 export const removeRealServer: Operation = {
   title: 'Removing a real server',
-  intro: `r2 (${rips.join(' and ')}) will be removed. First its clients leave, then you stop its service, then you remove its VIPs, and last you remove it from the directors. \`what-if --stop r2\` shows at any time which step is next. Set a downtime for the services of r2, for check_ipvs_drift, and for the services of the VIPs. They report r2 as soon as its service has stopped.`,
+  intro: `r2 (${rips.join(' and ')}) will be removed. First its clients leave, then you stop its service, then you remove its VIPs, and last you remove it from the directors. \`what-if --stop r2\` shows at any time which step is next. Schedule a downtime for the host r2. With only the six checks, also schedule one for check_ipvs_drift and for the services of the VIPs: they report r2 as soon as its service has stopped.`,
   steps: [
     {
       on: ['d2'],

@@ -73,7 +73,7 @@ export const clusterOptions = {
     since: '0.5.0',
   }),
   downtimes: single(hostsInDowntime, {
-    help: 'The same for the hosts that have a downtime. The generated services use this option.',
+    help: 'Like --planned, for the hosts that have a downtime. The generated services use this option.',
     section: 'Alarms',
     since: '0.5.0',
   }),
