@@ -18,7 +18,7 @@ ExecStart=/usr/bin/env ${program} door --keep %i
 Restart=always
 RestartSec=1
 RestartPreventExitStatus=3
-# The supervisor starts the watchdog of systemd, which restarts it if it is frozen.
+# The keeper starts the watchdog of systemd, which restarts it if it is frozen.
 NotifyAccess=main
 TimeoutStopSec=10
 RuntimeDirectory=${basename(helperDirectory)}
@@ -38,7 +38,7 @@ NoNewPrivileges=yes
 RestrictNamespaces=net mnt
 SystemCallFilter=~@module @reboot @swap @raw-io @clock open_by_handle_at ptrace process_vm_writev
 SystemCallErrorNumber=EPERM
-# Only the supervisor has these. A worker has CAP_DAC_READ_SEARCH alone.
+# Only the keeper has these. A reader has CAP_DAC_READ_SEARCH alone.
 CapabilityBoundingSet=CAP_CHOWN CAP_DAC_OVERRIDE CAP_DAC_READ_SEARCH CAP_KILL CAP_SETGID CAP_SETPCAP CAP_SETUID
 CapabilityBoundingSet=CAP_NET_ADMIN CAP_NET_RAW CAP_SYS_ADMIN CAP_SYS_PTRACE CAP_SYSLOG
 
