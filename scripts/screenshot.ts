@@ -15,13 +15,13 @@ if (values.record) {
   const { playWallScene } = await import('../test/lab/wall/play.ts')
   writeWallScene(await playWallScene())
 }
-const { healthy, serverDown, repaired, failedOver } = readWallScene()
+const { healthy, serverDown } = readWallScene()
 await using browser = await startBrowser()
 const page = await browser.newPage()
 await page.setViewport({ width, height })
 await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: 'dark' }])
-await page.evaluate(setClock(failedOver.ended + 3_000))
-await page.setContent(renderRuns([healthy, serverDown, repaired], failedOver))
+await page.evaluate(setClock(serverDown.ended + 3_000))
+await page.setContent(renderRuns([healthy], serverDown))
 const pixels = await page.evaluate(`(async () => {
   const image = Object.assign(new Image(), { src: 'data:image/png;base64,${await page.screenshot({ encoding: 'base64' })}' })
   await image.decode()
