@@ -2,8 +2,10 @@ import { deflateSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { memoryLabel, readMemory } from '../../../lib/cluster/wire/alarm-state.ts'
+import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { renderText } from '../../../lib/plugin/output/render.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
+import { openSnapshot, readTexts } from '../../lab/runner/snapshot-files.ts'
 import { bySweep } from '../../support/sweep.ts'
 import { healthy, recorded, reportOf, withReports } from '../support.ts'
 import { Monitor } from './monitor.ts'
@@ -303,6 +305,39 @@ describe('redundancy', () => {
       about,
     })
     const facts = withPorts({ 80: 'refused' }, withReports(recorded('keepalived-stopped'), dead))
+    expect(new Monitor('clients').settle(facts)).toHaveLength(1)
+    expect(new Monitor('redundancy').settle(facts)).toEqual([])
+  })
+
+  test('a stopped standby belongs to the outage of a proxy that keeps the VIP', () => {
+    const saved = readTexts(new URL('../../fixtures/docs/looks.txt.zst', import.meta.url))
+    const [dead, stopped] = ['vip-stays', 'standby-stopped'].map(name =>
+      openSnapshot(saved.get(name) ?? ''),
+    ) as [Snapshot, Snapshot]
+    const isStandby = ({ host }: { host: string }) => host === 'lvs2'
+    // Without a standby, the agent on the MASTER reports its failed script with this rule.
+    const reports = dead.reports.map(report => ({
+      ...report,
+      problems: report.problems.map(problem =>
+        problem.rule === 'script-failed'
+          ? {
+              ...problem,
+              rule: 'no-takeover',
+              state: 'CRITICAL',
+              clients: 'unknown',
+              values: { ...problem.values, holder: 'this host' },
+            }
+          : problem,
+      ),
+    }))
+    const facts = {
+      ...dead,
+      reports: [
+        ...reports.filter(each => !isStandby(each)),
+        ...stopped.reports.filter(each => isStandby(each) && each.check === 'check_lvs_director'),
+      ],
+      views: [...dead.views.filter(each => !isStandby(each)), ...stopped.views.filter(isStandby)],
+    } as Snapshot
     expect(new Monitor('clients').settle(facts)).toHaveLength(1)
     expect(new Monitor('redundancy').settle(facts)).toEqual([])
   })

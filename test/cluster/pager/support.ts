@@ -34,11 +34,11 @@ const problems = {
 
 /** The healthy cluster, but with these troubles on the ports of 192.0.2.10. */
 export function withPorts(ports: Readonly<Record<number, Trouble | undefined>>, facts = healthy): Snapshot {
-  const reports = Object.entries(ports).flatMap(([port, logError]) => {
-    if (logError === undefined) return []
-    const [rule, more] = problems[logError]
+  const reports = Object.entries(ports).flatMap(([port, failure]) => {
+    if (failure === undefined) return []
+    const [rule, more] = problems[failure]
     const about = { host: '192.0.2.10', check: 'check_vip_service', port: Number(port) }
-    return reportOf(about, rule, `192.0.2.10:${port}: ${logError}`, more)
+    return reportOf(about, rule, `192.0.2.10:${port}: ${failure}`, more)
   })
   return withReports(facts, ...reports)
 }

@@ -128,13 +128,13 @@ function listRecoveryRules({ info }: Notification, { sender, incident, remaining
   ]
 }
 
-function nameOf(logError: Trouble): string {
-  if ('own' in logError) return logError.own.replace('the monitoring host ', '')
-  return 'port' in logError ? `:${logError.port}` : logError.director
+function nameOf(trouble: Trouble): string {
+  if ('own' in trouble) return trouble.own.replace('the monitoring host ', '')
+  return 'port' in trouble ? `:${trouble.port}` : trouble.director
 }
 
-function names(text: string, logError: Trouble): boolean {
-  return new RegExp(`${nameOf(logError)}\\b`).test(text)
+function names(text: string, trouble: Trouble): boolean {
+  return new RegExp(`${nameOf(trouble)}\\b`).test(text)
 }
 
 const commands: Readonly<Record<DirectorFault, RegExp>> = {
@@ -146,8 +146,8 @@ const commands: Readonly<Record<DirectorFault, RegExp>> = {
 }
 
 /** A mail must show the command for one of these. If no director serves, it is enough to fix either. */
-function listFaults(logError: Trouble, { conditions }: World): DirectorFault[] {
-  if ('fault' in logError) return [logError.fault]
+function listFaults(trouble: Trouble, { conditions }: World): DirectorFault[] {
+  if ('fault' in trouble) return [trouble.fault]
   if (isServed(conditions)) return []
   return directorFaults.filter(fault => directors.some(each => conditions.has(`${fault} on ${each}`)))
 }

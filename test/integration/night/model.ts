@@ -107,14 +107,14 @@ function countChecks({ kind, conditions }: Change, mails: readonly ExpectedMail[
   return isOver && kind === 'end' ? 1 : pace.attempts
 }
 
-function follow(question: Question, world: World, logErrors: readonly Trouble[]): Course {
+function follow(question: Question, world: World, troubles: readonly Trouble[]): Course {
   const before = world.incidents[question]
-  const lasts = (incident: Incident) => incident.some(each => contains(logErrors, each))
+  const lasts = (incident: Incident) => incident.some(each => contains(troubles, each))
   const lasting = before.filter(lasts)
   const remaining = lasting.flat()
-  const begun = logErrors.filter(each => !contains(remaining, each))
+  const begun = troubles.filter(each => !contains(remaining, each))
   const incidents = begun.length > 0 ? [...lasting, begun] : lasting
-  const [old, worst] = [findWorst(before.flat()), findWorst(logErrors)]
+  const [old, worst] = [findWorst(before.flat()), findWorst(troubles)]
   if (old && worst && old.state !== worst.state && !world.acknowledged.has(question))
     return {
       incidents,
@@ -133,14 +133,12 @@ interface Course {
   readonly mails: readonly ExpectedMail[]
 }
 
-function findWorst(logErrors: readonly Trouble[]): Trouble | undefined {
-  return ['CRITICAL', 'WARNING', 'UNKNOWN'].flatMap(state =>
-    logErrors.filter(each => each.state === state),
-  )[0]
+function findWorst(troubles: readonly Trouble[]): Trouble | undefined {
+  return ['CRITICAL', 'WARNING', 'UNKNOWN'].flatMap(state => troubles.filter(each => each.state === state))[0]
 }
 
-function contains(logErrors: readonly Trouble[], logError: Trouble): boolean {
-  return logErrors.some(each => JSON.stringify(each) === JSON.stringify(logError))
+function contains(troubles: readonly Trouble[], trouble: Trouble): boolean {
+  return troubles.some(each => JSON.stringify(each) === JSON.stringify(trouble))
 }
 
 export function isServed(conditions: ReadonlySet<Condition>): boolean {

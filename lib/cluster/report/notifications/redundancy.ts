@@ -37,9 +37,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   const ofClients = listClientAlarms(summary)
   const named = new Set<Cause>(causes.filter(({ harms }) => harms.length > 0))
   const lacksTakeover = causes.some(
-    cause =>
-      named.has(cause) &&
-      cause.alike.some(({ shows, clients }) => shows === 'tracker' && clients === 'all fail'),
+    cause => named.has(cause) && cause.alike.some(({ rule }) => rule === 'no-takeover'),
   )
   const isFelt = (fault: Fault) => {
     const { cause } = fault
