@@ -5,11 +5,16 @@ import { describe, expect, test } from 'vitest'
 import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { TimeBucket, Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
 import type { Pool, Server } from '../../lib/checks/balancers/tree.ts'
+import { failure } from '../../lib/checks/probe/outcome.ts'
+import { parts } from '../../lib/checks/registry.ts'
+import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
+import { recordSnapshot } from '../../lib/cluster/history.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { dead, makePool } from '../checks/balancers/trees.ts'
+import { makeStateDirectory, probesThatAnswer } from '../support/probes.ts'
 import { ask } from './pager/support.ts'
 import { reportOf, withReports } from './support.ts'
 
@@ -73,6 +78,28 @@ function withOwnFailure(snapshot: Snapshot, clients: 'all fail' | 'some fail', r
     reportOf(place, 'connections-failed', '192.0.2.10:80 fails', { clients, values } as never),
   )
 }
+
+test.each([
+  ['errors whose servers vary', 1, [broken, broken]],
+  ['errors, and then slow responses', 2, [well, seen(195, 0, { ms: 9_000 })]],
+])('in the history, %s make %i incidents', async (_, count, later) => {
+  const store = makeStateDirectory(new Map())
+  const nothing = probesThatAnswer(failure('missing', 'it does not exist'))
+  const minutes = [[well, broken], later, later.toReversed(), [well, well]]
+  for (const [at, servers] of minutes.entries()) {
+    const ended: number = saved.look.ended + at * 60_000
+    const snapshot = lookWith([pool('shop', servers)], { began: ended - 1_000, ended })
+    await recordSnapshot(
+      snapshot,
+      { site: '/shop.yaml', config: [], 'ssh-option': [] },
+      { ...nothing, store },
+    )
+  }
+  const probes = { ...nothing, monitoringStateDirectories: async () => [store] }
+  const program = { checks: parts, probes, colour: false, siteDirectory: '/none' }
+  const { stdout } = await runStatus(['--history', '--output', 'json'], new AbortController().signal, program)
+  expect(JSON.parse(stdout).histories[0].incidents).toHaveLength(count)
+})
 
 describe('one server that fails', () => {
   const snapshot = lookWith([pool('shop', [well, broken])])

@@ -10,7 +10,7 @@ import { belongsToEarlierIncident } from '#diagnose/earlier-incident.ts'
 import { makeCluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { listAllChanges } from '#model/group/suspects/recent-changes.ts'
-import { aboutOf, hostsOf } from '#model/problem.ts'
+import { aboutOf, hostsOf, type Problem, problemsOf } from '#model/problem.ts'
 import type { OnHosts } from '#model/settings/changes.ts'
 import { describeEdit, publishDifference, writeTime } from '#model/settings/sentences.ts'
 import { summarizeCluster } from '#report/summary.ts'
@@ -287,12 +287,20 @@ async function listOccurrences(history: SnapshotHistory, period: HistoryPeriod):
   ]
 }
 
-function toOccurrence({ cause: { rule }, alike, state, isPlanned }: Fault, sentence: string): Occurrence {
+function toOccurrence(fault: Fault, sentence: string): Occurrence {
+  const { cause, state, isPlanned } = fault
+  // The servers that real clients show to fail may vary during one outage, so its impact identifies it.
+  const impacts: Problem[] = problemsOf(fault).filter(
+    ({ rule, place }) =>
+      place === 'service' && [rule, cause.rule].every(each => hasTrait(each, 'of traffic')),
+  )
+  const alike: readonly Problem[] = impacts.length > 0 ? impacts : fault.alike
+  const { rule } = impacts[0] ?? cause
   const about = aboutAll(alike.map(aboutOf))
   const subjects = [hostsOf(alike), about.realServers ?? about.backEnds ?? [], about.trackers ?? []].map(
     each => each.toSorted(),
   )
   // The steps of a shutdown and a start are one incident.
   const kind: string = hasTrait(rule, 'absence') ? 'absence' : rule
-  return { key: JSON.stringify([kind, isPlanned, subjects]), state, isPlanned, rule, sentence }
+  return { key: JSON.stringify([kind, isPlanned, subjects]), state, isPlanned, rule: cause.rule, sentence }
 }
