@@ -47,7 +47,11 @@ function listNames(item: Item, before: Snapshot, after: Snapshot): string[] {
   const { kind, name } = item
   if (/^(?:user(?:-runtime-dir)?@|\/run\/user\/|\/var\/lib\/systemd\/linger\/)/.test(name))
     return ['linger', 'Linger']
-  if (kind === 'file') return [...listFolders(name), ...listOwners(item, before, after)]
+  if (kind === 'file')
+    return [
+      ...listFolders(name.replace(/(?<=^\/var\/tmp\/[a-z-]+-)\d+/, 'UID')),
+      ...listOwners(item, before, after),
+    ]
   if (kind === 'mount') return listFolders(name)
   return [shortenUnit(name)]
 }

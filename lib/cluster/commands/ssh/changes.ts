@@ -31,7 +31,7 @@ export function listHostChanges(opensHelper: boolean): string[] {
       : ['- No privileged helper: the agent only sees what every user sees, unless you have enabled one.']),
     `- Those of these packages that the checks miss: ${packages.join(', ')}.`,
     `  If one cannot be installed, ${missingProgramsFile} names its program.`,
-    `- A record for the undo in ${hostRecord}. The checks may keep files in /var/cache/lvs-checks and /var/tmp/lvs-checks-UID.`,
+    `- A record for the undo in ${hostRecord}. The checks may keep files in /var/cache/lvs-checks, /var/tmp/lvs-checks-UID and /var/tmp/lvs-checks-sudo-UID.`,
   ]
 }
 
