@@ -8,7 +8,7 @@ import { hasTrait } from '#rules/rule-index.ts'
 import type { RuleHandlers } from '../handlers.ts'
 import { nameService } from '../names.ts'
 import type { ClusterParts } from '../parts.ts'
-import { type Problem, shareService, withRule } from '../problem.ts'
+import { isEmptyPool, type Problem, shareService, withRule } from '../problem.ts'
 import { hasKnownReplicas } from './replicas.ts'
 
 export const databaseHandlers: RuleHandlers = {
@@ -50,7 +50,11 @@ function interpretRefusal(finding: Problem, { directors }: ClusterParts): Proble
  */
 function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
   const lost = all.find(
-    each => each.shows === 'member' && hasTrait(each.rule, 'of backend') && shareService(problem, each),
+    each =>
+      each.shows === 'member' &&
+      hasTrait(each.rule, 'of backend') &&
+      !isEmptyPool(each) &&
+      shareService(problem, each),
   )
   if (lost === undefined) return problem.actions
   const names: string = joinWords([...(lost.servers ?? [])], 3)

@@ -35,7 +35,8 @@ const headlines: readonly ConsequenceKind[] = [
     say: all => `${all[0].servers ? 'a real server' : 'another host'} answers for ${listVips(all)}`,
   },
   {
-    is: ({ shows, check }) => shows === 'pool' && check === 'check_ipvs_drift',
+    is: ({ shows, check, clients }) =>
+      shows === 'pool' && check === 'check_ipvs_drift' && clients !== 'some fail',
     say: all => `${sayOfServices(all, 'lacks', 'lack')} usable real servers on ${listHosts(all)}`,
   },
   {

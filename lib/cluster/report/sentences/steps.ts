@@ -59,7 +59,9 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
     const places: NextStep[] = listPlacesToInspect(alike, cluster, ofNat.length > 0 ? 'then' : 'next step')
     return [...ofNat, ...places, ...adviseOnProxy(cause)]
   }
-  const ofReturnPath: NextStep[] = isOneHost ? [] : adviseOnNat(cause, cluster)
+  // A server that is known to be silent has no problem with its return path.
+  const isExplained: boolean = cause.shows !== 'answers' && isSilence(cause)
+  const ofReturnPath: NextStep[] = isOneHost || isExplained ? [] : adviseOnNat(cause, cluster)
   // Its own step for the real server would lack the port, or assume direct routing.
   if (ofReturnPath.length > 0) {
     const own = {
@@ -100,9 +102,11 @@ function fitRollout(hint: Hint, { vips }: ProblemSubjects, { faults, directors, 
   if (first === undefined || !second?.isRollout) return hint
   const isSplit: boolean = faults
     .flatMap(({ cause, consequences }) => [cause, ...consequences])
-    .some(
-      ({ shows, about }) => shows === 'sole owner' && (vips?.some(vip => about.vips?.includes(vip)) ?? true),
+    // A log can also show a split brain that has ended.
+    .filter(
+      ({ shows, breaks, state }) => shows === 'sole owner' && breaks?.includes('VIP') && state !== 'UNKNOWN',
     )
+    .some(({ about }) => vips?.some(vip => about.vips?.includes(vip)) ?? true)
   const isAlone: boolean = !isOneHost && directors.filter(({ keepalived }) => keepalived.or(true)).length < 2
   if (isSplit || isAlone) return [first, ...others]
   if (first.command !== undefined) return hint
@@ -256,7 +260,9 @@ function adviseOnNat(problem: Problem, cluster: Cluster): NextStep[] {
   const [service] = services ?? []
   const servers = service?.servers.filter(({ method, isSorry }) => method === 'NAT' && !isSorry) ?? []
   const [holder] = cluster.findVip(service?.vip).holders
-  const isUnheard: boolean = shows === 'answers' || rule === 'wrong-source' || isSilence(problem)
+  // If only the port of the response is wrong, the problem names no server.
+  const isUnheard: boolean =
+    shows === 'answers' || (rule === 'wrong-source' && named !== undefined) || isSilence(problem)
   // A real server that fails a direct connection has no problem with its return path.
   if (servers.length === 0 || holder === undefined || !isUnheard || values.direct) return []
   const hosts: string[] = [...(named ?? new Set(servers.map(({ address }) => cluster.index.nameOf(address))))]
@@ -366,7 +372,8 @@ function makeSteps(places: readonly PlaceToInspect[], first: string): NextStep[]
 function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }: Cluster): Hint | undefined {
   const { host, values, actions, services = [] } = problem
   if (values.role !== 'standby' || !hasTrait(values.reason, 'no socket')) return undefined
-  if (values.unit !== undefined || actions[0]?.command !== undefined) return undefined
+  if (values.unit !== undefined || 'listensOn' in values || actions[0]?.command !== undefined)
+    return undefined
   const sysctls = settings.read(settings.of(host).sections.find(({ kind }) => kind === 'sysctl')) ?? []
   const isForbidden = (vip: string): boolean =>
     sysctls.some(({ name, value }) => name === `net.ipv${familyOf(vip)}.ip_nonlocal_bind` && value === '0')

@@ -181,9 +181,9 @@ function isSideEffect(
   const setting: string = readSetting(cut)
   const [address = ''] = context.findDirector(directors[0])?.addresses ?? []
   const isGeneral: boolean = concerns(setting, { host: address })
-  const fits: boolean = fault.alike.every(({ check, rule, shows, host, place, values }) => {
+  const fits: boolean = fault.alike.every(({ check, rule, state, shows, host, place, values }) => {
     // Another director reports that nobody answers ARP.
-    if (shows === 'holder') return cut.kind === 'link'
+    if (shows === 'holder' && state !== 'UNKNOWN') return cut.kind === 'link'
     if (place === 'VIP' || place === 'service') {
       const isSilent: boolean =
         hasTrait(rule, 'silent host') || (hasTrait(values.reason, 'no reply') && !values.isConnected)

@@ -82,10 +82,8 @@ export function findFaultPath(
   const behind = new Set(services.flatMap(service => index.serversOf(service)))
   // When one real server fails, the director that reports it is only a witness.
   const reporters = alike.filter(
-    ({ place, rule, shows }) =>
-      (place === 'director' || place === 'real server') &&
-      !hasTrait(rule, 'of traffic') &&
-      shows !== 'answers',
+    ({ place, traffic, shows }) =>
+      (place === 'director' || place === 'real server') && traffic === undefined && shows !== 'answers',
   )
   const failing = servers.union(new Set(reporters.flatMap(({ host, peer }) => [host, peer ?? host])))
   const successors = context.directors.flatMap(({ name }) =>
