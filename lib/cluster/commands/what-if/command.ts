@@ -136,7 +136,7 @@ const examples = {
     'What does loading this file do? Afterwards: has it arrived?',
   'lvs-checks what-if --site shop.yaml --restart lvs2': 'May I restart its keepalived now?',
   'lvs-checks what-if --from snapshot.json --stop lvs1':
-    'A prediction for a snapshot that lvs-checks status --save has written.',
+    'A prediction for a snapshot from lvs-checks status --save FILE.',
   'lvs-checks what-if --files-only lvs1=a.conf lvs2=b.conf': 'Without any host, for CI and Ansible.',
 }
 

@@ -62,7 +62,7 @@ export const whatIfOptions = {
   ...directorsOptions,
   from: {
     ...statusOptions.from,
-    help: 'Contact no host, but predict for a snapshot that lvs-checks status --save has written.',
+    help: 'Contact no host, but predict for a snapshot from lvs-checks status --save FILE.',
   },
   at: {
     ...statusOptions.at,
