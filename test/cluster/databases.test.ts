@@ -12,6 +12,7 @@ import { optionsOfLeader } from '../../lib/cluster/site/plan/director-calls.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { readCall } from '../../lib/plugin/run/call.ts'
 import { examine } from '../../lib/plugin/run/run.ts'
+import { pairRecordings } from '../lab/runner/recorded.ts'
 import { modelOf } from './description/support.ts'
 import {
   type Director,
@@ -24,7 +25,7 @@ import {
   tracking,
   vip,
 } from './lvs-failover/cluster.ts'
-import { reportOf } from './support.ts'
+import { reportOf, withReports } from './support.ts'
 
 async function gather(directors: readonly Director[], site = ''): Promise<Cluster> {
   const call = readCall(check, ['--site', siteFile, '-t', '600'])
@@ -142,4 +143,20 @@ describe('directors that are their own only real servers', () => {
     const named = { vips: [], ports: [], method: 'DR' } as const
     expect(targetsOfModel(modelOf(config(2)), new Set(['192.0.2.2']), named).unshared).toEqual([vip])
   })
+})
+
+test('an empty pool on the standby does not change the hint for a read-only database', () => {
+  const actions = [{ kind: 'fix', text: 'Promote a server' }] as const
+  const asked = { host: '192.0.2.10', check: 'check_vip_service', port: 80 }
+  const report = reportOf(asked, 'read-only', 'read-only', {
+    about: { services: ['TCP 192.0.2.10:80'] },
+    actions,
+  })
+  const { problems } = makeCluster(
+    withReports(pairRecordings.open('standby-not-allowed-by-back-ends'), report),
+  )
+  expect(problems).toMatchObject([
+    { rule: 'read-only', actions },
+    { rule: 'no-back-end', host: 'd2' },
+  ])
 })

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { check as drift } from '../../lib/checks/ipvs-drift/check.ts'
 import { summarize } from '../../lib/cluster/agent/summarize.ts'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { summarizeConsequences } from '../../lib/cluster/report/sentences/consequences.ts'
 import type { RuleId } from '../../lib/cluster/rules/findings.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
@@ -124,6 +126,7 @@ describe('a UDP service', () => {
   const asked = { host: '192.0.2.10', check: 'check_vip_service', port: 53 }
   const overUdp = (report: Report): Report => ({ ...report, protocol: 'UDP' })
   const site: Change = text => text.replace('{ check: none }', '{ check: dns }')
+  const nat: Change = text => text.replace(/DR(?=\s+protocol UDP)/, 'NAT')
   const about = { realServers: ['192.0.2.22'] }
   const failing = (rule: string, reason: RuleId): Report =>
     overUdp(reportOf(asked, rule, 'it fails', { about, clients: 'some fail', values: { reason } }))
@@ -139,7 +142,6 @@ describe('a UDP service', () => {
     const actions = [{ kind: 'fix', text: 'Let the service listen on the VIP' }] as const
     const report = reportOf(asked, 'wrong-source', 'it fails', { about, clients: 'some fail', actions })
     const facts = withReports(healthy, overUdp(report), other)
-    const nat: Change = text => text.replace(/DR(?=\s+protocol UDP)/, 'NAT')
     const [direct, translated] = [same, nat].map(config => {
       const { causes, explain } = diagnose(configure(facts, { config, site }))
       return explain(causes.find(({ cause }) => cause.rule === 'wrong-source') ?? expect.fail())
@@ -152,6 +154,21 @@ describe('a UDP service', () => {
     ])
   })
 
+  test.each<[string, string, Partial<SentProblem>]>([
+    [
+      'a direct request times out',
+      'realserver-failed',
+      { state: 'WARNING', about, values: { reason: 'no-answer' } },
+    ],
+    ['only the port of the response is wrong', 'wrong-source', {}],
+  ])('with NAT, the return path is not blamed if %s', (_, rule, more) => {
+    const actions = [{ kind: 'fix', text: 'Correct the service' }] as const
+    const report = overUdp(reportOf(asked, rule, 'it fails', { ...more, actions }))
+    const text = read(configure(withReports(healthy, report), { config: nat, site }))
+    expect(text).not.toMatch(/gateway|SNAT/)
+    expect(text).toContain('Correct the service')
+  })
+
   test('silence after a datagram that needs no answer does not count as a running service', () => {
     const sentenceWith = (value: number | undefined): string => {
       const metrics = [{ label: 'time', value, unit: 's' } as const]
@@ -162,4 +179,14 @@ describe('a UDP service', () => {
     expect(sentenceWith(undefined)).toMatch(new RegExp(`${running}.*Nothing confirms 192.0.2.10:53/udp`))
     expect(sentenceWith(0.01)).not.toMatch(new RegExp(`${running}|53/udp`))
   })
+})
+
+test('a service that refuses only some clients is not said to lack usable real servers', () => {
+  const refused = reportOf({ host: 'd1', check: 'check_ipvs_drift' }, 'clients-refused', 'some are refused', {
+    about: { services: ['TCP 192.0.2.10:80'] },
+  })
+  const cluster = makeCluster(withReports(healthy, refused))
+  expect(summarizeConsequences(cluster.problems, cluster).map(({ text }) => text)).toEqual([
+    expect.stringContaining('some are refused'),
+  ])
 })

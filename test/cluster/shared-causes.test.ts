@@ -11,6 +11,7 @@ import { openSnapshot, readTexts } from '../lab/runner/snapshot-files.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
 import { editJournals } from './settings/journals.ts'
+import { reportOf, withReports } from './support.ts'
 
 const texts = readTexts(new URL('../fixtures/saved-looks/shared-causes.txt.zst', import.meta.url))
 const open = (name: string): Snapshot => openSnapshot(texts.get(name) ?? '')
@@ -90,6 +91,19 @@ describe('pools that fail together', () => {
     const changed: Snapshot = editJournals(snapshot, () => [change])
     expect(ask(changed, '--about', 'clients').mail).not.toContain('changed')
     expect(listKinds(changed)).toEqual(listKinds(snapshot))
+  })
+
+  it('do not count a network fault of the monitoring host among their causes after a link change', () => {
+    const snapshot: Snapshot = open('filter')
+    const times = { from: snapshot.began - 30_000, until: Math.floor(snapshot.ended) }
+    const link = { kind: 'link', section: 'link', name: 'state', before: 'up', after: 'down' } as const
+    const changed: Snapshot = editJournals(snapshot, () => [{ ...times, ...link, within: ['eth1'] }])
+    const ping = reportOf({ host: '192.0.2.10', check: 'check_vip_ping' }, 'own-network', 'no route', {
+      state: 'UNKNOWN',
+    })
+    const { faults } = makeCluster(withReports(changed, ping))
+    expect(faults[0]?.shared?.cut?.kind).toBe('link')
+    expect(faults[0]?.alike.map(({ rule }) => rule)).not.toContain('own-network')
   })
 
   it('do not include a pool that has been down for an hour', () => {

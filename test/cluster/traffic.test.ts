@@ -12,6 +12,7 @@ import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
 import { recordSnapshot } from '../../lib/cluster/history.ts'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { dead, makePool } from '../checks/balancers/trees.ts'
 import { makeStateDirectory, probesThatAnswer } from '../support/probes.ts'
@@ -127,6 +128,16 @@ describe('one server that fails', () => {
 
   test('is the same fault if the test request has met it', () => {
     expect(show(withOwnFailure(snapshot, 'some fail', 'status'))).toBe(show(snapshot))
+  })
+
+  test('is not explained by a warning that names it, although it is a stray server', () => {
+    const stray = lookWith([pool('shop', [well, { ...broken, isStray: true }])])
+    const lint = reportOf({ host: 'd1', check: 'check_keepalived_config' }, 'unknown-keyword', 'a typo', {
+      state: 'WARNING',
+      about: { backEnds: ['shop2'] },
+    })
+    const { faults } = makeCluster(withReports(stray, lint))
+    expect(faults.map(({ cause }) => cause.rule)).toEqual(['server-outlier', 'unknown-keyword'])
   })
 
   test('does not hide that nobody gets a connection', () => {

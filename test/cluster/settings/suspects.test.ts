@@ -4,7 +4,7 @@ import { packChanges, type SettingChange } from '../../../lib/cluster/wire/setti
 import { readSnapshot } from '../../lab/runner/recorded.ts'
 import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { explainAll } from '../diagnose.ts'
-import { show } from '../support.ts'
+import { reportOf, show, withReports } from '../support.ts'
 
 const faults = {
   'silence of the clients': ['dr/output-mark', 'lvs1'],
@@ -109,3 +109,16 @@ test.each<[keyof typeof faults, number, boolean, string]>([
     )
   },
 )
+
+test('a lowered nf_conntrack_max is the leading suspect if that director drops connections', () => {
+  const name = 'net.netfilter.nf_conntrack_max'
+  const snapshot = addJournal('usual traffic', 0, [
+    { kind: 'sysctl', name, before: '262144', after: '65536' },
+  ])
+  const drops = reportOf({ host: 'lvs1', check: 'check_lvs_director' }, 'conntrack-drops', 'drops', {
+    state: 'WARNING',
+  })
+  const [first] = explainAll(withReports(snapshot, drops))
+  expect(first?.lines).toContainEqual(expect.stringMatching(/^changed .*nf_conntrack_max/))
+  expect(first?.steps[0]).toMatchObject({ label: 'first step on lvs1', isUndo: true })
+})
