@@ -65,6 +65,13 @@ export const differences: readonly Difference[] = [
   },
   {
     by: 'keepalived',
+    pattern: /: no forwarding method set, /,
+    given: /^unknown-forwarding: /m,
+    reason:
+      'If the forwarding method is unknown, keepalived also reports that none is set. The check only reports the cause.',
+  },
+  {
+    by: 'keepalived',
     pattern: /: Invalid smtp server /,
     reason: 'keepalived looks up host names. The check does not.',
   },

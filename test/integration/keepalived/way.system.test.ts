@@ -193,14 +193,14 @@ need('nagios4', 'binaries')('a worker of Nagios that is busy', () => {
     // The pause is the subject: the worker does not read for half a second.
     const plugin: string = folder.write(
       'plugin',
-      `#!/bin/sh\nkill -STOP $PPID\n(sleep 0.5; kill -CONT $PPID) >/dev/null 2>&1 &\nexec ${builtChecks}/lvs-checks docs alarms\n`,
+      `#!/bin/sh\nkill -STOP $PPID\n(sleep 0.5; kill -CONT $PPID) >/dev/null 2>&1 &\nexec ${builtChecks}/lvs-checks docs guide\n`,
     )
     chmodSync(plugin, 0o755)
     const objects = `define command {\n command_name long\n command_line ${plugin}\n}
 define host {\n host_name one\n max_check_attempts 1\n contact_groups admins\n}
 define service {\n host_name one\n service_description long\n check_command long\n max_check_attempts 1\n check_interval 0\n}\n`
     await using nagios = await startNagios({ files: { 'own.cfg': objects } })
-    const { stdout } = await runBinary('lvs-checks', ['docs', 'alarms'])
+    const { stdout } = await runBinary('lvs-checks', ['docs', 'guide'])
     expect(stdout.length).toBeGreaterThan(8_200)
     const { more, perfdata } = await nagios.force('one', 'long')
     expect(more + perfdata).toContain(stdout.trimEnd().slice(-20))

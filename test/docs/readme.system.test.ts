@@ -6,6 +6,7 @@ import { runProgram } from '../support/binary.ts'
 import { makeDirectory } from '../support/temporary.ts'
 import { localCommands } from './readme.ts'
 
+// `objects` resolves the names of the directors, so this file needs a network namespace.
 // readme.slow.test.ts plays the commands that need a cluster.
 
 const isNpm = (command: string): boolean => command.startsWith('npm ')
