@@ -122,7 +122,9 @@ async function gatherTexts(root: BareHost): Promise<string> {
   const others = globSync(['docs/rules/*.md', 'test/**/wording.txt'], { cwd: project }).map(file =>
     readFileSync(join(project, file), 'utf8').replace(/\[[^\]]*\]\([^)]*\)/g, ''),
   )
-  return [installed.replace(/\\f[BIRP]|\\&|\\%/g, '').replaceAll('\\-', '-'), ...others].join('\n')
+  const plain: string = installed.replace(/\\f[BIRP]|\\&|\\%/g, '').replaceAll('\\-', '-')
+  // The source of a man page may break a line between an option and its value.
+  return [plain.replace(/(?<= --[a-z-]+)\n(?=[A-Z]+\b)/g, ' '), ...others].join('\n')
 }
 
 /** A command ends at the first word of the sentence around it. */
@@ -145,6 +147,8 @@ function findCommands(text: string): string[] {
     })
     // The first line of --help has a name and a version.
     .filter(each => !/ \d+\.\d+\.\d+$/.test(each))
+    // Other commands read FILE as a site file, so this one must not write it.
+    .map(each => each.replace('--save FILE', '--save snapshot.json'))
     .map(each => each.replace(/\b[A-Z]+\b/g, word => placeholders[word] ?? word))
   return [...new Set(found)]
 }

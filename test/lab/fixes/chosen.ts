@@ -76,6 +76,10 @@ export const unreached: readonly Unreached[] = [
     kinds: ['lvs-checks permissions', 'setcap', 'setfacl'],
     why: 'they grant rights to the checks, and no scenario prints them as a fix',
   },
+  {
+    kinds: ['lvs-checks status'],
+    why: '--confirm-repair ends an alarm, and repairs nothing that clients use',
+  },
   { kinds: ['apt-get'], why: 'the lab has no network' },
   { kinds: ['ethtool -s'], why: 'a virtual link has no speed to set' },
   { kinds: ['ip neigh flush'], why: 'in stale-neighbour, the run of the check already corrects the entry' },
