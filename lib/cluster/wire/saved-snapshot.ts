@@ -66,12 +66,16 @@ function adapt(schema: z.core.$ZodType): z.ZodType {
   const own = schema as z.ZodType
   if (own instanceof z.ZodCatch) return adapt(own.def.innerType)
   if (own instanceof z.ZodOptional) return adapt(own.def.innerType).optional()
-  if (own instanceof z.ZodArray) return list(adapt(own.element), 10 * Number(own._zod.bag.maximum ?? 20_000))
+  if (own instanceof z.ZodArray) return list(adapt(own.element), 10 * findMaxItems(own))
   if (own instanceof z.ZodUnion) return own.clone({ ...own.def, options: own.options.map(adapt) })
   if (own instanceof z.ZodRecord) return own.clone({ ...own.def, valueType: adapt(own.valueType) })
   if (!(own instanceof z.ZodObject)) return wider.get(own) ?? own
   const shape = Object.fromEntries(Object.entries(own.shape).map(([key, each]) => [key, adapt(each)]))
   return own.clone({ ...own.def, shape })
+}
+
+function findMaxItems(array: z.ZodArray): number {
+  return z.toJSONSchema(array.clone({ ...array.def, element: z.unknown() })).maxItems ?? 20_000
 }
 
 const savedSnapshotSchema = (adapt(snapshotSchema) as z.ZodType<Snapshot>).superRefine(
