@@ -4,25 +4,11 @@ import { execFile } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
-import { Semaphore } from '../lib/checks/probe/semaphore.ts'
 import { packPages, pagesAsset, readPages } from '../lib/cluster/commands/explain/pages.ts'
 import { registry } from '../lib/cluster/registry.ts'
-import { alignCaches, padCache } from './build/align-caches.ts'
-import {
-  bundleAgent,
-  bundleCheck,
-  bundleForward,
-  bundleLazyParts,
-  bundleProgram,
-  bundleQuick,
-  bundleSeaMain,
-  bundleSupervisor,
-  quickScripts,
-  root,
-} from './build/bundle.ts'
-import type { SourceRange } from './build/compile-ranges.ts'
+import { bundleScripts, bundleSeaMain, root } from './build/bundle.ts'
+import { type Caches, makeCaches } from './build/code-caches.ts'
 import { emptyDictionaries } from './build/empty-dictionaries.ts'
-import { findScript } from './build/find-script.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
   type Architecture,
@@ -36,7 +22,6 @@ import {
 import { isCurrent, makeWorkDirectory, program, publish, writeStamp } from './build/output.ts'
 import type { PackOptions } from './build/pack.ts'
 import { hashSources } from './build/sources.ts'
-import { listCaches } from './build/warm-calls.ts'
 import { readOptions } from './options.ts'
 
 const help = `npm run build [-- OPTIONS]
@@ -45,25 +30,18 @@ Makes dist/lvs-checks, a link to it for each check, and dist/SHA256SUMS. Does no
 
   --separate        make a file for each check instead of a link
   --arch x64|arm64  build for this processor; files for another machine go to dist/ARCH
+  --release         fail unless all code caches are complete; without it, the build only warns
   --quiet           print at most one line
   --help            print this text
 `
 
 const run = promisify(execFile)
-const script = (name: string) => join(root, 'scripts/build', name)
 
 interface Options {
   readonly separate: boolean
   readonly arch: Architecture
+  readonly release: boolean
   readonly quiet: boolean
-}
-
-interface Parts {
-  /** The program, each check, and the parts that are loaded on demand, by name. */
-  readonly scripts: ReadonlyMap<string, string>
-  /** The code caches of a script contain all functions in these parts of it. */
-  readonly ranges: Readonly<Record<string, readonly SourceRange[]>>
-  readonly seaMain: string
 }
 
 process.exitCode = await main()
@@ -80,10 +58,10 @@ async function main(): Promise<number> {
 }
 
 function chooseOptions(): Options {
-  const { values } = readOptions(help, { separate: 'flag', quiet: 'flag', arch: 'string' })
+  const { values } = readOptions(help, { separate: 'flag', release: 'flag', quiet: 'flag', arch: 'string' })
   const chosen = architectures.find(architecture => architecture === (values.arch ?? process.arch))
   if (chosen === undefined) throw new BuildProblem(`--arch ${values.arch}: use x64 or arm64`)
-  return { separate: values.separate, quiet: values.quiet, arch: chosen }
+  return { separate: values.separate, release: values.release, quiet: values.quiet, arch: chosen }
 }
 
 async function build(options: Options): Promise<void> {
@@ -91,19 +69,24 @@ async function build(options: Options): Promise<void> {
   const say = (text: string) => options.quiet || process.stdout.write(`${text}\n`)
   const dist = options.arch === process.arch ? join(root, 'dist') : join(root, 'dist', options.arch)
   const names = Object.keys(registry)
-  const key = describeInput(options)
   const shown = relative(root, dist)
-  if (isCurrent(dist, key, names, options.separate)) {
+  const describe: (isComplete: boolean) => string = describeInput(options)
+  const accepted: boolean[] = options.release ? [true] : [true, false]
+  if (accepted.some(isComplete => isCurrent(dist, describe(isComplete), names, options.separate))) {
     say(`${shown}/${program} is up to date`)
     return
   }
   const node = await findNode(options.arch, say)
-  const parts = await bundleParts(names)
   const work = makeWorkDirectory(dist)
   try {
-    await pack(options, names, parts, await prepareNode(node, options.arch, work), work)
+    const prepared: string = await prepareNode(node, options.arch, work)
+    const scripts: string[] = await writeScripts(work)
+    const caches: Caches = await makeCaches(prepared, options.arch, work, options.release ? 900 : 120)
+    reportProblems(caches, options.release)
+    writeFileSync(join(work, pagesAsset), packPages(readPages()))
+    await pack(options, names, [...scripts, ...caches.assets, pagesAsset], prepared, work)
     await publish(dist, work, names, options.separate)
-    writeStamp(dist, key, names, options.separate)
+    writeStamp(dist, describe(caches.problems.length === 0), names, options.separate)
   } finally {
     rmSync(work, { recursive: true, force: true })
   }
@@ -115,28 +98,28 @@ async function build(options: Options): Promise<void> {
   )
 }
 
-async function bundleParts(names: readonly string[]): Promise<Parts> {
-  const scripts = new Map<string, string>([[program, await bundleProgram()], ...(await bundleLazyParts())])
-  for (const name of new Set(names.map(findScript))) scripts.set(name, await bundleCheck(name))
-  const agent = await bundleAgent()
-  scripts.set('agent', agent.text)
-  const forward: string = await bundleForward()
-  scripts.set('ssh-command', forward)
-  scripts.set('supervisor', await bundleSupervisor())
-  for (const [name, allowed] of Object.entries(quickScripts))
-    scripts.set(name, await bundleQuick(name, allowed))
-  const ranges: Parts['ranges'] = { agent: agent.ranges, 'ssh-command': [[0, forward.length]] }
-  return { scripts, ranges, seaMain: await bundleSeaMain() }
+/** Writes each script into the work directory, and returns the names of these assets. */
+async function writeScripts(work: string): Promise<string[]> {
+  return [...(await bundleScripts())].map(([name, text]) => {
+    writeFileSync(join(work, `script:${name}`), text)
+    return `script:${name}`
+  })
 }
 
-/** Describes everything that the result depends on. */
-function describeInput({ arch, separate }: Options): string {
-  return JSON.stringify({
-    arch,
-    separate,
-    stripped: findStrip(arch) !== undefined,
-    sources: hashSources(root),
-  })
+function reportProblems({ assets, problems }: Caches, isRelease: boolean): void {
+  if (problems.length === 0) return
+  const text: string = [
+    `the code caches are ${assets.length === 0 ? 'missing' : 'incomplete'}. Without its cache, a check needs about 1.5 times the CPU time.`,
+    ...problems,
+  ].join('\n  ')
+  if (isRelease) throw new BuildProblem(text)
+  process.stderr.write(`build: warning: ${text}\n`)
+}
+
+/** Returns a function that describes everything that the result depends on, with whether its code caches are complete. */
+function describeInput({ arch, separate }: Options): (isComplete: boolean) => string {
+  const input = { arch, separate, stripped: findStrip(arch) !== undefined, sources: hashSources(root) }
+  return isComplete => JSON.stringify({ ...input, isComplete })
 }
 
 /** Makes the copy of Node for the binary. Without its symbols Node is a fifth smaller. They only help to debug Node itself. */
@@ -154,22 +137,13 @@ async function prepareNode(node: string, arch: Architecture, work: string): Prom
 async function pack(
   options: Options,
   names: readonly string[],
-  parts: Parts,
+  keys: readonly string[],
   node: string,
   work: string,
 ): Promise<void> {
-  const assets: Record<string, string> = {}
-  const addAsset = (key: string, content: string | Buffer) => {
-    assets[key] = join(work, key)
-    writeFileSync(join(work, key), content)
-  }
+  const assets = Object.fromEntries(keys.map(key => [key, join(work, key)]))
   const main = join(work, 'sea-main.js')
-  writeFileSync(main, parts.seaMain)
-  for (const [name, text] of parts.scripts) addAsset(`script:${name}`, text)
-  addAsset(pagesAsset, packPages(readPages()))
-  // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
-  const caches = new Map(options.arch === process.arch ? await makeCaches(names, parts, work) : [])
-  for (const [key, cache] of caches) addAsset(key, cache)
+  writeFileSync(main, await bundleSeaMain())
   const home = seedPkgHome(node, options.arch)
   try {
     for (const name of options.separate ? [program, ...names] : [program]) {
@@ -181,12 +155,10 @@ async function pack(
         version: nodeVersion(),
         assets: { ...assets, ...only },
       }
-      await run(process.execPath, [script('pack.ts'), JSON.stringify(order)], {
-        env: { ...cleanEnv(), HOME: home },
+      await run(process.execPath, [join(root, 'scripts/build/pack.ts'), JSON.stringify(order)], {
+        // The machine's settings for Node must not affect the binary.
+        env: { PATH: process.env.PATH, HOME: home },
       })
-      const executable = readFileSync(order.output)
-      alignCaches(executable, [...caches.values()])
-      writeFileSync(order.output, executable)
       // Linux caches the file of pkg in huge pages, so each check would seem 28 MB larger than an installed one.
       copyFileSync(order.output, join(work, name))
       rmSync(order.output)
@@ -194,30 +166,4 @@ async function pack(
   } finally {
     rmSync(home, { recursive: true, force: true })
   }
-}
-
-/** Makes a code cache for each kind of call. Returns the names and the contents of their assets. */
-async function makeCaches(
-  names: readonly string[],
-  { ranges }: Parts,
-  work: string,
-): Promise<(readonly [string, Buffer])[]> {
-  // The calls mostly wait.
-  const turns = new Semaphore(3)
-  const made = [...listCaches([...new Set(names.map(findScript))])].map(async ([key, calls]) => {
-    const [name = ''] = key.split(' ', 1)
-    const cache = join(work, `cache:${key}`)
-    const compiled: string = JSON.stringify(ranges[name] ?? [])
-    const words = [script('warm-up.ts'), join(work, `script:${name}`), cache, compiled, ...calls]
-    // With the lowest priority on a busy machine, a call can take minutes. The checks catch SIGTERM.
-    const options = { env: cleanEnv(), timeout: 1_800_000, killSignal: 'SIGKILL' } as const
-    await turns.run(() => run(process.execPath, words, options))
-    return [`cache:${key}`, padCache(readFileSync(cache))] as const
-  })
-  return Promise.all(made)
-}
-
-/** The machine's settings for Node must not affect the binary. */
-function cleanEnv(): Record<string, string> {
-  return { PATH: process.env.PATH ?? '' }
 }

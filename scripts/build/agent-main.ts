@@ -1,7 +1,4 @@
-/**
- * The worker of the privileged helper runs on each director in each minute, or else `lvs-checks ssh-command`. This script has only their code,
- * so it starts faster than the program.
- */
+/** The agent: the worker of the privileged helper, or else `lvs-checks ssh-command`. It runs on each director in each minute. */
 
 import { delegateCommands } from '../../lib/checks/probe/programs/command.ts'
 import { guardSelf } from '../../lib/checks/probe/programs/kill-children.ts'

@@ -3,10 +3,9 @@ import { createRequire } from 'node:module'
 import { dirname, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
-import { isAgentCheck } from '../../lib/checks/core/ssh-call.ts'
-import type { SourceRange } from './compile-ranges.ts'
+import { parts } from '../../lib/checks/registry.ts'
+import { programScript } from './choose.ts'
 import { importDirectly } from './direct-imports.ts'
-import { unreachedByWarmCalls } from './warm-calls.ts'
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 
@@ -66,19 +65,15 @@ const asModule = {
   footer: { js: `return module.exports${asFunction.footer.js}` },
 } satisfies BuildOptions
 
-/** What a script has instead of a file behind import(): a gap that throws an error, or another script. */
-type Substitute = 'gap' | 'config-reader'
-
-/** @param choose gets the path of a file in the repository, and returns undefined to keep the file */
-function substituteImports(choose: (file: string) => Substitute | undefined): Plugin {
+/** Replaces each file behind import() with a gap that throws an error, except these files of the repository. */
+function omitImports(allowed: readonly string[]): Plugin {
   return {
-    name: 'substitute-imports',
+    name: 'omit-imports',
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /^[.#]|^@lvs\// }, ({ path, importer, kind }) => {
         if (kind !== 'dynamic-import') return undefined
-        const chosen: Substitute | undefined = choose(relative(root, createRequire(importer).resolve(path)))
-        if (chosen === undefined) return undefined
-        return chosen === 'gap' ? { path: chosen, namespace: 'gap' } : { path: chosen, external: true }
+        const file: string = relative(root, createRequire(importer).resolve(path))
+        return allowed.includes(file) ? undefined : { path: 'gap', namespace: 'gap' }
       })
       onLoad({ filter: /^gap$/, namespace: 'gap' }, () => ({
         contents: "import { giveUp } from './scripts/build/gap.ts'; giveUp()",
@@ -88,61 +83,25 @@ function substituteImports(choose: (file: string) => Substitute | undefined): Pl
   }
 }
 
-/** The program, with all commands and checks. */
-export function bundleProgram(): Promise<string> {
-  return bundle({ ...asFunction, entryPoints: ['plugins/lvs-checks.ts'], external: lazyLibraries })
-}
-
-/** The checks that ask from outside never use the privileged helper, and seldom read keepalived.conf. */
-const forOutsideChecks: Readonly<Record<string, Substitute>> = {
-  'lib/checks/runtime/privileged-helper/call.ts': 'gap',
-  'lib/checks/runtime/privileged-helper/result.ts': 'gap',
-  'lib/checks/parsers/keepalived/read.ts': 'config-reader',
-  'lib/checks/probe/files/config-files.ts': 'config-reader',
-  'lib/checks/probe/host/ipvs-rules.ts': 'config-reader',
-  'lib/checks/runtime/config-notes.ts': 'config-reader',
-}
-
-/** One check alone starts faster, because V8 prepares each function of a script. */
-export function bundleCheck(name: string): Promise<string> {
-  if (name === 'check_lvs_cluster')
-    return bundle({ ...asFunction, entryPoints: ['scripts/build/cluster-main.ts'], external: lazyLibraries })
-  return bundle({
-    ...asFunction,
-    entryPoints: [`plugins/${name}.ts`],
-    external: lazyLibraries,
-    plugins: isAgentCheck(name) ? [] : [substituteImports(file => forOutsideChecks[file])],
-  })
-}
-
-/** `ranges` has the places of the files in `unreachedByWarmCalls`. */
-export async function bundleAgent(): Promise<{ readonly text: string; readonly ranges: SourceRange[] }> {
-  const { text, inputs } = await bundleWithInputs({
-    ...asFunction,
-    entryPoints: ['scripts/build/agent-main.ts'],
-    external: lazyLibraries,
-    // The key of the agent does not allow it to ask other hosts.
-    plugins: [substituteImports(file => (file === 'lib/cluster/take-snapshot.ts' ? 'gap' : undefined))],
-  })
-  // The helpers of esbuild come before the first file.
-  let end: number = text.lastIndexOf(asFunction.footer.js)
-  const ranges: SourceRange[] = inputs.toReversed().flatMap(([file, bytes]): SourceRange[] => {
-    end -= bytes
-    return unreachedByWarmCalls.some(start => file.startsWith(start)) ? [[end, end + bytes]] : []
-  })
-  return { text, ranges }
-}
-
-export function bundleForward(): Promise<string> {
-  return bundle({
-    ...asFunction,
-    entryPoints: ['scripts/build/forward-main.ts'],
-    external: ['agent'],
-  })
-}
-
-export function bundleSupervisor(): Promise<string> {
-  return bundle({ ...asFunction, entryPoints: ['scripts/build/supervisor-main.ts'] })
+/** All scripts of the binary, by name. A small script starts faster, because V8 prepares each function in it. */
+export async function bundleScripts(): Promise<Map<string, string>> {
+  const entries: (readonly [name: string, file: string])[] = [
+    [programScript, 'scripts/build/program-main.ts'],
+    ['ssh-command', 'scripts/build/forward-main.ts'],
+    ['supervisor', 'scripts/build/supervisor-main.ts'],
+    ...Object.keys(parts).map(name => [name, `plugins/${name}.ts`] as const),
+  ]
+  const scripts = new Map<string, string>()
+  const external: string[] = [programScript, ...lazyLibraries]
+  for (const [name, file] of entries)
+    scripts.set(name, await bundle({ ...asFunction, entryPoints: [file], external }))
+  for (const [name, allowed] of Object.entries(quickScripts))
+    scripts.set(name, await bundleQuick(name, allowed))
+  for (const name of lazyLibraries) {
+    const stdin = { contents: `module.exports = require('${name}')`, resolveDir: root }
+    scripts.set(name, await bundle({ ...asModule, stdin, plugins: name === 'mysql2' ? [replaceParts] : [] }))
+  }
+  return scripts
 }
 
 const reading: readonly string[] = [
@@ -153,7 +112,7 @@ const reading: readonly string[] = [
 
 /**
  * Of all files behind import(), a quick script contains only these. So a new import() cannot let it write a file or ask a host.
- * quick.ts explains these scripts, and sea-main.ts chooses one.
+ * quick.ts explains these scripts, and choose.ts chooses one.
  */
 export const quickScripts = {
   'quick-result': [...reading, 'lib/cluster/relay/gather.ts'],
@@ -164,20 +123,9 @@ export function bundleQuick(name: string, allowed: readonly string[]): Promise<s
   return bundle({
     ...asFunction,
     entryPoints: [`scripts/build/${name}-main.ts`],
-    external: ['check_lvs_cluster'],
-    plugins: [substituteImports(file => (allowed.includes(file) ? undefined : 'gap'))],
+    external: [programScript],
+    plugins: [omitImports(allowed)],
   })
-}
-
-/** The bundles that sea-main.ts loads on demand, by name. */
-export async function bundleLazyParts(): Promise<Map<string, string>> {
-  const reader: string = await bundle({ ...asModule, entryPoints: ['scripts/build/config-reader-main.ts'] })
-  const bundles = new Map([['config-reader', reader]])
-  for (const name of lazyLibraries) {
-    const stdin = { contents: `module.exports = require('${name}')`, resolveDir: root }
-    bundles.set(name, await bundle({ ...asModule, stdin, plugins: name === 'mysql2' ? [replaceParts] : [] }))
-  }
-  return bundles
 }
 
 /** The first lines of the binary. */
@@ -185,23 +133,19 @@ export function bundleSeaMain(): Promise<string> {
   return bundle({ entryPoints: ['scripts/build/sea-main.ts'] })
 }
 
-async function bundle(options: BuildOptions): Promise<string> {
-  return (await bundleWithInputs(options)).text
+/** The warm-up as one file, because an emulator would need minutes to load the TypeScript. */
+export function bundleWarmUp(): Promise<string> {
+  return bundle({ entryPoints: ['scripts/build/warm-up.ts'] })
 }
 
-/** `inputs` has each file with its bytes in the text, in their order. */
-async function bundleWithInputs(
-  options: BuildOptions,
-): Promise<{ text: string; inputs: [string, number][] }> {
-  const { outputFiles, metafile } = await build({
+async function bundle(options: BuildOptions): Promise<string> {
+  const { outputFiles } = await build({
     ...shared,
     ...options,
     plugins: [...(options.plugins ?? []), importDirectly],
-    metafile: true,
     absWorkingDir: root,
   })
   const text: string = outputFiles?.[0]?.text ?? ''
   if (!/^[\x00-\x7f]+$/.test(text)) throw new Error('the bundle is empty or has characters other than ASCII')
-  const files = Object.values(metafile.outputs).flatMap(({ inputs }) => Object.entries(inputs))
-  return { text, inputs: files.map(([file, { bytesInOutput }]) => [file, bytesInOutput]) }
+  return text
 }

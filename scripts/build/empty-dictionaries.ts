@@ -8,9 +8,13 @@ export function emptyDictionaries(node: Buffer): void {
   if (header < 0) throw new Error('Node does not contain the data of ICU in the known format')
   const table: number = header + node.readUInt16LE(header)
   const locate = (field: number): number => table + node.readUInt32LE(table + 4 + 4 * field)
+  let emptied: number = 0
   for (let item = 0; item < node.readUInt32LE(table) - 1; item++) {
     const start: number = locate(2 * item)
     const name: string = node.toString('latin1', start, node.indexOf(0, start))
-    if (/\/brkitr\/\w+\.dict$/.test(name)) node.fill(0, locate(2 * item + 1), locate(2 * item + 3))
+    if (!/\/brkitr\/\w+\.dict$/.test(name)) continue
+    node.fill(0, locate(2 * item + 1), locate(2 * item + 3))
+    emptied++
   }
+  if (emptied === 0) throw new Error('the data of ICU has no dictionary with a known name')
 }

@@ -80,6 +80,22 @@ export function findStrip(arch: Architecture): string | undefined {
   return findProgram(arch === process.arch ? 'strip' : `${machines[arch]}-linux-gnu-strip`)
 }
 
+/** The words that let this machine run a program for ARCH: none for its own processor. Undefined if qemu-user or the libraries are missing. */
+export function findEmulator(arch: Architecture): string[] | undefined {
+  if (arch === process.arch) return []
+  const qemu = findProgram(`qemu-${machines[arch]}-static`) ?? findProgram(`qemu-${machines[arch]}`)
+  const prefix: string = `/usr/${machines[arch]}-linux-gnu`
+  const libraries: string[] = ['libc.so.6', 'libstdc++.so.6', 'libatomic.so.1']
+  const isComplete: boolean = libraries.every(library => existsSync(`${prefix}/lib/${library}`))
+  return qemu !== undefined && isComplete ? [qemu, '-L', prefix] : undefined
+}
+
+/** Debian's packages for `findEmulator`. */
+export function listEmulatorPackages(arch: Architecture): string[] {
+  const libraries: string[] = ['libc6', 'libstdc++6', 'libgcc-s1', 'libatomic1']
+  return ['qemu-user-static', ...libraries.map(name => `${name}-${arch === 'x64' ? 'amd64' : arch}-cross`)]
+}
+
 function verifyIntegrity(name: string, archive: string): void {
   const lock = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
     packages: Record<string, { integrity?: string } | undefined>

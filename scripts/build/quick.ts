@@ -13,6 +13,6 @@ import { hasGivenUp } from './gap.ts'
 export function runQuick(check: Check): void {
   const surroundings: CheckEnvironment = ownProcess()
   void run(check, process.argv.slice(2), new AbortableSignal(), surroundings).then(result =>
-    hasGivenUp ? require('check_lvs_cluster') : surroundings.exit?.(result),
+    hasGivenUp ? require('lvs-checks') : surroundings.exit?.(result),
   )
 }

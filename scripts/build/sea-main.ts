@@ -2,7 +2,7 @@
  * The first code in the binary. It starts the script of a check with its code cache, or else that of the program.
  * Every check runs it, so it must cost nothing. `require` is not used here, because NODE_DEBUG=module reports it.
  */
-import { findScript } from './find-script.ts'
+import { chooseCache, chooseScript, clusterChecks, isAgentCall, programScript } from './choose.ts'
 import { optimizing } from './late-optimizing.ts'
 
 const { getBuiltinModule } = process
@@ -12,30 +12,14 @@ const keys: string[] = getAssetKeys()
 
 /** The check that was called, if any. Removes its name from the arguments. */
 function takeCheck(): string | undefined {
-  const isCheck = (name = '') => name.startsWith('check_') && keys.includes(`script:${findScript(name)}`)
+  const isCheck = (name = '') =>
+    clusterChecks.includes(name) || (name.startsWith('check_') && keys.includes(`script:${name}`))
   const called: string = getBuiltinModule('node:path').basename(process.argv0)
   if (isCheck(called)) return called
   // A file that was built for one check always runs this check, whatever its name is.
   const only: string | undefined = keys.find(key => key.startsWith('only:'))
   if (only !== undefined) return only.slice('only:'.length)
   return isCheck(process.argv[2]) ? process.argv.splice(2, 1)[0] : undefined
-}
-
-/** A smaller script for the usual calls of the generated services. A wrong guess only costs time: see quick.ts. */
-function chooseQuick(): string | undefined {
-  const words: string[] = process.argv
-  if (words.includes('--alarm')) return 'quick-result'
-  const at: number = words.indexOf('--shared')
-  if (at < 0 || words[at + 1]?.endsWith(',new')) return undefined
-  return words.includes('--relay') ? 'quick-result' : 'quick-snapshot'
-}
-
-/** The forced command of ssh, and the supervisor and the worker of the privileged helper have scripts of their own. */
-function chooseCommand(): string {
-  const start: string = process.argv.slice(2, 4).join(' ')
-  if (start === 'door --keep') return 'supervisor'
-  if (start === 'door --read') return 'agent'
-  return process.argv[2] === 'ssh-command' ? 'ssh-command' : 'lvs-checks'
 }
 
 /** Icinga shows stderr before the first line of a check. Commands keep it, for their advice and their log. */
@@ -61,36 +45,27 @@ function silenceStderr(): void {
 function runScript(name: string): unknown {
   const { Script } = getBuiltinModule('node:vm')
   const asset = (key: string): Buffer => Buffer.from(getRawAsset(key) as ArrayBuffer)
-  // Some options (--tcp, --help) select another path through the check, which has its own cache.
-  const paths: string[] = process.argv.map(word => `cache:${name} ${word === '-h' ? '--help' : word}`)
-  if (name === 'agent' && getBuiltinModule('node:fs').existsSync('/proc/net/ip_vs'))
-    paths.push('cache:agent with IPVS')
-  const key: string | undefined = [...paths, `cache:${name}`].find(each => keys.includes(each))
-  const cache: Buffer | undefined = key === undefined ? undefined : asset(key)
+  const cache: string | undefined = chooseCache(name, words, keys)
   // V8 silently ignores a cache that does not match the processor or the flags.
   const script = new Script(asset(`script:${name}`).toString('latin1'), {
     filename: 'lvs-checks.js',
-    // The first byte says where the cache begins: see align-caches.ts.
-    cachedData: cache?.subarray(cache[0]),
+    cachedData: cache === undefined ? undefined : asset(cache),
   })
-  const flags: string | undefined = chooseFlags(name)
-  if (flags !== undefined) {
-    ownFlags = flags
+  if (optimizesLate(name)) {
     // Node loads this one by itself.
     getBuiltinModule('node:perf_hooks')
     setFlags = getBuiltinModule('node:v8').setFlagsFromString
-    setFlags(ownFlags)
+    setFlags(optimizing.late)
   }
   return script.runInThisContext()(load, check)
 }
 
-function chooseFlags(script: string): string | undefined {
-  if (script === 'lvs-checks' && process.argv[2] === 'status') return optimizing.ofStatus
-  return optimizing.scripts.some(each => each === script) ? optimizing.late : undefined
+function optimizesLate(script: string): boolean {
+  if (script !== programScript && script !== check) return false
+  return optimizing.checks.some(each => each === check) || isAgentCall(words)
 }
 
 const loaded = new Map<string, unknown>()
-let ownFlags = ''
 let setFlags: ((flags: string) => void) | undefined
 
 /** The `require` of the scripts. That of Node would also build an ES module for each of its modules. */
@@ -98,14 +73,15 @@ function load(name: string): unknown {
   if (!loaded.has(name)) {
     setFlags?.(optimizing.usual)
     loaded.set(name, keys.includes(`script:${name}`) ? runScript(name) : getBuiltinModule(name))
-    setFlags?.(ownFlags)
+    setFlags?.(optimizing.late)
   }
   return loaded.get(name)
 }
 
 process.removeAllListeners('warning')
 const check: string | undefined = takeCheck()
+const words: string[] = process.argv.slice(2)
 if (check !== undefined) silenceStderr()
 // Otherwise Node writes coverage files when it exits, and hangs if it cannot.
 if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
-runScript((check === 'check_lvs_cluster' ? chooseQuick() : undefined) ?? findScript(check ?? chooseCommand()))
+runScript(chooseScript(check, words))

@@ -1,149 +1,118 @@
-/** What the monitoring host asks of the agents of a director and of a real server. */
-const agentCalls: readonly string[] = [
-  [
-    "--agent -t 5 --call 'check_lvs_director --config CONFIG --config-id lvs1 --log LOG'",
-    "--call 'check_ipvs_drift --config CONFIG --config-id lvs1 --table TABLE'",
-    "--call 'check_keepalived_config --config CONFIG --config-id lvs1'",
-    "--call 'check_vip_conflict -H 127.0.0.1 -I lo'",
-    "--call 'check_vip_conflict --config warm-loopback.conf'",
-    "--with 'check_lvs_director --config CONFIG --config-id lvs1 --no-log'",
-  ].join(' '),
-  "--agent -t 5 --call 'check_lvs_realserver --vip 127.0.0.2 -p PORT'",
-  "--agent -t 5 --call 'check_lvs_realserver --local-service 127.0.0.1:PORT --config CONFIG --config-id lvs1'",
-]
-
-/** The same for a director without virtual servers. */
-const proxyDirectorCall: string = [
-  "--agent -t 5 --call 'check_lvs_director --config warm-pair.conf --log LOG --firewall'",
-  "--call 'check_keepalived_config --config warm-pair.conf'",
-  "--call 'check_vip_conflict -H 127.0.0.1 -I lo'",
-  "--call 'check_vip_conflict --config warm-pair.conf'",
-  "--with 'check_lvs_director --config warm-pair.conf --no-log'",
-].join(' ')
-
-/** Without --with, an agent also makes a diagnosis. Each director would then read that code in vain. */
-function askBySsh(call: string): string {
-  const files: string[] = ['CONFIG', 'warm-loopback.conf', 'warm-pair.conf'].map(file => `config=${file}`)
-  const allowed: string[] = [...files, 'log=LOG', 'table=TABLE', 'hostname=127.0.0.1']
-  const more: string = "--with 'check_lvs_realserver --vip 127.0.0.2 -p PORT'"
-  return `ssh-command --allow ${allowed.join(' --allow ')} < check_lvs_cluster ${call} ${more}`
+/** A call that fills a code cache during the build. */
+export interface WarmCall {
+  /**
+   * The name of a check or a command, and its arguments. The words after < come from a client of ssh.
+   * PORT is a web server, MAIL a server that greets, ECHO one for UDP, CONFIG a keepalived.conf, LOG its log,
+   * TABLE a copy of /proc/net/ip_vs, SITE a site file, and NRPE a check_nrpe that starts an agent here.
+   */
+  readonly words: string
+  /** Its output if it has done its work, on each machine with ping, ip and ss. */
+  readonly output: RegExp
 }
 
-const previous: string = '--previous HARD,0,OK,OK,OK,'
-const site: string = '--site SITE --check-nrpe NRPE -t 5'
+/** The time limit also ends computing, which the simulated clock of the warm-up cannot prevent. */
+const limit: string = '-t 900'
+const call = (words: string, output: RegExp): WarmCall => ({ words: `${words} ${limit}`, output })
+
+const director: string = '--config CONFIG --config-id lvs1'
+const realServer: string = 'check_lvs_realserver --vip 127.0.0.2 -p PORT'
+
+/** What the monitoring host asks of the agents of a director with IPVS, of one with a proxy, and of a real server. */
+const agentCalls: readonly (readonly string[])[] = [
+  [
+    `check_lvs_director ${director} --log LOG`,
+    `check_ipvs_drift ${director} --table TABLE`,
+    `check_keepalived_config ${director}`,
+    'check_vip_conflict --config warm-loopback.conf',
+  ],
+  [
+    'check_lvs_director --config warm-pair.conf --log LOG --firewall',
+    'check_keepalived_config --config warm-pair.conf',
+    'check_vip_conflict -H 127.0.0.1 -I lo',
+  ],
+  [`check_lvs_realserver --local-service 127.0.0.1:PORT ${director}`],
+]
+
+/** Without --with, an agent also makes a diagnosis. Each director would then read that code in vain. */
+function askBySsh(calls: readonly string[]): WarmCall {
+  const files: string[] = ['CONFIG', 'warm-loopback.conf', 'warm-pair.conf'].map(file => `config=${file}`)
+  const allowed: string[] = [...files, 'log=LOG', 'table=TABLE', 'hostname=127.0.0.1']
+  const asked: string = `${calls.map(each => `--call '${each}'`).join(' ')} --with '${realServer}'`
+  const reports: string[] = calls.map(each => `(?=.*"check":"${each.split(' ', 1)}")`)
+  return call(
+    `ssh-command --allow ${allowed.join(' --allow ')} < check_lvs_cluster --agent ${asked}`,
+    new RegExp(`^\\{"version"${reports.join('')}`),
+  )
+}
 
 /** The agent behind NRPE. It answers each command with everything. */
 export const warmAgent: string = [
-  '--agent -t 3',
-  ...['check_lvs_director --no-log', 'check_keepalived_config'].map(
-    call => `--call '${call} --config warm-loopback.conf'`,
-  ),
+  `--agent ${limit}`,
+  "--call 'check_lvs_director --no-log --config warm-loopback.conf'",
+  "--call 'check_keepalived_config --config warm-loopback.conf'",
   "--with 'check_lvs_director --no-log --config warm-loopback.conf'",
 ].join(' ')
 
+const previous: string = '--previous HARD,0,OK,OK,OK,'
+const site: string = '--site SITE --check-nrpe NRPE'
+const cluster: string = `check_lvs_cluster ${site}`
+const relay: string =
+  'check_lvs_cluster --relay --site SITE --on 127.0.0.1 --check-nrpe NRPE --nrpe lvs_director --call check_lvs_director'
+/** Only the agent can have reported this mistake. */
+const fromAgent: RegExp = /is the loopback interface/
+const newSnapshot: WarmCall = call(`${cluster} --about clients --shared 900,new ${previous}`, fromAgent)
+
 /**
- * The calls that fill the code caches during the build, by the name of the check, or by its name and the option
- * that selects another path through it. Larger caches take longer to read, so each contains only the code of its calls. The
- * calls ask only this machine. PORT is a web server, MAIL a server that greets, CONFIG a keepalived.conf, LOG its log,
- * TABLE a copy of /proc/net/ip_vs, SITE a site file, NRPE a check_nrpe that starts an agent here.
- * A call that begins with `CHECK: ` runs that check, in its own script. The words after < come from a client of ssh.
+ * The calls for each code cache. Its key is the name of a script, and for another mode also the option that selects it.
+ * A larger cache takes longer to read, so each has only the usual calls. They only ask this machine.
  */
-export const warmCalls: Readonly<Record<string, readonly string[]>> = {
-  check_ipvs_drift: ['--config CONFIG --config-id lvs1', '--config CONFIG --config-id lvs1 --table TABLE -v'],
-  check_keepalived_config: ['CONFIG --config-id lvs1 -v'],
-  check_lvs_cluster: agentCalls,
-  'check_lvs_cluster --site': [
-    `${site} --about clients --shared 600,new ${previous}`,
-    `${site} --about redundancy --shared 600 --generated nagios:0a1b ${previous}`,
-    '--relay --site SITE --on 127.0.0.1 --nrpe lvs_director --shared 0 -t 1',
-    `check_lvs_failover: ${site} --shared 600`,
+export const warmCalls: Readonly<Record<string, readonly WarmCall[]>> = {
+  'lvs-checks': [
+    newSnapshot,
+    call(`${cluster} --about redundancy --shared 900 --generated nagios:0a1b ${previous}`, /generated files/),
+    call(`${relay} --shared 0`, /^LVS DIRECTOR /),
+    call(`check_lvs_failover ${site} --shared 900`, /only lvs1 is known/),
+    call(`status ${site}`, /^warm is CRITICAL.*is the loopback interface/s),
   ],
+  'lvs-checks --agent': agentCalls.map(askBySsh),
   'quick-snapshot': [
-    `check_lvs_cluster: ${site} --about clients --shared 600,new`,
-    `${site} --about redundancy --shared 600,HARD,OK --generated nagios:0a1b ${previous}`,
-    `${site} --shared 600 --downtimes '0 lvs1'`,
-    `${site} --shared 600 --configuration`,
+    newSnapshot,
+    call(
+      `${cluster} --about redundancy --shared 900,HARD,OK --generated nagios:0a1b ${previous}`,
+      /generated files/,
+    ),
+    call(`${cluster} --shared 900 --downtimes '0 lvs1'`, fromAgent),
+    call(`${cluster} --shared 900 --configuration`, /lvs1 has 1 VIP/),
   ],
   'quick-result': [
-    `--alarm 2 --about clients ${previous}`,
-    '--relay --site SITE --on 127.0.0.1 --shared 600,HARD,OK --call check_lvs_director',
+    call(`check_lvs_cluster --alarm 2 --about clients ${previous}`, /No further alarm/),
+    call(`${relay} --shared 900,HARD,OK`, /^LVS DIRECTOR /),
   ],
-  check_lvs_director: ['--config CONFIG --config-id lvs1 --log LOG -v'],
-  'check_lvs_director -H': ['-H 127.0.0.1 -p PORT -t 5', '-H localhost -p PORT -t 5'],
+  check_ipvs_drift: [
+    call(`check_ipvs_drift ${director}`, /\| virtual_servers=/),
+    call(`check_ipvs_drift ${director} --table TABLE`, /is missing from the IPVS table/),
+  ],
+  check_keepalived_config: [call(`check_keepalived_config ${director}`, /has no closing brace/)],
+  check_lvs_director: [call(`check_lvs_director ${director} --log LOG`, /\| vips=3/)],
+  'check_lvs_director -H': [call('check_lvs_director -H localhost -p PORT', /answers ping/)],
   check_lvs_realserver: [
-    '--vip 127.0.0.2 -p PORT -w 100 -c 200 -v',
-    '--config CONFIG --config-id lvs1',
-    '-H 127.0.0.1 -n 1 -p PORT -t 5',
+    call(`${realServer} --method DR`, /listens on port/),
+    call(`check_lvs_realserver ${director}`, /has no real server/),
+    call('check_lvs_realserver -H 127.0.0.1 -n 1 -p PORT', /answers in/),
   ],
   // The loopback does not use ARP: nothing is sent.
-  check_vip_conflict: ['-H 127.0.0.1 -I lo --director lvs1=127.0.0.2 -v'],
-  check_vip_ping: ['-H 127.0.0.1 -p 1 -t 3'],
+  check_vip_conflict: [
+    call('check_vip_conflict -H 127.0.0.1 -I lo --director lvs1=127.0.0.2', /does not support ARP/),
+  ],
+  check_vip_ping: [call('check_vip_ping -H 127.0.0.1 -p 1', /VIP PING OK/)],
   check_vip_service: [
-    '-H 127.0.0.1 -p PORT -w 1 -c 2 -s hello -t 5',
-    '-H 127.0.0.1 -p PORT -u /missing -e 200 -t 5',
+    call('check_vip_service -H 127.0.0.1 -p PORT -w 1 -c 2 -s hello', /answers 200/),
+    call('check_vip_service -H 127.0.0.1 -p PORT -u /missing -e 200', /answers 404/),
+    call('check_vip_service --dns -H 127.0.0.1 -p ECHO -l example.com', /with no record/),
+    call('check_vip_service --udp -H 127.0.0.1 -p ECHO -s hello', /udp answers/),
   ],
   'check_vip_service --tcp': [
-    '--tcp -H 127.0.0.1 -p PORT',
-    '--tcp -H 127.0.0.1 -p MAIL -w 1 -c 2 -t 5',
-    '--tcp -H 127.0.0.1 -p MAIL -e 220 -q bye -t 5',
+    call('check_vip_service --tcp -H 127.0.0.1 -p PORT', /accepts a connection/),
+    call('check_vip_service --tcp -H 127.0.0.1 -p MAIL -w 1 -c 2 -e 220 -q bye', /answers '220/),
   ],
-  'check_vip_service --dns': ['--dns -H 127.0.0.1 -p PORT -l example.com --transport both -t 0.5'],
-  'check_vip_service --udp': ['--udp -H 127.0.0.1 -p PORT -s hello -t 0.5'],
-  'lvs-checks status': [`status ${site}`],
-  // The build has no privileged helper, so the ranges compile this script.
-  'ssh-command': ['ssh-command --help'],
-  agent: [proxyDirectorCall, ...agentCalls.slice(1)].map(askBySsh),
-  'agent with IPVS': agentCalls.map(askBySsh),
-}
-
-/** Each look at a director runs much of these files. No call of the build does, because it has no daemons, no journal and no privileged helper. */
-export const unreachedByWarmCalls: readonly string[] = [
-  'lib/checks/balancers/haproxy/',
-  'lib/checks/balancers/nginx/',
-  'lib/checks/balancers/proxy/',
-  'lib/checks/balancers/traffic/pages/',
-  'lib/checks/balancers/traffic/requests.ts',
-  'lib/checks/balancers/tree.ts',
-  'lib/checks/lvs-director/daemon/',
-  'lib/checks/lvs-director/log/judge/log.ts',
-  'lib/checks/lvs-director/roles/',
-  'lib/checks/lvs-realserver/path/gather/choose-clients.ts',
-  'lib/checks/lvs-realserver/path/gather/gather.ts',
-  'lib/checks/lvs-realserver/proxy/',
-  'lib/checks/vip-conflict/requests/',
-  'lib/cluster/agent/settings/',
-  'lib/cluster/agent/election-state.ts',
-  'lib/cluster/balancers/proxy/',
-  'lib/cluster/commands/door/',
-  'lib/checks/parsers/arp/',
-  'lib/checks/parsers/log/parse-journal.ts',
-  'lib/checks/probe/untrusted-source.ts',
-  'lib/checks/probe/host/quick-neighbour-probe.ts',
-  'lib/checks/probe/host/journal.ts',
-  'lib/checks/probe/host/keepalived',
-  'lib/checks/probe/host/saved-log-lines.ts',
-  'lib/checks/probe/host/keepalived-log.ts',
-  'lib/checks/probe/host/log-silence.ts',
-  'lib/checks/probe/net/haproxy-statistics.ts',
-]
-
-/** A cache for the help of these large scripts would make the .deb too large. Their help uses the usual cache. */
-const withoutHelp: readonly string[] = ['check_lvs_cluster', 'check_lvs_director', 'check_lvs_realserver']
-
-/** The caches of these checks: one for each, one for its help, and those above. */
-export function listCaches(names: readonly string[]): Map<string, readonly string[]> {
-  const caches = new Map<string, readonly string[]>()
-  for (const name of names) {
-    caches.set(name, warmCalls[name] ?? ['--help'])
-    if (!withoutHelp.includes(name)) caches.set(`${name} --help`, ['--help', '-h'])
-  }
-  for (const [key, calls] of Object.entries(warmCalls)) {
-    if (
-      [...names, 'lvs-checks', 'agent', 'ssh-command', 'quick-snapshot', 'quick-result'].includes(
-        key.split(' ', 1)[0] ?? '',
-      )
-    )
-      caches.set(key, calls)
-  }
-  return caches
 }

@@ -19,7 +19,7 @@ const relay: string = `--relay --site ${site} --on 127.0.0.1 --nrpe lvs_director
 const previous: string = '--previous HARD,0,OK,OK,OK,'
 
 /** It prints the name of the script to which the quick one hands over. */
-const start: string = `eval(fs.readFileSync(process.argv[1], 'latin1'))(name => name.startsWith('check_') ? console.log(name) : require(name))`
+const start: string = `eval(fs.readFileSync(process.argv[1], 'latin1'))(name => name === 'lvs-checks' ? console.log(name) : require(name))`
 
 function runQuick(name: keyof typeof quickScripts, words: string): Promise<Run> {
   return runProgram([process.execPath, '-e', start, join(folder.path, name), ...words.split(' ')], { env })
@@ -59,7 +59,7 @@ test.each([
   ['quick-result', `${cluster} --shared 600`],
   ['quick-snapshot', `${cluster} --shared 600,SOFT,WARNING`],
 ] as const)('%s prints nothing if a call needs the whole check (%#)', async (name, words) => {
-  expect((await runQuick(name, words)).stdout).toBe('check_lvs_cluster\n')
+  expect((await runQuick(name, words)).stdout).toBe('lvs-checks\n')
 })
 
 test('the binary then runs the whole check', async () => {

@@ -1,34 +1,66 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
-import { root } from '../../scripts/build/bundle.ts'
+import { Script } from 'node:vm'
+import { expect, test } from 'vitest'
+import { bundleWarmUp } from '../../scripts/build/bundle.ts'
+import { isAccepted } from '../../scripts/build/code-caches.ts'
 import { optimizing } from '../../scripts/build/late-optimizing.ts'
 import { nodeFlags } from '../../scripts/build/pack.ts'
 import { runProgram } from '../support/binary.ts'
+import { makeDirectory } from '../support/temporary.ts'
 
-/** The first call exits under a time limit, as a check does. The second call takes longer than that limit. */
-const script = `(function (require) {
-  if (process.argv[2] === 'slow') {
-    for (const end = Date.now() + 200; Date.now() < end; );
-    return process.exit(0)
-  }
-  setImmediate(() => {
-    process.exit(0)
-    try {
-      require('node:vm').runInThisContext('process._tickCallback()', { timeout: 50 })
-    } catch {}
-  })
-})`
+/** Makes the cache of check_vip_ping from a script with this body. */
+async function warmUp(body: string) {
+  using work = makeDirectory()
+  const script = work.write(
+    'script:check_vip_ping',
+    `(function (require) {
+      const finish = text => {
+        require('node:fs').writeSync(1, Buffer.from(text))
+        process.exit(0)
+      }
+      ${body}
+    })`,
+  )
+  const program = work.write('warm-up.cjs', await bundleWarmUp())
+  const { exitCode, stdout } = await runProgram([
+    process.execPath,
+    program,
+    work.path,
+    'check_vip_ping',
+    '20',
+  ])
+  expect(exitCode).toBe(0)
+  const cache = join(work.path, 'cache:check_vip_ping')
+  expect(await isAccepted([process.execPath], script, cache)).toBe(true)
+  return { problems: stdout, bytes: readFileSync(cache).length }
+}
 
-test('the time limit of one call does not stop the build', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'warm-up-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  const [file, cache] = [join(folder, 'script'), join(folder, 'cache')]
-  writeFileSync(file, script)
-  const words = [process.execPath, join(root, 'scripts/build/warm-up.ts'), file, cache, '[]', 'quick', 'slow']
-  expect(await runProgram(words)).toMatchObject({ exitCode: 0, stderr: '' })
-  expect(existsSync(cache)).toBe(true)
+test('a slow program reaches no time limit, and a long pause takes no time', async () => {
+  const { problems } = await warmUp(`
+    const limit = setTimeout(finish, 10, 'timed out')
+    require('node:child_process').execFile('sleep', ['0.3'], () => {
+      clearTimeout(limit)
+      setTimeout(finish, 3_600_000, 'VIP PING OK')
+    })`)
+  expect(problems).toBe('')
+})
+
+test('a call with another result than usual is reported, because its cache lacks the usual code', async () => {
+  const { problems } = await warmUp(`finish('VIP PING UNKNOWN - ping is not installed')`)
+  expect(problems).toMatch(/^check_vip_ping -H .*: VIP PING UNKNOWN - ping is not installed\n$/)
+})
+
+test('a cache has the functions that a call has run', async () => {
+  const body = (isCalled: number) =>
+    `function sum(x) { return ${'x * x + '.repeat(500)} 1 }; if (process.argv.length * ${isCalled}) sum(1); finish('VIP PING OK')`
+  expect((await warmUp(body(1))).bytes).toBeGreaterThan((await warmUp(body(0))).bytes + 2_000)
+})
+
+test('the build notices a cache that Node.js rejects', async () => {
+  using work = makeDirectory()
+  const cache = work.write('cache', new Script('1 + 1').createCachedData())
+  expect(await isAccepted([process.execPath], work.write('script', '1 + 1 + 1'), cache)).toBe(false)
 })
 
 test('with the flags of the binary, V8 accepts the code caches', async () => {

@@ -3,7 +3,7 @@ import { accessSync, constants, existsSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { findProgram } from '../../lib/checks/probe/programs/command.ts'
-import { findNode, hasNode } from '../../scripts/build/node-runtime.ts'
+import { findEmulator, findNode, hasNode, listEmulatorPackages } from '../../scripts/build/node-runtime.ts'
 import { buildGuest, isBuilt } from '../lab/machine/build.ts'
 import { downloadBackends, hasBackends, librariesOfBackends } from './backend-files.ts'
 import { type ExtendedRoot, hasExtendedRoot, makeExtendedRoot } from './extended-root.ts'
@@ -40,9 +40,6 @@ const packagers = ['rpmbuild', 'lintian', 'rpmlint', 'aarch64-linux-gnu-strip']
 
 /** Ubuntu lacks the keys of Debian. */
 const bootstrappers = ['mmdebstrap', 'debian-archive-keyring']
-
-/** The libraries of a program for arm64, from Debian's packages for cross-compiling. */
-const arm64Libraries = ['libc.so.6', 'libstdc++.so.6', 'libatomic.so.1']
 
 /** The only list of the packages and downloads that tests need. */
 export const requirements = {
@@ -114,14 +111,8 @@ export const requirements = {
     packages: ['monitoring-plugins-basic', 'monitoring-plugins-standard', 'liburiparser1'],
   },
   qemu: {
-    met: () =>
-      findProgram('qemu-aarch64-static') !== undefined &&
-      arm64Libraries.every(library => existsSync(`/usr/aarch64-linux-gnu/lib/${library}`)) &&
-      hasNode('arm64'),
-    packages: [
-      'qemu-user-static',
-      ...['libc6', 'libstdc++6', 'libgcc-s1', 'libatomic1'].map(library => `${library}-arm64-cross`),
-    ],
+    met: () => findEmulator('arm64') !== undefined && hasNode('arm64'),
+    packages: listEmulatorPackages('arm64'),
     download: () => findNode('arm64', () => undefined),
   },
   deb: {

@@ -13,17 +13,15 @@ export const selfCommand = isSea() ? [process.execPath] : process.argv.slice(0, 
 /**
  * The script that starts a thread in the single executable, which has no file for that.
  * It loads the code and some libraries from assets: see scripts/build/sea-main.ts.
- * Threads mostly take snapshots of clusters, so the code cache of `lvs-checks status` fits them.
  */
 const runBundle = `const { getAssetKeys, getRawAsset } = require('node:sea')
 const [keys, loaded] = [getAssetKeys(), new Map()]
 const asset = key => Buffer.from(getRawAsset(key))
-const cache = 'cache:lvs-checks status'
-const run = key => new (require('node:vm').Script)(asset(key).toString('latin1'), {
+const run = name => new (require('node:vm').Script)(asset('script:' + name).toString('latin1'), {
   filename: 'lvs-checks.js',
-  cachedData: key === 'script:lvs-checks' && keys.includes(cache) ? asset(cache).subarray(asset(cache)[0]) : undefined,
+  cachedData: keys.includes('cache:' + name) ? asset('cache:' + name) : undefined,
 }).runInThisContext()(load)
-const load = name => keys.includes('script:' + name) ? loaded.getOrInsertComputed('script:' + name, run) : require(name)
+const load = name => keys.includes('script:' + name) ? loaded.getOrInsertComputed(name, run) : require(name)
 load('lvs-checks')`
 
 /**

@@ -4,7 +4,6 @@ import { emptySite } from '../../../../lib/cluster/site/file/site.ts'
 import { agentWords, describeWords } from '../../../../lib/cluster/site/options/agent-commands.ts'
 import { checkOf, wordsOf } from '../../../../lib/cluster/site/options/call.ts'
 import { loadCall } from '../../../../lib/plugin/run/call.ts'
-import { warmCalls } from '../../../../scripts/build/warm-calls.ts'
 import { checks, pair, planOf } from '../../../support/plan.ts'
 import { probesThat } from '../../../support/probes.ts'
 import { askKey } from '../../../support/restricted-key.ts'
@@ -25,13 +24,6 @@ test('the key allows each usual call of the monitoring host, unchanged', async (
     const { check, argv } = await askKey(send(...words))
     expect([check.name, ...argv]).toEqual(words)
   }
-})
-
-test('the key allows the calls that fill its code cache, because a refused one compiles no check', async () => {
-  const calls: readonly string[] = [...(warmCalls.agent ?? []), ...(warmCalls['agent with IPVS'] ?? [])]
-  expect(calls).not.toEqual([])
-  for (const [own = '', asked = ''] of calls.map(call => call.split(' < ')))
-    await askKey(asked, ...own.split(' --allow ').slice(1))
 })
 
 test.each([
