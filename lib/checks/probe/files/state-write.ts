@@ -179,7 +179,10 @@ function setReaders(descriptor: number, group: number | undefined): void {
   })
 }
 
-/** Restricts the world-readable files that versions before 0.12.0 wrote. */
+/**
+ * Restricts the world-readable files that versions before 0.12.0 wrote. Their names end with a checksum.
+ * LVS_CHECKS_CACHE may name a directory that also has the files of other programs.
+ */
 export function restrictLegacyFiles(places: readonly StateLocation[], group: number | undefined): void {
   const close = (file: string): void => {
     const descriptor: number = openSync(
@@ -197,7 +200,8 @@ export function restrictLegacyFiles(places: readonly StateLocation[], group: num
   for (const place of places)
     attempt(() =>
       withStateLocation(place, path => {
-        for (const name of readdirSync(path)) attempt(() => close(`${path}/${name}`))
+        for (const name of readdirSync(path))
+          if (!place.isCommon || /-[\da-f]{6,8}$/.test(name)) attempt(() => close(`${path}/${name}`))
       }),
     )
 }

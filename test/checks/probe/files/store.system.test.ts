@@ -58,18 +58,22 @@ need('netns', 'nrpe')('the store', () => {
     expect(await call(host, 'nagios', `(${close}, (await store.read('b', 100)).kind)`)).toBe('denied')
   })
 
-  test('closes the files that 0.11.0 has left open, but not for the monitoring system', async () => {
+  test('closes the files that 0.11.0 has left open, but not for the monitoring system, and no other file', async () => {
     await using host = await makeBareHost()
     const [id, group] = (await host.shell('id -u nagios; id -g nagios')).trim().split('\n').map(Number)
+    const [a, stale] = ['a-a8e26bf0', 'stale-cfc0518b']
     await host.shell(`mkdir ${common}; cd ${common}; install -d -m 711 -o nagios user-${id}; printf old > /run/kept
-      for each in a stale user-${id}/b user-${id}/stale; do printf old > $each; done; chown nagios user-${id}/*; ln -s /run/kept link`)
-    const all = "await Promise.all(['a', 'b', 'stale'].map(text))"
+      for each in ${a} ${stale} foreign user-${id}/b user-${id}/${stale}; do printf old > $each; done
+      chown nagios user-${id}/*; ln -s /run/kept link-abe6f8dc`)
+    const all = `await Promise.all(['${a}', 'b', '${stale}'].map(text))`
     expect(await call(host, 'nobody', all)).toEqual(['old', 'old', 'old'])
-    await call(host, 'root', "await remember('a', 'old')")
+    await call(host, 'root', `await remember('${a}', 'old')`)
     await call(host, 'nagios', "await remember('b', 'old')", group)
     expect(await call(host, 'nobody', all)).toEqual([null, null, null])
     expect(await call(host, 'nagios', all, group)).toEqual(['old', 'old', 'old'])
-    expect(await host.shell(`find ${common} /run/kept -type f -perm /007`)).toBe('/run/kept\n')
+    expect(await host.shell(`find ${common} /run/kept -type f -perm /007`)).toBe(
+      `${common}/foreign\n/run/kept\n`,
+    )
   })
 
   test('reads the directory of 0.10.0, but nothing that a member of its group has put there', async () => {
