@@ -1,6 +1,7 @@
 /** The default setup of a pair, with serve. systemd, the monitoring system and its mails are real. */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { helperDirectory } from '../../../../lib/checks/core/privileged-helper.ts'
 import { Hosts } from '../../../../scripts/bench/footprint/hosts.ts'
 import { icinga } from '../../../../scripts/bench/footprint/icinga.ts'
 import {
@@ -10,6 +11,14 @@ import {
 } from '../../../../scripts/bench/footprint/monitoring.ts'
 import { nagios } from '../../../../scripts/bench/footprint/nagios.ts'
 import { followSetup } from '../../../../scripts/bench/footprint/setups.ts'
+import {
+  askLivestatus,
+  type MonitoringSystem as CommandReader,
+  force,
+  icinga as icingaCommands,
+  nagios as nagiosCommands,
+} from '../../../docs/monitoring-system.ts'
+import { readOrNothing } from '../../../integration/monitoring-systems/daemon.ts'
 import { useCheapKeyExchange } from '../../../support/booted-ssh.ts'
 import { type BootedHost, bootNeeds } from '../../../support/hosts/systemd.ts'
 import { need } from '../../../support/need.ts'
@@ -18,6 +27,7 @@ import { until } from '../../../support/until.ts'
 const patience: number = 300
 const site: string = '/etc/lvs-checks/shop0.yaml'
 const unit: string = 'lvs-checks@nagios'
+const helperUnit: string = 'lvs-checks-door@lvs-checks'
 const pace: string = 'notify: { clients: { check: { interval: 10, retry: 5, attempts: 3 } } }\n'
 
 /** Both systems call it as `mail -s SUBJECT RECIPIENT`. */
@@ -59,20 +69,67 @@ async function untilClients(monitor: BootedHost, system: MonitoringSystem, state
   await until(`Clients to have the state ${state}`, find, patience)
 }
 
-const killProcess: string = `kill -KILL $(systemctl show --value -p MainPID ${unit})`
-/** Meanwhile, each service that notifies becomes due. No process survives to answer for them. */
-const freezeAndKillAll: string = `systemctl kill --signal=STOP ${unit}; sleep 25; systemctl kill --signal=KILL ${unit} || true`
+/** What the test needs to control the schedule of a monitoring system. */
+interface Scheduler {
+  readonly commands: CommandReader
+  /** True if the system only runs forced checks. */
+  isPaused(monitor: BootedHost): Promise<boolean>
+}
 
-/** Kills serve while it asks the directors for Clients. */
-async function killDuringLook(monitor: BootedHost, kill: string = killProcess): Promise<void> {
-  await monitor.shell(`until pgrep --cgroup "$(systemctl show --value -p ControlGroup ${unit})" -f 'ssh .*--agent'; do sleep 0.05; done
-    ${kill}`)
+const schedulers: Readonly<Record<string, Scheduler>> = {
+  nagios: {
+    commands: nagiosCommands,
+    isPaused: async monitor =>
+      readOrNothing(monitor.path('/var/lib/nagios4/status.dat')).includes('active_service_checks_enabled=0'),
+  },
+  icinga2: {
+    commands: icingaCommands,
+    isPaused: async monitor =>
+      Number((await askLivestatus(monitor, 'status', 'execute_service_checks'))?.[0]?.[0]) === 0,
+  },
+}
+
+const killProcess: string = `kill -KILL $(systemctl show --value -p MainPID ${unit})`
+const freezeAll: string = `systemctl kill --signal=STOP ${unit}`
+
+/**
+ * Runs `kill` while serve waits for a director in a snapshot of Clients. A process of ssh does not prove that: serve keeps
+ * its sessions between snapshots, and other services take snapshots too. So only a forced check of Clients runs, and the
+ * privileged helper of a director holds its call.
+ * @param before runs while no check does
+ */
+async function killDuringSnapshot(
+  { monitor, directors: [director = expect.fail()] }: Hosts,
+  system: MonitoringSystem,
+  { kill = killProcess, before }: { kill?: string; before?: () => Promise<unknown> } = {},
+): Promise<void> {
+  const { commands, isPaused } = schedulers[system.format] ?? expect.fail()
+  const schedule = (verb: 'START' | 'STOP'): string =>
+    `printf "[$(date +%s)] ${verb}_EXECUTING_%s_CHECKS\\n" HOST SVC >${commands.commandFile}`
+  await monitor.shell(schedule('STOP'))
+  await until('the schedule to stop', async () => (await isPaused(monitor)) || undefined, patience)
+  const isIdle = async () => (await askServe(monitor)).includes(' 0 checks running, 0 waiting') || undefined
+  await until('the running checks to end', isIdle, patience)
+  await before?.()
+
+  const helper: string = (await director.shell(`systemctl show --value -p MainPID ${helperUnit}`)).trim()
+  await director.shell(`kill -STOP ${helper}`)
+  await force(monitor, commands, 'shop0-cluster!Clients')
+  // The third column is the number of callers that the helper has not accepted.
+  const findCaller = async () =>
+    (await director.shell(`ss -Hxl | awk '$5 ~ "^${helperDirectory}/" && $3 > 0'`)) || undefined
+  await until('the call of Clients', findCaller, 60)
+  const status: string = await monitor.shell(
+    `lvs-checks serve --status || true\n${kill}\n${schedule('START')}`,
+  )
+  await director.shell(`kill -CONT ${helper}`)
+  expect(status).toContain(' 1 check running')
 }
 
 need(...bootNeeds, 'debian13')('if serve is killed during a snapshot', () => {
   test.concurrent.for([
     { name: 'Nagios', system: nagios, duringAlarm: [] },
-    // Icinga gets no answer for the look. A service that already alarms has no retries.
+    // Icinga gets no answer for the snapshot. A service that already alarms has no retries.
     {
       name: 'Icinga 2.14',
       system: icinga,
@@ -92,22 +149,23 @@ need(...bootNeeds, 'debian13')('if serve is killed during a snapshot', () => {
     await expectMails(0, [])
 
     // The cluster is healthy.
-    await killDuringLook(monitor)
+    await killDuringSnapshot(hosts, system)
     await expectMails(0, [])
 
     await startServe(monitor)
-    await killDuringLook(monitor, freezeAndKillAll)
+    await killDuringSnapshot(hosts, system, { kill: freezeAll })
+    // Meanwhile, each service that notifies becomes due. No process survives to answer for them.
+    await monitor.shell(`sleep 25; systemctl kill --signal=KILL ${unit} || true`)
     await expectMails(0, [])
 
     // The outage has begun, but the monitoring system has not confirmed it.
     await startServe(monitor)
-    await web.shell('systemctl stop nginx')
-    await killDuringLook(monitor)
+    await killDuringSnapshot(hosts, system, { before: () => web.shell('systemctl stop nginx') })
     await expectMails(2, ['PROBLEM Clients CRITICAL'])
 
     // The outage already alarms.
     await startServe(monitor)
-    await killDuringLook(monitor)
+    await killDuringSnapshot(hosts, system)
     await expectMails(2, duringAlarm)
 
     await web.shell('systemctl start nginx')
