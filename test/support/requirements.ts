@@ -12,6 +12,7 @@ import { downloadHabetsArping, habetsArping } from './habets-arping.ts'
 import { hasHostRoot, makeHostRoot } from './host-root.ts'
 import { icingaDirectorRootOf } from './icinga-director-root.ts'
 import { downloadNpm, hasNpmDownloads } from './npm-downloads.ts'
+import { downloadOldGlibc, hasOldGlibc } from './old-glibc.ts'
 import { isTemplateComplete, makeTemplate } from './root-template.ts'
 import { defaultSystem, type System } from './systems.ts'
 
@@ -135,6 +136,7 @@ export const requirements = {
   icingaDirector12: extendedRoot(icingaDirectorRootOf('debian-12')),
   icingaDirector13: extendedRoot(icingaDirectorRootOf('debian-13')),
   kubernetes: { met: hasKubernetes, download: downloadKubernetes },
+  oldGlibc: { met: hasOldGlibc, download: downloadOldGlibc },
   npm: { met: hasNpmDownloads, packages: ['git'], download: downloadNpm },
   lab: {
     met: () => isBuilt() && ['gcc', 'cc', 'tcc'].some(name => findProgram(name) !== undefined),
@@ -169,6 +171,7 @@ export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> =
         'icingaDirector12',
         'icingaDirector13',
         'kubernetes',
+        'oldGlibc',
         'ldirectord',
         'gawk',
       ].includes(name),
