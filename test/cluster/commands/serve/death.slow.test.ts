@@ -108,8 +108,8 @@ async function killDuringSnapshot(
     `printf "[$(date +%s)] ${verb}_EXECUTING_%s_CHECKS\\n" HOST SVC >${commands.commandFile}`
   await monitor.shell(schedule('STOP'))
   await until('the schedule to stop', async () => (await isPaused(monitor)) || undefined, patience)
-  const isIdle = async () => (await askServe(monitor)).includes(' 0 checks running, 0 waiting') || undefined
-  await until('the running checks to end', isIdle, patience)
+  const isIdle = async () => (await askServe(monitor)).includes(' running=0 waiting=0 ') || undefined
+  await until('the running checks to end', isIdle, 60)
   await before?.()
 
   const helper: string = (await director.shell(`systemctl show --value -p MainPID ${helperUnit}`)).trim()
@@ -123,7 +123,7 @@ async function killDuringSnapshot(
     `lvs-checks serve --status || true\n${kill}\n${schedule('START')}`,
   )
   await director.shell(`kill -CONT ${helper}`)
-  expect(status).toContain(' 1 check running')
+  expect(status).toContain(' running=1 ')
 }
 
 need(...bootNeeds, 'debian13')('if serve is killed during a snapshot', () => {
