@@ -13,7 +13,8 @@ import type { LogHistory } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
-import { metricsOf } from '../../lib/plugin/result/finding.ts'
+import { metricsOf, type Span } from '../../lib/plugin/result/finding.ts'
+import type { Gap } from '../../lib/plugin/result/gap.ts'
 import type { Metric, Unit } from '../../lib/plugin/result/metric.ts'
 import type { Range } from '../../lib/plugin/result/range.ts'
 import { run } from '../../lib/plugin/run/run.ts'
@@ -67,13 +68,15 @@ const action: Required<Omit<Action, symbol>> = {
   isLasting: true,
   isRollout: true,
 }
+const span: Required<Span> = { file: 'x', line: 1, column: 1 }
+const gap: Required<Gap> = { kind: 'x', subject: 'x', reason: 'x', actions: [action] }
 const sample: Required<Omit<Finding, 'observed'>> = {
   kind: 'statement',
   state: 'WARNING',
   text: 'x',
   rule: 'slow',
   variant: 'x',
-  span: { file: 'x', line: 1, column: 1 },
+  span,
   advice: true,
   restated: true,
   about,
@@ -82,7 +85,7 @@ const sample: Required<Omit<Finding, 'observed'>> = {
   actions: [action],
   memory: 'x',
   notes: [''],
-  unchecked: [{ subject: 'x', reason: 'x', actions: [action] }],
+  unchecked: [gap],
   explanation: [''],
   details: [],
   metrics: Object.keys(units).map(unit => ({ ...metric, unit: unit as Unit })),

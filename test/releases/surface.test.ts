@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { version } from '../../lib/checks/version.ts'
+import { families } from '../../lib/cluster/report/metrics/families.ts'
 import { textsOf } from '../../lib/plugin/options/parse.ts'
 import { compareVersions, linesOf, readSurface, releases } from './fixtures.ts'
 import { tables } from './surface.ts'
@@ -40,6 +41,11 @@ describe.each(releases)('what users wrote for %s', release => {
     expect(order).toBeGreaterThanOrEqual(0)
     if (order === 0) expect(today, 'raise the version in package.json').toEqual(released)
   })
+})
+
+test('the public surface has each metric of status', () => {
+  const missing: string[] = Object.keys(families).filter(name => !today.includes(`metric status: ${name}`))
+  expect(missing, 'add a snapshot to withRareSeries in test/cluster/metrics/scenes.ts').toEqual([])
 })
 
 test('the changelog has one section for each release', () => {

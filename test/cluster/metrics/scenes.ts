@@ -83,10 +83,23 @@ export const weak: Snapshot = snapshotOf(pair, {
 
 export const expiring: Snapshot = withCertificates({ vip: 9.5, r1: 9.5, r2: 9.5 })
 
+/** Each pool is for writers. */
+function requireLeaders(facts: Snapshot): Snapshot {
+  const views = facts.views.map(view => ({
+    ...view,
+    programs: view.programs?.map(program => ({
+      ...program,
+      pools: program.pools?.map(pool => ({ ...pool, needs: 'leader' as const })),
+    })),
+  }))
+  return { ...facts, views }
+}
+
 export const withRareSeries: readonly Snapshot[] = [
   expiring,
   snapshotWithTraffic({ share: 1 }),
   snapshotWithTraffic({}, {}, 'connections'),
+  requireLeaders(snapshotWithTraffic({})),
   planned,
   unreadable,
   weak,
