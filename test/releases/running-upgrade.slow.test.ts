@@ -1,11 +1,12 @@
 /** Follows docs/upgrade.md on booted hosts that run the package of an earlier release. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { bootNeeds } from '../support/hosts/systemd.ts'
+import { helperWorkerStateDirectory } from '../../lib/checks/core/privileged-helper.ts'
+import { type BootedHost, bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { until } from '../support/until.ts'
 import { keepStyleSheet, startClients } from './running/clients.ts'
-import { makeReleasePackage } from './running/package.ts'
+import { makeReleasePackage, type Release } from './running/package.ts'
 import { expectMail, expectQuiet, upgradeDirectors, upgradeMonitor } from './running/steps.ts'
 import { site, systems, vip, WatchedPair } from './running/watched-pair.ts'
 
@@ -82,9 +83,29 @@ async function emptyJournal({ master }: WatchedPair): Promise<void> {
   await master.shell('journalctl --rotate; sleep 2; journalctl --vacuum-time=1s; systemctl reload keepalived')
 }
 
+/** The files in which the agent of the master keeps the visitors of HAProxy. `filter` has further tests for find. */
+async function listVisitorFiles({ master }: WatchedPair, filter: string = ''): Promise<string[]> {
+  return (
+    (await master.shell(`find ${helperWorkerStateDirectory} -name 'visitors-*' ${filter}`)).match(/.+/g) ?? []
+  )
+}
+
+/** Stops keepalived on the master, and starts it again. Meanwhile only Clients runs, so nothing notifies. */
+async function playFailover(pair: WatchedPair): Promise<void> {
+  const moveVip = async (verb: string, to: BootedHost): Promise<void> => {
+    await pair.master.shell(`systemctl ${verb} keepalived`)
+    const findVip = async () => (await to.shell(`ip -o address show to ${vip}`)) || undefined
+    await until(`the VIP on ${to.name}`, findVip, 60)
+    // The first run may begin too soon after the move to prove anything.
+    for (let run = 0; run < 2; run++) await pair.checkService('Clients')
+  }
+  await moveVip('stop', pair.standby)
+  await moveVip('start', pair.master)
+}
+
 const timeout: number = 1_800_000
 
-need(...bootNeeds, 'debian13')('the upgrade of a running 0.12.0', () => {
+function defineAlarmTests(release: Release): void {
   test.concurrent.for([
     ['Nagios', 'monitoring host', upgradeWithObjects, upgradeDirectors],
     ['Icinga 2', 'directors', upgradeDirectors, upgradeWithObjects],
@@ -93,7 +114,7 @@ need(...bootNeeds, 'debian13')('the upgrade of a running 0.12.0', () => {
     { timeout },
     async ([name, , first, second]) => {
       await using pair = new WatchedPair(systems[name])
-      await pair.setUp(await makeReleasePackage('0.12.0'))
+      await pair.setUp(await makeReleasePackage(release))
       await startClients(pair)
       await pair.expectGreen()
       const services: string[] = await pair.listServices()
@@ -106,17 +127,21 @@ need(...bootNeeds, 'debian13')('the upgrade of a running 0.12.0', () => {
       await emptyJournal(pair)
       const { incidents, changes = [] } = await readHistory(pair)
       expect(JSON.stringify(changes)).toContain('arp_ignore')
+      const visitors: string[] = await listVisitorFiles(pair)
+      expect(visitors.length > 0).toBe(release !== '0.12.0')
 
       for (const step of [first, second, openDoors]) {
         await step(pair, 'Clients')
         expect(await pair.ask('status'), step.name).toMatch(/is CRITICAL: .*in the last .*404/)
       }
+      await pair.master.shell('touch /run/upgraded')
       await keepStyleSheet(pair, true)
       await waitForClients(pair, false)
       await expectMail(pair, /^.*RECOVERY.*Clients/)
       await expectQuiet(pair, 'the repair')
 
       expect(await pair.listServices()).toEqual(expect.arrayContaining(services))
+      expect(await listVisitorFiles(pair, '-newer /run/upgraded')).toEqual(expect.arrayContaining(visitors))
       expect(await readHistory(pair)).toMatchObject({
         incidents: incidents.map(({ start, state }) => ({ start, state })),
         changes,
@@ -125,7 +150,31 @@ need(...bootNeeds, 'debian13')('the upgrade of a running 0.12.0', () => {
       expect(await pair.ask(`status --at ${outage?.start}`)).toMatch(/is CRITICAL: .*arp_ignore/s)
     },
   )
+}
+
+need(...bootNeeds, 'debian13')('the upgrade of a running 0.13.0', () => {
+  defineAlarmTests('0.13.0')
+
+  // The failover only counts while the checksums of the settings are the same, whichever versions send and compute them.
+  test.concurrent.for([
+    ['monitoring host', upgradeWithObjects, upgradeDirectors],
+    ['directors', upgradeDirectors, upgradeWithObjects],
+  ] as const)('keeps a tested failover: %s first', { timeout }, async ([, first, second]) => {
+    await using pair = new WatchedPair(systems.Nagios)
+    await pair.setUp(await makeReleasePackage('0.13.0'))
+    await pair.expectGreen()
+    await playFailover(pair)
+    const predict = (): Promise<string> => pair.ask(`what-if --stop ${pair.master.name}`)
+    const proof: string = `because: ${pair.standby.name} served all 3 services`
+    expect(await predict()).toContain(proof)
+    for (const step of [first, second, openDoors]) {
+      await step(pair)
+      expect(await predict(), step.name).toContain(proof)
+    }
+  })
 })
+
+need(...bootNeeds, 'debian13')('the upgrade of a running 0.12.0', () => defineAlarmTests('0.12.0'))
 
 need(...bootNeeds, 'debian13')('the upgrade of a running 0.11.0', () => {
   test.concurrent.for([

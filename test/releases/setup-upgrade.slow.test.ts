@@ -7,11 +7,10 @@ import { type BootedHost, bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { until } from '../support/until.ts'
 import { listChanges, takeInventory } from './running/inventory.ts'
-import { makeReleasePackage } from './running/package.ts'
+import { makeReleasePackage, type Release } from './running/package.ts'
 import { checkDuring, expectMail, expectQuiet, upgradeDirectors, upgradeMonitor } from './running/steps.ts'
 import { packageFile, systems, vip, WatchedPair } from './running/watched-pair.ts'
 
-const release = '0.12.0'
 const door: string = 'lvs-checks-door@lvs-checks'
 /** A copy of the key that the release has made. */
 const oldKey: string = '/run/old-key'
@@ -19,7 +18,7 @@ const oldKey: string = '/run/old-key'
 type Inventories = ReadonlyMap<BootedHost, ReadonlySet<string>>
 
 /** Returns what the hosts had before. */
-async function setUpRelease(pair: WatchedPair): Promise<Inventories> {
+async function setUpRelease(pair: WatchedPair, release: Release): Promise<Inventories> {
   await pair.prepareSetup(await makeReleasePackage(release))
   const before = new Map<BootedHost, ReadonlySet<string>>()
   for (const host of [pair.monitor, ...pair.directors]) before.set(host, await takeInventory(host))
@@ -79,14 +78,14 @@ async function expectUndone(pair: WatchedPair, before: Inventories): Promise<voi
   expect(pair.takeMails()).toEqual([])
 }
 
-need(...bootNeeds, 'debian13')(`hosts that ${release} has set up`, () => {
+function defineTests(release: Release): void {
   const timeout: number = 1_800_000
 
   test.concurrent('send no mail for the upgrade, a second setup, a new key and the undo', {
     timeout,
   }, async () => {
     await using pair = new WatchedPair(systems['Icinga 2'])
-    const before: Inventories = await setUpRelease(pair)
+    const before: Inventories = await setUpRelease(pair, release)
     await upgradeMonitor(pair)
     await upgradeDirectors(pair)
     await expectUpgraded(pair)
@@ -109,7 +108,7 @@ need(...bootNeeds, 'debian13')(`hosts that ${release} has set up`, () => {
     timeout,
   }, async () => {
     await using pair = new WatchedPair(systems.Nagios)
-    const before: Inventories = await setUpRelease(pair)
+    const before: Inventories = await setUpRelease(pair, release)
     await blockStandby(pair)
     await upgradeDirectors(pair, 'Redundancy')
     await upgradeMonitor(pair, 'Redundancy')
@@ -117,4 +116,7 @@ need(...bootNeeds, 'debian13')(`hosts that ${release} has set up`, () => {
     await expectUpgraded(pair)
     await expectUndone(pair, before)
   })
-})
+}
+
+for (const release of ['0.12.0', '0.13.0'] as const)
+  need(...bootNeeds, 'debian13')(`hosts that ${release} has set up`, () => defineTests(release))

@@ -4,7 +4,9 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { root } from '../../../scripts/build/bundle.ts'
 
-const commits = { '0.11.0': 'aeb2916e', '0.12.0': 'aaa410be' } as const
+const commits = { '0.11.0': 'aeb2916e', '0.12.0': 'aaa410be', '0.13.0': '0ee1efb7' } as const
+
+export type Release = keyof typeof commits
 
 /** It uses today's libraries. Node.js runs no TypeScript below node_modules, so the source needs another folder. */
 const build: string = `[ ! -d done ] || exit 0
@@ -16,7 +18,7 @@ export SOURCE_DATE_EPOCH=$(git -C "$PROJECT" log -1 --format=%ct "$COMMIT")
 mv new done`
 
 /** Returns the path of the .deb of a release. The first call builds it from git. */
-export async function makeReleasePackage(release: keyof typeof commits): Promise<string> {
+export async function makeReleasePackage(release: Release): Promise<string> {
   const commit: string = commits[release]
   const cache: string = join(root, 'node_modules/.cache/release-package', commit)
   mkdirSync(cache, { recursive: true })
