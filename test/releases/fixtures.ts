@@ -8,6 +8,12 @@ export const fixtures = join(import.meta.dirname, '../fixtures/releases')
 export const clusters = ['shop', 'mail'] as const
 export const siteOf = (name: string): string => join(fixtures, 'site-1', `${name}.yaml`)
 
+/** The words for `lvs-checks` that write the files of the six checks for the directors of the cluster shop. */
+export function listClassicWords(format: 'nagios' | 'icinga2', directory: string): string[] {
+  const copies: string[] = ['lvs1.conf', 'lvs2.conf'].map(name => join(fixtures, 'site-1', name))
+  return ['objects', format, '--classic', ...copies, '--monitoring', '192.0.2.100', '-o', directory]
+}
+
 /** The versions, oldest first. */
 export const releases: readonly string[] = readdirSync(fixtures)
   .filter(name => /^\d/.test(name))

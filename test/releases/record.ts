@@ -17,7 +17,7 @@ import { stayOffline } from '../support/offline.ts'
 import { writeAnswers } from './answers.ts'
 import { recordCorpus } from './corpus/record.ts'
 import { recordEvents } from './events/record.ts'
-import { clusters, fixtures, siteOf } from './fixtures.ts'
+import { clusters, fixtures, listClassicWords, siteOf } from './fixtures.ts'
 import { recordHosts } from './hosts/record.ts'
 import { recordStored } from './stored/record.ts'
 
@@ -25,6 +25,7 @@ const root = join(import.meta.dirname, '../..')
 const folder = join(fixtures, version)
 /** The generated files contain the path of the site file, which must not show the folder of this checkout. */
 const sites = '/tmp/lvs-checks-sites'
+const env = { ...process.env, LVS_CHECKS_CACHE: join(sites, 'cache') }
 
 readOptions('npm run record -- release', {})
 stayOffline()
@@ -47,14 +48,20 @@ try {
       execFileSync(
         join(root, 'dist/lvs-checks'),
         ['objects', format, '--offline', '--site', site, '-o', join(folder, format)],
-        { env: { ...process.env, LVS_CHECKS_CACHE: join(sites, 'cache') } },
+        { env },
       )
     }
+  }
+  for (const format of ['nagios', 'icinga2'] as const) {
+    const directory: string = join(folder, 'classic', format)
+    mkdirSync(directory, { recursive: true })
+    execFileSync(join(root, 'dist/lvs-checks'), listClassicWords(format, directory), { env })
   }
 } finally {
   rmSync(sites, { recursive: true })
 }
 copyFileSync(join(root, 'docs/dev/public-surface.txt'), join(folder, 'public-surface.txt'))
+copyFileSync(join(root, 'nagios-cfg/icinga-director/basket-1.11.json'), join(folder, 'basket.json'))
 mkdirSync(join(folder, 'answers'))
 for (const [name, text] of writeAnswers()) writeFileSync(join(folder, 'answers', `${name}.json`), text)
 // The hosts of recordStored have no systemd.

@@ -10,7 +10,16 @@ import { runBinary } from '../support/binary.ts'
 import { checks, pair, siteOf as parseSite, planOf, sourceOf } from '../support/plan.ts'
 import { takeSample } from '../support/sweep.ts'
 import { makeDirectory } from '../support/temporary.ts'
-import { clusters, compareVersions, fixtures, readFiles, releases, siteOf } from './fixtures.ts'
+import {
+  clusters,
+  compareVersions,
+  fixtures,
+  listClassicWords,
+  listReleasesSince,
+  readFiles,
+  releases,
+  siteOf,
+} from './fixtures.ts'
 import { generate } from './generate.ts'
 import { listNames } from './object-names.ts'
 
@@ -48,6 +57,38 @@ describe.each(takeSample(releases, 6))('the files of %s', release => {
     expect(listNames(format, readFiles(old.folder)).filter(name => !kept.has(name))).toEqual([])
   })
 })
+
+describe.each(listReleasesSince('0.14.0'))('the files of %s for the six checks', release => {
+  test.each(['nagios', 'icinga2'] as const)('%s: --classic replaces each of them', async format => {
+    using old = makeDirectory()
+    using empty = makeDirectory()
+    cpSync(join(fixtures, release, 'classic', format), old.path, { recursive: true })
+    const texts: Record<string, string>[] = []
+    for (const { path } of [old, empty]) {
+      expect(await runBinary('lvs-checks', listClassicWords(format, path))).toMatchObject({ exitCode: 0 })
+      texts.push(Object.fromEntries(readFiles(path).map(file => [file.path, file.text])))
+    }
+    expect(texts[0]).toEqual(texts[1])
+  })
+
+  test('the basket for Icinga Director keeps each object, and the UUID of each data field', () => {
+    const [before, today] = [
+      join(fixtures, release, 'basket.json'),
+      join(import.meta.dirname, '../../nagios-cfg/icinga-director/basket-1.11.json'),
+    ].map(listBasketObjects)
+    expect(before?.filter(name => !today?.includes(name))).toEqual([])
+  })
+})
+
+/** The key of a data field is only a number within one basket. */
+function listBasketObjects(path: string): string[] {
+  const basket: Record<string, Record<string, { varname?: string; uuid?: string }>> = JSON.parse(
+    readFileSync(path, 'utf8'),
+  )
+  return Object.entries(basket).flatMap(([type, objects]) =>
+    Object.entries(objects).map(([key, { varname = key, uuid = '' }]) => `${type} ${varname} ${uuid}`),
+  )
+}
 
 describe.each([
   [

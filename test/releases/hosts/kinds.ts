@@ -43,6 +43,7 @@ const kinds: Readonly<Record<string, RegExp>> = {
   'start of the setup': /-monitoring\/\w+\.json$/,
   'time of the reload': /-monitoring\/\w+\.reload$/,
   'copy of the site file': /-monitoring\/\w+\.site$/,
+  'hosts that an undo has finished': /-monitoring\/\w+\.undone$/,
   'enabled unit of serve': /-monitoring\/serve$/,
   'decision about serve': /-monitoring\/serve-settled$/,
   'own CA': /-monitoring\/authority$/,

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { missingProgramsFile } from '../../../lib/checks/core/missing-programs.ts'
 import { helperSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/privileged-helper.ts'
 import { systemDirectory } from '../../../lib/checks/probe/files/state-directory.ts'
+import { recordDirectory } from '../../../lib/cluster/commands/setup/record.ts'
 import { setupDirectory } from '../../../lib/cluster/site/file/ssh-login.ts'
 import { backendDirectory } from '../../support/backend-files.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
@@ -17,7 +18,7 @@ import { allowedOption, ownUnit } from './scene.ts'
 
 const ofMonitor: readonly string[] = [
   '/etc/lvs-checks',
-  '/var/lib/lvs-checks-monitoring',
+  recordDirectory,
   setupDirectory,
   '/usr/lib/systemd/system/lvs-checks*',
 ]
@@ -57,6 +58,9 @@ export async function recordSetup(folder: string): Promise<void> {
 
   await interruptReplacement(pair)
   await copyFiles(monitor, [site, setupDirectory], join(folder, 'replacing-monitor'))
+  // The standby still refuses ssh, so only the master loses its agent.
+  await pair.runSetup('--undo', 3)
+  await copyFiles(monitor, [site, setupDirectory, recordDirectory], join(folder, 'undoing-monitor'))
   hidePrivateKeys(folder)
 }
 

@@ -5,6 +5,7 @@ import { fixtures, listReleasesSince } from '../fixtures.ts'
 export type HostName =
   | 'monitor'
   | 'replacing-monitor'
+  | 'undoing-monitor'
   | 'director'
   | 'standby'
   | 'ipvs-monitor'

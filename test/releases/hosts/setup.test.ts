@@ -4,14 +4,17 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { readAllowed } from '../../../lib/checks/runtime/privileged-helper/settings.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
+import type { NamedDirector } from '../../../lib/cluster/commands/setup/directors.ts'
 import { locateRecords, readSetupRecord, sharedRecords } from '../../../lib/cluster/commands/setup/record.ts'
 import { planServeUndo } from '../../../lib/cluster/commands/setup/serve.ts'
 import type { SetupSession } from '../../../lib/cluster/commands/setup/session.ts'
 import { planSiteUndo } from '../../../lib/cluster/commands/setup/site.ts'
+import { planSetupUndo } from '../../../lib/cluster/commands/setup/undo.ts'
 import { planReplacement } from '../../../lib/cluster/commands/ssh/plan-replacement.ts'
 import { planUndo } from '../../../lib/cluster/commands/ssh/plan-undo.ts'
 import { listSetupKeys } from '../../../lib/cluster/site/file/setup-keys.ts'
 import { setupKey } from '../../../lib/cluster/site/file/ssh-login.ts'
+import { makeManualDeadline } from '../../support/deadline.ts'
 import { askKey } from '../../support/restricted-key.ts'
 import { listReleasesSince } from '../fixtures.ts'
 import { allowedOption, locateHosts, releasesWithHosts } from './scene.ts'
@@ -98,4 +101,23 @@ describe.each(listReleasesSince('0.13.0'))('after %s has begun to replace the ke
       holders: [{ address: 'shop0-lvs2' }],
     })
   })
+})
+
+test.each(listReleasesSince('0.14.0'))('an undo that %s has begun skips the finished host', async release => {
+  host.root = locateHosts(release, 'undoing-monitor')
+  const directors = ['shop0-lvs1', 'shop0-lvs2'].map(
+    name => ({ login: { host: name }, machine: { name }, aliases: [name] }) as unknown as NamedDirector,
+  )
+  const context = { probes: realProbes, deadline: makeManualDeadline() }
+  const ask = (_: unknown, work: (given: typeof context) => unknown): unknown => work(context)
+  const undoing = { ...session, program: context, ask } as unknown as SetupSession
+  const { steps } = await planSetupUndo(
+    undoing,
+    {} as never,
+    { path: site, cluster, site: undefined },
+    directors,
+  )
+  expect(steps.flatMap(({ title }) => /^Remove the agent from ([\w-]+)/.exec(title)?.[1] ?? [])).toEqual([
+    'shop0-lvs2',
+  ])
 })

@@ -9,6 +9,7 @@ import { followRequests } from '../../../lib/checks/balancers/traffic/requests.t
 import { sumBuckets, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { loadVisits } from '../../../lib/checks/balancers/traffic/visitors/visits.ts'
 import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
+import { findLatePackets } from '../../../lib/checks/lvs-director/path/gather/late-packets.ts'
 import { parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { findRises } from '../../../lib/checks/probe/host/counter-history.ts'
@@ -250,6 +251,23 @@ describe.each(listReleasesSince('0.13.0'))('an agent of %s', release => {
       isExcused: true,
     })
   })
+})
+
+test.each(listReleasesSince('0.14.0'))('an agent of %s knows the VIPs that it has had', async release => {
+  const { probes, deadline, parse } = openHost(release, 'director')
+  let { dropped } = parse('late-packets-')
+  const readFile: Probes['readFile'] = async (path, ...limits) => {
+    if (!path.endsWith('/snmp')) return probes.readFile(path, ...limits)
+    dropped += 1_000
+    return success(Buffer.from(`Ip: InAddrErrors\nIp: ${dropped}\n`))
+  }
+  // Without a log, only the stored file shows the failover.
+  const request = {
+    expected: { instances: [{ name: 'VI_SHOP', vips: [{ address: '192.0.2.200' }] }] },
+    vips: [],
+  }
+  const late = await findLatePackets(request as never, [], { ...probes, readFile }, deadline)
+  expect(late?.vips).toEqual(['192.0.2.200'])
 })
 
 describe.each(releasesWithHosts)('the store of a monitoring host of %s', release => {

@@ -93,11 +93,12 @@ export class WatchedPair extends Hosts {
       systemctl restart ${this.system.unit}`)
   }
 
-  /** Returns the output of `lvs-checks setup`. It must succeed. */
-  runSetup(options: string = ''): Promise<string> {
+  /** Returns the output of `lvs-checks setup`. It must end with this exit code. */
+  runSetup(options: string = '', exitCode: number = 0): Promise<string> {
     const names: string = this.directors.map(({ name }) => name).join(' ')
     return this.monitor.shell(
-      `lvs-checks setup ${names} --cluster ${cluster} --yes ${options} </dev/null 2>&1`,
+      `code=0; lvs-checks setup ${names} --cluster ${cluster} --yes ${options} </dev/null 2>&1 || code=$?
+      test $code = ${exitCode}`,
       900,
     )
   }
