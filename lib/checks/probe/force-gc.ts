@@ -40,9 +40,14 @@ export function collectGarbage(): void {
   collect()
 }
 
+/** Returns the collector of V8. It resets the flag, because V8 would reject each later code cache, also that of a new thread. */
 function exposeCollector(): NodeJS.GCFunction {
-  process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc')
-  return process.getBuiltinModule('node:vm').runInNewContext('gc')
+  const { setFlagsFromString } = process.getBuiltinModule('node:v8')
+  setFlagsFromString('--expose-gc')
+  const { gc } = process.getBuiltinModule('node:vm').runInNewContext('this')
+  setFlagsFromString('--no-expose-gc')
+  // All threads share the flag, so another one may just have reset it.
+  return gc ?? exposeCollector()
 }
 
 /** Frees a buffer that a socket has read. Buffers that had to wait would otherwise stay until a full collection. */

@@ -1,7 +1,15 @@
 import { setImmediate as nextLoop } from 'node:timers/promises'
+import { cachedDataVersionTag } from 'node:v8'
 import { expect, test, vi } from 'vitest'
-import { countGarbage } from '../../../lib/checks/probe/force-gc.ts'
+import { collectGarbage, countGarbage } from '../../../lib/checks/probe/force-gc.ts'
 import { collectInThread } from '../../../lib/cluster/commands/serve/garbage.ts'
+
+const tagAtStart: number = cachedDataVersionTag()
+
+test('V8 still accepts code caches after a collection', () => {
+  collectGarbage()
+  expect(cachedDataVersionTag()).toBe(tagAtStart)
+})
 
 test('after many bytes, the collector runs at once', async () => {
   const garbage = new WeakRef({})
