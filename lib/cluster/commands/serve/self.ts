@@ -28,11 +28,11 @@ load('lvs-checks')`
  * The number of calls after which V8 optimizes a function.
  * Most code of a snapshot runs a few times a minute, so compiling it would never pay off.
  * A busy process reaches the higher count within seconds.
- * V8 accepts a code cache only with the usual count, so that count applies for a while after a thread starts.
+ * V8 accepts a code cache only with the usual count, so that count applies until the newest thread has sent a message.
+ * It must not apply longer: a function keeps the count of its first calls.
  */
 const callsBeforeOptimizing = { usual: 400, late: 10_000 } as const
-const loadingMs: number = 10_000
-let loading: NodeJS.Timeout | undefined
+let newest: Worker | undefined
 
 function optimizeAfter(calls: number): void {
   setFlagsFromString(`--invocation-count-for-maglev=${calls}`)
@@ -43,9 +43,13 @@ export const startThread: StartThread = options => {
   // These flags of the executable would override the limits of the thread, and give it 48 MB for young objects.
   setFlagsFromString('--min-semi-space-size=0 --max-semi-space-size=0')
   optimizeAfter(callsBeforeOptimizing.usual)
-  clearTimeout(loading)
-  loading = setTimeout(optimizeAfter, loadingMs, callsBeforeOptimizing.late).unref()
-  return new Worker(selfCommand[1] ?? runBundle, { ...options, eval: isSea(), argv: ['serve', '--thread'] })
+  const worker = new Worker(selfCommand[1] ?? runBundle, {
+    ...options,
+    eval: isSea(),
+    argv: ['serve', '--thread'],
+  })
+  newest = worker
+  return worker.once('message', () => worker === newest && optimizeAfter(callsBeforeOptimizing.late))
 }
 
 /**
