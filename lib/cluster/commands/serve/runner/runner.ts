@@ -41,28 +41,21 @@ class StallDetector {
 
   /** Returns the result of the work, and whether the process has stalled meanwhile. */
   async watch<T>(work: () => Promise<T>): Promise<readonly [T, boolean]> {
-    if (this.#timer === undefined) this.#start()
+    if (this.#watched++ === 0) {
+      this.#lastBeat = performance.now()
+      // No unref(): Node would wake the process for such a timer even after clearInterval().
+      this.#timer = setInterval(() => this.#beat(), beatMs)
+    }
     // A standstill that has just ended does not count for work that begins now.
     const began: number = this.#beat()
-    this.#watched++
     try {
       const result: T = await work()
       // After a standstill, the timers of the checks may fire before ours.
       this.#beat()
       return [result, this.#lastEnd > began]
     } finally {
-      this.#watched--
+      if (--this.#watched === 0) clearInterval(this.#timer)
     }
-  }
-
-  #start(): void {
-    this.#lastBeat = performance.now()
-    this.#timer = setInterval(() => {
-      this.#beat()
-      if (this.#watched > 0) return
-      clearInterval(this.#timer)
-      this.#timer = undefined
-    }, beatMs).unref()
   }
 
   #beat(): number {
