@@ -20,7 +20,7 @@ test('each ratio is judged with and without the cost of the idle hosts', () => {
     '| this version | 60 / 60 | 2,200 / 1,100 | 50 / 25 (30 / 15) | 170 (160) | 36 / 30 (6 / 0) | 80 (60) |',
   )
   expect(page).toContain('| this version, director: logins a minute | 1 | 1.00 met | 1.00 met |')
-  expect(page).toContain('| this version, director: CPU time | 1.25 | 1.11 met | 1.20 met |')
+  expect(page).toContain('| this version, director: CPU time | 1 | 1.11 **missed** | 1.20 **missed** |')
   expect(page).toContain('| this version, monitoring host: CPU time | 1.25 | 0.81 met | 0.80 met |')
   expect(page).not.toMatch(/Icinga|clusters/)
 })

@@ -93,9 +93,17 @@ const measures: readonly Measure[] = [lines, directorCpu, monitorCpu]
 /** The cost of the first is divided by that of the second. */
 type Rivals = readonly [Variant, Variant]
 
-const againstPlugins: readonly (readonly [Measure, limit: number])[] = [
+/** The maximum ratio of a measure. */
+type Target = readonly [Measure, limit: number]
+
+const againstPlugins: readonly Target[] = [
   [directorCpu, 1.8],
   [monitorCpu, 1],
+]
+
+const releaseTargets: readonly Target[] = [
+  [directorCpu, 1],
+  [monitorCpu, 1.25],
 ]
 
 const againstRelease: readonly Rivals[] = [
@@ -132,7 +140,7 @@ function listTargets(alone: Window, loaded: Window): string[][] {
     ),
     ...againstRelease.flatMap(rivals => [
       ...countLogins(alone, rivals[0]),
-      ...[directorCpu, monitorCpu].flatMap(measure => compare(alone, rivals, measure, 1.25)),
+      ...releaseTargets.flatMap(([measure, limit]) => compare(alone, rivals, measure, limit)),
     ]),
     ...countLogins(loaded, 'clusters'),
     ...measures.flatMap(measure => compare(loaded, ['clusters', 'two-clusters'], measure, noise)),
