@@ -1,7 +1,7 @@
-import type { Rules } from '#core/rule.ts'
+import { inferredOutage, minorRisk, type Rules } from '#core/rule.ts'
 
 /** The common fields of rules for a table that differs from the file. These symptoms explain no other problem. */
-const ofLoadedFile = { state: 'WARNING', basis: 'risk', shows: 'loaded file', breaks: [] } as const
+const ofLoadedFile = { ...minorRisk, shows: 'loaded file' } as const
 
 /** The common fields of rules for a difference that only a manual change with ipvsadm causes. */
 const setByHand = (what: string) => ({ setByHand: what, blames: ['ipvs'] }) as const
@@ -14,16 +14,13 @@ export const differenceRules = {
     when: 'a virtual server is in the IPVS table but not configured',
   },
   'real-server-stray': {
-    state: 'WARNING',
-    basis: 'risk',
-    shows: 'loaded file',
+    ...ofLoadedFile,
     breaks: ['choice'],
     ...setByHand('the entry'),
     when: 'a real server is in the IPVS table but not configured',
   },
   'forward-differs': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'unknown',
     shows: 'loaded file',
     breaks: ['forwarding'],

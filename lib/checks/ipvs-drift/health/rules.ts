@@ -1,4 +1,4 @@
-import type { Rules } from '#core/rule.ts'
+import { inferredOutage, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 /** What the repeated health checks have shown. */
@@ -23,8 +23,7 @@ const serverDown = {
 /** The rules for real servers whose health checks fail. */
 export const healthRules = {
   'failed-server-used': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<HealthValues & { isOnce?: boolean; neededTimeout?: number; seconds?: number }>(),
     cases: {
       'if the real server has given one wrong answer': 'WARNING',
@@ -39,8 +38,7 @@ export const healthRules = {
     reads: ['keepalived.conf', 'ip_vs table', 'connections'],
   },
   'udp-clients-stay': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<HealthValues>(),
     clients: 'some fail',
     shows: 'member',

@@ -1,42 +1,36 @@
-import type { Rules } from '#core/rule.ts'
+import { minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 /** The rules for inputs that keep the check from comparing the configuration with the table. */
 export const inputRules = {
   'rules-file-error': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     values: declareValues<{ file: string; line: number; losesService: boolean }>(),
     when: 'ipvsadm stops at a line of the rules file, or does not load a rule',
   },
   'config-error': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...unknownRuleDefaults,
     shows: 'file',
     breaks: [],
     when: 'an error in keepalived.conf, or a line of a rules file that the check cannot evaluate, may hide a virtual server or a real server',
     reads: ['keepalived.conf'],
   },
   'nothing-configured': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...unknownRuleDefaults,
     shows: 'file',
     breaks: [],
     when: 'keepalived.conf has no virtual server',
     reads: ['keepalived.conf'],
   },
   'config-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...unknownRuleDefaults,
     shows: 'file',
     breaks: [],
     when: 'the check cannot read keepalived.conf',
     reads: ['keepalived.conf'],
   },
   'table-unreadable': {
-    state: 'UNKNOWN',
-    basis: 'risk',
+    ...unknownRuleDefaults,
     when: 'the check cannot read the IPVS table, or only a part of it',
     reads: ['ip_vs table', 'ipvsadm -Sn'],
   },

@@ -1,4 +1,4 @@
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { lintAdvice, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 /** The rules for the numbers of real servers and connections. Only options turn them on. */
 export const loadRules = {
@@ -20,8 +20,7 @@ export const loadRules = {
     when: 'the connections have a threshold, but the check cannot count them, or cannot tell whether this host is a standby',
   },
   'perfdata-too-long': {
-    state: 'advice',
-    basis: 'lint',
+    ...lintAdvice,
     traits: ['of monitoring'],
     when: 'the performance data would not fit into the output that NRPE carries',
   },

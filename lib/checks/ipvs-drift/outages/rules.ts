@@ -1,4 +1,4 @@
-import type { Rules } from '#core/rule.ts'
+import { inferredOutage, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import type { HealthValues } from '../health/rules.ts'
 
@@ -14,8 +14,7 @@ const serversDown = [
 /** The rules for virtual servers that are out of service, for all clients or for some. */
 export const outageRules = {
   'virtual-server-missing': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'all fail',
     shows: 'entry',
     breaks: ['forwarding'],
@@ -23,8 +22,7 @@ export const outageRules = {
     when: 'a virtual server is configured but missing from the IPVS table, or the whole table is empty',
   },
   'no-real-server': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<HealthValues & { sorryServer?: string; quorum?: number; weight?: number }>(),
     clients: 'all fail',
     shows: 'pool',
@@ -45,8 +43,7 @@ export const outageRules = {
     when: 'the sorry server answers clients instead of the real servers',
   },
   'quorum-lost': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<HealthValues & { sorryServer?: string; quorum?: number; weight?: number }>(),
     shows: 'pool',
     breaks: ['choice'],
@@ -54,8 +51,7 @@ export const outageRules = {
     when: 'the total weight of the real servers that are up is below the quorum minus its hysteresis',
   },
   'clients-refused': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'some fail',
     shows: 'pool',
     breaks: ['forwarding'],

@@ -1,18 +1,15 @@
-import type { Rules } from '#core/rule.ts'
+import { lintAdvice, minorRisk, type Rules } from '#core/rule.ts'
 
 /** The rules for how the connections are spread over real servers that work. */
 export const shareRules = {
   'share-uneven': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     cases: { 'if a setting in keepalived.conf explains the imbalance': 'advice' },
-    breaks: [],
     when: 'one real server has nearly all connections, although the scheduler should share them',
     reads: ['keepalived.conf', 'ip_vs table', 'ip_vs connections'],
   },
   'drained-for-long': {
-    state: 'advice',
-    basis: 'lint',
+    ...lintAdvice,
     breaks: [],
     when: 'a real server has weight 0 in a file that has not changed for three days',
   },

@@ -1,12 +1,10 @@
 import { makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 /** The rules for a backup that does not match the files in use. */
 export const backupRules = {
   'backup-missing': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'a file has no backup',
     reads: ['keepalived.conf', 'peer and backups'],
   },
@@ -16,9 +14,7 @@ export const backupRules = {
     reads: ['peer and backups'],
   },
   'backup-differs': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'a backup differs from the file in use',
     reads: ['keepalived.conf', 'peer and backups'],
   },

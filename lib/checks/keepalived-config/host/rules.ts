@@ -1,5 +1,5 @@
 import type { Phrase } from '@lvs/plugin/text'
-import type { Rule } from '#core/rule.ts'
+import { lintAdvice, majorRisk, minorRisk, type Rule } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import type { ConfigRule } from '#parsers/keepalived/config-rule.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
@@ -8,7 +8,7 @@ const runsNoScript =
   'keepalived -t reports this for a vrrp_script only. Without a misc_path script, a failed real server stays in use; without a notify script, nobody is told.'
 
 const cannotRun = {
-  basis: 'risk',
+  ...majorRisk,
   values: declareValues<{ script?: string }>(),
   breaks: ['tracker'],
   traits: ['script cannot run'],
@@ -19,27 +19,23 @@ const accounts = ['keepalived.conf', 'accounts'] as const
 /** The rules for things that a configuration names, but this host does not have. */
 export const hostRules = {
   'script-missing': {
-    state: 'CRITICAL',
     ...cannotRun,
     refusal: 'missing',
     when: 'a script that keepalived should run does not exist or is not a file',
     silence: runsNoScript,
   },
   'script-not-executable': {
-    state: 'CRITICAL',
     ...cannotRun,
     refusal: 'not executable',
     when: 'a script that keepalived should run is not executable',
     silence: runsNoScript,
   },
   'script-linked-folder': {
-    state: 'CRITICAL',
     ...cannotRun,
     when: 'a directory in the path of a script of root is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
     silence: runsNoScript,
   },
   'script-needs-path': {
-    state: 'CRITICAL',
     ...cannotRun,
     refusal: 'not executable',
     when: 'a script has no path and does not run as root: keepalived 2.2.5 and later do not run the script',
@@ -47,15 +43,13 @@ export const hostRules = {
     reads: accounts,
   },
   'script-interpreter': {
-    state: 'CRITICAL',
     ...cannotRun,
     refusal: 'cannot start',
     when: 'the first line of a script names a program that does not exist, ends in CR LF, or lacks #! although keepalived needs it',
     silence: 'keepalived does not look into scripts: each run fails, but keepalived counts it as a success.',
   },
   'script-wrong-name': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     values: declareValues<{ script?: string }>(),
     breaks: ['tracker'],
     traits: ['script misleads'],
@@ -63,8 +57,7 @@ export const hostRules = {
     silence: 'keepalived follows the link without a message. The same command works in a shell.',
   },
   'script-needs-shell': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     cases: { 'if it works on this MASTER': 'advice' },
     breaks: ['tracker'],
     traits: ['script misleads'],
@@ -72,8 +65,7 @@ export const hostRules = {
     silence: 'keepalived does not look into the arguments of a script. The same line works in bash.',
   },
   'script-may-not-signal': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     cases: { 'if it works on this MASTER': 'advice' },
     breaks: ['tracker'],
     traits: ['script misleads'],
@@ -82,49 +74,40 @@ export const hostRules = {
     reads: accounts,
   },
   'script-command-lost': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     traits: ['script misleads'],
     when: 'the line of a checking script has a second command after a pipe, && or ||: keepalived never runs it',
     silence: 'keepalived uses no shell: it passes the rest of the line to the first program as arguments.',
   },
   'script-finds-itself': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     values: declareValues<{ script?: string }>(),
-    breaks: [],
     traits: ['script misleads'],
     explains: ['vip-would-stay:finds itself'],
     when: 'a tracked script searches for a process with pgrep or ps, but always finds itself',
     silence: 'keepalived does not look into scripts: it only sees that the script succeeds.',
   },
   'script-stops-keepalived': {
-    state: 'advice',
-    basis: 'lint',
+    ...lintAdvice,
     values: declareValues<{ script?: string }>(),
     when: 'a tracked script stops keepalived: the director does not come back by itself',
     silence: 'keepalived does not look into scripts.',
   },
   'script-insecure': {
-    state: 'WARNING',
     ...cannotRun,
+    state: 'WARNING',
     refusal: 'unsafe',
     when: 'enable_script_security is set, but a user other than root may change a script or a directory above it',
     silence: 'keepalived disables such a script if it would run as root.',
   },
   'script-security': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     values: declareValues<{ script?: string }>(),
-    breaks: [],
     when: 'keepalived runs a script as root, but a user other than root can change it or a directory above it, and enable_script_security is not set',
     reads: accounts,
   },
   'start-script-security': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'the same, for startup_script or shutdown_script',
     reads: accounts,
   },
@@ -135,7 +118,6 @@ export const hostRules = {
     silence: 'keepalived runs as root and can see it: only this check cannot.',
   },
   'script-user-missing': {
-    state: 'CRITICAL',
     ...cannotRun,
     when: 'the user or group for scripts does not exist: keepalived runs none of these scripts',
     silence:
@@ -150,20 +132,16 @@ export const hostRules = {
     reads: accounts,
   },
   'hmac-key-missing': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: ['adverts'],
     when: 'the file of a key of auth_hmac does not exist, or cannot contain a key: keepalived ignores the key',
   },
   'hmac-key-readable': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'users other than root may read the file of a key of auth_hmac',
   },
   'interface-missing': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     isFatal: true,
     breaks: ['interface', 'instance', 'keepalived', 'adverts'],
     leavesBlock: true,
@@ -171,26 +149,21 @@ export const hostRules = {
     reads: ['keepalived.conf', 'interfaces'],
   },
   'interface-made-later': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     leavesBlock: true,
     when: 'an address or track_interface names the interface that use_vmac creates: keepalived looks for it before it creates it, and ends at its next start',
     silence:
       'The interface exists as long as keepalived runs, so neither a reload nor keepalived -t reports anything.',
   },
   'sync-interface-missing': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     explains: ['sync-would-not-help'],
     when: 'the interface of lvs_sync_daemon does not exist on this host: a failover breaks all connections',
     silence: 'keepalived -t does not look for it: the kernel refuses it when keepalived runs.',
     reads: ['keepalived.conf', 'interfaces'],
   },
   'unicast-source-elsewhere': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: ['instance', 'adverts'],
     explains: ['unicast-peer-here'],
     when: 'unicast_src_ip of a VRRP instance is not an address of this host: the instance receives no adverts',
@@ -198,8 +171,7 @@ export const hostRules = {
     reads: ['keepalived.conf', 'ip address'],
   },
   'bind-address-missing': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: ['health check'],
     explains: ['log-errors:no-sockets'],
     when: 'health checks connect from an address that this host does not have (bindto): they fail',
@@ -207,8 +179,7 @@ export const hostRules = {
     reads: ['keepalived.conf', 'ip address'],
   },
   'unicast-peer-here': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: ['adverts'],
     when: 'all unicast peers of a VRRP instance are addresses of this host: both directors become MASTER',
     silence: 'keepalived sends its adverts to itself and hears no other director.',

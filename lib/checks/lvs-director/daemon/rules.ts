@@ -1,13 +1,12 @@
 import { makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { inferredOutage, majorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
 /** The rules for a keepalived that is not running, runs twice, or runs with another file. */
 export const daemonRules = {
   'keepalived-not-running': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<{
       ending?: 'stopped' | 'unclean' | 'unknown'
       seconds?: number
@@ -24,8 +23,7 @@ export const daemonRules = {
     reads: ['processes'],
   },
   'keepalived-stopped': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: ['keepalived', 'sole owner'],
     explains: ['failed-server-used'],
     traits: ['cannot take over'],
@@ -51,8 +49,7 @@ export const daemonRules = {
     reads: ['processes', 'keepalived.conf'],
   },
   'child-missing': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     cases: softerCases,
     shows: 'keepalived',
     breaks: ['keepalived', 'sole owner'],

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Refutation, Rules } from '#core/rule.ts'
+import { inferredOutage, lintAdvice, minorRisk, type Refutation, type Rules } from '#core/rule.ts'
 import { firewallRefutation, firewallRules } from '#shared/firewall/rules.ts'
 
 /** Every new connection needs these packets. Others are optional: a neighbour may know the MAC already, and a rule may only drop data. */
@@ -33,23 +33,19 @@ export const filterRules = {
   firewall: { ...firewallRules.firewall, ...blocking },
   'firewall-limit': { ...firewallRules['firewall-limit'], breaks: ['arrival'] },
   'firewall-drops-fin': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     blames: ['filter'],
     when: 'the firewall drops the FIN of each client as invalid, so connections through IPVS stay open',
     reads,
   },
   'adverts-only-as-answers': {
-    state: 'advice',
-    basis: 'lint',
+    ...lintAdvice,
     breaks: [],
     when: 'the firewall lets in unicast adverts only after this director has sent one itself',
     reads,
   },
   'mark-missing': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: { 'on a standby': 'WARNING', 'if clients get through anyway': 'advice' },
     clients: 'all fail',
     breaks: ['forwarding'],

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { majorRisk, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { askedItselfAsHost } from '#vip-ping/rules.ts'
 
 const reads = ['ping', 'connections'] as const
@@ -7,8 +7,7 @@ const reads = ['ping', 'connections'] as const
 /** The rules of the host check (-H): what the monitoring host sees of a director. */
 export const fromOutsideRules = {
   'host-down': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     shows: 'reach',
     breaks: ['host'],
     traits: ['silent host', 'absence'],
@@ -16,8 +15,7 @@ export const fromOutsideRules = {
     reads,
   },
   'host-silent': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     shows: 'reach',
     breaks: ['host'],
     traits: ['silent host', 'absence'],
@@ -25,17 +23,13 @@ export const fromOutsideRules = {
     reads: ['ping', 'connections', 'arping'],
   },
   'no-ping-reply': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     traits: ['lost packets'],
     when: 'with -H: the host answers on the TCP port but not ping',
     reads,
   },
   'port-closed': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'with -H: the host answers ping but not on the TCP port',
     reads,
   },

@@ -1,21 +1,19 @@
 import { makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { inferredOutage, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
 /** The rules for the IPVS table, the sync daemon and the settings of the kernel. */
 export const ipvsRules = {
   'ip-vs-missing': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'all fail',
     breaks: ['keepalived', 'table', 'forwarding'],
     when: 'virtual servers are configured, but the kernel module ip_vs is not loaded',
     reads: ['ip_vs table', 'keepalived.conf'],
   },
   'table-empty': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: softerCases,
     clients: 'all fail',
     shows: 'table',
@@ -29,8 +27,7 @@ export const ipvsRules = {
     reads: ['ip_vs table'],
   },
   'ip-forward-off': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: {
       'if the check cannot read the current value': 'UNKNOWN',
       'if the table has another forwarding method': 'WARNING',
@@ -46,10 +43,8 @@ export const ipvsRules = {
     reads: ['sysctls', 'keepalived.conf'],
   },
   'sync-daemon-missing': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     cases: { 'if the check cannot read the current value': 'UNKNOWN', ...softerCases },
-    breaks: [],
     explains: ['sync-daemon-differs', 'sync-would-not-help'],
     when: 'lvs_sync_daemon is configured, but the IPVS sync daemon does not run in the expected role, or has another interface or ID',
     reads: ['udp sockets', 'ip address', 'keepalived.conf'],

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { type CausalLinks, type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { type CausalLinks, lintAdvice, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 function linkAll(links: CausalLinks, ...ids: readonly string[]): Record<string, CausalLinks> {
@@ -134,8 +134,7 @@ export const logRules = {
     reads: [...logs, 'keepalived.conf'],
   },
   'log-repeats': {
-    state: 'advice',
-    basis: 'lint',
+    ...lintAdvice,
     when: 'keepalived logs a message that the check does not know, at least 20 times and in 10 different seconds within the time of --since',
     reads: logs,
   },

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
+import { inferredOutage, lintAdvice, majorRisk, minorRisk, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
@@ -7,8 +7,7 @@ import { softerCases } from '../downgrade-cases.ts'
 /** The rules for packets that get lost between the interface of a director and a real server. */
 export const pathRules = {
   'interface-without-ipv6': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     cases: { 'if the instances on this interface still work': 'WARNING' },
     breaks: ['interface', 'way', 'reach'],
     explains: ['real-server-unroutable', 'off-link'],
@@ -17,8 +16,7 @@ export const pathRules = {
     reads: ['ip address', 'keepalived.conf', 'sysctls'],
   },
   'vip-misplaced': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: { 'if clients get through anyway': 'WARNING' },
     clients: 'all fail',
     breaks: ['holder'],
@@ -51,8 +49,7 @@ export const pathRules = {
     reads: ['ip address', 'keepalived.conf', 'counters', 'journal', 'log file'],
   },
   'vip-without-arp': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'all fail',
     breaks: ['holder'],
     blames: ['sysctl', 'link'],
@@ -60,8 +57,7 @@ export const pathRules = {
     reads: ['ip address', 'keepalived.conf', 'sysctls'],
   },
   'vmac-setting': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: { 'on a standby': 'WARNING', 'if clients get through anyway': 'WARNING' },
     clients: 'all fail',
     breaks: ['holder', 'arrival'],
@@ -77,22 +73,18 @@ export const pathRules = {
     reads: ['ip address', 'keepalived.conf', 'sysctls'],
   },
   'vmac-arp-mixed': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     cases: { 'if the interface below answers for the VIPs': 'advice' },
-    breaks: [],
     when: 'a vmac answers ARP requests for the addresses of the interface below it, or that interface answers for the VIPs',
     reads: ['keepalived.conf', 'sysctls'],
   },
   'pings-ignored': {
-    state: 'advice',
-    basis: 'lint',
+    ...lintAdvice,
     when: 'net.ipv4.icmp_echo_ignore_all is 1, so VIPs do not answer ping',
     reads: ['sysctls'],
   },
   'clients-filtered': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: {
       'if the check only knows the network of the senders': 'WARNING',
       'if the senders may not be clients': 'advice',
@@ -104,8 +96,7 @@ export const pathRules = {
     reads: ['ip address', 'routes', 'sysctls'],
   },
   'real-server-off-link': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: {
       'if the router has not answered': 'WARNING',
       'if the table has another forwarding method': 'WARNING',
@@ -125,8 +116,7 @@ export const pathRules = {
     reads: ['keepalived.conf', 'ip address', 'ip route get'],
   },
   'real-server-unroutable': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: { 'if the real server gets no clients': 'WARNING', ...softerCases },
     clients: 'some fail',
     breaks: ['way'],
@@ -155,8 +145,7 @@ export const pathRules = {
     reads: ['ip_vs table', 'ip neighbour', 'ping'],
   },
   'link-silent': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: ['interface', 'way', 'reach', 'sole owner'],
     when: 'an interface has a carrier but receives no packet, although a MASTER or several real servers should send some',
     reads: ['ip_vs table', 'routes', 'link speed', 'arping'],
@@ -213,8 +202,7 @@ export const pathRules = {
     reads: ['sysctls'],
   },
   'real-servers-full': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: {
       'if only an earlier run has found them full': 'WARNING',
       'if they are only nearly full': 'advice',
@@ -234,8 +222,7 @@ export const pathRules = {
     reads: ['ipvs limits'],
   },
   'few-local-ports': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     cases: { 'until a health check fails': 'WARNING' },
     breaks: ['health check'],
     blames: ['sysctl'],
@@ -243,8 +230,7 @@ export const pathRules = {
     reads: ['sysctls', 'journal', 'log file'],
   },
   'director-address-twice': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: ['health check'],
     explains: ['packets-lost'],
     when: 'real servers fail, and another host answers for the address from which this director checks them',

@@ -1,5 +1,12 @@
 import { makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import {
+  inferredOutage,
+  lintAdvice,
+  majorRisk,
+  minorRisk,
+  type Rules,
+  unknownRuleDefaults,
+} from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import type { VrrpState } from '#parsers/log/event.ts'
 import { softerCases } from '../downgrade-cases.ts'
@@ -20,8 +27,7 @@ const takeoverSources = ['journal', 'log file', 'keepalived.conf', 'ip address',
 /** The rules about VRRP instances, their VIPs and their tracked scripts. */
 export const rolesRules = {
   'vip-bound-without-keepalived': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'unknown',
     breaks: ['keepalived', 'sole owner'],
     explains: ['failed-server-used'],
@@ -30,8 +36,7 @@ export const rolesRules = {
     reads: ['processes', 'keepalived.conf', 'ip address'],
   },
   'interface-down': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     cases: softerCases,
     shows: 'interface',
     breaks: ['interface', 'way', 'reach'],
@@ -41,9 +46,8 @@ export const rolesRules = {
     reads: vipSources,
   },
   'vip-partly-bound': {
+    ...inferredOutage,
     traits: ['contradicts role'],
-    state: 'CRITICAL',
-    basis: 'inferred',
     cases: softerCases,
     clients: 'all fail',
     breaks: ['holder'],
@@ -51,8 +55,7 @@ export const rolesRules = {
     reads: vipSources,
   },
   'sync-group-torn': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     cases: softerCases,
     shows: 'roles',
     breaks: ['NAT'],
@@ -60,17 +63,15 @@ export const rolesRules = {
     reads: vipSources,
   },
   'vip-missing-on-master': {
+    ...inferredOutage,
     traits: ['contradicts role'],
-    state: 'CRITICAL',
-    basis: 'inferred',
     clients: 'all fail',
     breaks: ['holder'],
     when: 'an instance is MASTER according to the log, but all of its VIPs are missing',
     reads: [...vipSources, 'journal', 'log file'],
   },
   'vip-missing': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: softerCases,
     clients: 'some fail',
     breaks: ['arrival', 'holder'],
@@ -80,8 +81,7 @@ export const rolesRules = {
     reads: ['ip address', 'ip route get', 'keepalived.conf'],
   },
   'vip-bound-on-backup': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<{ role?: VrrpState; interface?: string; seconds?: number }>(),
     clients: 'unknown',
     breaks: ['sole owner', 'health check'],
@@ -90,30 +90,26 @@ export const rolesRules = {
     reads: [...vipSources, 'journal', 'log file'],
   },
   'vip-duplicate': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'all fail',
     breaks: ['holder'],
     when: 'the kernel has disabled an IPv6 VIP, because another host uses it',
     reads: vipSources,
   },
   'vrid-taken': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'all fail',
     breaks: ['instance'],
     when: 'another host is MASTER with the virtual_router_id of an instance, but no host answers for its VIPs',
     reads: takeoverSources,
   },
   'vips-differ': {
-    state: 'advice',
-    basis: 'lint',
+    ...lintAdvice,
     when: 'the MASTER of an instance has sent adverts with other VIPs than this director has, but no VIP is known to be lost',
     reads: takeoverSources,
   },
   'no-takeover': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<ScriptValues>(),
     clients: 'all fail',
     shows: 'tracker',
@@ -129,15 +125,13 @@ export const rolesRules = {
     reads: [...takeoverSources, 'processes', 'systemctl show'],
   },
   'instance-fault': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     shows: 'instance',
     when: 'an instance is in FAULT state according to the log, and neither an interface nor a tracked script is the cause',
     reads: ['journal', 'log file', 'ip address', 'keepalived.conf'],
   },
   'instance-stuck': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: ['instance'],
     explains: ['flapping'],
     traits: ['cannot take over'],
@@ -151,10 +145,8 @@ export const rolesRules = {
     reads: ['ip address'],
   },
   'role-unexpected': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     shows: 'roles',
-    breaks: [],
     traits: ['unexpected role'],
     when: 'an instance has a different role than --role expects, according to its VIPs',
     reads: vipSources,

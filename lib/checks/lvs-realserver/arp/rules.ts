@@ -1,10 +1,9 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
+import { majorRisk, type Rules } from '#core/rule.ts'
 
 export const arpRules = {
   'arp-answers': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     cases: {
       'if the VIP is from another network': 'WARNING',
       'if the check cannot read firewall rules that may suppress the answers': 'UNKNOWN',

@@ -1,18 +1,16 @@
 import { makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { inferredOutage, majorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 export const interfaceRules = {
   'link-down': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     breaks: ['host'],
     blames: ['link'],
     when: 'the interface to the directors is down or has no link or no ARP, or lo is down',
     reads: ['ip address'],
   },
   'address-twice': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: ['host'],
     when: 'another host has the IPv6 address of this real server too',
     reads: ['ip address'],

@@ -1,11 +1,9 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
+import { minorRisk, type Rules } from '#core/rule.ts'
 
 export const onDirectorRules = {
   'standby-unready': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     traits: ['cannot take over'],
     when: 'with --local-service: this director does not have the VIP, and could not serve its clients after a failover',
     reads: ['sockets', 'ip address', 'keepalived.conf'],

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
+import { inferredOutage, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
@@ -19,8 +19,7 @@ interface PathValues {
 
 export const pathRules = {
   'rp-filter': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<PathValues>(),
     cases: {
       'if fewer than half of the clients are affected': 'WARNING',
@@ -40,8 +39,7 @@ export const pathRules = {
     reads: ['ip address', 'sysctls', 'routes', 'ip route get', 'clients'],
   },
   'short-ttl': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'some fail',
     breaks: ['delivery'],
     blames: ['sysctl'],
@@ -49,8 +47,7 @@ export const pathRules = {
     reads: ['sysctls'],
   },
   'no-route-back': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<PathValues>(),
     cases: {
       'if fewer than half of the clients are affected': 'WARNING',
@@ -64,8 +61,7 @@ export const pathRules = {
     reads: ['routes', 'ip route get', 'ip neighbour', 'clients', 'counters'],
   },
   vrf: {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: { 'if fewer than half of the clients are affected': 'WARNING' },
     clients: 'some fail',
     breaks: ['delivery'],
@@ -75,8 +71,7 @@ export const pathRules = {
     reads: ['ip address', 'ip route get', 'clients'],
   },
   'ipv6-off': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'some fail',
     breaks: ['program'],
     blames: ['sysctl', 'link'],
@@ -85,8 +80,7 @@ export const pathRules = {
   },
   'slow-link': { ...kernelRules['slow-link'], breaks: ['delivery'] },
   'no-files': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: { 'while some descriptors are free': 'WARNING' },
     clients: 'some fail',
     breaks: ['program'],

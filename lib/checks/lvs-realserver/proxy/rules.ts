@@ -1,6 +1,6 @@
 import type { DefectKind } from '#balancers/defect.ts'
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
+import { minorRisk, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 /**
@@ -73,9 +73,7 @@ export const proxyRules = {
     reads,
   },
   'proxy-nearly-full': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'with --local-service: HAProxy, a frontend, or all backends of a pool use 90 % of their limit of connections',
     reads,
   },
@@ -87,16 +85,12 @@ export const proxyRules = {
     reads: ['proxy'],
   },
   'proxy-would-not-start': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'with --local-service: HAProxy or nginx runs, but does not accept the files on its disk',
     reads: ['proxy', 'proxy test'],
   },
   'proxy-reload-failed': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'with --local-service: the last reload of HAProxy or nginx has failed, so it still uses its earlier files',
     reads: ['proxy', 'systemctl show'],
   },

@@ -1,11 +1,10 @@
 import { makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { inferredOutage, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 export const serviceRules = {
   'service-down': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     values: declareValues<{ ports?: string; unit?: string; error?: string; checksPass?: boolean }>(),
     cases: { 'if the check cannot read firewall rules that may redirect the packets': 'UNKNOWN' },
     breaks: ['program'],
@@ -25,8 +24,7 @@ export const serviceRules = {
     reads: ['sockets', 'units'],
   },
   'service-not-on-vip': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'some fail',
     breaks: ['program'],
     traits: ['no socket', 'of program'],

@@ -1,10 +1,9 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
+import { inferredOutage, type Rules } from '#core/rule.ts'
 
 export const tunnelRules = {
   'tunnel-down': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: { 'if clients get through anyway': 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
@@ -18,8 +17,7 @@ export const tunnelRules = {
     reads: ['ip address'],
   },
   'gue-port-missing': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: { 'if clients get through anyway': 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],

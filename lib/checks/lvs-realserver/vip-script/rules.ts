@@ -1,14 +1,12 @@
 import { makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { backupRules } from '#keepalived-config/backup/rules.ts'
 
 const reads = ['vip script'] as const
 
 export const scriptRules = {
   'vip-script-missing': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'the script of --vip-script does not exist',
     reads,
   },
@@ -25,9 +23,7 @@ export const scriptRules = {
     reads,
   },
   'vip-script-cannot-run': {
-    state: 'WARNING',
-    basis: 'risk',
-    breaks: [],
+    ...minorRisk,
     when: 'the VIP script is not executable, or its first line does not name an installed program',
     reads,
   },

@@ -1,10 +1,9 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
+import { inferredOutage, type Rules } from '#core/rule.ts'
 
 export const vipRules = {
   'vip-not-bound': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     cases: { 'if the check cannot read firewall rules that may redirect the packets': 'UNKNOWN' },
     clients: 'some fail',
     breaks: ['delivery'],

@@ -20,8 +20,9 @@ export interface ConfigRule extends CausalLinks, Pick<Rule, 'basis' | 'formerId'
 /** A table of rules as it is written. The default of `basis` is `lint`. */
 export type ConfigRules = Readonly<Record<string, Omit<ConfigRule, 'basis'> & Partial<Pick<Rule, 'basis'>>>>
 
-/** The causal links of a mistake that may make keepalived lose whole blocks. */
+/** The state and the causal links of a mistake that may make keepalived lose whole blocks. */
 export const losesBlocks = {
+  state: 'CRITICAL',
   breaks: ['adverts', 'other'],
   explains: ['virtual-server-stray', 'real-server-stray'],
-} as const satisfies CausalLinks
+} as const satisfies Partial<ConfigRule>

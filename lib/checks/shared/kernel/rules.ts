@@ -1,4 +1,4 @@
-import type { Rules } from '#core/rule.ts'
+import { minorRisk, type Rules } from '#core/rule.ts'
 
 /** The rules about the kernel of a director or of a real server. The rule table of each check adds the links to other rules. */
 export const kernelRules = {
@@ -25,10 +25,8 @@ export const kernelRules = {
     reads: ['sysctls', 'counters'],
   },
   'bond-link-lost': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     cases: { 'if the link has never been up': 'advice' },
-    breaks: [],
     when: 'a link of a bond is down, or has gone down between two runs, within the last 15 minutes',
     silence: 'The bond stays up with its other link, so keepalived notices nothing.',
     reads: ['ip address'],

@@ -1,20 +1,17 @@
-import type { Rules } from '#core/rule.ts'
+import { majorRisk, minorRisk, type Rules } from '#core/rule.ts'
 
 /** VRRP adverts and their VRIDs. */
 export const advertRules = {
   'vrid-twice': {
-    state: 'CRITICAL',
-    basis: 'risk',
+    ...majorRisk,
     breaks: [],
     explains: ['vrid-taken', 'log-errors:vrid-taken'],
     when: 'two clusters use the same VRID in one network, according to their adverts or to the file of --neighbour',
     reads: ['keepalived.conf', 'tcpdump'],
   },
   'no-adverts': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     shows: 'holder',
-    breaks: [],
     when: 'with --listen: no multicast advert for the VIP arrives within three intervals',
     reads: ['tcpdump', 'keepalived.conf'],
   },

@@ -1,4 +1,4 @@
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { inferredOutage, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 interface DuplicateValues {
@@ -17,8 +17,7 @@ const requests = ['ip address', 'ip route get', 'arping', 'ndisc6', 'ip neighbou
 /** The rules about which hosts respond for a VIP. */
 export const answerRules = {
   'vip-unanswered': {
-    state: 'CRITICAL',
-    basis: 'inferred',
+    ...inferredOutage,
     clients: 'all fail',
     shows: 'holder',
     breaks: ['VIP'],
@@ -76,10 +75,8 @@ export const answerRules = {
     reads: ['ip neighbour', 'arping', 'ndisc6'],
   },
   'unexpected-owner': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     shows: 'roles',
-    breaks: [],
     traits: ['unexpected role'],
     when: 'another director than that of --owner holds the VIP',
     reads: requests,

@@ -2,40 +2,41 @@ import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 /** What the rules for a failed service and for a wrong response have in common. They are symptoms, and explain no other problem. */
-export const noService = { basis: 'observed', shows: 'service', breaks: [], clients: 'all fail' } as const
-export const wrongAnswer = { basis: 'observed', shows: 'content', breaks: [], clients: 'all fail' } as const
+export const noService = {
+  state: 'CRITICAL',
+  basis: 'observed',
+  shows: 'service',
+  breaks: [],
+  clients: 'all fail',
+} as const
+export const wrongAnswer = { ...noService, shows: 'content' } as const
 
 /** What one connection can show, whatever its protocol is. */
 export const connectionRules = {
   'no-answer': {
     values: declareValues<{ isConnected?: boolean; port?: number }>(),
     ...noService,
-    state: 'CRITICAL',
     traits: ['no connection', 'no reply'],
     when: 'the server did not answer before the deadline',
   },
   refused: {
     ...noService,
     stateOption: '-r',
-    state: 'CRITICAL',
     traits: ['no connection'],
     when: 'the server refused the connection, the datagram or the TLS handshake',
   },
   unreachable: {
     ...noService,
-    state: 'CRITICAL',
     traits: ['no connection', 'no reply'],
     when: 'a router or this host reports that the server is unreachable',
   },
   'broken-off': {
     ...noService,
-    state: 'CRITICAL',
     traits: ['no answer', 'answered'],
     when: 'the server closed the connection before the answer was complete',
   },
   malformed: {
     ...wrongAnswer,
-    state: 'CRITICAL',
     traits: ['answered'],
     when: 'the answer belongs to another protocol, or it is damaged',
   },

@@ -5,19 +5,16 @@ import { noService, wrongAnswer } from '../connection/rules.ts'
 export const dnsRules = {
   'dns-error': {
     ...wrongAnswer,
-    state: 'CRITICAL',
     traits: ['error answer', 'answered'],
     when: 'with --dns: the response code differs from the expected one, such as SERVFAIL, REFUSED or NXDOMAIN',
   },
   'dns-answer': {
     ...wrongAnswer,
-    state: 'CRITICAL',
     traits: ['wrong content', 'answered'],
     when: 'with --dns: the answer has no record, not the expected one, or is not authoritative',
   },
   'dns-truncated': {
     ...noService,
-    state: 'CRITICAL',
     traits: ['no answer'],
     when: 'with --dns: the answer is too large for UDP, and the query fails over TCP',
   },

@@ -4,7 +4,6 @@ import { wrongAnswer } from '../connection/rules.ts'
 
 const rejection = {
   ...wrongAnswer,
-  state: 'CRITICAL',
   values: declareValues<{ namesCause?: boolean }>(),
   traits: ['error answer', 'answered'],
 } as const

@@ -1,4 +1,4 @@
-import type { Rules } from '#core/rule.ts'
+import { lintAdvice, minorRisk, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
@@ -7,21 +7,18 @@ export const httpRules = {
   status: {
     values: declareValues<{ status?: number; namesCause?: boolean }>(),
     ...wrongAnswer,
-    state: 'CRITICAL',
     cases: { 'for 4xx': 'WARNING' },
     traits: ['error answer', 'answered'],
     when: 'the status is 4xx or 5xx, or -e expects another one',
   },
   content: {
     ...wrongAnswer,
-    state: 'CRITICAL',
     cases: { 'if a part of the page was not searched': 'UNKNOWN' },
     traits: ['wrong content', 'answered'],
     when: 'the page or its headers do not match -s, -d, -r, -R or --not-string',
   },
   redirect: {
     ...wrongAnswer,
-    state: 'CRITICAL',
     stateOption: '-f',
     traits: ['answered'],
     when: 'a redirect cannot be followed, or -f does not allow it',
@@ -35,19 +32,15 @@ export const httpRules = {
   },
   'document-age': {
     ...wrongAnswer,
-    state: 'CRITICAL',
     traits: ['wrong content', 'answered'],
     when: 'the page is older than -M allows, or its age is unknown',
   },
   'http-version': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     when: 'the server answers, but not with the HTTP/2 that --http-version asks for',
-    breaks: [],
   },
   'sloppy-http': {
-    state: 'advice',
-    basis: 'lint',
+    ...lintAdvice,
     when: 'the answer breaks a rule of HTTP, but curl or browsers accept it',
     breaks: [],
   },

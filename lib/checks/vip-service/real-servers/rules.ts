@@ -1,4 +1,4 @@
-import type { Rules } from '#core/rule.ts'
+import { minorRisk, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { noService } from '../connection/rules.ts'
 import type { ConnectionValues } from '../vip/rules.ts'
@@ -6,17 +6,14 @@ import type { ConnectionValues } from '../vip/rules.ts'
 /** The rules that compare the VIP with its real servers. */
 export const realServerRules = {
   'realserver-failed': {
-    state: 'WARNING',
-    basis: 'risk',
+    ...minorRisk,
     values: declareValues<ConnectionValues>(),
     when: 'the VIP answers, but a real server does not answer directly',
     shows: 'program',
-    breaks: [],
   },
   'vip-failed': {
     values: declareValues<ConnectionValues>(),
     ...noService,
-    state: 'CRITICAL',
     cases: { 'if few connections fail, or their problem is only a WARNING': 'WARNING' },
     when: 'connections through the VIP fail; the real servers were asked directly as well',
     variants: {

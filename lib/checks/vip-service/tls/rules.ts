@@ -5,7 +5,6 @@ import { wrongAnswer } from '../connection/rules.ts'
 export const tlsRules = {
   'certificate-untrusted': {
     ...wrongAnswer,
-    state: 'CRITICAL',
     traits: ['certificate'],
     when: 'the certificate is not valid for this server: wrong name, unknown issuer or wrong date',
   },

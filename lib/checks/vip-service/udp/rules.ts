@@ -1,11 +1,10 @@
-import type { Rules } from '#core/rule.ts'
+import { lintAdvice, type Rules } from '#core/rule.ts'
 import { noService } from '../connection/rules.ts'
 
 /** What only datagrams can show, with --udp and --dns. */
 export const udpRules = {
   'wrong-source': {
     ...noService,
-    state: 'CRITICAL',
     cases: { 'if few connections fail': 'WARNING' },
     traits: ['no answer'],
     when: 'over UDP: the answer comes from another address or port than the one that was asked',
@@ -17,8 +16,7 @@ export const udpRules = {
     when: 'over UDP with --connections: more than one datagram, and more than 10 % of them, had to be sent again',
   },
   unconfirmed: {
-    state: 'advice',
-    basis: 'lint',
+    ...lintAdvice,
     when: 'with --udp: the service need not answer, so the check only knows that nothing refuses the datagram',
   },
 } as const satisfies Rules

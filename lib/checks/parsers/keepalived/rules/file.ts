@@ -18,13 +18,11 @@ export const fileRules = {
     silence: endsAtNul,
   },
   'nul-byte': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'a line contains a NUL byte: keepalived ignores the line, or what follows the byte',
     silence: 'Before 2.4.0, keepalived does not report it.',
   },
   'byte-order-mark': {
-    state: 'CRITICAL',
     ...losesBlocks,
     leavesBlock: true,
     when: 'a file begins with a byte order mark, so that keepalived does not recognise its first word and loses its first block',
@@ -48,13 +46,11 @@ export const fileRules = {
     silence: 'keepalived removes CR from the ends of lines.',
   },
   'foreign-space': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'a line contains a no-break space, a full-width space or another space that keepalived does not read as a blank, outside of comments',
     silence: takenForLetter,
   },
   'invisible-character': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'a line contains an invisible character outside of comments: a zero width space, a soft hyphen, a text direction mark',
     silence: takenForLetter,
@@ -65,7 +61,6 @@ export const fileRules = {
     silence: takenForLetter,
   },
   'long-line': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'a line has more than 1023 bytes: keepalived reads the rest, even of a comment, as a new line',
     silence: 'Before 2.4.0, keepalived does not report the length, only unknown keywords in the rest.',
@@ -76,7 +71,6 @@ export const fileRules = {
     silence: 'keepalived uses the part before the comment as the whole word.',
   },
   'main-executable': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'the file is executable, so that keepalived skips it and runs with an empty configuration',
     silence: 'keepalived only logs it, and -t exits with 0.',

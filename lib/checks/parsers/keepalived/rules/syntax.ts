@@ -6,31 +6,26 @@ const silentInclude =
 /** Problems of lines, words and blocks: lib/checks/parsers/keepalived/syntax. */
 export const syntaxRules = {
   'missing-brace': {
-    state: 'CRITICAL',
     ...losesBlocks,
     leavesBlock: true,
     when: 'a block has no closing brace, so that it swallows what follows',
   },
   'missing-open-brace': {
-    state: 'CRITICAL',
     ...losesBlocks,
     leavesBlock: true,
     when: 'a block has no opening brace, so that its lines fall out of it',
   },
   'extra-brace': {
-    state: 'CRITICAL',
     ...losesBlocks,
     leavesBlock: true,
     when: 'a closing brace ends no block, or the wrong one',
   },
   'unexpected-brace': {
-    state: 'CRITICAL',
     ...losesBlocks,
     leavesBlock: true,
     when: 'an opening brace begins no block',
   },
   'unknown-block': {
-    state: 'CRITICAL',
     ...losesBlocks,
     leavesBlock: true,
     when: 'keepalived does not know a block, so that its lines fall into the enclosing block',
@@ -45,14 +40,12 @@ export const syntaxRules = {
     silence: 'keepalived reports nothing if it knows the keyword.',
   },
   'unmatched-quote': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'a line has an odd number of double quotes',
   },
   'missing-parameter': {
-    state: 'CRITICAL',
-    isFatal: true,
     ...losesBlocks,
+    isFatal: true,
     leavesBlock: true,
     when: 'a keyword has no value, so that keepalived exits',
   },
@@ -62,14 +55,12 @@ export const syntaxRules = {
     when: 'a list of values has a word before its brace, and keepalived ignores it',
   },
   'missing-value-brace': {
-    state: 'CRITICAL',
     ...losesBlocks,
     leavesBlock: true,
     when: 'a list of values has no opening brace',
     silence: 'keepalived only logs it and reads all lines up to the next closing brace as values.',
   },
   'bad-sequence': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'keepalived cannot read a ~SEQ or ~LST, so that its line is lost',
   },
@@ -79,14 +70,12 @@ export const syntaxRules = {
     silence: 'keepalived does not report it and uses the name itself as the value.',
   },
   'definition-loop': {
-    state: 'CRITICAL',
     ...losesBlocks,
     leavesBlock: true,
     when: 'a definition uses itself',
     silence: 'keepalived never finishes reading such a line: it does not start and does not report why.',
   },
   'substitution-too-long': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'keepalived does not replace a definition because the line would be too long',
     silence: 'keepalived only logs it and uses the name instead of the value.',
@@ -98,7 +87,6 @@ export const syntaxRules = {
     silence: 'keepalived would read for a very long time, with an unknown result.',
   },
   'include-missing': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'an included file does not exist',
     silence: silentInclude,
@@ -109,7 +97,6 @@ export const syntaxRules = {
     silence: silentInclude,
   },
   'include-skipped': {
-    state: 'CRITICAL',
     ...losesBlocks,
     when: 'an included file is executable, a directory or not a regular file',
     silence: silentInclude,
@@ -120,7 +107,6 @@ export const syntaxRules = {
     silence: 'keepalived runs as root and can read it: only this check cannot.',
   },
   'include-cycle': {
-    state: 'CRITICAL',
     ...losesBlocks,
     leavesBlock: true,
     when: 'a file includes itself, directly or through others',
