@@ -130,3 +130,6 @@ export const minorRisk = { state: 'WARNING', basis: 'risk', breaks: [] } as cons
 
 /** The common fields of each rule for a flaw that is only advice. */
 export const lintAdvice = { state: 'advice', basis: 'lint' } as const
+
+/** The name of the rule case that applies if connections contradict a finding. */
+export const ifClientsConnect = 'if clients get through anyway'

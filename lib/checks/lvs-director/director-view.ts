@@ -12,7 +12,7 @@ import type { LogError } from '#parsers/log/event.ts'
 import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { type ConfigLoadState, findLoaded, findStartTime } from './daemon/config-loaded.ts'
-import type { softerCases } from './downgrade-cases.ts'
+import { ifNotLoadedYet, type softerCases } from './downgrade-cases.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts, NetworkFacts } from './facts.ts'
 import type { InstanceLog, LogFacts } from './log/facts.ts'
 import { type DirectorOptions, directorDefaults } from './options.ts'
@@ -196,7 +196,7 @@ export function allowForChange<const Facts extends { readonly values?: Values; r
     {
       ...facts,
       values: { ...facts.values, changedFile: path },
-      case: 'if keepalived may not have loaded the changed file yet',
+      case: ifNotLoadedYet,
     },
   ]
 }

@@ -1,5 +1,8 @@
+/** The name of a case that a judge selects. */
+export const ifNotLoadedYet = 'if keepalived may not have loaded the changed file yet'
+
 /** The cases of each rule that compares the configuration with this host: see allowForChange(). */
 export const softerCases = {
   'while keepalived starts': 'OK',
-  'if keepalived may not have loaded the changed file yet': 'WARNING',
+  [ifNotLoadedYet]: 'WARNING',
 } as const

@@ -2,7 +2,7 @@
 
 import { count, joinWords } from '@lvs/plugin/text'
 import { sumOf, unique } from '#core/lists.ts'
-import type { Impact, Refutation, Rules } from '#core/rule.ts'
+import { type Impact, ifClientsConnect, type Refutation, type Rules } from '#core/rule.ts'
 import type { Finding } from '#findings.ts'
 
 /** Connections from other hosts that began during the check, and got a response. Plain JSON. */
@@ -26,9 +26,6 @@ export const watchingTime: number = 1_500
 
 /** The minimum number of new connections. The kernel may skip an old connection while it lists them, which then seems to be new. */
 const minConnections: number = 3
-
-/** The name of the rule case that applies if connections contradict a finding. */
-export const ifClientsConnect = 'if clients get through anyway'
 
 /**
  * Replaces each finding that client connections contradict.

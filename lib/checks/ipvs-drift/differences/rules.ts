@@ -1,5 +1,8 @@
 import { inferredOutage, minorRisk, type Rules } from '#core/rule.ts'
 
+/** The name of a case that a judge selects. */
+export const ifTooFewRemain = 'if weight 0 leaves fewer real servers than -c expects'
+
 /** The common fields of rules for a table that differs from the file. These symptoms explain no other problem. */
 const ofLoadedFile = { ...minorRisk, shows: 'loaded file' } as const
 
@@ -57,7 +60,7 @@ export const differenceRules = {
     when: 'the port of a real server differs from the configuration',
   },
   'weight-differs': {
-    cases: { 'if weight 0 leaves fewer real servers than -c expects': 'CRITICAL' },
+    cases: { [ifTooFewRemain]: 'CRITICAL' },
     ...ofLoadedFile,
     ...setByHand('the weight'),
     when: 'the weight of a real server differs from the configuration, and no health check can have set it',

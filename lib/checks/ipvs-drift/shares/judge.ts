@@ -21,6 +21,7 @@ import {
 } from '../names.ts'
 import { report } from '../rules.ts'
 import { restoreServer, undo } from '../undo.ts'
+import { ifSettingExplains } from './rules.ts'
 import { countConnections, findSkew, type Skew } from './skew.ts'
 
 /** The seconds after which weight 0 is reported. Maintenance may take a weekend. */
@@ -47,7 +48,7 @@ function judgeSkew(skew: Skew, observed: ShareFact | undefined): Finding | undef
   const share = own === total ? `all ${total}` : `${own} of ${total}`
   const text = say`${nameServer(busy)} has ${share} connections of ${nameService(drift.expected.service)}${explained.reason}`
   return report('share-uneven', text, {
-    case: cause === 'unknown' ? undefined : 'if a setting in keepalived.conf explains the imbalance',
+    case: cause === 'unknown' ? undefined : ifSettingExplains,
     about: aboutServices([drift], [busy, ...idle].map(hostOf)),
     values: { connections: own, total, cause },
     actions: explained.actions,

@@ -1,10 +1,13 @@
 import { lintAdvice, minorRisk, type Rules } from '#core/rule.ts'
 
+/** The name of a case that a judge selects. */
+export const ifSettingExplains = 'if a setting in keepalived.conf explains the imbalance'
+
 /** The rules for how the connections are spread over real servers that work. */
 export const shareRules = {
   'share-uneven': {
     ...minorRisk,
-    cases: { 'if a setting in keepalived.conf explains the imbalance': 'advice' },
+    cases: { [ifSettingExplains]: 'advice' },
     when: 'one real server has nearly all connections, although the scheduler should share them',
     reads: ['keepalived.conf', 'ip_vs table', 'ip_vs connections'],
   },

@@ -3,6 +3,9 @@ import { inferredOutage, majorRisk, type Rules, unknownRuleDefaults } from '#cor
 import { declareValues } from '#core/values.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
+/** The name of a case that a judge selects. */
+export const ifSecondFileUnknown = 'if the check cannot read the file of the second keepalived'
+
 /** The rules for a keepalived that is not running, runs twice, or runs with another file. */
 export const daemonRules = {
   'keepalived-not-running': {
@@ -35,7 +38,7 @@ export const daemonRules = {
     basis: 'inferred',
     cases: {
       'during a restart': 'OK',
-      'if the check cannot read the file of the second keepalived': 'UNKNOWN',
+      [ifSecondFileUnknown]: 'UNKNOWN',
     },
     breaks: ['keepalived', 'sole owner'],
     explains: [

@@ -1,6 +1,16 @@
 import { makeReporter } from '#core/finding.ts'
-import { inferredOutage, lintAdvice, minorRisk, type Refutation, type Rules } from '#core/rule.ts'
+import {
+  ifClientsConnect,
+  inferredOutage,
+  lintAdvice,
+  minorRisk,
+  type Refutation,
+  type Rules,
+} from '#core/rule.ts'
 import { firewallRefutation, firewallRules } from '#shared/firewall/rules.ts'
+
+/** The name of a case that a judge selects. */
+export const forDroppedAdverts = 'for dropped adverts (but CRITICAL if a MASTER can send none)'
 
 /** Every new connection needs these packets. Others are optional: a neighbour may know the MAC already, and a rule may only drop data. */
 const refutedBy: Refutation = {
@@ -12,10 +22,10 @@ const blocking = {
   refutedBy,
   cases: {
     'on a standby': 'WARNING',
-    'if clients get through anyway': 'WARNING',
+    [ifClientsConnect]: 'WARNING',
     'if only ICMP errors are dropped': 'WARNING',
     'if only packets of the sync daemon are dropped': 'WARNING',
-    'for dropped adverts (but CRITICAL if a MASTER can send none)': 'WARNING',
+    [forDroppedAdverts]: 'WARNING',
   },
   breaks: ['arrival'],
   variants: {
@@ -46,7 +56,7 @@ export const filterRules = {
   },
   'mark-missing': {
     ...inferredOutage,
-    cases: { 'on a standby': 'WARNING', 'if clients get through anyway': 'advice' },
+    cases: { 'on a standby': 'WARNING', [ifClientsConnect]: 'advice' },
     clients: 'all fail',
     breaks: ['forwarding'],
     blames: ['filter'],

@@ -1,7 +1,10 @@
 import { makeReporter } from '#core/finding.ts'
-import { inferredOutage, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { ifClientsConnect, inferredOutage, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
+
+/** The name of a case that a judge selects. */
+export const ifValueUnknown = 'if the check cannot read the current value'
 
 /** The rules for the IPVS table, the sync daemon and the settings of the kernel. */
 export const ipvsRules = {
@@ -29,9 +32,9 @@ export const ipvsRules = {
   'ip-forward-off': {
     ...inferredOutage,
     cases: {
-      'if the check cannot read the current value': 'UNKNOWN',
+      [ifValueUnknown]: 'UNKNOWN',
       'if the table has another forwarding method': 'WARNING',
-      'if clients get through anyway': 'advice',
+      [ifClientsConnect]: 'advice',
     },
     clients: 'all fail',
     breaks: ['NAT'],
@@ -44,7 +47,7 @@ export const ipvsRules = {
   },
   'sync-daemon-missing': {
     ...minorRisk,
-    cases: { 'if the check cannot read the current value': 'UNKNOWN', ...softerCases },
+    cases: { [ifValueUnknown]: 'UNKNOWN', ...softerCases },
     explains: ['sync-daemon-differs', 'sync-would-not-help'],
     when: 'lvs_sync_daemon is configured, but the IPVS sync daemon does not run in the expected role, or has another interface or ID',
     reads: ['udp sockets', 'ip address', 'keepalived.conf'],
@@ -59,7 +62,7 @@ export const ipvsRules = {
   },
   'conntrack-full': {
     ...kernelRules['conntrack-full'],
-    cases: { 'if the check cannot read the current value': 'UNKNOWN' },
+    cases: { [ifValueUnknown]: 'UNKNOWN' },
     breaks: ['forwarding'],
   },
   'conntrack-drops': kernelRules['conntrack-drops'],

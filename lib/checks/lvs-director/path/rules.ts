@@ -1,8 +1,13 @@
 import { makeReporter } from '#core/finding.ts'
-import { inferredOutage, lintAdvice, majorRisk, minorRisk, type Rules } from '#core/rule.ts'
+import { ifClientsConnect, inferredOutage, lintAdvice, majorRisk, minorRisk, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
+
+// The names of cases that a judge selects.
+export const ifServesAllItself = 'if backup_only makes this director serve all clients itself'
+export const ifOneClient = 'if only one client is affected'
+export const ifOnlyNetworkKnown = 'if the check only knows the network of the senders'
 
 /** The rules for packets that get lost between the interface of a director and a real server. */
 export const pathRules = {
@@ -17,7 +22,7 @@ export const pathRules = {
   },
   'vip-misplaced': {
     ...inferredOutage,
-    cases: { 'if clients get through anyway': 'WARNING' },
+    cases: { [ifClientsConnect]: 'WARNING' },
     clients: 'all fail',
     breaks: ['holder'],
     refutedBy: {
@@ -30,7 +35,7 @@ export const pathRules = {
   'clients-unanswered': {
     state: 'CRITICAL',
     basis: 'observed',
-    cases: { 'if only one client is affected': 'WARNING' },
+    cases: { [ifOneClient]: 'WARNING' },
     clients: 'some fail',
     shows: 'answers',
     values: declareValues<{ connections: number; direct?: string; onlyFirstPacket?: boolean }>(),
@@ -58,7 +63,7 @@ export const pathRules = {
   },
   'vmac-setting': {
     ...inferredOutage,
-    cases: { 'on a standby': 'WARNING', 'if clients get through anyway': 'WARNING' },
+    cases: { 'on a standby': 'WARNING', [ifClientsConnect]: 'WARNING' },
     clients: 'all fail',
     breaks: ['holder', 'arrival'],
     variants: { adverts: { breaks: ['holder', 'arrival', 'adverts'] } },
@@ -86,7 +91,7 @@ export const pathRules = {
   'clients-filtered': {
     ...inferredOutage,
     cases: {
-      'if the check only knows the network of the senders': 'WARNING',
+      [ifOnlyNetworkKnown]: 'WARNING',
       'if the senders may not be clients': 'advice',
     },
     clients: 'some fail',
@@ -100,7 +105,7 @@ export const pathRules = {
     cases: {
       'if the router has not answered': 'WARNING',
       'if the table has another forwarding method': 'WARNING',
-      'if clients get through anyway': 'advice',
+      [ifClientsConnect]: 'advice',
       ...softerCases,
     },
     clients: 'some fail',
@@ -193,7 +198,7 @@ export const pathRules = {
     basis: 'inferred',
     cases: {
       'if backup_only stops all forwarding': 'CRITICAL',
-      'if backup_only makes this director serve all clients itself': 'WARNING',
+      [ifServesAllItself]: 'WARNING',
     },
     clients: 'some fail',
     breaks: ['forwarding'],

@@ -27,7 +27,7 @@ import { reportUnreadableSetting } from '../settings/rules.ts'
 import { moveToLoopback } from '../vips/judge.ts'
 import { aboutVips, type ExpectedServerVip } from '../vips/vip-state.ts'
 import { type ArpExposure, isArpQuiet, isHarmless, listUnfilteredExposures } from './exposure.ts'
-import { report } from './rules.ts'
+import { ifArpRulesUnknown, report } from './rules.ts'
 
 /**
  * Reports interfaces that answer ARP or NDP for a VIP, which only the director may do, and interfaces that answer no ARP at
@@ -92,7 +92,7 @@ function reportAnswers(
     const text = `${name} ${does} unless arptables prevents it: the check has not read its rules`
     const actions = [hintToRead(facts.firewall), askNetwork]
     return report('arp-answers', text, {
-      case: 'if the check cannot read firewall rules that may suppress the answers',
+      case: ifArpRulesUnknown,
       about,
       values,
       actions,

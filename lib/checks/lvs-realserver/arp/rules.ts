@@ -1,12 +1,15 @@
 import { makeReporter } from '#core/finding.ts'
 import { majorRisk, type Rules } from '#core/rule.ts'
 
+/** The name of a case that a judge selects. */
+export const ifArpRulesUnknown = 'if the check cannot read firewall rules that may suppress the answers'
+
 export const arpRules = {
   'arp-answers': {
     ...majorRisk,
     cases: {
       'if the VIP is from another network': 'WARNING',
-      'if the check cannot read firewall rules that may suppress the answers': 'UNKNOWN',
+      [ifArpRulesUnknown]: 'UNKNOWN',
     },
     breaks: ['address', 'sole owner', 'VIP'],
     explains: ['stale-neighbour'],

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import type { Refutation, Rules } from '#core/rule.ts'
+import { ifClientsConnect, type Refutation, type Rules } from '#core/rule.ts'
 import { firewallRefutation, firewallRules } from '#shared/firewall/rules.ts'
 
 /** A client connection shows nothing about health checks, and a director may know the MAC of this host already. */
@@ -12,7 +12,7 @@ const onRealServer = { clients: 'some fail', breaks: ['program'] } as const
 const blocking = {
   ...onRealServer,
   refutedBy,
-  cases: { 'if clients get through anyway': 'WARNING' },
+  cases: { [ifClientsConnect]: 'WARNING' },
 } as const
 
 export const filterRules = {

@@ -1,8 +1,12 @@
 import { makeReporter } from '#core/finding.ts'
-import { inferredOutage, type Rules } from '#core/rule.ts'
+import { ifClientsConnect, inferredOutage, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
+
+// The names of cases that a judge selects.
+export const ifFewClients = 'if fewer than half of the clients are affected'
+export const ifLostLater = 'if the answers get lost after they leave this host'
 
 interface PathValues {
   readonly cause?: string
@@ -22,8 +26,8 @@ export const pathRules = {
     ...inferredOutage,
     values: declareValues<PathValues>(),
     cases: {
-      'if fewer than half of the clients are affected': 'WARNING',
-      'if clients get through anyway': 'WARNING',
+      [ifFewClients]: 'WARNING',
+      [ifClientsConnect]: 'WARNING',
     },
     clients: 'some fail',
     breaks: ['delivery'],
@@ -50,8 +54,8 @@ export const pathRules = {
     ...inferredOutage,
     values: declareValues<PathValues>(),
     cases: {
-      'if fewer than half of the clients are affected': 'WARNING',
-      'if the answers get lost after they leave this host': 'WARNING',
+      [ifFewClients]: 'WARNING',
+      [ifLostLater]: 'WARNING',
     },
     clients: 'some fail',
     breaks: ['host'],
@@ -62,7 +66,7 @@ export const pathRules = {
   },
   vrf: {
     ...inferredOutage,
-    cases: { 'if fewer than half of the clients are affected': 'WARNING' },
+    cases: { [ifFewClients]: 'WARNING' },
     clients: 'some fail',
     breaks: ['delivery'],
     traits: ['way back'],

@@ -3,6 +3,9 @@ import { makeReporter } from '#core/finding.ts'
 import { minorRisk, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
+/** The name of a case that a judge selects. */
+export const ifOthersAreBackups = 'on a standby, or if all but one are backup servers'
+
 /**
  * What a failure of the proxy breaks.
  * The proxy takes the place of the program of a real server, and chooses among the servers as an IPVS table does.
@@ -55,7 +58,7 @@ export const proxyRules = {
     state: 'CRITICAL',
     basis: 'observed',
     values: declareValues<PoolValues>(),
-    cases: { 'on a standby, or if all but one are backup servers': 'WARNING' },
+    cases: { [ifOthersAreBackups]: 'WARNING' },
     clients: 'some fail',
     effects: { 'some fail': 'Clients write to several leaders at' },
     breaks: [],

@@ -18,6 +18,7 @@ import { hintToRead } from '#shared/firewall/facts.ts'
 import { type ForwardedService, type LocalServerFacts, type SocketFacts, waitingSeconds } from '../facts.ts'
 import type { ClientPathFacts } from '../path/facts.ts'
 import { aboutTargets, impactOf } from '../sentences.ts'
+import { ifRedirectUnknown } from '../vips/rules.ts'
 import { type ServicePortState, socketEndpointOf } from './listening.ts'
 import { report } from './rules.ts'
 
@@ -52,7 +53,7 @@ export function judgeClosedPorts(
       const actions = [hintToRead(unread.firewall), fix('If this host has no such rule, start the service')]
       return report('service-down', text, {
         ...facts,
-        case: 'if the check cannot read firewall rules that may redirect the packets',
+        case: ifRedirectUnknown,
         values,
         actions,
       })

@@ -1,12 +1,13 @@
 import { makeReporter } from '#core/finding.ts'
 import { inferredOutage, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
+import { ifRedirectUnknown } from '../vips/rules.ts'
 
 export const serviceRules = {
   'service-down': {
     ...inferredOutage,
     values: declareValues<{ ports?: string; unit?: string; error?: string; checksPass?: boolean }>(),
-    cases: { 'if the check cannot read firewall rules that may redirect the packets': 'UNKNOWN' },
+    cases: { [ifRedirectUnknown]: 'UNKNOWN' },
     breaks: ['program'],
     traits: ['absence', 'no socket', 'of program'],
     blames: ['listener', 'proxy'],

@@ -1,10 +1,10 @@
 import { makeReporter } from '#core/finding.ts'
-import { inferredOutage, type Rules } from '#core/rule.ts'
+import { ifClientsConnect, inferredOutage, type Rules } from '#core/rule.ts'
 
 export const tunnelRules = {
   'tunnel-down': {
     ...inferredOutage,
-    cases: { 'if clients get through anyway': 'WARNING' },
+    cases: { [ifClientsConnect]: 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
     blames: ['link'],
@@ -18,7 +18,7 @@ export const tunnelRules = {
   },
   'gue-port-missing': {
     ...inferredOutage,
-    cases: { 'if clients get through anyway': 'WARNING' },
+    cases: { [ifClientsConnect]: 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
     refutedBy: {

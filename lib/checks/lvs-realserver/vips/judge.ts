@@ -18,7 +18,7 @@ import { isTunnel } from '../interfaces/director-links.ts'
 import type { ClientPath } from '../path/facts.ts'
 import { aboutTargets, commandToReaddAddress, impactOf, nameVips } from '../sentences.ts'
 import type { ServicePortState } from '../service/listening.ts'
-import { report } from './rules.ts'
+import { ifRedirectUnknown, report } from './rules.ts'
 import {
   belongsHere,
   describeLocation,
@@ -108,7 +108,7 @@ function reportAbsence(
     const actions = [hintToRead(facts.firewall), byAddress]
     return report('vip-not-bound', text, {
       ...lost,
-      case: 'if the check cannot read firewall rules that may redirect the packets',
+      case: ifRedirectUnknown,
       actions,
     })
   }

@@ -1,10 +1,13 @@
 import { makeReporter } from '#core/finding.ts'
 import { inferredOutage, type Rules } from '#core/rule.ts'
 
+/** The name of a case that a judge selects. */
+export const ifRedirectUnknown = 'if the check cannot read firewall rules that may redirect the packets'
+
 export const vipRules = {
   'vip-not-bound': {
     ...inferredOutage,
-    cases: { 'if the check cannot read firewall rules that may redirect the packets': 'UNKNOWN' },
+    cases: { [ifRedirectUnknown]: 'UNKNOWN' },
     clients: 'some fail',
     breaks: ['delivery'],
     blames: ['address'],

@@ -7,6 +7,7 @@ import { checkRealServer, findByMac } from '../actions.ts'
 import type { ConflictFacts, VipFacts } from '../facts.ts'
 import { aboutRealServers, directorsWithoutMac, findOwner, knowsDirectors } from '../mac-owner.ts'
 import { type ConflictRule, report } from '../rules.ts'
+import { ifPackageUnavailable } from './rules.ts'
 
 /** Reports why the check could not probe a VIP, and what the kernel knows about it instead. */
 export function judgeUnprobedVip(vip: VipFacts, facts: ConflictFacts, names: string): Finding[] {
@@ -27,7 +28,7 @@ export function judgeUnprobedVip(vip: VipFacts, facts: ConflictFacts, names: str
     rule === 'no-program' && vip.isExcused
       ? report(rule, phrase, {
           ...more,
-          case: 'if the package of the program was not available during the installation',
+          case: ifPackageUnavailable,
         })
       : report(rule, phrase, more),
   ]

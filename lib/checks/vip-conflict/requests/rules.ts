@@ -1,5 +1,8 @@
 import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
+/** The name of a case that a judge selects. */
+export const ifPackageUnavailable = 'if the package of the program was not available during the installation'
+
 /** The rules for a check that cannot find out which hosts hold a VIP. */
 export const requestRules = {
   'not-permitted': {
@@ -9,7 +12,7 @@ export const requestRules = {
   },
   'no-program': {
     ...unknownRuleDefaults,
-    cases: { 'if the package of the program was not available during the installation': 'advice' },
+    cases: { [ifPackageUnavailable]: 'advice' },
     when: 'arping, ndisc6 or tcpdump is not installed',
     reads: ['arping', 'ndisc6', 'tcpdump'],
   },

@@ -14,6 +14,7 @@ import {
 import { adviseMysqlUnblock, isMysqlHostBlocked } from '#shared/blocked-host.ts'
 import type { ProbedServer, ResponseProblem } from '../connection/judge.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
+import { ifOnlyCheckRefused } from './rules.ts'
 
 const subjects: Readonly<Record<HandshakeProtocol, string>> = { ...productNames, smtp: 'the mail server' }
 
@@ -69,7 +70,7 @@ export function judgeHandshakeResult(
   if (kind !== 'serves') {
     const isHarmless: boolean = kind === 'refuses us' && !usesLogin(options)
     return judge('login-refused', `${subject} answers, but refuses the check: ${error}`, {
-      case: isHarmless ? 'without --auth-file, if the error only concerns the check' : undefined,
+      case: isHarmless ? ifOnlyCheckRefused : undefined,
       values: kind === 'unclear' ? { error } : {},
       actions: [
         isMysqlHostBlocked(words)

@@ -2,6 +2,9 @@ import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
+/** The name of a case that a judge selects. */
+export const ifOnlyCheckRefused = 'without --auth-file, if the error only concerns the check'
+
 const rejection = {
   ...wrongAnswer,
   values: declareValues<{ namesCause?: boolean }>(),
@@ -27,7 +30,7 @@ export const exchangeRules = {
   'login-refused': {
     ...unknownRuleDefaults,
     values: declareValues<{ error?: string }>(),
-    cases: { 'without --auth-file, if the error only concerns the check': 'advice' },
+    cases: { [ifOnlyCheckRefused]: 'advice' },
     when: 'with --protocol: the server refuses the login or the host of the check, but clients may be served',
     breaks: [],
   },

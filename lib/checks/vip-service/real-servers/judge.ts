@@ -18,6 +18,7 @@ import { report } from '../rules.ts'
 import { judgeCertificates } from '../tls/judge/old-certificates.ts'
 import { describeFailures, summarizeAttempts, type TestedService } from '../vip/judge/connections.ts'
 import { adviseTracingPath, type PathToVip } from '../vip/judge/path.ts'
+import { ifFailuresAreMinor } from './rules.ts'
 
 /** The result of all connections through the VIP together, and of each one. */
 interface VipVerdict extends PathToVip, TestedService {
@@ -133,7 +134,7 @@ function compare(
   }
   const { name, verdicts } = vip
   const facts = {
-    case: verdict === 'WARNING' ? 'if few connections fail, or their problem is only a WARNING' : undefined,
+    case: verdict === 'WARNING' ? ifFailuresAreMinor : undefined,
     about: addRealServers(vip.about, failing),
     ...summarizeAttempts(verdicts),
   } as const

@@ -3,6 +3,9 @@ import { declareValues } from '#core/values.ts'
 import { noService } from '../connection/rules.ts'
 import type { ConnectionValues } from '../vip/rules.ts'
 
+/** The name of a case that a judge selects. */
+export const ifFailuresAreMinor = 'if few connections fail, or their problem is only a WARNING'
+
 /** The rules that compare the VIP with its real servers. */
 export const realServerRules = {
   'realserver-failed': {
@@ -14,7 +17,7 @@ export const realServerRules = {
   'vip-failed': {
     values: declareValues<ConnectionValues>(),
     ...noService,
-    cases: { 'if few connections fail, or their problem is only a WARNING': 'WARNING' },
+    cases: { [ifFailuresAreMinor]: 'WARNING' },
     when: 'connections through the VIP fail; the real servers were asked directly as well',
     variants: {
       // Some real servers also fail if they are probed directly.

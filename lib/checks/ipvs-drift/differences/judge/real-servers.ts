@@ -11,6 +11,7 @@ import { measureHealthyShare, type Thresholds } from '../../metrics.ts'
 import { aboutServers, describeUp, hostOf, nameServers, nameServices, serversWithVerb } from '../../names.ts'
 import { report } from '../../rules.ts'
 import { adviseUndo, restoreServer } from '../../undo.ts'
+import { ifTooFewRemain } from '../rules.ts'
 
 interface DifferingServer extends ServerInService {
   readonly difference: TableDifference
@@ -79,7 +80,7 @@ function reportServers(
   const state = worst(problems.map(({ drift }) => judgeMetric(measureHealthyShare(drift, thresholds))))
   if (rule === 'real-server-missing' || rule === 'real-server-inhibited')
     return report(rule, text, { ...facts, state })
-  const name = state === 'CRITICAL' ? 'if weight 0 leaves fewer real servers than -c expects' : undefined
+  const name = state === 'CRITICAL' ? ifTooFewRemain : undefined
   return report('weight-differs', text, { ...facts, case: name })
 }
 

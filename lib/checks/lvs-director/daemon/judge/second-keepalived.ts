@@ -4,7 +4,7 @@ import { describeAge } from '#core/days.ts'
 import type { Finding } from '#findings.ts'
 import type { KeepalivedLaunch } from '#probe/host/second-keepalived.ts'
 import type { DirectorView } from '../../director-view.ts'
-import { report } from '../rules.ts'
+import { ifSecondFileUnknown, report } from '../rules.ts'
 
 /** Seconds that a restart may take: the old keepalived ends while the new one starts. */
 const restart = 10
@@ -19,7 +19,7 @@ export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
     const facts = { values: { pids: String(pid) }, actions: shared.hint }
     return report('started-twice', text, {
       ...facts,
-      case: 'if the check cannot read the file of the second keepalived',
+      case: ifSecondFileUnknown,
     })
   })
   const same = others.filter(({ shared }) => shared?.ok === true && shared.value.length > 0)

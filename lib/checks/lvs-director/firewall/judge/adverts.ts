@@ -28,7 +28,7 @@ import {
   listAdvertsFrom,
   listPeers,
 } from '../adverts-to-follow.ts'
-import { report } from '../rules.ts'
+import { forDroppedAdverts, report } from '../rules.ts'
 
 /** Which adverts the firewall drops. `first`: those that connection tracking does not take for replies. */
 type AdvertLossKind = 'all' | 'first' | 'by chance'
@@ -152,7 +152,7 @@ function reportLoss({ stop, journeys }: BlockedPackets<LostAdvert>, ruleset: Rul
     ...facts,
     variant: 'adverts',
     observed: { lostAdverts: [direction] },
-    case: isSplitting ? undefined : 'for dropped adverts (but CRITICAL if a MASTER can send none)',
+    case: isSplitting ? undefined : forDroppedAdverts,
   })
 }
 

@@ -12,7 +12,7 @@ import { judgeLosses } from '#shared/kernel/judge.ts'
 import { type DirectorView, hintToEnter, ifServing, listVips } from '../../director-view.ts'
 import { judgeFlappingServers } from '../../log/judge/flapping-real-servers.ts'
 import { limitsOf } from '../../options.ts'
-import { report } from '../rules.ts'
+import { ifValueUnknown, report } from '../rules.ts'
 
 export function judgeKernelSettings(view: DirectorView): Finding[] {
   const forwarding = [judgeForwarding(view, 4), judgeForwarding(view, 6), judgeInterfaces(view)]
@@ -20,8 +20,6 @@ export function judgeKernelSettings(view: DirectorView): Finding[] {
   const found = [...forwarding, ...others].flatMap(each => each ?? [])
   return [...found, ...judgeLosses(view.facts.losses, found)]
 }
-
-const unreadable = 'if the check cannot read the current value'
 
 function judgeForwarding(view: DirectorView, family: 4 | 6): Finding | undefined {
   const realServers = listBehindNat(view, family)
@@ -31,7 +29,7 @@ function judgeForwarding(view: DirectorView, family: 4 | 6): Finding | undefined
   const setting = view.facts.settings[`forward${family}`]
   const values = { setting: name }
   const reportUnknown = (reason: string, actions: Hint | undefined) =>
-    report('ip-forward-off', `${name} is unknown: ${reason}`, { case: unreadable, values, actions })
+    report('ip-forward-off', `${name} is unknown: ${reason}`, { case: ifValueUnknown, values, actions })
   if (view.facts.settings.elsewhere === true)
     return reportUnknown('IPVS is in another network namespace', hintToEnter(view))
   if (setting?.ok === false) return reportUnknown(setting.text, setting.hint)
@@ -101,7 +99,7 @@ function judgeConntrack(view: DirectorView): Finding | undefined {
   const failed = used.ok ? max : used
   if (!failed.ok) {
     const text = `the use of connection tracking is unknown: ${failed.text}`
-    return report('conntrack-full', text, { case: unreadable, actions: failed.hint })
+    return report('conntrack-full', text, { case: ifValueUnknown, actions: failed.hint })
   }
   if (!used.ok || !max.ok || max.value <= 0) return undefined
   const share = (used.value / max.value) * 100

@@ -4,7 +4,7 @@ import type { Finding } from '#findings.ts'
 import type { SyncRole } from '#parsers/host/sync-sockets.ts'
 import { startDaemon } from '#shared/ipvs-commands.ts'
 import { allowForChange, type DirectorView, type InstanceView } from '../../director-view.ts'
-import { report } from '../rules.ts'
+import { ifValueUnknown, report } from '../rules.ts'
 
 /** Judges the IPVS sync daemon, which copies the connections to the other director. */
 export function judgeSyncDaemon(view: DirectorView): Finding[] {
@@ -28,7 +28,7 @@ function judgeRoles(view: DirectorView): Finding[] {
     const text = `the state of the IPVS sync daemon is unknown: ${syncDaemons.text}`
     return [
       report('sync-daemon-missing', text, {
-        case: 'if the check cannot read the current value',
+        case: ifValueUnknown,
         actions: syncDaemons.hint,
       }),
     ]

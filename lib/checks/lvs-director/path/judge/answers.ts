@@ -23,7 +23,7 @@ import {
   type ServerAnswers,
   type VirtualAnswers,
 } from '../facts.ts'
-import { report } from '../rules.ts'
+import { ifOneClient, report } from '../rules.ts'
 
 /** The connections of the clients of one virtual server to one real server. */
 interface Connections {
@@ -253,7 +253,7 @@ function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
     : ''
   return report('clients-unanswered', text, {
     about: aboutVirtuals(silent),
-    case: isOne ? 'if only one client is affected' : undefined,
+    case: isOne ? ifOneClient : undefined,
     clients: isOne ? 'some fail' : 'all fail',
     values: { connections: number },
     details: [`${count(number, 'connection')} stay half-open${counted}`],
@@ -293,7 +293,7 @@ function reportVirtualServers(
   const isKnown = isFullyRead(packetFilter?.firewall ?? 'not asked')
   return report('clients-unanswered', text, {
     ...facts,
-    case: isOne ? 'if only one client is affected' : undefined,
+    case: isOne ? ifOneClient : undefined,
     clients: isOne ? 'some fail' : 'all fail',
     values: { connections: number },
     actions: [

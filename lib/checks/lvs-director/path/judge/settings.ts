@@ -10,7 +10,7 @@ import { aboutLogError } from '#parsers/log/errors.ts'
 import { setTimeouts } from '#shared/ipvs-commands.ts'
 import { type DirectorView, holdsVips, ifServing, isRealServer, listVips } from '../../director-view.ts'
 import type { FullService } from '../facts.ts'
-import { report } from '../rules.ts'
+import { ifOnlyNetworkKnown, ifServesAllItself, report } from '../rules.ts'
 
 /** Reports settings with which the kernel drops packets although nothing else is wrong. */
 export function judgePathSettings(view: DirectorView): Finding[] {
@@ -37,9 +37,7 @@ function judgeReversePath(view: DirectorView): Finding | undefined {
       : `${drops} on ${device}: the route back to ${senders} leads through ${via}`
     return report('clients-filtered', doubt, {
       about,
-      case: loss.isDoubtful
-        ? 'if the senders may not be clients'
-        : 'if the check only knows the network of the senders',
+      case: loss.isDoubtful ? 'if the senders may not be clients' : ifOnlyNetworkKnown,
       values,
       actions: [setSysctls(accept, `If clients from ${senders} arrive on ${quoteWord(device)}, run`)],
     })
@@ -112,7 +110,7 @@ function judgeBackupOnly(view: DirectorView): Finding | undefined {
   // The service of this host then gets the clients. And without backup_only, they would loop between the directors.
   if (isRealServer(view))
     return report('ipvs-drops', say`${thisHost} gets all clients itself, because ${cause}`, {
-      case: 'if backup_only makes this director serve all clients itself',
+      case: ifServesAllItself,
       clients: 'nothing yet',
       values,
       actions: [

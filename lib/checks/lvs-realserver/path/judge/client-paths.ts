@@ -10,7 +10,7 @@ import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
 import { parseRouteError } from '#parsers/host/route.ts'
 import type { ClientPath } from '../facts.ts'
-import { report } from '../rules.ts'
+import { ifFewClients, ifLostLater, report } from '../rules.ts'
 
 /** Why packets of a client stop. */
 interface ClientLoss {
@@ -37,9 +37,7 @@ export function judgeClientPaths(paths: readonly ClientPath[]): Finding[] {
     const [{ way: path, problem }, ...others] = same
     const { rule, text, action, cause } = problem
     return report(rule, text, {
-      case: same.some(({ way: route }) => route.clients * 2 >= route.all)
-        ? undefined
-        : 'if fewer than half of the clients are affected',
+      case: same.some(({ way: route }) => route.clients * 2 >= route.all) ? undefined : ifFewClients,
       values: {
         cause,
         client: path.client,
@@ -66,7 +64,7 @@ export function judgeHalfOpen(paths: readonly ClientPath[] = []): Finding[] {
   ]
   return [
     report('no-route-back', text, {
-      case: 'if the answers get lost after they leave this host',
+      case: ifLostLater,
       values: { address: path.served },
       actions,
     }),

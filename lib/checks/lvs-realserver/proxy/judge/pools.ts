@@ -25,7 +25,7 @@ import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { report } from '../rules.ts'
+import { ifOthersAreBackups, report } from '../rules.ts'
 import { isHeld, type PoolContext } from './pool-context.ts'
 import {
   adviseOnDefect,
@@ -145,7 +145,7 @@ export function judgeLeaders(
     const text = say`${joinWords(listNames(leaders), 3)} pass the health check for the leader on ${thisHost}${effect}`
     return report('several-leaders', text, {
       about,
-      case: hasClients && isSpread ? undefined : 'on a standby, or if all but one are backup servers',
+      case: hasClients && isSpread ? undefined : ifOthersAreBackups,
       clients: hasClients && isSpread ? undefined : 'nothing yet',
       values: { role: 'proxy', isHeld: hasClients },
       actions: [
