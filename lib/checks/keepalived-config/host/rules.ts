@@ -4,9 +4,9 @@ import { declareValues } from '#core/values.ts'
 import type { ConfigRule } from '#parsers/keepalived/config-rule.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 
-const runsNoScript =
-  'keepalived -t reports this for a vrrp_script only. Without a misc_path script, a failed real server stays in use; without a notify script, nobody is told.'
+const runsNoScript = 'keepalived -t reports this for a vrrp_script only.'
 
+const unreadScript = 'keepalived does not look into scripts.'
 const cannotRun = {
   ...majorRisk,
   values: declareValues<{ script?: string }>(),
@@ -46,7 +46,7 @@ export const hostRules = {
     ...cannotRun,
     refusal: 'cannot start',
     when: 'the first line of a script names a program that does not exist, ends in CR LF, or lacks #! although keepalived needs it',
-    silence: 'keepalived does not look into scripts: each run fails, but keepalived counts it as a success.',
+    silence: unreadScript,
   },
   'script-wrong-name': {
     ...majorRisk,
@@ -54,7 +54,7 @@ export const hostRules = {
     breaks: ['tracker'],
     traits: ['script misleads'],
     when: 'a checking script is a link to a program that acts by its name, as pidof on Debian: keepalived before 2.3.0 runs it under the wrong name',
-    silence: 'keepalived follows the link without a message. The same command works in a shell.',
+    silence: 'keepalived follows the link without a message.',
   },
   'script-needs-shell': {
     ...majorRisk,
@@ -62,7 +62,7 @@ export const hostRules = {
     breaks: ['tracker'],
     traits: ['script misleads'],
     when: 'a checking script always fails, because its line needs a shell or bash: a pipe, &&, a redirection or /dev/tcp',
-    silence: 'keepalived does not look into the arguments of a script. The same line works in bash.',
+    silence: 'keepalived does not look into the arguments of a script.',
   },
   'script-may-not-signal': {
     ...majorRisk,
@@ -77,7 +77,7 @@ export const hostRules = {
     ...minorRisk,
     traits: ['script misleads'],
     when: 'the line of a checking script has a second command after a pipe, && or ||: keepalived never runs it',
-    silence: 'keepalived uses no shell: it passes the rest of the line to the first program as arguments.',
+    silence: 'keepalived uses no shell.',
   },
   'script-finds-itself': {
     ...minorRisk,
@@ -85,13 +85,13 @@ export const hostRules = {
     traits: ['script misleads'],
     explains: ['vip-would-stay:finds itself'],
     when: 'a tracked script searches for a process with pgrep or ps, but always finds itself',
-    silence: 'keepalived does not look into scripts: it only sees that the script succeeds.',
+    silence: unreadScript,
   },
   'script-stops-keepalived': {
     ...lintAdvice,
     values: declareValues<{ script?: string }>(),
     when: 'a tracked script stops keepalived: the director does not come back by itself',
-    silence: 'keepalived does not look into scripts.',
+    silence: unreadScript,
   },
   'script-insecure': {
     ...cannotRun,
@@ -121,7 +121,7 @@ export const hostRules = {
     ...cannotRun,
     when: 'the user or group for scripts does not exist: keepalived runs none of these scripts',
     silence:
-      'keepalived -t names no line for a notify script. It also does not report that the health checks and tracking of these scripts are gone.',
+      'keepalived -t names no line for a notify script, and does not report the lost health checks and tracking.',
     reads: accounts,
   },
   'script-user-unseen': {
@@ -182,7 +182,7 @@ export const hostRules = {
     ...majorRisk,
     breaks: ['adverts'],
     when: 'all unicast peers of a VRRP instance are addresses of this host: both directors become MASTER',
-    silence: 'keepalived sends its adverts to itself and hears no other director.',
+    silence: 'keepalived -t does not compare addresses.',
     reads: ['keepalived.conf', 'ip address'],
   },
   'interface-unseen': {

@@ -26,3 +26,8 @@ export const losesBlocks = {
   breaks: ['adverts', 'other'],
   explains: ['virtual-server-stray', 'real-server-stray'],
 } as const satisfies Partial<ConfigRule>
+
+// Values of `silence` that many rules share. The page of each rule explains the effect.
+export const notReported = 'keepalived does not report it.'
+export const onlyLogged = 'keepalived only logs it, and -t exits with 0.'
+export const atRunTime = 'keepalived logs it when it runs, but not with -t.'

@@ -1,4 +1,4 @@
-import { type ConfigRules, losesBlocks } from '../config-rule.ts'
+import { type ConfigRules, losesBlocks, onlyLogged } from '../config-rule.ts'
 
 const takenForLetter = 'keepalived reads it as a letter: the word is not the one that you see on the screen.'
 const endsAtNul = 'keepalived ends each line at the first NUL and may have nothing to complain about.'
@@ -73,6 +73,6 @@ export const fileRules = {
   'main-executable': {
     ...losesBlocks,
     when: 'the file is executable, so that keepalived skips it and runs with an empty configuration',
-    silence: 'keepalived only logs it, and -t exits with 0.',
+    silence: onlyLogged,
   },
 } as const satisfies ConfigRules

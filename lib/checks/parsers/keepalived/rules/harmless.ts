@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../config-rule.ts'
+import { type ConfigRules, notReported } from '../config-rule.ts'
 
 /** Rules for lines of any block that keepalived does not use as written, although the result is the same. */
 export const harmlessRules = {
@@ -13,6 +13,6 @@ export const harmlessRules = {
   'unused-words': {
     state: 'advice',
     when: 'keepalived does not use some words of a line, and nothing depends on them: /32 behind the address of a virtual server, a VIP that its instance has twice, a $ in a password',
-    silence: 'keepalived accepts them and does not report it.',
+    silence: notReported,
   },
 } as const satisfies ConfigRules

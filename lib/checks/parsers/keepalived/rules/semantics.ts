@@ -23,8 +23,7 @@ export const semanticRules = {
     breaks: ['arrival'],
     explains: ['firewall-refuses:keepalived'],
     when: 'strict mode or no_accept makes the firewall drop packets to the VIP itself',
-    silence:
-      'keepalived does not report it: pings and health checks of the VIP fail, although keepalived and ipvsadm look fine.',
+    silence: 'keepalived and ipvsadm look fine, but pings and health checks of the VIP fail.',
   },
   'balanced-vip-dropped': {
     state: 'CRITICAL',
@@ -33,6 +32,6 @@ export const semanticRules = {
     clients: 'all fail',
     explains: ['firewall-refuses:keepalived'],
     when: 'strict mode or no_accept makes the firewall drop packets to the VIP of a virtual server',
-    silence: 'keepalived does not report it: no client reaches the service, although ipvsadm looks fine.',
+    silence: 'keepalived and ipvsadm look fine.',
   },
 } as const satisfies ConfigRules

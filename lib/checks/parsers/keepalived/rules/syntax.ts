@@ -1,7 +1,4 @@
-import { type ConfigRules, losesBlocks } from '../config-rule.ts'
-
-const silentInclude =
-  'keepalived only logs it, and -t exits with 0: the content of the file is missing from the running configuration.'
+import { type ConfigRules, losesBlocks, notReported, onlyLogged } from '../config-rule.ts'
 
 /** Problems of lines, words and blocks: lib/checks/parsers/keepalived/syntax. */
 export const syntaxRules = {
@@ -58,7 +55,7 @@ export const syntaxRules = {
     ...losesBlocks,
     leavesBlock: true,
     when: 'a list of values has no opening brace',
-    silence: 'keepalived only logs it and reads all lines up to the next closing brace as values.',
+    silence: 'keepalived only logs it.',
   },
   'bad-sequence': {
     ...losesBlocks,
@@ -67,18 +64,18 @@ export const syntaxRules = {
   'undefined-definition': {
     state: 'WARNING',
     when: 'a $NAME is used that is not defined, or that keepalived does not replace because of what follows it',
-    silence: 'keepalived does not report it and uses the name itself as the value.',
+    silence: notReported,
   },
   'definition-loop': {
     ...losesBlocks,
     leavesBlock: true,
     when: 'a definition uses itself',
-    silence: 'keepalived never finishes reading such a line: it does not start and does not report why.',
+    silence: 'keepalived hangs, and does not report why.',
   },
   'substitution-too-long': {
     ...losesBlocks,
     when: 'keepalived does not replace a definition because the line would be too long',
-    silence: 'keepalived only logs it and uses the name instead of the value.',
+    silence: 'keepalived only logs it.',
   },
   'too-much': {
     state: 'UNKNOWN',
@@ -89,17 +86,17 @@ export const syntaxRules = {
   'include-missing': {
     ...losesBlocks,
     when: 'an included file does not exist',
-    silence: silentInclude,
+    silence: onlyLogged,
   },
   'include-no-match': {
     state: 'advice',
     when: 'no file matches the pattern of an include',
-    silence: silentInclude,
+    silence: onlyLogged,
   },
   'include-skipped': {
     ...losesBlocks,
     when: 'an included file is executable, a directory or not a regular file',
-    silence: silentInclude,
+    silence: onlyLogged,
   },
   'include-unreadable': {
     state: 'UNKNOWN',

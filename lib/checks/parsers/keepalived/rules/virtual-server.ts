@@ -1,7 +1,6 @@
-import type { ConfigRules } from '../config-rule.ts'
+import { atRunTime, type ConfigRules, notReported } from '../config-rule.ts'
 
-const atRunTime = 'keepalived reports it in its log when it runs, but not with -t.'
-const asIs = 'keepalived accepts it and does not report it.'
+const passesTest = 'keepalived -t does not report it.'
 
 /** Problems of virtual servers: lib/checks/parsers/keepalived/virtual-server. */
 export const virtualServerRules = {
@@ -183,13 +182,13 @@ export const virtualServerRules = {
   'repeated-setting': {
     state: 'WARNING',
     when: 'a keyword occurs twice in one block with different values',
-    silence: 'keepalived uses the last one and does not report it.',
+    silence: notReported,
   },
   'foreign-flag': {
     state: 'WARNING',
     breaks: [],
     when: 'a flag of the mh scheduler is set for sh, or the other way round',
-    silence: asIs,
+    silence: notReported,
   },
   'unknown-group': {
     state: 'CRITICAL',
@@ -207,13 +206,13 @@ export const virtualServerRules = {
     state: 'CRITICAL',
     breaks: ['entry'],
     when: 'a virtual_server_group is defined twice, and keepalived uses only the first one',
-    silence: asIs,
+    silence: notReported,
   },
   'duplicate-virtual-server': {
     state: 'CRITICAL',
     breaks: ['choice'],
     when: 'two virtual servers are the same service',
-    silence: 'keepalived mixes them: the kernel has the scheduler of one and the real servers of both.',
+    silence: 'keepalived mixes them, and -t does not report it.',
   },
   'collapsed-real-server': {
     state: 'WARNING',
@@ -227,14 +226,13 @@ export const virtualServerRules = {
     breaks: ['keepalived', 'table'],
     leavesBlock: true,
     when: 'an IPv4 range of a group spans more than one /24',
-    silence:
-      'keepalived adds the services of one /24 again and again, fills its log and never reaches the real servers.',
+    silence: passesTest,
   },
   'cut-range': {
     state: 'CRITICAL',
     breaks: ['entry'],
     when: 'an IPv6 range of a group spans more than its last group of digits',
-    silence: 'keepalived makes fewer services than the range has, and does not report it.',
+    silence: notReported,
   },
   'zero-mark': {
     state: 'CRITICAL',
@@ -245,44 +243,44 @@ export const virtualServerRules = {
   unchecked: {
     state: 'advice',
     when: 'a real server has no check',
-    silence: 'keepalived sends it clients even when it is down.',
+    silence: passesTest,
   },
   'portless-check': {
     state: 'CRITICAL',
     breaks: ['health check'],
     when: 'a check has no port to connect to',
-    silence: 'keepalived connects to port 0, so that the real server is never up.',
+    silence: 'keepalived connects to port 0.',
   },
   'reversed-thresholds': {
     state: 'CRITICAL',
     breaks: ['member'],
     when: 'lthreshold of a real server is above its uthreshold',
-    silence: 'the kernel refuses such a real server: it never gets into the table.',
+    silence: passesTest,
   },
   'odd-granularity': {
     state: 'CRITICAL',
     breaks: [],
     when: 'persistence_granularity is a mask with gaps, as 24 is in IPv4',
-    silence: 'keepalived reads 24 as the mask 0.0.0.24, so that nearly all clients go to a few real servers.',
+    silence: 'keepalived reads 24 as the mask 0.0.0.24.',
   },
   'copied-check': {
     state: 'WARNING',
     breaks: ['choice'],
     explains: ['failure-would-go-unnoticed'],
     when: 'because of connect_ip, a real server has only the health checks of another one',
-    silence: asIs,
+    silence: notReported,
   },
   'low-threshold': {
     state: 'WARNING',
     breaks: ['forwarding'],
     when: 'uthreshold allows each real server of a virtual server fewer than six connections',
-    silence: asIs,
+    silence: notReported,
   },
   'slow-check': {
     state: 'WARNING',
     breaks: ['choice'],
     when: 'health checks run so rarely that a failed real server gets clients for more than 15 minutes',
-    silence: asIs,
+    silence: notReported,
   },
   'idle-granularity': {
     state: 'WARNING',
@@ -293,6 +291,6 @@ export const virtualServerRules = {
   'idle-engine': {
     state: 'advice',
     when: 'persistence_engine is set without persistence',
-    silence: asIs,
+    silence: notReported,
   },
 } as const satisfies ConfigRules

@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../config-rule.ts'
+import { atRunTime, type ConfigRules, notReported } from '../config-rule.ts'
 
 /** Problems of the blocks of the VRRP process: lib/checks/parsers/keepalived/vrrp. */
 export const vrrpRules = {
@@ -116,8 +116,7 @@ export const vrrpRules = {
     state: 'CRITICAL',
     breaks: ['instance', 'adverts'],
     when: 'a vrrp_instance stays in FAULT because unicast_fault_no_peer is set without a unicast peer',
-    silence:
-      'keepalived reports it in its log, but not as an error of the configuration: the instance never takes its VIPs.',
+    silence: 'keepalived logs it, but not as an error of the configuration.',
   },
   'track-unknown': {
     state: 'CRITICAL',
@@ -149,7 +148,7 @@ export const vrrpRules = {
     traits: ['script misleads'],
     when: 'arguments of a script are outside of the quotes, so that it does not get them',
     silence:
-      'keepalived -t does not report it. It runs a vrrp_script or misc_path without them. For notify and quorum scripts it reads them as a user and runs nothing.',
+      'keepalived -t does not report it. After a notify or quorum script, keepalived reads the arguments as a user.',
   },
   'sync-member-unknown': {
     state: 'CRITICAL',
@@ -180,20 +179,17 @@ export const vrrpRules = {
     state: 'CRITICAL',
     breaks: ['holder', 'sole owner'],
     when: 'two instances have the same VIP',
-    silence:
-      'keepalived does not report it: the two instances take the address from each other, and the one that leaves MASTER removes it for both.',
+    silence: notReported,
   },
   'vip-prefix': {
     state: 'advice',
     when: 'an IPv6 VIP is wider than /128',
-    silence:
-      'keepalived does not report it: only a /128 is bound as deprecated. The director may use any other VIP as source address for its own connections, health checks included.',
+    silence: 'keepalived does not report it. It only binds a /128 as deprecated.',
   },
   'priority-missing': {
     state: 'advice',
     when: 'a vrrp_instance with state MASTER has no priority, so that keepalived uses 255',
-    silence:
-      'keepalived does not report it: with 255 the instance owns the address and takes it back at once, despite nopreempt and weights.',
+    silence: notReported,
   },
   'interface-name': {
     state: 'CRITICAL',
@@ -219,20 +215,19 @@ export const vrrpRules = {
     state: 'WARNING',
     breaks: ['tracker'],
     when: 'two vrrp_script, vrrp_track_process or track_file blocks have the same name',
-    silence: 'keepalived does not report it and only uses the first one.',
+    silence: notReported,
   },
   'script-unused': {
     state: 'WARNING',
     breaks: ['tracker'],
     when: 'nothing tracks a vrrp_script',
-    silence: 'keepalived reports it in its log when it starts, but not with -t: the script never runs.',
+    silence: atRunTime,
   },
   'sync-daemon-instance': {
     state: 'WARNING',
     breaks: [],
     when: 'lvs_sync_daemon names a vrrp_instance that does not exist',
-    silence:
-      'keepalived reports it in its log when it starts, but not with -t: connections are not synchronised to the backup.',
+    silence: atRunTime,
   },
   'unicast-source-missing': {
     state: 'advice',
