@@ -48,7 +48,7 @@ export const healthRules = {
   },
   'real-server-missing': {
     ...serverDown,
-    when: 'a real server is configured but missing from the IPVS table: its health check failed, or somebody removed it',
+    when: 'a configured real server is missing from the IPVS table: its health check failed, or somebody removed it',
   },
   'real-server-inhibited': {
     ...serverDown,

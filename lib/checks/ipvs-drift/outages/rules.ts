@@ -19,7 +19,7 @@ export const outageRules = {
     shows: 'entry',
     breaks: ['forwarding'],
     blames: ['ipvs'],
-    when: 'a virtual server is configured but missing from the IPVS table, or the whole table is empty',
+    when: 'a configured virtual server is missing from the IPVS table, or the whole table is empty',
   },
   'no-real-server': {
     ...inferredOutage,

@@ -103,7 +103,7 @@ export const hostRules = {
   'script-security': {
     ...minorRisk,
     values: declareValues<{ script?: string }>(),
-    when: 'keepalived runs a script as root, but a user other than root can change it or a directory above it, and enable_script_security is not set',
+    when: 'keepalived runs a script as root, but another user can change it or a directory above it, and enable_script_security is not set',
     reads: accounts,
   },
   'start-script-security': {
@@ -145,7 +145,7 @@ export const hostRules = {
     isFatal: true,
     breaks: ['interface', 'instance', 'keepalived', 'adverts'],
     leavesBlock: true,
-    when: 'an interface in the configuration does not exist on this host, and dynamic_interfaces is not set: VRRP ends or crashes at the next start or reload',
+    when: 'a configured interface does not exist on this host, and dynamic_interfaces is not set: VRRP ends or crashes at the next start or reload',
     reads: ['keepalived.conf', 'interfaces'],
   },
   'interface-made-later': {

@@ -98,7 +98,7 @@ export const differenceRules = {
   ),
   'pair-weight': differing(
     'advice',
-    'the failure of a tracker cannot move the VIPs to the other director: its weight is too small, or that director has nopreempt',
+    'a failed tracker cannot move the VIPs: its weight is too small, or the other director has nopreempt',
   ),
   'pair-failover': differing(
     'advice',

@@ -65,7 +65,7 @@ export const daemonRules = {
     basis: 'risk',
     shows: 'keepalived',
     explains: ['log-errors:two-masters'],
-    when: 'keepalived restarted one of its processes within the time of --since',
+    when: 'keepalived restarted one of its processes within --since',
     reads: ['processes', 'journal', 'log file'],
   },
   'config-unreadable': {

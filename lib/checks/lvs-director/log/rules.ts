@@ -73,7 +73,7 @@ export const logRules = {
     clients: 'some fail',
     shows: 'member',
     explains: ['real-server-missing', 'real-server-inhibited'],
-    when: 'a real server was removed from the table at least four times within the time of --since, and came back in between',
+    when: 'a real server was removed from the table at least four times within --since, and came back in between',
     reads: logs,
   },
   'nodest-blackhole': {
@@ -99,7 +99,7 @@ export const logRules = {
     }>(),
     variants: logErrorLinks,
     traits: ['past event'],
-    when: 'the log contains errors of keepalived or the kernel within --since, or older faults that still last. An e-mail that keepalived cannot send is only advice',
+    when: 'keepalived or the kernel has logged an error within --since, or an older fault that lasts. A failed e-mail is only advice',
     reads: [...logs, 'kernel log'],
   },
   flapping: {
@@ -135,7 +135,7 @@ export const logRules = {
   },
   'log-repeats': {
     ...lintAdvice,
-    when: 'keepalived logs a message that the check does not know, at least 20 times and in 10 different seconds within the time of --since',
+    when: 'keepalived logs a message that the check does not know, at least 20 times and in 10 different seconds within --since',
     reads: logs,
   },
   'log-unreadable': {

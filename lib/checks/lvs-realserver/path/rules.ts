@@ -96,7 +96,7 @@ export const pathRules = {
   'conntrack-full': {
     ...kernelRules['conntrack-full'],
     breaks: ['host'],
-    when: `the connection tracking table of the kernel is fuller than ${conntrackLimits.warning} % (${conntrackLimits.critical} %: CRITICAL)`,
+    when: `the connection tracking table is fuller than ${conntrackLimits.warning} % (${conntrackLimits.critical} %: CRITICAL)`,
     reads: ['sysctls', 'counters'],
   },
   'conntrack-drops': kernelRules['conntrack-drops'],

@@ -13,7 +13,7 @@ export const kernelRules = {
   'conntrack-full': {
     state: 'range',
     basis: 'inferred',
-    when: 'the connection tracking table of the kernel is nearly full',
+    when: 'the connection tracking table is nearly full',
     reads: ['sysctls'],
   },
   'conntrack-drops': {

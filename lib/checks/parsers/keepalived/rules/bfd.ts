@@ -5,7 +5,7 @@ export const bfdRules = {
   'bfd-instance-lost': {
     state: 'CRITICAL',
     breaks: ['tracker'],
-    when: 'a bfd_instance has no neighbour, an invalid one, or is defined twice, so that keepalived ignores it',
+    when: 'a bfd_instance has no neighbour, an invalid one, or is defined twice, so keepalived ignores it',
   },
   'bfd-value': {
     state: 'WARNING',

@@ -25,7 +25,7 @@ export const fileRules = {
   'byte-order-mark': {
     ...losesBlocks,
     leavesBlock: true,
-    when: 'a file begins with a byte order mark, so that keepalived does not recognise its first word and loses its first block',
+    when: 'a file begins with a byte order mark, so keepalived loses its first block',
   },
   'byte-order-mark-alone': {
     state: 'advice',
@@ -47,7 +47,7 @@ export const fileRules = {
   },
   'foreign-space': {
     ...losesBlocks,
-    when: 'a line contains a no-break space, a full-width space or another space that keepalived does not read as a blank, outside of comments',
+    when: 'a line contains a no-break, full-width or other special space outside of comments',
     silence: takenForLetter,
   },
   'invisible-character': {
@@ -72,7 +72,7 @@ export const fileRules = {
   },
   'main-executable': {
     ...losesBlocks,
-    when: 'the file is executable, so that keepalived skips it and runs with an empty configuration',
+    when: 'the file is executable, so keepalived skips it and runs with an empty configuration',
     silence: onlyLogged,
   },
 } as const satisfies ConfigRules

@@ -10,7 +10,7 @@ export const globalRules = {
   'global-twice': {
     state: 'WARNING',
     breaks: [],
-    when: 'a setting in global_defs or outside of all blocks is set again with another value, and keepalived ignores the later line',
+    when: 'a setting in global_defs or outside of all blocks has two values, and keepalived ignores the later one',
   },
   'global-deprecated': {
     state: 'advice',
@@ -19,7 +19,7 @@ export const globalRules = {
   'global-script': {
     state: 'WARNING',
     breaks: [],
-    when: 'keepalived cannot read a script line in global_defs, so that the script never runs',
+    when: 'keepalived cannot read a script line in global_defs, so the script never runs',
   },
   'sync-daemon-option': {
     state: 'WARNING',

@@ -8,13 +8,13 @@ export const semanticRules = {
   'empty-configuration': {
     state: 'CRITICAL',
     breaks: ['holder', 'table'],
-    when: 'the configuration contains nothing that keepalived knows, so that it runs and does nothing',
+    when: 'the configuration contains nothing that keepalived knows, so it runs and does nothing',
     silence: 'keepalived starts, and -t exits with 0.',
   },
   'vip-in-no-instance': {
     state: 'WARNING',
     breaks: ['holder'],
-    when: 'no vrrp_instance has the address of a virtual server as a VIP, so that it does not move to the backup',
+    when: 'no vrrp_instance has the address of a virtual server as a VIP, so it does not move to the backup',
     silence: 'keepalived does not compare the addresses that it balances with those that it binds.',
   },
   'vip-not-reachable': {

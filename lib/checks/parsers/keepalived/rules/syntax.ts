@@ -5,12 +5,12 @@ export const syntaxRules = {
   'missing-brace': {
     ...losesBlocks,
     leavesBlock: true,
-    when: 'a block has no closing brace, so that it swallows what follows',
+    when: 'a block has no closing brace, so it swallows what follows',
   },
   'missing-open-brace': {
     ...losesBlocks,
     leavesBlock: true,
-    when: 'a block has no opening brace, so that its lines fall out of it',
+    when: 'a block has no opening brace, so its lines fall out of it',
   },
   'extra-brace': {
     ...losesBlocks,
@@ -25,7 +25,7 @@ export const syntaxRules = {
   'unknown-block': {
     ...losesBlocks,
     leavesBlock: true,
-    when: 'keepalived does not know a block, so that its lines fall into the enclosing block',
+    when: 'keepalived does not know a block, so its lines fall into the enclosing block',
   },
   'unknown-keyword': {
     state: 'WARNING',
@@ -44,7 +44,7 @@ export const syntaxRules = {
     ...losesBlocks,
     isFatal: true,
     leavesBlock: true,
-    when: 'a keyword has no value, so that keepalived exits',
+    when: 'a keyword has no value, so keepalived exits',
   },
   'value-before-brace': {
     state: 'WARNING',
@@ -59,7 +59,7 @@ export const syntaxRules = {
   },
   'bad-sequence': {
     ...losesBlocks,
-    when: 'keepalived cannot read a ~SEQ or ~LST, so that its line is lost',
+    when: 'keepalived cannot read a ~SEQ or ~LST, so its line is lost',
   },
   'undefined-definition': {
     state: 'WARNING',

@@ -7,17 +7,17 @@ export const virtualServerRules = {
   'invalid-virtual-server': {
     state: 'CRITICAL',
     breaks: ['entry'],
-    when: 'a virtual_server has an invalid address, port or mark, so that keepalived skips its whole block',
+    when: 'a virtual_server has an invalid address, port or mark, so keepalived skips its whole block',
   },
   'invalid-real-server': {
     state: 'CRITICAL',
     breaks: ['member'],
-    when: 'a real_server has an invalid address or port, so that keepalived skips its whole block',
+    when: 'a real_server has an invalid address or port, so keepalived skips its whole block',
   },
   'invalid-sorry-server': {
     state: 'CRITICAL',
     breaks: [],
-    when: 'a sorry_server has an invalid address or port, so that keepalived ignores it',
+    when: 'a sorry_server has an invalid address or port, so keepalived ignores it',
   },
   'invalid-group-entry': {
     state: 'CRITICAL',
@@ -30,7 +30,7 @@ export const virtualServerRules = {
   },
   'misread-number': {
     state: 'WARNING',
-    when: 'a value in a virtual server is not a number as a whole, and keepalived uses the number that it begins with',
+    when: 'a value in a virtual server only begins with a number, and keepalived ignores the rest',
   },
   'unknown-scheduler': {
     state: 'WARNING',
@@ -53,25 +53,25 @@ export const virtualServerRules = {
     explains: ['clients-would-stay:flows stay', 'clients-would-stay:flows wait'],
     state: 'WARNING',
     breaks: ['entry'],
-    when: 'a virtual server has no protocol, so that keepalived uses UDP',
+    when: 'a virtual server has no protocol, so keepalived uses UDP',
   },
   'no-scheduler': {
     state: 'advice',
-    when: 'a virtual server has no scheduler, so that keepalived uses wlc',
+    when: 'a virtual server has no scheduler, so keepalived uses wlc',
   },
   'no-forwarding': {
     state: 'advice',
-    when: 'a virtual server has no forwarding method, so that keepalived uses NAT',
+    when: 'a virtual server has no forwarding method, so keepalived uses NAT',
   },
   'no-real-servers': {
     state: 'CRITICAL',
     breaks: ['entry'],
-    when: 'a virtual server has no real server, so that keepalived ignores it',
+    when: 'a virtual server has no real server, so keepalived ignores it',
   },
   'family-mismatch': {
     state: 'CRITICAL',
     breaks: ['member'],
-    when: 'a real or sorry server has another address family than its virtual server, so that keepalived ignores it',
+    when: 'a real or sorry server has another address family than its virtual server, so keepalived ignores it',
   },
   'duplicate-real-server': {
     state: 'WARNING',
@@ -82,7 +82,7 @@ export const virtualServerRules = {
     // The server may listen on both ports. Only checks that connect to it can show an outage.
     state: 'WARNING',
     breaks: ['health check', 'forwarding'],
-    when: 'a real server or sorry server with DR or TUN has another port than its virtual server, and no health check asks the port that gets the traffic',
+    when: 'a real or sorry server with DR or TUN has another port than its virtual server, and no health check asks the port that gets the traffic',
   },
   'ignored-port': {
     state: 'advice',
@@ -112,7 +112,7 @@ export const virtualServerRules = {
   'misplaced-flag': {
     state: 'WARNING',
     breaks: [],
-    when: 'a flag of a scheduler is above lb_algo, so that keepalived ignores it',
+    when: 'a flag of a scheduler is above lb_algo, so keepalived ignores it',
   },
   'cleared-ops': { state: 'advice', when: 'ops is set for TCP or SCTP' },
   'cleared-suspend': { state: 'advice', when: 'ha_suspend is set for a fwmark' },
@@ -120,12 +120,12 @@ export const virtualServerRules = {
     state: 'WARNING',
     breaks: [],
     explains: ['failure-would-go-unnoticed'],
-    when: 'ha_suspend is set for a virtual_server_group, so that keepalived 2.2.2 and later never start its health checks',
+    when: 'ha_suspend is set for a virtual_server_group, so keepalived 2.2.2 and later never start its health checks',
     silence: 'keepalived accepts the line, and waits for a VIP that it never recognizes.',
   },
   'forced-persistence': {
     state: 'advice',
-    when: 'a virtual server has no port, so that keepalived makes it persistent',
+    when: 'a virtual server has no port, so keepalived makes it persistent',
   },
   'ignored-protocol': { state: 'advice', when: 'a protocol is set for a fwmark' },
   'empty-group': {
@@ -141,7 +141,7 @@ export const virtualServerRules = {
   'dropped-checker': {
     state: 'CRITICAL',
     breaks: ['choice'],
-    when: 'a check lacks what it needs (a url, a misc_path, a name), so that keepalived removes it and its real server counts as up; without a url, versions before 2.2.8 may crash',
+    when: 'a check lacks what it needs (a url, a misc_path, a name), so keepalived removes it and its real server counts as up; without a url, versions before 2.2.8 may crash',
   },
   'endless-host': {
     state: 'CRITICAL',
@@ -193,13 +193,13 @@ export const virtualServerRules = {
   'unknown-group': {
     state: 'CRITICAL',
     breaks: ['entry'],
-    when: 'a virtual server names a group that does not exist, so that keepalived ignores it',
+    when: 'a virtual server names a group that does not exist, so keepalived ignores it',
     silence: atRunTime,
   },
   'group-family': {
     state: 'CRITICAL',
     breaks: ['entry'],
-    when: 'the real servers of a virtual server have another address family than its group, so that keepalived ignores it',
+    when: 'the real servers of a virtual server have another address family than its group, so keepalived ignores it',
     silence: atRunTime,
   },
   'duplicate-group': {

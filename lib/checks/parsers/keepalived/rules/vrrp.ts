@@ -6,7 +6,7 @@ export const vrrpRules = {
     state: 'CRITICAL',
     breaks: ['adverts'],
     leavesBlock: true,
-    when: 'a vrrp_instance, vrrp_sync_group or track_group has no name or one that is taken, so that keepalived skips it',
+    when: 'a vrrp_instance, vrrp_sync_group or track_group has no name or one that is taken, so keepalived skips it',
   },
   'vrrp-stops': {
     state: 'CRITICAL',
@@ -14,7 +14,7 @@ export const vrrpRules = {
     breaks: ['instance', 'keepalived', 'adverts'],
     explains: ['vip-bound-without-keepalived'],
     leavesBlock: true,
-    when: 'a vrrp_instance lacks what VRRP needs, or has unicast peers in strict mode (before 2.2.5, and since 2.4.0), so that the VRRP process ends and keepalived binds no VIP',
+    when: 'a vrrp_instance lacks what VRRP needs, or has unicast peers in strict mode (before 2.2.5, and since 2.4.0), so the VRRP process ends and keepalived binds no VIP',
   },
   'vrrp-value': {
     state: 'WARNING',
@@ -62,7 +62,7 @@ export const vrrpRules = {
   'hmac-off': {
     state: 'CRITICAL',
     breaks: ['adverts'],
-    when: 'active_key of auth_hmac names no valid key, so that keepalived does not sign its adverts: both directors become MASTER',
+    when: 'active_key of auth_hmac names no valid key, so keepalived does not sign its adverts: both directors become MASTER',
   },
   'hmac-ipv6': {
     state: 'CRITICAL',
@@ -78,16 +78,16 @@ export const vrrpRules = {
   'nopreempt-ignored': {
     state: 'advice',
     breaks: ['roles'],
-    when: 'nopreempt is set with state MASTER or priority 255, so that keepalived ignores it',
+    when: 'nopreempt is set with state MASTER or priority 255, so keepalived ignores it',
   },
   'preempt-delay-ignored': {
     state: 'advice',
     breaks: ['roles'],
-    when: 'preempt_delay is set with state MASTER or strict mode, so that keepalived ignores it',
+    when: 'preempt_delay is set with state MASTER or strict mode, so keepalived ignores it',
   },
   'advert-interval': {
     state: 'advice',
-    when: 'the VRRP version cannot express an advert_int, so that keepalived changes it',
+    when: 'the VRRP version cannot express an advert_int, so keepalived changes it',
   },
   'version-conflict': {
     state: 'advice',
@@ -100,7 +100,7 @@ export const vrrpRules = {
   'unicast-conflict': {
     state: 'advice',
     breaks: ['adverts'],
-    when: 'a vrrp_instance has unicast keywords but no peers, so that keepalived sends multicast',
+    when: 'a vrrp_instance has unicast keywords but no peers, so keepalived sends multicast',
   },
   'vmac-conflict': {
     state: 'advice',
@@ -121,7 +121,7 @@ export const vrrpRules = {
   'track-unknown': {
     state: 'CRITICAL',
     breaks: ['tracker'],
-    when: 'an instance or a sync group tracks something that is not defined above it, so that keepalived does not track it',
+    when: 'an instance or a sync group tracks something that is not defined above it, so keepalived does not track it',
   },
   'track-option': {
     state: 'WARNING',
@@ -135,18 +135,18 @@ export const vrrpRules = {
   },
   'given-twice': {
     state: 'WARNING',
-    when: 'a setting that counts once is set again with another value, and keepalived ignores the later line',
+    when: 'a setting that counts once has two values, and keepalived ignores the later one',
   },
   'script-refused': {
     state: 'CRITICAL',
     breaks: ['tracker'],
-    when: 'keepalived cannot read a script line, or a vrrp_script has none, so that the script never runs',
+    when: 'keepalived cannot read a script line, or a vrrp_script has none, so the script never runs',
   },
   'script-arguments': {
     state: 'CRITICAL',
     breaks: ['tracker', 'health check'],
     traits: ['script misleads'],
-    when: 'arguments of a script are outside of the quotes, so that it does not get them',
+    when: 'arguments of a script are outside of the quotes, so it does not get them',
     silence:
       'keepalived -t does not report it. After a notify or quorum script, keepalived reads the arguments as a user.',
   },
@@ -173,7 +173,7 @@ export const vrrpRules = {
   },
   'route-default': {
     state: 'advice',
-    when: 'a route has no interface, so that keepalived does not track it, or a rule has no preference, so that keepalived chooses one',
+    when: 'a route has no interface, so keepalived does not track it, or a rule has no preference, so keepalived chooses one',
   },
   'vip-twice': {
     state: 'CRITICAL',
@@ -188,7 +188,7 @@ export const vrrpRules = {
   },
   'priority-missing': {
     state: 'advice',
-    when: 'a vrrp_instance with state MASTER has no priority, so that keepalived uses 255',
+    when: 'a vrrp_instance with state MASTER has no priority, so keepalived uses 255',
     silence: notReported,
   },
   'interface-name': {
