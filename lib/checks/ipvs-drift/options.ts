@@ -169,11 +169,11 @@ export const driftOptions = {
   }),
   ...inSection('Selection', {
     'virtual-server': many(serviceFilter, {
-      help: 'Check only these virtual servers. Also takes a network, or fwmark:MARK. Repeatable.',
+      help: 'Check only these virtual servers. Also takes a network, or fwmark:MARK.',
       main: true,
     }),
     ignore: many(serviceFilter, {
-      help: 'Skip these virtual servers. Also takes a network such as 198.51.100.0/24, or fwmark:MARK. Repeatable.',
+      help: 'Skip these virtual servers. Also takes a network such as 198.51.100.0/24, or fwmark:MARK.',
       main: true,
     }),
   }),

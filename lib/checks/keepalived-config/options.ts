@@ -86,7 +86,7 @@ export const configOptions = {
       help: 'Id of the other director, if its file has lines with @ID.',
     }),
     preference: many(text('NAME', 'chk_disk'), {
-      help: 'The weight of this tracker is only a preference: its failure need not move a VIP. Repeatable.',
+      help: 'The weight of this tracker is only a preference: its failure need not move a VIP.',
       since: '0.9.0',
     }),
   }),

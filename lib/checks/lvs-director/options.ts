@@ -78,7 +78,7 @@ export const directorOptions = {
     section: onDirector,
   }),
   role: many(expectedRole, {
-    help: 'Expected role: master or backup for all instances, VI_1=master for one. Repeatable.',
+    help: 'Expected role: master or backup for all instances, VI_1=master for one.',
     replacesFile: true,
     section: onDirector,
     main: true,

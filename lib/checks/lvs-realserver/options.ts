@@ -103,7 +103,7 @@ const localOptions = {
       since: '0.7.0',
     }),
     'unused-pool': many(text('POOL', 'old-shop'), {
-      help: 'With --local-service: no client uses this pool of HAProxy or nginx, so it needs no backend. Repeatable.',
+      help: 'With --local-service: no client uses this pool of HAProxy or nginx, so it needs no backend.',
       since: '0.12.0',
     }),
   }),

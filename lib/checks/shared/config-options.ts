@@ -76,7 +76,7 @@ export function checkConfigId(options: {
 }
 
 export const leaderScriptOption = many(text('NAME', 'chk_leader'), {
-  help: 'Only the leader of a database passes this tracked script: it fails on each standby on purpose. Repeatable.',
+  help: 'Only the leader of a database passes this tracked script: it fails on each standby on purpose.',
   section: 'On the director',
   since: '0.11.0',
 })

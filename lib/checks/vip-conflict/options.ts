@@ -71,7 +71,7 @@ export const conflictOptions = {
   ...inSection('Target', {
     hostname: many(vip, {
       short: 'H',
-      help: 'A VIP, with or without -H. Repeatable.',
+      help: 'A VIP, with or without -H.',
       main: true,
     }),
     config: single(configFile, {
@@ -92,11 +92,11 @@ export const conflictOptions = {
   }),
   ...inSection('Known hosts', {
     director: many(namedHost, {
-      help: 'A director, with its MAC or its own address (not a VIP). Repeatable.',
+      help: 'A director, with its MAC or its own address (not a VIP).',
       main: true,
     }),
     realserver: many(namedHost, {
-      help: 'A real server, with its MAC or its own address. Not needed with --config. Repeatable.',
+      help: 'A real server, with its MAC or its own address. Not needed with --config.',
       main: true,
     }),
     owner: single(hostName, {
@@ -107,7 +107,7 @@ export const conflictOptions = {
       help: 'The keepalived.conf of the other director, for its name (router_id) and its address (unicast_src_ip).',
     }),
     neighbour: many(configFile, {
-      help: 'The keepalived.conf of another cluster in this network. Each cluster needs its own VRIDs. Repeatable.',
+      help: 'The keepalived.conf of another cluster in this network. Each cluster needs its own VRIDs.',
     }),
   }),
   ...inSection('Requests', {

@@ -30,7 +30,7 @@ const packetCount = integer(1, 1000, 'N', 'a number of packets')
 export const pingOptions = {
   hostname: many(host, {
     short: 'H',
-    help: 'Name or address of a VIP. -H can be omitted. Repeatable.',
+    help: 'Name or address of a VIP. -H can be omitted.',
     readNumbers: readPlainThresholds,
     section: 'Target',
     main: true,

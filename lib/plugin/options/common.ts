@@ -25,7 +25,7 @@ export const commonOptions = {
     'use-ipv4': flag({ short: '4', help: 'Resolve names to IPv4 addresses only.' }),
     'use-ipv6': flag({ short: '6', help: 'Resolve names to IPv6 addresses only.' }),
     state: many(ruleState, {
-      help: 'Report this problem with another state: ok, warning, critical or unknown. Repeatable.',
+      help: 'Report this problem with another state: ok, warning, critical or unknown.',
     }),
     strict: flag({
       help: 'Report advice as WARNING. Without this option it is shown, but the state is OK.',

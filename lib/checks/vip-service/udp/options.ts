@@ -23,7 +23,7 @@ export const udpOptions = {
       mayBeEmpty: true,
       main: true,
     }),
-    all: flag({ short: 'A', help: 'The answer must contain all texts of -e.' }),
+    all: tcpOptions.all,
     'expect-hex': single(hexPattern, {
       help: 'Bytes that the answer must contain, in hexadecimal. An x stands for any digit.',
     }),
