@@ -20,7 +20,7 @@ test('at least one rule reads each source in the table', () => {
   expect(Object.keys(factSources).filter(id => !read.has(id))).toEqual([])
 })
 
-test.each(Object.entries<FactSource>(factSources).filter(([, { everybody }]) => !everybody))(
+test.each(Object.entries<FactSource>(factSources).filter(([, { restricted }]) => restricted))(
   '%s is not readable for everybody: the table shows who may read it, and why it matters',
   (_, { why, who }) => {
     expect(why).toBeDefined()

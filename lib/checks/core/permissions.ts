@@ -2,8 +2,8 @@
 export interface FactSource {
   /** The files, or the call of a program. */
   readonly what: string
-  /** Whether every user may usually read it. A test reads it as nobody. */
-  readonly everybody: boolean
+  /** Set unless every user may usually read it. A test reads the other sources as nobody. */
+  readonly restricted?: true
   /** What the checks do not see without it. Only for sources that may need a permission. */
   readonly why?: string
   /** Who may read the source on a host that closes it. */
@@ -23,55 +23,52 @@ export const nftShortcuts: readonly string[] = [
 export const factSources = {
   'keepalived.conf': {
     what: 'the keepalived.conf that keepalived uses, its included files, and a tracked file that may have changed a role',
-    everybody: true,
     why: 'the VIPs, virtual servers and real servers that must exist',
     who: 'Often only root, because it contains passwords.',
   },
   ping: {
     what: 'ping of iputils',
-    everybody: true,
     why: 'whether VIPs and hosts answer',
     who: 'Every user on Debian. Elsewhere this depends on net.ipv4.ping_group_range.',
   },
-  connections: { what: 'its own connections, with TCP and TLS', everybody: true },
+  connections: { what: 'its own connections, with TCP and TLS' },
   secrets: {
     what: 'files named by options: passwords, keys, certificates',
-    everybody: false,
+    restricted: true,
     why: 'whether a service works that requires them',
     who: 'Their owner.',
   },
   'site file': {
     what: 'the site file, and the files that it names',
-    everybody: false,
+    restricted: true,
     why: 'which hosts and services the cluster has',
     who: 'Their owner. Give them to the group nagios.',
   },
   'peer and backups': {
     what: 'the copies of keepalived.conf for --peer and --backup',
-    everybody: false,
+    restricted: true,
     why: 'whether both directors and the backup have the same configuration',
     who: 'This depends on how they are copied.',
   },
   'vip script': {
     what: 'the script of --vip-script, and its backup',
-    everybody: false,
+    restricted: true,
     why: 'whether the script of a real server can run, and whether its backup is up to date',
     who: 'This depends on their mode.',
   },
   'keepalived -t': {
     what: 'keepalived -t, with --keepalived-test only',
-    everybody: true,
   },
   'ipvsadm -Sn': {
     what: 'ipvsadm -Sn, as root or with --ipvsadm',
-    everybody: false,
+    restricted: true,
     why: 'the settings of IPVS that /proc/net/ip_vs lacks',
     who: 'Only root.',
     sudo: ['/usr/sbin/ipvsadm -Sn'],
   },
   'ipvs limits': {
     what: 'ipvsadm -L --timeout, --thresholds, --daemon and --stats, as root, or with --firewall or --ipvsadm',
-    everybody: false,
+    restricted: true,
     why: 'how soon IPVS forgets connections, how many it allows, where it copies them, and the traffic of each virtual server',
     who: 'Only root.',
     sudo: [
@@ -81,18 +78,17 @@ export const factSources = {
       '/usr/sbin/ipvsadm -Ln --stats --exact',
     ],
   },
-  'ip_vs table': { what: '/proc/net/ip_vs', everybody: true },
-  'ip_vs connections': { what: '/proc/net/ip_vs_conn_sync, ip_vs_stats_percpu', everybody: true },
-  routes: { what: '/proc/net/route, ipv6_route, fib_triestat', everybody: true },
+  'ip_vs table': { what: '/proc/net/ip_vs' },
+  'ip_vs connections': { what: '/proc/net/ip_vs_conn_sync, ip_vs_stats_percpu' },
+  routes: { what: '/proc/net/route, ipv6_route, fib_triestat' },
   processes: {
     what: '/run/keepalived.pid and similar files; stat, status, cmdline, mountinfo and net/dev of /proc/PID; /proc/uptime; the files of keepalived.service',
-    everybody: true,
     why: 'whether keepalived and the programs that it tracks run',
     who: 'Every user, unless /proc is mounted with hidepid.',
   },
   journal: {
     what: 'journalctl: the messages of keepalived, and the time of the oldest entry',
-    everybody: false,
+    restricted: true,
     why: 'failovers, failed health checks, and errors of keepalived',
     who: 'Members of the group systemd-journal.',
     sudo: [
@@ -102,106 +98,96 @@ export const factSources = {
   },
   'journald settings': {
     what: 'journald.conf with its drop-in files, /proc/cmdline, and the links in /run/systemd/units with readlink',
-    everybody: true,
   },
   'log file': {
     what: '/var/log/keepalived.log, /var/log/syslog or /var/log/messages with their rotated files (and olddir of logrotate), or the file of --log; only if the journal has no messages of keepalived',
-    everybody: false,
+    restricted: true,
     why: 'failovers, failed health checks, and errors of keepalived, on hosts without a journal',
     who: 'Members of the group adm on Debian, elsewhere only root.',
   },
   'kernel log': {
     what: 'journalctl: the messages of the kernel; otherwise dmesg or /var/log/kern.log',
-    everybody: false,
+    restricted: true,
     why: 'errors of the kernel, such as a full table of connections',
     who: 'As for the journal.',
     sudo: [
       '/usr/bin/journalctl --no-pager _TRANSPORT=kernel --output=json --reverse --lines=2000 --output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT',
     ],
   },
-  'raw sockets': { what: '/proc/net/raw, raw6', everybody: true },
-  'udp sockets': { what: '/proc/net/udp, udp6', everybody: true },
+  'raw sockets': { what: '/proc/net/raw, raw6' },
+  'udp sockets': { what: '/proc/net/udp, udp6' },
   'systemctl show': {
     what: 'systemctl show, for keepalived and for a service that a failed script tracks',
-    everybody: true,
   },
-  accounts: { what: '/etc/passwd and /etc/group; getent for other accounts', everybody: true },
-  interfaces: { what: '/proc/self/net/dev', everybody: true },
-  'ip address': { what: 'ip -j -d address show', everybody: true },
-  'ip fou': { what: 'ip -j fou show, on a real server behind a tunnel', everybody: true },
+  accounts: { what: '/etc/passwd and /etc/group; getent for other accounts' },
+  interfaces: { what: '/proc/self/net/dev' },
+  'ip address': { what: 'ip -j -d address show' },
+  'ip fou': { what: 'ip -j fou show, on a real server behind a tunnel' },
   'ip route': {
     what: 'ip -j route show table local type local, ip -j route show default, for each family',
-    everybody: true,
   },
   'ip route get': {
     what: 'ip -j route get, for a VIP, or for a real server that may be behind a router or unreachable',
-    everybody: true,
   },
   clients: {
     what: 'ss -Hton state syn-recv, ip tcp_metrics show',
-    everybody: true,
   },
   'link speed': {
     what: '/sys/class/net/*/duplex, speed, mtu and statistics; tc qdisc show, tc class show',
-    everybody: true,
   },
   'open files': {
     what: 'ss -Hlntp; the files in /proc/PID/fd',
-    everybody: false,
+    restricted: true,
     why: 'whether a service can still accept connections',
     who: 'Only root.',
   },
-  counters: { what: '/proc/net/snmp, netstat, snmp6 and stat/nf_conntrack', everybody: true },
-  'ip neighbour': { what: 'ip -j neigh show', everybody: true },
+  counters: { what: '/proc/net/snmp, netstat, snmp6 and stat/nf_conntrack' },
+  'ip neighbour': { what: 'ip -j neigh show' },
   arping: {
     what: 'arping (of iputils, Thomas Habets or BusyBox): ARP requests for an IPv4 VIP',
-    everybody: false,
+    restricted: true,
     why: 'whether a second host answers for a VIP',
     who: 'Every user on Debian and Red Hat, elsewhere only root.',
     sudo: ['/usr/bin/arping -b -c 3 -I eth0 192.0.2.10'],
   },
   ndisc6: {
     what: 'ndisc6: neighbour solicitations for an IPv6 VIP',
-    everybody: false,
+    restricted: true,
     why: 'whether a second host answers for an IPv6 VIP',
     who: 'Every user on Debian, elsewhere only root.',
     sudo: ['/usr/bin/ndisc6 -m -n -r 1 -w 700 2001:db8::10 eth0'],
   },
   tcpdump: {
     what: 'tcpdump, with --listen only',
-    everybody: false,
+    restricted: true,
     why: 'other directors with the same virtual_router_id',
     who: 'Only root.',
     sudo: ['/usr/bin/timeout 5 /usr/bin/tcpdump -n -l -e -t -v -i eth0 (ip proto 112 or ip6 proto 112)'],
   },
-  sysctls: { what: '/proc/sys/net', everybody: true },
+  sysctls: { what: '/proc/sys/net' },
   sockets: {
     what: 'ss -Hlntu, or else netstat -lntuW, or else /proc/net/tcp, udp, tcp6 and udp6; /proc/net/sctp/eps; ss -Htn state established, or /proc/net/tcp and tcp6',
-    everybody: true,
   },
   units: {
     what: 'if a port has a problem: ss -Hlntp, systemctl show, and the files in /etc of services that do not run',
-    everybody: true,
   },
   proxy: {
     what: 'the processes of HAProxy and nginx, their configuration, and the age of the files that it names',
-    everybody: true,
   },
   'proxy state': {
     what: 'the statistics of HAProxy, and its log; the error and access logs of nginx; the journal of any other program; a connection to each other backend',
-    everybody: false,
+    restricted: true,
     why: 'the health checks, queues, errors and traffic of a proxy, also on a real server',
     who: 'The statistics: only root, unless HAProxy has a stats page without a login. The logs: as for the journal.',
   },
-  'proxy test': { what: 'haproxy -c or nginx -t, if a file is newer than the proxy', everybody: true },
-  load: { what: '/proc/loadavg, /sys/devices/system/cpu/online', everybody: true },
+  'proxy test': { what: 'haproxy -c or nginx -t, if a file is newer than the proxy' },
+  load: { what: '/proc/loadavg, /sys/devices/system/cpu/online' },
   'filter signs': {
     what: '/proc/modules, ip -j route show table all type local; only if a real server seems to lack a VIP, a port or its ARP settings',
-    everybody: true,
   },
   firewall: {
     what: 'nft -j list of the chains, a table or the ruleset; iptables-save and ip6tables-save of each variant where the kernel has their tables; arptables -L -n if the settings do not keep ARP quiet; tc filter show; ip xfrm policy if IPsec has dropped packets',
-    everybody: false,
+    restricted: true,
     why: 'whether the rules of this host let packets of the services pass',
     who: 'Only root. Without --firewall, the check skips it.',
     sudo: [

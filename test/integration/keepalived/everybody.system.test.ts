@@ -9,7 +9,9 @@ import { startPair } from '../../support/vrrp.ts'
 
 type Sources = typeof factSources
 /** The sources that every user may read, according to lib/checks/core/permissions.ts and docs/reference/permissions.md. */
-type OpenSource = { [Id in keyof Sources]: Sources[Id]['everybody'] extends true ? Id : never }[keyof Sources]
+type OpenSource = {
+  [Id in keyof Sources]: Sources[Id] extends { restricted: true } ? never : Id
+}[keyof Sources]
 
 const site = 'echo OK > /run/index.html; busybox httpd -p 80 -h /run'
 const keepalivedFile = '/etc/keepalived/keepalived.conf'
