@@ -2,7 +2,9 @@
  * Turns cumulative request counters into traffic.
  * If requests have failed, it reads the counters again, to see whether they still do.
  */
+
 import { type Deadline, remaining } from '@lvs/plugin'
+import { sumOf } from '#core/lists.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { continueTraffic, loadTraffic, type SavedTraffic } from './saved-traffic.ts'
@@ -112,7 +114,7 @@ function findStart(
 }
 
 export function countFailed({ failures }: RequestCounts): number {
-  return failureKinds.reduce((sum, kind) => sum + (failures[kind] ?? 0), 0)
+  return sumOf(failureKinds, kind => failures[kind] ?? 0)
 }
 
 /**
@@ -170,7 +172,7 @@ function subtract(
     by: (after.failures[kind] ?? 0) - (before.failures?.[kind] ?? 0),
   }))
   const requests: number = after.requests - before.requests
-  const failed: number = rises.reduce((sum, { by }) => sum + by, 0)
+  const failed: number = sumOf(rises, ({ by }) => by)
   if (!(requests >= 0 && failed >= 0)) return []
   const [max] = rises.toSorted((one, other) => other.by - one.by)
   return {

@@ -1,4 +1,5 @@
 /** Adds up the traffic of servers that each have their own source, to get the traffic of their pool. */
+import { sumOf } from '#core/lists.ts'
 import { shortenPast, sumPast } from './past.ts'
 import {
   bucketBorders,
@@ -29,7 +30,7 @@ export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Tra
     const known: number[] = all.flatMap(({ usual }) => usual?.[key] ?? [])
     return known.length === 0 ? undefined : Math.max(...known)
   }
-  const lone: number = all.reduce((sum, traffic) => sum + (traffic.lone ?? 0), 0)
+  const lone: number = sumOf(all, traffic => traffic.lone ?? 0)
   return {
     source,
     stretches: buckets,
@@ -64,7 +65,7 @@ function joinVisitors(all: readonly VisitorCounts[]): VisitorCounts | undefined 
   const joinShares = (key: 'equal' | 'main'): RequestSample | undefined => {
     const known: VisitorCounts[] = all.filter(each => each[key])
     if (known.length === 0) return undefined
-    const count = (some: readonly VisitorCounts[]): number => some.reduce((sum, each) => sum + each.count, 0)
+    const count = (some: readonly VisitorCounts[]): number => sumOf(some, each => each.count)
     const { requests, failed } = sumSamples(known.flatMap(each => each[key] ?? []))
     return { requests: (requests * count(all)) / Math.max(1, count(known)), failed }
   }
@@ -86,7 +87,7 @@ function joinVisitors(all: readonly VisitorCounts[]): VisitorCounts | undefined 
 
 function sumSamples(all: readonly RequestSample[]): RequestSample {
   return {
-    requests: all.reduce((sum, sample) => sum + sample.requests, 0),
-    failed: all.reduce((sum, sample) => sum + sample.failed, 0),
+    requests: sumOf(all, sample => sample.requests),
+    failed: sumOf(all, sample => sample.failed),
   }
 }

@@ -1,4 +1,5 @@
 /** Extends and compacts the long-term traffic history of a subject, such as a pool or a server. */
+import { sumOf } from '#core/lists.ts'
 import {
   bucketRangeSeconds,
   cutBucket,
@@ -37,7 +38,7 @@ export function sumPast(all: readonly HistoryBucket[]): HistoryBucket {
   }))
   return {
     ...sumBuckets(all),
-    timed: all.reduce((sum, { timed = 0 }) => sum + timed, 0) || undefined,
+    timed: sumOf(all, ({ timed = 0 }) => timed) || undefined,
     lateMs: sumBuckets(waits).ms,
     visitors,
     waiting,

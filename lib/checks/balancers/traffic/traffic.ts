@@ -1,3 +1,5 @@
+import { sumOf } from '#core/lists.ts'
+
 /**
  * The traffic model: how many requests of real clients to a program, a website, a pool or a server have failed or were slow.
  * It is plain JSON, without anything that clients have sent.
@@ -153,12 +155,12 @@ export function sumBuckets(all: readonly TimeBucket[]): TimeBucket {
   return {
     age,
     seconds: roundSeconds(begin - age),
-    requests: all.reduce((sum, bucket) => sum + bucket.requests, 0),
-    failed: all.reduce((sum, bucket) => sum + bucket.failed, 0),
+    requests: sumOf(all, bucket => bucket.requests),
+    failed: sumOf(all, bucket => bucket.failed),
     failure: findMostFrequentFailure(all),
     ms: findMedianMs(all),
-    denied: all.reduce((sum, bucket) => sum + (bucket.denied ?? 0), 0) || undefined,
-    late: all.reduce((sum, bucket) => sum + (bucket.late ?? 0), 0) || undefined,
+    denied: sumOf(all, bucket => bucket.denied ?? 0) || undefined,
+    late: sumOf(all, bucket => bucket.late ?? 0) || undefined,
   }
 }
 
@@ -183,7 +185,7 @@ export function findMostFrequentFailure(
 
 function findMedianMs(all: readonly TimeBucket[]): number | undefined {
   const timed: TimeBucket[] = all.filter(({ ms, requests }) => ms !== undefined && requests > 0)
-  let left: number = timed.reduce((sum, bucket) => sum + bucket.requests, 0) / 2
+  let left: number = sumOf(timed, bucket => bucket.requests) / 2
   for (const { ms, requests } of timed.toSorted((one, other) => Number(one.ms) - Number(other.ms))) {
     left -= requests
     if (left <= 0) return ms

@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path'
 import { limits } from '#core/limits.ts'
+import { sumOf } from '#core/lists.ts'
 import type { FileEnd } from '#probe/files/file-end.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { NoteSource } from '../../source.ts'
@@ -167,7 +168,7 @@ function prepareOpenFiles(worker: number, probes: Probes): (path: string) => Pro
  * All of them reach back equally far, but one with failures shows the whole last minute.
  */
 function planMore(ends: readonly LogEnd[], now: number): number[] {
-  const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0)
+  const sum = (all: readonly number[]): number => sumOf(all, each => each)
   const rates: number[] = ends.map(({ cutAt = 0, since, lines }) => {
     const isWithinSecond: boolean = lines[0]?.time === lines.at(-1)?.time
     return cutAt / (isWithinSecond ? 0.05 : Math.max(0.05, (now - since) / 1000))

@@ -4,6 +4,7 @@
  */
 
 import { checksum } from '#core/checksum.ts'
+import { sumOf } from '#core/lists.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { memoizeByItems } from '../memoize-lists.ts'
 import { type AffectedPage, countImpacts, findLastBreak, matchBroken } from '../pages/broken.ts'
@@ -247,7 +248,7 @@ class VisitorTally {
     const shares: number[] = this.#hurt.map(vote => vote.harmed / vote.requests)
     const highest: number | undefined = new Float64Array(shares).sort().at(-1 - maxLone)
     if (highest === undefined) return undefined
-    const sum: number = shares.reduce((total, share) => total + Math.min(share, highest), 0)
+    const sum: number = sumOf(shares, share => Math.min(share, highest))
     return toSample(sum, this.#count, this.#variance)
   }
 

@@ -5,6 +5,7 @@
 
 import type { Deadline } from '@lvs/plugin'
 import { groupAlike } from '#core/group-alike.ts'
+import { sumOf } from '#core/lists.ts'
 import type { StoredFile } from '#probe/files/stored-file.ts'
 import { storedFiles } from '#probe/files/stored-files.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -77,7 +78,7 @@ export function identifyVisitor(address: string | undefined): number {
 }
 
 export function countRequests(visits: readonly Visit[]): number {
-  return visits.reduce((sum, visit) => sum + visit.requests, 0)
+  return sumOf(visits, visit => visit.requests)
 }
 
 export function isAffected({ outcome }: Pick<Visit, 'outcome'>): boolean {
@@ -161,7 +162,7 @@ export async function saveVisits(
   // The small pools come first, and leave their unused rows to the others.
   const pools: Visit[][] = groupAlike(visits, scopeOf).sort((one, other) => one.length - other.length)
   const weigh = (visits: readonly Visit[]): number => (visits.some(isAffected) ? weightOfImpact : 1)
-  let weights: number = pools.reduce((sum, visits) => sum + weigh(visits), 0)
+  let weights: number = sumOf(pools, visits => weigh(visits))
   const kept: Visit[] = []
   for (const visits of pools) {
     const rows: number = ((maxRows.ofLog - kept.length) * weigh(visits)) / weights
