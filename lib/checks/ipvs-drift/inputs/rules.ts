@@ -1,6 +1,13 @@
 import { minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
+const unusableFile = {
+  ...unknownRuleDefaults,
+  shows: 'file',
+  breaks: [],
+  reads: ['keepalived.conf'],
+} as const
+
 /** The rules for inputs that keep the check from comparing the configuration with the table. */
 export const inputRules = {
   'rules-file-error': {
@@ -9,25 +16,16 @@ export const inputRules = {
     when: 'ipvsadm stops at a line of the rules file, or does not load a rule',
   },
   'config-error': {
-    ...unknownRuleDefaults,
-    shows: 'file',
-    breaks: [],
+    ...unusableFile,
     when: 'an error in keepalived.conf, or a line of a rules file that the check cannot evaluate, may hide a virtual server or a real server',
-    reads: ['keepalived.conf'],
   },
   'nothing-configured': {
-    ...unknownRuleDefaults,
-    shows: 'file',
-    breaks: [],
+    ...unusableFile,
     when: 'keepalived.conf has no virtual server',
-    reads: ['keepalived.conf'],
   },
   'config-unreadable': {
-    ...unknownRuleDefaults,
-    shows: 'file',
-    breaks: [],
+    ...unusableFile,
     when: 'the check cannot read keepalived.conf',
-    reads: ['keepalived.conf'],
   },
   'table-unreadable': {
     ...unknownRuleDefaults,

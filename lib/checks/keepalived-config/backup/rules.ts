@@ -1,12 +1,14 @@
 import { makeReporter } from '#core/finding.ts'
 import { minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
+const bothFiles = ['keepalived.conf', 'peer and backups'] as const
+
 /** The rules for a backup that does not match the files in use. */
 export const backupRules = {
   'backup-missing': {
     ...minorRisk,
     when: 'a file has no backup',
-    reads: ['keepalived.conf', 'peer and backups'],
+    reads: bothFiles,
   },
   'backup-unreadable': {
     ...unknownRuleDefaults,
@@ -16,14 +18,14 @@ export const backupRules = {
   'backup-differs': {
     ...minorRisk,
     when: 'a backup differs from the file in use',
-    reads: ['keepalived.conf', 'peer and backups'],
+    reads: bothFiles,
   },
   'backup-line-ends': {
     state: 'WARNING',
     basis: 'lint',
     breaks: [],
     when: 'a backup differs only in line ends or a byte order mark: an editor on another system has changed it',
-    reads: ['keepalived.conf', 'peer and backups'],
+    reads: bothFiles,
   },
   'backup-age': {
     state: 'range',

@@ -4,6 +4,8 @@ import { declareValues } from '#core/values.ts'
 import type { ConfigRule } from '#parsers/keepalived/config-rule.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 
+const addresses = ['keepalived.conf', 'ip address'] as const
+
 const runsNoScript = 'keepalived -t reports this for a vrrp_script only.'
 
 const unreadScript = 'keepalived does not look into scripts.'
@@ -13,6 +15,8 @@ const cannotRun = {
   breaks: ['tracker'],
   traits: ['script cannot run'],
 } as const
+
+const failsAlways = { ...majorRisk, breaks: ['tracker'], traits: ['script misleads'] } as const
 
 const accounts = ['keepalived.conf', 'accounts'] as const
 
@@ -49,26 +53,20 @@ export const hostRules = {
     silence: unreadScript,
   },
   'script-wrong-name': {
-    ...majorRisk,
+    ...failsAlways,
     values: declareValues<{ script?: string }>(),
-    breaks: ['tracker'],
-    traits: ['script misleads'],
     when: 'a checking script is a link to a program that acts by its name, as pidof on Debian: keepalived before 2.3.0 runs it under the wrong name',
     silence: 'keepalived follows the link without a message.',
   },
   'script-needs-shell': {
-    ...majorRisk,
+    ...failsAlways,
     cases: { 'if it works on this MASTER': 'advice' },
-    breaks: ['tracker'],
-    traits: ['script misleads'],
     when: 'a checking script always fails, because its line needs a shell or bash: a pipe, &&, a redirection or /dev/tcp',
     silence: 'keepalived does not look into the arguments of a script.',
   },
   'script-may-not-signal': {
-    ...majorRisk,
+    ...failsAlways,
     cases: { 'if it works on this MASTER': 'advice' },
-    breaks: ['tracker'],
-    traits: ['script misleads'],
     when: 'a checking script only sends the signal 0, as killall -0 does, but runs as keepalived_script or nobody',
     silence: 'keepalived does not look into scripts. The same command works for root.',
     reads: accounts,
@@ -168,7 +166,7 @@ export const hostRules = {
     explains: ['unicast-peer-here'],
     when: 'unicast_src_ip of a VRRP instance is not an address of this host: the instance receives no adverts',
     silence: 'keepalived -t does not compare addresses.',
-    reads: ['keepalived.conf', 'ip address'],
+    reads: addresses,
   },
   'bind-address-missing': {
     ...majorRisk,
@@ -176,14 +174,14 @@ export const hostRules = {
     explains: ['log-errors:no-sockets'],
     when: 'health checks connect from an address that this host does not have (bindto): they fail',
     silence: 'keepalived reports it only when it runs.',
-    reads: ['keepalived.conf', 'ip address'],
+    reads: addresses,
   },
   'unicast-peer-here': {
     ...majorRisk,
     breaks: ['adverts'],
     when: 'all unicast peers of a VRRP instance are addresses of this host: both directors become MASTER',
     silence: 'keepalived -t does not compare addresses.',
-    reads: ['keepalived.conf', 'ip address'],
+    reads: addresses,
   },
   'interface-unseen': {
     state: 'OK',

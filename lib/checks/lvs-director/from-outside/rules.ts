@@ -3,22 +3,22 @@ import { majorRisk, minorRisk, type Rules, unknownRuleDefaults } from '#core/rul
 import { askedItselfAsHost } from '#vip-ping/rules.ts'
 
 const reads = ['ping', 'connections'] as const
+const silentHost = {
+  ...majorRisk,
+  shows: 'reach',
+  breaks: ['host'],
+  traits: ['silent host', 'absence'],
+} as const
 
 /** The rules of the host check (-H): what the monitoring host sees of a director. */
 export const fromOutsideRules = {
   'host-down': {
-    ...majorRisk,
-    shows: 'reach',
-    breaks: ['host'],
-    traits: ['silent host', 'absence'],
+    ...silentHost,
     when: 'with -H: the host answers neither ping nor the TCP port',
     reads,
   },
   'host-silent': {
-    ...majorRisk,
-    shows: 'reach',
-    breaks: ['host'],
-    traits: ['silent host', 'absence'],
+    ...silentHost,
     when: 'with -H: the host answers ARP, but neither ping nor the TCP port',
     reads: ['ping', 'connections', 'arping'],
   },

@@ -4,6 +4,8 @@ import { declareValues } from '#core/values.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
+const vipSettings = ['ip address', 'keepalived.conf', 'sysctls'] as const
+
 // The names of cases that a judge selects.
 export const ifServesAllItself = 'if backup_only makes this director serve all clients itself'
 export const ifOneClient = 'if only one client is affected'
@@ -18,7 +20,7 @@ export const pathRules = {
     explains: ['real-server-unroutable', 'off-link'],
     blames: ['sysctl', 'link'],
     when: 'an interface that needs IPv6 VIPs has no IPv6: it is switched off, or the MTU is below 1280',
-    reads: ['ip address', 'keepalived.conf', 'sysctls'],
+    reads: vipSettings,
   },
   'vip-misplaced': {
     ...inferredOutage,
@@ -59,7 +61,7 @@ export const pathRules = {
     breaks: ['holder'],
     blames: ['sysctl', 'link'],
     when: 'this host has a VIP but does not answer ARP requests for it, because of arp_ignore or a missing local route',
-    reads: ['ip address', 'keepalived.conf', 'sysctls'],
+    reads: vipSettings,
   },
   'vmac-setting': {
     ...inferredOutage,
@@ -75,7 +77,7 @@ export const pathRules = {
         `rp_filter is 1 on the vmac ${values.interface}: it may drop those of other networks`,
     },
     when: 'rp_filter, arp_filter or arp_ignore keeps clients or adverts away from a vmac',
-    reads: ['ip address', 'keepalived.conf', 'sysctls'],
+    reads: vipSettings,
   },
   'vmac-arp-mixed': {
     ...minorRisk,

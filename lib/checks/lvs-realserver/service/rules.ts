@@ -3,6 +3,8 @@ import { inferredOutage, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { ifRedirectUnknown } from '../vips/rules.ts'
 
+const reads = ['sockets', 'units'] as const
+
 export const serviceRules = {
   'service-down': {
     ...inferredOutage,
@@ -12,7 +14,7 @@ export const serviceRules = {
     traits: ['absence', 'no socket', 'of program'],
     blames: ['listener', 'proxy'],
     when: 'nothing listens on a port of the service, or on the port to which the firewall redirects it',
-    reads: ['sockets', 'units'],
+    reads,
   },
   'not-accepted': {
     state: 'WARNING',
@@ -22,7 +24,7 @@ export const serviceRules = {
     breaks: ['program'],
     traits: ['of program'],
     when: 'connections to the service wait for two seconds or longer because it hangs or is overloaded, or half-open ones fill its backlog',
-    reads: ['sockets', 'units'],
+    reads,
   },
   'service-not-on-vip': {
     ...inferredOutage,
@@ -31,7 +33,7 @@ export const serviceRules = {
     traits: ['no socket', 'of program'],
     blames: ['listener', 'proxy'],
     when: 'the service listens on other addresses, but not on the VIP (NAT: not on the address of the real server)',
-    reads: ['sockets', 'units'],
+    reads,
   },
   'sockets-unreadable': {
     ...unknownRuleDefaults,

@@ -1,6 +1,8 @@
 import { type Refutation, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
+const reads = ['firewall'] as const
+
 /** Where and how the firewall stops a packet. */
 interface StopValues {
   readonly filterRule?: string
@@ -35,12 +37,12 @@ export const firewallRules = {
   'firewall-refuses': {
     ...blocking,
     when: 'a rule of the firewall drops packets of the service or VRRP adverts, or sends them elsewhere',
-    reads: ['firewall'],
+    reads,
   },
   firewall: {
     ...blocking,
     when: 'the firewall drops everything that no rule allows, and has no rule for packets of the service or for VRRP adverts',
-    reads: ['firewall'],
+    reads,
   },
   'firewall-limit': {
     state: 'WARNING',
@@ -48,11 +50,11 @@ export const firewallRules = {
     clients: 'some fail',
     blames: ['filter'],
     when: 'the firewall drops a part of what ordinary clients send: because of a low limit, the size of packets, or by chance',
-    reads: ['firewall'],
+    reads,
   },
   'firewall-unreadable': {
     ...unknownRuleDefaults,
     when: 'with --firewall: the check cannot read the rules of the firewall',
-    reads: ['firewall'],
+    reads,
   },
 } as const satisfies Rules

@@ -1,5 +1,7 @@
 import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
+const programs = ['arping', 'ndisc6', 'tcpdump'] as const
+
 /** The name of a case that a judge selects. */
 export const ifPackageUnavailable = 'if the package of the program was not available during the installation'
 
@@ -8,18 +10,18 @@ export const requestRules = {
   'not-permitted': {
     ...unknownRuleDefaults,
     when: 'this user may not send requests, or may not listen for adverts',
-    reads: ['arping', 'ndisc6', 'tcpdump'],
+    reads: programs,
   },
   'no-program': {
     ...unknownRuleDefaults,
     cases: { [ifPackageUnavailable]: 'advice' },
     when: 'arping, ndisc6 or tcpdump is not installed',
-    reads: ['arping', 'ndisc6', 'tcpdump'],
+    reads: programs,
   },
   'cannot-ask': {
     ...unknownRuleDefaults,
     when: 'arping, ndisc6, tcpdump or ip failed or was not understood, or --listen is too short to hear three adverts',
-    reads: ['arping', 'ndisc6', 'tcpdump', 'ip address'],
+    reads: [...programs, 'ip address'],
   },
   'off-link': {
     ...unknownRuleDefaults,

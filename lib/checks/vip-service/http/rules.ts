@@ -2,6 +2,8 @@ import { lintAdvice, minorRisk, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
+const wrongContent = ['wrong content', 'answered'] as const
+
 /** The rules for a web server that responds, but not as expected. */
 export const httpRules = {
   status: {
@@ -14,7 +16,7 @@ export const httpRules = {
   content: {
     ...wrongAnswer,
     cases: { 'if a part of the page was not searched': 'UNKNOWN' },
-    traits: ['wrong content', 'answered'],
+    traits: wrongContent,
     when: 'the page or its headers do not match -s, -d, -r, -R or --not-string',
   },
   redirect: {
@@ -27,12 +29,12 @@ export const httpRules = {
     ...wrongAnswer,
     state: 'WARNING',
     cases: { 'if the page was not read to its end': 'UNKNOWN' },
-    traits: ['wrong content', 'answered'],
+    traits: wrongContent,
     when: 'the page is smaller or larger than -m allows',
   },
   'document-age': {
     ...wrongAnswer,
-    traits: ['wrong content', 'answered'],
+    traits: wrongContent,
     when: 'the page is older than -M allows, or its age is unknown',
   },
   'http-version': {

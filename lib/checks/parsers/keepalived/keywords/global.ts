@@ -33,6 +33,8 @@ import {
 } from '../value.ts'
 import { signedMax, unsignedMax } from '../values/numbers.ts'
 
+const processes = ['parent'] as const
+
 const processName = exitsWithout(shortName())
 const processPriority = ignoredWithout(signed(-20, 19))
 const realtimePriority = ignoredWithout(signed(1, 99), { strict: true })
@@ -200,17 +202,17 @@ const globalDefinitions: Keywords<GlobalDraft> = {
  * (`init_global_keywords(reload)`). On a reload, the children read them too.
  */
 export const globalKeywords: RootKeywords<GlobalDraft> = {
-  linkbeat_use_polling: { processes: ['parent'] },
+  linkbeat_use_polling: { processes },
   net_namespace: {
-    processes: ['parent'],
+    processes,
     missing: 'ignored',
     repeated: 'first',
     value: text('netNamespace'),
   },
-  net_namespace_ipvs: { since: '2.1.0', processes: ['parent'], repeated: 'first', value: ipvsNamespace },
-  namespace_with_ipsets: { processes: ['parent'] },
-  use_pid_dir: { processes: ['parent'] },
-  instance: { processes: ['parent'], missing: 'ignored', repeated: 'first', value: text('instance') },
-  child_wait_time: { processes: ['parent'], missing: 'exits', value: whole(0, unsignedMax) },
-  global_defs: { processes: ['parent'], ...block(globalDefinitions, draft => draft) },
+  net_namespace_ipvs: { since: '2.1.0', processes, repeated: 'first', value: ipvsNamespace },
+  namespace_with_ipsets: { processes },
+  use_pid_dir: { processes },
+  instance: { processes, missing: 'ignored', repeated: 'first', value: text('instance') },
+  child_wait_time: { processes, missing: 'exits', value: whole(0, unsignedMax) },
+  global_defs: { processes, ...block(globalDefinitions, draft => draft) },
 }

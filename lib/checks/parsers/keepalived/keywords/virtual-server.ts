@@ -49,13 +49,13 @@ function openSsl(world: CheckerProcessDraft, statement: Statement): BlockDraft {
   return { owner: 'SSL', taken: new Map(), report: world.report }
 }
 
-const tlsFile: Value<BlockDraft> = { take: reportSecond }
+const tlsFile = ignoredWithout<BlockDraft>({ take: reportSecond }, { repeated: 'all' })
 
 const tls: Keywords<BlockDraft> = {
-  password: ignoredWithout(tlsFile, { repeated: 'all' }),
-  ca: ignoredWithout(tlsFile, { repeated: 'all' }),
-  certificate: ignoredWithout(tlsFile, { repeated: 'all' }),
-  key: ignoredWithout(tlsFile, { repeated: 'all' }),
+  password: tlsFile,
+  ca: tlsFile,
+  certificate: tlsFile,
+  key: tlsFile,
 }
 
 const script = exitsWithout(notify('unreadable-script'), { script: true, repeated: 'first' })

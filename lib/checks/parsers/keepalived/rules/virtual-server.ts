@@ -1,5 +1,7 @@
 import { atRunTime, type ConfigRules, notReported } from '../config-rule.ts'
 
+const udpFlows = ['clients-would-stay:flows stay', 'clients-would-stay:flows wait'] as const
+
 const passesTest = 'keepalived -t does not report it.'
 
 /** Problems of virtual servers: lib/checks/parsers/keepalived/virtual-server. */
@@ -44,13 +46,13 @@ export const virtualServerRules = {
     when: 'keepalived does not know the method in lb_kind or lvs_method, and uses NAT or the method before',
   },
   'unknown-protocol': {
-    explains: ['clients-would-stay:flows stay', 'clients-would-stay:flows wait'],
+    explains: udpFlows,
     state: 'CRITICAL',
     breaks: ['entry'],
     when: 'protocol is not TCP, UDP or SCTP',
   },
   'no-protocol': {
-    explains: ['clients-would-stay:flows stay', 'clients-would-stay:flows wait'],
+    explains: udpFlows,
     state: 'WARNING',
     breaks: ['entry'],
     when: 'a virtual server has no protocol, so keepalived uses UDP',
