@@ -1,7 +1,7 @@
 /** Commands and hints about kernel settings, links and routes that several checks share. */
 
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, type Command, disruptiveStep, fix, inspect } from '#core/action.ts'
+import { type Action, type Command, daemon, disruptiveStep, fix, inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { sysctlName } from '#parsers/host/arp-settings.ts'
 import type { SysctlSetting } from './persistent-fixes.ts'
@@ -73,3 +73,10 @@ export function adviseNonlocalBind(vips: readonly string[], start: string | unde
     start === undefined ? fix(`${text}, then start it`, command) : fix(text, `${command}; ${start}`)
   return keepSysctls(action, settings)
 }
+
+export const restoreTable: Action = fix(
+  'Restart keepalived, because a reload does not restore the table',
+  daemon.restart,
+)
+
+export const checkTableOwner: Action = inspect('Check the program that fills the table, such as ldirectord')

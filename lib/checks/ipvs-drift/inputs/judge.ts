@@ -1,4 +1,5 @@
 import { count, formatCount, quoteWord } from '@lvs/plugin/text'
+import { checkTableOwner } from '#advice/kernel.ts'
 import { fix, inspect } from '#core/action.ts'
 import { rulesFiles } from '#core/systems.ts'
 import type { Finding } from '#findings.ts'
@@ -62,9 +63,7 @@ export function judgeNothing(
   const text = `${origin === 'table' ? 'the IPVS table' : config} has no virtual server${isFiltered ? ' that --virtual-server and --ignore select' : ''}`
   const actions = [
     ...(conditional ? [inspect(`Check --config-id: lines with @ID were read for ${configId}`)] : []),
-    ...(origin === 'table' && !isFiltered
-      ? [inspect('Check the program that fills the table, such as ldirectord')]
-      : []),
+    ...(origin === 'table' && !isFiltered ? [checkTableOwner] : []),
   ]
   return report('nothing-configured', text, { values: { config, isFiltered }, actions })
 }

@@ -1,4 +1,5 @@
 import { count, listSome } from '@lvs/plugin/text'
+import { restoreTable } from '#advice/kernel.ts'
 import { keepModules } from '#advice/persistent-fixes.ts'
 import { type Action, daemon, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
 import type { ServiceId } from '#core/service.ts'
@@ -71,5 +72,5 @@ function adviseStart({ noModule, pid }: TableFacts): Action {
       'ip_vs',
     ])
   if (pid === undefined) return runCommand(daemon.start, 'Start keepalived')
-  return fix('Restart keepalived, because a reload does not restore the table', daemon.restart)
+  return restoreTable
 }

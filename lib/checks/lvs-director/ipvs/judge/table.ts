@@ -1,7 +1,8 @@
 import { type Metric, state } from '@lvs/plugin'
 import { count, plural } from '@lvs/plugin/text'
+import { checkTableOwner, restoreTable } from '#advice/kernel.ts'
 import { keepModules } from '#advice/persistent-fixes.ts'
-import { daemon, fix, inspect, runCommand } from '#core/action.ts'
+import { daemon, fix, runCommand } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { reportLeftToScript } from '#shared/standby-script.ts'
@@ -49,7 +50,7 @@ export function judgeTable(view: DirectorView): Finding[] {
   const script = findAwaitedScript(view)
   if (script !== undefined) return [reportLeftToScript('the IPVS table is empty', script)]
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
-  const actions = [fix('Restart keepalived, because a reload does not restore the table', daemon.restart)]
+  const actions = [restoreTable]
   // keepalived has a checkers process only if it had virtual servers before the last change too.
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
   if (hasCheckers && (view.age ?? 60) >= 10) return [report('table-empty', text, { ...outage, actions })]
@@ -64,7 +65,7 @@ function judgeWithoutKeepalived(view: DirectorView, configured: number): Finding
   const actions = [fix(`Load ${view.expected?.rulesFile} with ipvsadm-restore`)]
   if (configured === 0)
     return reportDaemon('nothing-configured', 'the IPVS table is empty, and the boot loads no rules file', {
-      actions: [inspect('Check the program that fills the table, such as ldirectord')],
+      actions: [checkTableOwner],
     })
   const script = findAwaitedScript(view)
   if (script !== undefined) return reportLeftToScript('the IPVS table is empty', script)
