@@ -18,7 +18,7 @@ let collect: NodeJS.GCFunction | undefined
 
 /** Switches countGarbage() off, for a process that has its own rule for collecting. */
 export function stopCountingGarbage(): void {
-  uncollected = Number.NEGATIVE_INFINITY
+  uncollected = -Infinity
 }
 
 export function countGarbage(bytes: number): void {

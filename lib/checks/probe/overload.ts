@@ -41,8 +41,7 @@ export const overloadRules: {
   http: { isDoubtful: ({ status }, { lost }) => status === 408 && lost >= starvedMs },
   ping: {
     isProgram: true,
-    isDoubtful: ({ sent = Number.POSITIVE_INFINITY, received }, { isShort }) =>
-      received < Math.max(1, sent) && isShort,
+    isDoubtful: ({ sent = Infinity, received }, { isShort }) => received < Math.max(1, sent) && isShort,
   },
   transport: {
     isProgram: true,

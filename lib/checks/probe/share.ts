@@ -58,7 +58,7 @@ function makeShare(keptMs: number, now: () => number = () => 0): Share {
  * If `isKept` is true for a command line, it runs only once, and later callers get the first output too.
  */
 export function shareCommands(probes: Probes, isKept: (line: string) => boolean): Probes {
-  const [once, whileRunning] = [makeShare(Number.POSITIVE_INFINITY), makeShare(0)]
+  const [once, whileRunning] = [makeShare(Infinity), makeShare(0)]
   return throughShare(probes, words => {
     if (isKept(words.join(' '))) return once
     return readOnlyPrograms.includes(words[0] ?? '') ? whileRunning : undefined

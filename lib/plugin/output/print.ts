@@ -55,8 +55,7 @@ function write(descriptor: number, text: string, maxWait: number): Unwritten | u
     } catch (error) {
       if (codeOf(error) !== 'EAGAIN' || Date.now() - began > maxWait) return { error, written }
       // No listener runs while this thread waits, so the signals must end the process themselves.
-      if (maxWait === Number.POSITIVE_INFINITY)
-        for (const name of stopSignals) process.removeAllListeners(name)
+      if (maxWait === Infinity) for (const name of stopSignals) process.removeAllListeners(name)
       sleep(5)
     }
   }

@@ -26,8 +26,8 @@ export function parseRange(text: string): Range | undefined {
   if (body === '' || parts.length > 2) return undefined
   const [first = '', second] = parts
   if (second === undefined) return fromBounds(0, parseDecimal(first), inside)
-  const start = first === '~' ? Number.NEGATIVE_INFINITY : parseDecimal(first)
-  const end = second === '' ? Number.POSITIVE_INFINITY : parseDecimal(second)
+  const start = first === '~' ? -Infinity : parseDecimal(first)
+  const end = second === '' ? Infinity : parseDecimal(second)
   return fromBounds(start, end, inside)
 }
 
@@ -44,9 +44,9 @@ export function atLeast(end: number): Range {
 /** Writes a range as in perfdata and on command lines. `parseRange` reads it back. */
 export function formatRange(range: Range): string {
   const at = range.inside ? '@' : ''
-  const end = range.end === Number.POSITIVE_INFINITY ? '' : formatNumber(range.end)
+  const end = range.end === Infinity ? '' : formatNumber(range.end)
   if (range.start === 0 && end !== '') return at + end
-  const start = range.start === Number.NEGATIVE_INFINITY ? '~' : formatNumber(range.start)
+  const start = range.start === -Infinity ? '~' : formatNumber(range.start)
   return `${at}${start}:${end}`
 }
 
@@ -66,17 +66,17 @@ export function alerts(range: Range, value: number): boolean {
 }
 
 /** True if any value from 0 to `max` is outside its range. */
-export function canAlert(range: Range, max: number = Number.POSITIVE_INFINITY): boolean {
+export function canAlert(range: Range, max: number = Infinity): boolean {
   return range.inside ? range.start <= max && range.end >= 0 : alerts(range, 0) || alerts(range, max)
 }
 
 /** Describes good values, to follow "expected": `at most 10 s`, `between 10 and 20 %`. */
 export function describeRange(range: Range, unit = ''): string {
   const shown = (value: number) => formatNumber(value) + (unit === '' ? '' : ` ${unit}`)
-  const openStart = range.start === Number.NEGATIVE_INFINITY || range.start === 0
-  const openEnd = range.end === Number.POSITIVE_INFINITY
+  const openStart = range.start === -Infinity || range.start === 0
+  const openEnd = range.end === Infinity
   if (range.inside) {
-    if (range.start === Number.NEGATIVE_INFINITY) return openEnd ? 'no value' : `above ${shown(range.end)}`
+    if (range.start === -Infinity) return openEnd ? 'no value' : `above ${shown(range.end)}`
     if (openEnd) return `below ${shown(range.start)}`
     return `not between ${formatNumber(range.start)} and ${shown(range.end)}`
   }

@@ -5,11 +5,7 @@ import { listSome } from './text.ts'
  * Returns the candidate that a mistyped word probably means, or undefined if none is similar.
  * `typos` is the maximum number of wrong letters. A third of the word is never exceeded.
  */
-export function nearest(
-  word: string,
-  candidates: readonly string[],
-  typos = Number.POSITIVE_INFINITY,
-): string | undefined {
+export function nearest(word: string, candidates: readonly string[], typos = Infinity): string | undefined {
   const start = word.slice(0, 60)
   const limit = Math.max(1, Math.min(typos, Math.floor(start.length / 3)))
   let best: string | undefined
@@ -77,5 +73,5 @@ function editDistance(a: string, b: string, limit: number): number {
 }
 
 function at(row: readonly number[], column: number): number {
-  return row[column] ?? Number.POSITIVE_INFINITY
+  return row[column] ?? Infinity
 }

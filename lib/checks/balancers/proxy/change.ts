@@ -39,7 +39,7 @@ export async function findEdit(
   probes: Probes,
 ): Promise<{ readonly time: number; readonly isOfConfig: boolean } | undefined> {
   const describe = (paths: readonly string[]) => Promise.all(paths.map(path => probes.describeFile(path)))
-  const isNew = (time: number = Number.POSITIVE_INFINITY): boolean => isAfterLoad(time, proxy)
+  const isNew = (time: number = Infinity): boolean => isAfterLoad(time, proxy)
   const listChanged = async (paths: readonly string[]) =>
     (await describe(paths)).flatMap(outcome => {
       if (!outcome.ok) return outcome.kind === 'missing' ? { modified: 0, type: 'missing' } : []

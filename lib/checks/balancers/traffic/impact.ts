@@ -51,7 +51,7 @@ const minImpactSeconds: number = 5
 
 /** Returns the current impact on clients, or undefined if the requests prove none or show that it has ended. */
 export function findImpact(traffic: Traffic, expectation: TrafficExpectation): TrafficImpact | undefined {
-  const { since = Number.POSITIVE_INFINITY, slow } = expectation
+  const { since = Infinity, slow } = expectation
   const past: readonly HistoryBucket[] = selectPast(traffic)
   const whole: readonly TrafficWindow[] = selectImpact(past, slow?.minMs)
   const all: TrafficWindow[] = whole.filter(
@@ -143,7 +143,7 @@ export function hasReached(window: TrafficWindow, limit: number): boolean {
 export function findPeak(
   traffic: Traffic,
   limit: number,
-  since: number = Number.POSITIVE_INFINITY,
+  since: number = Infinity,
 ): TrafficWindow | undefined {
   const present = selectPast(traffic).filter(
     ({ age, seconds }) => age < presentSeconds && age + seconds <= since,

@@ -105,7 +105,7 @@ function measureSlowShare(
 ): number | undefined {
   const late: LoggedRequest[] = slowed.size === 0 ? [] : requests.filter(request => slowed.has(request))
   if (late.length < minFailures) return undefined
-  const since: number = late.reduce((min, { time }) => Math.min(min, time), Number.POSITIVE_INFINITY)
+  const since: number = late.reduce((min, { time }) => Math.min(min, time), Infinity)
   const share: number = late.length / requests.filter(({ time }) => time >= since).length
   return share >= defaultFailureThreshold ? share : undefined
 }

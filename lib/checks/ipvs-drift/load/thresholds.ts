@@ -30,7 +30,7 @@ export function hasLowerLimit(options: DriftOptions): boolean {
 export function removeLowerLimits({ warning, critical }: LoadThresholds): LoadThresholds {
   const keepUpper = (range: Range | undefined): Range | undefined => {
     if (range === undefined || !alerts(range, 0)) return range
-    return range.inside || range.end === Number.POSITIVE_INFINITY ? undefined : { ...range, start: 0 }
+    return range.inside || range.end === Infinity ? undefined : { ...range, start: 0 }
   }
   return { warning: keepUpper(warning), critical: keepUpper(critical) }
 }

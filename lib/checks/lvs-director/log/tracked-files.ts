@@ -76,7 +76,7 @@ function nameFiles(
   faulty: TrackedFile | undefined,
 ): InstanceLog {
   const { steps, idle } = log
-  const began = steps?.find(isUnlogged)?.time ?? Number.POSITIVE_INFINITY
+  const began = steps?.find(isUnlogged)?.time ?? Infinity
   const [changed, ...others] = files.filter(({ modified }) => modified >= began - slack)
   const explain = (step: RoleChange): RoleChange => {
     if (!isUnlogged(step) || changed === undefined || others.length > 0) return step

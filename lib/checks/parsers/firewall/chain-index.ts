@@ -84,7 +84,7 @@ export function countReachable(ruleset: Ruleset): number {
     const known = counts.get(chain)
     if (known !== undefined) return known
     // The kernel refuses a loop, but a damaged text may have one.
-    counts.set(chain, Number.POSITIVE_INFINITY)
+    counts.set(chain, Infinity)
     let sum = chain.rules.length
     for (const { actions } of chain.rules)
       for (const action of actions)

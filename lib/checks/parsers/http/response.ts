@@ -60,7 +60,7 @@ export class ResponseParser {
       this.#flaws.add('no-empty-line')
       this.#takeLine('')
     }
-    if (this.#stage === 'body' && this.#left === Number.POSITIVE_INFINITY) this.#end()
+    if (this.#stage === 'body' && this.#left === Infinity) this.#end()
     this.#stage = 'stopped'
   }
 
@@ -142,7 +142,7 @@ export class ResponseParser {
     else if (!this.#listener.onHead(this.#head)) this.#stage = 'stopped'
     else if (framing === 0) this.#end()
     else if (framing === 'chunks') this.#stage = 'chunk size'
-    else [this.#left, this.#stage] = [framing === 'close' ? Number.POSITIVE_INFINITY : framing, 'body']
+    else [this.#left, this.#stage] = [framing === 'close' ? Infinity : framing, 'body']
   }
 
   #takeChunkSize(line: string): void {

@@ -20,7 +20,7 @@ export interface JudgedConfig {
 /** Stands in for a configuration that the check cannot read, or that keepalived may have loaded long ago. It has no verdicts. */
 export const unavailableConfig: JudgedConfig = {
   judgeLine: () => undefined,
-  modified: Number.POSITIVE_INFINITY,
+  modified: Infinity,
 }
 
 /** Matches a log message about a line of the configuration. It excludes an extra opening brace, which always loses a block. */

@@ -102,7 +102,7 @@ export function toLogError(
     id: kind.id,
     subject: subject === '' ? undefined : subject,
     sender,
-    state: count >= (kind.criticalFrom ?? Number.POSITIVE_INFINITY) ? 'critical' : kind.state,
+    state: count >= (kind.criticalFrom ?? Infinity) ? 'critical' : kind.state,
     text: kind.text(...groups),
     logged: logged.length === 0 ? undefined : logged,
     hint: hint?.map(action => (typeof action === 'function' ? action(configured) : action)),

@@ -18,7 +18,7 @@ export interface FileEnd {
 }
 
 /** Returns the last bytes of a regular file. The bytes from position `end` on do not count. */
-export function readFileEnd(path: string, bytes: number, end = Number.POSITIVE_INFINITY): Outcome<FileEnd> {
+export function readFileEnd(path: string, bytes: number, end = Infinity): Outcome<FileEnd> {
   return withFile(path, (descriptor, { size, mtimeMs, birthtimeMs, mode }) => {
     const last = Math.min(size, end)
     const offset = Math.max(0, last - bytes)

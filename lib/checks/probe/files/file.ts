@@ -13,7 +13,7 @@ import { resolveForSyscall } from './process-root.ts'
  * A file longer than `limit` is a failure of kind `malformed`.
  * `piece` is the number of bytes per read: the content of some files in /proc depends on it.
  */
-export function readFile(path: string, limit: number, piece = Number.POSITIVE_INFINITY): Outcome<Buffer> {
+export function readFile(path: string, limit: number, piece = Infinity): Outcome<Buffer> {
   return withFile(path, (descriptor, about) => readOpenFile(path, descriptor, about, limit, piece))
 }
 
@@ -23,7 +23,7 @@ export function readOpenFile(
   descriptor: number,
   { size }: Stats,
   limit: number,
-  piece = Number.POSITIVE_INFINITY,
+  piece = Infinity,
 ): Outcome<Buffer> {
   const bytes = size > limit ? undefined : readUpTo(descriptor, limit + 1, piece)
   return bytes === undefined || bytes.length > limit ? tooLong(path, limit) : success(bytes)

@@ -110,7 +110,7 @@ export class StoredFile<Value> {
 
   /** True if an entry with this time is still valid. */
   isFresh(time: number, now: number): boolean {
-    const { lifetime = Number.POSITIVE_INFINITY, maxAhead = 0 } = this.#declared
+    const { lifetime = Infinity, maxAhead = 0 } = this.#declared
     return time <= now + maxAhead && now - time <= lifetime
   }
 

@@ -109,7 +109,7 @@ const lately = 3
 function isUnused(neighbour: Neighbour | undefined): boolean {
   if (neighbour === undefined) return true
   // Two hosts that claim the address renew the entry all the time, whatever this host sends.
-  const { state, updated = Number.POSITIVE_INFINITY } = neighbour
+  const { state, updated = Infinity } = neighbour
   return state === 'STALE' && updated > lately
 }
 

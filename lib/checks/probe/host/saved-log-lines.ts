@@ -69,7 +69,7 @@ function makeKey({ arguments: { config }, namespace, instance }: Keepalived): st
 }
 
 function prependLines({ lines, started }: SavedLogLines, journal: LogReadResult): LogReadResult {
-  const first = journal.lines.find(({ source }) => source === 'keepalived')?.time ?? Number.POSITIVE_INFINITY
+  const first = journal.lines.find(({ source }) => source === 'keepalived')?.time ?? Infinity
   const deleted = lines.filter(({ time = first }) => time < first)
   return { ...journal, lines: [...deleted, ...journal.lines], started, knowsKeepalived: true }
 }

@@ -10,7 +10,7 @@ export class PageDigest {
   head: string | undefined
   readonly #start = new BoundedBytes(maxHeadBytes)
   readonly #hash = createHash('md5')
-  #left = Number.POSITIVE_INFINITY
+  #left = Infinity
 
   /** The first bytes of the response, also if its headers never end. */
   get start(): string {

@@ -115,12 +115,12 @@ export function assembleMachine(
       role,
       condition,
       wants: false,
-      due: Number.POSITIVE_INFINITY,
+      due: Infinity,
       downTimer: 0,
       masterInterval: settings.interval,
       lastSender: undefined,
       preemptsAt: undefined,
-      notBefore: Number.NEGATIVE_INFINITY,
+      notBefore: -Infinity,
       deafUntil: 0,
       changes: [],
     }
@@ -175,7 +175,7 @@ function setWaiting(unit: readonly SimulatedInstance[], { phaseOf }: TimerPhases
     const rest = 1 - phaseOf(node.member)
     if (eager.length < unit.length) {
       node.wants = true
-      node.preemptsAt &&= Number.NEGATIVE_INFINITY
+      node.preemptsAt &&= -Infinity
       node.due = rest * findDownTimer(node)
     } else node.preemptsAt &&= rest * node.settings.preemptDelay
   }

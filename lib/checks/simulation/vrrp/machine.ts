@@ -79,7 +79,7 @@ export interface VrrpMachine {
   readonly winsTie: (one: DirectorInstance, other: DirectorInstance) => boolean
 }
 
-export const never = Number.POSITIVE_INFINITY
+export const never = Infinity
 
 function findSkew({ settings, masterInterval }: SimulatedInstance, priority: number): number {
   return ((256 - priority) / 256) * (settings.isVersion3 ? masterInterval : 1)

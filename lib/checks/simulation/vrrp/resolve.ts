@@ -154,7 +154,7 @@ function joinTimes(
   outcomes: readonly VipTrialOutcome[],
 ): Pick<VipFailoverResult, 'settled' | 'vacant' | 'shared'> {
   const join = (name: 'settled' | 'vacant' | 'shared'): SecondsRange => {
-    let [min, max] = [Number.POSITIVE_INFINITY, 0]
+    let [min, max] = [Infinity, 0]
     for (const outcome of outcomes) {
       min = Math.min(min, outcome[name]?.least ?? 0)
       max = Math.max(max, outcome[name]?.most ?? 0)

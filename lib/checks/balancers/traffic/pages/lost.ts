@@ -224,10 +224,7 @@ function withoutRenamed(all: readonly Denial[], pages: readonly LoggedPage[]): r
   )
   const unreplaced = [...Map.groupBy(missing, ({ page }) => script.test(page.name))].flatMap(
     ([isScript, own]) => {
-      const end: number = own.reduce(
-        (min, { page }) => Math.min(min, findLastSuccess(page)),
-        Number.POSITIVE_INFINITY,
-      )
+      const end: number = own.reduce((min, { page }) => Math.min(min, findLastSuccess(page)), Infinity)
       const successors: LoggedPage[] = pages.filter(
         page => findFirstSuccess(page) > end && asset.test(page.name) && script.test(page.name) === isScript,
       )
@@ -335,7 +332,7 @@ function countPaths(some: readonly LostPageRequest[]): number {
 }
 
 function findFirst(some: readonly LostPageRequest[]): number {
-  return some.reduce((min, { request }) => Math.min(min, request.time), Number.POSITIVE_INFINITY)
+  return some.reduce((min, { request }) => Math.min(min, request.time), Infinity)
 }
 
 /**

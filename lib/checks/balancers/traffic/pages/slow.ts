@@ -146,10 +146,7 @@ function wasPageFast({ known }: LoggedPage, series: readonly Series[]): boolean 
 /** Counts the kinds of pages that are late on one server, and those that have been quick meanwhile. A cache may keep the start page quick. */
 function countKinds(series: readonly Series[]): { readonly late: number; readonly quick: number } {
   const { late = [], quick = [] } = Object.groupBy(series, each => (each.late.length > 0 ? 'late' : 'quick'))
-  const first: number = late.reduce(
-    (min, each) => Math.min(min, Number(each.late[0]?.time)),
-    Number.POSITIVE_INFINITY,
-  )
+  const first: number = late.reduce((min, each) => Math.min(min, Number(each.late[0]?.time)), Infinity)
   const isMeanwhile = ({ page, answers }: Series): boolean =>
     page.name !== '/' && (late.length === 0 || Number(answers.at(-1)?.time) >= first)
   // The last part of a path is often the id of a session.

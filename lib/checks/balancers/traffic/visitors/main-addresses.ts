@@ -62,12 +62,12 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
   for (const [visitor, own] of Map.groupBy(ofAffected, visit => visit.visitor)) {
     const impacts: Visit[] = own.filter(isAffected)
     if (impacts.length < defaultFailureThreshold * own.length) continue
-    const first: number = impacts.reduce((min, { time }) => Math.min(min, time), Number.POSITIVE_INFINITY)
+    const first: number = impacts.reduce((min, { time }) => Math.min(min, time), Infinity)
     const hadPast: boolean = own.filter(({ time }) => time < first).length >= minFailures
     affectedSince.set(visitor, hadPast ? first : 0)
   }
   const isHealthy = (visit: Visit): boolean =>
-    isServed(visit) && visit.time < (affectedSince.get(visit.visitor) ?? Number.POSITIVE_INFINITY)
+    isServed(visit) && visit.time < (affectedSince.get(visit.visitor) ?? Infinity)
   return groupAlike(visits, scopeOf)
     .flatMap(visits => groupAlike(visits, ({ time }) => Math.floor(time / minSlotMs)))
     .flatMap(slot => {

@@ -42,7 +42,7 @@ export function describeScripts({ log, started, instances }: DirectorView): stri
   const names = [...tracked.difference(new Set(logged))]
   if (names.length === 0 || log === undefined || log.hasStart || started === undefined) return []
   // The log is exact to a second.
-  if ((log.completeSince ?? Number.POSITIVE_INFINITY) <= started + 2_000) return []
+  if ((log.completeSince ?? Infinity) <= started + 2_000) return []
   return [
     `the log begins after the start of keepalived: it may lack an earlier failure of ${joinWords(names)}`,
   ]

@@ -75,12 +75,12 @@ function toRegion(cause: Diagnostic, { trees }: ParsedSyntax): DisplacedRegion[]
   let [first, last] = [from.line, 0]
   for (const { words, block } of Object.values(trees).flatMap(tree => tree.statements)) {
     const begin = words[0].mark
-    const end = block?.close?.line ?? Number.POSITIVE_INFINITY
+    const end = block?.close?.line ?? Infinity
     if (begin.file !== file || begin.line > from.line || end < from.line) continue
     first = Math.min(first, begin.line)
     last = Math.max(last, end)
   }
-  return [{ cause, file, first, last: last === 0 ? Number.POSITIVE_INFINITY : last }]
+  return [{ cause, file, first, last: last === 0 ? Infinity : last }]
 }
 
 /**
