@@ -3,7 +3,7 @@
  * `what-if --reload` and `--restart` use the result.
  */
 
-import { parseAddress } from '@lvs/checks/core'
+import { addressesOf, parseAddress } from '@lvs/checks/core'
 import type { AgentContext } from './collect/agents.ts'
 import { askNewServer } from './collect/new-server.ts'
 import { nameTransport } from './collect/transport.ts'
@@ -115,7 +115,7 @@ async function gatherEvidence(
   cluster: Cluster,
   { asking: context, look, confirmed = [] }: EvidenceSources,
 ): Promise<NewServerEvidence> {
-  const names: string[] = [name, ...addresses, ...servers.map(({ address }) => address)]
+  const names: string[] = [name, ...addresses, ...addressesOf(servers)]
   const isConfirmed: boolean = confirmed.some(each => names.includes(parseAddress(each)?.text ?? each))
   const host = { name, held: listHeld(cluster, name), isConfirmed }
   const useSnapshot = (silence: string): NewServerEvidence => ({

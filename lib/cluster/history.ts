@@ -2,9 +2,11 @@
 
 import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
+import { unique } from '@lvs/checks/core'
 import { failure, noteGap, openStored, type Probes } from '@lvs/checks/probe'
 import { worst } from '@lvs/plugin'
 import { stateDirectoryGap } from '@lvs/plugin/runner'
+import { namesOf } from '#core/lists.ts'
 import { nameInCache } from './collect/cluster-keys.ts'
 import { belongsToEarlierIncident } from './diagnose/earlier-incident.ts'
 import { makeCluster } from './model/cluster.ts'
@@ -89,7 +91,7 @@ function summarize(snapshot: Snapshot): Pick<PeriodHeader, 'state' | 'verdict'> 
         const { cause, alike, state, clients, isPlanned } = fault
         const past: string = belongsToEarlierIncident(fault, cluster) ? ' aftermath' : ''
         const subjects = alike.flatMap(({ about }) => Object.values(about).flat())
-        return `${[cause.rule, state, clients, isPlanned, hostsOf(alike).sort(), [...new Set(subjects)].sort()]}${past}`
+        return `${[cause.rule, state, clients, isPlanned, hostsOf(alike).sort(), unique(subjects).sort()]}${past}`
       })
       .sort(),
     cluster.planned.toSorted(),
@@ -115,7 +117,7 @@ function listNeedless(periods: readonly HistoryPeriod[]): string[] {
     needless.push(...(chosen?.looks ?? []))
     kept = kept.filter(period => period !== chosen)
   }
-  return needless.map(({ name }) => name)
+  return namesOf(needless)
 }
 
 function isTooLarge(periods: readonly HistoryPeriod[]): boolean {

@@ -4,6 +4,7 @@
  */
 
 import { openStored, type Probes } from '@lvs/checks/probe'
+import { findNamed } from '#core/lists.ts'
 import { type ClusterKey, makeKey } from './collect/cluster-keys.ts'
 import { clusterLimits } from './core/limits.ts'
 import { buildAndCacheCluster, type Cluster } from './model/cluster.ts'
@@ -92,7 +93,7 @@ function updateSettingsJournal(
   const until: number = Math.floor(cluster.ended)
   const present: SettingsSection[] = settings.of(host).sections.filter(({ used }) => used !== undefined)
   const old: readonly SettingsSection[] = known?.sections ?? []
-  const find = (all: readonly SettingsSection[], section: string) => all.find(({ name }) => name === section)
+  const find = (all: readonly SettingsSection[], section: string) => findNamed(all, section)
   const { differences, compared } = settings.compareForJournal(
     { host, sections: old },
     { host, sections: present },

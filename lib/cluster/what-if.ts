@@ -4,6 +4,7 @@ import { fix, orElse } from '@lvs/checks/core'
 import { failure } from '@lvs/checks/probe'
 import { listTracked } from '@lvs/checks/simulation'
 import { advise, joinWords, plural, quote, quoteWord } from '@lvs/plugin/text'
+import { findNamed, namesOf } from '#core/lists.ts'
 import type { Context } from './agent/run-check.ts'
 import type { AskedCluster } from './collect/agents.ts'
 import { askAboutBoot } from './collect/boot.ts'
@@ -80,7 +81,7 @@ export async function askWhatIf(
 function refuseFilesWithoutHosts(words: readonly string[], { directors }: Cluster): void {
   if (directors.length === 0 || directors.some(({ copy, agent }) => copy === undefined || agent.or(false)))
     return
-  const names: string[] = directors.map(({ name }) => name)
+  const names: string[] = namesOf(directors)
   throw new UserError(
     `the files stand for the ${plural(names.length, 'host', 'hosts')} ${joinWords(names, 3)}, but no agent answers there`,
     [
@@ -217,11 +218,11 @@ function readFailure(word: string, cluster: Cluster): FailureEvent | ClusterReal
   if (!isDirector(host) || director === undefined)
     throw new UserError(`--fail: ${host.name} is a real server, so it has no trackers`)
   const tracked = listTracked(director)
-  const tracker = tracked.find(ref => ref.name === name)
+  const tracker = findNamed(tracked, name)
   if (tracker !== undefined) return { host: host.name, tracker }
   if (tracked.length === 0)
     throw new UserError(`--fail: the trackers of ${host.name} are unknown`, host.silence?.hint)
-  const known = tracked.map(ref => ref.name)
+  const known = namesOf(tracked)
   const advice = advise(name, known, 'lvs-checks what-if lists all failures')
   throw new UserError(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
 }
@@ -247,7 +248,7 @@ function findHost(option: string, name: string, cluster: Cluster, mustBeDirector
   const found = listNames(cluster).get(name)
   if (found !== undefined && (isDirector(found) || !mustBeDirector)) return found
   const hosts = [...cluster.directors, ...(mustBeDirector ? [] : listSubjects(cluster))]
-  const names = hosts.map(host => host.name)
+  const names = namesOf(hosts)
   const advice = advise(name, names, 'lvs-checks status shows their names')
   throw new UserError(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
 }

@@ -8,6 +8,7 @@ import { findLoaded, findStartTime } from '@lvs/checks/facts'
 import type { ElectionSettings, ScriptRefusal, Tracker, TrackingLog } from '@lvs/checks/parsers'
 import { valueIfOk } from '@lvs/checks/probe'
 import { findPriority } from '@lvs/checks/simulation'
+import { findNamed } from '#core/lists.ts'
 import type { InstanceElectionState, TrackerState } from '#wire/answer.ts'
 
 /** With more instances, no election state is sent, because the response of an agent must stay short. */
@@ -72,14 +73,14 @@ function findState(
 ): Pick<TrackerState, 'state' | 'refusal'> {
   if (isReversed || ignoredFor) return { state: 'unknown' }
   if (kind === 'process') {
-    const fails = logged.processes.find(each => each.name === name)?.fails
+    const fails = findNamed(logged.processes, name)?.fails
     return { state: fails === undefined ? 'unknown' : fails ? 'fails' : 'succeeds' }
   }
   if (kind !== 'script') return { state: 'unknown' }
   const lately = logged.now - (2 * interval + 5) * 1000
   const refusal = findRefusal(program, lately, logged)
   if (refusal !== undefined) return { state: 'not run', refusal }
-  const { fails, exitCode, skipped = 0 } = logged.scripts.find(script => script.name === name) ?? {}
+  const { fails, exitCode, skipped = 0 } = findNamed(logged.scripts, name) ?? {}
   if (fails) return { state: 'fails' }
   if (exitCode) return { state: 'begins to fail' }
   if (skipped > lately) return { state: 'hangs' }

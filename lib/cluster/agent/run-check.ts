@@ -18,7 +18,7 @@ import {
   type Result,
 } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import { undefinedIfEmpty } from '#core/lists.ts'
+import { hasNamed, undefinedIfEmpty } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -111,7 +111,7 @@ export async function runCheck(
       ? notChecked(name, target, `${late}: ${overload.text}`, 'timeout', overload.hint)
       : notChecked(name, target, `${late} within ${deadline.seconds} s`, 'timeout', [fix('Use a larger -t')])
   }
-  const isHurried = !listGiven(call).some(option => option.name === 'timeout')
+  const isHurried = !hasNamed(listGiven(call), 'timeout')
   // Only -t extends the time here: one hanging service must not delay the result for the whole cluster.
   const timeout = isHurried && call.mode.neededSeconds ? commonOptions.timeout.fallback : call.values.timeout
   const values = { ...call.values, timeout: Math.min(timeout, left) }

@@ -1,6 +1,7 @@
 /** Decides whether the firewall of a director drops the VRRP adverts of another director. */
 
 import { type AddressRange, contains, readAddressRange } from '@lvs/checks/parsers'
+import { findNamed } from '#core/lists.ts'
 import type { HostView, Instance, SentProblem } from '#wire/answer.ts'
 
 /**
@@ -19,7 +20,7 @@ export function listAdvertDrops(
     known.find(({ span }) => contains(span, readAddressRange(source)))?.text ?? ''
   const others = views.flatMap(view => (view.host === host ? [] : (view.instances ?? [])))
   return advertFilter.drops.flatMap(({ instance, senders, problem }) => {
-    const own = instances.find(({ name }) => name === instance)
+    const own = findNamed(instances, instance)
     const isDropped = ({ sources = [] }: Instance) =>
       sources.length > 0 && sources.every(source => senders.includes(classify(source)))
     if (own === undefined || !others.some(other => arePartners(own, other) && isDropped(other))) return []

@@ -2,7 +2,7 @@
 
 import type { OwnProgram } from '@lvs/checks/balancers'
 import type { FailingTracker, ObservedFacts } from '@lvs/checks/facts'
-import { namesOf } from '#core/lists.ts'
+import { findNamed, namesOf } from '#core/lists.ts'
 import { joinObserved } from '#core/observed.ts'
 import { undescribed } from '#site/file/directors.ts'
 import type { HostView, Instance, Report } from '#wire/answer.ts'
@@ -63,7 +63,7 @@ export function observeUp(view: HostView | undefined, reports: readonly Report[]
 }
 
 function readConfiguration(name: string, { sources = [], origins = [], reports }: Snapshot) {
-  const source: DirectorConfiguration = sources.find(source => source.name === name) ?? {
+  const source: DirectorConfiguration = findNamed(sources, name) ?? {
     name,
     configId: name,
     model: undescribed({}).model,

@@ -7,6 +7,7 @@ import {
   simulateEvent,
   type TrackerRef,
 } from '@lvs/checks/simulation'
+import { hasNamed } from '#core/lists.ts'
 import type { Instance, TrackerState } from '#wire/answer.ts'
 import { findRole } from './hosts.ts'
 import { listFollowers } from './leaderships.ts'
@@ -35,7 +36,7 @@ function readDirector(director: Director, parts: ClusterParts): Simulated {
     failing,
     unseen: keepDistinct(
       instances.flatMap(instance => (instance.past ? [] : listUnloggedTrackers(instance))),
-    ).filter(tracker => !failing.some(ref => ref.name === tracker.name)),
+    ).filter(tracker => !hasNamed(failing, tracker.name)),
     ...(deafTo.length > 0 && { deafTo }),
     table: table && [...table.values()],
     kernel: director.kernel.or(undefined),
@@ -105,7 +106,7 @@ export function addFollowers(
         own.length > 0 &&
         own.every(({ name }) => instances[name]?.role !== 'MASTER') &&
         !members.some(({ host, role }) => host === director && role === 'leader')
-      if (isStandby && !failing.some(({ name }) => name === script))
+      if (isStandby && !hasNamed(failing, script))
         result = simulateEvent(result, {
           kind: 'fails',
           director,

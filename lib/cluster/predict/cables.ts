@@ -3,7 +3,7 @@
  * No host can see whether a switch is between them.
  */
 
-import { fix, isInSubnet, orElse } from '@lvs/checks/core'
+import { addressesOf, fix, isInSubnet, orElse } from '@lvs/checks/core'
 import { type Event, findDevice, listTracked } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
@@ -85,7 +85,7 @@ function listCables(
   )
   if (ends.length === 0) return []
   const others: string[] = [
-    ...vips.map(({ address }) => address),
+    ...addressesOf(vips),
     ...realServers.flatMap(({ name, addresses }) => (findDirector(name) ? [] : addresses)),
   ]
   return settings.listOwnSubnets(director.name).flatMap(subnet => {

@@ -12,7 +12,7 @@ import {
 } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { keysOf, namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { addDirectors, addServers, assess } from './assess.ts'
@@ -231,7 +231,7 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
     text: `its VIP moves, but not if only the program behind ${joinServices(services)} dies`,
     because,
     actions: [elsewhere(action)],
-    about: { host, instances, services: services.map(({ key }) => key) },
+    about: { host, instances, services: keysOf(services) },
   }
 }
 

@@ -5,6 +5,7 @@ import { newestVersion, unknownVersion } from '@lvs/checks/parsers'
 import type { Gap } from '@lvs/plugin'
 import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
 import { hostsOf, type Problem } from '#model/problem.ts'
@@ -33,7 +34,7 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
   for (const director of cluster.directors) {
     const { name, whyNoServices, filterGrant: grant } = director
     const instances = director.instances.or([])
-    const trackers = unique(instances.flatMap(listUnloggedTrackers).map(each => each.name))
+    const trackers = unique(namesOf(instances.flatMap(listUnloggedTrackers)))
     if (trackers.length > 0)
       yield makeGap(
         `the state of ${joinWords(trackers, 3)} on ${name}`,

@@ -14,6 +14,7 @@ import {
 import type { FailoverObstacle } from '@lvs/checks/simulation'
 import type { State } from '@lvs/plugin'
 import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import { findNamed } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { type DoubtExplanation, explainDoubt } from './doubts.ts'
@@ -110,7 +111,7 @@ function judgeEndOfSplit(
   const others: string[] = before.filter(each => each !== holder)
   if (vips.length === 0 || others.length === 0 || others.length === before.length) return undefined
   const { instances = [] } = findSimulated(cluster.situation, holder)?.model ?? {}
-  const own = instances.find(({ name }) => name === instance)
+  const own = findNamed(instances, instance)
   const deviceOf = (vip: string) =>
     own?.vips.find(({ address }) => address === vip)?.device ?? own?.interface?.value
   const commands = [...Map.groupBy(vips, deviceOf)].map(([device, same]) =>
@@ -204,7 +205,7 @@ function judgeStay(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   const { kind, name } = last.tracker
   const declare = `If the weight is only a preference, add ${name} to preferences: in the site file, or use --preference`
   const { instances = [] } = findSimulated(cluster.situation, last.director)?.model ?? {}
-  const { trackers = [] } = instances.find(instance => instance.name === move.instance)?.candidate ?? {}
+  const { trackers = [] } = findNamed(instances, move.instance)?.candidate ?? {}
   // The only tracker of an instance is hardly a mere preference.
   const mayBeMeant =
     reason.values?.reason === 'weight' &&

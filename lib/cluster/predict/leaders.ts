@@ -4,7 +4,7 @@
  */
 
 import { describeLeaderHint } from '@lvs/checks/advice'
-import { type Action, elsewhere, fix, unique } from '@lvs/checks/core'
+import { type Action, addressesOf, elsewhere, fix, unique } from '@lvs/checks/core'
 import type { Event, FailoverObstacle, SimulatedCluster, SimulatedDirector } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -77,7 +77,7 @@ export function judgeLeaders(
       const { name: host, model } = director
       const own = listFollowers(model, script).flatMap(follower => [
         follower.name,
-        ...follower.vips.map(vip => vip.address),
+        ...addressesOf(follower.vips),
       ])
       const arrived = moves.filter(
         move => hasMoved(move) && move.after.includes(host) && own.includes(move.vips[0] ?? move.instance),

@@ -1,6 +1,6 @@
 /** Follows the VIPs through a series of simulated events, and describes where they move. */
 
-import { unique } from '@lvs/checks/core'
+import { addressesOf, unique } from '@lvs/checks/core'
 import type { DescribedInstance } from '@lvs/checks/parsers'
 import {
   type Event,
@@ -12,6 +12,7 @@ import {
   type VipFailoverResult,
 } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
+import { findNamed } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Vip } from '#model/parts.ts'
 import type { ServiceAnchors } from '#simulation/ipvs/vip-owners.ts'
@@ -55,7 +56,7 @@ export function simulateEvents(
 
 /** Returns a director in a simulated situation. `Cluster.findDirector` returns what was observed, which no event changes. */
 export function findSimulated({ directors }: SimulatedCluster, host: string): SimulatedDirector | undefined {
-  return directors.find(({ name }) => name === host)
+  return findNamed(directors, host)
 }
 
 /** Returns an event that changes nothing, because no instance tracks a script without a name. */
@@ -112,7 +113,7 @@ function add(one: SecondsRange | undefined, other: SecondsRange | undefined): Se
 /** Adds the floating addresses that a script moves to the MASTER of their instance. */
 function addFloating(move: Move, cluster: Cluster): Move {
   const vips = findFollowers(cluster).get(move.instance)
-  return vips === undefined ? move : { ...move, vips: [...move.vips, ...vips.map(({ address }) => address)] }
+  return vips === undefined ? move : { ...move, vips: [...move.vips, ...addressesOf(vips)] }
 }
 
 const knownFollowers = new WeakMap<Cluster['vips'], ReadonlyMap<string | undefined, readonly Vip[]>>()
@@ -210,5 +211,5 @@ export function indexCourses<Course extends VipFailoverResult>(
 }
 
 export function listVipAddresses(instances: readonly DescribedInstance[]): string[] {
-  return instances.flatMap(({ vips }) => vips.map(({ address }) => address))
+  return instances.flatMap(({ vips }) => addressesOf(vips))
 }

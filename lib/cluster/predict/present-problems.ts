@@ -6,6 +6,7 @@
 import { elsewhere, joinAbout, orderBy, unique } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
 import { joinWords, withVerb } from '@lvs/plugin/text'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
 import { type Concern, doClientsNotice, findBasis, isOfWebsite, type Problem } from '#model/problem.ts'
@@ -91,7 +92,7 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
   const common = {
     because: describeProblem(first, cluster, 'short'),
     actions: [elsewhere(findCause)],
-    about: { services: services.map(({ key }) => key) },
+    about: { services: keysOf(services) },
     values: { reason: first.rule, isPresent: true },
   }
   if (lasts.length === 0) return [{ ...doubtCure(names), ...common }]

@@ -1,11 +1,11 @@
 /** Predicts the death of a program that serves a VIP. If a tracker notices it, the failure of that tracker is its prediction. */
 
 import { findBalancer, type OwnProgram } from '@lvs/checks/balancers'
-import { elsewhere, fix, groupAlike, inspect, unique } from '@lvs/checks/core'
+import { addressesOf, elsewhere, fix, groupAlike, inspect, unique } from '@lvs/checks/core'
 import type { DescribedInstance, DetailedTracker } from '@lvs/checks/parsers'
 import { isSameTracker, keyOf, listWatches } from '@lvs/checks/simulation'
 import { joinWords, withVerb } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { keysOf, namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
@@ -118,8 +118,8 @@ function listDependents(host: string, program: ServingProgram, cluster: Cluster)
   return all.flatMap(instance => {
     const { name, vips, candidate } = instance
     if (states[name]?.role !== 'MASTER' || candidate === undefined) return []
-    const services: Service[] = listPrograms(cluster, new Set(vips.map(({ address }) => address))).filter(
-      ({ key }) => program.services.includes(key),
+    const services: Service[] = listPrograms(cluster, new Set(addressesOf(vips))).filter(({ key }) =>
+      program.services.includes(key),
     )
     if (services.length === 0) return []
     const members =
@@ -183,7 +183,7 @@ function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dep
     actions: [
       elsewhere(failing ? fix(`Correct ${failing.name}: it must succeed while ${name} runs`) : action),
     ],
-    about: { host, vips, instances, services: services.map(({ key }) => key) },
+    about: { host, vips, instances, services: keysOf(services) },
     isByDesign: failing ? undefined : true,
   }
 }

@@ -2,6 +2,7 @@
 
 import { daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
 import type { VipFailoverResult } from '@lvs/checks/simulation'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { poolsOf } from '#simulation/ipvs/pool.ts'
@@ -109,7 +110,7 @@ function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPred
     const vacant = max > 0 && Number.isFinite(max) ? { least: 0, most: max } : undefined
     return { ...first, after: second.after, doubt: first.doubt ?? second.doubt, vacant }
   })
-  const returned = new Set(up.services.map(({ key }) => key))
+  const returned = new Set(keysOf(up.services))
   const services = [...down.services.filter(({ key }) => !returned.has(key)), ...up.services]
   const outcome = up.vips.some(hasMoved) ? {} : { outcome: down.outcome }
   // The sync daemon and the programs of the standby have nothing to report yet, so only the stop counts connections.

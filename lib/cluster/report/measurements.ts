@@ -5,6 +5,7 @@
 
 import { isUsable, type Pool, type Server, summarizeServer } from '@lvs/checks/balancers'
 import { groupAlike, orderBy, uniqueBy } from '@lvs/checks/core'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { ServiceBranch } from '#model/parts.ts'
 
@@ -91,7 +92,7 @@ export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): 
  * Virtual servers that only a kernel has come last.
  */
 export function listTables({ services, trees, findDirector }: Cluster): ServiceTable[] {
-  const known = new Set(services.map(({ key }) => key))
+  const known = new Set(keysOf(services))
   const configured = services.map(({ key, branches }) =>
     branches.flatMap(branch => (branch.pools.length > 0 ? makeTable(key, branch) : [])),
   )

@@ -202,7 +202,7 @@ function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength
   const backends = new Set(
     asked
       .flatMap(({ branches: [first] }) => (first?.balancer.noun === 'backend' ? first.pools : []))
-      .flatMap(({ servers }) => servers.filter(isUsable).map(({ name }) => name)),
+      .flatMap(({ servers }) => namesOf(servers.filter(isUsable))),
   )
   const hosts = [
     length > 0 ? count(length, 'real server') : [],

@@ -1,5 +1,6 @@
 /** Determines from the views of the directors which of them has a floating address: one that a script moves, not keepalived. */
 
+import { findNamed } from '#core/lists.ts'
 import type { HostView, Instance } from './answer.ts'
 import type { FloatingAddress } from './layout.ts'
 
@@ -17,7 +18,7 @@ export function findInstance<Named extends { readonly name: string }>(
   { instance }: FloatingAddress,
   instances: readonly Named[],
 ): Named | undefined {
-  if (instance !== undefined) return instances.find(({ name }) => name === instance)
+  if (instance !== undefined) return findNamed(instances, instance)
   return instances.length === 1 ? instances[0] : undefined
 }
 

@@ -1,4 +1,5 @@
 import { findProxies, listPoolNames, type ProxyListener } from '@lvs/checks/balancers'
+import { unique } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 
@@ -13,5 +14,5 @@ export function listProxiedPorts(all: readonly ProxyListener[]): number[] {
   const ports = all.flatMap(({ address, websites, ports: [port] }) =>
     address || listPoolNames(websites).length === 0 || port > 65_535 ? [] : port,
   )
-  return [...new Set(ports)]
+  return unique(ports)
 }

@@ -4,7 +4,7 @@ import { exitCodes } from '@lvs/plugin'
 import { containsFlag, type Result, renderFacts } from '@lvs/plugin/runner'
 import { advise, clean, count, joinWords, quote } from '@lvs/plugin/text'
 import { parseCommand, reportUnknown } from '#core/command.ts'
-import { namesOf } from '#core/lists.ts'
+import { findNamed, namesOf } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import { type Cluster, makeCluster } from '#model/cluster.ts'
 import { joinHosts } from '#model/settings/changes.ts'
@@ -73,7 +73,7 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
     const hosts: string[] = unique(named.length > 0 ? named : usual)
     const ofDisk: Diff[] = hosts.map(host => compareWithDisk(host, cluster))
     if (earlier !== undefined) {
-      const old: Cluster | undefined = earlier.find(({ name }) => name === cluster.name)
+      const old: Cluster | undefined = findNamed(earlier, cluster.name)
       if (old === undefined)
         throw new UserError(`the first snapshot does not have the cluster ${quote(cluster.name)}`)
       return [...hosts.map(host => compareWithSnapshot(host, old, cluster, all)), ...ofDisk]

@@ -1,5 +1,6 @@
 /** The comparisons that `lvs-checks diff` prints. */
 
+import { findNamed } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { sumChanges } from '#model/settings/changes.ts'
@@ -87,7 +88,7 @@ function findSilence(
   { settings, directors, realServers, ended }: Cluster,
 ): SettingsComparison['gaps'] {
   if (settings.hasSent(host)) return []
-  const answers = [...directors, ...realServers].find(({ name }) => name === host)?.agent.or(undefined)
+  const answers = findNamed([...directors, ...realServers], host)?.agent.or(undefined)
   const seen: number | undefined = settings.of(host).sections[0]?.seen
   const reason: string = answers
     ? 'its agent has sent none. That needs version 0.12.0 or later'

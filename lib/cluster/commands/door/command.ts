@@ -13,6 +13,7 @@ import {
   helperWorkerStateDirectory,
   helperWorkerUser,
   locateHelper,
+  unique,
 } from '@lvs/checks/core'
 import { explainSystemError, type Probes, pause, readOutput } from '@lvs/checks/probe'
 import { hasSystemd, nameHelper, readAllowed } from '@lvs/checks/runtime'
@@ -137,7 +138,7 @@ async function openHelper(
   if (!existsSync(helperWorkerStateDirectory))
     await changes.run('install', '-d', '-m', '700', '-o', helperWorkerUser, helperWorkerStateDirectory)
   const known: string[] = readAllowed(name) ?? []
-  const allowed: string[] = [...new Set([...known, ...allow])].filter(each => !revoke.includes(each))
+  const allowed: string[] = unique([...known, ...allow]).filter(each => !revoke.includes(each))
   const settings: string = `${helperSettings}/${name}`
   if (allowed.join('\n') !== known.join('\n') || !existsSync(settings))
     changes.write(

@@ -1,4 +1,5 @@
 /** The worker of the privileged helper runs one check for a caller. It allows the same calls as the restricted key for ssh. */
+
 import { readSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import {
@@ -9,6 +10,7 @@ import {
   helperSettings,
   limits,
   progress,
+  unique,
 } from '@lvs/checks/core'
 import type { ConfigFiles } from '@lvs/checks/parsers'
 import {
@@ -201,13 +203,11 @@ function listFilesThatRootMustOwn(
   owner: ConfigFileOrigin | undefined,
 ): string[] {
   if (owner === 'another host' && includes.size === 0) return []
-  return [
-    ...new Set(
-      [...main, ...[...includes.values()].flat()].flatMap(({ path, status }) =>
-        status === 'read' ? path : [],
-      ),
+  return unique(
+    [...main, ...[...includes.values()].flat()].flatMap(({ path, status }) =>
+      status === 'read' ? path : [],
     ),
-  ]
+  )
 }
 
 function connectToSupervisor(onEnd: () => void): SendToSupervisor {

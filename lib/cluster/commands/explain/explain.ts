@@ -3,7 +3,7 @@ import { exitCodes } from '@lvs/plugin'
 import { findRuleId, type Result, wrap } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
 import { reportUnknown } from '#core/command.ts'
-import { namesOf } from '#core/lists.ts'
+import { findNamed, namesOf } from '#core/lists.ts'
 import { type Pages, readPages } from './pages.ts'
 import { parseRemedy } from './remedy.ts'
 import { indent, renderRemedy, renderTroubleshootingGuide, stateOf } from './render.ts'
@@ -23,7 +23,7 @@ export function explain(
   if (rest.length > 0) return reportUnknown('use lvs-checks explain RULE, or lvs-checks explain CHECK RULE')
   // Users of `lvs-checks door` search for its name.
   if (first === 'door') return succeed('door is the privileged helper. See: lvs-checks docs door\n')
-  const check = checks.find(({ name }) => name === first)
+  const check = findNamed(checks, first)
   if (second !== undefined)
     return check === undefined ? refuseCheck(first, checks) : explainIn(check, second, pages)
   if (guideNames.includes(first)) return succeed(renderTroubleshootingGuide(readGuide(first, pages)))

@@ -16,6 +16,7 @@ import { showsUse } from '#balancers/pool-use.ts'
 import type { PortWithoutDefaultSite } from '#balancers/proxy/defaults.ts'
 import { listJumps } from '#collect/jump-host.ts'
 import { callAgent } from '#collect/transport.ts'
+import { keysOf } from '#core/lists.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import { usualPrefix } from '#simulation/ipvs/gateways.ts'
 import { type ConfiguredDirector, type ConfiguredService, listVirtualServices } from '#site/file/directors.ts'
@@ -293,7 +294,7 @@ export async function findUnreachable(
   const found = await runInTurns([...networks.values()], async same => {
     const asked = same.filter(({ value = [] }) => value.some(each => used.has(each))).slice(0, samples)
     const silent: boolean[] = await Promise.all(asked.map(isSilent))
-    return asked.length === 0 || silent.includes(false) ? [] : same.map(({ key }) => key)
+    return asked.length === 0 || silent.includes(false) ? [] : keysOf(same)
   })
   return found.flat()
 }

@@ -3,7 +3,7 @@
 import { dirname, resolve } from 'node:path'
 import { renderLine } from '@lvs/plugin/runner'
 import { clean, count, joinWords, quoteWord } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { keysOf, namesOf } from '#core/lists.ts'
 import { flow } from '#site/plan/advice.ts'
 import { maxEntries, type SiteDraft } from './draft.ts'
 import type { SiteEntry } from './entry.ts'
@@ -117,8 +117,8 @@ export function renderReport(draft: SiteDraft, written: WrittenSiteFile): string
 function listFound({ directors, vips, realServers, services }: SiteDraft): [noun: string, names: string[]][] {
   return [
     ['director', namesOf(directors)],
-    ['VIP', vips.map(({ key }) => key)],
-    ['real server', realServers.map(({ key }) => key)],
+    ['VIP', keysOf(vips)],
+    ['real server', keysOf(realServers)],
     [
       'service',
       services.flatMap(({ key, value }) => (value ? key + (value.check ? ` (${value.check})` : '') : [])),

@@ -3,6 +3,7 @@
 import { addressesOf, formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import { type Context, runCheck } from '#agent/run-check.ts'
 import type { PortWithoutDefaultSite } from '#balancers/proxy/defaults.ts'
+import { keysOf } from '#core/lists.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import type { ConfiguredService } from '#site/file/directors.ts'
 import type { SiteOptions, SiteService } from '#site/file/site.ts'
@@ -33,7 +34,7 @@ export async function findServices(
   local: readonly ProxyPort[],
   context: Context,
 ): Promise<FoundService[]> {
-  const keys: ReadonlySet<string> = new Set(balanced.map(({ key }) => key))
+  const keys: ReadonlySet<string> = new Set(keysOf(balanced))
   const others = local.filter(({ vip, port }) => !keys.has(formatEndpoint(vip, port)))
   const [virtual, programs, nameServers] = await Promise.all([
     runInTurns(balanced, service => examineVirtualServer(service, context)),

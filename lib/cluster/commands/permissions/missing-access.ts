@@ -5,6 +5,7 @@
 
 import { findProxies } from '@lvs/checks/balancers'
 import type { Tool } from '@lvs/checks/core'
+import { unique } from '@lvs/checks/core'
 import { locateConfig, type Probes, readLog, readTextFile } from '@lvs/checks/probe'
 import { nameHelper, readAllowed, requestHelperWithRetries } from '@lvs/checks/runtime'
 import type { Deadline } from '@lvs/plugin'
@@ -73,9 +74,7 @@ export async function testHelper(
   const refusal: string | undefined = isOpen ? undefined : findRefusal(program)
   if (refusal !== undefined) return { refusals: [refusal] }
   const allowed: string[] = readAllowed(nameHelper(account)) ?? []
-  const allow: string[] = [...new Set(calls.flatMap(({ risky }) => risky))].filter(
-    each => !allowed.includes(each),
-  )
+  const allow: string[] = unique(calls.flatMap(({ risky }) => risky)).filter(each => !allowed.includes(each))
   if (!isOpen || allow.length > 0 || !isUnitCurrent(program))
     return { helper: { program, allow }, refusals: [] }
   const answers = await Promise.all(
@@ -100,7 +99,7 @@ export async function testHelper(
         : []
     }),
   ]
-  return { refusals: [...new Set(reasons)] }
+  return { refusals: unique(reasons) }
 }
 
 /** Returns the path of ping if a check needs it and this process may not run it. */

@@ -1,4 +1,4 @@
-import { fix, formatEndpoint } from '@lvs/checks/core'
+import { fix, formatEndpoint, unique } from '@lvs/checks/core'
 import { resolve } from '@lvs/checks/probe'
 import { withinSeconds } from '@lvs/plugin'
 import { hidePassword, quote } from '@lvs/plugin/text'
@@ -24,7 +24,7 @@ export interface NamedDirector {
  * Throws `UserError` if none is given, or if a word is not a host.
  */
 export function readDirectors(session: SetupSession, words: readonly string[]): Promise<NamedDirector[]> {
-  const all: string[] = [...new Set(words.flatMap(word => word.split(',')).filter(word => word !== ''))]
+  const all: string[] = unique(words.flatMap(word => word.split(',')).filter(word => word !== ''))
   if (all.length === 0) throw new UserError('no director is given: lvs-checks setup lvs1 lvs2')
   return session.ask(
     () => undefined,

@@ -3,7 +3,7 @@
 import { globSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { resolve as resolvePath } from 'node:path'
-import { isLoopbackAddress } from '@lvs/checks/core'
+import { addressesOf, isLoopbackAddress, unique } from '@lvs/checks/core'
 import { parseTable } from '@lvs/checks/parsers'
 import { resolve } from '@lvs/checks/probe'
 import { withinSeconds } from '@lvs/plugin'
@@ -75,7 +75,7 @@ export function readAddresses(
   const services = facts.flatMap(({ table }) => [
     ...(parseTable(table, 'proc').table?.services.values() ?? []),
   ])
-  const addresses = new Set(services.flatMap(({ servers }) => servers.map(({ address }) => address)))
+  const addresses = new Set(services.flatMap(({ servers }) => addressesOf(servers)))
   return [...addresses].filter(
     address => !isLoopbackAddress(address) && findDirector(directors, address) === undefined,
   )
@@ -139,7 +139,7 @@ function readAliases({ probes, deadline }: Context): Promise<{ alias: string; ta
   const names = [...lines].flatMap(
     ([, list = '']) => list.split(/\s+/).find(part => /^\w[\w.-]*$/.test(part)) ?? [],
   )
-  return runInTurns([...new Set(names)], async alias => ({
+  return runInTurns(unique(names), async alias => ({
     alias,
     target: (await readSshConfig(alias, probes, deadline)).get('hostname') ?? alias,
   }))

@@ -1,15 +1,15 @@
 /** The shell script that sets up the agent on a director or a real server. */
 
-import { listSystems, missingProgramsFile } from '@lvs/checks/core'
+import { listSystems, missingProgramsFile, unique } from '@lvs/checks/core'
 import { neededPrograms } from '../permissions/missing-access.ts'
 import { entryFunction, keyFunctions } from './authorized-keys.ts'
 import { hostScriptPrelude } from './host-start.ts'
 
 const installers: readonly string[] = listSystems().map(({ installer }) => installer)
 
-export const packages: string[] = [
-  ...new Set(listSystems().flatMap(system => neededPrograms.map(program => system.packages[program]))),
-].toSorted()
+export const packages: string[] = unique(
+  listSystems().flatMap(system => neededPrograms.map(program => system.packages[program])),
+).toSorted()
 
 /**
  * Shell functions that apply the commands that `lvs-checks permissions` prints.

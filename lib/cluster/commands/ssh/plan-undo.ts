@@ -1,7 +1,7 @@
 /** Decides for `--undo` which hosts lose the agent, and which ones another cluster still needs. */
 
 import { dirname, join, resolve } from 'node:path'
-import { fix } from '@lvs/checks/core'
+import { addressesOf, fix, unique } from '@lvs/checks/core'
 import { listParents, type Probes, readTextFile } from '@lvs/checks/probe'
 import { readSiteFile } from '#site/file/read-cluster.ts'
 import { siteDirectory } from '#site/file/site-directory.ts'
@@ -42,14 +42,14 @@ export async function planUndo(
   probes: Probes,
 ): Promise<Pick<UndoScriptInput, 'hosts' | 'folders' | 'isIncomplete'>> {
   const listed = await readHostList(site, probes)
-  const current: string[] = targets.map(({ address }) => address)
+  const current: string[] = addressesOf(targets)
   const others: string[] = await listOtherSites(site, probes)
   const needs: HostUsage[] = (await Promise.all(others.map(other => listNeeds(other, ask, probes)))).flat()
   const keys = new Map<string, string | undefined>()
-  for (const address of [...current, ...(listed ?? []), ...needs.map(each => each.address)])
+  for (const address of [...current, ...(listed ?? []), ...addressesOf(needs)])
     keys.set(address, await readText(locateHostKeys(address), probes))
   const former: string[] = (listed ?? []).filter(address => keys.get(address) !== undefined)
-  const hosts = [...new Set([...current, ...former])].map(address => {
+  const hosts = unique([...current, ...former]).map(address => {
     // Two clusters may know one host by different addresses.
     const same = needs.filter(each => keys.get(address) && keys.get(each.address) === keys.get(address))
     return { address, neededBy: same.find(each => each.address === address) ?? same[0] }
@@ -57,7 +57,7 @@ export async function planUndo(
   const named = targets.flatMap(({ allowed }) => allowed.flatMap(each => /[=@](\/.*)/.exec(each)?.[1] ?? []))
   return {
     hosts,
-    folders: [...new Set([...files, ...named].flatMap(path => listParents(path)))].filter(
+    folders: unique([...files, ...named].flatMap(path => listParents(path))).filter(
       each => !/^\/etc(?:\/|$)/.test(each),
     ),
     isIncomplete: isIncomplete && listed === undefined,
@@ -80,7 +80,7 @@ export async function listOtherSites(site: string, probes: Probes): Promise<stri
     paths.push(
       ...(await list(directory)).filter(name => /\.ya?ml$/.test(name)).map(name => join(directory, name)),
     )
-  return [...new Set(paths.map(path => findRealPath(resolve(path))))].filter(
+  return unique(paths.map(path => findRealPath(resolve(path)))).filter(
     path => path !== findRealPath(resolve(site)),
   )
 }
@@ -105,7 +105,7 @@ async function queryUnlistedHosts(
   })
   if (read?.transport !== 'ssh' || !acceptsSetup(read)) return []
   const { targets, isIncomplete } = await ask(site)
-  const addresses: string[] = targets.map(({ address }) => address)
+  const addresses: string[] = addressesOf(targets)
   const files = await Promise.all(addresses.map(address => probes.describeFile(locateHostKeys(address))))
   if (!files.some(({ ok }) => ok)) return []
   if (!isIncomplete) return addresses

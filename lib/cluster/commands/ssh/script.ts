@@ -1,5 +1,6 @@
 /** Renders the shell scripts of `lvs-checks ssh-setup` for the monitoring host: the setup, the key replacement and the undo. */
 
+import { addressesOf } from '@lvs/checks/core'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { listJumps } from '#collect/jump-host.ts'
 import type { Site } from '#site/file/site.ts'
@@ -85,10 +86,7 @@ ${renderComment([
 ${renderStart(login, listOwnLogins(login, targets), setupSteps)}
 ${renderKeyGiving(owner)}
 
-${renderKeySteps(
-  hostList,
-  targets.map(({ address }) => address),
-)}
+${renderKeySteps(hostList, addressesOf(targets))}
 shared=$(print_shared "$list")
 
 ${targets.map(target => renderTarget(target, renderSettings(target, opensHelper))).join('\n')}

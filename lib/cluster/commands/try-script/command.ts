@@ -1,4 +1,4 @@
-import { fix, inspect } from '@lvs/checks/core'
+import { fix, inspect, unique } from '@lvs/checks/core'
 import type { Model } from '@lvs/checks/parsers'
 import {
   type ChildRole,
@@ -31,6 +31,7 @@ import {
   withVerb,
 } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
+import { findNamed } from '#core/lists.ts'
 import { readInherited } from './inherited-environment.ts'
 import { planLaunch, type ScriptLaunch, searchPath } from './launch.ts'
 import { tryScriptHelp, tryScriptOptions } from './options.ts'
@@ -74,7 +75,7 @@ async function tryScript(
   const { version } = model.global
   const scripts: CheckingScript[] = listScripts(model)
   if (options.script === undefined) return success(renderList(scripts, located.value.path))
-  const script = scripts.find(({ name }) => name === options.script)
+  const script = findNamed(scripts, options.script)
   if (script === undefined)
     return failure('missing', `${located.value.path} has no script ${quote(options.script)}`, [
       inspect('List the scripts', 'lvs-checks try-script'),
@@ -293,7 +294,7 @@ function listDifferences(
 ): string[] {
   const { user, environment, folder, umask } = launch
   const code: string = source.replace(/^[ \t]*#.*/gm, '')
-  const namesIn = (pattern: RegExp): string[] => [...new Set(code.match(pattern))].slice(0, 500)
+  const namesIn = (pattern: RegExp): string[] => unique(code.match(pattern) ?? []).slice(0, 500)
   const used: string[] = namesIn(/(?<=\$\{?)[A-Za-z_]\w*/g)
   // A shell sets these itself.
   const assigned: string[] = [...namesIn(/\b[A-Za-z_]\w{0,99}(?==)/g), 'PWD', 'SHLVL', '_']

@@ -10,6 +10,7 @@ import {
   findPriority,
   toObstacle,
 } from '@lvs/checks/simulation'
+import { hasNamed } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
@@ -207,9 +208,7 @@ function elect(
     return seconds > 0 ? { kind: 'preempt delay', director, seconds, trackers } : undefined
   }
   const own = some(
-    defeat.own.trackers.filter(
-      tracker => mayTestService(tracker) && trackers.some(({ name }) => name === tracker.name),
-    ),
+    defeat.own.trackers.filter(tracker => mayTestService(tracker) && hasNamed(trackers, tracker.name)),
   )
   const failing = defeat.rival.trackers.filter(failsThere)
   return {

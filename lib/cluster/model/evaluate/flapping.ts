@@ -5,6 +5,7 @@ import { elsewhere, inspect, joinAbout, orderBy, placeholder } from '@lvs/checks
 import { externalCauseKinds } from '@lvs/checks/parsers'
 import { worst } from '@lvs/plugin'
 import { formatPhrase, joinWords, type Phrase, say } from '@lvs/plugin/text'
+import { findNamed } from '#core/lists.ts'
 import type { Instance, RoleDisruption } from '#wire/answer.ts'
 import type { Facts } from '../facts.ts'
 import { arePartners } from '../filtered-adverts.ts'
@@ -64,7 +65,7 @@ export function judgeFlapping(facts: Facts): Problem[] {
     ...joined.map(problem => problem.about),
     isLink ? { interfaces: named } : isTracker ? { trackers: named } : {},
   ])
-  const device = facts.instances.find(instance => instance.name === name)?.interfaces?.[0]
+  const device = findNamed(facts.instances, name)?.interfaces?.[0]
   const advice = adviseOnCause(main, device)
   const problem: Problem = {
     ...busiest,

@@ -2,6 +2,7 @@
 
 import { elsewhere, fix, groupAlike, thisHost } from '@lvs/checks/core'
 import { say } from '@lvs/plugin/text'
+import { findNamed, keysOf } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../facts.ts'
@@ -54,7 +55,7 @@ export function listUnseenServices(facts: Facts): Set<string> {
 
 /** Returns the services whose alarm was based on this source, unless their clients have left its host since. */
 function listUnproven({ source, sighting: { alarms = [] } }: FailingSource, facts: Facts): Service[] {
-  const host = facts.findDirector(source.host) ?? facts.realServers.find(({ name }) => name === source.host)
+  const host = facts.findDirector(source.host) ?? findNamed(facts.realServers, source.host)
   const isServer: boolean = facts.findDirector(source.host) === undefined
   if (!host?.isUp.or(true) || (isServer && host.isPlanned)) return []
   const hasMoved = ({ vip }: Service): boolean => {
@@ -88,7 +89,7 @@ function reportDoubt(failing: FailingSource, facts: Facts): Problem {
     ...reportLoss(failing, facts),
     text: say`${thisHost} has lost ${name}, which had shown that clients are affected: ${reason}`,
     place: 'service',
-    about: { vips, services: services.map(({ key }) => key) },
+    about: { vips, services: keysOf(services) },
     vips: new Set(vips),
     services: new Set(services),
     servers: undefined,

@@ -18,7 +18,7 @@ import {
 } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { joinWords, say } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { keysOf, namesOf } from '#core/lists.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { ClusterParts, Service } from '../parts.ts'
@@ -61,7 +61,7 @@ function reportReplica(same: NonEmpty<Replica>, { index }: ClusterParts): Proble
     ...(isOnDirector
       ? { host: name, place: 'director' }
       : { host: vips[0] ?? name, place: 'service', servers: new Set([name]) }),
-    about: { vips, services: services.map(({ key }) => key), ...(isBehindProxy && { backEnds: [name] }) },
+    about: { vips, services: keysOf(services), ...(isBehindProxy && { backEnds: [name] }) },
     vips: new Set(vips),
     services: new Set(services),
     clients: 'nothing yet',

@@ -12,6 +12,7 @@ import { judgeLeaders, judgePools, judgeUnpacking, type PoolContext } from '@lvs
 import { group, statementsOf, worstFirst } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
 import { showsUse } from '#balancers/pool-use.ts'
+import { namesOf } from '#core/lists.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { PageRequest } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -98,10 +99,7 @@ function findCircumstances(
   return {
     held: new Set(listHeldSockets(tree.director, parts)),
     unused: new Set(unusedPools),
-    used: new Set([
-      ...usedPools,
-      ...trees.flatMap(({ pools }) => pools.filter(showsUse).map(({ name }) => name)),
-    ]),
+    used: new Set([...usedPools, ...trees.flatMap(({ pools }) => namesOf(pools.filter(showsUse)))]),
     isLostEverywhere: ({ name, services }) => lost.has(name) || services.some(isUnseen),
     findDowntime: pool => findDowntime(pool, tree, new Set(planned), parts),
     mayBeAsked: ({ name }) => asked.has(name),

@@ -17,6 +17,7 @@ import {
   unique,
 } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
+import { hasNamed } from '#core/lists.ts'
 import type { RuleId } from '#rules/findings.ts'
 import { findLinks, findRule } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
@@ -187,7 +188,7 @@ function adviseOnTakenVip(
  * Unlike a stale entry for a VIP, one that was set by hand says nothing about the clients.
  */
 function interpretNeighbour(finding: Problem, { directors, realServers }: ClusterParts): Problem {
-  const isOnMember: boolean = [...directors, ...realServers].some(({ name }) => name === finding.host)
+  const isOnMember: boolean = hasNamed([...directors, ...realServers], finding.host)
   return isOnMember && finding.values.entry === 'permanent'
     ? { ...finding, breaks: [], explains: undefined }
     : finding

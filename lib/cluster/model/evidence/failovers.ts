@@ -4,6 +4,7 @@
  */
 
 import { orderBy } from '@lvs/checks/core'
+import { findNamed } from '#core/lists.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import type { Failover, HostSums } from '#wire/failovers.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -86,8 +87,7 @@ function compareSums(
   )
   if (now === undefined || unread) return describe('are unreadable', unread?.name)
   if (before === undefined || unreadBefore) return describe('were unreadable', unreadBefore?.name)
-  const findSum = ({ sections }: HostSums, name: string): number | undefined =>
-    sections.find(section => section.name === name)?.sum
+  const findSum = ({ sections }: HostSums, name: string): number | undefined => findNamed(sections, name)?.sum
   const changed = [...before.sections, ...now.sections].find(
     ({ name }) => findSum(before, name) !== findSum(now, name),
   )

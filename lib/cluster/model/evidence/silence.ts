@@ -8,7 +8,7 @@ import {
   type Traffic,
   testRequestsPerRun,
 } from '@lvs/checks/balancers'
-import { sumOf } from '@lvs/checks/core'
+import { sumOf, unique } from '@lvs/checks/core'
 import { clusterLimits } from '#core/limits.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
@@ -79,7 +79,7 @@ export function findDrop(
 ): TrafficDrop | undefined {
   const reach: number = Math.min(maxSeconds, measureReach(all))
   const buckets: TimeBucket[] = all.flatMap(({ stretches }) => stretches)
-  const drops = [...new Set([reach, ...buckets.map(({ age }) => age)])]
+  const drops = unique([reach, ...buckets.map(({ age }) => age)])
     .filter(seconds => seconds >= minSeconds && seconds <= reach)
     .map(seconds => {
       // A bucket that overlaps the period counts completely.

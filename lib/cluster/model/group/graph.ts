@@ -135,7 +135,7 @@ export class DependencyGraph {
     { at }: Dependency,
     subjects: Subjects<Service>,
   ): readonly string[] | undefined {
-    const directors = this.#parts.directors.map(({ name }) => name)
+    const directors = namesOf(this.#parts.directors)
     switch (at) {
       case undefined:
         return hosts
@@ -148,7 +148,7 @@ export class DependencyGraph {
           this.#listVips(subjects).some(vip => mayHold(name, this.#parts.findVip(vip))),
         )
       case 'each real server':
-        return [...(subjects.servers ?? this.#parts.realServers.map(({ name }) => name))]
+        return [...(subjects.servers ?? namesOf(this.#parts.realServers))]
     }
   }
 

@@ -2,9 +2,11 @@
  * Turns the collection errors of a snapshot into reports, which take the place of the results that the errors prevented.
  * Snapshots before 0.12.0 already contain these reports.
  */
+
 import { type Action, elsewhere, fix, orElse, parseEndpoint, thisHost } from '@lvs/checks/core'
 import { count, joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { toOwnReport } from '#agent/summarize.ts'
+import { findNamed } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -90,7 +92,7 @@ function reportUndescribed(
   { host, isOld, usesSsh }: Of<'no description'>,
   { sources = [], reports, lapses = [], isOnlyConfiguration }: Snapshot,
 ): Finding | undefined {
-  const { silence, copy } = sources.find(({ name }) => name === host) ?? {}
+  const { silence, copy } = findNamed(sources, host) ?? {}
   if (silence === undefined || (copy !== undefined && !isOnlyConfiguration)) return undefined
   const isExplained: boolean =
     lapses.some(lapse => lapse.kind === 'silent agent' && lapse.host === host) ||

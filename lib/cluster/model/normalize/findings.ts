@@ -1,6 +1,7 @@
 /** Converts the findings of the single checks, from old and new agents, into the problems of the cluster model. */
 
 import { addressesOf, groupAlike } from '@lvs/checks/core'
+import { hasNamed } from '#core/lists.ts'
 import type { Finding } from '#rules/findings.ts'
 import { findLinks, findRule, hasTrait } from '#rules/rule-index.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
@@ -91,7 +92,7 @@ function findPlace({ rule, state, values }: Content, { host, check }: Origin, pa
   if (check === 'check_lvs_realserver' && values.role === undefined && !hasTrait(rule, 'no result'))
     return 'real server'
   if (parts.findDirector(host) !== undefined) return 'director'
-  return parts.realServers.some(({ name }) => name === host) ? 'real server' : 'monitoring host'
+  return hasNamed(parts.realServers, host) ? 'real server' : 'monitoring host'
 }
 
 function readData(problem: SentProblem, check: string, cluster: ClusterParts): ProblemData {

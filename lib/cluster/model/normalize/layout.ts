@@ -1,6 +1,7 @@
 import { fix, groupAlike, unique } from '@lvs/checks/core'
 import { findOwnServers } from '@lvs/checks/parsers'
 import { describeFailure } from '#agent/summarize.ts'
+import { findNamed } from '#core/lists.ts'
 import { translateKey } from '#simulation/ipvs/matching-marks.ts'
 import { emptyLayout, listServices } from '#site/plan/layout.ts'
 import type { Layout } from '#wire/layout.ts'
@@ -21,8 +22,7 @@ function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout,
     sources.map(({ name, model, description }) => ({
       name,
       model,
-      addresses:
-        description?.addresses ?? layout.directors.find(director => director.name === name)?.addresses,
+      addresses: description?.addresses ?? findNamed(layout.directors, name)?.addresses,
       isDescribed: description !== undefined,
     })),
   )

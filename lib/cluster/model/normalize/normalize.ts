@@ -1,5 +1,6 @@
 /** Turns the responses of old and new agents into facts and evidence. This is the first stage of the cluster model. */
 
+import { findNamed } from '#core/lists.ts'
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'
 import { upgradeReport } from '#wire/older-facts.ts'
@@ -50,8 +51,7 @@ function makeParts(snapshot: Snapshot): ClusterParts {
   const { layout } = snapshot
   const findVip = indexVips(snapshot)
   const { directors, realServers } = listHosts(snapshot, findVip)
-  const findDirector: ClusterParts['findDirector'] = name =>
-    directors.find(director => director.name === name)
+  const findDirector: ClusterParts['findDirector'] = name => findNamed(directors, name)
   const leaderships = findLeaderships(snapshot, directors)
   const finders = { directors, realServers, findDirector, findVip, leaderships }
   const { services, trees } = makeServices(snapshot, finders)

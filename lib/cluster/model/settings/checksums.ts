@@ -2,6 +2,7 @@
 
 import { type Setting, type SettingKind, unique } from '@lvs/checks/core'
 import { healthCheckedSettings } from '#balancers/ipvs/settings.ts'
+import { hasNamed } from '#core/lists.ts'
 import type { HostSums } from '#wire/failovers.ts'
 import { updateName } from '#wire/settings/names.ts'
 import { Unpacker } from '#wire/settings/pack.ts'
@@ -30,7 +31,7 @@ export function checksumHosts({ views, sightings, layout }: Snapshot): HostSums[
       { name: each.name, sum: checksumSection(each, unpacker) },
       ...(each.kind === 'keepalived' ? [{ name: 'scripts and their files', sum: each.scripts }] : []),
     ])
-    if (layout.directors.some(({ name }) => name === host)) return { host, packed, sections }
+    if (hasNamed(layout.directors, host)) return { host, packed, sections }
     // Each snapshot carries these sums, and a cluster may have many real servers.
     const unread = sections.find(({ sum }) => sum === undefined)
     return {

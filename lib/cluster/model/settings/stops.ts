@@ -3,6 +3,7 @@
  * A stopped program sends no section, so comparing sections does not show that.
  */
 
+import { hasNamed } from '#core/lists.ts'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { SettingsSection } from '#wire/settings/schema.ts'
 
@@ -22,7 +23,7 @@ export function listStops(
   // A user with fewer rights may not see the process either.
   const hasLostPort: boolean = others.some(({ kind, after }) => kind === 'listener' && after === undefined)
   return old.flatMap(({ name: section, seen }): SectionDifference | [] => {
-    const isRunning: boolean = present.some(({ name }) => name === section)
+    const isRunning: boolean = hasNamed(present, section)
     if (!section.startsWith(prefix) || isRunning === (seen === lastSnapshot)) return []
     const setting = {
       section,

@@ -1,6 +1,6 @@
 /** Converts the output of ip and tc into settings that can be compared. Skips whatever comes and goes by itself. */
 
-import { formatEndpoint, type Setting } from '@lvs/checks/core'
+import { formatEndpoint, type Setting, unique } from '@lvs/checks/core'
 import {
   type AddressRange,
   type Fields,
@@ -144,5 +144,7 @@ export function listListenerSettings(sockets: readonly Socket[]): Setting[] {
       ? []
       : `${protocol} ${formatEndpoint(address, port)}`,
   )
-  return [...new Set(values)].sort().map(value => ({ name: 'listener', value, isItem: true }))
+  return unique(values)
+    .sort()
+    .map(value => ({ name: 'listener', value, isItem: true }))
 }

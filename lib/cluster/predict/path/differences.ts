@@ -7,6 +7,7 @@ import { setSysctls } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, groupAlike, type Setting } from '@lvs/checks/core'
 import { contains, readAddressRange } from '@lvs/checks/parsers'
 import { count, joinWords } from '@lvs/plugin/text'
+import { findNamed } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { describeDifference } from '#model/settings/sentences.ts'
@@ -105,10 +106,7 @@ function findLack(
   const findSnat = (name: string): Setting | undefined =>
     settings.list(name, 'filter').find(each => namesVip(each) || readTranslated(each)?.length === 0)
   const rule: Setting | undefined = findSnat(holder)
-  if (
-    rule === undefined ||
-    settings.list(holder, 'sysctl').find(({ name }) => name === forwarding)?.value !== '1'
-  )
+  if (rule === undefined || findNamed(settings.list(holder, 'sysctl'), forwarding)?.value !== '1')
     return undefined
   const hasRule: boolean = findSnat(host) !== undefined
   // On one director alone, a rule for all senders may belong to a VPN.

@@ -1,9 +1,10 @@
 /** Follows the clients of each service from hop to hop. A good verdict needs a yes for each hop. */
 
-import { fix } from '@lvs/checks/core'
+import { addressesOf, fix } from '@lvs/checks/core'
 import { adviseOnDrops, type DescribedInstance, type DescribedModel } from '@lvs/checks/parsers'
 import type { Event, SimulatedCluster } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern, Problem } from '#model/problem.ts'
@@ -131,7 +132,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
     }
   }
 
-  const vips = new Set(afterEvent ? moveOf.keys() : cluster.vips.map(({ address }) => address))
+  const vips = new Set(afterEvent ? moveOf.keys() : addressesOf(cluster.vips))
   const bare = vips.difference(new Set(cluster.services.map(({ vip }) => vip)))
   const isUndescribed: boolean =
     hasConfiguration(cluster) && cluster.directors.every(({ description, copy }) => !description && !copy)
@@ -191,7 +192,7 @@ function findUsualVipOwner({ directors }: Cluster, afterEvent: StateAfterEvent |
             ? afterEvent.vips.some(({ after }) => after.includes(name))
             : keepalived === 'running' || keepalived === 'unknown',
         )
-  return candidates.slice(0, 1).map(({ name }) => name)
+  return namesOf(candidates.slice(0, 1))
 }
 
 /** Returns the hop for the addresses that no instance moves. A router or another program decides where their clients go. */

@@ -1,5 +1,6 @@
 import { type Action, elsewhere, groupAlike, orElse, unique } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Concern } from '#model/problem.ts'
@@ -34,7 +35,7 @@ export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent)
       ...(reason.rule !== undefined && { rule: reason.rule }),
       ...{ text: reason.describe(joinWords(listNames(nameService), 3)), because, location, isByDesign },
       actions: steps.map(elsewhere),
-      about: { host, vips, services: services.map(({ key }) => key) },
+      about: { host, vips, services: keysOf(services) },
       values: { reason: id, director: host, hop },
     }
   })

@@ -5,6 +5,7 @@ import type { ClusterComponent } from '@lvs/checks/rules'
 import type { SimulatedCluster, TableRow } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
 import type { Director, Service } from '#model/parts.ts'
@@ -88,7 +89,7 @@ function judgeStandbyFault(
         ? `on ${host}, ${values.symptom}`
         : describeProblem(problem, cluster, 'short'),
     actions: problem.actions.map(action => addHost(action, host)),
-    about: { host, vips, services: concerned.map(({ key }) => key) },
+    about: { host, vips, services: keysOf(concerned) },
     values: { reason: rule, director: host },
   }
 }
@@ -152,7 +153,7 @@ export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Co
       return {
         ...serviceFails,
         text: `${host} takes over, but clients of ${joinServices(services)} get no answer from ${problem.host}`,
-        about: { host, vips: [...arrived], services: services.map(({ key }) => key) },
+        about: { host, vips: [...arrived], services: keysOf(services) },
         ...explainByProblem(problem, cluster),
       }
     }),

@@ -3,7 +3,7 @@
  * A test request only proves the network of the owner, and that proof holds for a standby with the same settings.
  */
 
-import { familyOf, fix, inspect, type SettingKind } from '@lvs/checks/core'
+import { addressesOf, familyOf, fix, inspect, type SettingKind } from '@lvs/checks/core'
 import { findScript, readAddressRange } from '@lvs/checks/parsers'
 import { findDevice } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
@@ -115,7 +115,7 @@ function describePath(
   vip: string,
 ): PathRequirements {
   const { name: host, model, addresses } = director
-  const servers: string[] = service.servers.map(({ address }) => address)
+  const servers: string[] = addressesOf(service.servers)
   const methods = new Set(service.servers.map(({ method }) => method))
   const kind = service.scheduler === undefined ? 'program' : methods.has('NAT') ? 'NAT' : 'direct'
   const ofVip = model.instances.flatMap(instance =>

@@ -6,6 +6,7 @@ import type { DescribedModel } from '@lvs/checks/parsers'
 import type { Outcome } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
 import { count, explainLookalike, joinWords, plural } from '@lvs/plugin/text'
+import { hasNamed } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import type { BootAnswer, BootFact, BootRequirement, ParsedBootAnswer } from '#wire/boot.ts'
@@ -176,7 +177,7 @@ function makeImpactFinder(
   const tunnels = new Set(ofKind.vip?.map(({ device }) => device))
   const isDirector: boolean = ofKind.keepalived !== undefined
   const isRealServer: boolean =
-    cluster.realServers.some(({ name }) => name === host) || findServerOn(host, cluster) !== undefined
+    hasNamed(cluster.realServers, host) || findServerOn(host, cluster) !== undefined
   const isMaster: boolean = isDirector && startsKeepalived && getsVips(rebooted)
   const senders: string = isDirector && !isRealServer ? 'are sent' : 'the directors send'
   return ({ kind, name }) => {

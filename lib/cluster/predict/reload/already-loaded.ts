@@ -5,6 +5,7 @@
 
 import { inspect } from '@lvs/checks/core'
 import type { TableRow } from '@lvs/checks/simulation'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { findConfigRule } from '#rules/rule-index.ts'
@@ -78,7 +79,7 @@ function hasChecksum(entries: Outline): boolean {
 
 function* judgeTable({ host, plan, loaded }: PendingReload, table: readonly TableRow[]): Generator<Concern> {
   const pools = plan.services.flatMap(({ before }) => before ?? [])
-  const configured = new Set(pools.map(({ key }) => key))
+  const configured = new Set(keysOf(pools))
   // With nftables_ipvs, keepalived makes services of its own.
   const left =
     loaded.model.global.nftablesIpvsStart === undefined ? table.filter(({ key }) => !configured.has(key)) : []

@@ -1,6 +1,6 @@
 /** Judges what a new file does to keepalived itself: whether it exits, rejects the file, or loads it with mistakes. */
 
-import { elsewhere, fix, orElse, unique } from '@lvs/checks/core'
+import { addressesOf, elsewhere, fix, orElse, unique } from '@lvs/checks/core'
 import type { ConfigRule } from '@lvs/checks/parsers'
 import type { State } from '@lvs/plugin'
 import { joinWords, withVerb } from '@lvs/plugin/text'
@@ -80,7 +80,7 @@ function* judgeMovedVips(pending: PendingReload): Generator<Concern> {
   const { movedVips } = pending.plan
   const [first] = movedVips
   if (first === undefined) return
-  const vips = movedVips.map(({ address }) => address)
+  const vips = addressesOf(movedVips)
   const mark = first.to.vips.find(({ address }) => address === first.address)?.mark ?? first.to.mark
   yield {
     rule: 'vip-changes-instance',

@@ -1,6 +1,14 @@
 /** Judges whether the network of a director provides what its new file needs. */
 
-import { elsewhere, familyOf, fix, groupAlike, isLoopbackAddress, unique } from '@lvs/checks/core'
+import {
+  addressesOf,
+  elsewhere,
+  familyOf,
+  fix,
+  groupAlike,
+  isLoopbackAddress,
+  unique,
+} from '@lvs/checks/core'
 import { contains, findScript, readAddressRange } from '@lvs/checks/parsers'
 import type { VipFailoverResult } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
@@ -18,11 +26,11 @@ export function judgeNewAddresses(
   { settings, vips }: Cluster,
 ): Concern[] {
   const { instances } = next.model
-  const own: string[] = settings.listOwnSubnets(host).map(({ address }) => address)
+  const own: string[] = addressesOf(settings.listOwnSubnets(host))
   // Another program or a script may add the address.
   if (own.length === 0 || instances.length === 0 || findScript(instances) !== undefined) return []
   if (next.outline?.entries.some(([keyword]) => keyword === 'static_ipaddress')) return []
-  const moved = [...vips, ...instances.flatMap(instance => instance.vips)].map(({ address }) => address)
+  const moved = addressesOf([...vips, ...instances.flatMap(instance => instance.vips)])
   const known = new Set<string | undefined>([undefined, ...own, ...moved])
   const services = plan.services.filter(
     service => !service.before && !known.has(service.vip) && isActive(service),
@@ -58,7 +66,7 @@ export function judgeNewMethods(
   return groupAlike(found, ({ obstacle, isFelt }) => `${obstacle.because} ${isFelt}`).map(same => {
     const [{ obstacle, isFelt }] = same
     const services = same.map(({ service }) => service)
-    const servers: string[] = unique(same.map(({ address }) => address))
+    const servers: string[] = unique(addressesOf(same))
     return {
       rule: 'service-would-fail',
       state: isFelt ? 'CRITICAL' : 'WARNING',

@@ -1,8 +1,18 @@
 /** Judges whether the real servers that a new file adds are ready for the clients of a director. */
 
-import { type Action, elsewhere, fix, groupAlike, inspect, joinCommands, unique } from '@lvs/checks/core'
+import {
+  type Action,
+  addressesOf,
+  elsewhere,
+  fix,
+  groupAlike,
+  inspect,
+  joinCommands,
+  unique,
+} from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { formatPhrase, joinWords, withVerb } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import type { RuleId } from '#rules/findings.ts'
@@ -31,7 +41,7 @@ export function judgeNewServers(
   loader: ReloadingDirector,
   { isFilesOnly }: Cluster,
 ): Pick<Prediction, 'concerns' | 'notes' | 'unseen'> {
-  const failing = new Set(all.filter(({ problems }) => problems.some(isHarmful)).map(({ name }) => name))
+  const failing = new Set(namesOf(all.filter(({ problems }) => problems.some(isHarmful))))
   const doubted: Group[] = groupAlike(
     all.filter(({ name, doubt }) => doubt !== undefined && !failing.has(name)),
     ({ name }) => name,
@@ -103,7 +113,7 @@ function listFixes({ rule, actions = [] }: SentProblem): readonly Action[] {
 function reportDoubt(group: Group, { host }: ReloadingDirector): Concern {
   const [{ name, doubt }] = group
   const servers: NewServer[] = group.map(({ server }) => server)
-  const addresses: string[] = unique(servers.map(({ address }) => address))
+  const addresses: string[] = unique(addressesOf(servers))
   return {
     rule: 'new-server-unseen',
     state: 'UNKNOWN',

@@ -1,6 +1,6 @@
 /** Finds out which configuration a director has loaded, and which one it would load at a reload. */
 
-import { type Action, fix, type LineMark } from '@lvs/checks/core'
+import { type Action, addressesOf, fix, type LineMark } from '@lvs/checks/core'
 import type { Model } from '@lvs/checks/parsers'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director } from '#model/parts.ts'
@@ -182,6 +182,6 @@ export function isStopped({ situation }: Cluster, host: string): boolean {
 export function listHeld({ situation }: Cluster, host: string): string[] {
   const director = findSimulated(situation, host)
   return (director?.model.instances ?? []).flatMap(({ name, vips }) =>
-    director?.instances[name]?.role === 'MASTER' ? vips.map(({ address }) => address) : [],
+    director?.instances[name]?.role === 'MASTER' ? addressesOf(vips) : [],
   )
 }

@@ -4,6 +4,7 @@ import { fix } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
 import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { count, joinWords, withVerb } from '@lvs/plugin/text'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Concern } from '#model/problem.ts'
@@ -107,7 +108,7 @@ function playLoad(reload: PlannedReload, cluster: Cluster): SimulatedPrediction 
   const pools = plan.services.flatMap(({ after }) =>
     after === undefined ? [] : applyFailingChecks(after, reload).pool,
   )
-  const own = new Set(courses.map(({ key }) => key))
+  const own = new Set(keysOf(courses))
   const { present = [], caused = [] } = Object.groupBy(played.concerns, ({ values }) =>
     values?.isPresent ? 'present' : 'caused',
   )

@@ -2,6 +2,7 @@
 
 import { type Action, elsewhere, fix, inspect, type ProblemSubjects, sumOf } from '@lvs/checks/core'
 import { count, plural } from '@lvs/plugin/text'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
@@ -233,6 +234,6 @@ function reportCut(services: readonly Service[], text: string, because: string):
     text,
     because,
     actions: [elsewhere(fix('Choose a quiet time'))],
-    about: { services: services.map(({ key }) => key) },
+    about: { services: keysOf(services) },
   }
 }

@@ -14,6 +14,7 @@ import {
 } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
 import { joinWords, plural } from '@lvs/plugin/text'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
@@ -275,10 +276,7 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
       text: `${director} keeps sending clients of ${services} to ${wrong}, where they get no answer`,
       ...editBlock(
         `${wrong} has no health check there`,
-        addHealthCheck?.(
-          undefined,
-          group.map(({ key }) => key),
-        ) ?? 'Let the balancer skip it',
+        addHealthCheck?.(undefined, keysOf(group)) ?? 'Let the balancer skip it',
       ),
     }
   if (outcome === 'served')

@@ -6,6 +6,7 @@
 import { elsewhere, fix, groupAlike, inspect, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { count, joinWords, plural } from '@lvs/plugin/text'
+import { keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { isDnsServiceKey, type SimulatedServer } from '#simulation/ipvs/pool.ts'
@@ -139,9 +140,7 @@ export function predictServerStop(cluster: Cluster, host: ServerOrHost): Predict
 function isJudgedAgain({ values, about }: Concern, { serving, leading }: DrainProgress): boolean {
   if (values?.outcome === 'some fail' && values.cause === 'no health check')
     return about.backEnds !== undefined
-  const led = new Set(
-    leading.flatMap(({ isCertain, services }) => (isCertain ? services.map(({ key }) => key) : [])),
-  )
+  const led = new Set(leading.flatMap(({ isCertain, services }) => (isCertain ? keysOf(services) : [])))
   const isOfLeader: boolean =
     values?.outcome !== undefined && about.services?.every(key => led.has(key)) === true
   // After a drain, judgeClients() counts the UDP flows that are left.

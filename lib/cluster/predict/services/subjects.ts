@@ -10,7 +10,7 @@ import {
 } from '@lvs/checks/balancers'
 import { groupAlike, unique } from '@lvs/checks/core'
 import type { SimulatedCluster } from '@lvs/checks/simulation'
-import { namesOf } from '#core/lists.ts'
+import { hasNamed, namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { ClusterRealServer, DirectorTree } from '#model/parts.ts'
 import { listProxyTrees } from '#model/trees.ts'
@@ -60,7 +60,7 @@ function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, reado
 /** Lists each real server, each other server, and each other host that carries several of them. Directors are not included. */
 export function listSubjects(cluster: Cluster): ServerOrHost[] {
   const { directors, realServers } = cluster
-  const known = new Set<string | undefined>([...directors, ...realServers].map(({ name }) => name))
+  const known = new Set<string | undefined>(namesOf([...directors, ...realServers]))
   const servers = listProxyTrees(cluster).flatMap(({ pools }) => pools.flatMap(pool => pool.servers))
   const shared = [...Map.groupBy(servers, ({ host }) => host)].flatMap(([host = '', same]) =>
     new Set(namesOf(same)).size > 1 ? host : [],
@@ -87,7 +87,7 @@ export function isPartOf({ name, host = name }: ServerOrHost): (server: Server) 
 export function listActive(cluster: Cluster, key: string): string[] {
   const { find } = knownVipOwners.getOrInsertComputed(cluster.situation, indexVipOwners)
   const leader = findLeaders(cluster).get(key) ?? cluster.index.findServices(key)[0]?.vip
-  return find(leader ?? '').map(({ name }) => name)
+  return namesOf(find(leader ?? ''))
 }
 
 /** Returns the pools that contain a subject, on all directors whose keepalived may run. */
@@ -98,7 +98,7 @@ export function listMemberships(
 ): Membership[] {
   const entries = indexEntries(cluster)
   const { alive } = knownVipOwners.getOrInsertComputed(cluster.situation, indexVipOwners)
-  const isRunning = (director: string): boolean => alive.some(({ name }) => name === director)
+  const isRunning = (director: string): boolean => hasNamed(alive, director)
   const all = unique([subject.name, subject.host ?? subject.name]).flatMap(name => entries.get(name) ?? [])
   const isOwn = isPartOf(subject)
   return groupAlike(all.filter(isSelected), ({ pool }) => pool).flatMap(

@@ -6,6 +6,7 @@
 import { fitToDirectors } from '@lvs/checks/advice'
 import { daemon, fix, inspect, splitWarning, unique } from '@lvs/checks/core'
 import { count, joinWords } from '@lvs/plugin/text'
+import { findNamed } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import type { RootCause } from '#diagnose/root-cause.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -117,7 +118,7 @@ function writeDiff(since: number, { naming, ended }: Cluster): string {
 
 function adviseReload({ hosts, section }: Suspect, { settings, findDirector }: Cluster): NextStep[] {
   const load = (names: string): string => `If the new value is right, load it on ${names}`
-  const { reload } = settings.of(hosts[0] ?? '').sections.find(({ name }) => name === section) ?? {}
+  const { reload } = findNamed(settings.of(hosts[0] ?? '').sections, section) ?? {}
   const directors = hosts.map(host => ({ host, manager: findDirector(host)?.manager }))
   // If only one director waits, the others may have loaded the change already.
   const loadInOrder = (names: string): string =>

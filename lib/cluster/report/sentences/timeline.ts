@@ -2,6 +2,7 @@
 
 import { describeAge } from '@lvs/checks/core'
 import { count, joinWords } from '@lvs/plugin/text'
+import { findNamed } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listAllChanges } from '#model/group/suspects/recent-changes.ts'
@@ -115,7 +116,7 @@ function describeBurst(
   if (kind === 'note') return `${hosts}: ${subjects}`
   if (kind === 'removed') return `${hosts}: keepalived removed ${subjects} from the table`
   if (kind === 'added') return `${hosts}: keepalived added ${subjects} to the table`
-  const instances = directors.find(({ name }) => name === host)?.instances.or([]) ?? []
+  const instances = findNamed(directors, host)?.instances.or([]) ?? []
   const isAll = instances.length > 0 && instances.every(({ name }) => burst.subjects.has(name))
   if (kind !== 'MASTER') {
     for (const instance of burst.subjects) if (masters.get(instance) === host) masters.delete(instance)

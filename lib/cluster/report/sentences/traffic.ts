@@ -56,7 +56,7 @@ export function describeTrafficEvidence(
   )
   const lone: number = sumOf(ofAnswers, ({ traffic }) => traffic.lone ?? 0)
   const servers: string[] = unique(
-    listActiveTrees(cluster).flatMap(({ pools }) => pools.flatMap(listUnseenServers).map(({ name }) => name)),
+    listActiveTrees(cluster).flatMap(({ pools }) => namesOf(pools.flatMap(listUnseenServers))),
   )
   const silence: string | undefined = describeSilence(cluster)
   const sentences = [

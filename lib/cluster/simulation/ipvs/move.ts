@@ -14,7 +14,7 @@ import type {
   VipFailoverResult,
   VirtualServerConnections,
 } from '@lvs/checks/simulation'
-import { undefinedIfEmpty } from '#core/lists.ts'
+import { findNamed, undefinedIfEmpty } from '#core/lists.ts'
 import { gatewaysOf } from './gateways.ts'
 import { translateKey } from './matching-marks.ts'
 import { failChecks, isOverloaded, predictOutcome } from './outcome.ts'
@@ -86,7 +86,7 @@ function findMove(
 ): Move | undefined {
   const name = course.after.find(each => !course.before.includes(each))
   if (name === undefined) return undefined
-  const to = after.directors.find(director => director.name === name)
+  const to = findNamed(after.directors, name)
   const from = before.directors.find(director => course.before.includes(director.name))
   return to && { from, to, course }
 }
@@ -96,7 +96,7 @@ function moveService(
   { from, to, course }: Move,
   before: SimulatedCluster,
 ): PredictedServiceImpact {
-  const earlier = before.directors.find(({ name }) => name === to.name)
+  const earlier = findNamed(before.directors, to.name)
   const own = translateKey(key, to, before)
   // A reload adds this virtual server, so the table cannot have it yet.
   const isNew = earlier !== undefined && earlier.model !== to.model && !poolsOf(earlier).has(own)

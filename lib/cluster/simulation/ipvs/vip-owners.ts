@@ -34,7 +34,7 @@ export function placeServers(
     const active = vipOwners.length > 0 ? vipOwners : guessActive(sides, held)
     for (const side of sides) {
       const place = { ...side, isActive: active.includes(side) }
-      for (const address of new Set(side.pool.members.map(member => member.address)))
+      for (const address of new Set(addressesOf(side.pool.members)))
         placed.getOrInsertComputed(address, () => []).push(place)
     }
   }

@@ -12,6 +12,7 @@ import {
   visit,
 } from 'yaml'
 import * as z from 'zod'
+import { keysOf } from '#core/lists.ts'
 import { UserError } from '../options/user-error.ts'
 import { type Site, siteSchema } from './site.ts'
 import { coerceSiteValue } from './site-adapt.ts'
@@ -239,7 +240,7 @@ function findRepeatedKey(document: Document): number | undefined {
   visit(document, {
     Map(_, { items }) {
       const seen = new Set<unknown>()
-      for (const { value, range } of items.map(({ key }) => key).filter(isScalar)) {
+      for (const { value, range } of keysOf(items).filter(isScalar)) {
         if (seen.has(value)) place ??= range?.[0]
         seen.add(value)
       }

@@ -2,6 +2,7 @@
 
 import { addressesOf, familyOf, formatEndpoint, unique } from '@lvs/checks/core'
 import { stringify } from 'yaml'
+import { keysOf } from '#core/lists.ts'
 import {
   type ConfiguredDirector,
   type ConfiguredService,
@@ -27,7 +28,7 @@ export function adviseServices(
 ): Advice[] {
   const idle = listIdleVips(services, directors, site)
   const vips = directors.flatMap(listOwnVips)
-  const keys = new Set(services.map(({ key }) => key))
+  const keys = new Set(keysOf(services))
   const free = vips.filter(vip => !keys.has(formatEndpoint(vip, 80)))
   const advice = unchecked.map(service => adviseUnchecked(service, free))
   // The other VIPs may be those of the firewall marks.

@@ -4,6 +4,7 @@
  */
 
 import { familyOf } from '@lvs/checks/core'
+import { findNamed, hasNamed, keysOf } from '#core/lists.ts'
 import {
   type ConfiguredDirector,
   type ConfiguredService,
@@ -52,10 +53,10 @@ export function addLocalCalls(
     director.model.instances.length === 0 ||
     vipsBy.values().every(vips => !vips.has(vip))
   return hosts.map(host => {
-    const director = directors.find(({ name }) => name === host.name)
+    const director = findNamed(directors, host.name)
     const own = checked.filter(({ vip }) => director !== undefined && mayHold(director, vip))
     if (director === undefined || own.length === 0) return host
-    const keys = own.map(({ key }) => key)
+    const keys = keysOf(own)
     const requests = own.flatMap(({ call, vip }) => (call ? planRequest(call, vip, host.address) : []))
     return { ...host, local: { keys, call: callLocalServices(keys, director, site), requests } }
   })
@@ -84,7 +85,7 @@ export function narrowToStandbys(plan: Plan): Plan {
   const services = plan.services.filter(({ host, call, command }) =>
     command === undefined
       ? call !== undefined && keys.has(toSiteKey(keyOfCall(vips.get(host) ?? '', call)))
-      : hosts.some(({ name }) => name === host),
+      : hasNamed(hosts, host),
   )
   const isAsked = ({ name }: PlanHost): boolean => services.some(({ host }) => host === name)
   return { ...plan, services, hosts: plan.hosts.filter(isAsked) }

@@ -1,4 +1,5 @@
 import { familyOf, type Protocol, parseAddress } from '@lvs/checks/core'
+import { keysOf } from '#core/lists.ts'
 import { type ConfiguredDirector, type ConfiguredService, listMovingAddresses } from '../file/directors.ts'
 import { parseSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
@@ -16,7 +17,7 @@ export function listUnbalanced(
 ): Partial<Record<'local' | 'lost', ConfiguredService[]>> {
   const vips = new Set(listMovingAddresses(directors, site))
   const balancedVips = new Set(balanced.map(({ service }) => service.kind === 'address' && service.address))
-  const keys = new Set(balanced.map(({ key }) => key))
+  const keys = new Set(keysOf(balanced))
   const services = Object.entries(site.services).flatMap(([key, { check }]): ConfiguredService[] => {
     const { host = '', port, protocol } = parseSiteKey(key) ?? {}
     if (port === undefined || parseAddress(host) === undefined || keys.has(key)) return []

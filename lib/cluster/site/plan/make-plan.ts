@@ -5,7 +5,7 @@
 
 import { fix } from '@lvs/checks/core'
 import { findOwnServers } from '@lvs/checks/parsers'
-import { namesOf } from '#core/lists.ts'
+import { hasNamed, namesOf } from '#core/lists.ts'
 import { alarmCount } from '#wire/alarm-state.ts'
 import {
   type ConfiguredService,
@@ -183,7 +183,7 @@ export function makePlan(
 
 function planWhole(options: CheckCall['options'], hosts: readonly PlanHost[], site: Site): PlanService {
   const host = `${site.cluster}-cluster`
-  if (hosts.some(({ name }) => name === host))
+  if (hasNamed(hosts, host))
     throw new UserError(`the name ${host} is reserved for the whole cluster`, [
       fix('Use another name in the site file'),
     ])

@@ -1,6 +1,6 @@
 import { addressesOf, fix, formatEndpoint, type Hint, inspect, parseAddress, unique } from '@lvs/checks/core'
 import { advise, plural, quote, withVerb } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { hasNamed, keysOf, namesOf } from '#core/lists.ts'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import {
   type ConfiguredDirector,
@@ -97,7 +97,7 @@ function refuseUnknownServices(
     throw new UserError(`services: ${bare} has no port`, [
       fix(`Write "${formatEndpoint(bare, 80)}", for example`),
     ])
-  const keys = known.map(({ key }) => key)
+  const keys = keysOf(known)
   const local = names.find(name => !keys.includes(name) && vips.includes(parseSiteKey(name)?.host ?? ''))
   const check = local?.endsWith(':53/udp') ? 'dns' : local?.endsWith('/udp') ? 'udp' : 'tcp'
   const offered: string[] = keys.length > 0 ? keys : vips.map(vip => formatEndpoint(vip, 80))
@@ -159,7 +159,7 @@ function refuseUnknownPreferences(
   if (directors.some(director => !director.description && !director.copy) || candidates.includes(undefined))
     return
   const trackers = candidates.flatMap(candidate => candidate?.conduct?.watches ?? candidate?.trackers ?? [])
-  const unknown = names.find(each => !trackers.some(({ name }) => name === each))
+  const unknown = names.find(each => !hasNamed(trackers, each))
   if (unknown === undefined) return
   const weighted = unique(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))
   const advice = weighted.length === 0 ? '' : `, ${advise(unknown, weighted)}`

@@ -12,6 +12,7 @@ import {
 } from '@lvs/checks/parsers'
 import { readDefaultRoutes, readFouPorts } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
+import { findNamed } from '#core/lists.ts'
 import { type Boot, isPreexistingInterface } from '#probe/boot/boot.ts'
 import { type BootRequirement, maxFacts } from '#wire/boot.ts'
 import { tunnelNames } from '../../own-calls.ts'
@@ -88,7 +89,7 @@ export function listInterfaces(roles: Roles): Interface[] {
       interfaces.some(link => link.name === name && link.flags.includes('UP')),
     ),
   ])
-  for (const name of names) names.add(interfaces.find(link => link.name === name)?.below ?? name)
+  for (const name of names) names.add(findNamed(interfaces, name)?.below ?? name)
   return interfaces.filter(link => names.has(link.name) && !made.has(link.name) && !isLoopback(link))
 }
 

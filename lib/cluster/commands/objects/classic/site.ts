@@ -1,4 +1,5 @@
 import { type DistributionFamily, fix } from '@lvs/checks/core'
+import { hasNamed } from '#core/lists.ts'
 import {
   type ConfiguredService,
   type DirectorSource,
@@ -39,8 +40,7 @@ export function toClassicCluster(
       services[service.key] = chooseRequest(service, service.service.port, services[service.key])
   const addresses = new Map<string, string>()
   for (const { name, address } of hosts) {
-    if (directors.some(director => director.name === name) && !addresses.has(name))
-      addresses.set(name, address)
+    if (hasNamed(directors, name) && !addresses.has(name)) addresses.set(name, address)
     else if (known.includes(address)) vips[address] = { ...vips[address], name }
     else servers[name] = [...(Object.hasOwn(servers, name) ? (servers[name] ?? []) : []), address]
   }

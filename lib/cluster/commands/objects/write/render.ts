@@ -1,5 +1,6 @@
 import { fix } from '@lvs/checks/core'
 import type { Check } from '@lvs/checks/runtime'
+import { hasNamed } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 import type { Checks } from '#site/options/call.ts'
 import { UserError } from '#site/options/user-error.ts'
@@ -94,7 +95,7 @@ export function renderFiles(
     case 'sudoers': {
       const used = runByAgents(plan, all)
       // Without virtual servers, the directors only move VIPs.
-      const unused = used.some(({ name }) => name === 'check_ipvs_drift') ? [] : (['ipvs limits'] as const)
+      const unused = hasNamed(used, 'check_ipvs_drift') ? [] : (['ipvs limits'] as const)
       return [
         {
           path: `lvs-${cluster}`,

@@ -2,6 +2,7 @@
 
 import { orderBy } from '@lvs/checks/core'
 import { type State, severity, worst } from '@lvs/plugin'
+import { keysOf } from '#core/lists.ts'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
 import type { Summary } from '#report/summary.ts'
 
@@ -62,7 +63,7 @@ function listPlaces(problem: Problem, isCause: boolean): string[] {
   if (place === 'VIP') return [...vips].map(vip => `vip ${vip}`)
   if (place === 'monitoring host' && check === 'check_keepalived_config') return ['directors']
   if (place === 'real server') return [`server ${host}`]
-  const keys = [...services].map(({ key }) => key)
+  const keys = keysOf([...services])
   const ofServers = [...servers].flatMap(name =>
     keys.length === 0 ? `server ${name}` : keys.map(key => `server ${name} ${key}`),
   )

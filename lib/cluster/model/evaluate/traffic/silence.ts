@@ -3,6 +3,7 @@
 import { type Action, describeAge, elsewhere, groupAlike, inspect } from '@lvs/checks/core'
 import { count, joinWords } from '@lvs/plugin/text'
 import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
+import { keysOf } from '#core/lists.ts'
 import type { ClientSilence } from '../../evidence/client-rates.ts'
 import type { Facts } from '../../facts.ts'
 import { listVipsOf, type Problem } from '../../problem.ts'
@@ -45,7 +46,7 @@ export function judgeSilences(facts: Facts): Problem[] {
       host: vips[0] ?? '',
       check: 'check_lvs_cluster',
       place: 'service',
-      about: { vips, services: services.map(({ key }) => key) },
+      about: { vips, services: keysOf(services) },
       vips: new Set(vips),
       services: new Set(services),
       shows: 'service',

@@ -30,6 +30,7 @@ import {
 } from '#balancers/traffic/judge.ts'
 import { mayBeTestRequests, minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
 import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
+import { findNamed, hasNamed } from '#core/lists.ts'
 import { measureSince } from '#wire/occurrence-times.ts'
 import type { Occurrence, TrafficAlarm } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -256,7 +257,7 @@ function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): Alar
     : select(watched.traffic)
   // A server that has left its pool affects no client.
   const outliers = open.outliers.flatMap(({ name, proof }) => {
-    const server: Server | undefined = judged.find(server => server.name === name)
+    const server: Server | undefined = findNamed(judged, name)
     // A large response of the agent has lost the traffic of all servers.
     const isUnproven: boolean =
       pool?.traffic && !server?.traffic ? lasts(whole, open.proof) : lasts(select(server?.traffic), proof)
@@ -278,7 +279,7 @@ function rateSiblings(
   select: (all?: readonly Traffic[]) => Traffic | undefined,
 ): number {
   if (source !== 'connections') return 0
-  const siblings: Server[] = servers.filter(({ name }) => !outliers.some(outlier => outlier.name === name))
+  const siblings: Server[] = servers.filter(({ name }) => !hasNamed(outliers, name))
   return shareOf(
     sumBuckets(siblings.flatMap(({ traffic }) => select(traffic) ?? []).map(traffic => sumPresent(traffic))),
   )

@@ -3,7 +3,7 @@
  * so far.
  */
 
-import { elsewhere, fix, inspect, orElse, unique } from '@lvs/checks/core'
+import { addressesOf, elsewhere, fix, inspect, orElse, unique } from '@lvs/checks/core'
 import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -213,11 +213,7 @@ export function* judgeOthers(progress: DrainProgress, cluster: Cluster): Generat
   const others = serving.flatMap(({ pool }) =>
     pool.members.filter(({ address, real }) => real !== undefined && !host.addresses.includes(address)),
   )
-  const name = (members: readonly SimulatedServer[]) =>
-    nameServers(
-      cluster,
-      members.map(({ address }) => address),
-    )
+  const name = (members: readonly SimulatedServer[]) => nameServers(cluster, addressesOf(members))
   const out = name(others.filter(other => !isServing(other)))
   const hosts = unique([...name(others), ...namesOf(cluster.situation.directors)])
   const busy = hosts.filter(
