@@ -26,15 +26,33 @@ import { formatPhrase, type Phrase, type Placeholder } from '@lvs/plugin/text'
 import * as z from 'zod'
 import type { KnownValues } from '#rules/findings.ts'
 import { certificateEnd, chainSchema, limitsSchema } from './certificate.ts'
-import * as field from './fields.ts'
-import { type KeysOf, lenient } from './fields.ts'
+import {
+  actions,
+  amount,
+  arrayOf,
+  flag,
+  gap,
+  id,
+  type KeysOf,
+  lenient,
+  longText,
+  managerSchema,
+  measured,
+  name,
+  names,
+  port,
+  rule,
+  seconds,
+  state,
+  states,
+  text,
+  time,
+} from './fields.ts'
 import { observedSchema } from './observed.ts'
 import { programSchema } from './program.ts'
 import { sectionsSchema } from './settings/schema.ts'
 import { segmentsSchema, servedSchema, serverTrafficSchema, sourcesSchema } from './traffic.ts'
 import { sentTunnel, tunnelEnds } from './tunnels.ts'
-
-const { actions, amount, flag, id, measured, name, names, seconds, state, text, time } = field
 
 const placeholder = z.object({
   of: z.enum(['host', 'asker', 'peer', 'pair', 'address', 'forecast']),
@@ -42,7 +60,7 @@ const placeholder = z.object({
   address: name.optional(),
 } satisfies KeysOf<Placeholder>)
 const phrase: z.ZodType<Phrase> = z
-  .object({ parts: z.array(z.union([text, placeholder])).max(200) })
+  .object({ parts: arrayOf(z.union([text, placeholder]), 200) })
   .refine(each => formatPhrase(each).length <= 2_000)
 
 const about = z.object({
@@ -63,7 +81,7 @@ const values = z
   .refine(each => Object.keys(each).length <= 30) as z.ZodType<KnownValues>
 
 export const problemSchema = z.object({
-  rule: field.rule,
+  rule,
   variant: id.optional(),
   state,
   /** The sentence as the check prints it. */
@@ -76,7 +94,7 @@ export const problemSchema = z.object({
    * The addresses that the text names, for monitoring hosts before 0.10.0, which do not know `about`:
    * `192.0.2.21`, `192.0.2.10 80`, `FWM 1`.
    */
-  mentions: z.array(name).max(200),
+  mentions: arrayOf(name, 200),
   about: lenient(about.partial()),
   clients: z.enum(['all fail', 'some fail', 'slow', 'nothing yet', 'unknown']).optional().catch('unknown'),
   values: lenient(values),
@@ -94,11 +112,11 @@ export const sentReport = z
     target: text,
     state,
     /** The findings that are not OK. */
-    problems: z.array(problemSchema).max(50),
+    problems: arrayOf(problemSchema, 50),
     /** What the check has observed. Absent before 0.12.0: older-facts.ts infers it. */
     observed: lenient(observedSchema),
     /** The states that its call gives to rules. */
-    states: lenient(field.states),
+    states: lenient(states),
     metrics: z.array(
       z.object({
         label: name,
@@ -112,11 +130,11 @@ export const sentReport = z
      */
     filterGrant: lenient(name),
     /** Its advice about the shares of connections, and about real servers close to their uthreshold. */
-    shares: lenient(z.array(problemSchema).max(3)),
+    shares: lenient(arrayOf(problemSchema, 3)),
     /** Its advice about tracked scripts that stop keepalived. */
-    stoppers: lenient(z.array(problemSchema).max(3)),
+    stoppers: lenient(arrayOf(problemSchema, 3)),
     /** What it could not check. Agents before 0.10.0 do not send this. */
-    unchecked: z.array(field.gap).max(100).optional(),
+    unchecked: arrayOf(gap, 100).optional(),
     /** When the first certificate of a service expires, or one of its issuers. */
     certificateEnd: lenient(certificateEnd),
   })
@@ -129,7 +147,7 @@ export const reportSchema = sentReport.safeExtend({
   /** The other director of a comparison. */
   peer: name.optional(),
   /** The port of a service behind a VIP. */
-  port: field.port.optional(),
+  port: port.optional(),
   /** Absent for TCP. */
   protocol: z.literal('UDP').optional(),
   /** When the monitoring host got it. */
@@ -142,7 +160,7 @@ export const reportSchema = sentReport.safeExtend({
       realServers: z.array(z.object({ address: name, chain: chainSchema.optional() })),
       /** The result if only an expired certificate counted. Absent while none is about to expire. */
       withoutWarning: z
-        .object({ state, problems: z.array(problemSchema).max(50), observed: observedSchema.optional() })
+        .object({ state, problems: arrayOf(problemSchema, 50), observed: observedSchema.optional() })
         .optional(),
     })
     .optional(),
@@ -160,7 +178,7 @@ const tracker = z.object({
   weight: z.int(),
   isReversed: flag,
   ignoredFor: z.enum(['sync group', 'priority 255']).optional(),
-  path: field.longText.optional(),
+  path: longText.optional(),
   program: program.optional(),
   interval: seconds.optional(),
   fall: z.int().min(1).optional(),
@@ -177,7 +195,7 @@ const electionStateSchema = z.object({
   nopreempt: flag,
   preemptDelay: seconds.optional(),
   group: name.optional(),
-  trackers: z.array(tracker).max(maxTrackers),
+  trackers: arrayOf(tracker, maxTrackers),
   /** The notify script that the instance runs as MASTER. `seconds` counts since it became MASTER. */
   notify: z
     .object({ keyword: id, program, starts: program.optional(), seconds: seconds.optional(), refusal })
@@ -201,7 +219,7 @@ export type RoleDisruption = TypeOf<typeof roleDisruptionSchema>
 
 const instanceHistorySchema = z.object({
   /** The events that began role changes, within --since of check_lvs_director, oldest first. */
-  upsets: z.array(roleDisruptionSchema).max(200),
+  upsets: arrayOf(roleDisruptionSchema, 200),
   /**
    * For how long the instance has not been MASTER: at least `seconds`, if that is not exact.
    * `last` is the event that has made it FAULT or has stopped it.
@@ -232,18 +250,18 @@ const instance = z.object({
   /** The priority, preemption and trackers. Absent if keepalived may use another configuration than its files contain. */
   standing: lenient(electionStateSchema),
   /** The addresses from which it may send multicast adverts. */
-  sources: lenient(z.array(name).max(20)),
+  sources: lenient(arrayOf(name, 20)),
   /** What the log shows about the instance. Absent without a log, and from agents before 0.10.0. */
   past: lenient(instanceHistorySchema),
 })
 export type Instance = TypeOf<typeof instance>
 
-const senders = z.array(name).max(100)
+const senders = arrayOf(name, 100)
 const advertFilter = z.object({
   /** Networks and addresses. The smallest one that contains a sender stands for it. */
   senders,
   /** The firewall rules that drop adverts. Each problem only exists if another director of the instance is among its senders. */
-  drops: z.array(z.object({ instance: name, senders, problem: problemSchema })).max(20),
+  drops: arrayOf(z.object({ instance: name, senders, problem: problemSchema }), 20),
 })
 export type AdvertFilter = TypeOf<typeof advertFilter>
 
@@ -294,8 +312,8 @@ const sample = z.object({
   idleShare: amount.max(1),
   ended: amount,
   endedCopies: amount,
-  remembered: z.array(z.tuple([name, amount, seconds])).max(20_000),
-  flows: z.array(z.tuple([name, amount])).max(20_000),
+  remembered: arrayOf(z.tuple([name, amount, seconds]), 20_000),
+  flows: arrayOf(z.tuple([name, amount]), 20_000),
 } satisfies KeysOf<ConnectionListStatistics>)
 const kernel = z.object({
   settings: z.record(id, z.number()).refine(each => Object.keys(each).length <= 50),
@@ -305,7 +323,7 @@ const kernel = z.object({
 
 const link = z.object({
   device: name,
-  addresses: z.array(z.tuple([name, z.int().min(0).max(32)])).max(200),
+  addresses: arrayOf(z.tuple([name, z.int().min(0).max(32)]), 200),
   promotes: z.boolean().optional(),
 } satisfies KeysOf<Link>)
 
@@ -320,7 +338,7 @@ export type LogEvent = TypeOf<typeof event>
 
 const history = z.object({
   /** Oldest first. */
-  events: z.array(event).max(1_000),
+  events: arrayOf(event, 1_000),
   /** Older events are missing, although they were requested. */
   begins: time.optional(),
   /** Why the log could not be read. */
@@ -330,7 +348,7 @@ export type LogHistory = TypeOf<typeof history>
 
 export const sentView = z.object({
   /** The VRRP instances. Absent if the host is not a director, or if the check cannot read its addresses. */
-  instances: z.array(instance).max(2_000).optional(),
+  instances: arrayOf(instance, 2_000).optional(),
   table: z.array(row).optional(),
   /** The IPVS settings and connections. Absent without IPVS, and from agents before 0.10.0. */
   kernel: lenient(kernel),
@@ -346,15 +364,15 @@ export const sentView = z.object({
   /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
   addresses: lenient(names),
   /** The MAC addresses of a director, without virtual ones. Older agents do not send them. */
-  macs: lenient(z.array(name).max(100)),
+  macs: lenient(arrayOf(name, 100)),
   /** How keepalived is run. Absent for keepalived.service, and from agents before 0.10.0. */
-  manager: field.managerSchema,
+  manager: managerSchema,
   /** The VIPs that a director without VRRP has. Absent from agents before 0.12.0. */
   ownVips: lenient(names),
   /** VIPs outside its networks. */
   routed: lenient(names),
   /** The interfaces with their IPv4 addresses. Absent without IPv4 VIPs that have a subnet, and from agents before 0.11.0. */
-  links: lenient(z.array(link).max(100)),
+  links: lenient(arrayOf(link, 100)),
   /** Set if the firewall drops the multicast adverts of some senders. */
   advertFilter: lenient(advertFilter),
   /**
@@ -363,17 +381,17 @@ export const sentView = z.object({
    */
   igmpSenders: lenient(names),
   /** The tunnels of a director with TUN. Absent from agents before 0.12.0. */
-  tunnels: lenient(z.array(sentTunnel).max(100)),
+  tunnels: lenient(arrayOf(sentTunnel, 100)),
   /** The tunnel endpoints of a real server whose check does not know the type of its tunnels. Absent from agents before 0.12.0. */
   tunnelEnds: lenient(tunnelEnds),
   /** Only for lvs_readiness: all networks whose packets this host accepts. Absent if a rule may redirect others. */
-  accepted: lenient(z.array(z.object({ address: name, prefix: z.int().min(0).max(128) })).max(2_000)),
+  accepted: lenient(arrayOf(z.object({ address: name, prefix: z.int().min(0).max(128) }), 2_000)),
   /** The services that a director serves itself. */
-  services: z.array(localService).max(2_000).optional(),
+  services: arrayOf(localService, 2_000).optional(),
   /** The programs behind these services, with their backends. Absent from agents before 0.11.0. */
-  programs: lenient(z.array(programSchema).max(50)),
+  programs: lenient(arrayOf(programSchema, 50)),
   /** What HAProxy or nginx on a real server has served. Absent from agents before 0.12.0. */
-  served: lenient(z.array(servedSchema).max(2_000)),
+  served: lenient(arrayOf(servedSchema, 2_000)),
   /** The counts of TCP segments. Absent from agents before 0.12.0. */
   segments: lenient(segmentsSchema),
   /** The data sources, such as logs, that belong to none of its `programs`. */

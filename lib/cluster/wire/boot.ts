@@ -6,7 +6,7 @@ import { clean } from '@lvs/plugin/text'
 import * as z from 'zod'
 import { type Obstacle, reasons } from '#probe/boot/effect.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
-import { flag, gap, type KeysOf, lenient, longText } from './fields.ts'
+import { arrayOf, flag, gap, type KeysOf, lenient, longText } from './fields.ts'
 
 /** The format number of the response. A later agent may add keys and kinds. Any other change needs a new number. */
 export const bootFormat = 1
@@ -71,22 +71,22 @@ const fact = need.extend(bootOutcomeSchema.shape)
 export type BootFact = TypeOf<typeof fact>
 
 const answer = z.object({
-  facts: z.array(fact).max(maxFacts),
+  facts: arrayOf(fact, maxFacts),
   /** The facts of the kind `filter`. A monitoring host before 0.11.0 would report them as unknown. */
-  filter: lenient(z.array(fact).max(maxFacts)),
-  gaps: z.array(gap).max(100),
+  filter: lenient(arrayOf(fact, maxFacts)),
+  gaps: arrayOf(gap, 100),
   hasSystemd: z.boolean(),
   /** With reload_check_config, every mistake in keepalived.conf prevents the start. `insecure`: it has scripts, but no enable_script_security. */
   strict: z.enum(['yes', 'insecure']).optional().catch('yes'),
   /** Always empty. A monitoring host before 0.11.0 needs this key. */
-  entries: z.array(z.tuple([word, text])).max(maxFacts),
+  entries: arrayOf(z.tuple([word, text]), maxFacts),
 })
 export type BootAnswer = TypeOf<typeof answer>
 
 /** A boot response as the monitoring host has parsed it. `unknown` counts the facts that this version does not understand. */
 export type ParsedBootAnswer = BootAnswer & { readonly unknown: number }
 
-const lenientAnswer = answer.extend({ facts: z.array(lenient(fact)).max(maxFacts) })
+const lenientAnswer = answer.extend({ facts: arrayOf(lenient(fact), maxFacts) })
 
 /** Reads what answerBoot() has written on another host. Returns undefined for anything else. */
 export function readBootAnswer(output: string): Outcome<ParsedBootAnswer> | undefined {

@@ -5,7 +5,7 @@
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, flag, name, names, time } from './fields.ts'
+import { amount, arrayOf, flag, name, names, time } from './fields.ts'
 
 export const maxFailovers: number = 16
 
@@ -14,12 +14,12 @@ const hostSumsSchema = z.object({
   /** The checksum of the packed texts. While it is the same, they need no unpacking. */
   packed: amount,
   /** The checksum of each section. An unreadable section has none. */
-  sections: z.array(z.object({ name, sum: amount.optional() })).max(200),
+  sections: arrayOf(z.object({ name, sum: amount.optional() }), 200),
 })
 /** The checksums of the settings and scripts of one host. */
 export type HostSums = TypeOf<typeof hostSumsSchema>
 
-const hosts = z.array(hostSumsSchema).max(20_000)
+const hosts = arrayOf(hostSumsSchema, 20_000)
 
 const failoverSchema = z.object({
   from: name,
@@ -46,8 +46,8 @@ export type Failover = TypeOf<typeof failoverSchema>
 
 export const failoversSchema = z.object({
   /** The run with which the next one compares the VIP owners. */
-  last: z.object({ time, holders: z.array(z.object({ host: name, vips: names })).max(100), hosts }),
+  last: z.object({ time, holders: arrayOf(z.object({ host: name, vips: names }), 100), hosts }),
   /** Newest first. */
-  list: z.array(failoverSchema).max(maxFailovers),
+  list: arrayOf(failoverSchema, maxFailovers),
 })
 export type Failovers = TypeOf<typeof failoversSchema>

@@ -15,9 +15,14 @@ import type { SentAction } from './redirections.ts'
  */
 export type KeysOf<Type> = Record<keyof Type & string, z.ZodType>
 
+/** The schema of an array with at most `max` items. */
+export function arrayOf<Item extends z.ZodType>(item: Item, max: number): z.ZodArray<Item> {
+  return z.array(item).max(max)
+}
+
 export const text = z.string().max(2_000)
 export const name = z.string().max(300)
-export const names = z.array(name).max(20_000)
+export const names = arrayOf(name, 20_000)
 /** An id. Ids are keys of objects, so `constructor` and the like are refused. */
 export const id = z
   .string()
@@ -27,7 +32,7 @@ export const id = z
 export const rule = id as z.ZodType<RuleId>
 export const state = z.enum(['OK', 'WARNING', 'CRITICAL', 'UNKNOWN'])
 /** The states that --state gives to rules. */
-export const states = z.array(z.object({ rule: id, state })).max(1_000)
+export const states = arrayOf(z.object({ rule: id, state }), 1_000)
 export const flag = z.literal(true).optional()
 export const amount = z.number().min(0)
 export const port = z.int().min(0).max(65_535)
@@ -42,23 +47,22 @@ export const longText = z.string().max(5_000)
 
 const olderComparison = 'check_keepalived_config --peer FILE'
 
-export const actions = z
-  .array(
-    z.object({
-      kind: z.enum(['fix', 'look']).catch('look'),
-      text: longText,
-      command: longText.optional(),
-      isSelfEvident: flag,
-      isAlternative: flag,
-      isElsewhere: flag,
-      isComparison: flag,
-      isLasting: flag,
-      isRollout: flag,
-      /** See redirections.ts. */
-      terminalCommand: longText.optional(),
-    } satisfies KeysOf<SentAction>),
-  )
-  .max(10)
+export const actions = arrayOf(
+  z.object({
+    kind: z.enum(['fix', 'look']).catch('look'),
+    text: longText,
+    command: longText.optional(),
+    isSelfEvident: flag,
+    isAlternative: flag,
+    isElsewhere: flag,
+    isComparison: flag,
+    isLasting: flag,
+    isRollout: flag,
+    /** See redirections.ts. */
+    terminalCommand: longText.optional(),
+  } satisfies KeysOf<SentAction>),
+  10,
+)
   .overwrite(all =>
     all.map(({ terminalCommand: command, ...each }) => (command ? { ...each, command } : each)),
   )
@@ -92,7 +96,7 @@ export const managerSchema = lenient(
       pod: word,
       unit: word,
       pid: z.int().min(2),
-      words: z.array(word).max(10),
+      words: arrayOf(word, 10),
       config: word,
       folder: word,
       logNamespace: word,

@@ -8,7 +8,7 @@ import type {
   RequestResult,
 } from '@lvs/checks/facts'
 import * as z from 'zod'
-import { amount, type KeysOf, name, names, port, seconds } from './fields.ts'
+import { amount, arrayOf, type KeysOf, name, names, port, seconds } from './fields.ts'
 import { databaseSchema } from './replication.ts'
 
 const fact = z.boolean().optional()
@@ -32,7 +32,7 @@ const request = z.object({
   seconds: seconds.optional(),
   isUnconfirmed: fact,
   network: name.optional(),
-  servers: z.array(direct).max(20_000),
+  servers: arrayOf(direct, 20_000),
 } satisfies KeysOf<RequestResult>)
 
 const checkedVip = z.object({
@@ -47,12 +47,9 @@ export const observedSchema = z.object({
   answersPing: fact,
   agentAnswers: fact,
   keepalivedRuns: fact,
-  failing: z.array(tracker).max(2_000).optional(),
+  failing: arrayOf(tracker, 2_000).optional(),
   stuck: names.optional(),
-  lostAdverts: z
-    .array(z.enum(['in', 'out']))
-    .max(2_000)
-    .optional(),
+  lostAdverts: arrayOf(z.enum(['in', 'out']), 2_000).optional(),
   lacksSyncDaemon: fact,
   countsConnections: fact,
   withOtherRole: names.optional(),
@@ -60,8 +57,8 @@ export const observedSchema = z.object({
   vips: z.object({ needed: amount, bound: amount.optional(), elsewhere: amount }).optional(),
   usesGatewayVip: fact,
   defaultGateways: names.optional(),
-  checked: z.array(checkedVip).max(2_000).optional(),
+  checked: arrayOf(checkedVip, 2_000).optional(),
   fullDisks: names.optional(),
-  requests: z.array(request).max(10).optional(),
-  databases: z.array(databaseSchema).max(20_000).optional(),
+  requests: arrayOf(request, 10).optional(),
+  databases: arrayOf(databaseSchema, 20_000).optional(),
 } satisfies KeysOf<ObservedFacts>)

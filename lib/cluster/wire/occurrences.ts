@@ -5,7 +5,7 @@ import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { clusterLimits } from '#core/limits.ts'
 import { failoversSchema } from './failovers.ts'
-import { amount, flag, lenient, name, names, text, time } from './fields.ts'
+import { amount, arrayOf, flag, lenient, name, names, text, time } from './fields.ts'
 import { windowSchema } from './traffic.ts'
 
 const kinds = [
@@ -34,7 +34,7 @@ const alarmSchema = z.object({
   /** The counts for the text of the alarm (`shown`), and those from which a repair must differ (`proof`). */
   shown: windowSchema,
   proof: windowSchema,
-  outliers: z.array(z.object({ name, proof: windowSchema })).max(clusterLimits.partsOfAlarm),
+  outliers: arrayOf(z.object({ name, proof: windowSchema }), clusterLimits.partsOfAlarm),
 })
 /** The last evidence that real clients were affected. */
 export type TrafficAlarm = TypeOf<typeof alarmSchema>
@@ -67,10 +67,7 @@ const clientRateSchema = z.object({
   host: name.optional(),
   takeover: time.optional(),
   /** The connection counter of IPVS on each director. */
-  totals: z
-    .array(z.object({ host: name, total: amount }))
-    .max(100)
-    .optional(),
+  totals: arrayOf(z.object({ host: name, total: amount }), 100).optional(),
 })
 /** How many real clients a service has. */
 export type ClientRate = TypeOf<typeof clientRateSchema>
@@ -113,11 +110,11 @@ export type AlarmTopic = keyof TakeoverTimes
 export const occurrencesSchema = z.object({
   /** The run that has saved them. */
   run: z.object({ began: time, ended: time, active: names }).optional(),
-  list: z.array(occurrenceSchema).max(kinds.length * clusterLimits.sightings),
+  list: arrayOf(occurrenceSchema, kinds.length * clusterLimits.sightings),
   failovers: lenient(failoversSchema),
   /** When the runs of the last minute have ended. Each has sent test requests. */
-  recentRuns: lenient(z.array(time).max(clusterLimits.sightings)),
-  rates: lenient(z.array(clientRateSchema).max(20_000)),
+  recentRuns: lenient(arrayOf(time, clusterLimits.sightings)),
+  rates: lenient(arrayOf(clientRateSchema, 20_000)),
   terms: termsSchema.optional(),
   /** When the first run of this file began. Absent if 0.13.0 has created it. */
   since: time.optional(),

@@ -26,7 +26,7 @@ import {
 import { limits } from '@lvs/checks/core'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, flag, type KeysOf, lenient, name, names, seconds } from './fields.ts'
+import { amount, arrayOf, flag, type KeysOf, lenient, name, names, seconds } from './fields.ts'
 import { replicationSchema } from './replication.ts'
 import { sourcesSchema, trafficSchema } from './traffic.ts'
 
@@ -70,12 +70,12 @@ const server = z.object({
 const pool = z.object({
   name,
   services: names,
-  servers: z.array(server).max(limits.backEnds),
+  servers: arrayOf(server, limits.backEnds),
   choosesRole: flag,
   needs: z.enum(poolNeeds).optional().catch('any'),
   usesAllBackups: flag,
   isPartial: flag,
-  detours: z.array(name).max(100).optional(),
+  detours: arrayOf(name, 100).optional(),
   noticeSeconds: seconds.optional(),
   queued: amount.optional(),
   hadServer: z.boolean().optional(),
@@ -90,15 +90,15 @@ const access = z.object({
   protocol: z.enum(webProtocols).catch('tls'),
   usesProxyHeader: flag,
   obstacle: z.enum(obstacles).optional().catch('unknown'),
-  pages: z.array(z.object({ path: name, pool: name.optional() })).max(maxPages),
+  pages: arrayOf(z.object({ path: name, pool: name.optional() }), maxPages),
 } satisfies KeysOf<WebsiteAccess>)
 
 const website = z.object({
-  names: z.array(name).max(100),
+  names: arrayOf(name, 100),
   services: names,
-  routes: z.array(route).max(limits.backEnds),
+  routes: arrayOf(route, limits.backEnds),
   isDefault: flag,
-  access: z.array(access).max(limits.followedServices).optional(),
+  access: arrayOf(access, limits.followedServices).optional(),
   traffic: trafficSchema,
 } satisfies KeysOf<Website>)
 
@@ -112,20 +112,18 @@ const wholeProgram = z
     reload: name.optional(),
     lacksStatistics: flag,
     hasUnknownPools: flag,
-    skippedPools: z.array(name).max(100).optional(),
-    foreignPools: z.array(name).max(100).optional(),
-    namePatterns: z.array(name).max(100).optional(),
+    skippedPools: arrayOf(name, 100).optional(),
+    foreignPools: arrayOf(name, 100).optional(),
+    namePatterns: arrayOf(name, 100).optional(),
     isEdited: flag,
     sources: sourcesSchema,
     load: lenient(z.object({ id: amount, seconds })),
     error: z.object({ text: name, seconds, pools: names.optional() }).optional(),
-    certificateFiles: lenient(
-      z.array(z.object({ path: name, isChanged: z.boolean() })).max(maxCertificateFiles),
-    ),
+    certificateFiles: lenient(arrayOf(z.object({ path: name, isChanged: z.boolean() }), maxCertificateFiles)),
   } satisfies KeysOf<OwnProgram>)
   .extend({
-    pools: z.array(pool).max(limits.backEnds),
-    websites: z.array(website).max(limits.websites).optional(),
+    pools: arrayOf(pool, limits.backEnds),
+    websites: arrayOf(website, limits.websites).optional(),
     traffic: trafficSchema,
   })
 export type SentProgram = TypeOf<typeof wholeProgram>

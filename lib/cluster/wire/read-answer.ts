@@ -1,13 +1,13 @@
 import type { TypeOf } from '@lvs/checks/parsers'
 import type { Failure } from '@lvs/checks/probe'
-import * as z from 'zod'
 import { sentReport, sentView } from './answer.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
+import { arrayOf } from './fields.ts'
 import { filterOlderQuotations, isOlder } from './older-text.ts'
 import { snapshotSchema } from './snapshot.ts'
 
 export const answerSchema = snapshotSchema.pick({ problem: true, began: true, ended: true }).extend({
-  reports: z.array(sentReport).max(2_000),
+  reports: arrayOf(sentReport, 2_000),
   view: sentView.optional(),
 })
 type AgentAnswer = TypeOf<typeof answerSchema>

@@ -2,7 +2,7 @@ import { maxReplicas, type Replication, replicationReasons, replicationStates } 
 import type { DatabaseResult } from '@lvs/checks/facts'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, flag, type KeysOf, lenient, name, port, seconds } from './fields.ts'
+import { amount, arrayOf, flag, type KeysOf, lenient, name, port, seconds } from './fields.ts'
 
 const reason = lenient(z.enum(replicationReasons))
 
@@ -20,10 +20,7 @@ export const databaseSchema = z.object({
   port: port.optional(),
   isReadOnly: z.boolean().optional(),
   replication: replicationSchema.optional(),
-  replicas: z
-    .array(replicationSchema.extend({ address: name }))
-    .max(maxReplicas)
-    .optional(),
+  replicas: arrayOf(replicationSchema.extend({ address: name }), maxReplicas).optional(),
   hidden: reason,
 } satisfies KeysOf<DatabaseResult>)
 

@@ -6,7 +6,20 @@ import { problemSchema, reportSchema, viewSchema } from './answer.ts'
 import { type Certificate, certificateEnd } from './certificate.ts'
 import { collectionErrorSchema } from './collection-error.ts'
 import { descriptionSchema } from './description/description.ts'
-import { actions, flag, longText, name, names, port, rule, seconds, states, text, time } from './fields.ts'
+import {
+  actions,
+  arrayOf,
+  flag,
+  longText,
+  name,
+  names,
+  port,
+  rule,
+  seconds,
+  states,
+  text,
+  time,
+} from './fields.ts'
 import { layoutSchema } from './layout.ts'
 import { occurrenceSchema, occurrencesSchema } from './occurrences.ts'
 import { databaseSchema, replicaSchema } from './replication.ts'
@@ -147,7 +160,7 @@ export const snapshotSchema = z.object({
    * 0.12.0 has `spells` (periods of lost servers, absences, downtimes and faults) and `outages` instead of occurrences.
    * The JSON of `status` derives them from the occurrences.
    */
-  spells: z.array(occurrenceSchema).max(1_000).optional(),
+  spells: arrayOf(occurrenceSchema, 1_000).optional(),
   outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),
   /** The changes of settings that earlier snapshots have shown. */
   past: pastSchema.optional(),

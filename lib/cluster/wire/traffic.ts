@@ -18,7 +18,18 @@ import {
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import type { ServerTraffic } from '#balancers/traffic/select.ts'
-import { actions, amount, flag, type KeysOf, lenient, longText, name, names, seconds } from './fields.ts'
+import {
+  actions,
+  amount,
+  arrayOf,
+  flag,
+  type KeysOf,
+  lenient,
+  longText,
+  name,
+  names,
+  seconds,
+} from './fields.ts'
 
 const share = amount.max(1)
 
@@ -72,8 +83,8 @@ export const windowSchema = z.object({ ...bucketKeys, visitors })
 const traffic = z.object({
   source: z.enum(trafficSources),
   /** The time buckets of the recent traffic. */
-  stretches: z.array(bucket).max(maxBuckets),
-  past: z.array(pastBucket).max(maxPastBuckets).optional(),
+  stretches: arrayOf(bucket, maxBuckets),
+  past: arrayOf(pastBucket, maxPastBuckets).optional(),
   usual: z
     .object({ share: share.optional(), ms: amount.optional() } satisfies KeysOf<TrafficBaseline>)
     .optional(),
@@ -84,7 +95,7 @@ const traffic = z.object({
   oneIn: amount.min(1).optional(),
 } satisfies KeysOf<Traffic>)
 
-const trafficList = z.array(traffic).max(10)
+const trafficList = arrayOf(traffic, 10)
 
 const sourceReport = z.object({
   name: longText,
@@ -97,7 +108,7 @@ const sourceReport = z.object({
 } satisfies KeysOf<SourceReport>)
 
 /** The state of the data sources of a host, such as logs. Agents up to 0.12.0 send none. */
-export const sourcesSchema = lenient(z.array(sourceReport).max(maxSources))
+export const sourcesSchema = lenient(arrayOf(sourceReport, maxSources))
 
 /** The traffic of one part, with one entry for each source. */
 export const trafficSchema = lenient(trafficList)
@@ -109,7 +120,7 @@ const ofServer = z.object({
 } satisfies KeysOf<ServerTraffic>)
 
 /** The traffic of the real servers of IPVS. */
-export const serverTrafficSchema = lenient(z.array(ofServer).max(20_000))
+export const serverTrafficSchema = lenient(arrayOf(ofServer, 20_000))
 
 /** What the proxy of a real server has recorded. A key is `192.0.2.10:80`, or with NAT only the port of the real server. */
 export const servedSchema = z.object({ keys: names, traffic: trafficList })
@@ -119,10 +130,7 @@ export type Served = TypeOf<typeof servedSchema>
 export const segmentsSchema = z.object({
   traffic,
   /** The pings to each neighbour that responds. Only a server of the configuration has its address. */
-  pings: z
-    .array(z.object({ sent: amount, lost: amount, server: name.optional() }))
-    .max(20)
-    .optional(),
+  pings: arrayOf(z.object({ sent: amount, lost: amount, server: name.optional() }), 20).optional(),
   /** Its open connections, without those of the worst peer. `peers` counts those that have got a resent segment. */
   others: z.object({ peers: amount, sent: amount, resent: amount }).optional(),
 })

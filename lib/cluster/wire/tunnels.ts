@@ -5,7 +5,7 @@
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, flag, name, names, port } from './fields.ts'
+import { amount, arrayOf, flag, name, names, port } from './fields.ts'
 
 const family = z.literal([4, 6])
 
@@ -44,11 +44,8 @@ const device = z.object({
 
 /** The tunnel devices and ports with which a real server can decapsulate packets. */
 export const tunnelEnds = z.object({
-  devices: z.array(device).max(100),
+  devices: arrayOf(device, 100),
   /** undefined if they are unknown. */
-  ports: z
-    .array(z.object({ port, family, isGue: z.boolean(), local: name.optional() }))
-    .max(100)
-    .optional(),
+  ports: arrayOf(z.object({ port, family, isGue: z.boolean(), local: name.optional() }), 100).optional(),
 })
 export type TunnelEnds = TypeOf<typeof tunnelEnds>

@@ -5,7 +5,7 @@ import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { clusterLimits } from '#core/limits.ts'
 import { certificateEnd, chainSchema } from './certificate.ts'
-import { flag, name, names, port, text, time } from './fields.ts'
+import { arrayOf, flag, name, names, port, text, time } from './fields.ts'
 
 export const answerSchema = z.object({
   time,
@@ -75,10 +75,10 @@ const unreached = z.object({ service: name, standby: name.optional(), reason: te
 export type Unreached = TypeOf<typeof unreached>
 
 export const websitesSchema = z.object({
-  visits: z.array(visit).max(clusterLimits.visits),
+  visits: arrayOf(visit, clusterLimits.visits),
   /** The websites that the test request of their service covers. */
   ofServices: names.optional(),
-  skipped: z.array(skipped).max(clusterLimits.visits),
+  skipped: arrayOf(skipped, clusterLimits.visits),
   unreached: z.array(unreached),
   /** True if another service reports the certificates that are about to expire. */
   ignoresExpiring: flag,

@@ -6,7 +6,7 @@
 import { settingKinds } from '@lvs/checks/core'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { name, text, time } from '../fields.ts'
+import { arrayOf, name, text, time } from '../fields.ts'
 
 const packed = z.string().max(1_000_000)
 
@@ -35,17 +35,14 @@ const section = z.object({
 export type SettingsSection = TypeOf<typeof section>
 
 export const maxSections: number = 60
-export const sectionsSchema = z.array(section).max(maxSections)
+export const sectionsSchema = arrayOf(section, maxSections)
 
 export const hostPastSchema = z.object({
   host: name,
   /** The journal has all changes after this time. */
   since: time,
   /** These sections are only known since a later time. */
-  later: z
-    .array(z.object({ name, since: time }))
-    .max(maxSections)
-    .optional(),
+  later: arrayOf(z.object({ name, since: time }), maxSections).optional(),
   /** The changes, as packChanges() writes them. */
   journal: packed.optional(),
   /** The saved sections. In a snapshot, only those of a director that does not respond. */
@@ -56,13 +53,11 @@ export type HostSettingsHistory = TypeOf<typeof hostPastSchema>
 export const goodSnapshotSchema = z.object({
   time,
   /** The directors that had a VIP. */
-  active: z.array(name).max(100),
+  active: arrayOf(name, 100),
 })
 export type GoodSnapshot = TypeOf<typeof goodSnapshotSchema>
 
-export const onsetsSchema = z
-  .array(z.object({ problem: name, before: goodSnapshotSchema.optional() }))
-  .max(500)
+export const onsetsSchema = arrayOf(z.object({ problem: name, before: goodSnapshotSchema.optional() }), 500)
 
 export const pastSchema = z.object({
   hosts: z.array(hostPastSchema),
