@@ -40,6 +40,10 @@ import {
   measured,
   name,
   names,
+  optionalName,
+  optionalSeconds,
+  optionalText,
+  optionalTime,
   port,
   rule,
   seconds,
@@ -57,7 +61,7 @@ import { sentTunnel, tunnelEnds } from './tunnels.ts'
 const placeholder = z.object({
   of: z.enum(['host', 'asker', 'peer', 'pair', 'address', 'forecast']),
   text,
-  address: name.optional(),
+  address: optionalName,
 } satisfies KeysOf<Placeholder>)
 const phrase: z.ZodType<Phrase> = z
   .object({ parts: arrayOf(z.union([text, placeholder]), 200) })
@@ -89,7 +93,7 @@ export const problemSchema = z.object({
   /** The same with its placeholders, if it has any. */
   phrase: lenient(phrase),
   /** The actions in one line. */
-  hint: text.optional(),
+  hint: optionalText,
   /**
    * The addresses that the text names, for monitoring hosts before 0.10.0, which do not know `about`:
    * `192.0.2.21`, `192.0.2.10 80`, `FWM 1`.
@@ -145,13 +149,13 @@ export const reportSchema = sentReport.safeExtend({
   /** The host that it is about: a director, a real server, or the address of a VIP. */
   host: name,
   /** The other director of a comparison. */
-  peer: name.optional(),
+  peer: optionalName,
   /** The port of a service behind a VIP. */
   port: port.optional(),
   /** Absent for TCP. */
   protocol: z.literal('UDP').optional(),
   /** When the monitoring host got it. */
-  time: time.optional(),
+  time: optionalTime,
   /** Only for a request with thresholds for its certificates. A chain is absent if the request has not seen it. */
   certificates: z
     .object({
@@ -180,7 +184,7 @@ const tracker = z.object({
   ignoredFor: z.enum(['sync group', 'priority 255']).optional(),
   path: longText.optional(),
   program: program.optional(),
-  interval: seconds.optional(),
+  interval: optionalSeconds,
   fall: z.int().min(1).optional(),
   /** `begins to fail`: fewer than `fall` runs of a script have failed. */
   state: z.enum(['succeeds', 'begins to fail', 'hangs', 'fails', 'not run', 'unknown']),
@@ -193,12 +197,12 @@ const electionStateSchema = z.object({
   /** With all weights. Absent if the log does not show it. */
   effectivePriority: priority.optional(),
   nopreempt: flag,
-  preemptDelay: seconds.optional(),
-  group: name.optional(),
+  preemptDelay: optionalSeconds,
+  group: optionalName,
   trackers: arrayOf(tracker, maxTrackers),
   /** The notify script that the instance runs as MASTER. `seconds` counts since it became MASTER. */
   notify: z
-    .object({ keyword: id, program, starts: program.optional(), seconds: seconds.optional(), refusal })
+    .object({ keyword: id, program, starts: program.optional(), seconds: optionalSeconds, refusal })
     .optional(),
 } satisfies KeysOf<Omit<ElectionSettings, 'conduct'> & { effectivePriority: unknown }>)
 /** The priority, preemption and trackers of an instance in the VRRP election, according to its configuration and the log. */
@@ -208,8 +212,8 @@ const cause = z
   .object({
     kind: name,
     text: name,
-    name: name.optional(),
-    detail: name.optional(),
+    name: optionalName,
+    detail: optionalName,
   } satisfies KeysOf<LoggedCause>)
   .extend({ seconds })
 /** `ended`: if this director took over, when it gave the role back. */
@@ -340,9 +344,9 @@ const history = z.object({
   /** Oldest first. */
   events: arrayOf(event, 1_000),
   /** Older events are missing, although they were requested. */
-  begins: time.optional(),
+  begins: optionalTime,
   /** Why the log could not be read. */
-  problem: text.optional(),
+  problem: optionalText,
 })
 export type LogHistory = TypeOf<typeof history>
 
@@ -403,11 +407,11 @@ export const sentView = z.object({
 export const viewSchema = sentView.extend({
   host: name,
   /** When the monitoring host got it. */
-  time: time.optional(),
+  time: optionalTime,
   /** The settings of the host, which are sent beside the results. Absent from agents before 0.12.0. */
   settings: sectionsSchema.optional(),
   /** Why its agent has not checked its services. */
-  whyNoServices: text.optional(),
+  whyNoServices: optionalText,
   /** Milliseconds by which its clock is ahead of this host's, and the largest possible error of this value. */
   clock: z.object({ ahead: z.number().min(-1e13).max(1e13), error: time }).optional(),
 })

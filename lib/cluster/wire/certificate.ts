@@ -2,7 +2,7 @@
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, name, state, time } from './fields.ts'
+import { amount, name, optionalName, state, time } from './fields.ts'
 
 /** The expiry time, in milliseconds since the epoch. That may be long ago, or in the year 9999. */
 export const certificateEnd = z.number().min(-1e15).max(1e15)
@@ -24,9 +24,9 @@ export const certificateSchema = z.object({
   /** The key of the service, as formatService() writes it. */
   service: name,
   /** A real server or a director. undefined: the VIP. */
-  host: name.optional(),
+  host: optionalName,
   /** Only for the certificate of a website. undefined: the request of the service has seen it. */
-  website: name.optional(),
+  website: optionalName,
   limits: limitsSchema,
   /** undefined if no check has seen it. */
   chain: chainSchema.optional(),

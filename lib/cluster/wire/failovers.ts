@@ -5,7 +5,7 @@
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, arrayOf, flag, name, names, time } from './fields.ts'
+import { amount, arrayOf, flag, name, names, optionalAmount, optionalName, time } from './fields.ts'
 
 export const maxFailovers: number = 16
 
@@ -14,7 +14,7 @@ const hostSumsSchema = z.object({
   /** The checksum of the packed texts. While it is the same, they need no unpacking. */
   packed: amount,
   /** The checksum of each section. An unreadable section has none. */
-  sections: arrayOf(z.object({ name, sum: amount.optional() }), 200),
+  sections: arrayOf(z.object({ name, sum: optionalAmount }), 200),
 })
 /** The checksums of the settings and scripts of one host. */
 export type HostSums = TypeOf<typeof hostSumsSchema>
@@ -28,7 +28,7 @@ const failoverSchema = z.object({
    * The cause: `stop`, `death`, or a tracker as keyOf() writes it.
    * Absent for any other cause, such as the return of a director.
    */
-  event: name.optional(),
+  event: optionalName,
   /** The time of the failover according to the log, or else that of the last run before it. */
   time,
   vips: names,

@@ -42,6 +42,13 @@ export const time = amount.max(1e13)
 /** A number that a check has found. */
 export const measured = z.number()
 
+export const optionalText = text.optional()
+export const optionalName = name.optional()
+export const optionalNames = names.optional()
+export const optionalAmount = amount.optional()
+export const optionalSeconds = seconds.optional()
+export const optionalTime = time.optional()
+
 /** A text that is long enough to contain a path. */
 export const longText = z.string().max(5_000)
 

@@ -2,23 +2,33 @@
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, flag, name, names, port, text } from './fields.ts'
+import {
+  flag,
+  name,
+  names,
+  optionalAmount,
+  optionalName,
+  optionalNames,
+  optionalText,
+  port,
+  text,
+} from './fields.ts'
 
 const pageRequest = z.object({
   isTls: z.boolean(),
   /** The path without its query. */
   path: text,
   /** The name in the Host header. undefined: the request sends an address. */
-  host: text.optional(),
+  host: optionalText,
 })
 export type PageRequest = TypeOf<typeof pageRequest>
 
 const healthCheck = z.object({
   type: name,
   /** undefined for a script, a file or BFD. */
-  address: name.optional(),
+  address: optionalName,
   port: port.optional(),
-  timeout: amount.optional(),
+  timeout: optionalAmount,
   /** The page, only if the check is known to request exactly one. */
   page: pageRequest.optional(),
   comparesPage: z.boolean().optional(),
@@ -40,12 +50,12 @@ const service = z.object({
   /** The key of the service, as formatService() writes it. */
   key: name,
   /** Where clients connect to. For a firewall mark, only the site file knows. */
-  vip: name.optional(),
+  vip: optionalName,
   port: port.optional(),
   /** A firewall mark whose clients use UDP, according to the site file. */
   isUdpMark: flag,
   /** undefined for a program on the directors, such as HAProxy. */
-  scheduler: name.optional(),
+  scheduler: optionalName,
   /** Where the service is defined. Absent if keepalived provides it. */
   origin: z.enum(['rules file', 'table']).optional(),
   /** The service is only in the IPVS table. No file declares it, and no run has seen a client of it. */
@@ -77,14 +87,14 @@ const host = z.object({
 })
 export type NamedHost = TypeOf<typeof host>
 
-const instance = z.object({ name, vips: names, interfaces: names.optional(), trackers: names.optional() })
+const instance = z.object({ name, vips: names, interfaces: optionalNames, trackers: optionalNames })
 /** A VRRP instance of one director. It needs the interfaces and trackers of its whole sync group. */
 export type ConfiguredInstance = TypeOf<typeof instance>
 
 const floating = z.object({
   address: name,
   /** The address follows the MASTER of this instance; undefined: of the only one. */
-  instance: name.optional(),
+  instance: optionalName,
   /** The directors that should have it on an interface. */
   bound: z.enum(['master', 'all', 'none']),
 })

@@ -8,7 +8,18 @@ import type {
   RequestResult,
 } from '@lvs/checks/facts'
 import * as z from 'zod'
-import { amount, arrayOf, type KeysOf, name, names, port, seconds } from './fields.ts'
+import {
+  amount,
+  arrayOf,
+  type KeysOf,
+  name,
+  names,
+  optionalAmount,
+  optionalName,
+  optionalNames,
+  optionalSeconds,
+  port,
+} from './fields.ts'
 import { databaseSchema } from './replication.ts'
 
 const fact = z.boolean().optional()
@@ -24,20 +35,20 @@ const direct = z.object({
   address: name,
   port: port.optional(),
   answers: z.boolean(),
-  seconds: seconds.optional(),
+  seconds: optionalSeconds,
 } satisfies KeysOf<DirectResult>)
 
 const request = z.object({
   answers: fact,
-  seconds: seconds.optional(),
+  seconds: optionalSeconds,
   isUnconfirmed: fact,
-  network: name.optional(),
+  network: optionalName,
   servers: arrayOf(direct, 20_000),
 } satisfies KeysOf<RequestResult>)
 
 const checkedVip = z.object({
   method: z.enum(['DR', 'NAT', 'TUN']),
-  vip: name.optional(),
+  vip: optionalName,
   ports: names,
 } satisfies KeysOf<CheckedVip>)
 
@@ -48,17 +59,17 @@ export const observedSchema = z.object({
   agentAnswers: fact,
   keepalivedRuns: fact,
   failing: arrayOf(tracker, 2_000).optional(),
-  stuck: names.optional(),
+  stuck: optionalNames,
   lostAdverts: arrayOf(z.enum(['in', 'out']), 2_000).optional(),
   lacksSyncDaemon: fact,
   countsConnections: fact,
-  withOtherRole: names.optional(),
+  withOtherRole: optionalNames,
   listens: fact,
-  vips: z.object({ needed: amount, bound: amount.optional(), elsewhere: amount }).optional(),
+  vips: z.object({ needed: amount, bound: optionalAmount, elsewhere: amount }).optional(),
   usesGatewayVip: fact,
-  defaultGateways: names.optional(),
+  defaultGateways: optionalNames,
   checked: arrayOf(checkedVip, 2_000).optional(),
-  fullDisks: names.optional(),
+  fullDisks: optionalNames,
   requests: arrayOf(request, 10).optional(),
   databases: arrayOf(databaseSchema, 20_000).optional(),
 } satisfies KeysOf<ObservedFacts>)

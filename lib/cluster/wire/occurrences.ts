@@ -5,7 +5,21 @@ import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { clusterLimits } from '#core/limits.ts'
 import { failoversSchema } from './failovers.ts'
-import { amount, arrayOf, flag, lenient, name, names, text, time } from './fields.ts'
+import {
+  amount,
+  arrayOf,
+  flag,
+  lenient,
+  name,
+  names,
+  optionalAmount,
+  optionalName,
+  optionalNames,
+  optionalText,
+  optionalTime,
+  text,
+  time,
+} from './fields.ts'
 import { windowSchema } from './traffic.ts'
 
 const kinds = [
@@ -29,8 +43,8 @@ const alarmSchema = z.object({
   isCritical: z.boolean(),
   lasted: amount,
   lastHarm: time,
-  minMs: amount.optional(),
-  slowShare: amount.optional(),
+  minMs: optionalAmount,
+  slowShare: optionalAmount,
   /** The counts for the text of the alarm (`shown`), and those from which a repair must differ (`proof`). */
   shown: windowSchema,
   proof: windowSchema,
@@ -48,9 +62,9 @@ const silenceSchema = z.object({
   usual: amount,
   remaining: amount,
   /** The event with which it has begun: a failover, or a `change` of a setting. */
-  suspect: z.object({ text, change: text.optional() }).optional(),
+  suspect: z.object({ text, change: optionalText }).optional(),
   /** The last run that has seen an outage of the service. */
-  outageEnd: time.optional(),
+  outageEnd: optionalTime,
 })
 export type SavedSilence = TypeOf<typeof silenceSchema>
 
@@ -59,13 +73,13 @@ const clientRateSchema = z.object({
   time,
   unit,
   /** The number of services that the log or the counters cannot tell apart. */
-  shared: amount.optional(),
+  shared: optionalAmount,
   /** The lowest rate of the last five to ten minutes, and that of the present period. */
-  steady: amount.optional(),
+  steady: optionalAmount,
   period: z.object({ since: time, lowest: amount }).optional(),
   /** The VIP owner, and when it has taken over. */
-  host: name.optional(),
-  takeover: time.optional(),
+  host: optionalName,
+  takeover: optionalTime,
   /** The connection counter of IPVS on each director. */
   totals: arrayOf(z.object({ host: name, total: amount }), 100).optional(),
 })
@@ -76,21 +90,21 @@ export const occurrenceSchema = z.object({
   kind: z.enum(kinds),
   subject: name,
   /** The times of the run before the occurrence, of its first and its last run, and of the run after it. */
-  before: time.optional(),
+  before: optionalTime,
   first: time,
   last: time,
-  after: time.optional(),
+  after: optionalTime,
   /** Of a problem: the directors that had a VIP in the run before it. */
-  active: names.optional(),
+  active: optionalNames,
   /** Of an outage: the pool that is down. */
-  pool: name.optional(),
+  pool: optionalName,
   isOfPage: flag,
   /** Of a source: its host, who has queried that host, and in how many runs it has failed since. */
-  host: name.optional(),
-  observer: name.optional(),
+  host: optionalName,
+  observer: optionalName,
   misses: z.int().min(0).optional(),
   /** Of a source: the services whose failures it has shown in its last run. */
-  alarms: names.optional(),
+  alarms: optionalNames,
   needsRequests: flag,
   alarm: lenient(alarmSchema),
   /** Of an alarm about clients that have vanished. */
@@ -103,7 +117,7 @@ export type Occurrence = TypeOf<typeof occurrenceSchema>
 export type OccurrenceData = Omit<Occurrence, 'before' | 'first' | 'last' | 'after'>
 
 /** For each value of `--about`, when this node has last taken its services over from another node. */
-const termsSchema = z.object({ clients: time.optional(), redundancy: time.optional() })
+const termsSchema = z.object({ clients: optionalTime, redundancy: optionalTime })
 export type TakeoverTimes = TypeOf<typeof termsSchema>
 export type AlarmTopic = keyof TakeoverTimes
 
@@ -117,8 +131,8 @@ export const occurrencesSchema = z.object({
   rates: lenient(arrayOf(clientRateSchema, 20_000)),
   terms: termsSchema.optional(),
   /** When the first run of this file began. Absent if 0.13.0 has created it. */
-  since: time.optional(),
+  since: optionalTime,
   /** When the user has last run --confirm-repair. */
-  confirmed: time.optional(),
+  confirmed: optionalTime,
 })
 export type Occurrences = TypeOf<typeof occurrencesSchema>

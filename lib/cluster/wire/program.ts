@@ -26,7 +26,20 @@ import {
 import { limits } from '@lvs/checks/core'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, arrayOf, flag, type KeysOf, lenient, name, names, seconds } from './fields.ts'
+import {
+  amount,
+  arrayOf,
+  flag,
+  type KeysOf,
+  lenient,
+  name,
+  names,
+  optionalAmount,
+  optionalName,
+  optionalNames,
+  optionalSeconds,
+  seconds,
+} from './fields.ts'
 import { replicationSchema } from './replication.ts'
 import { sourcesSchema, trafficSchema } from './traffic.ts'
 
@@ -34,8 +47,8 @@ const seen = z.enum(observations).optional().catch('unknown')
 
 const defect = z.object({
   kind: z.enum(defectKinds).catch('check fails'),
-  code: amount.optional(),
-  detail: name.optional(),
+  code: optionalAmount,
+  detail: optionalName,
 } satisfies KeysOf<Defect>)
 
 const contrast = z.object({
@@ -48,21 +61,21 @@ const contrast = z.object({
 const server = z.object({
   name,
   address: name,
-  ofName: name.optional(),
+  ofName: optionalName,
   state: z.enum(serverStates).catch('unknown'),
-  reason: name.optional(),
+  reason: optionalName,
   inUse: seen,
   whyUnused: lenient(z.enum(unusedReasons)),
   alive: seen,
   defect: defect.optional(),
   contrast: lenient(contrast),
   role: z.enum(roles).optional().catch('unknown'),
-  seconds: seconds.optional(),
-  weight: amount.optional(),
+  seconds: optionalSeconds,
+  weight: optionalAmount,
   isBackup: flag,
   isUnchecked: flag,
-  connections: amount.optional(),
-  limit: amount.optional(),
+  connections: optionalAmount,
+  limit: optionalAmount,
   replication: replicationSchema.optional(),
   traffic: trafficSchema,
 })
@@ -76,21 +89,21 @@ const pool = z.object({
   usesAllBackups: flag,
   isPartial: flag,
   detours: arrayOf(name, 100).optional(),
-  noticeSeconds: seconds.optional(),
-  queued: amount.optional(),
+  noticeSeconds: optionalSeconds,
+  queued: optionalAmount,
   hadServer: z.boolean().optional(),
   hadClient: z.boolean().optional(),
   traffic: trafficSchema,
 })
 
-const route = z.object({ path: name.optional(), pool: name.optional() } satisfies KeysOf<WebsiteRoute>)
+const route = z.object({ path: optionalName, pool: optionalName } satisfies KeysOf<WebsiteRoute>)
 
 const access = z.object({
   service: name,
   protocol: z.enum(webProtocols).catch('tls'),
   usesProxyHeader: flag,
   obstacle: z.enum(obstacles).optional().catch('unknown'),
-  pages: arrayOf(z.object({ path: name, pool: name.optional() }), maxPages),
+  pages: arrayOf(z.object({ path: name, pool: optionalName }), maxPages),
 } satisfies KeysOf<WebsiteAccess>)
 
 const website = z.object({
@@ -105,11 +118,11 @@ const website = z.object({
 const wholeProgram = z
   .object({
     name,
-    unit: name.optional(),
-    process: name.optional(),
+    unit: optionalName,
+    process: optionalName,
     services: names,
-    socket: name.optional(),
-    reload: name.optional(),
+    socket: optionalName,
+    reload: optionalName,
     lacksStatistics: flag,
     hasUnknownPools: flag,
     skippedPools: arrayOf(name, 100).optional(),
@@ -118,7 +131,7 @@ const wholeProgram = z
     isEdited: flag,
     sources: sourcesSchema,
     load: lenient(z.object({ id: amount, seconds })),
-    error: z.object({ text: name, seconds, pools: names.optional() }).optional(),
+    error: z.object({ text: name, seconds, pools: optionalNames }).optional(),
     certificateFiles: lenient(arrayOf(z.object({ path: name, isChanged: z.boolean() }), maxCertificateFiles)),
   } satisfies KeysOf<OwnProgram>)
   .extend({

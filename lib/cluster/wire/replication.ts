@@ -2,21 +2,31 @@ import { maxReplicas, type Replication, replicationReasons, replicationStates } 
 import type { DatabaseResult } from '@lvs/checks/facts'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, arrayOf, flag, type KeysOf, lenient, name, port, seconds } from './fields.ts'
+import {
+  arrayOf,
+  flag,
+  type KeysOf,
+  lenient,
+  name,
+  optionalAmount,
+  optionalName,
+  optionalSeconds,
+  port,
+} from './fields.ts'
 
 const reason = lenient(z.enum(replicationReasons))
 
 export const replicationSchema = z.object({
   state: z.enum(replicationStates).catch('unknown'),
   reason,
-  seconds: seconds.optional(),
-  code: amount.optional(),
+  seconds: optionalSeconds,
+  code: optionalAmount,
   isDesynced: flag,
 } satisfies KeysOf<Replication>)
 
 export const databaseSchema = z.object({
   protocol: name,
-  address: name.optional(),
+  address: optionalName,
   port: port.optional(),
   isReadOnly: z.boolean().optional(),
   replication: replicationSchema.optional(),

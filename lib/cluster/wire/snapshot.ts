@@ -12,7 +12,11 @@ import {
   flag,
   longText,
   name,
-  names,
+  optionalName,
+  optionalNames,
+  optionalSeconds,
+  optionalText,
+  optionalTime,
   port,
   rule,
   seconds,
@@ -32,10 +36,10 @@ const source = z.object({
   /** What its keepalived has loaded: from its description, or else from its copy. Without both, it is empty. */
   model: configurationSchema,
   /** When the director has described itself. */
-  time: time.optional(),
+  time: optionalTime,
   description: descriptionSchema.omit({ model: true }).optional(),
   /** Only without a description: the copy on the monitoring host. */
-  copy: text.optional(),
+  copy: optionalText,
   /** The id that selects the lines with `@ID` in a new file. */
   configId: name,
   /** The director has sent this model in this run, or has shown that keepalived still uses it. */
@@ -52,7 +56,7 @@ const directAnswer = z.object({
   key: name,
   from: z.enum(['monitoring host', 'agent']),
   /** When it arrived. */
-  time: time.optional(),
+  time: optionalTime,
   /** Set if the request failed. `rule` is a rule of check_vip_service. */
   problem: z.object({ rule, symptom: text, doesHurt: z.boolean() }).optional(),
   certificateEnd: certificateEnd.optional(),
@@ -64,11 +68,11 @@ export type DirectAnswer = TypeOf<typeof directAnswer>
 const vipNeighbour = z.object({
   vip: name,
   /** Absent if no host has answered. */
-  mac: name.optional(),
+  mac: optionalName,
   /** The director that has this MAC address. */
-  director: name.optional(),
+  director: optionalName,
   /** Only if the entry is wrong: this other director had the VIP before and after the entry was read. */
-  holder: name.optional(),
+  holder: optionalName,
 })
 /** Where the monitoring host sends the packets for a VIP in its own network. */
 export type VipNeighbour = TypeOf<typeof vipNeighbour>
@@ -76,16 +80,16 @@ export type VipNeighbour = TypeOf<typeof vipNeighbour>
 const origin = z.object({
   host: name,
   from: z.enum(['director', 'earlier answer', 'copy', 'nothing']),
-  file: text.optional(),
+  file: optionalText,
   /** The version of keepalived. */
-  keepalived: name.optional(),
+  keepalived: optionalName,
   loaded: descriptionSchema.shape.loaded.optional(),
   /** Seconds since the earlier response. */
   age: z.number().min(-1e10).max(1e10).optional(),
   /** Why the director has not described itself. */
-  silence: text.optional(),
+  silence: optionalText,
   /** Its unicast peers that belong to no director. */
-  strangers: names.optional(),
+  strangers: optionalNames,
   /** The ports on which its programs may serve a VIP. */
   ports: z.array(port).optional(),
   /** True if the director sends its adverts by multicast, and no other director is known. */
@@ -120,7 +124,7 @@ export const snapshotSchema = z.object({
   /** The number of real servers of a large cluster whose agents were not queried, because nothing points to them. */
   skipped: z.int().min(0).optional(),
   /** The names of the hosts in maintenance. */
-  planned: names.optional(),
+  planned: optionalNames,
   /** For each director, how its configuration is known. */
   origins: z.array(origin).optional(),
   /** The states that --state, or the same option in the site file, gives to rules. */
@@ -132,14 +136,14 @@ export const snapshotSchema = z.object({
   /** What is known about the keepalived.conf of each director. */
   sources: z.array(source).optional(),
   /** Trackers whose weight is not meant to move a VIP. */
-  preferences: names.optional(),
+  preferences: optionalNames,
   /** The services and VIPs whose failover the user has tested, as the site file names them. */
-  failoverTested: names.optional(),
+  failoverTested: optionalNames,
   /** Tracked scripts that only the leader of a database passes. */
-  leaderScripts: names.optional(),
+  leaderScripts: optionalNames,
   /** The pools that the site file calls unused, and those that earlier snapshots have shown in use. */
-  unusedPools: names.optional(),
-  usedPools: names.optional(),
+  unusedPools: optionalNames,
+  usedPools: optionalNames,
   /** The thresholds for traffic in the site file. */
   trafficSettings: z.array(trafficSettingSchema).optional(),
   /** The occurrences: what earlier runs have seen, and when. The model adds this run. */
@@ -155,21 +159,21 @@ export const snapshotSchema = z.object({
    * Who has taken the snapshot. It begins with `service` or `person`.
    * Runs with the same observer have the same rights on the hosts.
    */
-  observer: name.optional(),
+  observer: optionalName,
   /**
    * 0.12.0 has `spells` (periods of lost servers, absences, downtimes and faults) and `outages` instead of occurrences.
    * The JSON of `status` derives them from the occurrences.
    */
   spells: arrayOf(occurrenceSchema, 1_000).optional(),
-  outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),
+  outages: z.array(z.object({ service: name, pool: optionalName, isOfPage: flag, seconds })).optional(),
   /** The changes of settings that earlier snapshots have shown. */
   past: pastSchema.optional(),
   /** The seconds that the notification about a lost server waits. */
-  grace: seconds.optional(),
+  grace: optionalSeconds,
   /** The replicas of the databases behind the services. */
   replicas: z.array(replicaSchema).optional(),
   /** The rules that the site file has switched off for check_lvs_failover. */
-  accepted: names.optional(),
+  accepted: optionalNames,
   /** The words that name this cluster on a command line: `--site shop.yaml`. */
   naming: z.array(text).optional(),
   /** The run has left no time for predictions. */

@@ -28,6 +28,8 @@ import {
   longText,
   name,
   names,
+  optionalAmount,
+  optionalName,
   seconds,
 } from './fields.ts'
 
@@ -47,9 +49,9 @@ const bucketKeys = {
   requests: amount,
   failed: amount,
   failure: failure.optional(),
-  ms: amount.optional(),
-  denied: amount.optional(),
-  late: amount.optional(),
+  ms: optionalAmount,
+  denied: optionalAmount,
+  late: optionalAmount,
 } satisfies KeysOf<TimeBucket>
 
 const isPossible = ({ requests, failed }: Sample): boolean => failed <= requests
@@ -59,20 +61,20 @@ const visitors = z
   .object({
     count: amount,
     hurt: amount,
-    rejected: amount.optional(),
+    rejected: optionalAmount,
     equal: sample,
     main: sample,
     returned: sample,
     brokenPages: sample,
-    retried: amount.optional(),
+    retried: optionalAmount,
   } satisfies KeysOf<VisitorCounts>)
   .optional()
 
 const pastBucket = z
   .object({
     ...bucketKeys,
-    timed: amount.optional(),
-    lateMs: amount.optional(),
+    timed: optionalAmount,
+    lateMs: optionalAmount,
     visitors,
     waiting: visitors,
   } satisfies KeysOf<HistoryBucket>)
@@ -86,10 +88,10 @@ const traffic = z.object({
   stretches: arrayOf(bucket, maxBuckets),
   past: arrayOf(pastBucket, maxPastBuckets).optional(),
   usual: z
-    .object({ share: share.optional(), ms: amount.optional() } satisfies KeysOf<TrafficBaseline>)
+    .object({ share: share.optional(), ms: optionalAmount } satisfies KeysOf<TrafficBaseline>)
     .optional(),
   /** The number of errors that are not counted, because only one or two visitors had them. */
-  lone: amount.optional(),
+  lone: optionalAmount,
   rejected: z.object({ code, share, isWide: flag }).optional(),
   slowShare: share.optional(),
   oneIn: amount.min(1).optional(),
@@ -130,7 +132,7 @@ export type Served = TypeOf<typeof servedSchema>
 export const segmentsSchema = z.object({
   traffic,
   /** The pings to each neighbour that responds. Only a server of the configuration has its address. */
-  pings: arrayOf(z.object({ sent: amount, lost: amount, server: name.optional() }), 20).optional(),
+  pings: arrayOf(z.object({ sent: amount, lost: amount, server: optionalName }), 20).optional(),
   /** Its open connections, without those of the worst peer. `peers` counts those that have got a resent segment. */
   others: z.object({ peers: amount, sent: amount, resent: amount }).optional(),
 })
@@ -139,10 +141,10 @@ export type Segments = TypeOf<typeof segmentsSchema>
 /** The key `traffic` in one place of the site file. */
 export const trafficSettingSchema = z.object({
   /** A name of a website, or the key of a service as formatService() writes it. Absent for the whole cluster. */
-  of: name.optional(),
+  of: optionalName,
   isOff: flag,
   warning: share.optional(),
   critical: share.optional(),
-  slowMs: amount.optional(),
+  slowMs: optionalAmount,
 })
 export type TrafficSetting = TypeOf<typeof trafficSettingSchema>

@@ -5,7 +5,7 @@
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { amount, arrayOf, flag, name, names, port } from './fields.ts'
+import { amount, arrayOf, flag, name, names, optionalName, port } from './fields.ts'
 
 const family = z.literal([4, 6])
 
@@ -25,15 +25,15 @@ export const sentTunnel = z.object({
 export type SentTunnel = TypeOf<typeof sentTunnel>
 
 const limits = z.object({
-  local: name.optional(),
-  remote: name.optional(),
+  local: optionalName,
+  remote: optionalName,
   needsChecksum: flag,
   needsKey: flag,
 })
 
 const device = z.object({
   name,
-  kind: name.optional(),
+  kind: optionalName,
   flags: names,
   mtu: amount,
   carries: family.optional(),
@@ -46,6 +46,6 @@ const device = z.object({
 export const tunnelEnds = z.object({
   devices: arrayOf(device, 100),
   /** undefined if they are unknown. */
-  ports: arrayOf(z.object({ port, family, isGue: z.boolean(), local: name.optional() }), 100).optional(),
+  ports: arrayOf(z.object({ port, family, isGue: z.boolean(), local: optionalName }), 100).optional(),
 })
 export type TunnelEnds = TypeOf<typeof tunnelEnds>

@@ -5,30 +5,41 @@ import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { clusterLimits } from '#core/limits.ts'
 import { certificateEnd, chainSchema } from './certificate.ts'
-import { arrayOf, flag, name, names, port, text, time } from './fields.ts'
+import {
+  arrayOf,
+  flag,
+  name,
+  optionalName,
+  optionalNames,
+  optionalText,
+  optionalTime,
+  port,
+  text,
+  time,
+} from './fields.ts'
 
 export const answerSchema = z.object({
   time,
   status: z.int().min(0).max(999).optional(),
   /** Why the request failed after the server had accepted the connection. */
-  failure: text.optional(),
+  failure: optionalText,
   /** `isForeign`: it is meant for other names, as the default certificate of a proxy is. `problem`: why this host rejects it. */
   certificate: chainSchema
-    .extend({ start: certificateEnd, isForeign: flag, problem: text.optional() })
+    .extend({ start: certificateEnd, isForeign: flag, problem: optionalText })
     .optional(),
   /** When the website has last had a certificate for its name, and a trusted one. */
-  named: time.optional(),
-  trusted: time.optional(),
+  named: optionalTime,
+  trusted: optionalTime,
   /** True if each failure counts, because an earlier response has been good, or has counted. */
   isProven: flag,
   /** True if the website has once responded with a status below 400. */
   hasWorked: flag,
   /** When it has last responded with 4xx. */
-  rejected: time.optional(),
+  rejected: optionalTime,
   /** The `generation` of the request when the response came. */
-  generation: text.optional(),
+  generation: optionalText,
   /** The status is from this earlier request. Since then, only the TLS handshake was repeated. */
-  page: z.object({ time, generation: text.optional() }).optional(),
+  page: z.object({ time, generation: optionalText }).optional(),
 })
 export type WebsiteAnswer = TypeOf<typeof answerSchema>
 
@@ -42,16 +53,16 @@ const visit = z.object({
   port,
   name,
   /** The path without its query. Absent if the request only fetches the certificate. */
-  path: text.optional(),
-  pool: name.optional(),
+  path: optionalText,
+  pool: optionalName,
   /** Set if the request goes to the own address of this director, and not to the VIP. */
-  standby: name.optional(),
+  standby: optionalName,
   /** `listed`: the site file has this URL. `doubtful`: a healthy website may fail it. */
   kind: z.enum(['listed', 'discovered', 'doubtful']),
   /** True if the request is not sent, because its pool or its service is down, and has an alarm of its own. */
   isPaused: flag,
   /** Names the director that answers, and the load of its proxy. It changes with each failover and reload. */
-  generation: text.optional(),
+  generation: optionalText,
   answer: answerSchema.optional(),
 })
 /** A request to one website, with its last response. */
@@ -71,13 +82,13 @@ const skipped = z.object({ name, reason: z.enum(skipReasons) })
 export type SkippedWebsite = TypeOf<typeof skipped>
 
 /** A VIP or a standby that this run could not reach. */
-const unreached = z.object({ service: name, standby: name.optional(), reason: text })
+const unreached = z.object({ service: name, standby: optionalName, reason: text })
 export type Unreached = TypeOf<typeof unreached>
 
 export const websitesSchema = z.object({
   visits: arrayOf(visit, clusterLimits.visits),
   /** The websites that the test request of their service covers. */
-  ofServices: names.optional(),
+  ofServices: optionalNames,
   skipped: arrayOf(skipped, clusterLimits.visits),
   unreached: z.array(unreached),
   /** True if another service reports the certificates that are about to expire. */

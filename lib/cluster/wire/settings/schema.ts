@@ -6,7 +6,7 @@
 import { settingKinds } from '@lvs/checks/core'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { arrayOf, name, text, time } from '../fields.ts'
+import { arrayOf, name, optionalName, optionalText, optionalTime, time } from '../fields.ts'
 
 const packed = z.string().max(1_000_000)
 
@@ -17,19 +17,19 @@ const section = z.object({
   /** What the host uses, as packSettings() writes it. */
   used: packed.optional(),
   /** Why `used` is absent. */
-  gap: text.optional(),
+  gap: optionalText,
   /** What a reload would load, if that may differ. */
   pending: packed.optional(),
   /** When its program has last loaded it, on the clock of its host. */
-  loaded: time.optional(),
+  loaded: optionalTime,
   /** With `pending`: the command for a reload, unless it is that of keepalived. */
-  reload: name.optional(),
+  reload: optionalName,
   /** True if the proxy does not run, so `used` is what a start would load. */
   isStopped: z.boolean().optional(),
   /** Of keepalived.conf: the result of sumScripts(). Absent if a script is unreadable, and from agents before 0.13.0. */
   scripts: z.int().min(0).optional(),
   /** Only for a section that the monitoring host has saved: when a snapshot has last had it. */
-  seen: time.optional(),
+  seen: optionalTime,
 })
 /** The settings from one source. */
 export type SettingsSection = TypeOf<typeof section>
