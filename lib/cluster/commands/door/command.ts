@@ -28,6 +28,7 @@ import {
 import { containsFlag, type Result, renderLine, startDeadline } from '@lvs/plugin/runner'
 import { clean, quote, quoteWords } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
+import { runsAsRoot } from '#core/user.ts'
 import { type AgentAccount, findAccount } from '../permissions/account.ts'
 import { doorHelp, doorOptions } from './options.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from './state.ts'
@@ -96,7 +97,7 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
     if (close && revoke.length > 0) throw new RangeError('--revoke requires --open')
     const both: string | undefined = allow.find(each => revoke.includes(each))
     if (both !== undefined) throw new RangeError(`use either --allow or --revoke for ${quote(both)}`)
-    if (process.getuid?.() !== 0) throw new RangeError('only root can start or stop the privileged helper')
+    if (!runsAsRoot()) throw new RangeError('only root can start or stop the privileged helper')
     const account = await findAccount(user, probes, deadline)
     process.umask(0o022)
     if (account !== undefined && open) await openHelper(account, parsed.values, changes)

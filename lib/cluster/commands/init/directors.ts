@@ -9,6 +9,7 @@ import { withVerb } from '@lvs/plugin/text'
 import type { Context } from '#agent/run-check.ts'
 import type { FoundCluster } from '#collect/survey.ts'
 import { nameTransport } from '#collect/transport.ts'
+import { runsAsRoot } from '#core/user.ts'
 import { type ConfiguredDirector, nameDirectors, objectName } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
 import { findOwnPort, findSshPort } from '#site/file/ssh-login.ts'
@@ -69,7 +70,7 @@ function adviseSetup(silence: string, probes: Probes): Hint | undefined {
   if (probes.runAsAdmin !== undefined) return undefined
   if (probes.environment('SUDO_USER').ok && /login is refused|host key is unknown/.test(silence))
     return [fix('With sudo, ssh lacks your keys. Use lvs-checks setup, without sudo')]
-  return process.getuid?.() !== 0 && silence.endsWith('permission denied')
+  return !runsAsRoot() && silence.endsWith('permission denied')
     ? [fix('Use lvs-checks setup, which can use sudo with a password')]
     : undefined
 }

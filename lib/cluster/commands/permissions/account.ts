@@ -4,6 +4,7 @@ import { userInfo } from 'node:os'
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { joinWords, quote } from '@lvs/plugin/text'
+import { runsAsRoot } from '#core/user.ts'
 
 /** The user that runs the checks. */
 export interface AgentAccount {
@@ -43,7 +44,7 @@ export async function chooseAccount(
   deadline: Deadline,
 ): Promise<AgentAccount | string> {
   const own = userInfo().username
-  const isRoot = process.getuid?.() === 0
+  const isRoot = runsAsRoot()
   if (!isRoot && given !== undefined && given !== own)
     return `only root can test what ${quote(given)} may read`
   const names = isRoot ? [given ?? [ofNrpe ?? [], usualUsers]].flat(2) : [own]

@@ -12,6 +12,7 @@ import {
 import { clean, count, joinWords } from '@lvs/plugin/text'
 import { findCalls, readNrpe } from '#agent/nrpe-calls.ts'
 import { parseCommand } from '#core/command.ts'
+import { runsAsRoot } from '#core/user.ts'
 import { setupUser } from '#site/file/ssh-login.ts'
 import { firewallReaders } from '#site/plan/firewall.ts'
 import { type AgentCall, type AllowedChecks, readAgentCall } from '../ssh/allowed.ts'
@@ -123,7 +124,7 @@ async function describeHost(account: AgentAccount, probes: Probes): Promise<Gran
   const selinux = await readTextFile('/sys/fs/selinux/enforce', 100, probes)
   return {
     account,
-    isRoot: process.getuid?.() === 0,
+    isRoot: runsAsRoot(),
     family: (await probes.thisHost()).family,
     missingTools: (['setcap', 'setfacl'] as const).filter(name => findProgram(name) === undefined),
     enforcesSelinux: selinux.ok && selinux.value.trim() === '1',

@@ -6,6 +6,7 @@ import { text } from 'node:stream/consumers'
 import { fix, type Hint, orElse } from '@lvs/checks/core'
 import { quoteWords } from '@lvs/plugin/text'
 import type { TypedHost } from '#core/typed-host.ts'
+import { runsAsRoot } from '#core/user.ts'
 import { UserError } from '#site/options/user-error.ts'
 import { collectStdout, listLastLines, type Machine } from './root-shell.ts'
 
@@ -59,7 +60,7 @@ function explainLogin(login: AdminLogin, message: string): UserError {
   const byHand: string = quoteWords(['ssh', ...listDestination(login)])
   const tryIt = fix('Make sure that this login works, and that you know its host key', byHand)
   const hint: Hint =
-    process.getuid?.() === 0 && process.env.SUDO_USER !== undefined
+    runsAsRoot() && process.env.SUDO_USER !== undefined
       ? [fix('Run this without sudo, so that ssh has your keys'), orElse(tryIt)]
       : [tryIt]
   return new UserError(`cannot log in to ${login.host}`, hint, listLastLines(message, 3))

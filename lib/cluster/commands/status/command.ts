@@ -12,6 +12,7 @@ import {
 } from '@lvs/plugin/runner'
 import { codeOf, quote } from '@lvs/plugin/text'
 import { parseCommand, reportUnknown } from '#core/command.ts'
+import { runsAsRoot } from '#core/user.ts'
 import { ignoreExpiring } from '#model/certificates.ts'
 import {
   type ClusterOptions,
@@ -210,7 +211,7 @@ function replaceFile(path: string, text: string, access?: 'private'): string | u
 function giveToCaller(descriptor: number): void {
   const caller: number = Number(process.env.SUDO_UID)
   try {
-    if (process.getuid?.() === 0 && caller > 0) fchownSync(descriptor, caller, -1)
+    if (runsAsRoot() && caller > 0) fchownSync(descriptor, caller, -1)
   } catch {
     // Some file systems have no owners. root keeps the file then.
   }

@@ -32,6 +32,7 @@ import {
 } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import { findNamed } from '#core/lists.ts'
+import { runsAsRoot } from '#core/user.ts'
 import { readInherited } from './inherited-environment.ts'
 import { planLaunch, type ScriptLaunch, searchPath } from './launch.ts'
 import { tryScriptHelp, tryScriptOptions } from './options.ts'
@@ -53,7 +54,7 @@ export async function runTryScript(
     return { exitCode: exitCodes.UNKNOWN, stdout: tryScriptHelp() }
   const parsed = parseCommand(tryScriptOptions, words, 'script')
   if (!parsed.ok) return renderRefusal({ text: parsed.problem })
-  if (parsed.values.script !== undefined && process.getuid?.() !== 0)
+  if (parsed.values.script !== undefined && !runsAsRoot())
     return renderRefusal({ text: 'only root can run a script as keepalived does', hint: [fix('Use sudo')] })
   using deadline = startDeadline(seconds, signal)
   const result = await tryScript(parsed.values, signal, probes, deadline)

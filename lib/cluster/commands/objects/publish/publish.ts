@@ -19,6 +19,7 @@ import { dirname, relative } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import type { Deadline } from '@lvs/plugin'
 import { codeOf, quoteWord, quoteWords } from '@lvs/plugin/text'
+import { runsAsRoot } from '#core/user.ts'
 import { quotePath, refuseAfter, UserError } from '#site/options/user-error.ts'
 import {
   compareOutputDirectory,
@@ -159,7 +160,7 @@ function refuse(error: unknown, { folder }: Publication): PublishReport {
   return refusedReport([refuseAfter('write to', folder, error)])
 }
 
-const isRoot = process.getuid?.() === 0
+const isRoot = runsAsRoot()
 
 /**
  * Writes the new files beside their places, with their final mode and owner. The monitoring system then verifies these

@@ -1,6 +1,7 @@
 import { chmodSync, chownSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
+import { runsAsRoot } from '#core/user.ts'
 import { keyOf } from './lock.ts'
 
 /**
@@ -32,7 +33,7 @@ export function nameFinalPaths(text: string): string {
  */
 export function makeScratch(directory: string, group?: number): string {
   const path = mkdtempSync(join(tmpdir(), `${keyOf(directory)}-`))
-  if (group !== undefined && process.getuid?.() === 0) {
+  if (group !== undefined && runsAsRoot()) {
     chownSync(path, 0, group)
     chmodSync(path, 0o710)
   }

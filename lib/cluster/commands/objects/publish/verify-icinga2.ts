@@ -14,6 +14,7 @@ import { inspect } from '@lvs/checks/core'
 import { readFile } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
+import { runsAsRoot } from '#core/user.ts'
 import { refuseAfter, UserError } from '#site/options/user-error.ts'
 import { listDirectory } from './compare-directory.ts'
 import type { Verification } from './publication.ts'
@@ -31,7 +32,7 @@ import {
 } from './verification.ts'
 
 export const usualIcingaMain = '/etc/icinga2/icinga2.conf'
-const isRoot = process.getuid?.() === 0
+const isRoot = runsAsRoot()
 const dumpLimit = 256 * 1024 * 1024
 
 /**

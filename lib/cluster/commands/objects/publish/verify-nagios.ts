@@ -2,6 +2,7 @@ import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fix, type Hint, listSystems, orElse, systems } from '@lvs/checks/core'
 import { findFamily, readFile } from '@lvs/checks/probe'
+import { runsAsRoot } from '#core/user.ts'
 import { UserError } from '#site/options/user-error.ts'
 import { findRealPath } from '../../real-path.ts'
 import { readText } from './compare-directory.ts'
@@ -173,9 +174,7 @@ function adviseInclude(main: string, directory: string): Hint | undefined {
 /** True if this user cannot read or write what Nagios needs, and nothing else is wrong. */
 function lacksPermission(output: string): boolean {
   const errors = output.split('\n').filter(line => /^\s*Error:/.test(line))
-  return (
-    process.getuid?.() !== 0 && errors.length > 0 && errors.every(line => line.includes('Permission denied'))
-  )
+  return !runsAsRoot() && errors.length > 0 && errors.every(line => line.includes('Permission denied'))
 }
 
 function warningsIn(output: string): string[] {

@@ -7,6 +7,7 @@ import { type Action, fix, groupAlike, orderBy, sumOf, unique } from '@lvs/check
 import { openStored, type Probes, type StateDirectory } from '@lvs/checks/probe'
 import { advise, formatSize, joinWords, quote } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
+import { runsAsRoot } from '#core/user.ts'
 import { nameHistory } from '#history.ts'
 import { clusterFiles, listKeys } from '#probe/stored-files.ts'
 import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
@@ -71,7 +72,7 @@ export async function findRecorded(
   )
   if (byKey.size === 0)
     throw new UserError('no history was found on this host', [
-      fix(`Run this on the monitoring host${process.getuid?.() === 0 ? '' : ', as root'}`),
+      fix(`Run this on the monitoring host${runsAsRoot() ? '' : ', as root'}`),
       getHistory,
     ])
   const all: { key: string; name: string; histories: SnapshotHistory[] }[] = []
