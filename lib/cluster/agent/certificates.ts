@@ -10,7 +10,7 @@ import type { Report } from '#wire/answer.ts'
 import type { CertificateChain } from '#wire/certificate.ts'
 import { summarize } from './summarize.ts'
 
-const untilExpired: Range = { start: 0, end: Number.POSITIVE_INFINITY, inside: false }
+const untilExpired: Range = { start: 0, end: Infinity, inside: false }
 
 /** Extracts the certificates and their expiry from the facts of check_vip_service, whose result only names the worst problem. */
 export function summarizeCertificates(
@@ -24,7 +24,7 @@ export function summarizeCertificates(
   const { certificate: days, state } = call.values as unknown as Partial<ServiceOptions>
   if (days === undefined) return first ? { certificateEnd: first.end } : {}
   const isExpiring: boolean = all.some(
-    attempt => (findTls(attempt)?.daysLeft ?? Number.POSITIVE_INFINITY) < days.warning.start,
+    attempt => (findTls(attempt)?.daysLeft ?? Infinity) < days.warning.start,
   )
   const lenient = { ...call.values, certificate: { warning: untilExpired, critical: untilExpired } }
   const rest = isExpiring ? summarize(applyStates(call, call.mode.judge(facts, lenient))) : undefined

@@ -75,7 +75,7 @@ export async function watchSegments(
  */
 async function readSegments({ probes }: Context): Promise<CounterReading | undefined> {
   const all = await readKernelCounters(['snmp', 'netstat'], probes)
-  const get = (name: string): number => all.get(name) ?? Number.NaN
+  const get = (name: string): number => all.get(name) ?? NaN
   const resent: number = get('RetransSegs') - get('TCPSynRetrans')
   const needless: number = all.get('TCPDSACKRecvSegs') ?? get('TCPDSACKRecv')
   const [requests, timeout] = [get('TCPOrigDataSent') + resent, resent - needless]

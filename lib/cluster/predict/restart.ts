@@ -73,7 +73,7 @@ function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPred
   const findLater = (course: VipFailoverResult) => later.get(listKeys(course)[0] ?? '')
   const secondsAway = (course: VipFailoverResult): number => {
     const { after = [], doubt, settled } = findLater(course) ?? {}
-    return after.join() === host && !doubt ? restartSeconds + (settled?.most ?? 0) : Number.POSITIVE_INFINITY
+    return after.join() === host && !doubt ? restartSeconds + (settled?.most ?? 0) : Infinity
   }
   const moved = down.vips.filter(hasMoved)
   const limit = (concern: Concern): Concern => {

@@ -83,7 +83,7 @@ export function sumRates(all: readonly (Rates | undefined)[]): Rates | undefined
     failed,
     ms,
   } = sumBuckets(known.map(each => ({ ...each, age: 0, requests: each.count, failed: each.failed ?? 0 })))
-  const rate: number = sumOf(known, each => each.perSecond ?? Number.NaN)
+  const rate: number = sumOf(known, each => each.perSecond ?? NaN)
   const perSecond: number | undefined = Number.isNaN(rate) ? undefined : round(rate)
   if (request === undefined) return { unit: 'connection', count, seconds, perSecond }
   const isWhole: boolean = request.every(each => each.count === 0 || each.failedShare !== undefined)

@@ -54,7 +54,7 @@ export function listJudged(pool: Pool): Server[] {
 }
 
 export function judgePool(pool: Pool, question: TrafficQuestion): TrafficVerdict | undefined {
-  const { kind, limits, since = Number.POSITIVE_INFINITY } = question
+  const { kind, limits, since = Infinity } = question
   const chosen: Server[] = listJudged(pool)
   // Failures from before a server left or returned have had an alarm of their own.
   const ofPool: TrafficQuestion = { ...question, since: Math.min(...pool.servers.map(sinceChange), since) }
@@ -114,14 +114,14 @@ function showPeak(
   return { ...verdict, harm: { ...verdict.harm, ...findPeak(whole, limits.critical, since) } }
 }
 
-function sinceChange({ seconds = Number.POSITIVE_INFINITY }: Server): number {
+function sinceChange({ seconds = Infinity }: Server): number {
   return seconds
 }
 
 function listMembers(
   servers: readonly Server[],
   source: TrafficSource,
-  repaired: number = Number.POSITIVE_INFINITY,
+  repaired: number = Infinity,
 ): ComparedServer[] {
   return servers.flatMap((server): ComparedServer | [] => {
     const own: Traffic | undefined = server.traffic?.find(traffic => traffic.source === source)
@@ -131,10 +131,7 @@ function listMembers(
     return {
       server,
       traffic,
-      since: Math.min(
-        sinceChange(server),
-        own.past && showsStatus(own) ? repaired : Number.POSITIVE_INFINITY,
-      ),
+      since: Math.min(sinceChange(server), own.past && showsStatus(own) ? repaired : Infinity),
     }
   })
 }

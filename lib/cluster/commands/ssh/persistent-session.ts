@@ -25,11 +25,7 @@ export async function forwardCalls(
 ): Promise<Result | FailedHelperCall | undefined> {
   let answer = await forwardToHelper(argv, signal)
   while (answer && 'exitCode' in answer && process.env.SSH_ORIGINAL_COMMAND?.startsWith(`env ${stayWord} `)) {
-    printResult(
-      programService,
-      { ...answer, stdout: `${answer.stdout}\0${answer.exitCode}` },
-      Number.POSITIVE_INFINITY,
-    )
+    printResult(programService, { ...answer, stdout: `${answer.stdout}\0${answer.exitCode}` }, Infinity)
     // The setup waits for each ssh-command before it ends a connection.
     process.title = 'lvs-checks: for serve'
     process.env.SSH_ORIGINAL_COMMAND = readCommand() ?? process.exit(0)

@@ -81,7 +81,7 @@ export function judgeWebsites(facts: Facts): Problem[] {
 }
 
 function endOf({ answer }: WebsiteRequest): number {
-  return answer?.certificate?.end ?? Number.POSITIVE_INFINITY
+  return answer?.certificate?.end ?? Infinity
 }
 
 function hasExpired(visit: WebsiteRequest): boolean {

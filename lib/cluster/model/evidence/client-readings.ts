@@ -119,7 +119,7 @@ function readCounters(
   )
   const [after, before] = [totals, last?.totals].map(all => all?.find(({ host }) => host === active)?.total)
   if (after === undefined) return undefined
-  const rise: number = after - (before ?? Number.POSITIVE_INFINITY)
+  const rise: number = after - (before ?? Infinity)
   const series = last && rise >= 0 ? [toSeries(rise, (now - last.time) / 1000)] : []
   return { unit: 'connection', series, own, totals }
 }

@@ -354,8 +354,7 @@ function rateAnswer(
   const { certificate, failure, status } = answer
   const isPage: boolean = layer === 'answer'
   const { time, generation } = (isPage && answer.page) || answer
-  const end: number =
-    isPage || !certificate || certificate.isForeign ? Number.POSITIVE_INFINITY : certificate.end
+  const end: number = isPage || !certificate || certificate.isForeign ? Infinity : certificate.end
   const detail: string | undefined = isPage ? (failure ?? `status ${status}`) : undefined
   const rating =
     isPage || !certificate ? ratePage(visit) : findCertificateLoss(visit) || end < time ? 'bad' : 'good'

@@ -75,7 +75,7 @@ export function measureRate(all: readonly TimeSeries[], own: number, skipped: nu
 export function findDrop(
   all: readonly TimeSeries[],
   findUsual: (seconds: number) => number,
-  maxSeconds: number = Number.POSITIVE_INFINITY,
+  maxSeconds: number = Infinity,
 ): TrafficDrop | undefined {
   const reach: number = Math.min(maxSeconds, measureReach(all))
   const buckets: TimeBucket[] = all.flatMap(({ stretches }) => stretches)

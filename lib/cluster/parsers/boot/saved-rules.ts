@@ -181,7 +181,7 @@ function readCondition(field: string, text: string): Condition {
   if (/[@$]/.test(text) || field === 'type') return unknown
   if (on !== undefined) return { on, values: on === 'protocol' ? values.map(nameProtocol) : values }
   const ranges = values.map((each): ValueRange => {
-    const [from = Number.NaN, to = from] = each.split('-').map(port => services[port] ?? Number(port))
+    const [from = NaN, to = from] = each.split('-').map(port => services[port] ?? Number(port))
     return [from, to]
   })
   if (!ranges.flat().every(Number.isInteger)) return unknown

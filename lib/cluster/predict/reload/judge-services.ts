@@ -197,7 +197,7 @@ function* judgeAdmission(service: ServicePlan, { isActive }: ReloadContext): Sha
   const isWaiting = (server: ServerPlan) => server.isNew && hasAlpha(server)
   if (before === undefined || members.length === 0 || !members.every(isWaiting)) return
   if (!isActive(service) || predictOutcome(before).outcome !== 'served') return
-  const { most: max = Number.POSITIVE_INFINITY } = timeToAdmit(members, 'warmup') ?? {}
+  const { most: max = Infinity } = timeToAdmit(members, 'warmup') ?? {}
   const seconds = Number.isFinite(max) ? formatSeconds(max) : undefined
   const describe = ({ services }: Group) => ({
     text: `clients of ${services} get ${after?.block.sorryServer ? 'the sorry server' : 'no answer'} ${seconds ? `for up to ${seconds}` : 'until a health check has passed'}`,

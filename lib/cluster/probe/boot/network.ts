@@ -99,7 +99,7 @@ export async function startNetworkd(
 export async function isNetplanApplied(files: BootFiles): Promise<boolean> {
   const listTimes = async (...paths: string[]): Promise<number[]> =>
     (await Promise.all(paths.map(path => files.describe(path)))).map(outcome =>
-      outcome.ok ? outcome.value.modified : Number.NaN,
+      outcome.ok ? outcome.value.modified : NaN,
     )
   const generated = await listTimes(...(await files.expand('/run/systemd/network/*-netplan-*')))
   const written = await listTimes(

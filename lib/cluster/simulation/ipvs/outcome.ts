@@ -54,7 +54,7 @@ export function isOverloaded(pool: SimulatedPool, load: SimulatedPool): boolean 
   if (isLimitedByWeight && (countOpen(load.members) ?? 0) >= weights + serving.length) return true
   // For uthreshold, the kernel also counts the connections that have ended.
   const entries = countEntries(load)
-  const limitOf = ({ real }: SimulatedServer) => real?.upper || Number.POSITIVE_INFINITY
+  const limitOf = ({ real }: SimulatedServer) => real?.upper || Infinity
   if (!lacksFallback(pool)) return entries >= sumOf(serving, limitOf)
   const shareOf = ({ weight = 0 }: SimulatedServer) =>
     hashes === 'client' ? weight / weights : pool.vip === undefined ? 1 / serving.length : 1

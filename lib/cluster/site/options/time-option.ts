@@ -193,5 +193,5 @@ function readZone(zone: string): number {
   const all: readonly number[] = zones[zone] ?? []
   const local: number[] = [0, 6].map(month => -new Date(2026, month).getTimezoneOffset() / 60)
   const [only, other] = all.length > 1 ? all.filter(each => local.includes(each)) : all
-  return other === undefined ? Number(only) * hourMs : Number.NaN
+  return other === undefined ? Number(only) * hourMs : NaN
 }

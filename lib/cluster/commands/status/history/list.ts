@@ -97,7 +97,7 @@ function renderList(
       ...takeEdits(each.start),
       isIncident(each) ? renderIncident(each, cluster, style) : renderBlank(each),
     ]),
-    ...takeEdits(Number.POSITIVE_INFINITY),
+    ...takeEdits(Infinity),
   ].join('\n\n')
 }
 

@@ -102,7 +102,7 @@ export function renderVips({ vips }: Prediction, style: WhatIfStyle): string[] {
   const alike = groupAlike(vips, vip => describe(vip).join())
   const { shown, rest } = cutList(alike, max.rows, 'line', style)
   const rows = shown.map(same => {
-    const names = listSome(same.flatMap(listNames), style.isVerbose ? Number.POSITIVE_INFINITY : max.names)
+    const names = listSome(same.flatMap(listNames), style.isVerbose ? Infinity : max.names)
     return [names, ...describe(same[0])].map(clean)
   })
   return [...alignColumns(['VIP', 'now', 'afterwards', 'no answer'], rows), ...rest]
@@ -118,7 +118,7 @@ export function renderServices(
   const hosts = new Map(
     realServers.flatMap(({ name, addresses }) => addresses.map(address => [address, name] as const)),
   )
-  const limit = style.isVerbose ? Number.POSITIVE_INFINITY : max.names
+  const limit = style.isVerbose ? Infinity : max.names
   const describe = ({ outcome, before, after }: PredictedServiceImpact) => {
     const names = listSome(unique(after.map(each => hosts.get(each) ?? each)), limit)
     if (outcome === 'unknown') return 'unknown'

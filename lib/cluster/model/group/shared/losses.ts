@@ -95,7 +95,7 @@ export function findOnset(
   servers: readonly Server[] = [],
 ): OnsetWindow {
   const id: string = identifyProblem(cause)
-  const { before = Number.NEGATIVE_INFINITY, first = ended } =
+  const { before = -Infinity, first = ended } =
     sightings.find(({ subject, after }) => subject === id && after === undefined) ?? {}
   const ageMs: number = servers.reduce(
     (age, { seconds = Infinity }) => Math.min(age, seconds * 1000),
