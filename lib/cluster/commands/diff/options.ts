@@ -3,6 +3,7 @@ import {
   duration,
   file,
   flag,
+  inSection,
   many,
   type OptionValues,
   type OptionValueType,
@@ -35,13 +36,13 @@ export const diffOptions = {
     ...directorsOptions.config,
     help: 'A director or a real server of a site file, or of a saved snapshot. Otherwise a director, as for status. --config itself can be omitted.',
   },
-  since: single(start, {
-    help: "Compare each host with itself at this time: 3h, 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
-    section: 'Cluster',
-  }),
-  from: many(file, {
-    help: 'Contact no host, but use this saved snapshot. With two files, compare each host of the first with itself in the second.',
-    section: 'Cluster',
+  ...inSection('Cluster', {
+    since: single(start, {
+      help: "Compare each host with itself at this time: 3h, 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
+    }),
+    from: many(file, {
+      help: 'Contact no host, but use this saved snapshot. With two files, compare each host of the first with itself in the second.',
+    }),
   }),
   all: flag({
     help: 'Also show derived values, and what each host has for itself, such as its addresses. With --since, also changes that were undone.',

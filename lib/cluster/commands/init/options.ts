@@ -1,15 +1,15 @@
-import { file, flag, many, type OptionValues, single, text } from '@lvs/plugin'
+import { file, flag, inSection, many, type OptionValues, single, text } from '@lvs/plugin'
 import { commonOptions } from '@lvs/plugin/runner'
 import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
 
 export const initOptions = {
-  director: many(text('HOST', 'lvs1'), {
-    help: 'A director as [USER@]HOST[:PORT]. The port is that of NRPE, or of ssh with --ssh. --director itself can be omitted.',
-    section: 'Cluster',
-  }),
-  cluster: single(text('NAME', 'shop'), {
-    help: 'Name of the cluster. Default: that of the file in -o, or lvs.',
-    section: 'Cluster',
+  ...inSection('Cluster', {
+    director: many(text('HOST', 'lvs1'), {
+      help: 'A director as [USER@]HOST[:PORT]. The port is that of NRPE, or of ssh with --ssh. --director itself can be omitted.',
+    }),
+    cluster: single(text('NAME', 'shop'), {
+      help: 'Name of the cluster. Default: that of the file in -o, or lvs.',
+    }),
   }),
   'no-keepalived': {
     ...directorsOptions['no-keepalived'],
@@ -22,12 +22,13 @@ export const initOptions = {
   }),
   'ssh-option': directorsOptions['ssh-option'],
   'check-nrpe': directorsOptions['check-nrpe'],
-  out: single(file, {
-    short: 'o',
-    help: 'Write this file. Default: /etc/lvs-checks/NAME.yaml.',
-    section: 'Output',
+  ...inSection('Output', {
+    out: single(file, {
+      short: 'o',
+      help: 'Write this file. Default: /etc/lvs-checks/NAME.yaml.',
+    }),
+    replace: flag({ help: 'Replace the file if it exists.' }),
   }),
-  replace: flag({ help: 'Replace the file if it exists.', section: 'Output' }),
   timeout: commandTimeout,
   'use-ipv4': commonOptions['use-ipv4'],
   'use-ipv6': commonOptions['use-ipv6'],

@@ -1,5 +1,14 @@
 import { families, parseAddress } from '@lvs/checks/core'
-import { choice, file, flag, many, type OptionValues, type OptionValueType, single } from '@lvs/plugin'
+import {
+  choice,
+  file,
+  flag,
+  inSection,
+  many,
+  type OptionValues,
+  type OptionValueType,
+  single,
+} from '@lvs/plugin'
 import { doubtText, name as hostName, network } from '#site/file/site-values.ts'
 import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
 import { type Format, usualTextfileDirectory } from './files.ts'
@@ -38,14 +47,14 @@ export const objectsOptions = {
   ssh: { ...directorsOptions.ssh, since: '0.6.0' },
   'ssh-option': { ...directorsOptions['ssh-option'], since: '0.6.0' },
   'check-nrpe': { ...directorsOptions['check-nrpe'], since: '0.6.0' },
-  offline: flag({
-    help: 'Ask no director. Use the copies of the site file, or else the last known descriptions.',
-    section: 'Cluster',
-    since: '0.6.0',
-  }),
-  anyway: flag({
-    help: 'Continue if check_keepalived_config is CRITICAL for a copy. Whatever keepalived ignores is then not monitored.',
-    section: 'Cluster',
+  ...inSection('Cluster', {
+    offline: flag({
+      help: 'Ask no director. Use the copies of the site file, or else the last known descriptions.',
+      since: '0.6.0',
+    }),
+    anyway: flag({
+      help: 'Continue if check_keepalived_config is CRITICAL for a copy. Whatever keepalived ignores is then not monitored.',
+    }),
   }),
   classic: flag({
     help: 'Write only the six checks, as services that notify by themselves, and the NRPE file of each host. You may edit the files.',
@@ -57,43 +66,40 @@ export const objectsOptions = {
     section: 'Cluster',
     since: '0.14.0',
   }),
-  monitoring: many(allowedHost, {
-    help: 'Address of the monitoring host, which NRPE must allow. Default: monitoring in the site file.',
-    section: 'Agents',
-    since: '0.14.0',
+  ...inSection('Agents', {
+    monitoring: many(allowedHost, {
+      help: 'Address of the monitoring host, which NRPE must allow. Default: monitoring in the site file.',
+      since: '0.14.0',
+    }),
+    system: single(choice(...families), {
+      help: 'Distribution family of the directors and real servers. Default: system in the site file. With --classic: that of this host.',
+      since: '0.14.0',
+    }),
   }),
-  system: single(choice(...families), {
-    help: 'Distribution family of the directors and real servers. Default: system in the site file. With --classic: that of this host.',
-    section: 'Agents',
-    since: '0.14.0',
-  }),
-  out: single(
-    { ...file, placeholder: 'DIR' },
-    {
-      short: 'o',
-      help: 'Write the files to this directory. Default: print them.',
-      section: 'Output',
-    },
-  ),
-  check: flag({
-    help: 'Write nothing, but return WARNING if the files in the directory are out of date.',
-    section: 'Output',
-  }),
-  remove: flag({
-    help: 'Remove the generated files of the cluster from the directory. Ask no director.',
-    section: 'Output',
-    since: '0.12.0',
-  }),
-  main: single(file, {
-    help: 'Main configuration file of Nagios or Icinga 2, which verifies the new files together with all others. Default: that of the distribution.',
-    section: 'Output',
-  }),
-  verify: flag({ help: 'Write nothing if the new files cannot be verified.', section: 'Output' }),
-  replace: flag({ help: 'Replace generated files that were changed by hand.', section: 'Output' }),
-  'textfile-folder': single(plainDirectory, {
-    help: `For prometheus: the directory that the textfile collector of node_exporter reads. Default: ${usualTextfileDirectory}.`,
-    section: 'Output',
-    since: '0.10.0',
+  ...inSection('Output', {
+    out: single(
+      { ...file, placeholder: 'DIR' },
+      {
+        short: 'o',
+        help: 'Write the files to this directory. Default: print them.',
+      },
+    ),
+    check: flag({
+      help: 'Write nothing, but return WARNING if the files in the directory are out of date.',
+    }),
+    remove: flag({
+      help: 'Remove the generated files of the cluster from the directory. Ask no director.',
+      since: '0.12.0',
+    }),
+    main: single(file, {
+      help: 'Main configuration file of Nagios or Icinga 2, which verifies the new files together with all others. Default: that of the distribution.',
+    }),
+    verify: flag({ help: 'Write nothing if the new files cannot be verified.' }),
+    replace: flag({ help: 'Replace generated files that were changed by hand.' }),
+    'textfile-folder': single(plainDirectory, {
+      help: `For prometheus: the directory that the textfile collector of node_exporter reads. Default: ${usualTextfileDirectory}.`,
+      since: '0.10.0',
+    }),
   }),
   timeout: commandTimeout,
   help: helpOption,

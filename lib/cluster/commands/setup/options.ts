@@ -1,5 +1,15 @@
 import { version } from '@lvs/checks/runtime'
-import { choice, file, flag, many, type OptionValues, type OptionValueType, single, text } from '@lvs/plugin'
+import {
+  choice,
+  file,
+  flag,
+  inSection,
+  many,
+  type OptionValues,
+  type OptionValueType,
+  single,
+  text,
+} from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 import { clusterName, mailAddress } from '#site/file/site.ts'
 import { helpOption } from '#site/options/directors-options.ts'
@@ -22,47 +32,45 @@ const address: OptionValueType<string> = matching(mailAddress, {
 })
 
 export const setupOptions = {
-  director: many(text('HOST', 'lvs1'), {
-    help: 'A director as [USER@]HOST[:PORT], or by its name in your ~/.ssh/config. --director itself can be omitted.',
-    section: 'Cluster',
+  ...inSection('Cluster', {
+    director: many(text('HOST', 'lvs1'), {
+      help: 'A director as [USER@]HOST[:PORT], or by its name in your ~/.ssh/config. --director itself can be omitted.',
+    }),
+    cluster: single(name, {
+      help: 'Name of the cluster. Default: that of the site file with these directors, or lvs.',
+    }),
+    'real-servers': flag({
+      help: 'Also log in to the real servers of IPVS, and set up their agents. The plan lists each one.',
+    }),
+    package: many(file, {
+      help: 'Install this .deb or .rpm where the package is missing or older. Name one for each system and processor.',
+    }),
+    'no-door': flag({
+      help: sshSetupOptions['no-door'].help,
+    }),
   }),
-  cluster: single(name, {
-    help: 'Name of the cluster. Default: that of the site file with these directors, or lvs.',
-    section: 'Cluster',
+  ...inSection('Monitoring system', {
+    mail: many(address, {
+      help: 'For a new site file: send the alarms to this address. Default: the group admins or icingaadmins.',
+    }),
+    monitoring: single(choice(...monitoringSystems), {
+      help: 'The monitoring system, if this host has both.',
+    }),
+    out: single(
+      { ...file, placeholder: 'DIR' },
+      {
+        short: 'o',
+        help: 'Write the objects to this directory. Default: its conf.d.',
+      },
+    ),
+    'no-serve': flag({ help: 'Do not switch lvs-checks serve on.' }),
   }),
-  'real-servers': flag({
-    help: 'Also log in to the real servers of IPVS, and set up their agents. The plan lists each one.',
-    section: 'Cluster',
+  ...inSection('Common', {
+    'dry-run': flag({ help: 'Show the plan, and change nothing.' }),
+    yes: flag({ short: 'y', help: 'Do not ask before the changes.' }),
+    'replace-key': { ...sshSetupOptions['replace-key'] },
+    undo: flag({ help: 'Remove what the setup has made. Keep what another cluster needs.' }),
   }),
-  package: many(file, {
-    help: 'Install this .deb or .rpm where the package is missing or older. Name one for each system and processor.',
-    section: 'Cluster',
-  }),
-  'no-door': flag({
-    help: sshSetupOptions['no-door'].help,
-    section: 'Cluster',
-  }),
-  mail: many(address, {
-    help: 'For a new site file: send the alarms to this address. Default: the group admins or icingaadmins.',
-    section: 'Monitoring system',
-  }),
-  monitoring: single(choice(...monitoringSystems), {
-    help: 'The monitoring system, if this host has both.',
-    section: 'Monitoring system',
-  }),
-  out: single(
-    { ...file, placeholder: 'DIR' },
-    {
-      short: 'o',
-      help: 'Write the objects to this directory. Default: its conf.d.',
-      section: 'Monitoring system',
-    },
-  ),
-  'no-serve': flag({ help: 'Do not switch lvs-checks serve on.', section: 'Monitoring system' }),
-  'dry-run': flag({ help: 'Show the plan, and change nothing.', section: 'Common' }),
-  yes: flag({ short: 'y', help: 'Do not ask before the changes.', section: 'Common' }),
-  'replace-key': { ...sshSetupOptions['replace-key'], section: 'Common' },
-  undo: flag({ help: 'Remove what the setup has made. Keep what another cluster needs.', section: 'Common' }),
   help: helpOption,
 } as const
 

@@ -2,6 +2,7 @@ import { configOptions } from '@lvs/checks/options'
 import {
   choice,
   flag,
+  inSection,
   many,
   type OptionValues,
   type OptionValueType,
@@ -68,15 +69,15 @@ export const whatIfOptions = {
     ...statusOptions.at,
     help: 'Contact no host, but predict for this time from the history, such as 03:12.',
   },
-  'files-only': flag({
-    help: 'Contact no host, but assume that all are healthy. Each director needs a file.',
-    section: 'Cluster',
+  ...inSection('Cluster', {
+    'files-only': flag({
+      help: 'Contact no host, but assume that all are healthy. Each director needs a file.',
+    }),
+    'keepalived-version': {
+      ...configOptions['keepalived-version'],
+      help: 'With --files-only: the version of keepalived on the directors.',
+    },
   }),
-  'keepalived-version': {
-    ...configOptions['keepalived-version'],
-    help: 'With --files-only: the version of keepalived on the directors.',
-    section: 'Cluster',
-  },
   'max-hosts': clusterOptions['max-hosts'],
   output: withDefault(choice('text', 'json'), 'text', {
     help: 'Text for people, or JSON with everything.',

@@ -2,6 +2,7 @@ import { configId, noKeepalivedOption } from '@lvs/checks/options'
 import {
   file,
   flag,
+  inSection,
   many,
   type OptionValues,
   type OptionValueType,
@@ -23,46 +24,46 @@ const sshSetting: OptionValueType<string> = {
 
 /** The options that name the directors of a cluster, and the transport to their agents. */
 export const directorsOptions = {
-  config: many(
-    { ...file, placeholder: 'HOST|FILE' },
-    {
-      help: 'A director as [USER@]HOST[:PORT], or a copy of its keepalived.conf as FILE or NAME=FILE. The port is that of NRPE, or of ssh with --ssh. --config itself can be omitted.',
-      section: 'Cluster',
+  ...inSection('Cluster', {
+    config: many(
+      { ...file, placeholder: 'HOST|FILE' },
+      {
+        help: 'A director as [USER@]HOST[:PORT], or a copy of its keepalived.conf as FILE or NAME=FILE. The port is that of NRPE, or of ssh with --ssh. --config itself can be omitted.',
+        main: true,
+      },
+    ),
+    'config-id': many(configId, {
+      help: 'Value of @ID lines in keepalived.conf, as for keepalived -i: one for each director, in the same order.',
+    }),
+    site: single(file, {
+      help: 'YAML file with names, addresses, URLs and thresholds. Run lvs-checks docs site-file for an example. --site itself can be omitted before NAME.yaml.',
       main: true,
-    },
-  ),
-  'config-id': many(configId, {
-    help: 'Value of @ID lines in keepalived.conf, as for keepalived -i: one for each director, in the same order.',
-    section: 'Cluster',
-  }),
-  site: single(file, {
-    help: 'YAML file with names, addresses, URLs and thresholds. Run lvs-checks docs site-file for an example. --site itself can be omitted before NAME.yaml.',
-    section: 'Cluster',
-    main: true,
-  }),
-  cluster: single(text('NAME', 'shop'), {
-    help: 'Name of the cluster. Default: that in the site file, or lvs. Alone, it chooses a site file in /etc/lvs-checks for status and what-if.',
-    section: 'Cluster',
+    }),
+    cluster: single(text('NAME', 'shop'), {
+      help: 'Name of the cluster. Default: that in the site file, or lvs. Alone, it chooses a site file in /etc/lvs-checks for status and what-if.',
+    }),
   }),
   'no-keepalived': {
     ...noKeepalivedOption('Cluster'),
     help: 'The directors have no keepalived: ipvsadm, ldirectord or another program fills their IPVS tables.',
   },
-  ssh: flag({
-    adviseUnknown: written =>
-      /^(?:H|host(?:name)?s?|directors?)$/.test(written) ? 'name the directors without an option' : undefined,
-    help: 'Ask the directors and real servers by ssh instead of NRPE. It must work without a password.',
-    section: 'Agents',
-    main: true,
+  ...inSection('Agents', {
+    ssh: flag({
+      adviseUnknown: written =>
+        /^(?:H|host(?:name)?s?|directors?)$/.test(written)
+          ? 'name the directors without an option'
+          : undefined,
+      help: 'Ask the directors and real servers by ssh instead of NRPE. It must work without a password.',
+      main: true,
+    }),
+    'ssh-option': many(sshSetting, {
+      help: 'An option for ssh, as after its -o. Repeatable.',
+    }),
+    'check-nrpe': single(
+      { ...file, placeholder: 'PROGRAM' },
+      { help: 'The check_nrpe to use. Default: that in the usual directories of plugins.' },
+    ),
   }),
-  'ssh-option': many(sshSetting, {
-    help: 'An option for ssh, as after its -o. Repeatable.',
-    section: 'Agents',
-  }),
-  'check-nrpe': single(
-    { ...file, placeholder: 'PROGRAM' },
-    { help: 'The check_nrpe to use. Default: that in the usual directories of plugins.', section: 'Agents' },
-  ),
 } as const
 
 export type DirectorsOptions = OptionValues<typeof directorsOptions>

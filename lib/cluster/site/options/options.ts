@@ -6,6 +6,7 @@ import {
   flag,
   type Given,
   type IneffectiveOptions,
+  inSection,
   integer,
   many,
   type OptionValues,
@@ -60,101 +61,86 @@ const generatedFiles: OptionValueType<GeneratedFingerprint> = {
 /** The options of check_lvs_cluster. Without a site file and without directors, it checks this host. */
 export const clusterOptions = {
   ...directorsOptions,
-  about: single(choice('clients', 'redundancy'), {
-    help: 'Alarm only if clients are affected, or only if something is broken that does not affect them yet.',
-    section: 'Alarms',
-    main: true,
-    since: '0.5.0',
-  }),
-  planned: many(text('HOST', 'lvs1'), {
-    help: 'This director or real server is in maintenance: its absence is shown, but only alarms if clients are affected. Repeatable.',
-    section: 'Alarms',
-    main: true,
-    since: '0.5.0',
-  }),
-  downtimes: single(hostsInDowntime, {
-    help: 'Like --planned, for the hosts that have a downtime. The generated services use this option.',
-    section: 'Alarms',
-    since: '0.5.0',
-  }),
-  previous: single(previousResults, {
-    help: 'The last results of the services with this --about, to find what is new. The generated services use this option.',
-    section: 'Alarms',
-    since: '0.5.0',
-  }),
-  memory: single(memoryName, {
-    help: 'Store what the next check needs under this name, instead of printing it. The generated services use this option.',
-    section: 'Alarms',
-    since: '0.12.0',
-  }),
-  handover: single(handoverLine, {
-    help: 'Print what another host needs to continue the alarms, and continue this line of the last output. The generated services use this option.',
-    section: 'Alarms',
-    since: '0.13.0',
-  }),
-  alarm: single(integer(2, alarmCount), {
-    help: 'Check nothing, but report the alarm that --previous has for the service with this number.',
-    section: 'Alarms',
-    since: '0.5.0',
-  }),
-  preference: many(text('NAME', 'chk_ingress'), {
-    help: 'The weight of this tracker is a mere preference: its failure need not move a VIP. Repeatable.',
-    section: 'Alarms',
-    since: '0.9.0',
-  }),
-  'leader-script': { ...leaderScriptOption, section: 'Alarms' },
-  configuration: flag({
-    help: 'Only compare the directors: with each other, with their copies, with the site file and with --generated.',
-    section: 'Alarms',
-    since: '0.6.0',
-  }),
-  standby: flag({
-    help: 'Only report whether each standby could serve the services that the directors serve themselves.',
-    section: 'Alarms',
-    since: '0.7.0',
-  }),
-  certificates: single(choice('only', 'ignore'), {
-    help: 'Only report the certificates that are about to expire, or ignore them because another service reports them.',
-    section: 'Alarms',
-    since: '0.11.0',
-  }),
-  generated: single(generatedFiles, {
-    help: 'What the generated files monitor. The generated services use this option.',
-    section: 'Alarms',
-    since: '0.6.0',
+  ...inSection('Alarms', {
+    about: single(choice('clients', 'redundancy'), {
+      help: 'Alarm only if clients are affected, or only if something is broken that does not affect them yet.',
+      main: true,
+      since: '0.5.0',
+    }),
+    planned: many(text('HOST', 'lvs1'), {
+      help: 'This director or real server is in maintenance: its absence is shown, but only alarms if clients are affected. Repeatable.',
+      main: true,
+      since: '0.5.0',
+    }),
+    downtimes: single(hostsInDowntime, {
+      help: 'Like --planned, for the hosts that have a downtime. The generated services use this option.',
+      since: '0.5.0',
+    }),
+    previous: single(previousResults, {
+      help: 'The last results of the services with this --about, to find what is new. The generated services use this option.',
+      since: '0.5.0',
+    }),
+    memory: single(memoryName, {
+      help: 'Store what the next check needs under this name, instead of printing it. The generated services use this option.',
+      since: '0.12.0',
+    }),
+    handover: single(handoverLine, {
+      help: 'Print what another host needs to continue the alarms, and continue this line of the last output. The generated services use this option.',
+      since: '0.13.0',
+    }),
+    alarm: single(integer(2, alarmCount), {
+      help: 'Check nothing, but report the alarm that --previous has for the service with this number.',
+      since: '0.5.0',
+    }),
+    preference: many(text('NAME', 'chk_ingress'), {
+      help: 'The weight of this tracker is a mere preference: its failure need not move a VIP. Repeatable.',
+      since: '0.9.0',
+    }),
+    'leader-script': { ...leaderScriptOption },
+    configuration: flag({
+      help: 'Only compare the directors: with each other, with their copies, with the site file and with --generated.',
+      since: '0.6.0',
+    }),
+    standby: flag({
+      help: 'Only report whether each standby could serve the services that the directors serve themselves.',
+      since: '0.7.0',
+    }),
+    certificates: single(choice('only', 'ignore'), {
+      help: 'Only report the certificates that are about to expire, or ignore them because another service reports them.',
+      since: '0.11.0',
+    }),
+    generated: single(generatedFiles, {
+      help: 'What the generated files monitor. The generated services use this option.',
+      since: '0.6.0',
+    }),
   }),
   shared: sharedOption,
-  'max-hosts': withDefault(integer(1, 100_000), '100', {
-    help: 'Above this number of real servers or VIPs, ask only those that a director or a connection finds at fault.',
-    section: 'Agents',
-  }),
-  call: many(text("'CHECK OPTIONS'", 'check_vip_ping 192.0.2.10'), {
-    help: 'Run this check here too. Without a site file or directors: run only these. Repeatable.',
-    section: 'Agents',
-  }),
-  agent: flag({
-    help: 'Print the results of this host as JSON, for the monitoring host. NRPE and ssh use this option.',
-    section: 'Agents',
-  }),
-  describe: flag({
-    help: 'With --agent: print the configuration of this director instead, without secrets. One --call of check_lvs_director may name its file.',
-    section: 'Agents',
-    since: '0.6.0',
-  }),
-  with: many(text("'CHECK OPTIONS'", 'check_lvs_director'), {
-    help: 'With --agent: add the description for this call of check_lvs_director, or the results of this call of check_lvs_realserver. The exit code is then the worst of the checks. Repeatable.',
-    section: 'Agents',
-    since: '0.11.0',
-  }),
-  boot: flag({
-    help: 'With --agent: print what this host would restore after a reboot instead.',
-    section: 'Agents',
-    since: '0.9.0',
-  }),
-  readiness: flag({
-    help: 'With --agent: check this host as a real server instead, for each VIP and each open port that it has.',
-    section: 'Agents',
-    since: '0.13.0',
+  ...inSection('Agents', {
+    'max-hosts': withDefault(integer(1, 100_000), '100', {
+      help: 'Above this number of real servers or VIPs, ask only those that a director or a connection finds at fault.',
+    }),
+    call: many(text("'CHECK OPTIONS'", 'check_vip_ping 192.0.2.10'), {
+      help: 'Run this check here too. Without a site file or directors: run only these. Repeatable.',
+    }),
+    agent: flag({
+      help: 'Print the results of this host as JSON, for the monitoring host. NRPE and ssh use this option.',
+    }),
+    describe: flag({
+      help: 'With --agent: print the configuration of this director instead, without secrets. One --call of check_lvs_director may name its file.',
+      since: '0.6.0',
+    }),
+    with: many(text("'CHECK OPTIONS'", 'check_lvs_director'), {
+      help: 'With --agent: add the description for this call of check_lvs_director, or the results of this call of check_lvs_realserver. The exit code is then the worst of the checks. Repeatable.',
+      since: '0.11.0',
+    }),
+    boot: flag({
+      help: 'With --agent: print what this host would restore after a reboot instead.',
+      since: '0.9.0',
+    }),
+    readiness: flag({
+      help: 'With --agent: check this host as a real server instead, for each VIP and each open port that it has.',
+      since: '0.13.0',
+    }),
   }),
   since: single(duration, {
     help: 'Also list what has happened within this time, according to the logs of the directors.',
@@ -300,50 +286,50 @@ export const statusOptions = {
   call: clusterOptions.call,
   since: clusterOptions.since,
   timeout: clusterOptions.timeout,
-  html: single(file, { help: 'Also write the status to this file, as one web page.', section: 'Output' }),
-  save: single(file, {
-    help: 'Also save a snapshot of the cluster, without secrets, for --from.',
-    section: 'Output',
-    since: '0.11.0',
+  ...inSection('Output', {
+    html: single(file, { help: 'Also write the status to this file, as one web page.' }),
+    save: single(file, {
+      help: 'Also save a snapshot of the cluster, without secrets, for --from.',
+      since: '0.11.0',
+    }),
   }),
-  from: single(file, {
-    help: 'Contact no host, but show the status for the snapshot that --save has written to this file.',
-    section: 'Cluster',
-    since: '0.11.0',
-  }),
-  at: single(moment, {
-    help: "Contact no host, but show the status for this time from the history: 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
-    section: 'Cluster',
-    since: '0.11.0',
+  ...inSection('Cluster', {
+    from: single(file, {
+      help: 'Contact no host, but show the status for the snapshot that --save has written to this file.',
+      since: '0.11.0',
+    }),
+    at: single(moment, {
+      help: "Contact no host, but show the status for this time from the history: 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
+      since: '0.11.0',
+    }),
   }),
   history: flag({
     help: 'Contact no host, but list the incidents that the history has, with their start, end and cause.',
     section: 'Output',
     since: '0.11.0',
   }),
-  'confirm-repair': flag({
-    help: 'End the alarms about real clients. Use it after a repair, if too few visitors come to prove it.',
-    section: 'Alarms',
-    since: '0.13.0',
+  ...inSection('Alarms', {
+    'confirm-repair': flag({
+      help: 'End the alarms about real clients. Use it after a repair, if too few visitors come to prove it.',
+      since: '0.13.0',
+    }),
+    'forget-sources': flag({
+      help: 'Forget which logs and statistics the hosts have had. Use it after you have removed one on purpose.',
+      since: '0.13.0',
+    }),
   }),
-  'forget-sources': flag({
-    help: 'Forget which logs and statistics the hosts have had. Use it after you have removed one on purpose.',
-    section: 'Alarms',
-    since: '0.13.0',
+  ...inSection('Output', {
+    every: single(duration, {
+      help: 'Repeat after this time, until you stop it. The page of --html reloads itself.',
+    }),
+    output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
+      help: 'Text for people, JSON with everything, or metrics for the textfile collector of node_exporter.',
+    }),
+    verbose: {
+      ...commonOptions.verbose,
+      help: 'Show all causes, steps and remarks, and the full text of each consequence.',
+    },
   }),
-  every: single(duration, {
-    help: 'Repeat after this time, until you stop it. The page of --html reloads itself.',
-    section: 'Output',
-  }),
-  output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
-    help: 'Text for people, JSON with everything, or metrics for the textfile collector of node_exporter.',
-    section: 'Output',
-  }),
-  verbose: {
-    ...commonOptions.verbose,
-    help: 'Show all causes, steps and remarks, and the full text of each consequence.',
-    section: 'Output',
-  },
   'use-ipv4': commonOptions['use-ipv4'],
   'use-ipv6': commonOptions['use-ipv6'],
   help: helpOption,
