@@ -2,9 +2,14 @@
 
 import { programService } from '@lvs/checks/core'
 import { synonyms } from '@lvs/checks/runtime'
-import { exitCodes, type OptionTable } from '@lvs/plugin'
+import { exitCodes, type OptionTable, type State } from '@lvs/plugin'
 import { type Parsed, parseOptions, type Result, renderLine } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
+
+/** Returns the result of a command that prints this text, and exits with the code of this state. */
+export function makeResult(state: State, stdout: string): Result {
+  return { exitCode: exitCodes[state], stdout }
+}
 
 /** Returns the UNKNOWN result for a name that is no check, with a suggestion. */
 export function unknownCheck(name: string, names: readonly string[], noun = 'check'): Result {
@@ -14,7 +19,7 @@ export function unknownCheck(name: string, names: readonly string[], noun = 'che
 
 /** The result if the program or one of its commands cannot continue, outside of any check. */
 export function reportUnknown(text: string, service: string = programService): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(service, 'UNKNOWN', text) }
+  return makeResult('UNKNOWN', renderLine(service, 'UNKNOWN', text))
 }
 
 /** Parses the options of a command. For an unknown one, it suggests the option that has this meaning. */

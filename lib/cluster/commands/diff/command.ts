@@ -3,7 +3,7 @@ import { version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import { containsFlag, type Result, renderFacts } from '@lvs/plugin/runner'
 import { advise, clean, count, joinWords, quote } from '@lvs/plugin/text'
-import { parseCommand, reportUnknown } from '#core/command.ts'
+import { makeResult, parseCommand, reportUnknown } from '#core/command.ts'
 import { findNamed, namesOf } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import { type Cluster, makeCluster } from '#model/cluster.ts'
@@ -34,7 +34,7 @@ export async function runDiff(
   signal: AbortSignal,
   program: StatusContext,
 ): Promise<Result> {
-  if (containsFlag(diffOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: diffHelp() }
+  if (containsFlag(diffOptions, words, 'help')) return makeResult('UNKNOWN', diffHelp())
   try {
     const parsed = parseCommand(diffOptions, joinMoment(joinMoment(words), '--since'), 'config')
     if (!parsed.ok) throw new UserError(parsed.problem)

@@ -1,9 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { exitCodes } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import { reportUnknown } from '#core/command.ts'
+import { makeResult, reportUnknown } from '#core/command.ts'
 
 /**
  * Returns the directories that may contain the manual, one for each way of installing.
@@ -62,9 +61,8 @@ export function showDocs(
   const files = readdirSync(directory, { recursive: true, encoding: 'utf8' })
     .filter(file => /\.(?:md|json|txt)$/.test(file))
     .sort()
-  if (word === undefined) return { exitCode: 0, stdout: renderList(directory, files) }
-  if (word === '--help' || word === '-h')
-    return { exitCode: exitCodes.UNKNOWN, stdout: renderList(directory, files) }
+  if (word === undefined) return makeResult('OK', renderList(directory, files))
+  if (word === '--help' || word === '-h') return makeResult('UNKNOWN', renderList(directory, files))
   // A link in a page works too: `site-file.md#red-hat`.
   const name: string = nameOf(word.replace(/#.*/, '').replace(/^docs\//, ''))
   const [page, title] = (topics.get(name) ?? name).split('#')
@@ -73,7 +71,7 @@ export function showDocs(
     return reportUnknown(`unknown page ${quote(word)}, list the pages with: lvs-checks docs`)
   const text: string = readFileSync(join(directory, file), 'utf8')
   const section = text.split(/^(?=## )/m).find(part => part.startsWith(`## ${title}\n`))
-  return { exitCode: 0, stdout: section ?? text }
+  return makeResult('OK', section ?? text)
 }
 
 function renderList(directory: string, files: readonly string[]): string {

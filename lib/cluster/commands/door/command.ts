@@ -17,17 +17,10 @@ import {
 } from '@lvs/checks/core'
 import { explainSystemError, type Probes, pause, readOutput } from '@lvs/checks/probe'
 import { hasSystemd, nameHelper, readAllowed } from '@lvs/checks/runtime'
-import {
-  type Deadline,
-  exitCodes,
-  type OptionValues,
-  remaining,
-  type Signal,
-  withinSeconds,
-} from '@lvs/plugin'
+import { type Deadline, type OptionValues, remaining, type Signal, withinSeconds } from '@lvs/plugin'
 import { containsFlag, type Result, renderLine, startDeadline } from '@lvs/plugin/runner'
 import { clean, quote, quoteWords } from '@lvs/plugin/text'
-import { parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { type AgentAccount, findAccount } from '../permissions/account.ts'
 import { doorHelp, doorOptions } from './options.ts'
@@ -80,13 +73,14 @@ class Changes {
 
 /** Enables (--open) or disables (--close) the privileged helper for one user. A second run changes nothing. */
 export async function runDoor(words: readonly string[], signal: Signal, probes: Probes): Promise<Result> {
-  if (containsFlag(doorOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: doorHelp() }
+  if (containsFlag(doorOptions, words, 'help')) return makeResult('UNKNOWN', doorHelp())
   using deadline = startDeadline(seconds, signal)
   const changes = new Changes(probes, deadline)
-  const end = (state: 'OK' | 'UNKNOWN', text: string): Result => ({
-    exitCode: exitCodes[state],
-    stdout: renderLine(helperService, state, text) + changes.lines.map(line => `${clean(line)}\n`).join(''),
-  })
+  const end = (state: 'OK' | 'UNKNOWN', text: string): Result =>
+    makeResult(
+      state,
+      renderLine(helperService, state, text) + changes.lines.map(line => `${clean(line)}\n`).join(''),
+    )
   try {
     const parsed = parseCommand(doorOptions, words)
     if (!parsed.ok) throw new RangeError(parsed.problem)

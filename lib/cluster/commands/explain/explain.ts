@@ -1,8 +1,7 @@
 import { type Check, helperRules } from '@lvs/checks/runtime'
-import { exitCodes } from '@lvs/plugin'
 import { findRuleId, type Result, wrap } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
-import { reportUnknown } from '#core/command.ts'
+import { makeResult, reportUnknown } from '#core/command.ts'
 import { findNamed, namesOf } from '#core/lists.ts'
 import { type Pages, readPages } from './pages.ts'
 import { parseRemedy } from './remedy.ts'
@@ -19,26 +18,26 @@ export function explain(
   pages: Pages = readPages(),
 ): Result {
   const [first, second, ...rest] = words
-  if (first === undefined || first === '-h' || first === '--help') return succeed(listChecks(checks))
+  if (first === undefined || first === '-h' || first === '--help') return makeResult('OK', listChecks(checks))
   if (rest.length > 0) return reportUnknown('use lvs-checks explain RULE, or lvs-checks explain CHECK RULE')
   // Users of `lvs-checks door` search for its name.
-  if (first === 'door') return succeed('door is the privileged helper. See: lvs-checks docs door\n')
+  if (first === 'door') return makeResult('OK', 'door is the privileged helper. See: lvs-checks docs door\n')
   const check = findNamed(checks, first)
   if (second !== undefined)
     return check === undefined ? refuseCheck(first, checks) : explainIn(check, second, pages)
-  if (guideNames.includes(first)) return succeed(renderTroubleshootingGuide(readGuide(first, pages)))
-  if (check !== undefined) return succeed(listRules(check))
+  if (guideNames.includes(first)) return makeResult('OK', renderTroubleshootingGuide(readGuide(first, pages)))
+  if (check !== undefined) return makeResult('OK', listRules(check))
   const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
   if (having.length === 0) return refuseRule(first, checks)
   // All checks share the rules of the privileged helper.
   const explanations: string[] = Object.hasOwn(helperRules, first)
     ? having.slice(0, 1).map(check => describe(check, first, pages, 'the checks of a host'))
     : having.map(check => describe(check, first, pages))
-  return succeed(explanations.join(`\n${'-'.repeat(79)}\n\n`))
+  return makeResult('OK', explanations.join(`\n${'-'.repeat(79)}\n\n`))
 }
 
 function explainIn(check: Check, id: string, pages: Pages): Result {
-  if (findRuleId(check.rules, id) !== undefined) return succeed(describe(check, id, pages))
+  if (findRuleId(check.rules, id) !== undefined) return makeResult('OK', describe(check, id, pages))
   const advice = advise(id, Object.keys(check.rules), `lvs-checks explain ${check.name} lists them`)
   return reportUnknown(`${check.name}: unknown rule ${quote(id)}, ${advice}`)
 }
@@ -86,8 +85,4 @@ function refuseRule(word: string, checks: readonly Check[]): Result {
   const known = [...checks.flatMap(({ name, rules }) => [name, ...Object.keys(rules)]), ...guideNames]
   const where = 'lvs-checks explain CHECK lists the rules of a check'
   return reportUnknown(`unknown rule ${quote(word)}, ${advise(word, known, where)}`)
-}
-
-function succeed(stdout: string): Result {
-  return { exitCode: exitCodes.OK, stdout }
 }

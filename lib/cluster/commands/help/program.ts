@@ -1,14 +1,12 @@
 import { type Check, version } from '@lvs/checks/runtime'
-import { exitCodes } from '@lvs/plugin'
 import { columns, type Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import { reportUnknown } from '#core/command.ts'
+import { makeResult, reportUnknown } from '#core/command.ts'
 
 /** Describes `lvs-checks` itself: its checks and how to call them. Exits with 3, because nothing was checked. */
 export function describeProgram(word: string | undefined, checks: readonly Check[]): Result {
-  const exitCode = exitCodes.UNKNOWN
   if (word !== undefined && ['-V', '--version', 'version'].includes(word))
-    return { exitCode, stdout: `lvs-checks ${version}\n` }
+    return makeResult('UNKNOWN', `lvs-checks ${version}\n`)
   if (word !== undefined && !['-h', '--help', 'help'].includes(word)) {
     const text = `unknown option ${quote(word)}, name the command or the check first: lvs-checks --help lists them`
     return reportUnknown(text)
@@ -35,5 +33,5 @@ export function describeProgram(word: string | undefined, checks: readonly Check
     '  lvs-checks install DIR    makes a link for each check in DIR',
     '  lvs-checks docs PAGE      prints a page of the manual',
   ]
-  return { exitCode, stdout: `${lines.join('\n')}\n` }
+  return makeResult('UNKNOWN', `${lines.join('\n')}\n`)
 }

@@ -11,13 +11,13 @@ import {
 import { basename, dirname, join, resolve } from 'node:path'
 import { fix, type Hint, orElse } from '@lvs/checks/core'
 import { listParents, type Probes } from '@lvs/checks/probe'
-import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
+import type { Deadline, Signal } from '@lvs/plugin'
 import { containsFlag, type Result, renderLine, renderSections, startDeadline } from '@lvs/plugin/runner'
 import { clean, codeOf, formatAction, quote, quoteWord } from '@lvs/plugin/text'
 import type { CheckLoaders, Context } from '#agent/run-check.ts'
 import { findCluster } from '#collect/find-cluster.ts'
 import type { SurveyContext } from '#collect/survey.ts'
-import { parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#core/command.ts'
 import { validateClusterName } from '#site/file/read-cluster.ts'
 import { readSite } from '#site/file/read-site.ts'
 import { clusterName, emptySite, type Site } from '#site/file/site.ts'
@@ -45,13 +45,12 @@ export async function runInit(
   signal: Signal,
   program: InitContext,
 ): Promise<Result> {
-  if (words.length === 0 || containsFlag(initOptions, words, 'help'))
-    return { exitCode: exitCodes.UNKNOWN, stdout: initHelp() }
+  if (words.length === 0 || containsFlag(initOptions, words, 'help')) return makeResult('UNKNOWN', initHelp())
   const parsed = parseCommand(initOptions, words, 'director')
   if (!parsed.ok) return refuse(new UserError(parsed.problem))
   using deadline = startDeadline(parsed.values.timeout, signal)
   try {
-    return { exitCode: exitCodes.OK, stdout: await init(parsed.values, program, deadline) }
+    return makeResult('OK', await init(parsed.values, program, deadline))
   } catch (error) {
     if (error instanceof UserError) return refuse(error)
     throw error
@@ -122,10 +121,7 @@ function chooseName({ cluster, out = '' }: InitOptions): string {
 
 function refuse({ message, hint = [] }: UserError): Result {
   const actions: string[] = hint.map(action => `${clean(formatAction(action))}\n`)
-  return {
-    exitCode: exitCodes.UNKNOWN,
-    stdout: renderLine('LVS INIT', 'UNKNOWN', message) + actions.join(''),
-  }
+  return makeResult('UNKNOWN', renderLine('LVS INIT', 'UNKNOWN', message) + actions.join(''))
 }
 
 const examples: Readonly<Record<string, string>> = {

@@ -1,10 +1,9 @@
 import { lstatSync, readlinkSync, renameSync, statSync, symlinkSync, unlinkSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { explainSystemError } from '@lvs/checks/probe'
-import { exitCodes } from '@lvs/plugin'
 import { type Result, renderLine } from '@lvs/plugin/runner'
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { reportUnknown } from '#core/command.ts'
+import { makeResult, reportUnknown } from '#core/command.ts'
 import { listBarriers } from '../permissions/access-barriers.ts'
 
 const help: string = `lvs-checks install DIR - Make a link to this program for each check
@@ -21,7 +20,7 @@ export function installLinks(
   target = process.execPath,
 ): Result {
   const [folder, ...rest] = words
-  if (folder === '-h' || folder === '--help') return { exitCode: exitCodes.UNKNOWN, stdout: help }
+  if (folder === '-h' || folder === '--help') return makeResult('UNKNOWN', help)
   if (folder === undefined || folder.startsWith('-') || rest.length > 0)
     return reportUnknown('install requires one directory: lvs-checks install DIR')
   if (basename(target) === 'node') {
@@ -46,7 +45,7 @@ export function installLinks(
     return reportUnknown(explainSystemError(`cannot create the links in ${quote(folder)}`, error).text)
   }
   const line = renderLine('LVS', 'OK', `created ${names.length} links in ${folder}: ${names.join(', ')}`)
-  return { exitCode: 0, stdout: line + describeBarrier(target) }
+  return makeResult('OK', line + describeBarrier(target))
 }
 
 /** Returns a warning if other users cannot reach the binary. npm may have installed it in a home directory. */

@@ -21,7 +21,7 @@ import {
 } from '@lvs/plugin/runner'
 import { advise, count, quote, quoteWords } from '@lvs/plugin/text'
 import { nameInCache } from '#collect/cluster-keys.ts'
-import { parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#core/command.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { ConfigCopy, DirectorSource } from '#site/file/directors.ts'
@@ -69,7 +69,7 @@ export async function runObjects(
   const [word, ...rest] = words
   const format = word === 'naemon' ? 'nagios' : word
   if (format === undefined || containsFlag(objectsOptions, words, 'help'))
-    return { exitCode: exitCodes.UNKNOWN, stdout: objectsHelp((await program.probes.thisHost()).family) }
+    return makeResult('UNKNOWN', objectsHelp((await program.probes.thisHost()).family))
   try {
     if (format.startsWith('-') || siteEnding.test(format))
       throw new UserError(`the first word must be the format: ${Object.keys(formats).join(', ')}`)
@@ -262,16 +262,16 @@ function writeCommand(format: Format, options: ObjectsOptions, sources: readonly
 }
 
 function show(finding: Finding, { colour }: ObjectsContext): Result {
-  return {
-    exitCode: exitCodes[finding.state],
-    stdout: renderText(finding, {
+  return makeResult(
+    finding.state,
+    renderText(finding, {
       service: 'LVS OBJECTS',
       isWhole: true,
       verbosity: 1,
       colour,
       explainCommand,
     }),
-  }
+  )
 }
 
 /**

@@ -1,6 +1,6 @@
 import { type FactSource, factSources } from '@lvs/checks/core'
 import { findProgram, locateConfig, type Probes, readTextFile } from '@lvs/checks/probe'
-import { exitCodes, type OptionValues, type Signal } from '@lvs/plugin'
+import type { OptionValues, Signal } from '@lvs/plugin'
 import {
   containsFlag,
   type Result,
@@ -11,7 +11,7 @@ import {
 } from '@lvs/plugin/runner'
 import { clean, count, joinWords } from '@lvs/plugin/text'
 import { findCalls, readNrpe } from '#agent/nrpe-calls.ts'
-import { parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { setupUser } from '#site/file/ssh-login.ts'
 import { firewallReaders } from '#site/plan/firewall.ts'
@@ -41,8 +41,7 @@ export async function runPermissions(
   checks: AllowedChecks,
   probes: Probes,
 ): Promise<Result> {
-  if (containsFlag(permissionsOptions, words, 'help'))
-    return { exitCode: exitCodes.UNKNOWN, stdout: permissionsHelp() }
+  if (containsFlag(permissionsOptions, words, 'help')) return makeResult('UNKNOWN', permissionsHelp())
   const starts: number[] = words.flatMap((word, at) => (Object.hasOwn(checks, word) ? at : []))
   const parsed = parseCommand(permissionsOptions, words.slice(0, starts[0]))
   if (!parsed.ok) return refuse(parsed.problem)
@@ -148,7 +147,7 @@ const noCalls =
 const nameFile = 'name the file, as in lvs-checks permissions check_lvs_director --config FILE'
 
 function refuse(text: string): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: `# ${renderLine('LVS PERMISSIONS', 'UNKNOWN', text)}` }
+  return makeResult('UNKNOWN', `# ${renderLine('LVS PERMISSIONS', 'UNKNOWN', text)}`)
 }
 
 /** Prints the problems as shell comments, then the commands, so that a shell can run the whole output. */
@@ -170,10 +169,10 @@ export function renderReport(lacks: MissingAccess, host: GrantHost, calls: numbe
     ...(first === undefined || isRoot ? [] : ['Then test again: root finds more.']),
   ]
   const lines = [...remarks.map(remark => `# ${clean(remark)}`), ...commands]
-  return {
-    exitCode: exitCodes[state],
-    stdout: `# ${renderLine('LVS PERMISSIONS', state, summary)}${lines.map(line => `${line}\n`).join('')}`,
-  }
+  return makeResult(
+    state,
+    `# ${renderLine('LVS PERMISSIONS', state, summary)}${lines.map(line => `${line}\n`).join('')}`,
+  )
 }
 
 /** Something that the user lacks, and its effect: one sentence each. */

@@ -3,7 +3,7 @@ import { locateProgram } from '@lvs/checks/probe'
 import { exitCodes } from '@lvs/plugin'
 import { containsFlag, type Result } from '@lvs/plugin/runner'
 import { count, formatAction } from '@lvs/plugin/text'
-import { parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#core/command.ts'
 import { toUserError, UserError } from '#site/options/user-error.ts'
 import { nameSetupOperation } from '../ssh/setup.ts'
 import { readDirectors } from './directors.ts'
@@ -30,12 +30,9 @@ export async function runSetup(
   program: SetupProgram,
 ): Promise<Result> {
   if (words.length === 0 || containsFlag(setupOptions, words, 'help'))
-    return { exitCode: exitCodes.UNKNOWN, stdout: setupHelp() }
+    return makeResult('UNKNOWN', setupHelp())
   if (words[0] === '--prove' && words[1]?.startsWith('{'))
-    return {
-      exitCode: exitCodes.OK,
-      stdout: JSON.stringify(await verifyAgents(JSON.parse(words[1]), program.probes, signal)),
-    }
+    return makeResult('OK', JSON.stringify(await verifyAgents(JSON.parse(words[1]), program.probes, signal)))
   const terminal: Terminal = openTerminal()
   try {
     const parsed = parseCommand(setupOptions, words, 'director')
@@ -46,7 +43,7 @@ export async function runSetup(
     return { exitCode: await planAndRunSetup(session, parsed.values), stdout: '' }
   } catch (error) {
     printFailure(terminal, error)
-    return { exitCode: exitCodes.UNKNOWN, stdout: '' }
+    return makeResult('UNKNOWN', '')
   }
 }
 

@@ -1,8 +1,8 @@
 import { sshVariable } from '@lvs/checks/core'
 import { type CheckEnvironment, type FailedHelperCall, runViaHelperIfAvailable } from '@lvs/checks/runtime'
-import { exitCodes, type Signal } from '@lvs/plugin'
+import type { Signal } from '@lvs/plugin'
 import { containsFlag, type Result, renderLine } from '@lvs/plugin/runner'
-import { parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#core/command.ts'
 import { sshService } from '#core/ssh-call.ts'
 import { type AllowedChecks, authorizeCall } from './allowed.ts'
 import { splitCommand } from './forward.ts'
@@ -19,8 +19,7 @@ export async function runSshCommand(
   checks: AllowedChecks,
   unanswered?: FailedHelperCall,
 ): Promise<Result> {
-  if (containsFlag(sshCommandOptions, argv, 'help'))
-    return { exitCode: exitCodes.UNKNOWN, stdout: sshCommandHelp() }
+  if (containsFlag(sshCommandOptions, argv, 'help')) return makeResult('UNKNOWN', sshCommandHelp())
   const parsed = parseCommand(sshCommandOptions, argv)
   if (!parsed.ok) return refuse(parsed.problem)
   try {
@@ -35,5 +34,5 @@ export async function runSshCommand(
 }
 
 function refuse(text: string): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(sshService, 'UNKNOWN', text) }
+  return makeResult('UNKNOWN', renderLine(sshService, 'UNKNOWN', text))
 }

@@ -6,7 +6,7 @@ import { type Deadline, exitCodes, type OptionValues, type Signal, state } from 
 import { containsFlag, defaultsOf, type Result, renderText, startDeadline } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
 import { findCluster } from '#collect/find-cluster.ts'
-import { parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#core/command.ts'
 import type { DirectorSource } from '#site/file/directors.ts'
 import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import type { Site } from '#site/file/site.ts'
@@ -38,15 +38,14 @@ export async function runSshSetup(
   signal: Signal,
   program: SetupDependencies,
 ): Promise<Result> {
-  if (containsFlag(sshSetupOptions, words, 'help'))
-    return { exitCode: exitCodes.UNKNOWN, stdout: sshSetupHelp() }
+  if (containsFlag(sshSetupOptions, words, 'help')) return makeResult('UNKNOWN', sshSetupHelp())
   using deadline = startDeadline(seconds, signal)
   try {
     const parsed = parseCommand(sshSetupOptions, words, 'site')
     if (!parsed.ok) throw new UserError(parsed.problem)
     const work: string = nameSetupOperation(parsed.values)
     const script: string = await writeScript(parsed.values, program, deadline)
-    return parsed.values.run ? runScript(script, work) : { exitCode: exitCodes.OK, stdout: script }
+    return parsed.values.run ? runScript(script, work) : makeResult('OK', script)
   } catch (error) {
     const { message, hint } = toUserError(error)
     const finding = state('UNKNOWN', message, { actions: hint })
@@ -72,8 +71,8 @@ export function nameSetupOperation(given: Readonly<Record<'undo' | 'replace-key'
 /** Runs the script. ssh may prompt on the terminal, so the script gets the environment of the user, and no timeout. */
 function runScript(script: string, work: string): Result {
   const { status } = spawnSync('/bin/sh', { input: script, stdio: ['pipe', 'inherit', 'inherit'] })
-  if (status !== 0) return { exitCode: exitCodes.UNKNOWN, stdout: '' }
-  return { exitCode: exitCodes.OK, stdout: `The ${work} has ended without an error.\n` }
+  if (status !== 0) return makeResult('UNKNOWN', '')
+  return makeResult('OK', `The ${work} has ended without an error.\n`)
 }
 
 async function writeScript(

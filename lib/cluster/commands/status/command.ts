@@ -2,7 +2,6 @@ import { closeSync, fchownSync, openSync, renameSync, rmSync, statSync, writeFil
 import { setTimeout as sleep } from 'node:timers/promises'
 import { programService } from '@lvs/checks/core'
 import { explainSystemError } from '@lvs/checks/probe'
-import { exitCodes } from '@lvs/plugin'
 import {
   afterFailedWrite,
   containsFlag,
@@ -11,7 +10,7 @@ import {
   renderSections,
 } from '@lvs/plugin/runner'
 import { codeOf, quote } from '@lvs/plugin/text'
-import { parseCommand, reportUnknown } from '#core/command.ts'
+import { makeResult, parseCommand, reportUnknown } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { ignoreExpiring } from '#model/certificates.ts'
 import {
@@ -47,7 +46,7 @@ export async function runStatus(
   signal: AbortSignal,
   program: CommandContext,
 ): Promise<Result> {
-  if (containsFlag(statusOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: statusHelp() }
+  if (containsFlag(statusOptions, words, 'help')) return makeResult('UNKNOWN', statusHelp())
   const parsed = parseCommand(statusOptions, joinMoment(words), 'config')
   if (!parsed.ok) return refuse(parsed.problem)
   const values = await expandWords(parsed.values, program.probes)
@@ -61,7 +60,7 @@ export async function runStatus(
   if (values.history) {
     const { showHistory } = await import('./history/list.ts')
     return showHistory(values, options, program, Date.now()).then(
-      stdout => ({ exitCode: exitCodes.OK, stdout }),
+      stdout => makeResult('OK', stdout),
       error => refuse(formatRefusal(error)),
     )
   }
@@ -85,7 +84,7 @@ export async function runStatus(
     const failed = (values.html && replaceFile(values.html, renderNextPage(answer, looks.since))) ?? failure
     const result = addFailure(
       mentionMoment(
-        { exitCode: exitCodes[answer.worst.state], stdout: render(answer, values, program) },
+        makeResult(answer.worst.state, render(answer, values, program)),
         looks,
         { ...values, colour: program.colour },
         began,
@@ -108,7 +107,7 @@ export async function runStatus(
   }
   return values.every === undefined
     ? refuse('lvs-checks status was stopped before it finished')
-    : { exitCode: exitCodes.OK, stdout: '' }
+    : makeResult('OK', '')
 }
 
 /**

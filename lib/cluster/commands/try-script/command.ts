@@ -30,7 +30,7 @@ import {
   shorten,
   withVerb,
 } from '@lvs/plugin/text'
-import { parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#core/command.ts'
 import { findNamed } from '#core/lists.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { readInherited } from './inherited-environment.ts'
@@ -50,8 +50,7 @@ export async function runTryScript(
   signal: AbortSignal,
   probes: Probes,
 ): Promise<Result> {
-  if (containsFlag(tryScriptOptions, words, 'help'))
-    return { exitCode: exitCodes.UNKNOWN, stdout: tryScriptHelp() }
+  if (containsFlag(tryScriptOptions, words, 'help')) return makeResult('UNKNOWN', tryScriptHelp())
   const parsed = parseCommand(tryScriptOptions, words, 'script')
   if (!parsed.ok) return renderRefusal({ text: parsed.problem })
   if (parsed.values.script !== undefined && !runsAsRoot())

@@ -1,8 +1,7 @@
 import { fix } from '@lvs/checks/core'
-import { exitCodes } from '@lvs/plugin'
 import { containsFlag, type Result, renderSections, startDeadline, validateCommon } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
-import { parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#core/command.ts'
 import {
   type ClusterOptions,
   defaultClusterOptions,
@@ -31,10 +30,9 @@ export async function runWhatIf(
   signal: AbortSignal,
   program: CommandContext,
 ): Promise<Result> {
-  if (containsFlag(whatIfOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: whatIfHelp() }
+  if (containsFlag(whatIfOptions, words, 'help')) return makeResult('UNKNOWN', whatIfHelp())
   const parsed = parseCommand(whatIfOptions, joinMoment(words), 'config')
-  if (!parsed.ok)
-    return { exitCode: exitCodes.UNKNOWN, stdout: renderRefusal(new UserError(parsed.problem), program) }
+  if (!parsed.ok) return makeResult('UNKNOWN', renderRefusal(new UserError(parsed.problem), program))
   const values = await expandWords(parsed.values, program.probes)
   const isJson = values.output === 'json'
   try {
@@ -49,19 +47,16 @@ export async function runWhatIf(
       isVerbose: values.verbose > 0,
       isTable: listQuestions(values).length === 0,
     }
-    const result = {
-      exitCode: exitCodes[findVerdict(forecast.predictions)],
-      stdout: isJson ? renderJson(forecast, style) : renderText(forecast, style),
-    }
+    const result = makeResult(
+      findVerdict(forecast.predictions),
+      isJson ? renderJson(forecast, style) : renderText(forecast, style),
+    )
     return saved
       ? mentionMoment(result, saved, { ...values, colour: program.colour }, now)
       : await adviseSudo(result, program.probes)
   } catch (error) {
     const refusal: UserError = toUserError(error)
-    return {
-      exitCode: exitCodes.UNKNOWN,
-      stdout: isJson ? renderJsonRefusal(refusal) : renderRefusal(refusal, program),
-    }
+    return makeResult('UNKNOWN', isJson ? renderJsonRefusal(refusal) : renderRefusal(refusal, program))
   }
 }
 
