@@ -3,29 +3,55 @@
 import { basename } from 'node:path'
 import { type Check, ownProcess, parts, realProbes } from '@lvs/checks/runtime'
 import { mayColour, type Result } from '@lvs/plugin/runner'
+import type { CommandContext } from './commands/status/command.ts'
 import { unknownCheck } from './core/command.ts'
 import { registry, runCheck } from './registry.ts'
 import { siteDirectory } from './site/file/site-directory.ts'
 
+type Command = (words: readonly string[], signal: AbortSignal) => Promise<Result>
+
 /** What the program can do besides running checks. */
-const commands: Readonly<Record<string, (words: readonly string[], signal: AbortSignal) => Promise<Result>>> =
-  {
-    status,
-    'what-if': whatIf,
-    diff,
-    setup,
-    init,
-    explain,
-    objects,
-    permissions,
-    door,
-    'try-script': tryScript,
-    'ssh-setup': sshSetup,
-    'ssh-command': sshCommand,
-    serve,
-    install,
-    docs,
-  }
+const commands: Readonly<Record<string, Command>> = {
+  status: async (...call) => (await import('./commands/status/command.ts')).runStatus(...call, makeContext()),
+  'what-if': async (...call) =>
+    (await import('./commands/what-if/command.ts')).runWhatIf(...call, makeContext()),
+  diff: async (...call) => (await import('./commands/diff/command.ts')).runDiff(...call, makeContext()),
+  setup: async (...call) =>
+    (await import('./commands/setup/command.ts')).runSetup(...call, {
+      checks: await loadChecks(),
+      loaders: parts,
+      probes: realProbes,
+    }),
+  init: async (...call) =>
+    (await import('./commands/init/init.ts')).runInit(...call, {
+      checks: parts,
+      probes: realProbes,
+      siteDirectory,
+    }),
+  explain: async words => (await import('./commands/explain/explain.ts')).explain(words, await loadChecks()),
+  objects: async (...call) =>
+    (await import('./commands/objects/objects.ts')).runObjects(...call, {
+      checks: await loadChecks(),
+      runCheck,
+      probes: realProbes,
+      colour: mayColour(),
+    }),
+  permissions: async (...call) =>
+    (await import('./commands/permissions/permissions.ts')).runPermissions(...call, registry, realProbes),
+  door: async (...call) => (await import('./commands/door/command.ts')).runDoor(...call, realProbes),
+  'try-script': async (...call) =>
+    (await import('./commands/try-script/command.ts')).runTryScript(...call, realProbes),
+  'ssh-setup': async (...call) =>
+    (await import('./commands/ssh/setup.ts')).runSshSetup(...call, {
+      checks: await loadChecks(),
+      probes: realProbes,
+    }),
+  'ssh-command': sshCommand,
+  serve: async (...call) => (await import('./commands/serve/serve.ts')).runServe(...call, registry),
+  install: async words =>
+    (await import('./commands/install/install.ts')).installLinks(words, Object.keys(registry)),
+  docs: async words => (await import('./commands/docs/docs.ts')).showDocs(words),
+}
 
 /**
  * Runs the check whose name the program was called by (through a link), or else the check or command that the first argument
@@ -57,67 +83,14 @@ function loadChecks(): Promise<Check[]> {
   return Promise.all(Object.values(registry).map(load => load()))
 }
 
+/** Returns what the commands that take a snapshot need from this process. */
+function makeContext(): CommandContext {
+  return { ...ownProcess(), checks: parts, siteDirectory }
+}
+
 async function list(word: string | undefined): Promise<Result> {
   const { describeProgram } = await import('./commands/help/program.ts')
   return describeProgram(word, await loadChecks())
-}
-
-async function status(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runStatus } = await import('./commands/status/command.ts')
-  return runStatus(words, signal, { ...ownProcess(), checks: parts, siteDirectory })
-}
-
-async function whatIf(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runWhatIf } = await import('./commands/what-if/command.ts')
-  return runWhatIf(words, signal, { ...ownProcess(), checks: parts, siteDirectory })
-}
-
-async function diff(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runDiff } = await import('./commands/diff/command.ts')
-  return runDiff(words, signal, { ...ownProcess(), checks: parts, siteDirectory })
-}
-
-async function setup(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runSetup } = await import('./commands/setup/command.ts')
-  const checks = await loadChecks()
-  return runSetup(words, signal, { checks, loaders: parts, probes: realProbes })
-}
-
-async function init(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runInit } = await import('./commands/init/init.ts')
-  return runInit(words, signal, { checks: parts, probes: realProbes, siteDirectory })
-}
-
-async function explain(words: readonly string[]): Promise<Result> {
-  const { explain } = await import('./commands/explain/explain.ts')
-  return explain(words, await loadChecks())
-}
-
-async function objects(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runObjects } = await import('./commands/objects/objects.ts')
-  const checks = await loadChecks()
-  return runObjects(words, signal, { checks, runCheck, probes: realProbes, colour: mayColour() })
-}
-
-async function permissions(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runPermissions } = await import('./commands/permissions/permissions.ts')
-  return runPermissions(words, signal, registry, realProbes)
-}
-
-async function door(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runDoor } = await import('./commands/door/command.ts')
-  return runDoor(words, signal, realProbes)
-}
-
-async function tryScript(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runTryScript } = await import('./commands/try-script/command.ts')
-  return runTryScript(words, signal, realProbes)
-}
-
-async function sshSetup(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runSshSetup } = await import('./commands/ssh/setup.ts')
-  const checks = await loadChecks()
-  return runSshSetup(words, signal, { checks, probes: realProbes })
 }
 
 async function sshCommand(words: readonly string[], signal: AbortSignal): Promise<Result> {
@@ -127,19 +100,4 @@ async function sshCommand(words: readonly string[], signal: AbortSignal): Promis
   return answer && 'exitCode' in answer
     ? answer
     : runSshCommand(words, signal, ownProcess(), registry, answer)
-}
-
-async function serve(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runServe } = await import('./commands/serve/serve.ts')
-  return runServe(words, signal, registry)
-}
-
-async function install(words: readonly string[]): Promise<Result> {
-  const { installLinks } = await import('./commands/install/install.ts')
-  return installLinks(words, Object.keys(registry))
-}
-
-async function docs(words: readonly string[]): Promise<Result> {
-  const { showDocs } = await import('./commands/docs/docs.ts')
-  return showDocs(words)
 }
