@@ -111,16 +111,16 @@ function blameCopies(error: unknown, { copies }: DirectoryComparison): never {
  * Editable files are skipped: the user installs and verifies them.
  */
 async function verify(candidate: StagedPublication): Promise<Verification> {
-  if (candidate.publication.files.some(({ isEditable }) => isEditable)) return { kind: 'unasked' }
-  switch (candidate.publication.format) {
+  const { files, format } = candidate.publication
+  if (files.some(({ isEditable }) => isEditable)) return { kind: 'unasked' }
+  switch (format) {
     case 'nagios':
       return (await import('./verify-nagios.ts')).verifyNagios(candidate)
     case 'icinga2':
       return (await import('./verify-icinga2.ts')).verifyIcinga2(candidate)
     case 'sudoers':
-      return (await import('./verify-sudoers.ts')).verifySudoers(candidate)
     case 'prometheus':
-      return (await import('./verify-prometheus.ts')).verifyPrometheus(candidate)
+      return (await import('./verify-each-file.ts')).verifyEachFile(format, candidate)
     case 'grafana':
     case 'nrpe':
       // They cannot verify a file. renderNrpe() has refused lines that it would cut.
