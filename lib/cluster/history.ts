@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { unique } from '@lvs/checks/core'
+import { sumOf, unique } from '@lvs/checks/core'
 import { failure, noteGap, openStored, type Probes } from '@lvs/checks/probe'
 import { worst } from '@lvs/plugin'
 import { stateDirectoryGap } from '@lvs/plugin/runner'
@@ -122,7 +122,7 @@ function listNeedless(periods: readonly HistoryPeriod[]): string[] {
 
 function isTooLarge(periods: readonly HistoryPeriod[]): boolean {
   const looks = periods.flatMap(period => period.looks)
-  const bytes = looks.reduce((sum, look) => sum + look.bytes, 0)
+  const bytes = sumOf(looks, look => look.bytes)
   return looks.length > historyLimits.looks || bytes > historyLimits.bytes
 }
 

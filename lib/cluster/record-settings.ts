@@ -93,7 +93,6 @@ function updateSettingsJournal(
   const until: number = Math.floor(cluster.ended)
   const present: SettingsSection[] = settings.of(host).sections.filter(({ used }) => used !== undefined)
   const old: readonly SettingsSection[] = known?.sections ?? []
-  const find = (all: readonly SettingsSection[], section: string) => findNamed(all, section)
   const { differences, compared } = settings.compareForJournal(
     { host, sections: old },
     { host, sections: present },
@@ -102,9 +101,9 @@ function updateSettingsJournal(
     known?.journal === undefined ? [] : new Unpacker().readChanges(known.journal)
   const stops = listStops(old, present, differences, () => readEarlier() ?? [])
   const changes = [...differences, ...stops].map((difference): SettingChange => {
-    const from: number = find(old, difference.section)?.seen ?? until
+    const from: number = findNamed(old, difference.section)?.seen ?? until
     const loaded: number =
-      (find(present, difference.section)?.loaded ?? 0) - (findDirector(host)?.clock.ahead ?? 0)
+      (findNamed(present, difference.section)?.loaded ?? 0) - (findDirector(host)?.clock.ahead ?? 0)
     // A log only shows whole seconds.
     return {
       ...difference,
@@ -125,7 +124,7 @@ function updateSettingsJournal(
   )
   const since: number = Math.min(known?.since ?? until, until)
   const later = sections.flatMap(({ name }) =>
-    known && find(present, name) && !compared.includes(name)
+    known && findNamed(present, name) && !compared.includes(name)
       ? { name, since: until }
       : (known?.later?.find(each => each.name === name) ?? []),
   )

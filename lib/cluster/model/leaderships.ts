@@ -56,7 +56,7 @@ function readCandidate(director: Director, script: string): LeaderCandidate | un
   }
   return {
     host: director.name,
-    instances: instances?.map(({ name }) => name) ?? [],
+    instances: namesOf(instances ?? []),
     vips: instances?.flatMap(listInstanceVips) ?? [],
     isHolder: isVipOwner,
     role: findRole(),

@@ -12,12 +12,11 @@ import {
   type VipFailoverResult,
 } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
-import { findNamed } from '#core/lists.ts'
+import { findMax, findNamed } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Vip } from '#model/parts.ts'
 import type { ServiceAnchors } from '#simulation/ipvs/vip-owners.ts'
 import { findInstance } from '#wire/floating.ts'
-import { findMax } from './prediction.ts'
 import { formatSeconds } from './sentences.ts'
 
 /** What happens to the VIPs of an instance in a series of events. */

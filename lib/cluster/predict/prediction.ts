@@ -126,8 +126,3 @@ export function countBroken(parts: readonly Pick<Prediction, 'broken'>[]): numbe
 export function addUpKnown(numbers: readonly (number | undefined)[]): number | undefined {
   return numbers.includes(undefined) ? undefined : sumOf(numbers, each => each ?? 0)
 }
-
-/** Returns the largest of the values, but at least 0. */
-export function findMax<Item>(items: readonly Item[], numberOf: (item: Item) => number | undefined): number {
-  return items.reduce((max, item) => Math.max(max, numberOf(item) ?? 0), 0)
-}

@@ -2,7 +2,7 @@
 
 import { daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
 import type { VipFailoverResult } from '@lvs/checks/simulation'
-import { keysOf } from '#core/lists.ts'
+import { findMax, keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { poolsOf } from '#simulation/ipvs/pool.ts'
@@ -10,7 +10,6 @@ import { assess, assessStart, combinePredictions } from './assess.ts'
 import { findOutageSeconds, findSimulated, hasMoved, indexCourses, listKeys } from './moves.ts'
 import { judgeOtherWork, markCondition } from './planned-work.ts'
 import {
-  findMax,
   isAllowed,
   type Prediction,
   type SimulatedPrediction,

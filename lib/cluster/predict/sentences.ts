@@ -15,7 +15,7 @@ import {
 } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { count, joinWords, plural } from '@lvs/plugin/text'
-import { keysOf } from '#core/lists.ts'
+import { keysOf, undefinedIfEmpty } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
@@ -55,7 +55,7 @@ export function aboutServices(
     host,
     vips: unique(services.flatMap(({ vip }) => vip ?? [])),
     services: unique(keysOf(services)),
-    realServers: realServers.length > 0 ? realServers : undefined,
+    realServers: undefinedIfEmpty(realServers),
   }
 }
 

@@ -2,7 +2,9 @@
  * Converts between occurrences and the format of 0.12.0, which had the separate keys `spells`, `onsets` and `outages` in its
  * state directory and in its snapshots.
  */
+
 import { uniqueBy } from '@lvs/checks/core'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { identifyOccurrence, measureSince } from './occurrence-times.ts'
 import type { Occurrence } from './occurrences.ts'
 import type { SettingsHistory } from './settings/schema.ts'
@@ -47,8 +49,8 @@ export function addOlderKeys(snapshot: Snapshot, current: readonly Occurrence[])
     }))
   return {
     ...snapshot,
-    spells: episodes.length > 0 ? episodes : undefined,
-    outages: outages.length > 0 ? outages : undefined,
+    spells: undefinedIfEmpty(episodes),
+    outages: undefinedIfEmpty(outages),
     past: past && { ...past, onsets },
   }
 }

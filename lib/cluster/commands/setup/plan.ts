@@ -5,6 +5,7 @@ import { basename } from 'node:path'
 import { fix, systems } from '@lvs/checks/core'
 import { findProgram } from '@lvs/checks/probe'
 import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { readSite } from '#site/file/read-site.ts'
 import { siteDirectory } from '#site/file/site-directory.ts'
 import { locateHostKeys } from '#site/file/ssh-login.ts'
@@ -312,7 +313,7 @@ async function planSite(
         ...found.settings,
         ssh: await writeSshSection(logins, jump, session.readSshConfig),
         contacts: mail.length === 0 ? undefined : { mail },
-        'existing-hosts': existing.length === 0 ? undefined : existing,
+        'existing-hosts': undefinedIfEmpty(existing),
       }
       const text: string = renderSite({
         ...found,

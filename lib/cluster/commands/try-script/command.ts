@@ -31,7 +31,7 @@ import {
   withVerb,
 } from '@lvs/plugin/text'
 import { makeResult, parseCommand } from '#core/command.ts'
-import { findNamed } from '#core/lists.ts'
+import { findNamed, measureNames } from '#core/lists.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { readInherited } from './inherited-environment.ts'
 import { planLaunch, type ScriptLaunch, searchPath } from './launch.ts'
@@ -186,7 +186,7 @@ function renderRefusal({ text, hint = [] }: Pick<Failure, 'text' | 'hint'>): Res
 
 function renderList(scripts: readonly CheckingScript[], path: string): Result {
   if (scripts.length === 0) return print(exitCodes.OK, [`${path} has no vrrp_script and no MISC_CHECK.`])
-  const width: number = scripts.reduce((max, { name }) => Math.max(max, name.length), 0)
+  const width: number = measureNames(scripts)
   const rows: string[] = scripts.map(({ name, words, users }) => {
     const instances: string = joinWords(users?.map(({ instance }) => instance) ?? []) || 'no instance'
     return `${name.padEnd(width)}  ${words[0]} (${users === undefined ? 'MISC_CHECK' : `tracked by ${instances}`})`

@@ -2,6 +2,7 @@
 
 import { familyOf, uniqueBy } from '@lvs/checks/core'
 import type { TunnelDevice, TunnelTraffic } from '@lvs/checks/facts'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { HostView } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -53,7 +54,7 @@ function listSent(views: readonly HostView[]): TunnelTraffic[] {
     each => JSON.stringify(each),
   )
   return tunnels.flatMap(({ tunnel, inner, vips, services, realServers }) => {
-    const about = { vips: vips.length === 0 ? undefined : vips, services }
+    const about = { vips: undefinedIfEmpty(vips), services }
     return realServers.map(rip => ({ tunnel, inner, outer: familyOf(rip), rip, vips, about }))
   })
 }

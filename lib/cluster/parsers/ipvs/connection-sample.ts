@@ -10,6 +10,7 @@ import {
   parseFlows,
   parseTemplates,
 } from '@lvs/checks/parsers'
+import { findMax } from '#core/lists.ts'
 
 /** A TCP connection without the address of its client. */
 export interface ConnectionFingerprint {
@@ -84,7 +85,7 @@ export function summarizeConnections(
     remembered: [...Map.groupBy(parseTemplates(text), ({ server }) => server)].map(([server, clients]) => [
       formatHexEndpoint(server),
       clients.length,
-      clients.reduce((max, { left }) => Math.max(max, left), 0),
+      findMax(clients, ({ left }) => left),
     ]),
   }
 }
@@ -103,7 +104,7 @@ const usualTimeouts: Readonly<Record<string, number>> = { ESTABLISHED: 900, FIN_
 function measureSilence(all: readonly IpvsConnection[]): (connection: IpvsConnection) => number {
   const timeouts = new Map<string, number>()
   for (const [state, own] of Map.groupBy(all, connection => connection.state)) {
-    const max = own.reduce((longest, { left }) => Math.max(longest, left), 0)
+    const max = findMax(own, ({ left }) => left)
     const usual = Object.hasOwn(usualTimeouts, state) ? (usualTimeouts[state] ?? 0) : 0
     timeouts.set(state, max > 0.85 * usual && max <= usual ? usual : Math.ceil(max / 10) * 10)
   }

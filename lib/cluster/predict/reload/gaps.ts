@@ -3,6 +3,7 @@
 import { fix, orElse } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { formatPhrase, joinWords } from '@lvs/plugin/text'
+import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -40,9 +41,9 @@ export function* listDoubts({
 
 export function* listGaps({ host, plan, loaded, next, waiting, source }: PendingReload): Generator<Gap> {
   const checkThere = fix(`Copy the file to ${host}, and run there`, 'check_keepalived_config -f FILE')
-  const used = new Set((loaded.whole?.interfaces ?? []).map(({ name }) => name))
+  const used = new Set(namesOf(loaded.whole?.interfaces ?? []))
   const areKnown = (source.description?.edited ?? source.description)?.interfaces !== undefined
-  const devices = [...new Set(next.whole?.interfaces.map(({ name }) => name)).difference(used)]
+  const devices = [...new Set(namesOf(next.whole?.interfaces ?? [])).difference(used)]
   const replaced = plan.services.filter(({ before }) => before !== undefined && isReplacedBySorry(before))
   if (replaced.length > 0)
     yield makeGap(

@@ -3,6 +3,7 @@
 import { ipvs } from '@lvs/checks/balancers'
 import {
   type Action,
+  addressesOf,
   elsewhere,
   fix,
   groupAlike,
@@ -14,14 +15,13 @@ import {
 } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
 import { joinWords, plural } from '@lvs/plugin/text'
-import { keysOf } from '#core/lists.ts'
+import { findMax, keysOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
 import type { OutcomeReason, PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import { explainByProblem, findBrokenCheck, findBrokenServer, isCertain } from '../broken.ts'
-import { findMax } from '../prediction.ts'
 import {
   aboutServices,
   adviseVouching,
@@ -191,7 +191,7 @@ function isOnlyServer(course: PredictedServiceImpact, cluster: Cluster, server: 
     return (
       findTreePool(cluster, course)?.pool.servers.every(isPartOf({ name: server, addresses: [] })) === true
     )
-  const addresses = findPool(cluster, director, key)?.block.realServers.map(({ address }) => address) ?? []
+  const addresses = addressesOf(findPool(cluster, director, key)?.block.realServers ?? [])
   const names = nameServers(cluster, addresses)
   return names.length === 1 && names[0] === server
 }

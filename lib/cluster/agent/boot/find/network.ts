@@ -12,7 +12,7 @@ import {
 } from '@lvs/checks/parsers'
 import { readDefaultRoutes, readFouPorts } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
-import { findNamed } from '#core/lists.ts'
+import { findNamed, namesOf } from '#core/lists.ts'
 import { type Boot, isPreexistingInterface } from '#probe/boot/boot.ts'
 import { type BootRequirement, maxFacts } from '#wire/boot.ts'
 import { tunnelNames } from '../../own-calls.ts'
@@ -80,7 +80,7 @@ export function listInterfaces(roles: Roles): Interface[] {
   const { director, interfaces, targets } = roles
   const made = new Set(director?.model.instances.map(({ ownInterface }) => ownInterface))
   const names = new Set([
-    ...(director?.model.interfaces.map(({ name }) => name) ?? []),
+    ...namesOf(director?.model.interfaces ?? []),
     ...listOwnVips(roles).flatMap(vip =>
       findAddressAssignments(vip, interfaces).map(assignment => assignment.interface.name),
     ),

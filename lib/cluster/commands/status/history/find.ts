@@ -6,7 +6,7 @@
 import { type Action, fix, groupAlike, orderBy, sumOf, unique } from '@lvs/checks/core'
 import { openStored, type Probes, type StateDirectory } from '@lvs/checks/probe'
 import { advise, formatSize, joinWords, quote } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { findMax, namesOf } from '#core/lists.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { nameHistory } from '#history.ts'
 import { clusterFiles, listKeys } from '#probe/stored-files.ts'
@@ -129,7 +129,7 @@ async function listHistories(store: StateDirectory): Promise<SnapshotHistory[]> 
 }
 
 export function findEnd({ periods }: SnapshotHistory): number {
-  return Math.max(0, ...periods.map(({ end }) => end))
+  return findMax(periods, ({ end }) => end)
 }
 
 function nameAfterKey(key: string): string {

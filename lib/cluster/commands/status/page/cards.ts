@@ -1,7 +1,7 @@
 /** Renders the card of a service on the HTML status page, with its websites and servers. */
 
 import { listSome } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { measureNames, namesOf } from '#core/lists.ts'
 import type { Service } from '#model/parts.ts'
 import type { Rates } from '#report/rates.ts'
 import { abbreviateRates } from '#report/sentences/rates.ts'
@@ -58,9 +58,7 @@ export function renderService(
     expiry && `certificate: ${expiry.left}${expiry.place === name ? '' : ` (${expiry.place})`}`,
   ].filter(Boolean)
   // Shares can only be compared in cells of the same width.
-  const cell =
-    Math.max(0, ...servers.map(server => server.name.length)) +
-    (local.length > 0 ? 14 : hasLargeCards(board) ? 3.5 : 5)
+  const cell = measureNames(servers) + (local.length > 0 ? 14 : hasLargeCards(board) ? 3.5 : 5)
   const table = board.tables.find(table => table.service === key)
   const busy = new Set(table?.servers.flatMap(server => (server.entries ? server.name : [])))
   const chart = drawLine(runs.map(run => run.services.get(key)))
@@ -97,7 +95,7 @@ function renderWebsite(
   const routes: string = listSome(pools.filter(pool => !broken.includes(pool)).map(describeRoute), max.pools)
   const tone = mark?.state ?? (health === 'troubled' ? 'WARNING' : undefined)
   const renderPool = (pool: FoldedWebsite['pools'][number]): Markup => {
-    const cell: number = Math.max(0, ...pool.servers.map(({ name }) => name.length)) + 14
+    const cell: number = measureNames(pool.servers) + 14
     return html`<small>${describeRoute(pool)}</small><ul class="servers" style="--cell:${cell}ch">${pool.servers.map(server => renderServer(server, busy.has(server.name), board))}</ul>${pool.moreServers !== undefined && html`<small>${pool.moreServers}</small>`}`
   }
   return html`<li class="${tone ?? ''}" data-health="${health}"><p><b>${tone && drawIcon(tone)}${title}</b><small>${pools.length === 0 ? 'the proxy answers itself' : routes}</small></p>${renderRates(traffic)}${broken.map(renderPool)}</li>`

@@ -1,6 +1,7 @@
 import { orderBy } from '@lvs/checks/core'
 import { paint } from '@lvs/plugin/runner'
 import { clean, count, shorten } from '@lvs/plugin/text'
+import { findMax, measureNames } from '#core/lists.ts'
 import type { Rates } from '#report/rates.ts'
 import { abbreviateRates } from '#report/sentences/rates.ts'
 import { describeMark, describeRoute, type FoldedService, type FoldedWebsite, foldPicture } from './fold.ts'
@@ -129,7 +130,10 @@ function drawService(
   { name, settings, mark, servers, moreServers, websites, moreWebsites, moreAlike, traffic }: FoldedService,
   style: Style,
 ): string[] {
-  const longest = Math.min(30, Math.max(0, ...websites.map(({ title }) => title.length)))
+  const longest = Math.min(
+    30,
+    findMax(websites, ({ title }) => title.length),
+  )
   const heading = (columns: number): string =>
     addRates(`${cut(name, columns - settings.length - 2)}  ${settings}`.trimEnd(), traffic, columns)
   return [
@@ -164,7 +168,7 @@ function drawServers(
   indent: string,
   style: Style,
 ): string[] {
-  const longest = Math.min(22, Math.max(0, ...servers.map(server => server.name.length)))
+  const longest = Math.min(22, measureNames(servers))
   const draw = (server: ServerRow) => (columns: number) =>
     indent + drawServer(server, longest, columns - indent.length)
   return [

@@ -13,7 +13,7 @@ const maxNamed: number = 3
 /** Describes the impact: `49 % of the requests for shop.example.com have failed in the last minute`. */
 export function describeImpact(finding: TrafficFinding): string {
   const { kind, harm, source, outliers } = finding
-  const seen: string[] = finding.part?.servers.map(({ name }) => name) ?? []
+  const seen: string[] = namesOf(finding.part?.servers ?? [])
   const subject: string = nameSubject(finding) + (seen.length > 0 ? ` on ${joinWords(seen, maxNamed)}` : '')
   const clients: string = outliers.length > 0 || isOfSomePages(finding) ? 'Some clients' : 'Clients'
   const wait: string = `${describeWait(harm.ms ?? 0)} for ${subject}`

@@ -5,13 +5,12 @@
 
 import { addressesOf, elsewhere, fix, inspect, orElse, unique } from '@lvs/checks/core'
 import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { findMax, namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { predictOutcome } from '#simulation/ipvs/outcome.ts'
 import { isDown, isServing, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
-import { findMax } from '../../prediction.ts'
 import {
   aboutServices,
   expireTemplates,

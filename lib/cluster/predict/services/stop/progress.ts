@@ -1,13 +1,14 @@
 /** Computes how far the drain of a server has come, from the IPVS tables, the pools of the proxies and the agent of the server. */
 
 import { type Balancer, ipvs, listChosen, listServing } from '@lvs/checks/balancers'
-import { sumOf, unique } from '@lvs/checks/core'
+import { addressesOf, sumOf, unique } from '@lvs/checks/core'
+import { findMax } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { countOpen, hasHealthCheck, isServing, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import type { PlacedPool } from '#simulation/ipvs/vip-owners.ts'
 import { findBrokenCheck } from '../../broken.ts'
-import { addUpKnown, findMax } from '../../prediction.ts'
+import { addUpKnown } from '../../prediction.ts'
 import { listPlaces } from '../places.ts'
 import { findWebsites, listMemberships, type Membership, type ServerOrHost } from '../subjects.ts'
 
@@ -203,7 +204,7 @@ function readAgent(
 /** Returns the command that lists the connections of a proxy to each port of the server, including the idle ones. */
 export function formatConnections(uses: readonly PoolUse[]): string | undefined {
   const addresses: string[] = uses
-    .flatMap(({ membership }) => membership?.own.map(({ address }) => address) ?? [])
+    .flatMap(({ membership }) => addressesOf(membership?.own ?? []))
     .filter(address => /^[\w.:[\]-]+$/.test(address))
   const filter: string = unique(addresses)
     .map(address => `dst ${address}`)
