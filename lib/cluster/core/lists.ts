@@ -37,3 +37,11 @@ export function findMax<Item>(items: readonly Item[], numberOf: (item: Item) => 
 export function measureNames(items: readonly { readonly name: string }[]): number {
   return findMax(items, ({ name }) => name.length)
 }
+
+/** Returns the directors of a cluster, and then its real servers. */
+export function listAllHosts<Director, Server>(cluster: {
+  readonly directors: readonly Director[]
+  readonly realServers: readonly Server[]
+}): (Director | Server)[] {
+  return [...cluster.directors, ...cluster.realServers]
+}

@@ -2,6 +2,7 @@
 
 import { locateDefect } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
+import { listAllHosts } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnanswered } from '#model/normalize/out-of-reach.ts'
@@ -41,8 +42,8 @@ function listSilent({ rule, variant, place, host, check, servers = new Set(), va
 
 /** Returns what shows that a host is running, as a sentence. */
 function findSignOfLife(name: string, cluster: Cluster): string | undefined {
-  const { directors, realServers, services, vips, index } = cluster
-  const hosts = [...directors, ...realServers].filter(server => server.name === name)
+  const { directors, services, vips, index } = cluster
+  const hosts = listAllHosts(cluster).filter(server => server.name === name)
   if (hosts.some(({ agent }) => agent.or(false))) return 'its agent answers'
   const answersDirectly = ({ servers, findDirect }: Service): boolean =>
     servers.some(server => index.nameOf(server.address) === name && findDirect(server)?.answers)

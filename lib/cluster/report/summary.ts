@@ -4,7 +4,7 @@ import { describeSkipped, isUsable } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
 import { type State, worst } from '@lvs/plugin'
 import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { listAllHosts, namesOf } from '#core/lists.ts'
 import type { FaultDetails } from '#diagnose/details.ts'
 import { type FailoverRisks, findFailoverRisks } from '#diagnose/failover-risks.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -193,12 +193,10 @@ function joinClauses(parts: readonly string[]): string {
 }
 
 function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength }: HealthClaim): string[] {
-  const { directors, realServers, index } = cluster
+  const { directors, index } = cluster
   if (asked.length === 0) return []
   const used = new Set(asked.flatMap(({ servers }) => servers.map(({ address }) => index.nameOf(address))))
-  const { length } = [...directors, ...realServers].filter(
-    ({ name, isPlanned }) => used.has(name) && !isPlanned,
-  )
+  const { length } = listAllHosts(cluster).filter(({ name, isPlanned }) => used.has(name) && !isPlanned)
   const backends = new Set(
     asked
       .flatMap(({ branches: [first] }) => (first?.balancer.noun === 'backend' ? first.pools : []))

@@ -4,7 +4,7 @@ import { exitCodes } from '@lvs/plugin'
 import { containsFlag, type Result, renderFacts } from '@lvs/plugin/runner'
 import { advise, clean, count, joinWords, quote } from '@lvs/plugin/text'
 import { makeResult, parseCommand, reportUnknown } from '#core/command.ts'
-import { findNamed, namesOf } from '#core/lists.ts'
+import { findNamed, listAllHosts, namesOf } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import { type Cluster, makeCluster } from '#model/cluster.ts'
 import { joinHosts } from '#model/settings/changes.ts'
@@ -134,14 +134,12 @@ function toClusters(found: SavedSnapshot | string, names: readonly string[]): Cl
   throw new UserError(`unknown host ${quote(stranger)}, ${advise(stranger, all.flatMap(listHosts))}`)
 }
 
-function listHosts({ directors, realServers }: Cluster): string[] {
-  return namesOf([...directors, ...realServers])
+function listHosts(cluster: Cluster): string[] {
+  return namesOf(listAllHosts(cluster))
 }
 
-function findHost(word: string, { directors, realServers }: Cluster): string | undefined {
-  return [...directors, ...realServers].find(
-    ({ name, addresses }) => name === word || addresses.includes(word),
-  )?.name
+function findHost(word: string, cluster: Cluster): string | undefined {
+  return listAllHosts(cluster).find(({ name, addresses }) => name === word || addresses.includes(word))?.name
 }
 
 /** Prints the differences. As with diff(1), the output is empty without a difference, so the summary goes to stderr. */

@@ -17,7 +17,7 @@ import {
   unique,
 } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
-import { hasNamed } from '#core/lists.ts'
+import { hasNamed, listAllHosts } from '#core/lists.ts'
 import type { RuleId } from '#rules/findings.ts'
 import { findLinks, findRule } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
@@ -187,8 +187,8 @@ function adviseOnTakenVip(
  * Removes the links to other problems from a permanent neighbour entry on a director or real server.
  * Unlike a stale entry for a VIP, one that was set by hand says nothing about the clients.
  */
-function interpretNeighbour(finding: Problem, { directors, realServers }: ClusterParts): Problem {
-  const isOnMember: boolean = hasNamed([...directors, ...realServers], finding.host)
+function interpretNeighbour(finding: Problem, parts: ClusterParts): Problem {
+  const isOnMember: boolean = hasNamed(listAllHosts(parts), finding.host)
   return isOnMember && finding.values.entry === 'permanent'
     ? { ...finding, breaks: [], explains: undefined }
     : finding

@@ -14,7 +14,7 @@ import {
   type Traffic,
 } from '@lvs/checks/balancers'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
-import { namesOf } from '#core/lists.ts'
+import { listAllHosts, namesOf } from '#core/lists.ts'
 import { findLinks } from '#rules/rule-index.ts'
 import { groupRequests } from '#site/plan/address-index.ts'
 import type { HostView, Report } from '#wire/answer.ts'
@@ -241,10 +241,10 @@ const agentName: string = 'the agent'
 const maxFailures: number = 10
 
 /** Lists the permanent data sources of all hosts, each with whether it is readable. */
-function listHostSources(snapshot: Snapshot, { directors, realServers }: ClusterParts): HostSource[] {
+function listHostSources(snapshot: Snapshot, parts: ClusterParts): HostSource[] {
   const views = new Map(snapshot.views.map(view => [view.host, view]))
   const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
-  const hosts = new Map([...directors, ...realServers].map(server => [server.name, server]))
+  const hosts = new Map(listAllHosts(parts).map(server => [server.name, server]))
   return [...hosts].flatMap(([host, { agent }]) => {
     const view: HostView | undefined = views.get(host)
     const reports: readonly Report[] = reportsOf.get(host) ?? []

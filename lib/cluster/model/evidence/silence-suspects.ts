@@ -2,7 +2,7 @@
 
 import { parseAddress, unique } from '@lvs/checks/core'
 import { joinWords, shorten } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { listAllHosts, namesOf } from '#core/lists.ts'
 import { wordOfSetting } from '#core/setting-values.ts'
 import type { ClientRate, SavedSilence } from '#wire/occurrences.ts'
 import type { SettingChange } from '#wire/settings/pack.ts'
@@ -89,14 +89,14 @@ function rank(change: SettingChange): number {
  * True if a setting can stop remote clients, but not the hosts of the cluster.
  * Only such a setting fits, because test requests still pass.
  */
-function canStopClients(change: SettingChange, { directors, realServers }: ClusterParts): boolean {
+function canStopClients(change: SettingChange, parts: ClusterParts): boolean {
   const { kind, name, before, after } = change
   const [area, severity] = [findSettingArea(change), findChangeSeverity(change)]
   if (area === 'requests') return severity === 'drastic'
   if (area !== 'packets' || severity === 'mild') return false
   if (kind === 'sysctl' || kind === 'link') return /rp_filter|default_ttl/.test(name)
   if (name === 'route default' || (kind === 'filter' && after === undefined)) return true
-  const own: string[] = ['127.0.0.1', ...[...directors, ...realServers].flatMap(({ addresses }) => addresses)]
+  const own: string[] = ['127.0.0.1', ...listAllHosts(parts).flatMap(({ addresses }) => addresses)]
   const words: string[] = `${name} ${after ?? before}`.match(wordOfSetting) ?? []
   const address: string | undefined = words.find(word => parseAddress(word))
   return address !== undefined && !own.includes(address)

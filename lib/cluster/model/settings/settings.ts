@@ -6,7 +6,7 @@
 import { groupAlike, isInSubnet, networkOf, orderBy, type Setting, type SettingKind } from '@lvs/checks/core'
 import { formatCount } from '@lvs/plugin/text'
 import { clusterLimits } from '#core/limits.ts'
-import { findNamed, namesOf } from '#core/lists.ts'
+import { findNamed, listAllHosts, namesOf } from '#core/lists.ts'
 import { markTime, withoutChecksum, wordOfSetting } from '#core/setting-values.ts'
 import { compareSettings, type Identities } from '#parsers/settings/compare.ts'
 import type { Certificate } from '#wire/certificate.ts'
@@ -245,11 +245,11 @@ export class ClusterSettings {
   }
 
   #identify({ host, sections }: HostSections): Set<string> {
-    const { directors, realServers, index } = this.#parts
+    const { index } = this.#parts
     const addresses = this.read(sections.find(({ kind }) => kind === 'address')) ?? []
     const own: string[] = [
       ...addresses.flatMap(({ label }) => label ?? []),
-      ...(findNamed([...directors, ...realServers], host)?.addresses ?? []),
+      ...(findNamed(listAllHosts(this.#parts), host)?.addresses ?? []),
     ]
     const name: string = this.#parts.findDirector(host)?.description?.hostName ?? host
     return new Set([host, name, ...own.filter(each => !index.isVip(each))])

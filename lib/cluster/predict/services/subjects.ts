@@ -10,7 +10,7 @@ import {
 } from '@lvs/checks/balancers'
 import { groupAlike, unique } from '@lvs/checks/core'
 import type { SimulatedCluster } from '@lvs/checks/simulation'
-import { hasNamed, namesOf } from '#core/lists.ts'
+import { hasNamed, listAllHosts, namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { ClusterRealServer, DirectorTree } from '#model/parts.ts'
 import { listProxyTrees } from '#model/trees.ts'
@@ -59,14 +59,13 @@ function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, reado
 
 /** Lists each real server, each other server, and each other host that carries several of them. Directors are not included. */
 export function listSubjects(cluster: Cluster): ServerOrHost[] {
-  const { directors, realServers } = cluster
-  const known = new Set<string | undefined>(namesOf([...directors, ...realServers]))
+  const known = new Set<string | undefined>(namesOf(listAllHosts(cluster)))
   const servers = listProxyTrees(cluster).flatMap(({ pools }) => pools.flatMap(pool => pool.servers))
   const shared = [...Map.groupBy(servers, ({ host }) => host)].flatMap(([host = '', same]) =>
     new Set(namesOf(same)).size > 1 ? host : [],
   )
   const others = new Set([...namesOf(servers), ...shared]).difference(known)
-  return [...realServers, ...[...others].map(name => ({ name, addresses: [] }))]
+  return [...cluster.realServers, ...[...others].map(name => ({ name, addresses: [] }))]
 }
 
 /** Finds the server or host behind a proxy that a word names, by its name or by an address. */

@@ -4,7 +4,7 @@ import { describeAge, groupAlike, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { gapLimit } from '@lvs/plugin/runner'
 import { count, formatHint, joinWords, mentionGaps, plural } from '@lvs/plugin/text'
-import { namesOf } from '#core/lists.ts'
+import { listAllHosts, namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'
@@ -71,8 +71,8 @@ export function listHiddenTraffic({ services, evidence }: Cluster): Gap[] {
   })
 }
 
-function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
-  const unread = [...directors, ...realServers].filter(({ filterGrant }) => filterGrant !== undefined)
+function describeUnreadFilters(cluster: Cluster): string[] {
+  const unread = listAllHosts(cluster).filter(({ filterGrant }) => filterGrant !== undefined)
   return [...Map.groupBy(unread, ({ filterGrant }) => filterGrant)].slice(0, 3).map(([command, same]) => {
     const hosts: string = joinWords(unique(namesOf(same)))
     return `the firewall of ${hosts} was not checked${command ? `. Run there as root: ${command}` : ''}`

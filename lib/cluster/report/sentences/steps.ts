@@ -19,7 +19,7 @@ import {
   unique,
 } from '@lvs/checks/core'
 import { formatHint, joinWords, quoteWord, upperFirst } from '@lvs/plugin/text'
-import { findNamed, namesOf } from '#core/lists.ts'
+import { namesOf } from '#core/lists.ts'
 import type { CutOff } from '#diagnose/details.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
@@ -293,7 +293,7 @@ function adviseOnProxy({ clients, rule, values, services }: Problem): NextStep[]
 /** Returns an action for a real server whose finding has none, as with a host that is slow, or behind a router. */
 function adviseOnPing({ place, host }: Problem, { realServers }: Cluster): Action[] {
   if (place !== 'real server') return []
-  const address = findNamed(realServers, host)?.addresses[0] ?? host
+  const address = realServers.find(({ name }) => name === host)?.addresses[0] ?? host
   return [
     inspect(`Check whether ${host} is running, and how fast a director reaches it`, `ping -c 5 ${address}`),
   ]
