@@ -3,6 +3,7 @@
 import { basename, join } from 'node:path'
 import { type ConfigLocation, listNames, locateConfig, type Probes, readTextFile } from '@lvs/checks/probe'
 import { splitWords } from '@lvs/plugin/text'
+import { joinLists } from '#core/lists.ts'
 import { type NrpeConfig, parseNrpeConfig } from '#parsers/host/nrpe-config.ts'
 
 const fileLimit = 4_000_000
@@ -34,10 +35,7 @@ export async function readNrpe(probes: Probes): Promise<Pick<NrpeConfig, 'comman
     probes.helper?.demandRoot(path)
     const { commands, user, files, folders } = parseNrpeConfig(text.value)
     const found = { commands: { ...commands }, user }
-    for (const each of [
-      ...files,
-      ...(await Promise.all(folders.map(directory => list(directory, probes)))).flat(),
-    ])
+    for (const each of [...files, ...(await joinLists(folders.map(directory => list(directory, probes))))])
       Object.assign(found.commands, (await read(each)).commands)
     return found
   }
@@ -48,7 +46,7 @@ async function list(directory: string, probes: Probes): Promise<string[]> {
   const names = await listNames(directory, nameLimit, probes)
   const entries = names.map(name => join(directory, name))
   const inDirectories = entries.filter(path => !path.endsWith('.cfg')).map(path => list(path, probes))
-  return [...entries.filter(path => path.endsWith('.cfg')), ...(await Promise.all(inDirectories)).flat()]
+  return [...entries.filter(path => path.endsWith('.cfg')), ...(await joinLists(inDirectories))]
 }
 
 /**

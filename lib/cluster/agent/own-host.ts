@@ -49,7 +49,7 @@ import {
 import type { Link, TableRow } from '@lvs/checks/simulation'
 import { quoteWord, say, splitWords } from '@lvs/plugin/text'
 import { connectionList } from '#balancers/ipvs/counts.ts'
-import { undefinedIfEmpty } from '#core/lists.ts'
+import { joinLists, undefinedIfEmpty } from '#core/lists.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
@@ -416,5 +416,5 @@ async function judgeUnits(units: readonly string[], { probes, deadline }: Contex
       }),
     ]
   })
-  return (await Promise.all(found)).flat()
+  return joinLists(found)
 }

@@ -45,3 +45,13 @@ export function listAllHosts<Director, Server>(cluster: {
 }): (Director | Server)[] {
   return [...cluster.directors, ...cluster.realServers]
 }
+
+/** Waits for several lists, and joins them in their order. */
+export async function joinLists<Item>(lists: readonly Promise<readonly Item[]>[]): Promise<Item[]> {
+  return (await Promise.all(lists)).flat()
+}
+
+/** Returns the values of settings, without their names or their places in a file. */
+export function extractValues<Value>(settings: readonly { readonly value: Value }[]): Value[] {
+  return settings.map(({ value }) => value)
+}

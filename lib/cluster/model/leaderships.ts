@@ -6,7 +6,7 @@
 import { unique } from '@lvs/checks/core'
 import type { DescribedInstance, DescribedModel } from '@lvs/checks/parsers'
 import type { TrackerRef } from '@lvs/checks/simulation'
-import { namesOf } from '#core/lists.ts'
+import { extractValues, namesOf } from '#core/lists.ts'
 import type { Instance } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from './filtered-adverts.ts'
@@ -26,9 +26,7 @@ export function listFollowers(
 ): DescribedInstance[] {
   const tracks = ({ trackScripts }: Pick<DescribedInstance, 'trackScripts'>): boolean =>
     trackScripts.some(({ value }) => value === script)
-  const grouped = new Set(
-    syncGroups.filter(tracks).flatMap(({ members }) => members.map(({ value }) => value)),
-  )
+  const grouped = new Set(syncGroups.filter(tracks).flatMap(({ members }) => extractValues(members)))
   return instances.filter(instance => tracks(instance) || grouped.has(instance.name))
 }
 

@@ -69,7 +69,7 @@ export function isOutage({ shows, clients, values }: Problem): boolean {
   return shows === 'service' && clients === 'all fail' && Number(values.connections) > 1
 }
 
-export function hostsOf(problems: readonly Problem[]): string[] {
+export function hostsOf(problems: readonly { readonly host: string }[]): string[] {
   return unique(problems.map(({ host }) => host))
 }
 

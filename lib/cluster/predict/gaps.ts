@@ -70,7 +70,7 @@ function* listLostSources(cluster: Cluster): Generator<Gap> {
     )
   const logs = cluster.evidence.sources.filter(({ hidesRequests }) => hidesRequests)
   if (logs[0] !== undefined) {
-    const hosts: string = joinWords(unique(logs.map(({ host }) => host)), 3)
+    const hosts: string = joinWords(hostsOf(logs), 3)
     yield makeGap(
       `the requests of real clients on ${hosts}`,
       logs[0].reason ?? `${logs[0].name} does not show them`,

@@ -12,6 +12,7 @@ import {
   valueIfOk,
 } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
+import { joinLists } from '#core/lists.ts'
 import {
   type ControlGroups,
   parseControlGroups,
@@ -83,7 +84,7 @@ export async function findTightDisks(
     const onHost: string = translatePath(place, mounts, await readMounts('self', probes)) ?? root + place
     return [{ ...tight, place: onHost, folders: own }]
   })
-  return (await Promise.all(found)).flat()
+  return joinLists(found)
 }
 
 /** Counts the TCP sockets of this network namespace. */

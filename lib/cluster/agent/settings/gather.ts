@@ -31,6 +31,7 @@ import {
 } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { listTableSettings } from '#balancers/ipvs/settings.ts'
+import { joinLists } from '#core/lists.ts'
 import { markTime } from '#core/setting-values.ts'
 import { listKeepalivedSettings } from '#parsers/settings/keepalived.ts'
 import { parseLimitSettings } from '#parsers/settings/limits.ts'
@@ -290,7 +291,7 @@ async function gatherStopped(
     if (!config.ok) return []
     return [{ ...describeConfig(name, config), isStopped: true }]
   })
-  return (await Promise.all(all)).flat()
+  return joinLists(all)
 }
 
 /**
@@ -304,7 +305,7 @@ async function describeNeeds({ needs }: LocatedConfig, { probes }: SettingsConte
     const value: string = about.ok ? markTime(about.value.modified) : 'missing'
     return [{ name: `time of ${path}`, value, isOwn: true, isOptional: true }]
   })
-  return (await Promise.all(all)).flat()
+  return joinLists(all)
 }
 
 const resolveSeconds: number = 1
@@ -327,7 +328,7 @@ async function resolveNames(
     const value: string = found.ok ? unique(found.value).sort().join(' ') : 'none'
     return [{ name: `address of ${name}`, value, isOptional: true }]
   })
-  return (await Promise.all(all)).flat()
+  return joinLists(all)
 }
 
 /** Returns the version of the installed binary. The binary only runs again after its file has changed. */

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { checksum, checksumOfSecret, unique } from '@lvs/checks/core'
 import type { Script } from '@lvs/checks/parsers'
 import { listNames, type Probes, searchProgram } from '@lvs/checks/probe'
+import { joinLists } from '#core/lists.ts'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | 'helper'>
 
@@ -85,7 +86,7 @@ async function listUsed(path: string, text: string, probes: FileProbes): Promise
     const names = await listNames(directory, 10 * maxFiles, probes)
     return names.filter(name => words.has(name)).map(name => join(directory, name))
   })
-  return [...listPaths(commands), ...(await Promise.all(near)).flat()]
+  return [...listPaths(commands), ...(await joinLists(near))]
 }
 
 function listPaths(text: string): string[] {

@@ -7,6 +7,7 @@ import { makeResult, parseCommand, reportUnknown } from '#core/command.ts'
 import { findNamed, listAllHosts, namesOf } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import { type Cluster, makeCluster } from '#model/cluster.ts'
+import { hostsOf } from '#model/problem.ts'
 import { joinHosts } from '#model/settings/changes.ts'
 import {
   describeDifference,
@@ -152,7 +153,7 @@ function renderText(all: readonly Diff[]): Result {
     ({ section, reason }) => `${section} ${reason}`,
   ).map(
     same =>
-      `not compared on ${joinWords(unique(same.map(({ host }) => host)))}: ${formatSection(same[0].section)}: ${same[0].reason}`,
+      `not compared on ${joinWords(hostsOf(same))}: ${formatSection(same[0].section)}: ${same[0].reason}`,
   )
   const compared = new Set(all.flatMap(diff => diff.compared))
   const hosts = new Set(

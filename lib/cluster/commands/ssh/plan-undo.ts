@@ -3,6 +3,7 @@
 import { dirname, join, resolve } from 'node:path'
 import { addressesOf, fix, unique } from '@lvs/checks/core'
 import { listParents, type Probes, readTextFile } from '@lvs/checks/probe'
+import { joinLists } from '#core/lists.ts'
 import { readSiteFile } from '#site/file/read-cluster.ts'
 import { siteDirectory } from '#site/file/site-directory.ts'
 import { acceptsSetup, locateHostKeys, setupDirectory } from '#site/file/ssh-login.ts'
@@ -44,7 +45,7 @@ export async function planUndo(
   const listed = await readHostList(site, probes)
   const current: string[] = addressesOf(targets)
   const others: string[] = await listOtherSites(site, probes)
-  const needs: HostUsage[] = (await Promise.all(others.map(other => listNeeds(other, ask, probes)))).flat()
+  const needs: HostUsage[] = await joinLists(others.map(other => listNeeds(other, ask, probes)))
   const keys = new Map<string, string | undefined>()
   for (const address of [...current, ...(listed ?? []), ...addressesOf(needs)])
     keys.set(address, await readText(locateHostKeys(address), probes))

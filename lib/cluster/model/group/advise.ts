@@ -1,14 +1,14 @@
 /** Improves the text and the actions of a problem with what the other problems and directors of the cluster show. */
 
 import { findBalancer, listPoolNames, listServing, type OwnProgram } from '@lvs/checks/balancers'
-import { elsewhere, fix, inspect, unique } from '@lvs/checks/core'
+import { elsewhere, fix, inspect } from '@lvs/checks/core'
 import { joinWords, say, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { findHandler } from '../evaluate/handler-index.ts'
 import { findProgram } from '../hosts.ts'
 import type { ClusterParts, Service } from '../parts.ts'
-import { isOfWebsite, type Problem } from '../problem.ts'
+import { hostsOf, isOfWebsite, type Problem } from '../problem.ts'
 import { adviseOnExpiry } from './renewals.ts'
 
 /** Returns a problem with the text and the actions that fit the other problems. Its state stays the same. */
@@ -94,7 +94,7 @@ function compareDirectors(
   const unready = problems.filter(
     problem => problem.values.role === 'standby' && !isOfWebsite(problem) && problem.services?.has(service),
   )
-  const failing = unique([...failed, ...unready].map(({ host }) => host))
+  const failing = hostsOf([...failed, ...unready])
   return failing.length === 0 ? start : `${start}, and ${withVerb(failing, 'fails', 'fail', 3)} too`
 }
 

@@ -7,7 +7,7 @@ import { groupAlike, networkDirectories } from '@lvs/checks/core'
 import type { Interface } from '@lvs/checks/parsers'
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
-import { namesOf } from '#core/lists.ts'
+import { joinLists, namesOf } from '#core/lists.ts'
 import { automaticTunnels } from '#parsers/boot/commands.ts'
 import { listLines } from '#parsers/boot/lines.ts'
 import type { BootCall, Programs } from './call.ts'
@@ -68,7 +68,7 @@ export async function readBoot(known: KnownBootInputs, probes: Probes, deadline:
     const environment = new Map([['PATH', usualPath]])
     return { task, place: task, isSure: services.hasSystemd, obstacle, environment, depth: 0 }
   }
-  for (const path of (await Promise.all(otherFiles.map(file => files.expand(file)))).flat())
+  for (const path of await joinLists(otherFiles.map(file => files.expand(file))))
     programs.effects.mentionFile(
       (await files.read(path, path.includes('netplan') ? 'network' : undefined)) ?? '',
       path,

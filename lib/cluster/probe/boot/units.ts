@@ -1,4 +1,5 @@
 import { unique } from '@lvs/checks/core'
+import { joinLists } from '#core/lists.ts'
 import { makeUnitFile, type UnitFile } from '#parsers/boot/unit-file.ts'
 import type { Obstacle } from './effect.ts'
 import type { BootFiles } from './files.ts'
@@ -147,7 +148,7 @@ export class Services {
   }
 
   async #readInitScripts(): Promise<void> {
-    const links = (await Promise.all(runlevels.map(directory => this.#files.list(directory, 'units')))).flat()
+    const links = await joinLists(runlevels.map(directory => this.#files.list(directory, 'units')))
     const enabled = new Set(links.map(name => name.replace(/^S\d\d/, '')))
     for (const name of await this.#files.list('/etc/init.d', 'units')) {
       if (this.hasSystemd && (await this.#locate([nameUnitOf(name)])).length > 0) continue

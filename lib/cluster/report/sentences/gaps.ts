@@ -8,6 +8,7 @@ import { listAllHosts, namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'
+import { hostsOf } from '#model/problem.ts'
 import { listProxyTrees } from '#model/trees.ts'
 import { suggestQuestion, whyUnasked } from '#site/plan/dns-udp-calls.ts'
 import type { ConfigurationOrigin } from '#wire/snapshot.ts'
@@ -16,7 +17,7 @@ import type { ConfigurationOrigin } from '#wire/snapshot.ts'
 function listUnchecked(cluster: Cluster): Gap[] {
   const { gaps, isOneHost, services } = cluster
   const ofChecks: Gap[] = groupAlike(gaps, ({ subject }) => subject).map(same => {
-    const hosts = isOneHost ? '' : ` for ${joinWords(unique(same.map(({ host }) => host)), 3)}`
+    const hosts = isOneHost ? '' : ` for ${joinWords(hostsOf(same), 3)}`
     return { ...same[0], subject: same[0].subject + hosts }
   })
   return [

@@ -1,6 +1,7 @@
 /** The known bugs of keepalived releases that a reload can trigger, and the changes that trigger them. */
 
 import { type DescribedModel, isNewer } from '@lvs/checks/parsers'
+import { extractValues } from '#core/lists.ts'
 import type { OutlineDifference } from './compare-outlines.ts'
 import type { ServicePlan } from './services.ts'
 
@@ -92,7 +93,5 @@ export function keywordOf({ before, after }: OutlineDifference): string {
 }
 
 function listScripts({ instances, syncGroups }: DescribedModel): Set<string> {
-  return new Set(
-    [...instances, ...syncGroups].flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)),
-  )
+  return new Set([...instances, ...syncGroups].flatMap(({ trackScripts }) => extractValues(trackScripts)))
 }

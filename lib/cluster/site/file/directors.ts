@@ -21,6 +21,7 @@ import {
   servicesOf,
 } from '@lvs/checks/parsers'
 import type { Failure } from '@lvs/checks/probe'
+import { extractValues } from '#core/lists.ts'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import type { Description } from '#wire/description/description.ts'
 import type { FloatingAddress } from '#wire/layout.ts'
@@ -99,9 +100,7 @@ export function nameDirectors(
     const unicast = copy?.model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? [])
     // Of a pair, each knows the address of the other.
     const partner = copy !== undefined && others.length === 1 ? others[0]?.copy : undefined
-    const peers = partner?.model.instances.flatMap(instance =>
-      instance.unicastPeers.map(({ value }) => value),
-    )
+    const peers = partner?.model.instances.flatMap(instance => extractValues(instance.unicastPeers))
     const address = given.address ?? unicast?.[0] ?? peers?.[0] ?? name
     // With a copy, a real server at another address has a host of its own, and the names of hosts must stay.
     const own = copy === undefined ? (description?.addresses ?? []) : []

@@ -2,6 +2,7 @@
 
 import { formatService, unique } from '@lvs/checks/core'
 import { type DescribedModel, type DescribedVirtualServer, servicesOf } from '@lvs/checks/parsers'
+import { extractValues } from '#core/lists.ts'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import type { ConfiguredInstance, ConfiguredServer, Layout, VirtualService } from '#wire/layout.ts'
 import { vipsOf } from '../file/directors.ts'
@@ -71,13 +72,13 @@ export function listConfiguredInstances({ instances, syncGroups }: DescribedMode
           each.vips.flatMap(({ device }) => device ?? []),
         ].flat(),
       ),
-      ...tracking.flatMap(({ trackInterfaces }) => trackInterfaces.map(({ value }) => value)),
+      ...tracking.flatMap(({ trackInterfaces }) => extractValues(trackInterfaces)),
     ]
     return {
       name: instance.name,
       vips: vipsOf(instance),
       interfaces: unique(interfaces),
-      trackers: unique(tracking.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value))),
+      trackers: unique(tracking.flatMap(({ trackScripts }) => extractValues(trackScripts))),
     }
   })
 }

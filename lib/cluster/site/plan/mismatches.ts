@@ -1,6 +1,6 @@
 import { addressesOf, fix, formatEndpoint, type Hint, inspect, parseAddress, unique } from '@lvs/checks/core'
 import { advise, plural, quote, withVerb } from '@lvs/plugin/text'
-import { hasNamed, keysOf, namesOf } from '#core/lists.ts'
+import { extractValues, hasNamed, keysOf, namesOf } from '#core/lists.ts'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import {
   type ConfiguredDirector,
@@ -175,7 +175,7 @@ function refuseUnknownScripts(
 ): void {
   if (scripts.length === 0 || directors.some(director => !director.description && !director.copy)) return
   const blocks = directors.flatMap(({ model }) => [...model.instances, ...model.syncGroups])
-  const tracked = unique(blocks.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))
+  const tracked = unique(blocks.flatMap(({ trackScripts }) => extractValues(trackScripts)))
   const unknown = scripts.find(script => !tracked.includes(script))
   if (unknown === undefined) return
   const advice = tracked.length === 0 ? '' : `, ${advise(unknown, tracked)}`

@@ -6,7 +6,7 @@
 import { type Action, fix, groupAlike, orderBy, sumOf, unique } from '@lvs/checks/core'
 import { openStored, type Probes, type StateDirectory } from '@lvs/checks/probe'
 import { advise, formatSize, joinWords, quote } from '@lvs/plugin/text'
-import { findMax, namesOf } from '#core/lists.ts'
+import { findMax, joinLists, namesOf } from '#core/lists.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { nameHistory } from '#history.ts'
 import { clusterFiles, listKeys } from '#probe/stored-files.ts'
@@ -65,7 +65,7 @@ export async function findRecorded(
   { probes, siteDirectory }: MonitoringHostContext,
 ): Promise<RecordedClusters> {
   const stores = [...(await probes.monitoringStateDirectories()), probes.store]
-  const histories = (await Promise.all(stores.map(listHistories))).flat()
+  const histories = await joinLists(stores.map(listHistories))
   const byKey = Map.groupBy(
     histories.sort(orderBy(each => -findEnd(each))).slice(0, maxHistories),
     ({ periods }) => periods[0]?.key ?? '',

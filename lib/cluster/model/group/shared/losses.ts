@@ -5,6 +5,7 @@
 
 import { isPaused, locateDefect, type Pool, type Server } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
+import { findMax } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { FailureLocation, Fault } from '../../fault.ts'
 import { identifyProblem } from '../../occurrences/incidents.ts'
@@ -111,10 +112,7 @@ const slackSeconds: number = 5
 
 /** Returns the time range in which the cause of a loss has occurred. Its health checks have needed some time to notice it. */
 export function findCauseWindow({ onset: { from, until }, pools }: ServerLoss): OnsetWindow {
-  const seconds: number = pools.reduce(
-    (longest, { noticeSeconds = usualNoticeSeconds }) => Math.max(longest, noticeSeconds),
-    0,
-  )
+  const seconds: number = findMax(pools, ({ noticeSeconds = usualNoticeSeconds }) => noticeSeconds)
   return { from: from - (seconds + slackSeconds) * 1000, until }
 }
 
