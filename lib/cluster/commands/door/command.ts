@@ -22,6 +22,7 @@ import { containsFlag, type Result, renderLine, startDeadline } from '@lvs/plugi
 import { clean, quote, quoteWords } from '@lvs/plugin/text'
 import { makeResult, parseCommand } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
+import { askProgram } from '#probe/ask-program.ts'
 import { type AgentAccount, findAccount } from '../permissions/account.ts'
 import { doorHelp, doorOptions } from './options.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from './state.ts'
@@ -41,8 +42,7 @@ class Changes {
   }
 
   async succeeds(program: string, ...argv: readonly string[]): Promise<boolean> {
-    const run = await this.probes.command(program, argv, this.deadline)
-    return run.ok && run.value.exitCode === 0
+    return (await askProgram(program, argv, this.probes, this.deadline)) !== undefined
   }
 
   async run(program: string, ...argv: readonly string[]): Promise<void> {

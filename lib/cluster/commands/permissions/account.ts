@@ -5,6 +5,7 @@ import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { joinWords, quote } from '@lvs/plugin/text'
 import { runsAsRoot } from '#core/user.ts'
+import { askProgram } from '#probe/ask-program.ts'
 
 /** The user that runs the checks. */
 export interface AgentAccount {
@@ -24,10 +25,7 @@ export async function findAccount(
   deadline: Deadline,
 ): Promise<AgentAccount | undefined> {
   const [user, uid, gid, group, groups = ''] = await Promise.all(
-    ['-un', '-u', '-g', '-gn', '-G'].map(async option => {
-      const answer = await probes.command('id', [option, '--', name], deadline)
-      return answer.ok && answer.value.exitCode === 0 ? answer.value.stdout.trim() : undefined
-    }),
+    ['-un', '-u', '-g', '-gn', '-G'].map(option => askProgram('id', [option, '--', name], probes, deadline)),
   )
   if (user === undefined || group === undefined) return undefined
   return { name: user, uid: Number(uid), gid: Number(gid), group, groups: groups.split(' ').map(Number) }

@@ -9,6 +9,7 @@ import { resolve } from '@lvs/checks/probe'
 import { withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
 import { findCluster } from '#collect/find-cluster.ts'
+import { askProgram } from '#probe/ask-program.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import { listVirtualServices, nameDirectors } from '#site/file/directors.ts'
 import { listRealServers } from '#site/plan/hosts.ts'
@@ -154,8 +155,8 @@ async function filterKnownHosts(names: readonly string[], { probes, deadline }: 
     for (const file of `${config.get('userknownhostsfile')} ${config.get('globalknownhostsfile')}`.split(
       ' ',
     )) {
-      const search = await probes.command('ssh-keygen', ['-F', entry, '-f', file], deadline)
-      if (search.ok && search.value.exitCode === 0) known.push(name)
+      const search = await askProgram('ssh-keygen', ['-F', entry, '-f', file], probes, deadline)
+      if (search !== undefined) known.push(name)
     }
   }
   return known

@@ -7,6 +7,7 @@ import { containsFlag, defaultsOf, type Result, renderText, startDeadline } from
 import { joinWords } from '@lvs/plugin/text'
 import { findCluster } from '#collect/find-cluster.ts'
 import { makeResult, parseCommand } from '#core/command.ts'
+import { askProgram } from '#probe/ask-program.ts'
 import type { DirectorSource } from '#site/file/directors.ts'
 import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import type { Site } from '#site/file/site.ts'
@@ -87,7 +88,11 @@ async function writeScript(
   if (given['replace-key'])
     return renderReplacement(
       await planReplacement(given.site, probes),
-      await chooseOwner(given.owner ?? (await findKeyOwner(probes, deadline)), probes, deadline),
+      await chooseOwner(
+        given.owner ?? (await askProgram('stat', ['-c', '%U', setupKey], probes, deadline)),
+        probes,
+        deadline,
+      ),
       vipOwner => listLoginWords(vipOwner.site, given.login),
     )
   const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
@@ -178,17 +183,10 @@ function listLoginWords(site: Site, given: string | undefined): string[] {
   return ['-T', ...settings.flatMap(setting => ['-o', setting])]
 }
 
-async function findKeyOwner(probes: Probes, deadline: Deadline): Promise<string | undefined> {
-  const answer = await probes.command('stat', ['-c', '%U', setupKey], deadline)
-  return answer.ok && answer.value.exitCode === 0 ? answer.value.stdout.trim() : undefined
-}
-
 async function chooseOwner(given: string | undefined, probes: Probes, deadline: Deadline): Promise<string> {
   const names: readonly string[] = given === undefined ? usualOwners : [given]
-  for (const name of names) {
-    const answer = await probes.command('id', ['-u', '--', name], deadline)
-    if (answer.ok && answer.value.exitCode === 0) return name
-  }
+  for (const name of names)
+    if ((await askProgram('id', ['-u', '--', name], probes, deadline)) !== undefined) return name
   throw new UserError(`the key needs an owner, but this host lacks these users: ${joinWords([...names])}`, [
     fix('Install Nagios or Icinga 2 first, or use --owner USER'),
   ])
