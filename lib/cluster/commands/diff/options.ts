@@ -11,7 +11,7 @@ import {
   withDefault,
 } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
-import { directorsOptions } from '#site/options/directors-options.ts'
+import { directorsOptions, familyOptions } from '#site/options/directors-options.ts'
 import { statusOptions } from '#site/options/options.ts'
 import { moment } from '#site/options/time-option.ts'
 import { renderUsage } from '../help/usage.ts'
@@ -56,8 +56,7 @@ export const diffOptions = {
     help: 'Text for people, or JSON.',
     section: 'Output',
   }),
-  'use-ipv4': statusOptions['use-ipv4'],
-  'use-ipv6': statusOptions['use-ipv6'],
+  ...familyOptions,
   help: statusOptions.help,
 } as const
 

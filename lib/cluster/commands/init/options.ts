@@ -1,6 +1,10 @@
 import { file, flag, inSection, many, type OptionValues, single, text } from '@lvs/plugin'
-import { commonOptions } from '@lvs/plugin/runner'
-import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
+import {
+  commandTimeout,
+  directorsOptions,
+  familyOptions,
+  helpOption,
+} from '#site/options/directors-options.ts'
 
 export const initOptions = {
   ...inSection('Cluster', {
@@ -30,8 +34,7 @@ export const initOptions = {
     replace: flag({ help: 'Replace the file if it exists.' }),
   }),
   timeout: commandTimeout,
-  'use-ipv4': commonOptions['use-ipv4'],
-  'use-ipv6': commonOptions['use-ipv6'],
+  ...familyOptions,
   help: helpOption,
 } as const
 

@@ -1,4 +1,3 @@
-import { version } from '@lvs/checks/runtime'
 import {
   choice,
   file,
@@ -11,9 +10,10 @@ import {
   text,
 } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
-import { clusterName, mailAddress } from '#site/file/site.ts'
+import { aboutClusterName, clusterName, mailAddress } from '#site/file/site.ts'
 import { helpOption } from '#site/options/directors-options.ts'
 import { monitoringSystems } from '#site/options/generated-option.ts'
+import { renderUsage } from '../help/usage.ts'
 import { sshSetupOptions } from '../ssh/options.ts'
 
 function matching(pattern: RegExp, about: Omit<OptionValueType<string>, 'parse'>): OptionValueType<string> {
@@ -22,7 +22,7 @@ function matching(pattern: RegExp, about: Omit<OptionValueType<string>, 'parse'>
 
 const name: OptionValueType<string> = matching(clusterName, {
   placeholder: 'NAME',
-  expected: 'a name of at most 40 letters, digits, _ and -',
+  expected: aboutClusterName,
   example: 'shop',
 })
 const address: OptionValueType<string> = matching(mailAddress, {
@@ -77,22 +77,17 @@ export const setupOptions = {
 export type SetupOptions = OptionValues<typeof setupOptions>
 
 export function setupHelp(): string {
-  return `${[
-    `lvs-checks setup ${version} - Set up the monitoring of a cluster`,
-    '',
-    'Run it under your own name. It uses your ssh, and sudo on all hosts.',
-    '',
-    'Usage',
-    '  lvs-checks setup lvs1 lvs2 --cluster shop --mail you@example.com',
-    '      Show the plan, and ask. Then set up the agents, and Nagios or Icinga 2.',
-    '  lvs-checks setup lvs1 lvs2 --real-servers --package FILE',
-    '      Include the real servers of IPVS, and install this package where needed.',
-    '  lvs-checks setup lvs1 lvs2 --replace-key',
-    '      Replace the key. The checks keep working meanwhile.',
-    '  lvs-checks setup lvs1 lvs2 --undo',
-    '      Remove what the setup has made.',
-    ...renderSections(setupOptions, ''),
-    '',
-    'Every step: lvs-checks docs setup',
-  ].join('\n')}\n`
+  return renderUsage(
+    'setup',
+    'Set up the monitoring of a cluster\n\nRun it under your own name. It uses your ssh, and sudo on all hosts.',
+    {
+      'lvs-checks setup lvs1 lvs2 --cluster shop --mail you@example.com':
+        'Show the plan, and ask. Then set up the agents, and Nagios or Icinga 2.',
+      'lvs-checks setup lvs1 lvs2 --real-servers --package FILE':
+        'Include the real servers of IPVS, and install this package where needed.',
+      'lvs-checks setup lvs1 lvs2 --replace-key': 'Replace the key. The checks keep working meanwhile.',
+      'lvs-checks setup lvs1 lvs2 --undo': 'Remove what the setup has made.',
+    },
+    [...renderSections(setupOptions, ''), '', 'Every step: lvs-checks docs setup'],
+  )
 }

@@ -10,7 +10,7 @@ import {
   text,
   withDefault,
 } from '@lvs/plugin'
-import { directorsOptions } from '#site/options/directors-options.ts'
+import { directorsOptions, familyOptions } from '#site/options/directors-options.ts'
 import { clusterOptions, statusOptions } from '#site/options/options.ts'
 
 const isPath = (word: string): boolean => /\/|\.(?:conf|cfg)$/.test(word)
@@ -85,8 +85,7 @@ export const whatIfOptions = {
   }),
   verbose: { ...statusOptions.verbose, help: 'Shorten no list.' },
   timeout: clusterOptions.timeout,
-  'use-ipv4': statusOptions['use-ipv4'],
-  'use-ipv6': statusOptions['use-ipv6'],
+  ...familyOptions,
   help: statusOptions.help,
 } as const
 

@@ -18,7 +18,7 @@ import { quotePath, UserError } from '../options/user-error.ts'
 import { type DirectorSource, objectName, undescribed } from './directors.ts'
 import { readCopy } from './read-copy.ts'
 import { readSiteForChecks } from './read-site.ts'
-import { clusterName, emptySite, type Site, type SiteDirector } from './site.ts'
+import { aboutClusterName, clusterName, emptySite, type Site, type SiteDirector } from './site.ts'
 import { siteDirectory } from './site-directory.ts'
 import { addSiteOptions } from './site-options.ts'
 
@@ -199,5 +199,5 @@ function addLogins(site: Site, words: readonly TypedDirector[]): Site {
 /** Throws if the value of --cluster is invalid. */
 export function validateClusterName(cluster: string | undefined): void {
   if (cluster !== undefined && !clusterName.test(cluster))
-    throw new UserError(`--cluster: ${quote(cluster)} is not a name of at most 40 letters, digits, _ and -`)
+    throw new UserError(`--cluster: ${quote(cluster)} is not ${aboutClusterName}`)
 }

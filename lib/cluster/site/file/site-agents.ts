@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import { userName } from '#core/typed-host.ts'
-import { sshOption } from '../options/directors-options.ts'
+import { sshOption, sshSetting } from '../options/directors-options.ts'
 import { localPath, port, remoteDirectory, text, timeout } from './site-values.ts'
 
 /** A path that is passed to ssh. ssh expands % and ${…} in a path, and has no way to quote a quotation mark in all versions. */
@@ -41,7 +41,7 @@ export const ssh = z
         'Seconds that a generated service waits. Above 60, also raise the time limit of the monitoring system.',
       ),
     options: z
-      .array(text.regex(sshOption, 'expected an option of ssh without -o, such as ConnectTimeout=5'))
+      .array(text.regex(sshOption, `expected ${sshSetting.expected}`))
       .default([])
       .describe('Options for ssh, each as after its -o.'),
   })

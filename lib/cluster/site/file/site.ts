@@ -21,6 +21,8 @@ import {
 
 /** A valid cluster name. Files, groups and templates are named after the cluster. */
 export const clusterName = /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/
+/** What `clusterName` matches, for messages. */
+export const aboutClusterName = 'a name of at most 40 letters, digits, _ and -'
 
 /** A valid e-mail address. The pattern is strict, because a shell reads the address in the command of Nagios. */
 export const mailAddress: RegExp = /^\w[\w.+-]*(?:@[\w.-]+)?$/
@@ -157,7 +159,7 @@ const question = z.strictObject({
 export const siteSchema = z.strictObject({
   cluster: z
     .string()
-    .regex(clusterName, 'expected a name of at most 40 letters, digits, _ and -')
+    .regex(clusterName, `expected ${aboutClusterName}`)
     .default('lvs')
     .describe('Name of the cluster. Its files, groups and templates are named after it.'),
   directors: z

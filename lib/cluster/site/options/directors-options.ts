@@ -11,11 +11,12 @@ import {
   text,
   withDefault,
 } from '@lvs/plugin'
+import { commonOptions } from '@lvs/plugin/runner'
 
 /** Matches an ssh option: `NAME=VALUE` or `NAME VALUE`, in one line. */
 export const sshOption = /^ *[A-Za-z][A-Za-z0-9]*[ =][^\x00-\x1f\x7f]+$/
 
-const sshSetting: OptionValueType<string> = {
+export const sshSetting: OptionValueType<string> = {
   placeholder: 'NAME=VALUE',
   expected: 'an option of ssh without -o, such as ConnectTimeout=5',
   example: 'User=monitor',
@@ -76,6 +77,12 @@ export function validateSshOptions(options: DirectorsOptions): string | undefine
   const mayUseSsh: boolean = ssh || site !== undefined || config.some(word => /^ssh:\/\/|\.ya?ml$/.test(word))
   return settings.length > 0 && !mayUseSsh ? '--ssh-option requires --ssh' : undefined
 }
+
+/** The end of the help of each option that users need not write themselves. */
+export const usedByServices = 'The generated services use this option.'
+
+/** -4 and -6, for the commands that query hosts. */
+export const familyOptions = { 'use-ipv4': commonOptions['use-ipv4'], 'use-ipv6': commonOptions['use-ipv6'] }
 
 /** --help of status, objects and init. */
 export const helpOption = flag({ short: 'h', help: 'Print this help.', section: 'Common' })

@@ -22,7 +22,9 @@ import { handoverLine } from '#wire/handover.ts'
 import {
   type DirectorsOptions,
   directorsOptions,
+  familyOptions,
   helpOption,
+  usedByServices,
   validateSshOptions,
 } from './directors-options.ts'
 import { type GeneratedFingerprint, readGenerated } from './generated-option.ts'
@@ -73,19 +75,19 @@ export const clusterOptions = {
       since: '0.5.0',
     }),
     downtimes: single(hostsInDowntime, {
-      help: 'Like --planned, for the hosts that have a downtime. The generated services use this option.',
+      help: `Like --planned, for the hosts that have a downtime. ${usedByServices}`,
       since: '0.5.0',
     }),
     previous: single(previousResults, {
-      help: 'The last results of the services with this --about, to find what is new. The generated services use this option.',
+      help: `The last results of the services with this --about, to find what is new. ${usedByServices}`,
       since: '0.5.0',
     }),
     memory: single(memoryName, {
-      help: 'Store what the next check needs under this name, instead of printing it. The generated services use this option.',
+      help: `Store what the next check needs under this name, instead of printing it. ${usedByServices}`,
       since: '0.12.0',
     }),
     handover: single(handoverLine, {
-      help: 'Print what another host needs to continue the alarms, and continue this line of the last output. The generated services use this option.',
+      help: `Print what another host needs to continue the alarms, and continue this line of the last output. ${usedByServices}`,
       since: '0.13.0',
     }),
     alarm: single(integer(2, alarmCount), {
@@ -110,7 +112,7 @@ export const clusterOptions = {
       since: '0.11.0',
     }),
     generated: single(generatedFiles, {
-      help: 'What the generated files monitor. The generated services use this option.',
+      help: `What the generated files monitor. ${usedByServices}`,
       since: '0.6.0',
     }),
   }),
@@ -330,8 +332,7 @@ export const statusOptions = {
       help: 'Show all causes, steps and remarks, and the full text of each consequence.',
     },
   }),
-  'use-ipv4': commonOptions['use-ipv4'],
-  'use-ipv6': commonOptions['use-ipv6'],
+  ...familyOptions,
   help: helpOption,
 } as const
 

@@ -3,6 +3,7 @@
 import { describeAge } from '@lvs/checks/core'
 import { type OptionValueType, type State, single } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
+import { usedByServices } from './directors-options.ts'
 
 /** How a service uses the snapshot that the services of its cluster share. */
 export interface Sharing {
@@ -28,7 +29,7 @@ const sharing: OptionValueType<Sharing> = {
 }
 
 export const sharedOption = single(sharing, {
-  help: 'Use the results of another service if they are at most so old. Ask again with new, or after a soft problem such as SOFT,WARNING. The generated services use this option.',
+  help: `Use the results of another service if they are at most so old. Ask again with new, or after a soft problem such as SOFT,WARNING. ${usedByServices}`,
   section: 'Alarms',
   since: '0.11.0',
 })
