@@ -145,10 +145,12 @@ function quoteForUnit(word: string): string {
 interface Alert {
   readonly alert: string
   readonly question: Question
-  readonly severity: 'critical' | 'warning'
+  /** Default: warning. */
+  readonly severity?: 'critical'
   readonly expr: string
   /** How many seconds the condition must last. Default: the `patience` of its question. */
   readonly wait?: number
+  /** The rule puts the name of the cluster before it. */
   readonly summary: string
   readonly description: string
 }
@@ -162,12 +164,20 @@ const maxCauses = 5
  */
 function renderRules(cluster: string, status: string, unit: string, pace: MetricsTiming): string {
   const rules = listAlerts(cluster, status, unit, pace).map(
-    ({ alert, question, severity, expr, wait = pace.patience[question], summary, description }) => ({
+    ({
+      alert,
+      question,
+      severity = 'warning',
+      expr,
+      wait = pace.patience[question],
+      summary,
+      description,
+    }) => ({
       alert,
       expr,
       for: `${wait}s`,
       labels: { cluster, question, severity },
-      annotations: { summary, description },
+      annotations: { summary: `${cluster}: ${summary}`, description },
     }),
   )
   return stringify({ groups: [{ name: `lvs-${cluster}`, rules }] }, { lineWidth: 0 })
@@ -221,48 +231,44 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
       severity: 'critical',
       // One alert for each service, so that a second outage notifies again.
       expr: `max by (service) (${restore('service', select('lvs_service_state'))} == 2)\nor on () ${has('clients', '== 2')}`,
-      summary: `${cluster}: {{ or $labels.service "a VIP" }} fails for all or many clients`,
+      summary: '{{ or $labels.service "a VIP" }} fails for all or many clients',
       description: causes + advice,
     },
     {
       alert: 'LvsClientsDegraded',
       question: 'clients',
-      severity: 'warning',
       expr: `${has('clients', '> 0 < 3')}\nunless on () ${firing('LvsClientsNotServed')}`,
-      summary: `${cluster}: some requests fail, may fail, or are slow`,
+      summary: 'some requests fail, may fail, or are slow',
       description: verdict('clients') + causes + advice,
     },
     {
       alert: 'LvsClientsUnknown',
       question: 'clients',
-      severity: 'warning',
       expr: `${clients} > 0\nunless on () ${firing('LvsClientsNotServed', 'LvsClientsDegraded')}`,
-      summary: `${cluster}: the checks cannot tell whether clients are served`,
+      summary: 'the checks cannot tell whether clients are served',
       description: errors + causes + advice,
     },
     {
       alert: 'LvsReserveReduced',
       question: 'redundancy',
-      severity: 'warning',
       // A fault no longer counts for redundancy once it affects clients, but it has not ended.
       expr: `${has('redundancy', '== 1')}\nor (${clients} > 0 and on () ${firing('LvsReserveReduced')})`,
-      summary: `${cluster}: something is broken, or the next failover would not work`,
+      summary: 'something is broken, or the next failover would not work',
       description: verdict('redundancy') + causes + risks + advice,
     },
     {
       alert: 'LvsReserveUnknown',
       question: 'redundancy',
-      severity: 'warning',
       expr: `${redundancy} > 0\nunless on () ${firing('LvsReserveReduced')}`,
-      summary: `${cluster}: a part of the cluster was not checked`,
+      summary: 'a part of the cluster was not checked',
       description: errors + causes + advice,
     },
     {
       alert: 'LvsCertificateExpires',
       question: 'redundancy',
-      severity: 'warning',
       expr: `floor((min by (service) (${restore('service', expiring)}) - time()) / 86400)`,
-      summary: `${cluster}: the certificate of {{ $labels.service }} {{ if lt $value 0.0 }}has expired{{ else if lt $value 2.0 }}expires within 2 days{{ else }}expires in {{ $value }} days{{ end }}`,
+      summary:
+        'the certificate of {{ $labels.service }} {{ if lt $value 0.0 }}has expired{{ else if lt $value 2.0 }}expires within 2 days{{ else }}expires in {{ $value }} days{{ end }}',
       description: `Renew it, and reload the service. ${advice}`,
     },
     {
@@ -271,7 +277,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
       severity: 'critical',
       expr: `time() - max${select(lastRun)} > ${oldest}`,
       wait: 0,
-      summary: `${cluster}: the last check was {{ $value | humanizeDuration }} ago, so an outage would not alarm`,
+      summary: 'the last check was {{ $value | humanizeDuration }} ago, so an outage would not alarm',
       description: `Look at the timer on the monitoring host: systemctl status ${unit}.timer ${unit}.service`,
     },
     {
@@ -280,7 +286,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
       severity: 'critical',
       expr: `absent${select(lastRun)}`,
       wait: oldest,
-      summary: `${cluster}: Prometheus gets no metrics, so an outage would not alarm`,
+      summary: 'Prometheus gets no metrics, so an outage would not alarm',
       description: `Check that Prometheus scrapes node_exporter on the monitoring host, and that it reads the file of ${unit}.service.`,
     },
   ]
