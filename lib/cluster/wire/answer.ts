@@ -40,6 +40,7 @@ import {
   measured,
   name,
   names,
+  optionalBoolean,
   optionalName,
   optionalSeconds,
   optionalText,
@@ -328,7 +329,7 @@ const kernel = z.object({
 const link = z.object({
   device: name,
   addresses: arrayOf(z.tuple([name, z.int().min(0).max(32)]), 200),
-  promotes: z.boolean().optional(),
+  promotes: optionalBoolean,
 } satisfies KeysOf<Link>)
 
 const event = z.object({

@@ -48,6 +48,7 @@ export const optionalNames = names.optional()
 export const optionalAmount = amount.optional()
 export const optionalSeconds = seconds.optional()
 export const optionalTime = time.optional()
+export const optionalBoolean = z.boolean().optional()
 
 /** A text that is long enough to contain a path. */
 export const longText = z.string().max(5_000)

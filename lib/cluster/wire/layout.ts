@@ -7,6 +7,7 @@ import {
   name,
   names,
   optionalAmount,
+  optionalBoolean,
   optionalName,
   optionalNames,
   optionalText,
@@ -31,7 +32,7 @@ const healthCheck = z.object({
   timeout: optionalAmount,
   /** The page, only if the check is known to request exactly one. */
   page: pageRequest.optional(),
-  comparesPage: z.boolean().optional(),
+  comparesPage: optionalBoolean,
 })
 export type HealthCheck = TypeOf<typeof healthCheck>
 

@@ -15,6 +15,7 @@ import {
   name,
   names,
   optionalAmount,
+  optionalBoolean,
   optionalName,
   optionalNames,
   optionalSeconds,
@@ -22,13 +23,11 @@ import {
 } from './fields.ts'
 import { databaseSchema } from './replication.ts'
 
-const fact = z.boolean().optional()
-
 const tracker = z.object({
   kind: z.enum(['script', 'interface']),
   name,
   instances: names,
-  hasTimedOut: fact,
+  hasTimedOut: optionalBoolean,
 } satisfies KeysOf<FailingTracker>)
 
 const direct = z.object({
@@ -39,9 +38,9 @@ const direct = z.object({
 } satisfies KeysOf<DirectResult>)
 
 const request = z.object({
-  answers: fact,
+  answers: optionalBoolean,
   seconds: optionalSeconds,
-  isUnconfirmed: fact,
+  isUnconfirmed: optionalBoolean,
   network: optionalName,
   servers: arrayOf(direct, 20_000),
 } satisfies KeysOf<RequestResult>)
@@ -53,20 +52,20 @@ const checkedVip = z.object({
 } satisfies KeysOf<CheckedVip>)
 
 export const observedSchema = z.object({
-  isUp: fact,
-  isUnresolved: fact,
-  answersPing: fact,
-  agentAnswers: fact,
-  keepalivedRuns: fact,
+  isUp: optionalBoolean,
+  isUnresolved: optionalBoolean,
+  answersPing: optionalBoolean,
+  agentAnswers: optionalBoolean,
+  keepalivedRuns: optionalBoolean,
   failing: arrayOf(tracker, 2_000).optional(),
   stuck: optionalNames,
   lostAdverts: arrayOf(z.enum(['in', 'out']), 2_000).optional(),
-  lacksSyncDaemon: fact,
-  countsConnections: fact,
+  lacksSyncDaemon: optionalBoolean,
+  countsConnections: optionalBoolean,
   withOtherRole: optionalNames,
-  listens: fact,
+  listens: optionalBoolean,
   vips: z.object({ needed: amount, bound: optionalAmount, elsewhere: amount }).optional(),
-  usesGatewayVip: fact,
+  usesGatewayVip: optionalBoolean,
   defaultGateways: optionalNames,
   checked: arrayOf(checkedVip, 2_000).optional(),
   fullDisks: optionalNames,

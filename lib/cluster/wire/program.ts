@@ -35,6 +35,7 @@ import {
   name,
   names,
   optionalAmount,
+  optionalBoolean,
   optionalName,
   optionalNames,
   optionalSeconds,
@@ -91,8 +92,8 @@ const pool = z.object({
   detours: arrayOf(name, 100).optional(),
   noticeSeconds: optionalSeconds,
   queued: optionalAmount,
-  hadServer: z.boolean().optional(),
-  hadClient: z.boolean().optional(),
+  hadServer: optionalBoolean,
+  hadClient: optionalBoolean,
   traffic: trafficSchema,
 })
 

@@ -1,6 +1,7 @@
 import { list, word } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import type { DescribedOutline, Outline } from '#simulation/reload/outline.ts'
+import { optionalBoolean } from '../fields.ts'
 import { pack, unpack } from './pack.ts'
 
 /** Packs an outline twice: complete, and without the virtual servers, which need most of the space. */
@@ -19,7 +20,7 @@ function makeSchema(depth: number): z.ZodType<Outline> {
 
 /** Unpacks an outline, which only the prediction of a reload needs. Returns undefined if it is damaged. */
 export function unpackOutline(packed: string): DescribedOutline | undefined {
-  const schema = z.object({ entries: makeSchema(deepest), lacksServers: z.boolean().optional() })
+  const schema = z.object({ entries: makeSchema(deepest), lacksServers: optionalBoolean })
   try {
     return schema.parse(JSON.parse(unpack(packed)))
   } catch {

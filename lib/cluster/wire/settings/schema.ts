@@ -6,7 +6,7 @@
 import { settingKinds } from '@lvs/checks/core'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import { arrayOf, name, optionalName, optionalText, optionalTime, time } from '../fields.ts'
+import { arrayOf, name, optionalBoolean, optionalName, optionalText, optionalTime, time } from '../fields.ts'
 
 const packed = z.string().max(1_000_000)
 
@@ -25,7 +25,7 @@ const section = z.object({
   /** With `pending`: the command for a reload, unless it is that of keepalived. */
   reload: optionalName,
   /** True if the proxy does not run, so `used` is what a start would load. */
-  isStopped: z.boolean().optional(),
+  isStopped: optionalBoolean,
   /** Of keepalived.conf: the result of sumScripts(). Absent if a script is unreadable, and from agents before 0.13.0. */
   scripts: z.int().min(0).optional(),
   /** Only for a section that the monitoring host has saved: when a snapshot has last had it. */
