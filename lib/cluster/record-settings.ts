@@ -126,7 +126,7 @@ function updateSettingsJournal(
   const later = sections.flatMap(({ name }) =>
     known && findNamed(present, name) && !compared.includes(name)
       ? { name, since: until }
-      : (known?.later?.find(each => each.name === name) ?? []),
+      : (findNamed(known?.later ?? [], name) ?? []),
   )
   if (changes.length === 0) return { host, since, later, journal: known?.journal, sections }
   const earlier = readEarlier()

@@ -13,7 +13,7 @@ import { judgeNumbered } from '#report/notifications/numbered.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { loadAlarmState, saveAlarmState } from '#saved-alarm-state.ts'
-import { clusterIdle, clusterOptions, validateCluster } from '#site/options/options.ts'
+import { clusterExamples, clusterIdle, clusterOptions, validateCluster } from '#site/options/options.ts'
 import { withMemory } from '#wire/alarm-state.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { writeAnswer } from '#wire/write-answer.ts'
@@ -37,12 +37,12 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
         options: clusterOptions,
         positional: 'config',
         examples: [
-          { argv: ['--site', 'shop.yaml'], about: 'On the monitoring host: the whole cluster.' },
+          clusterExamples.withSite,
           {
             argv: ['--site', 'shop.yaml', '--about', 'clients'],
             about: 'Only alarm if clients are affected.',
           },
-          { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
+          clusterExamples.withoutSite,
         ],
         validate: validateCluster,
         idle: clusterIdle,

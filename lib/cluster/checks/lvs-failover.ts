@@ -4,6 +4,7 @@ import { judgeFailover } from '#report/failover-check.ts'
 import { listFailoverLabels } from '#report/labels.ts'
 import { failoverRules } from '#rules/failover.ts'
 import { failoverIdle, failoverOptions, validateFailover } from '#site/options/failover-options.ts'
+import { clusterExamples } from '#site/options/options.ts'
 
 /** check_lvs_failover: would clients still be served if one thing failed now? */
 export const check: Check = defineCheck({
@@ -17,9 +18,9 @@ export const check: Check = defineCheck({
       options: failoverOptions,
       positional: 'config',
       examples: [
-        { argv: ['--site', 'shop.yaml'], about: 'On the monitoring host: the whole cluster.' },
+        clusterExamples.withSite,
         { argv: ['--site', 'shop.yaml', '--planned', 'lvs2'], about: 'While lvs2 is in maintenance.' },
-        { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
+        clusterExamples.withoutSite,
       ],
       validate: validateFailover,
       idle: failoverIdle,

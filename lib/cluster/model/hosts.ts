@@ -183,5 +183,5 @@ export function findProgramOfTree(
   { director, balancer }: DirectorTree,
   { findDirector }: ClusterParts,
 ): OwnProgram | undefined {
-  return findDirector(director)?.programs.find(({ name }) => name === balancer.name)
+  return findNamed(findDirector(director)?.programs ?? [], balancer.name)
 }

@@ -29,7 +29,7 @@ import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import { refuseSkipped } from '#site/file/read-site.ts'
 import type { Site } from '#site/file/site.ts'
 import { siteDirectory } from '#site/file/site-directory.ts'
-import { type CheckCall, writeOption } from '#site/options/call.ts'
+import { type CheckCall, writeOptions } from '#site/options/call.ts'
 import { monitoringSystems } from '#site/options/generated-option.ts'
 import { expandWords, siteEnding } from '#site/options/positional-arguments.ts'
 import { refuseAfter, refuseWithoutDirector, toUserError, UserError } from '#site/options/user-error.ts'
@@ -255,9 +255,7 @@ function writeCommand(format: Format, options: ObjectsOptions, sources: readonly
     out: resolve(out),
     ...(main && { main: resolve(main) }),
   }
-  const words = Object.entries(all).flatMap(([name, value]) =>
-    writeOption(name, objectsOptions[name as keyof ObjectsOptions], value),
-  )
+  const words = writeOptions(all, objectsOptions)
   return quoteWords(['lvs-checks', 'objects', format, ...words])
 }
 

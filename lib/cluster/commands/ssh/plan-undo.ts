@@ -2,7 +2,7 @@
 
 import { dirname, join, resolve } from 'node:path'
 import { addressesOf, fix, unique } from '@lvs/checks/core'
-import { listParents, type Probes, readTextFile } from '@lvs/checks/probe'
+import { listNames, listParents, type Probes, readTextFile, valueIfOk } from '@lvs/checks/probe'
 import { joinLists } from '#core/lists.ts'
 import { readSiteFile } from '#site/file/read-cluster.ts'
 import { siteDirectory } from '#site/file/site-directory.ts'
@@ -70,16 +70,14 @@ export async function planUndo(
  * Before version 0.11.0, the setup wrote no host lists, so this also searches the usual directories.
  */
 export async function listOtherSites(site: string, probes: Probes): Promise<string[]> {
-  const list = async (directory: string): Promise<readonly string[]> => {
-    const names = await probes.listDirectory(directory, nameLimit)
-    return names.ok ? names.value : []
-  }
-  const paths: string[] = (await list(setupDirectory))
+  const paths: string[] = (await listNames(setupDirectory, nameLimit, probes))
     .filter(name => name.startsWith(listPrefix) && !name.endsWith('.new'))
     .map(name => decodeURIComponent(name.slice(listPrefix.length)))
   for (const directory of [siteDirectory, dirname(site)])
     paths.push(
-      ...(await list(directory)).filter(name => /\.ya?ml$/.test(name)).map(name => join(directory, name)),
+      ...(await listNames(directory, nameLimit, probes))
+        .filter(name => /\.ya?ml$/.test(name))
+        .map(name => join(directory, name)),
     )
   return unique(paths.map(path => findRealPath(resolve(path)))).filter(
     path => path !== findRealPath(resolve(site)),
@@ -120,6 +118,5 @@ export async function readHostList(site: string, probes: Probes): Promise<string
 }
 
 async function readText(path: string, probes: Probes): Promise<string | undefined> {
-  const text = await readTextFile(path, fileLimit, probes)
-  return text.ok ? text.value : undefined
+  return valueIfOk(await readTextFile(path, fileLimit, probes))
 }

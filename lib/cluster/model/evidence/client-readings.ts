@@ -10,6 +10,7 @@ import {
 import { sumOf, unique } from '@lvs/checks/core'
 import { ownConnections } from '#balancers/ipvs/counts.ts'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
+import { findNamed } from '#core/lists.ts'
 import type { HostView } from '#wire/answer.ts'
 import type { ClientRate } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -71,7 +72,7 @@ function readProxy(
   last: ClientRate | undefined,
   snapshot: Snapshot,
 ): ClientReading | undefined {
-  const { sources: ofProgram = [] } = view.programs?.find(({ name }) => name === tree.balancer.name) ?? {}
+  const { sources: ofProgram = [] } = findNamed(view.programs ?? [], tree.balancer.name) ?? {}
   const sources: SourceReport[] = [
     ...ofProgram.filter(({ isPartial }) => !isPartial),
     ...(view.sources?.filter(({ hidesRequests }) => hidesRequests) ?? []),

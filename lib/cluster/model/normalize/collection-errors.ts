@@ -7,7 +7,7 @@ import { type Action, elsewhere, fix, orElse, parseEndpoint, thisHost } from '@l
 import { count, joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { toOwnReport } from '#agent/summarize.ts'
 import { findNamed } from '#core/lists.ts'
-import { report } from '#rules/cluster.ts'
+import { clusterRules, report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Report } from '#wire/answer.ts'
@@ -152,7 +152,7 @@ function reportObjects({ added, removed, command }: Of<'outdated objects'>, { la
       ? `the generated files do not monitor ${joinWords(added, 3)}`
       : removed > 0
         ? `the generated files monitor ${count(removed, 'host or service', 'hosts or services')} that the cluster no longer has`
-        : 'the directors have other VIPs, services or real servers than the generated files monitor'
+        : clusterRules['not-monitored'].when
   const actions: Action[] = [fix('Generate them again', command)]
   if (layout.realServers.length > 0)
     actions.push(fix('For new servers, set up the agents again', 'lvs-checks docs guide'))

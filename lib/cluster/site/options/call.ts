@@ -112,6 +112,11 @@ export function optionOf(check: CallableCheck, mode: AnyMode, name: string): Opt
   return option
 }
 
+/** Writes the options of a command as words. The table must have each of them. */
+export function writeOptions(options: CheckCall['options'], table: OptionTable): string[] {
+  return Object.entries(options).flatMap(([name, value]) => writeOption(name, table[name] as Option, value))
+}
+
 /** Writes an option as command-line words, with its short form if it has one. */
 export function writeOption(name: string, option: Option, given: CallOptionValue): string[] {
   const bare = option.short === undefined ? `--${name}` : `-${option.short}`

@@ -160,6 +160,12 @@ export const clusterOptions = {
 
 export type ClusterOptions = Given<typeof clusterOptions>
 
+/** The examples for the help of both checks of a whole cluster. */
+export const clusterExamples = {
+  withSite: { argv: ['--site', 'shop.yaml'], about: 'On the monitoring host: the whole cluster.' },
+  withoutSite: { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
+}
+
 /** The options of check_lvs_cluster without any argument. A command that takes a snapshot adds its own. */
 export function defaultClusterOptions(): ClusterOptions {
   return defaultsOf({ ...commonOptions, ...clusterOptions })

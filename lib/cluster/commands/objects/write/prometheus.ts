@@ -4,8 +4,8 @@ import { stringify } from 'yaml'
 import { savedDays } from '#model/certificates.ts'
 import type { Site } from '#site/file/site.ts'
 import { siteDirectory } from '#site/file/site-directory.ts'
-import { type CheckCall, writeOption } from '#site/options/call.ts'
-import { type StatusOptions, statusOptions } from '#site/options/options.ts'
+import { type CheckCall, writeOptions } from '#site/options/call.ts'
+import { statusOptions } from '#site/options/options.ts'
 import { type GeneratedFile, usualTextfileDirectory } from '../files.ts'
 import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-timing.ts'
 
@@ -22,9 +22,9 @@ export function renderPrometheusFiles(
 ): GeneratedFile[] {
   const { cluster } = site
   const [pace, unit] = [findMetricsTiming(site), nameUnit(cluster)]
-  const status = quoteWords(['lvs-checks', 'status', ...writeWords(options)])
+  const status = quoteWords(['lvs-checks', 'status', ...writeOptions(options, statusOptions)])
   // The metrics must keep their label if the site file becomes unreadable.
-  const words = writeWords({ ...options, cluster, certificates: 'ignore' })
+  const words = writeOptions({ ...options, cluster, certificates: 'ignore' }, statusOptions)
   return [
     { path: nameRules(cluster), text: renderRules(cluster, status, unit, pace) },
     { path: `${unit}.service`, text: renderService(cluster, words, directory, pace) },
@@ -49,12 +49,6 @@ Start the timer:
 Add the rules to rule_files in prometheus.yml, and reload Prometheus:
   - ${JSON.stringify(join(folder, nameRules(cluster)))}
 `
-}
-
-function writeWords(options: CheckCall['options']): string[] {
-  return Object.entries(options).flatMap(([name, value]) =>
-    writeOption(name, statusOptions[name as keyof StatusOptions], value),
-  )
 }
 
 /** The name of the timer and the service, without their endings. */
