@@ -179,10 +179,10 @@ function setReaders(descriptor: number, group: number | undefined): void {
   })
 }
 
-/**
- * Restricts the world-readable files that versions before 0.12.0 wrote. Their names end with a checksum.
- * LVS_CHECKS_CACHE may name a directory that also has the files of other programs.
- */
+/** The names that versions before 0.12.0 used. LVS_CHECKS_CACHE may name a directory that also has the files of other programs. */
+const legacyName: RegExp = /-[\da-f]{6,8}(?:-calls)?$|^(?:counters|keepalived-of|states-of-keepalived)-/
+
+/** Restricts the world-readable files that versions before 0.12.0 wrote. */
 export function restrictLegacyFiles(places: readonly StateLocation[], group: number | undefined): void {
   const close = (file: string): void => {
     const descriptor: number = openSync(
@@ -201,7 +201,7 @@ export function restrictLegacyFiles(places: readonly StateLocation[], group: num
     attempt(() =>
       withStateLocation(place, path => {
         for (const name of readdirSync(path))
-          if (!place.isCommon || /-[\da-f]{6,8}$/.test(name)) attempt(() => close(`${path}/${name}`))
+          if (!place.isCommon || legacyName.test(name)) attempt(() => close(`${path}/${name}`))
       }),
     )
 }

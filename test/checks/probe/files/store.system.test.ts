@@ -61,7 +61,7 @@ need('netns', 'nrpe')('the store', () => {
   test('closes the files that 0.11.0 has left open, but not for the monitoring system, and no other file', async () => {
     await using host = await makeBareHost()
     const [id, group] = (await host.shell('id -u nagios; id -g nagios')).trim().split('\n').map(Number)
-    const [a, stale] = ['a-a8e26bf0', 'stale-cfc0518b']
+    const [a, stale] = ['a-a8e26bf0', 'states-of-keepalived-0']
     await host.shell(`mkdir ${common}; cd ${common}; install -d -m 711 -o nagios user-${id}; printf old > /run/kept
       for each in ${a} ${stale} foreign user-${id}/b user-${id}/${stale}; do printf old > $each; done
       chown nagios user-${id}/*; ln -s /run/kept link-abe6f8dc`)
