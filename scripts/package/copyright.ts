@@ -7,7 +7,6 @@ interface Locked {
   readonly license?: string
   readonly link?: boolean
   readonly dev?: boolean
-  readonly optional?: boolean
 }
 
 /** They have their own authors. */
@@ -16,21 +15,34 @@ const partsOfUndici = { 'node_modules/undici/lib/web/fetch': 'MIT', 'node_module
 /** Libraries need these packages, but the program does not contain them. */
 const absent = [...Object.keys(replacedParts), 'is-property', 'safer-buffer', '@types/node', 'undici-types']
 
-/** The licences of this project and of everything that its program contains, in Debian's machine-readable format. */
-export function renderCopyright(): string {
+/** A package from npm whose code is in the program. */
+export interface Library {
+  readonly name: string
+  readonly version: string
+  readonly license: string
+  /** Its directory, relative to the project. */
+  readonly path: string
+}
+
+/** The libraries in the program, without Node.js. A test compares them with the inputs of the bundler. */
+export function listLibraries(): Library[] {
   const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
     packages: Readonly<Record<string, Locked>>
   }
-  const present = Object.entries(packages).filter(
-    ([path]) => !absent.includes(path.replace('node_modules/', '')),
-  )
-  const bundled = present.filter(
-    ([path, each]) => path.startsWith('node_modules/') && !each.link && !each.dev && !each.optional,
-  )
+  return Object.entries(packages)
+    .filter(([path, { link, dev }]) => path.includes('node_modules/') && !link && !dev)
+    .map(([path, { version, license = 'other' }]) => {
+      return { name: path.replace(/.*node_modules\//, ''), version, license, path }
+    })
+    .filter(({ name }) => !absent.includes(name) && !name.startsWith('node-linux-'))
+}
+
+/** The licences of this project and of everything that its program contains, in Debian's machine-readable format. */
+export function renderCopyright(): string {
   return [
     'Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/\n',
     describe('*', 'MIT', '.'),
-    ...bundled.map(([path, { license = 'other' }]) => describe(`${path}/*`, license, path)),
+    ...listLibraries().map(({ path, license }) => describe(`${path}/*`, license, path)),
     ...Object.entries(partsOfUndici).map(([path, license]) => describe(`${path}/*`, license, path)),
     describe('node_modules/node-linux-*', 'Node.js', `node_modules/node-linux-${process.arch}`),
   ].join('\n')
