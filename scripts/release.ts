@@ -1,32 +1,79 @@
-/** `npm run release` runs the whole gate, and makes everything that belongs to a release in dist/release. It uploads nothing. */
-import { spawnSync } from 'node:child_process'
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+/** `npm run release` makes the files of a release. It runs no tests, and uploads nothing. */
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { root } from './build/bundle.ts'
+import { architectures, BuildProblem } from './build/node-runtime.ts'
 import { readOptions } from './options.ts'
+import { buildBinaries, choose, makePackage, printPath } from './package/make.ts'
+import { formats, readRelease } from './package/release.ts'
 import { findReleaseBlockers } from './release/blockers.ts'
-import { readFirstSection } from './release/changelog.ts'
+import { addBinary, joinRelease, removeFilesOf } from './release/files.ts'
+import type { Origin } from './release/sbom.ts'
 
-readOptions('npm run release', {})
-process.exitCode = main()
+const help = `npm run release [-- OPTIONS]
 
-function main(): number {
-  const obstacles = findReleaseBlockers(root)
-  if (obstacles.length > 0) {
-    process.stderr.write(
-      `release: this commit is not ready\n${obstacles.map(obstacle => `  ${obstacle}\n`).join('')}`,
-    )
-    return 2
-  }
-  if (spawnSync(join(root, '.ci/run'), ['--all'], { stdio: 'inherit' }).status !== 0) {
-    process.stderr.write('release: this commit does not pass .ci/run --all\n')
-    return 1
-  }
-  const output = join(root, 'dist/release')
-  rmSync(output, { recursive: true, force: true })
+Makes the files of a release in dist/release: the .deb, the .rpm, the archive, the binary and its SBOM for each processor,
+the baskets for Icinga Director, the licences, the release notes and SHA256SUMS.
+It runs no tests: run .ci/run --all before you tag the commit.
+
+  --trial             continue although the commit is not ready; the notes and the SBOMs then say "trial"
+  --fast              a trial that compresses quickly, and accepts a program without complete code caches
+  --arch x64|arm64    only make the files of this processor
+  --join              build nothing, and add the other files to those that --arch has made for both processors
+  --repository URL    let the notes link to the manual in this repository on GitHub; default: no links
+  --to DIR            write the files to this directory
+  --help              print this text
+`
+
+try {
+  await makeRelease()
+} catch (error) {
+  process.stderr.write(`release: ${error instanceof Error ? error.message : String(error)}\n`)
+  process.exitCode = 2
+}
+
+async function makeRelease(): Promise<void> {
+  const { values } = readOptions(help, {
+    trial: 'flag',
+    fast: 'flag',
+    arch: 'string',
+    join: 'flag',
+    repository: 'string',
+    to: 'string',
+  })
+  const { fast, repository } = values
+  if (values.join && values.arch !== undefined) throw new BuildProblem('use either --arch or --join')
+  if (repository !== undefined && !/^https?:\/\/\S+$/.test(repository))
+    throw new BuildProblem(`--repository ${repository}: use a URL such as https://github.com/OWNER/NAME`)
+  const archs = values.join ? [] : choose('arch', architectures, values.arch)
+  const isTrial: boolean = values.trial || fast
+  reportBlockers(isTrial)
+
+  const release = readRelease()
+  const commit: string = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
+  const origin: Origin = { ...release, commit, isTrial }
+  const output: string = resolve(values.to ?? join(root, 'dist/release'))
+  const binaries = buildBinaries(archs, fast)
+  // The directory of --to may contain other files of the user.
+  if (archs.length === architectures.length && values.to === undefined)
+    rmSync(output, { recursive: true, force: true })
   mkdirSync(output, { recursive: true })
-  const { notes } = readFirstSection(readFileSync(join(root, 'CHANGELOG.md'), 'utf8'))
-  writeFileSync(join(output, 'NOTES.md'), notes)
-  const words = [join(root, 'scripts/package.ts'), '--to', output]
-  return spawnSync(process.execPath, words, { stdio: 'inherit' }).status ?? 1
+  for (const [arch, binary] of binaries) {
+    removeFilesOf(output, release.version, arch)
+    for (const format of formats) await makePackage(format, { release, arch, binary, fast, output })
+    for (const name of await addBinary(output, origin, arch, binary)) printPath(join(output, name))
+  }
+  if (values.arch !== undefined) return
+  for (const name of await joinRelease(output, origin, repository)) printPath(join(output, name))
+}
+
+/** @throws an error if the commit is not ready, except in a trial */
+function reportBlockers(isTrial: boolean): void {
+  const lines: string = findReleaseBlockers(root)
+    .map(blocker => `\n  ${blocker}`)
+    .join('')
+  if (lines === '') return
+  if (!isTrial) throw new BuildProblem(`this commit is not ready. Use --trial, or do this first:${lines}`)
+  process.stderr.write(`release: this is a trial. A release also needs these steps:${lines}\n`)
 }

@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Content, compress, docs, listContent, type Places, readText } from './content.ts'
 import { type PackageOptions, pack } from './options.ts'
-import { maintainer, packageName, type Release } from './release.ts'
+import { debianArchitectures, maintainer, namePackages, packageName, type Release } from './release.ts'
 import { stage } from './stage.ts'
 
 const places: Places = {
@@ -13,9 +13,8 @@ const places: Places = {
   units: '/lib/systemd/system',
   licence: `${docs}/copyright`,
 }
-const architectures = { x64: 'amd64', arm64: 'arm64' } as const
 /** Bytes that users have to download at most. A test demands it before each release, but it must not stop the build of a user. */
-export const largestDeb = 33e6
+export const largestDeb = 30e6
 
 /** Makes a package for Debian, Ubuntu and their relatives, and returns its name. */
 export async function makeDeb({
@@ -27,7 +26,7 @@ export async function makeDeb({
   output,
 }: PackageOptions): Promise<string> {
   const version = `${release.version}-1`
-  const architecture = architectures[arch]
+  const architecture = debianArchitectures[arch]
   const content = await listContent(binary, places)
   content.set(`${docs}/changelog.gz`, { text: compress(readText('CHANGELOG.md')) })
   content.set(`${docs}/changelog.Debian.gz`, { text: compress(renderChangelog(version, release)) })
@@ -35,7 +34,7 @@ export async function makeDeb({
   content.set(`/usr/share/lintian/overrides/${packageName}`, { text: overrides })
   stage(content, work)
   writeControl(content, work, { version, architecture, maintainer })
-  const name = `${packageName}_${version}_${architecture}.deb`
+  const name = namePackages(release.version, arch).deb
   const compression = fast ? ['-Zgzip', '-z1'] : ['-Znone', '--no-uniform-compression']
   await pack('dpkg-deb', [...compression, '--root-owner-group', '--build', work, join(output, name)], release)
   if (!fast) await compressData(join(output, name), { arch, release, work })

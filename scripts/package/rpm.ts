@@ -5,7 +5,7 @@ import { root } from '../build/bundle.ts'
 import { machines } from '../build/node-runtime.ts'
 import { type Content, docs, listContent, type Places, readText } from './content.ts'
 import { type PackageOptions, pack } from './options.ts'
-import { maintainer, packageName } from './release.ts'
+import { maintainer, namePackages, packageName } from './release.ts'
 import { stage } from './stage.ts'
 
 const { plugins, nagios } = systems.redhat
@@ -51,7 +51,7 @@ export async function makeRpm({
   const defines = Object.entries(macros).flatMap(([name, value]) => ['--define', `${name} ${value}`])
   const spec = join(root, 'packaging/rpm/nagios-plugins-lvs.spec')
   await pack('rpmbuild', ['-bb', '--target', `${machines[arch]}-linux`, ...defines, spec], release)
-  return `${packageName}-${release.version}-1.${machines[arch]}.rpm`
+  return namePackages(release.version, arch).rpm
 }
 
 /**

@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { root } from '../build/bundle.ts'
 import { program } from '../build/output.ts'
 import { checks, type Item, listPages, readText } from './content.ts'
 import { renderCopyright } from './copyright.ts'
 import { type PackageOptions, pack } from './options.ts'
-import { packageName } from './release.ts'
+import { namePackages } from './release.ts'
 import { renderShellFiles, type ShellFiles } from './shell-files.ts'
 import { stage } from './stage.ts'
 
@@ -18,7 +18,8 @@ export async function makeTar({
   work,
   output,
 }: PackageOptions): Promise<string> {
-  const directory = `${packageName}-${release.version}-linux-${arch}`
+  const name: string = namePackages(release.version, arch).tar
+  const directory: string = basename(name, '.tar.xz')
   const content = new Map<string, Item>([
     [program, { copyOf: binary }],
     ['README', { text: readText('packaging/tar/README') }],
@@ -38,7 +39,6 @@ export async function makeTar({
   for (const name of ['icinga2', 'icinga-director', 'nagios', 'nrpe', 'sudoers.d', 'without-binary'])
     copyDirectory(`nagios-cfg/${name}`, name)
   stage(content, join(work, directory))
-  const name = `${directory}.tar.xz`
   const words = [
     ...['--create', '--file', join(output, name), `--use-compress-program=xz -T2 ${fast ? '-0' : '-6'}`],
     ...['--sort=name', '--owner=root:0', '--group=root:0', `--mtime=${release.date.toISOString()}`],
