@@ -16,7 +16,7 @@ jobs:
   readme:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - run: npm ci && npm start
       - run: npm test
 
@@ -31,7 +31,10 @@ jobs:
       # Debian's image omits the documentation of packages, but the tests read the samples of keepalived.
       - run: rm -f /etc/dpkg/dpkg.cfg.d/docker
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git npm
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
+        with:
+          # The tests of an upgrade build earlier releases from their commits.
+          fetch-depth: 0
       - if: github.event_name == 'push' || github.event_name == 'pull_request'
         run: .ci/run
       - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
