@@ -15,6 +15,7 @@ import { downloadNpm, hasNpmDownloads } from './npm-downloads.ts'
 import { downloadOldGlibc, hasOldGlibc } from './old-glibc.ts'
 import { isTemplateComplete, makeTemplate } from './root-template.ts'
 import { defaultSystem, type System } from './systems.ts'
+import { downloadWorkflowLinters, hasWorkflowLinters } from './workflow-linters.ts'
 
 /** Something that the tests of the system and of the lab need, but that not every machine has. */
 export interface Requirement {
@@ -101,6 +102,7 @@ export const requirements = {
     remedy: 'run the tests as root, where /sys/fs/cgroup is writable',
   },
   ansible: program('ansible-lint', 'ansible-core', 'ansible-lint'),
+  actionlint: { met: hasWorkflowLinters, download: downloadWorkflowLinters },
   mandoc: program('mandoc', 'mandoc'),
   chromium: program('chromium', 'chromium'),
   exporter: program('prometheus-node-exporter', 'prometheus-node-exporter'),
@@ -163,6 +165,7 @@ export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> =
     name =>
       ![
         'npm',
+        'actionlint',
         'chromium',
         'qemu',
         'packagers',
