@@ -35,7 +35,7 @@ jobs:
       ARCH: ${{ matrix.arch }}
       DEBIAN_FRONTEND: noninteractive
     steps:
-      # Without git, the checkout would have no commit and no tag. The calls that fill the code caches use ip and ping.
+      # Without git, the checkout would have no commit and no tag. The calls that fill the code caches use ip, ss and ping.
       - name: Install the tools
         run: |
           apt-get update
