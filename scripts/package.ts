@@ -13,7 +13,7 @@ Makes a package of each format for each processor in dist/packages, and their SH
 
   --arch x64|arm64        make packages only for this processor
   --format deb|rpm|tar    make only packages of this format
-  --fast                  for tests: compress quickly, and accept a program without complete code caches
+  --fast                  compress quickly: the packages are twice as large
   --to DIR                write the packages to this directory
   --help                  print this text
 `
@@ -33,7 +33,7 @@ async function makePackages(): Promise<void> {
   const output: string = resolve(values.to ?? join(root, 'dist/packages'))
   const release = readRelease()
   mkdirSync(output, { recursive: true })
-  for (const [arch, binary] of buildBinaries(archs, fast))
+  for (const [arch, binary] of buildBinaries(archs, false))
     for (const format of chosenFormats) await makePackage(format, { release, arch, binary, fast, output })
   const names: string[] = readdirSync(output).filter(name => name.startsWith(packageName))
   await writeChecksums(output, names)

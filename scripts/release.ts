@@ -54,7 +54,7 @@ async function makeRelease(): Promise<void> {
   const commit: string = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
   const origin: Origin = { ...release, commit, isTrial }
   const output: string = resolve(values.to ?? join(root, 'dist/release'))
-  const binaries = buildBinaries(archs, fast)
+  const binaries = buildBinaries(archs, !fast)
   // The directory of --to may contain other files of the user.
   if (archs.length === architectures.length && values.to === undefined)
     rmSync(output, { recursive: true, force: true })

@@ -28,19 +28,25 @@ export function choose<T extends string>(
 /**
  * Builds the program for each processor, and returns the paths. All builds come before the first package, because its
  * compression takes minutes.
- * @param fast accepts a program whose code caches are missing or incomplete
+ * @param isRelease refuses a program whose code caches are missing or incomplete; otherwise the build only warns
  */
-export function buildBinaries(archs: readonly Architecture[], fast: boolean): Map<Architecture, string> {
-  return new Map(archs.map(arch => [arch, build(arch, fast)]))
+export function buildBinaries(archs: readonly Architecture[], isRelease: boolean): Map<Architecture, string> {
+  return new Map(archs.map(arch => [arch, build(arch, isRelease)]))
 }
 
-function build(arch: Architecture, fast: boolean): string {
+function build(arch: Architecture, isRelease: boolean): string {
   if (findStrip(arch) === undefined) {
     throw new BuildProblem(
       `the program for ${arch} would contain symbols, because strip is not installed, see CONTRIBUTING.md`,
     )
   }
-  const words = [join(root, 'scripts/build.ts'), '--arch', arch, '--quiet', ...(fast ? [] : ['--release'])]
+  const words = [
+    join(root, 'scripts/build.ts'),
+    '--arch',
+    arch,
+    '--quiet',
+    ...(isRelease ? ['--release'] : []),
+  ]
   if (spawnSync(process.execPath, words, { stdio: 'inherit' }).status !== 0)
     throw new BuildProblem('the build failed')
   return join(root, 'dist', arch === process.arch ? '' : arch, program)

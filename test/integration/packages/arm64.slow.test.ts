@@ -3,6 +3,7 @@ import { globSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { root as project } from '../../../scripts/build/bundle.ts'
 import { runProgram } from '../../support/binary.ts'
 import { need } from '../../support/need.ts'
 import { makePackages } from '../../support/packages.ts'
@@ -21,6 +22,8 @@ need(
   let folder: TemporaryDirectory
   let packages: string[] = []
   beforeAll(async () => {
+    // This fails unless the emulated Node.js makes and accepts all code caches.
+    await run(process.execPath, [join(project, 'scripts/build.ts'), '--arch', 'arm64', '--release'])
     folder = makeDirectory()
     packages = await makePackages(folder.path, '--arch', 'arm64', '--fast')
   })
