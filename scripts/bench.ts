@@ -1,6 +1,6 @@
 /** `npm run bench` measures the start-up of the checks, compared with an idle Node and with plugins written in C. */
 import { execFile, spawn } from 'node:child_process'
-import { cpus, loadavg, release } from 'node:os'
+import { cpus, release as kernelRelease, loadavg } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { findProgram } from '../lib/checks/probe/programs/command.ts'
@@ -13,6 +13,7 @@ import { allVariants, manyClusters, type Variant } from './bench/footprint/varia
 import { measureLarge } from './bench/large.ts'
 import { type BenchCommand, launch } from './bench/launch.ts'
 import { measureUnderNagios, type ServeMeasurement, services } from './bench/nagios.ts'
+import { release } from './bench/release.ts'
 import {
   type Costs,
   cpuTargets,
@@ -53,7 +54,7 @@ With --footprint:
   --only NAME      only this variant and the idle hosts; repeatable:
                    ${allVariants.slice(1).join(', ')}
   --minutes N      the length of the window, 10 by default; that of many clusters is at most 2
-  --release FILE   the built program of release 0.12.0; by default, the first run builds it from git
+  --release FILE   the built program of release ${release.version}; by default, the first run builds it from git
 `
 const parts = [
   'single',
@@ -113,7 +114,7 @@ async function main(): Promise<number> {
 function describeMachine(): string {
   const [processor] = cpus()
   const [load = 0] = loadavg()
-  return `${new Date().toISOString().slice(0, 10)}, ${cpus().length} x ${processor?.model.trim()}, Linux ${release().split('.', 2).join('.')}, Node ${process.version}, load ${load.toFixed(1)} at the start.`
+  return `${new Date().toISOString().slice(0, 10)}, ${cpus().length} x ${processor?.model.trim()}, Linux ${kernelRelease().split('.', 2).join('.')}, Node ${process.version}, load ${load.toFixed(1)} at the start.`
 }
 
 async function benchStatus(measure: () => Promise<Timing[]>): Promise<void> {

@@ -4,7 +4,7 @@ import { type LargeSite, makeLargeSite } from '../../test/cluster/large-site.ts'
 import { builtChecks } from '../../test/integration/monitoring-systems/nagios.ts'
 import type { Measured } from '../../test/support/measure.ts'
 import { describeMissing } from '../../test/support/requirements.ts'
-import { makeReleaseLayer, release } from './footprint/release.ts'
+import { makeReleaseLayer, release } from './release.ts'
 import { type Case, drop, summarize } from './status.ts'
 import type { Timing } from './status-report.ts'
 

@@ -1,12 +1,12 @@
 /** `npm run bench -- --footprint` measures what monitoring costs a cluster and the monitoring host. docs/reference/figures.md has the method. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
+import { makeReleaseLayer } from '../release.ts'
 import { Hosts, settleAll } from './hosts.ts'
 import { icinga, repeatFailedChecks } from './icinga.ts'
 import { sampleMemory } from './memory.ts'
 import { askServe, listDisturbances, type MonitoringSystem, startServe } from './monitoring.ts'
 import { nagios } from './nagios.ts'
-import { makeReleaseLayer } from './release.ts'
 import type { Footprint, Footprints } from './report.ts'
 import { followHandbook, followSetup } from './setups.ts'
 import { countClusters, manyClusters, setups, type Variant } from './variants.ts'

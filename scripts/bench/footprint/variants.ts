@@ -1,4 +1,4 @@
-import { release } from './release.ts'
+import { release } from '../release.ts'
 
 export const manyClusters: number = 20
 

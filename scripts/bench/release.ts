@@ -2,10 +2,10 @@ import { execFile } from 'node:child_process'
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { root } from '../../build/bundle.ts'
+import { root } from '../build/bundle.ts'
 
 /** The targets compare with this release. */
-export const release = { version: '0.12.0', commit: 'aaa410be' } as const
+export const release = { version: '0.13.0', commit: '0ee1efb7' } as const
 
 const run = promisify(execFile)
 const cache: string = join(root, 'node_modules/.cache/footprint', release.version)
