@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { findProgram } from '../lib/checks/probe/programs/command.ts'
 import { stayOffline } from '../test/support/offline.ts'
+import { measureClassic } from './bench/classic.ts'
 import { type BenchPlan, commandsOf, planBench } from './bench/commands.ts'
 import { benchConnections } from './bench/connections.ts'
 import { measureFootprint } from './bench/footprint/measure.ts'
@@ -18,6 +19,7 @@ import {
   type Costs,
   cpuTargets,
   renderBeside,
+  renderBesideRelease,
   renderFigures,
   renderScale,
   renderServed,
@@ -41,7 +43,8 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --help         this text
 
 Only one part:
-  --single       a single check of TCP or HTTP, in 20 seconds
+  --single       a check of TCP or HTTP, and the checks of a director and a real server beside the last release,
+                 in a minute; needs root, and takes --release
   --short        the targets for TCP and HTTP, also under Nagios, in about six minutes
   --status       the time to the answer of lvs-checks status, in under two minutes; needs root
   --large        the same for 2,000 real servers, beside the last release, in a minute; needs root, and takes --release
@@ -93,15 +96,15 @@ async function main(): Promise<number> {
     if (chosen.length > 1) throw new Error(`use only one of --${chosen.join(' and --')}`)
     if (!values.footprint && (values.only ?? values.minutes) !== undefined)
       throw new Error('--only and --minutes require --footprint')
-    if (!values.footprint && !values.large && values.release !== undefined)
-      throw new Error('--release requires --footprint or --large')
+    if (!values.footprint && !values.large && !values.single && values.release !== undefined)
+      throw new Error('--release requires --footprint, --large or --single')
     if (values['what-if']) process.stdout.write(benchWhatIf())
     else if (values.websites) process.stdout.write(await benchWebsites())
     else if (values.footprint) await benchFootprint(values)
     else if (values.status) await benchStatus(measureStatus)
     else if (values.large) await benchStatus(() => measureLarge(values.release))
     else if (values.connections) process.stdout.write(await benchConnections())
-    else if (values.single) process.stdout.write(await benchSingle(rounds))
+    else if (values.single) process.stdout.write(await benchSingle(rounds, values.release))
     else process.stdout.write(await (values.short ? benchShort : bench)(rounds))
     return 0
   } catch (error) {
@@ -161,13 +164,14 @@ async function bench(rounds: number): Promise<string> {
   }
 }
 
-async function benchSingle(rounds: number): Promise<string> {
+async function benchSingle(rounds: number, released: string | undefined): Promise<string> {
   const { ports, stop } = await startServers()
   try {
     const plan: BenchPlan = selectTargets(planBench(ports))
     const checks: BenchCommand[] = plan.checks.flatMap(({ ours, peers }) => [ours, ...peers])
     const costs: Costs = await launch([plan.floor, ...checks], rounds)
-    return `${[...renderBeside(plan, costs), '', ...renderTargets(plan, costs)].join('\n')}\n`
+    const classic: string[] = renderBesideRelease(await measureClassic(released, rounds))
+    return `${[...renderBeside(plan, costs), '', ...renderTargets(plan, costs), '', ...classic].join('\n')}\n`
   } finally {
     stop()
   }

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 
@@ -24,14 +25,20 @@ const systemCalls: Readonly<Record<string, readonly [string, string]>> = {
 }
 const warmUp = 3
 
-/** Runs all commands in turn, round by round, and returns the cost of each run. */
+/**
+ * Runs all commands in turn, round by round, and returns the cost of each run.
+ * @param inside a command that runs the launcher on another host, such as `nsenter` with its arguments
+ */
 export async function launch(
   commands: readonly BenchCommand[],
   rounds: number,
+  inside: readonly string[] = [],
 ): Promise<ReadonlyMap<BenchCommand, readonly Cost[]>> {
   const numbers = systemCalls[process.arch]
   if (numbers === undefined) throw new Error(`the system calls of ${process.arch} are unknown`)
-  const perl = spawn('perl', [script, String(rounds + warmUp), ...numbers], {
+  // The user on another host may be unable to read the checkout.
+  const [program = '', ...argv] = [...inside, 'perl', '-e', readFileSync(script, 'utf8')]
+  const perl = spawn(program, [...argv, String(rounds + warmUp), ...numbers], {
     stdio: ['pipe', 'pipe', 'inherit'],
   })
   const missing = new Promise<never>((_, reject) => {

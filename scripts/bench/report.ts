@@ -1,6 +1,7 @@
 import type { BenchPlan } from './commands.ts'
 import type { BenchCommand, Cost } from './launch.ts'
 import type { ServeMeasurement } from './nagios.ts'
+import { release } from './release.ts'
 import type { Scale } from './scale.ts'
 import { median, type Ratio, ratioOf } from './statistics.ts'
 
@@ -124,6 +125,36 @@ export function renderTargets(
       ...judgeStarts('wallMs', 'wall'),
       ...plan.checks.map(({ ours }) => judgeMemory(costs, ours)),
     ],
+  )
+}
+
+/** The runs of one call, with today's binary and with that of the last release. */
+export interface ReleaseComparison {
+  readonly title: string
+  readonly today: readonly Cost[]
+  readonly released: readonly Cost[]
+}
+
+/** The target for the CPU time of the checks of a classic installation, as a share of that in the last release. */
+const releaseTarget = 0.75
+
+export function renderBesideRelease(comparisons: readonly ReleaseComparison[]): string[] {
+  const cpuTimes = (costs: readonly Cost[]) => costs.map(cost => cost.cpuMs)
+  const rows = comparisons.map(({ title, today, released }) => {
+    const measured = ratioOf(cpuTimes(today), cpuTimes(released))
+    const [from, to] = measured.interval
+    return [
+      title,
+      ...[today, released].map(costs => median(cpuTimes(costs)).toFixed(1)),
+      `≤ ${releaseTarget}`,
+      showRatio({ median: measured.median, from, to }),
+      judge(measured, releaseTarget),
+    ]
+  })
+  const { version } = release
+  return renderTable(
+    ['check', 'CPU ms', `CPU ms of ${version}`, 'target', `CPU / ${version}`, 'reached?'],
+    rows,
   )
 }
 

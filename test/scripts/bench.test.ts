@@ -7,6 +7,7 @@ import type { BenchPlan } from '../../scripts/bench/commands.ts'
 import type { BenchCommand } from '../../scripts/bench/launch.ts'
 import {
   renderBeside,
+  renderBesideRelease,
   renderFigures,
   renderScale,
   renderServed,
@@ -103,6 +104,15 @@ describe('report', () => {
     expect(renderTargets(plan, varied)[2]).toBe(
       '| TCP, CPU / idle Node | ≤ 1.35 | 1.25 (1.10–1.50) | too close to tell |',
     )
+  })
+
+  test('compares the CPU time of a check with that of the last release', () => {
+    const runs = (cpuMs: number) => [1, 2, 3].map(() => ({ wallMs: 1, cpuMs, peakMb: 1 }))
+    const compare = (cpuMs: number) => ({ title: 'drift', today: runs(cpuMs), released: runs(100) })
+    expect(renderBesideRelease([70, 80].map(compare)).slice(2)).toEqual([
+      '| drift | 70.0 | 100.0 | ≤ 0.75 | 0.70 (0.70–0.70) | yes |',
+      '| drift | 80.0 | 100.0 | ≤ 0.75 | 0.80 (0.80–0.80) | no |',
+    ])
   })
 
   test('compares our check with a peer', () => {
