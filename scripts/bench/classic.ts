@@ -109,7 +109,7 @@ async function waitForOk({ title, words }: BenchCommand, inside: readonly string
   process.stderr.write(`${output.split(/ \| |\n/, 1)[0]}\n`)
 }
 
-/** keepalived logs to the journal only, as on Debian. journald needs the cgroups, which the /sys of the host hides. */
+/** keepalived does not fork and only logs to the journal, as on Debian. journald needs the cgroups, which the /sys of the host hides. */
 async function startDirector(host: Host): Promise<void> {
   writeFileSync(host.path('/etc/keepalived/keepalived.conf'), instance, { mode: 0o644 })
   writeFileSync(host.path('/run/lvs.conf'), instance + virtualServer, { mode: 0o644 })
@@ -123,7 +123,7 @@ async function startDirector(host: Host): Promise<void> {
     ln -sf /run/systemd/journal/dev-log /dev/log
     chgrp -R systemd-journal /run/log/journal
     chmod -R g+rX /run/log/journal
-    keepalived --vrrp`)
+    keepalived --vrrp --dont-fork >/dev/null 2>&1 &`)
 }
 
 async function startRealServer(host: Host): Promise<void> {
