@@ -1,7 +1,6 @@
 /** Runs external programs for the probes, with a fixed PATH, a time limit and a limit on their output. */
 
 import type { ChildProcess } from 'node:child_process'
-import { spawn } from 'node:child_process'
 import { accessSync, constants, existsSync } from 'node:fs'
 import { type Deadline, raceDeadline, remaining, withinSeconds } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
@@ -74,6 +73,8 @@ export async function runChild(
   // Before version 251, systemctl prints times only with the abbreviation of a time zone, which is ambiguous.
   const zone = program === 'systemctl' && { TZ: 'UTC' }
   const env = { ...environment, ...zone }
+  // Not imported: it takes a tenth of the time of a check, and some calls that load this file run no program.
+  const { spawn } = process.getBuiltinModule('node:child_process')
   let child: ChildProcess
   try {
     child = startGuarded(
