@@ -6,11 +6,12 @@ import { type Deadline, raceDeadline, remaining, withinSeconds } from '@lvs/plug
 import { quoteWord } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
 import { findOutputLimit, outputLimits } from '#core/limits.ts'
+import { attempt } from '../attempt.ts'
 import { releaseBuffer } from '../force-gc.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
-import { startGuarded } from './kill-children.ts'
+import { loadSpawn, startGuarded } from './kill-children.ts'
 
 /** The exit status and the output of a program. Invalid UTF-8 becomes U+FFFD. */
 export interface CommandResult {
@@ -71,15 +72,13 @@ export async function runChild(
   if (!path.ok) return path
   if (deadline.signal.aborted) return explainTimeout(program, deadline)
   // Before version 251, systemctl prints times only with the abbreviation of a time zone, which is ambiguous.
-  const zone = program === 'systemctl' && { TZ: 'UTC' }
-  const env = { ...environment, ...zone }
-  // Not imported: it takes a tenth of the time of a check, and some calls that load this file run no program.
-  const { spawn } = process.getBuiltinModule('node:child_process')
+  const env = { ...environment, ...(program === 'systemctl' && { TZ: 'UTC' }) }
   let child: ChildProcess
   try {
     child = startGuarded(
-      () => spawn(path.value, argv, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] }),
+      () => loadSpawn()(path.value, argv, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] }),
       signalFor(program),
+      quick.test(program),
     )
   } catch (error) {
     return explainSystemError(`cannot run ${program}`, error)
@@ -122,18 +121,18 @@ function signalFor(program: string): NodeJS.Signals {
 
 /** The path of a program; undefined if this user cannot run it. */
 export function findProgram(program: string): string | undefined {
-  return listCandidates(program).find(path => hasAccess(path, constants.X_OK))
+  return listCandidates(program).find(isExecutable)
 }
 
 function listCandidates(program: string): string[] {
   return program.startsWith('/') ? [program] : directories.map(directory => `${directory}/${program}`)
 }
 
-function hasAccess(path: string, mode: number): boolean {
+function isExecutable(path: string): boolean {
   // Most directories lack the program, and an exception costs more than this test.
   if (!existsSync(path)) return false
   try {
-    accessSync(path, mode)
+    accessSync(path, constants.X_OK)
     return true
   } catch {
     return false
@@ -144,7 +143,7 @@ function hasAccess(path: string, mode: number): boolean {
 export function locateProgram(program: string): Outcome<string> {
   const path = findProgram(program)
   if (path !== undefined) return success(path)
-  const denied = listCandidates(program).find(candidate => hasAccess(candidate, constants.F_OK))
+  const denied = listCandidates(program).find(existsSync)
   if (denied === undefined) return failure('missing', `${program} is not installed`)
   const hint = [inspect('Check who may run it', `ls -l ${quoteWord(denied)}`)]
   return failure('denied', `cannot run ${program}: permission denied`, hint)
@@ -189,13 +188,9 @@ function collect(
 }
 
 /** Kills the process group of a child. Its id is the child's pid, because the child was started detached. */
-export function killGroup(child: ChildProcess, program: string): void {
-  if (child.pid === undefined) return
-  try {
-    process.kill(-child.pid, signalFor(program))
-  } catch {
-    // ESRCH: the group has already ended.
-  }
+export function killGroup({ pid }: ChildProcess, program: string): void {
+  // The group may have ended already.
+  if (pid) attempt(() => process.kill(-pid, signalFor(program)))
 }
 
 export function explainTimeout(program: string, { seconds }: Pick<Deadline, 'seconds'>): Failure {

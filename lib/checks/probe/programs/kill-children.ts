@@ -1,5 +1,6 @@
-import type { ChildProcess } from 'node:child_process'
+import type { ChildProcess, spawn } from 'node:child_process'
 import type { Socket } from 'node:net'
+import { attempt } from '../attempt.ts'
 
 /**
  * The script of the guard, a shell that kills the child programs when this process ends.
@@ -11,6 +12,9 @@ const script =
   'n=0; while read -r at each; do eval "p$at=\\$each"; n=$((at < n ? n : at + 1)); done; ' +
   'while [ $((n -= 1)) -ge 0 ]; do eval "each=\\$p$n"; [ -z "$each" ] || kill -s "${each%:*}" -- "-${each#*:}"; done'
 
+/** No monitoring system kills a check within these milliseconds after its start: the shortest timeout is one second. */
+const safeMs = 700
+
 /** The guard process. All checks of a process share one, because it waits for the end of this process. */
 let guard: ChildProcess | undefined
 let isWanted = false
@@ -20,12 +24,17 @@ const running: string[] = []
 
 /**
  * Runs the whole work of a process, so that its child programs are killed when it ends.
- * The guard starts with the first program.
+ * The guard starts with the first program that needs it.
  */
 export async function withGuard<T>(work: () => Promise<T> | T): Promise<T> {
   isWanted = true
   const result = await work()
-  await endGuard()
+  // In a container without init, the guard would remain as a zombie unless this process waits for its end.
+  if (guard)
+    await new Promise(resolve => {
+      guard?.once('exit', resolve).stdin?.destroy()
+      setTimeout(resolve, 200)
+    })
   return result
 }
 
@@ -36,23 +45,27 @@ export async function withGuard<T>(work: () => Promise<T> | T): Promise<T> {
 export function guardSelf(): void {
   isOwnGuard = true
   process.once('exit', () => {
-    for (const [signal, pid] of running.filter(each => each !== '').map(each => each.split(':'))) {
-      try {
-        process.kill(-Number(pid), `SIG${signal}`)
-      } catch {
-        // ESRCH: the group has already ended.
-      }
-    }
+    // A group may have ended already.
+    for (const [signal, pid] of running.filter(Boolean).map(each => each.split(':')))
+      attempt(() => process.kill(-Number(pid), `SIG${signal}`))
   })
 }
 
 /**
  * Starts a program. Inside `withGuard`, the program gets `signal` when this process ends.
  * `start` must give the program its own process group.
+ * `isQuick` means that the program usually ends at once. Within `safeMs`, it only gets a guard if it outlasts them,
+ * because the guard costs up to a tenth of the CPU time of a check.
  */
-export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals): ChildProcess {
+export function startGuarded(
+  start: () => ChildProcess,
+  signal: NodeJS.Signals,
+  isQuick = false,
+): ChildProcess {
   if (!isWanted) return start()
-  if (!isOwnGuard) guard ??= startGuard()
+  const delay: number = isQuick ? safeMs - process.uptime() * 1000 : 0
+  if (delay > 0) setTimeout(() => running.some(Boolean) && attempt(startGuard), delay).unref()
+  else startGuard()
   const child = start()
   if (child.pid === undefined) return child
   const at: number = running.includes('') ? running.indexOf('') : running.length
@@ -61,15 +74,9 @@ export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals):
   return child
 }
 
-/** Waits for the end of the guard. In a container without init, it would otherwise remain as a zombie. */
-async function endGuard(): Promise<void> {
-  const shell = guard
-  if (shell === undefined) return
-  shell.stdin?.destroy()
-  await new Promise(resolve => {
-    shell.once('exit', resolve)
-    setTimeout(resolve, 200)
-  })
+/** Returns `spawn` of Node.js. Its module is slow to load, and many calls that load this file run no program. */
+export function loadSpawn(): typeof spawn {
+  return process.getBuiltinModule('node:child_process').spawn
 }
 
 function notifyGuard(at: number, entry: string): void {
@@ -77,23 +84,21 @@ function notifyGuard(at: number, entry: string): void {
   guard?.stdin?.write(`${at} ${entry}\n`)
 }
 
-/** Starts the guard. Returns undefined on a host without a shell, where the programs still run. */
-function startGuard(): ChildProcess | undefined {
-  // Not imported: checks that run no program load this file too.
-  const { spawn } = process.getBuiltinModule('node:child_process')
-  const shell = spawn('/bin/sh', ['-c', script], {
+/** Starts the guard, unless there is one. On a host without a shell, the programs run without it. */
+function startGuard(): void {
+  if (isOwnGuard || guard) return
+  const shell = loadSpawn()('/bin/sh', ['-c', script], {
     env: {},
     cwd: '/',
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
-  })
-  shell.on('error', () => undefined)
-  if (shell.pid === undefined) return undefined
+  }).on('error', () => undefined)
+  if (shell.pid === undefined) return
   shell.unref()
   ;(shell.stdin as Socket).unref().on('error', () => undefined)
-  // Somebody may have killed an earlier guard.
-  if (running.length > 0) shell.stdin?.write(running.map((entry, at) => `${at} ${entry}\n`).join(''))
-  return shell.once('exit', () => {
+  guard = shell.once('exit', () => {
     guard = undefined
   })
+  // Quick programs may be running already, or somebody may have killed an earlier guard.
+  for (const [at, entry] of running.entries()) notifyGuard(at, entry)
 }
