@@ -4,7 +4,10 @@ import type { Event } from './events.ts'
 import { predict, type Step } from './model.ts'
 import { type Report, startNight } from './night.ts'
 
-/** Defines the test that plays these events. It prints the mails after a failure, or at once if `isVerbose`. */
+/**
+ * Defines the test that plays these events. It prints the mails after a failure.
+ * If `isVerbose`, it prints the mails of each event at once, with their differences from the model.
+ */
 export function testNight(events: readonly Event[], isVerbose = false): void {
   need(
     'netns',
@@ -29,7 +32,7 @@ export function testNight(events: readonly Event[], isVerbose = false): void {
         onTestFailed(() => console.log(`The night so far:\n${diary.join('\n')}`))
         const judge = ({ diary: lines, faults }: Report) => {
           diary.push(...lines)
-          if (isVerbose) console.log(lines.join('\n'))
+          if (isVerbose) console.log([...lines, ...faults.map(each => `  WRONG ${each}`)].join('\n'))
           expect.soft(faults, lines[0]).toEqual([])
         }
         await using night = await startNight()
