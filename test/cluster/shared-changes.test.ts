@@ -66,6 +66,15 @@ describe('two faults stay two', () => {
     expect(listCauses(open(name))).toEqual(rules)
   })
 
+  test('if an overloaded monitoring host cannot judge a test request, and no change is its suspect', () => {
+    const texts = readTexts(new URL('../fixtures/saved-looks/overloaded.txt.zst', import.meta.url))
+    const snapshot: Snapshot = openSnapshot(texts.get('after-failovers') ?? '')
+    const { mail } = ask(snapshot, '--about', 'clients')
+    expect(listCauses(snapshot)).toEqual(['flapping', 'cannot-ask'])
+    expect(mail).toContain('the host of the check is overloaded')
+    expect(mail).not.toContain('change')
+  })
+
   test('if one edit has two changes, and a mistake lies in neither line', () => {
     const addOther = (changes: readonly SettingChange[]): SettingChange[] =>
       changes.flatMap(each =>

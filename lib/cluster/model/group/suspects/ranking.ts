@@ -11,6 +11,7 @@ import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
 import type { FaultContext } from '../context.ts'
+import { isDoubt } from '../impacts.ts'
 import { hasWorkedWithSameSettings } from './doubtful-causes.ts'
 import { type FaultPath, findFaultPath, listSettingWords, mentionsFailingPart } from './fault-path.ts'
 import { type FaultAnalysis, isBlamed, outranksCause, rateSuspect } from './rate.ts'
@@ -46,12 +47,13 @@ export interface SuspectRanking {
 
 /**
  * Rates and sorts the suspects of a fault.
- * Returns undefined for planned work, and if no host has sent its settings.
+ * Returns undefined for planned work, for a test request that the monitoring host could not judge, and if no host has sent
+ * its settings.
  */
 export function rankSuspects(fault: Fault, context: FaultContext): SuspectRanking | undefined {
   const { alike, hurting: affecting, hurtsUsers } = fault
   const known: string[] = context.settings.listHosts()
-  if (known.length === 0 || fault.isPlanned) return undefined
+  if (known.length === 0 || fault.isPlanned || isDoubt(fault.cause)) return undefined
   const seen: Problem[] = affecting.filter(({ place }) => place === 'service')
   const good = context.settings.findGoodSnapshot(seen.length > 0 ? seen : hurtsUsers ? affecting : alike)
   const path: FaultPath = findFaultPath(fault, good, context)
