@@ -32,6 +32,17 @@ describe('the two questions', () => {
     )
   })
 
+  test('the first line names the host of a second fault, unless it is that of the first', () => {
+    const tell = (host: string) => {
+      const backup = reportOf({ host, check: 'check_keepalived_config' }, 'backup-age', 'the backup is old', {
+        state: 'WARNING',
+      })
+      return ask(withReports(recorded('keepalived-stopped'), backup), '--about', 'redundancy').line
+    }
+    expect(tell('d2')).toMatch(/keepalived on d1 .*\(and 1 more fault, on d2\)/)
+    expect(tell('d1')).toMatch(/keepalived on d1 .*\(and 1 more fault\)/)
+  })
+
   test('no quote of a log reaches the next command line', () => {
     const events = [{ time: healthy.began, kind: 'note', subject: "it's $(x)" }] as const
     const views = healthy.views.map(each => ({ ...each, history: { events } }))

@@ -2,7 +2,7 @@
 
 import { type Action, inspect, type NonEmpty, unique } from '@lvs/checks/core'
 import { type State, state } from '@lvs/plugin'
-import { count, formatPhrase, isContinuation, upperFirst } from '@lvs/plugin/text'
+import { count, formatPhrase, isContinuation, joinWords, upperFirst } from '@lvs/plugin/text'
 import type { ClientImpact } from '#model/fault.ts'
 import { listTargets } from '#model/target-names.ts'
 import type { Finding } from '#rules/findings.ts'
@@ -144,7 +144,9 @@ function reportAlarms(
   const words: CauseWords = focus(cause, impacts, writer.summary)
   const listAffected = (some: readonly ClientImpact[]) => new Set(some.map(({ target }) => target))
   const affected = [...listAffected(listImpacts(others, notified)).difference(listAffected(impacts))]
-  const which = affected.length === 0 ? '' : `, for ${listTargets(affected)}`
+  const hosts: string[] = [...listHosts(others).difference(listHosts(first))]
+  const where: string = hosts.length === 0 ? '' : `, on ${joinWords(hosts, 2)}`
+  const which: string = affected.length === 0 ? where : `, for ${listTargets(affected)}`
   const ends: string[] =
     others.length === 0 ? [] : [which, ''].map(each => ` (and ${count(others.length, 'more fault')}${each})`)
   const reportOther = ([other, levels]: [Cause | undefined, AlarmLevels]): Finding => {
@@ -216,6 +218,14 @@ function reportAlarms(
       ...listFaultsWithoutAlarm(writer).map(each => state('OK', sanitizeForNotification(each))),
     ],
   }
+}
+
+/** Lists the directors and real servers on which the causes of these alarms lie. */
+function listHosts(alarms: Iterable<readonly [Cause | undefined, AlarmLevels]>): Set<string> {
+  const problems = [...alarms].flatMap(([cause]) => (isFault(cause) ? cause.alike : []))
+  return new Set(
+    problems.flatMap(({ place, host }) => (place === 'director' || place === 'real server' ? host : [])),
+  )
 }
 
 /**
