@@ -37,6 +37,7 @@ export interface StateTracking {
 /** The alarm state that a run saves for the next one. The monitoring system keeps it, or a receipt for it. */
 export interface SavedAlarmState {
   readonly stamp: string
+  /** The alarms of the run. A fault that it has left to the service Clients has the level OK. */
   readonly seen: AlarmLevels
   /** The state that `seen` means, and the one that the check has returned. */
   readonly seenState: State

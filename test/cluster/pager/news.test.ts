@@ -7,7 +7,7 @@ import { renderText } from '../../../lib/plugin/output/render.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
 import { openSnapshot, readTexts } from '../../lab/runner/snapshot-files.ts'
 import { bySweep } from '../../support/sweep.ts'
-import { healthy, recorded, reportOf, withReports } from '../support.ts'
+import { healthy, recorded, reportOf, withReports, withSilentAgent } from '../support.ts'
 import { Monitor } from './monitor.ts'
 import { ask, type Trouble, withPorts } from './support.ts'
 
@@ -340,6 +340,68 @@ describe('redundancy', () => {
     } as Snapshot
     expect(new Monitor('clients').settle(facts)).toHaveLength(1)
     expect(new Monitor('redundancy').settle(facts)).toEqual([])
+  })
+
+  describe('if the cause of an outage outlasts the notified fault', () => {
+    const about = { vips: ['192.0.2.10'], trackers: ['watch_shop'] }
+    const fail = (rule: string) =>
+      reportOf({ host: 'd2', check: 'check_lvs_director' }, rule, 'watch_shop fails', { about })
+    const stopped = recorded('keepalived-stopped')
+    const outage = withPorts({ 80: 'refused' }, withReports(stopped, fail('no-takeover')))
+    const repaired = withReports(healthy, fail('script-failed'))
+    const play = (first: Snapshot, second: Snapshot, last: Snapshot): string[][] => {
+      const monitor = new Monitor('redundancy')
+      expect([first, second].flatMap(each => monitor.settle(each))).toHaveLength(1)
+      return [1, 2, 3].map(() => {
+        const { length } = monitor.mails
+        monitor.run(last)
+        return monitor.mails.slice(length)
+      })
+    }
+
+    test('the end of that fault takes two runs, as any other end', () => {
+      expect(play(stopped, outage, repaired)).toEqual([
+        [expect.stringMatching(/^PROBLEM 2 WARNING: .*watch_shop/)],
+        [expect.stringMatching(/^RECOVERY 2: .*A fault of d1 has ended/)],
+        [],
+      ])
+    })
+
+    test('but a new fault still waits for a second run', () => {
+      expect(play(stopped, stopped, repaired).slice(0, 2)).toEqual([[], starting('PROBLEM 2')])
+    })
+
+    test('and so does that cause if the notified fault lasts too', () => {
+      expect(play(stopped, outage, withReports(stopped, fail('script-failed')))).toEqual([
+        [],
+        starting('PROBLEM 2'),
+        [],
+      ])
+    })
+  })
+
+  describe('if all agents are silent during an outage', () => {
+    const silence = (answersPing: boolean, ...hosts: readonly string[]): Snapshot => {
+      const pings = hosts.map(host => ({
+        ...reportOf({ host, check: 'check_lvs_director' }, '', '', { state: 'OK' }),
+        problems: [],
+        observed: { answersPing },
+      }))
+      return withPorts({ 80: 'refused' }, withReports(hosts.reduce(withSilentAgent, healthy), ...pings))
+    }
+
+    test('the second agent has its own alarm and its own end', () => {
+      const monitor = new Monitor('redundancy')
+      expect(monitor.settle(silence(true, 'd2'))).toEqual(starting('PROBLEM 1 UNKNOWN'))
+      expect(monitor.settle(silence(true, 'd1', 'd2'))).toEqual([
+        expect.stringMatching(/^PROBLEM 2 UNKNOWN: .*\bd1\b/),
+      ])
+      expect(monitor.settle(silence(true, 'd2'))).toEqual(starting('RECOVERY 2: A fault of d1 has ended'))
+    })
+
+    test('only Clients notifies if no director answers ping', () => {
+      expect(new Monitor('redundancy').settle(silence(false, 'd1', 'd2'))).toEqual([])
+    })
   })
 
   test('a downtime ends the alarm of a silent agent', () => {

@@ -9,13 +9,15 @@ import type { Fault } from '#model/fault.ts'
 import { findFailureLocation } from '#model/group/shared/losses.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { alarmCount, type LostKey, type PreviousResults, type SavedAlarmState } from '#wire/alarm-state.ts'
-import { type AlarmLevels, joinLevels, rankLevel } from '#wire/levels.ts'
+import { type AlarmLevels, joinLevels, rankLevel, toLevels } from '#wire/levels.ts'
 import { isFault, type LevelsByCause } from './causes.ts'
 
 /** The alarms that the current run has found. */
 export interface CurrentAlarms {
   readonly alarms: LevelsByCause
   readonly levels: AlarmLevels
+  /** The keys of the faults that the service Clients reports instead. */
+  readonly deferred?: readonly string[]
   /** Returns the service state that results from a subset of the levels. */
   stateOf(levels: AlarmLevels): State
   /** True if the run cannot tell whether the alarm with this key has ended. */
@@ -42,7 +44,7 @@ export interface AlarmAssignment extends Omit<SavedAlarmState, 'notices'> {
  * So each new alarm gets a service that is OK. A change counts once two runs in a row have seen it.
  */
 export function assignAlarms(
-  { alarms, levels, stateOf, isHidden }: CurrentAlarms,
+  { alarms, levels, deferred = [], stateOf, isHidden }: CurrentAlarms,
   previous: PreviousResults,
   time: number,
 ): AlarmAssignment {
@@ -50,7 +52,8 @@ export function assignAlarms(
   const seenState = stateOf(levels)
   const known = listNotified(previous)
   const followed = followSharedCauses(alarms, known, memory?.lost ?? [], time)
-  const now = { stamp: previous.stamp || (memory?.stamp ?? ''), seen: levels, seenState, lost: followed.lost }
+  const seen = joinLevels([levels, toLevels(deferred, 'OK')])
+  const now = { stamp: previous.stamp || (memory?.stamp ?? ''), seen, seenState, lost: followed.lost }
   const turns = Array<NumberedServiceAction>(alarmCount).fill('idle')
   if (!previous.isHard || states[0] === 'OK')
     return { ...now, state: seenState, told: [], ended: [], turns: turns.slice(1), over: [] }
@@ -81,7 +84,13 @@ export function assignAlarms(
   // If the state changes, the next run knows whether the main service has notified about the new alarms with it.
   const isNew = (key: string, level: State | undefined) =>
     state === memory?.state && rankLevel(level) > rankLevel(all.get(key))
-  const news = new Map([...levels].filter(([key, level]) => isNew(key, level) && isNew(key, before.get(key))))
+  // If only a deferred fault remains, a numbered service must notify about it before it can report the end of the others.
+  // The last run has seen that fault too, so it does not wait for another one.
+  const keys = [...levels.keys()]
+  const isConfirmed = keys.some(key => before.get(key) === 'OK') && !keys.some(key => all.has(key))
+  const news = new Map(
+    [...levels].filter(([key, level]) => isNew(key, level) && (isConfirmed || isNew(key, before.get(key)))),
+  )
   const free = numbered.find(at => turns[at] === 'idle' && !hasNotified(at))
   if (news.size > 0 && free !== undefined) {
     notified[free] = news
@@ -90,8 +99,7 @@ export function assignAlarms(
 
   // The notification about a remaining fault is enough: it does not name the faults that have ended.
   const [over, open] = turns.includes('ended') ? [ended, []] : [[], followed.hasLeftover ? [] : ended]
-  const isChanging =
-    levels.size !== before.size || [...levels].some(([key, level]) => before.get(key) !== level)
+  const isChanging = seen.size !== before.size || [...seen].some(([key, level]) => before.get(key) !== level)
   return {
     ...now,
     ...(isChanging && { isChanging }),

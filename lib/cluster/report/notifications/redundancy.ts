@@ -1,6 +1,7 @@
 /** Computes the alarms of the redundancy service: the faults that do not affect clients yet, and the failover risks. */
 
 import { type Action, describeAge, inspect, unique } from '@lvs/checks/core'
+import type { State } from '@lvs/plugin'
 import { overload } from '@lvs/plugin/runner'
 import { joinWords, withVerb } from '@lvs/plugin/text'
 import { belongsToEarlierIncident } from '#diagnose/earlier-incident.ts'
@@ -106,6 +107,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     ),
     traces: [...traces].map(trace => `part of an earlier incident: ${explain(trace).reason[0]}`),
     levels: listLevels(alarms),
+    deferred: [...felt].flatMap(listFaults).flatMap(problem => listFaultKeys(problem, notified)),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || [...silent, ...withoutHelper].includes(hostOfFault(key)),
     describeWho(some) {
@@ -130,13 +132,13 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
 export function explainUnknownRedundancy(summary: Summary): string | undefined {
   const { failure, directors, isStarved } = summary.cluster
   if (failure?.isCutOff) return 'the monitoring host is cut off'
-  const isSilent: boolean =
-    directors.length > 0 && directors.every(({ agent, isUp }) => !agent.or(false) && !isUp.or(false))
-  if (isSilent && listClientAlarms(summary).size > 0) return 'no director answers'
-  const isInDoubt = (alarms: LevelsByCause): boolean => findWorst(listLevels(alarms).values()) === 'UNKNOWN'
-  return isStarved && isInDoubt(listClientAlarms(summary)) && summary.state === 'UNKNOWN'
-    ? overload.text
-    : undefined
+  const isSilent: boolean = directors.length > 0 && directors.every(({ agent }) => !agent.or(false))
+  if (!isSilent && !isStarved) return undefined
+  const ofClients: State = findWorst(listLevels(listClientAlarms(summary)).values())
+  // An outage does not explain the silent agent of a director that answers ping.
+  const isAlive: boolean = directors.some(({ answersPing }) => answersPing.or(false))
+  if (isSilent && (isAlive ? ofClients === 'UNKNOWN' : ofClients !== 'OK')) return 'no director answers'
+  return isStarved && ofClients === 'UNKNOWN' && summary.state === 'UNKNOWN' ? overload.text : undefined
 }
 
 /**
