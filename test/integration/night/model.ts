@@ -40,6 +40,8 @@ export interface ExpectedMail {
    * acknowledged. If one incident replaces another, `either` service is correct.
    */
   readonly sender: 'main' | 'news' | 'state' | 'either'
+  /** True if the first check must send it. */
+  readonly isAtOnce?: boolean
   /** The incident that has begun or ended. */
   readonly incident: Incident
   /** The troubles that last. */
@@ -49,7 +51,7 @@ export interface ExpectedMail {
 export interface Step {
   readonly event: Event
   readonly world: World
-  /** The mails must come after so many checks, and no PROBLEM earlier. */
+  /** The mails must come after so many checks, and no PROBLEM earlier unless it `isAtOnce`. */
   readonly checks: number
   readonly mails: readonly ExpectedMail[]
 }
@@ -85,7 +87,16 @@ export function predictStep(event: Event, before: World): Step {
   const acknowledged = new Set(
     questions.filter(each => before.acknowledged.has(each) && incidents[each].length > 0),
   )
-  const mails = [...clients.mails, ...redundancy.mails]
+  // The end of an outage may leave its cause as the only fault. A numbered service then reports the end of the former
+  // one within two checks, so it must notify after the first. That is not too early, because this fault has lasted.
+  const isRepair = !isServed(before.conditions) && isServed(conditions)
+  const mails = [
+    ...clients.mails,
+    ...redundancy.mails.map(mail => ({
+      ...mail,
+      isAtOnce: isRepair && mail.sender === 'either' && mail.type === 'PROBLEM',
+    })),
+  ]
   return {
     event,
     world: { conditions, incidents, acknowledged },
@@ -100,6 +111,8 @@ export function predictStep(event: Event, before: World): Step {
  */
 function countChecks({ kind, conditions }: Change, mails: readonly ExpectedMail[]): number {
   if (mails.some(({ sender, incident }) => sender === 'state' && incident[0]?.state === 'CRITICAL')) return 1
+  // The second check has started before the numbered service has notified, so only the third one lets it recover.
+  if (mails.some(({ isAtOnce }) => isAtOnce)) return 1 + pace.attempts
   const isOver = mails.every(({ type, sender }) => type === 'RECOVERY' && sender === 'main')
   // One check has started before the event, so it still has the old downtimes.
   if (conditions.some(each => each.endsWith('has a downtime')))

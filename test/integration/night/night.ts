@@ -4,7 +4,7 @@ import { makeLan } from '../../support/lan.ts'
 import { makeDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { type Cluster, startCluster } from './cluster.ts'
-import { compareMails, countMails, readMail } from './compare.ts'
+import { compareMails, countMails, type Notification, readMail } from './compare.ts'
 import { describeEvent, directors, ownFaults, questions } from './events.ts'
 import type { Step } from './model.ts'
 import { type Monitor, patience, startMonitor } from './monitor.ts'
@@ -81,17 +81,28 @@ function watch(monitor: Monitor): (step: Step) => Promise<Report> {
       .mails()
       .slice(judged)
       .map(each => readMail(each, system))
-  return async step => {
-    for (let count = 1; count < step.checks; count++) await monitor.checkOnce()
-    const early = listNew().filter(({ type }) => type === 'PROBLEM')
-    if (step.checks > 0) await monitor.checkOnce()
-    // No further check can run. If a mail is missing, the comparison names it.
+  // No further check can run meanwhile. If a mail is missing, the comparison names it.
+  const awaitMails = async (step: Step): Promise<Notification[]> => {
     const hasAll = () => listNew().length >= countMails(step) || undefined
     await until('the mails', hasAll, pace.retry + patience).catch(() => undefined)
-    const seen = listNew()
+    return listNew()
+  }
+  return async step => {
+    const first: Step = { ...step, mails: step.mails.filter(({ isAtOnce }) => isAtOnce) }
+    let atOnce: Notification[] = []
+    for (let count = 1; count < step.checks; count++) {
+      await monitor.checkOnce()
+      if (count === 1 && first.mails.length > 0) atOnce = await awaitMails(first)
+    }
+    const early = listNew()
+      .slice(atOnce.length)
+      .filter(({ type }) => type === 'PROBLEM')
+    if (step.checks > 0) await monitor.checkOnce()
+    const seen = await awaitMails(step)
     judged += seen.length
     const checks = monitor.checks().filter(({ output }) => output !== undefined)
     const faults = [
+      ...compareMails(first, atOnce, monitor.outputs()).map(fault => `after the first check, ${fault}`),
       ...compareMails(step, seen, monitor.outputs()),
       ...early.map(({ to, subject }) => `${to} got ${subject} before the last attempt`),
     ]
