@@ -67,8 +67,8 @@ describe('two faults stay two', () => {
   })
 
   test('if an overloaded monitoring host cannot judge a test request, and no change is its suspect', () => {
-    const texts = readTexts(new URL('../fixtures/saved-looks/overloaded.txt.zst', import.meta.url))
-    const snapshot: Snapshot = openSnapshot(texts.get('after-failovers') ?? '')
+    const texts = readTexts(new URL('../fixtures/saved-looks/night.txt.zst', import.meta.url))
+    const snapshot: Snapshot = openSnapshot(texts.get('overloaded-after-failovers') ?? '')
     const { mail } = ask(snapshot, '--about', 'clients')
     expect(listCauses(snapshot)).toEqual(['flapping', 'cannot-ask'])
     expect(mail).toContain('the host of the check is overloaded')

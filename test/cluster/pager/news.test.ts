@@ -399,6 +399,15 @@ describe('redundancy', () => {
       expect(monitor.settle(silence(true, 'd2'))).toEqual(starting('RECOVERY 2: A fault of d1 has ended'))
     })
 
+    test('a dead director notifies, unless it has a downtime, although it may be the cause', () => {
+      const saved = readTexts(new URL('../../fixtures/saved-looks/night.txt.zst', import.meta.url))
+      const facts: Snapshot = openSnapshot(saved.get('slow-silent-and-dead') ?? '')
+      expect(ask(facts, '--about', 'clients').line).toContain('Probably the cause: lvs2 is down')
+      expect(new Monitor('redundancy').settle(facts)).toEqual(starting('PROBLEM 1 WARNING'))
+      const monitor = Object.assign(new Monitor('redundancy'), { words: ['--planned', 'lvs2'] })
+      expect(monitor.settle(facts)).toEqual([expect.stringMatching(/^PROBLEM 1 UNKNOWN: .* from lvs1:/)])
+    })
+
     test('only Clients notifies if no director answers ping', () => {
       expect(new Monitor('redundancy').settle(silence(false, 'd1', 'd2'))).toEqual([])
     })

@@ -42,13 +42,19 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   )
   const isFelt = (fault: Fault) => {
     const { cause } = fault
-    // A cause that is only suspected may be a fault of its own, but a tracked script watches the service.
-    if (named.has(fault)) return !fault.isUnproven || cause.shows === 'tracker'
+    const director = cause.place === 'director' ? findDirector(cause.host) : undefined
+    const isAbsent = director !== undefined && !(director.isUp.or(true) && director.keepalived.or(true))
+    // A cause that is only suspected may be a fault of its own. But a tracked script watches the service, and a director
+    // may be absent during its downtime.
+    if (named.has(fault))
+      return (
+        !fault.isUnproven ||
+        cause.shows === 'tracker' ||
+        (isAbsent && fault.alike.every(({ host }) => planned.includes(host)))
+      )
     if (isDoubt(cause)) return failure === undefined
     if (isBehindOutage(fault, causes)) return true
     // This is why the VIP stays with a dead service.
-    const director = cause.place === 'director' ? findDirector(cause.host) : undefined
-    const isAbsent = director !== undefined && !(director.isUp.or(true) && director.keepalived.or(true))
     return lacksTakeover && isAbsent && hasTrait(cause.rule, 'absence')
   }
   const felt = new Set(causes.filter(isFelt))
