@@ -2,7 +2,7 @@
 
 import { months } from '#core/days.ts'
 import { type LogClock, resolveTime } from '../clock.ts'
-import { monthNames } from './month-names.ts'
+import { findMonths } from './month-names.ts'
 
 /** The time at the beginning of a line, and the rest of the line. */
 export interface TimestampedLine {
@@ -109,8 +109,6 @@ function readOffsets(name: string | undefined, { offsets }: LogClock): readonly 
   return [name.startsWith('-') ? -minutes : minutes]
 }
 
-let monthsByName: Map<string, Set<number>> | undefined
-
 /**
  * Returns the possible months, 1 to 12, for a name. There are several if languages disagree:
  * `lis` is November in Polish, but October in Croatian. There is none if the name is unknown.
@@ -122,13 +120,5 @@ function readMonth(word: string): readonly number[] {
   // Chinese, Japanese, Korean, Mongolian and Vietnamese count their months.
   const digits = /^(?:Thg )?(\d{1,2})(?:g|[^\dA-Za-z]*)$/.exec(word)?.[1]
   if (digits !== undefined) return [Number(digits)]
-  monthsByName ??= indexNames()
-  return [...(monthsByName.get(word.trim().toLowerCase().replaceAll('.', '')) ?? [])]
-}
-
-function indexNames(): Map<string, Set<number>> {
-  const index = new Map<string, Set<number>>()
-  for (const [at, names] of monthNames.entries())
-    for (const name of names.split(/[,\n]/)) index.getOrInsert(name, new Set()).add(at + 1)
-  return index
+  return findMonths(word)
 }
