@@ -65,15 +65,15 @@ const asModule = {
   footer: { js: `return module.exports${asFunction.footer.js}` },
 } satisfies BuildOptions
 
-/** Replaces each file behind import() with a gap that throws an error, except these files of the repository. */
-function omitImports(allowed: readonly string[]): Plugin {
+/** Replaces each file behind import() with a gap that throws an error, unless `isKept` is true for its path in the repository. */
+function omitImports(isKept: (file: string) => boolean): Plugin {
   return {
     name: 'omit-imports',
     setup({ onResolve, onLoad }) {
       onResolve({ filter: /^[.#]|^@lvs\// }, ({ path, importer, kind }) => {
         if (kind !== 'dynamic-import') return undefined
         const file: string = relative(root, createRequire(importer).resolve(path))
-        return allowed.includes(file) ? undefined : { path: 'gap', namespace: 'gap' }
+        return isKept(file) ? undefined : { path: 'gap', namespace: 'gap' }
       })
       onLoad({ filter: /^gap$/, namespace: 'gap' }, () => ({
         contents: "import { giveUp } from './scripts/build/gap.ts'; giveUp()",
@@ -92,9 +92,13 @@ export async function bundleScripts(): Promise<Map<string, string>> {
     ...Object.keys(parts).map(name => [name, `plugins/${name}.ts`] as const),
   ]
   const scripts = new Map<string, string>()
-  const external: string[] = [programScript, ...lazyLibraries]
+  const external: string[] = ['agent', ...lazyLibraries]
   for (const [name, file] of entries)
     scripts.set(name, await bundle({ ...asFunction, entryPoints: [file], external }))
+  // An agent asks no other host.
+  const plugins: Plugin[] = [omitImports(file => file !== 'lib/cluster/take-snapshot.ts')]
+  const entryPoints: string[] = ['scripts/build/agent-main.ts']
+  scripts.set('agent', await bundle({ ...asFunction, entryPoints, external, plugins }))
   for (const [name, allowed] of Object.entries(quickScripts))
     scripts.set(name, await bundleQuick(name, allowed))
   for (const name of lazyLibraries) {
@@ -124,7 +128,7 @@ export function bundleQuick(name: string, allowed: readonly string[]): Promise<s
     ...asFunction,
     entryPoints: [`scripts/build/${name}-main.ts`],
     external: [programScript],
-    plugins: [omitImports(allowed)],
+    plugins: [omitImports(file => allowed.includes(file))],
   })
 }
 

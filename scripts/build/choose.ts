@@ -4,21 +4,18 @@
 export const programScript: string = 'lvs-checks'
 export const clusterChecks: readonly string[] = ['check_lvs_cluster', 'check_lvs_failover']
 
-/** True for the forced command of ssh, and for the worker of the privileged helper. */
-export function isAgentCall([command, option]: readonly string[]): boolean {
-  return command === 'ssh-command' || (command === 'door' && option === '--read')
-}
-
 /** The script that begins a call. `words` are its arguments, without the name of the check. */
 export function chooseScript(check: string | undefined, words: readonly string[]): string {
-  if (check === 'check_lvs_cluster') return chooseQuick(words) ?? programScript
+  if (check === 'check_lvs_cluster') return chooseForCluster(words) ?? programScript
   if (check !== undefined) return clusterChecks.includes(check) ? programScript : check
   if (words[0] === 'door' && words[1] === '--keep') return 'supervisor'
+  if (words[0] === 'door' && words[1] === '--read') return 'agent'
   return words[0] === 'ssh-command' ? 'ssh-command' : programScript
 }
 
-/** A smaller script for the usual calls of the generated services. A wrong guess only costs time: see quick.ts. */
-function chooseQuick(words: readonly string[]): string | undefined {
+/** A smaller script for the usual calls of the generated files. A wrong guess of a quick one only costs time: see quick.ts. */
+function chooseForCluster(words: readonly string[]): string | undefined {
+  if (words[0] === '--agent' && !words.includes('--relay')) return 'agent'
   if (words.includes('--alarm')) return 'quick-result'
   const at: number = words.indexOf('--shared')
   if (at < 0 || words[at + 1]?.endsWith(',new')) return undefined
@@ -31,7 +28,6 @@ export function chooseCache(
   words: readonly string[],
   assets: readonly string[],
 ): string | undefined {
-  const options: readonly string[] = isAgentCall(words) ? ['--agent'] : words
-  const keys: string[] = [...options.map(word => `cache:${script} ${word}`), `cache:${script}`]
+  const keys: string[] = [...words.map(word => `cache:${script} ${word}`), `cache:${script}`]
   return keys.find(key => assets.includes(key))
 }

@@ -1,4 +1,4 @@
-/** `lvs-checks ssh-command` begins with this small script. It only loads the program if the privileged helper does not answer the call. */
+/** `lvs-checks ssh-command` begins with this small script. It only loads that of the agent if the privileged helper does not answer the call. */
 
 import { programService } from '../../lib/checks/core/program.ts'
 import type { FailedHelperCall } from '../../lib/checks/runtime/privileged-helper/helper-client.ts'
@@ -15,5 +15,5 @@ void forwardCalls(process.argv.slice(3), new AbortableSignal()).then(answer => {
   if (answer && 'exitCode' in answer)
     process.exit(printResult(programService, answer, Number.POSITIVE_INFINITY))
   globalThis.unansweredByHelper = answer
-  require('lvs-checks')
+  require('agent')
 })

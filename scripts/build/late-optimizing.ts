@@ -7,12 +7,6 @@ export const optimizing = {
   usual:
     '--invocation-count-for-maglev=400 --sparkplug --regexp-tier-up-ticks=1 --regexp-peephole-optimization --minor-gc-task',
   late: '--invocation-count-for-maglev=10000 --no-sparkplug --regexp-tier-up-ticks=200 --no-regexp-peephole-optimization --no-minor-gc-task',
-  /** The others end too soon to gain what the module node:v8 costs. */
-  checks: [
-    'check_lvs_cluster',
-    'check_lvs_failover',
-    'check_lvs_director',
-    'check_lvs_realserver',
-    'check_ipvs_drift',
-  ],
+  /** Also the checks of a cluster. The other scripts end too soon to gain what the module node:v8 costs. */
+  scripts: ['agent', 'check_lvs_director', 'check_lvs_realserver', 'check_ipvs_drift'],
 } as const

@@ -2,7 +2,7 @@
  * The first code in the binary. It starts the script of a check with its code cache, or else that of the program.
  * Every check runs it, so it must cost nothing. `require` is not used here, because NODE_DEBUG=module reports it.
  */
-import { chooseCache, chooseScript, clusterChecks, isAgentCall, programScript } from './choose.ts'
+import { chooseCache, chooseScript, clusterChecks, programScript } from './choose.ts'
 import { optimizing } from './late-optimizing.ts'
 
 const { getBuiltinModule } = process
@@ -61,8 +61,8 @@ function runScript(name: string): unknown {
 }
 
 function optimizesLate(script: string): boolean {
-  if (script !== programScript && script !== check) return false
-  return optimizing.checks.some(each => each === check) || isAgentCall(words)
+  if (script === programScript) return check !== undefined
+  return optimizing.scripts.some(each => each === script)
 }
 
 const loaded = new Map<string, unknown>()

@@ -74,7 +74,7 @@ export const warmCalls: Readonly<Record<string, readonly WarmCall[]>> = {
     call(`check_lvs_failover ${site} --shared 900`, /only lvs1 is known/),
     call(`status ${site}`, /^warm is CRITICAL.*is the loopback interface/s),
   ],
-  'lvs-checks --agent': agentCalls.map(askBySsh),
+  agent: agentCalls.map(askBySsh),
   'quick-snapshot': [
     newSnapshot,
     call(

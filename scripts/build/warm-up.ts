@@ -13,7 +13,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { Script } from 'node:vm'
 import { splitWords } from '../../lib/plugin/text/shell-word.ts'
-import { chooseScript, programScript } from './choose.ts'
+import { chooseScript } from './choose.ts'
 import { warmAgent, warmCalls } from './warm-calls.ts'
 import { simulateTime } from './warm-clock.ts'
 import { startSamples } from './warm-samples.ts'
@@ -23,14 +23,14 @@ const { writeSync } = fs
 const scripts = new Map<string, Script>()
 
 simulateTime()
-if (key === 'agent') start('check_lvs_cluster', splitWords(warmAgent))
+if (key === 'NRPE') start('check_lvs_cluster', splitWords(warmAgent))
 else void makeCache()
 
 async function makeCache(): Promise<void> {
   const exit = process.exit.bind(process)
   // The calls must not touch the state directory of this machine.
   process.env.LVS_CHECKS_CACHE = mkdtempSync(join(work, 'state-'))
-  const samples = await startSamples(mkdtempSync(join(work, 'samples-')), [nativeNode, self, work, 'agent'])
+  const samples = await startSamples(mkdtempSync(join(work, 'samples-')), [nativeNode, self, work, 'NRPE'])
   // The cache would remember each function that V8 has turned into machine code, and each start would do that again.
   setFlagsFromString('--no-sparkplug --no-flush-bytecode')
   for (const { words, output } of warmCalls[key] ?? []) {
@@ -62,12 +62,12 @@ function runCall(line: string): Promise<string> {
   return Promise.race([promise, wait(Number(seconds) * 1000, `no result within ${seconds} s`)])
 }
 
-/** Starts a call as sea-main.ts does, but never asks the privileged helper of this machine for ssh-command. */
+/** Starts a call as sea-main.ts does. */
 function start(check: string | undefined, words: readonly string[]): void {
   const run = (name: string): unknown => readScript(name).runInThisContext()(load, check)
   const load = (name: string): unknown => process.getBuiltinModule(name) ?? run(name)
   process.argv = [process.execPath, process.execPath, ...words]
-  run(check === undefined ? programScript : chooseScript(check, words))
+  run(chooseScript(check, words))
 }
 
 /** V8 accepts the cache only for exactly the text that sea-main.ts reads. */
