@@ -22,7 +22,7 @@ import { containsFlag, type Result, renderLine, startDeadline } from '@lvs/plugi
 import { clean, quote, quoteWords } from '@lvs/plugin/text'
 import { makeResult, parseCommand } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
-import { askProgram } from '#probe/ask-program.ts'
+import { askProgram } from '../ask-program.ts'
 import { type AgentAccount, findAccount } from '../permissions/account.ts'
 import { doorHelp, doorOptions } from './options.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from './state.ts'

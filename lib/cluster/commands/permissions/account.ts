@@ -5,7 +5,7 @@ import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { joinWords, quote } from '@lvs/plugin/text'
 import { runsAsRoot } from '#core/user.ts'
-import { askProgram } from '#probe/ask-program.ts'
+import { askProgram } from '../ask-program.ts'
 
 /** The user that runs the checks. */
 export interface AgentAccount {
