@@ -19,6 +19,9 @@ export interface Caches {
 
 const run = promisify(execFile)
 
+/** With random seeds, V8 writes the same cache in another order each time. The binary still chooses its own seeds. */
+const fixedSeeds: readonly string[] = ['--hash-seed=1', '--random-seed=1']
+
 /** It prints whether a new process accepts a cache. It reads the script exactly as sea-main.ts does. */
 const tryCache: string = `const [, script, cache] = process.argv
 !new vm.Script(fs.readFileSync(script, 'latin1'), { filename: 'lvs-checks.js', cachedData: fs.readFileSync(cache) }).cachedDataRejected`
@@ -57,7 +60,7 @@ async function makeCache(
   const cache: string = join(work, `cache:${key}`)
   try {
     const words: string[] = [join(work, 'warm-up.cjs'), work, key, String(seconds), process.execPath]
-    const unexpected: string = await runNode(node, words)
+    const unexpected: string = await runNode(node, [...fixedSeeds, ...words])
     const problems: string[] = unexpected.split('\n').filter(line => line !== '')
     if (!(await isAccepted(node, join(work, `script:${script}`), cache))) problems.push('Node.js rejects it')
     return problems.map(problem => `${key}: ${problem}`)

@@ -32,12 +32,13 @@ async function makeCache(): Promise<void> {
   process.env.LVS_CHECKS_CACHE = mkdtempSync(join(work, 'state-'))
   const samples = await startSamples(mkdtempSync(join(work, 'samples-')), [nativeNode, self, work, 'NRPE'])
   // The cache would remember each function that V8 has turned into machine code, and each start would do that again.
-  setFlagsFromString('--no-sparkplug --no-flush-bytecode')
+  setFlagsFromString('--no-sparkplug --no-maglev --no-turbofan --no-flush-bytecode')
   for (const { words, output } of warmCalls[key] ?? []) {
     const printed: string = await runCall(words.replace(/\b[A-Z]+\b/g, word => samples.get(word) ?? word))
     if (!output.test(printed)) writeSync(1, `${words}: ${printed.split('\n', 1)[0]?.slice(0, 250)}\n`)
   }
-  setFlagsFromString('--sparkplug --flush-bytecode')
+  // V8 only accepts a cache that was saved with its usual flags.
+  setFlagsFromString('--sparkplug --maglev --turbofan --flush-bytecode --hash-seed=0 --random-seed=0')
   writeFileSync(join(work, `cache:${key}`), readScript(key.split(' ', 1)[0] ?? '').createCachedData())
   exit(0)
 }
