@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
+import { findProgram } from '../lib/checks/probe/programs/command.ts'
 import { packPages, pagesAsset, readPages } from '../lib/cluster/commands/explain/pages.ts'
 import { registry } from '../lib/cluster/registry.ts'
 import { bundleScripts, bundleSeaMain, root } from './build/bundle.ts'
@@ -14,12 +15,13 @@ import {
   type Architecture,
   architectures,
   BuildProblem,
+  findEmulator,
   findNode,
   findStrip,
   nodeVersion,
   seedPkgHome,
 } from './build/node-runtime.ts'
-import { isCurrent, makeWorkDirectory, program, publish, writeStamp } from './build/output.ts'
+import { makeWorkDirectory, program, publish, readStamp, type Stamp, writeStamp } from './build/output.ts'
 import type { PackOptions } from './build/pack.ts'
 import { hashSources } from './build/sources.ts'
 import { readOptions } from './options.ts'
@@ -70,9 +72,10 @@ async function build(options: Options): Promise<void> {
   const dist = options.arch === process.arch ? join(root, 'dist') : join(root, 'dist', options.arch)
   const names = Object.keys(registry)
   const shown = relative(root, dist)
-  const describe: (isComplete: boolean) => string = describeInput(options)
-  const accepted: boolean[] = options.release ? [true] : [true, false]
-  if (accepted.some(isComplete => isCurrent(dist, describe(isComplete), names, options.separate))) {
+  const key: string = describeInput(options)
+  const last: Stamp | undefined = readStamp(dist, names, options.separate)
+  if (last?.key === key && !(options.release && last.warning !== undefined)) {
+    warn(last.warning)
     say(`${shown}/${program} is up to date`)
     return
   }
@@ -82,11 +85,13 @@ async function build(options: Options): Promise<void> {
     const prepared: string = await prepareNode(node, options.arch, work)
     const scripts: string[] = await writeScripts(work)
     const caches: Caches = await makeCaches(prepared, options.arch, work, options.release ? 900 : 120)
-    reportProblems(caches, options.release)
+    const warning: string | undefined = describeProblems(caches)
+    if (options.release && warning !== undefined) throw new BuildProblem(warning)
+    warn(warning)
     writeFileSync(join(work, pagesAsset), packPages(readPages()))
     await pack(options, names, [...scripts, ...caches.assets, pagesAsset], prepared, work)
     await publish(dist, work, names, options.separate)
-    writeStamp(dist, describe(caches.problems.length === 0), names, options.separate)
+    writeStamp(dist, { key, warning }, names, options.separate)
   } finally {
     rmSync(work, { recursive: true, force: true })
   }
@@ -106,20 +111,22 @@ async function writeScripts(work: string): Promise<string[]> {
   })
 }
 
-function reportProblems({ assets, problems }: Caches, isRelease: boolean): void {
-  if (problems.length === 0) return
-  const text: string = [
-    `the code caches are ${assets.length === 0 ? 'missing' : 'incomplete'}. Without its cache, a check needs about 1.5 times the CPU time.`,
-    ...problems,
-  ].join('\n  ')
-  if (isRelease) throw new BuildProblem(text)
-  process.stderr.write(`build: warning: ${text}\n`)
+function describeProblems({ assets, problems }: Caches): string | undefined {
+  if (problems.length === 0) return undefined
+  const summary: string = `the code caches are ${assets.length === 0 ? 'missing' : 'incomplete'}`
+  return [`${summary}. Without its cache, a check needs about 1.5 times the CPU time.`, ...problems].join(
+    '\n  ',
+  )
 }
 
-/** Returns a function that describes everything that the result depends on, with whether its code caches are complete. */
-function describeInput({ arch, separate }: Options): (isComplete: boolean) => string {
-  const input = { arch, separate, stripped: findStrip(arch) !== undefined, sources: hashSources(root) }
-  return isComplete => JSON.stringify({ ...input, isComplete })
+function warn(warning: string | undefined): void {
+  if (warning !== undefined) process.stderr.write(`build: warning: ${warning}\n`)
+}
+
+/** Describes everything that the result depends on. */
+function describeInput({ arch, separate }: Options): string {
+  const tools: unknown[] = [findStrip(arch), findEmulator(arch), ...['ping', 'ip', 'ss'].map(findProgram)]
+  return JSON.stringify({ arch, separate, tools: tools.map(Boolean), sources: hashSources(root) })
 }
 
 /** Makes the copy of Node for the binary. Without its symbols Node is a fifth smaller. They only help to debug Node itself. */

@@ -76,18 +76,29 @@ export async function sha256(path: string): Promise<string> {
   return hash.digest('hex')
 }
 
-/** Records the input of the build, and the size and time of its result. */
-export function writeStamp(dist: string, key: string, names: readonly string[], separate: boolean): void {
-  writeFileSync(join(dist, stamp), `${JSON.stringify({ key, state: describe(dist, names, separate) })}\n`)
+/** What a finished build leaves for the next one. */
+export interface Stamp {
+  /** Describes its input. */
+  readonly key: string
+  /** What is wrong with its code caches. */
+  readonly warning: string | undefined
 }
 
-/** Whether DIST contains the unchanged result for KEY. */
-export function isCurrent(dist: string, key: string, names: readonly string[], separate: boolean): boolean {
+/** Records a build, with the size and time of its result. */
+export function writeStamp(dist: string, build: Stamp, names: readonly string[], separate: boolean): void {
+  writeFileSync(
+    join(dist, stamp),
+    `${JSON.stringify({ ...build, state: describe(dist, names, separate) })}\n`,
+  )
+}
+
+/** Returns the build whose unchanged result DIST contains. */
+export function readStamp(dist: string, names: readonly string[], separate: boolean): Stamp | undefined {
   try {
-    const noted = JSON.parse(readFileSync(join(dist, stamp), 'utf8')) as { key: string; state: string }
-    return noted.key === key && noted.state === describe(dist, names, separate)
+    const noted = JSON.parse(readFileSync(join(dist, stamp), 'utf8')) as Stamp & { state: string }
+    return noted.state === describe(dist, names, separate) ? noted : undefined
   } catch {
-    return false
+    return undefined
   }
 }
 

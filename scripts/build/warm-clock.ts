@@ -4,6 +4,8 @@ import { setInterval } from 'node:timers'
 const idleResources: RegExp = /^(?:Timeout|TCP|UDP|PipeWrap|TTYWrap)/
 /** The turns of the event loop in which a server and its client can finish an exchange. */
 const quietTurns: number = 10
+/** After so many turns, time passes although a program runs. The agent keeps a shell that never ends. */
+const busyTurns: number = 3_000
 
 interface Pending {
   readonly due: number
@@ -18,12 +20,12 @@ export function simulateTime(): void {
   const [setRealTimeout, clearRealTimeout] = [setTimeout, clearTimeout]
   const pending = new Map<NodeJS.Timeout, Pending>()
   let now: number = 0
-  let turns: number = 0
+  let [turns, allTurns] = [0, 0]
   Object.assign(globalThis, {
     setTimeout(callback: (...values: unknown[]) => void, ms: number = 0, ...values: unknown[]) {
       const timer: NodeJS.Timeout = setRealTimeout(() => undefined, 2 ** 31 - 1)
       pending.set(timer, { due: now + ms, fire: () => callback(...values) })
-      turns = 0
+      turns = allTurns = 0
       return timer
     },
     clearTimeout(timer: NodeJS.Timeout) {
@@ -38,12 +40,13 @@ export function simulateTime(): void {
   })
   setInterval(() => {
     turns = process.getActiveResourcesInfo().every(kind => idleResources.test(kind)) ? turns + 1 : 0
+    allTurns++
     const [next] = [...pending].sort(([, one], [, other]) => one.due - other.due)
-    if (turns < quietTurns || next === undefined) return
+    if ((turns < quietTurns && allTurns < busyTurns) || next === undefined) return
     const [timer, { due, fire }] = next
     clearTimeout(timer)
     now = Math.max(now, due)
-    turns = 0
+    turns = allTurns = 0
     fire()
   }, 1)
 }

@@ -2,10 +2,11 @@
 
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { writeFileSync } from 'node:fs'
+import fs, { mkdtempSync, type PathLike, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { type AddressInfo, createServer as createTcpServer } from 'node:net'
 import { join, relative } from 'node:path'
+import { attempt } from '../../lib/checks/probe/attempt.ts'
 import { quoteWord, quoteWords } from '../../lib/plugin/text/shell-word.ts'
 
 const logged: readonly string[] = [
@@ -15,6 +16,23 @@ const logged: readonly string[] = [
   'Keepalived_vrrp[2]: (VI_1) Entering MASTER STATE',
   'kernel: IPVS: ipvs loaded.',
 ]
+
+/**
+ * Gives this process a state directory of its own in WORK, and TCP counters that are 0.
+ * If the real counters showed packet loss, the agent would ping the neighbours of this machine.
+ */
+export function isolateFromHost(work: string): void {
+  process.env.LVS_CHECKS_CACHE = mkdtempSync(join(work, 'state-'))
+  const directory: string = mkdtempSync(join(work, 'counters-'))
+  const copies = new Map<PathLike, string>()
+  for (const name of ['snmp', 'netstat']) {
+    const [real, copy] = [`/proc/net/${name}`, join(directory, name)]
+    writeFileSync(copy, attempt(() => readFileSync(real, 'latin1').replace(/ \d+/g, ' 0')) ?? '')
+    copies.set(real, copy)
+  }
+  const { openSync } = fs
+  fs.openSync = (path, ...rest) => openSync(copies.get(path) ?? path, ...rest)
+}
 
 /**
  * Starts the servers, and writes the files into a directory. Returns the value of each placeholder of warm-calls.ts.

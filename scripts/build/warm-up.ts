@@ -16,20 +16,19 @@ import { splitWords } from '../../lib/plugin/text/shell-word.ts'
 import { chooseScript } from './choose.ts'
 import { warmAgent, warmCalls } from './warm-calls.ts'
 import { simulateTime } from './warm-clock.ts'
-import { startSamples } from './warm-samples.ts'
+import { isolateFromHost, startSamples } from './warm-samples.ts'
 
 const [, self = '', work = '', key = '', seconds = '', nativeNode = ''] = process.argv
 const { writeSync } = fs
 const scripts = new Map<string, Script>()
 
 simulateTime()
+isolateFromHost(work)
 if (key === 'NRPE') start('check_lvs_cluster', splitWords(warmAgent))
 else void makeCache()
 
 async function makeCache(): Promise<void> {
   const exit = process.exit.bind(process)
-  // The calls must not touch the state directory of this machine.
-  process.env.LVS_CHECKS_CACHE = mkdtempSync(join(work, 'state-'))
   const samples = await startSamples(mkdtempSync(join(work, 'samples-')), [nativeNode, self, work, 'NRPE'])
   // The cache would remember each function that V8 has turned into machine code, and each start would do that again.
   setFlagsFromString('--no-sparkplug --no-maglev --no-turbofan --no-flush-bytecode')

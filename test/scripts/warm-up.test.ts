@@ -28,7 +28,7 @@ async function warmUp(body: string) {
     program,
     work.path,
     'check_vip_ping',
-    '20',
+    '100',
   ])
   expect(exitCode).toBe(0)
   const cache = join(work.path, 'cache:check_vip_ping')
@@ -43,6 +43,13 @@ test('a slow program reaches no time limit, and a long pause takes no time', asy
       clearTimeout(limit)
       setTimeout(finish, 3_600_000, 'VIP PING OK')
     })`)
+  expect(problems).toBe('')
+})
+
+test('time passes beside a program that never ends', async () => {
+  const { problems } = await warmUp(`
+    require('node:child_process').spawn('cat')
+    setTimeout(finish, 100, 'VIP PING OK')`)
   expect(problems).toBe('')
 })
 
