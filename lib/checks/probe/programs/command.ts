@@ -78,7 +78,6 @@ export async function runChild(
     child = startGuarded(
       () => loadSpawn()(path.value, argv, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] }),
       signalFor(program),
-      quick.test(program),
     )
   } catch (error) {
     return explainSystemError(`cannot run ${program}`, error)

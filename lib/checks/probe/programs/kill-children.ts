@@ -12,9 +12,6 @@ const script =
   'n=0; while read -r at each; do eval "p$at=\\$each"; n=$((at < n ? n : at + 1)); done; ' +
   'while [ $((n -= 1)) -ge 0 ]; do eval "each=\\$p$n"; [ -z "$each" ] || kill -s "${each%:*}" -- "-${each#*:}"; done'
 
-/** No monitoring system kills a check within these milliseconds after its start: the shortest timeout is one second. */
-const safeMs = 700
-
 /** The guard process. All checks of a process share one, because it waits for the end of this process. */
 let guard: ChildProcess | undefined
 let isWanted = false
@@ -24,7 +21,7 @@ const running: string[] = []
 
 /**
  * Runs the whole work of a process, so that its child programs are killed when it ends.
- * The guard starts with the first program that needs it.
+ * The guard starts with the first program.
  */
 export async function withGuard<T>(work: () => Promise<T> | T): Promise<T> {
   isWanted = true
@@ -54,18 +51,10 @@ export function guardSelf(): void {
 /**
  * Starts a program. Inside `withGuard`, the program gets `signal` when this process ends.
  * `start` must give the program its own process group.
- * `isQuick` means that the program usually ends at once. Within `safeMs`, it only gets a guard if it outlasts them,
- * because the guard costs up to a tenth of the CPU time of a check.
  */
-export function startGuarded(
-  start: () => ChildProcess,
-  signal: NodeJS.Signals,
-  isQuick = false,
-): ChildProcess {
+export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals): ChildProcess {
   if (!isWanted) return start()
-  const delay: number = isQuick ? safeMs - process.uptime() * 1000 : 0
-  if (delay > 0) setTimeout(() => running.some(Boolean) && attempt(startGuard), delay).unref()
-  else startGuard()
+  startGuard()
   const child = start()
   if (child.pid === undefined) return child
   const at: number = running.includes('') ? running.indexOf('') : running.length
@@ -99,6 +88,6 @@ function startGuard(): void {
   guard = shell.once('exit', () => {
     guard = undefined
   })
-  // Quick programs may be running already, or somebody may have killed an earlier guard.
+  // Somebody may have killed an earlier guard.
   for (const [at, entry] of running.entries()) notifyGuard(at, entry)
 }

@@ -39,27 +39,3 @@ test.each([
   expect(pids).toHaveLength(12)
   await expect.poll(() => pids.filter(isSleeping)).toEqual([])
 })
-
-test('a quick program starts without a guard, and gets one if it hangs', async () => {
-  const code = `
-    import { spawn } from 'node:child_process'
-    import { readFileSync, writeSync } from 'node:fs'
-    import { setTimeout } from 'node:timers/promises'
-    import { startGuarded, withGuard } from '${guarded}'
-    process.uptime = () => 0.65
-    const start = seconds =>
-      startGuarded(() => spawn('sleep', [seconds], { detached: true, stdio: 'ignore' }), 'SIGKILL', true)
-    const countChildren = () =>
-      readFileSync('/proc/thread-self/children', 'utf8').split(' ').length - 1
-    await withGuard(async () => {
-      const { pid } = start('60')
-      const atStart = countChildren()
-      await setTimeout(100)
-      writeSync(1, JSON.stringify({ pid, children: [atStart, countChildren()] }))
-      process.kill(process.pid, 'SIGKILL')
-    })`
-  const { stdout } = await runProgram([process.execPath, '--input-type=module', '-e', code])
-  const { pid, children } = JSON.parse(stdout)
-  expect(children).toEqual([1, 2])
-  await expect.poll(() => isSleeping(`${pid}`)).toBe(false)
-})
