@@ -33,6 +33,12 @@ async function playPage(cluster: LvsCluster): Promise<void> {
         expect(await type(cluster, host, block)).toMatch(/exit code 0$/)
       continue
     }
+    if (language === 'cfg') {
+      const [, line = ''] = /command_line +(.+)/.exec(block) ?? expect.fail(block)
+      const command = `sudo -u nagios ${line.replace('$HOSTNAME$', 'lvs1').replace('$ARG1$', '-- -c 50:')}`
+      await expect.poll(() => type(cluster, 'monitor', command), patiently).toMatch(/^IPVS DRIFT OK /)
+      continue
+    }
     for (const example of block.split('\n\n')) {
       const [, command = '', output] = /^monitor\$ (.+)\n(.+)/.exec(example) ?? expect.fail(example)
       const ask = async (): Promise<string> => summarize(await type(cluster, 'monitor', command))
