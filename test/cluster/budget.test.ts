@@ -66,7 +66,10 @@ describe('each recording', () => {
 
   test('status has eight lines above its picture, and the step is one of them', () => {
     expect(scenes.filter(({ top }) => top.length > 8)).toEqual([])
-    expect(scenes.filter(({ top, step }) => step && !top.some(each => each.startsWith(step)))).toEqual([])
+    const stepless = scenes.filter(({ top, step }) => step && !top.some(each => each.startsWith(step)))
+    // The fix of a minor fault waits while requests fail.
+    const postponed = /, \d+ failed.*\nfix this when no client fails/s
+    expect(stepless.filter(({ top }) => !postponed.test(top.join('\n')))).toEqual([])
   })
 
   test('a step that undoes a change has that change beside it', () => {
