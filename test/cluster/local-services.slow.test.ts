@@ -33,7 +33,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
   let withoutNrpe: string
   const ask = async (host: keyof Pair['hosts'] & ('m' | Director), ...words: string[]): Promise<string> =>
     (await pair.hosts[host].run(['lvs-checks', 'status', '-t', '55', ...words])).stdout
-  const askByNrpe = (): Promise<string> => ask('m', '--site', '/run/nrpe.yaml')
+  const askByNrpe = (...words: string[]): Promise<string> => ask('m', '--site', '/run/nrpe.yaml', ...words)
   const edit = async (director: Director, from: string | RegExp, to: string): Promise<void> => {
     pair.editProxy(director, from, to)
     await pair.service(director, 'restart')
@@ -90,7 +90,8 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     await editBoth(/(?<=bind .*)$/gm, ' accept-proxy')
     const [named, unnamed] = await Promise.all([
       ask('m', '--site', '/run/proxy.yaml', '--ssh-option', 'User=root'),
-      askByNrpe(),
+      // The change of the bind lines is the first step, so the third one needs -v.
+      askByNrpe('-v'),
     ])
     await editBoth(' accept-proxy', '')
     expect(named).toMatch(/^shop is OK: d1 holds 1 VIP, and 2 services run on 2 backends\n/)
@@ -109,7 +110,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     await pair.hosts.d2.shell('sysctl -qw net.ipv4.ip_nonlocal_bind=1')
     await Promise.all([edit('d2', 'bind *', `bind ${vip}`), pair.killProxy('d1')])
     const [whole, bare] = await Promise.all([askByNrpe(), ask('m', ...directors.map(addressOf), '--ssh')])
-    expect(whole).toMatch(/^shop is CRITICAL: (?:.*\n {2})?.*on d1, nothing listens on port 80 /i)
+    expect(whole).toMatch(/^shop is CRITICAL: .*haproxy\.service is not running on d1/)
     expect(bare).toMatch(/^lvs is CRITICAL: .*haproxy\.service is not running on 192\.0\.2\.2/)
     expect(bare).toContain('listens on ports 80 and 443, but 192.0.2.2 has the VIP and does not')
   }, 300_000)
