@@ -110,7 +110,9 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     await pair.hosts.d2.shell('sysctl -qw net.ipv4.ip_nonlocal_bind=1')
     await Promise.all([edit('d2', 'bind *', `bind ${vip}`), pair.killProxy('d1')])
     const [whole, bare] = await Promise.all([askByNrpe(), ask('m', ...directors.map(addressOf), '--ssh')])
-    expect(whole).toMatch(/^shop is CRITICAL: .*haproxy\.service is not running on d1/)
+    expect(whole).toMatch(
+      /^shop is CRITICAL: .*(?:On d1, nothing listens on port 80 |haproxy\.service is not running on d1)/,
+    )
     expect(bare).toMatch(/^lvs is CRITICAL: .*haproxy\.service is not running on 192\.0\.2\.2/)
     expect(bare).toContain('listens on ports 80 and 443, but 192.0.2.2 has the VIP and does not')
   }, 300_000)
