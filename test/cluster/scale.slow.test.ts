@@ -23,9 +23,8 @@ need(
     await run('check_lvs_cluster', '--configuration')
     const { stdout, megabytes } = await run('status', '-t', '60', '--html', page)
     expect(stdout).toMatch(/^shop is CRITICAL: .*203\.0\.113\.7 /)
-    expect(stdout).toContain(
-      'next step: Check the firewalls and routes between the monitoring host and 203.0.113.7',
-    )
+    // A passed health check may be older than the failure, so it does not show that the host is running.
+    expect(stdout).toContain('next step: Check whether 203.0.113.7 is running')
     // Its neighbours have no agents here. They are asked early, but nothing points to them.
     expect(stdout).not.toContain('fault 2')
     expect(stdout).toContain('499 more services, all well')
