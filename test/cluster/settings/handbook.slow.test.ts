@@ -26,7 +26,7 @@ need('lab', 'binaries')('changes in a cluster with direct routing', () => {
     await perform(cluster, { lvs1: `${edit('s/wrr/wlc/')}; ${reload('wlc')}`, lvs2: edit('s/wrr/wlc/') })
     expect
       .soft(beginOf(await ask('status')))
-      .toContain('changed, but not reloaded, on lvs2: lb_algo of 192.0.2.10:80 from wrr to wlc')
+      .toContain('fix it: Load the changed file on lvs2: systemctl reload keepalived')
     const back: string = `${edit('s/wlc/wrr/')}; ${reload('wrr')}`
     await perform(cluster, { lvs1: back, lvs2: back })
 
