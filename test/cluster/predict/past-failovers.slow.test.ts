@@ -20,7 +20,7 @@ const cases = [
     comeBack: ['lab', 'ip link set dev lan-lvs1 up'],
     // A rule on the path of the clients would be a doubt by itself.
     change: 'iptables -A INPUT -p tcp --dport 9 -j DROP',
-    section: 'packet filter',
+    section: 'firewall',
   },
   {
     shape: 'dr-table-on-master',
