@@ -31,8 +31,10 @@ need(
     await restartNameServer(cluster, 'r1', { address: '203.0.113.79' })
     await restartNameServer(cluster, 'r2', { isOnAllAddresses: true })
     const output = await askAboutNames(cluster)
-    expect(output).toMatch(/CRITICAL: .* answers come from r2\b.*\nfix it on r2: /)
-    expect(output).toMatch(/CRITICAL: .* r1 fails a direct request .*203\.0\.113\.79.* blind .* records/)
+    expect(output).toMatch(/CRITICAL: .* answers come from r2\b.*\nfix it: On 192\.0\.2\.22, /)
+    expect(output).toMatch(
+      /CRITICAL: .* r1 fails a direct request .*203\.0\.113\.79.* does not compare the records/,
+    )
   })
 
   test('a name server with the wrong zone is named', async () => {
