@@ -139,7 +139,9 @@ need('lab', 'binaries')('the director believes its kernel', () => {
       await waitForCount(cluster, 'lvs1', 'grep -c SYN_RECV /proc/net/ip_vs_conn', 30)
       await expectQuiet(cluster)
 
-      await perform(cluster, { web2: `${iptables} -A OUTPUT -p tcp --sport 82 -j DROP` })
+      // The director's own connections still work, so only the counters show the fault.
+      const [network] = family.ofClients.split(' ')
+      await perform(cluster, { web2: `${iptables} -A OUTPUT -p tcp --sport 82 -d ${network} -j DROP` })
       await startClients(cluster, clients, `http://${vip}:82/`, 'max-time 0.5')
       await waitForCount(cluster, 'client', count.timedOut, 60)
       expect(await check(cluster, 'nobody')).toContain(`CRITICAL - no client of ${vip}:82 gets an answer`)
