@@ -13,7 +13,10 @@ import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { readCall } from '../../lib/plugin/run/call.ts'
 import { examine } from '../../lib/plugin/run/run.ts'
 import { pairRecordings } from '../lab/runner/recorded.ts'
+import { readRecording } from '../lab/runner/recordings.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { modelOf } from './description/support.ts'
+import { explainAll } from './diagnose.ts'
 import {
   type Director,
   instance,
@@ -137,6 +140,15 @@ describe('directors that are their own only real servers', () => {
       compareModels(modelOf(config(1, lines)), modelOf(config(2, lines))).map(({ rule }) => rule)
     expect(compare(notify)).toEqual([])
     expect(compare('')).toEqual(['pair-real-server', 'pair-real-server'])
+  })
+
+  test('after the dead service, the steps start the keepalived that it has stopped', () => {
+    const [snapshot = ''] = Object.values(readRecording('shapes/local-own/service-dies').looks)
+    const [fault] = explainAll(openSnapshot(snapshot))
+    expect(fault?.steps.filter(({ kind }) => kind === 'fix')).toMatchObject([
+      { label: 'fix it on db1', text: expect.stringContaining('Start the service') },
+      { label: 'then on db1', command: 'systemctl start keepalived' },
+    ])
   })
 
   test('the standby needs no VIP', () => {

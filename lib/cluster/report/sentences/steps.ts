@@ -79,7 +79,9 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   )
   return [
     ...steps,
-    ...adviseOnStaleArp(fault, cluster).map(([host, action]) => makeStep(`then on ${host}`, action, true)),
+    ...[...adviseOnStaleArp(fault, cluster), ...adviseOnStepDown(fault)].map(([host, action]) =>
+      makeStep(`then on ${host}`, action, true),
+    ),
     ...(steps.some(({ isRollout }) => isRollout) ? [] : adviseLoading(fault, cluster)),
     ...(open.length === 0 || isOneHost
       ? []
@@ -382,6 +384,14 @@ function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }
     return vip !== undefined && held?.socket === 'VIP only' && isForbidden(vip) ? vip : []
   })
   return vips.length === 0 ? undefined : addLastingSteps([adviseNonlocalBind(vips, undefined)])
+}
+
+/** Returns the start of each keepalived that a dead service has stopped. It does not return with the service. */
+function adviseOnStepDown({ cause, consequences }: Fault): [host: string, action: Action][] {
+  if (!hasTrait(cause.rule, 'no socket')) return []
+  return consequences.flatMap(({ rule, host, actions: [start] }) =>
+    rule === 'keepalived-not-running' && start !== undefined ? [[host, start]] : [],
+  )
 }
 
 /**
