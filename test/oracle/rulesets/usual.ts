@@ -53,6 +53,8 @@ export const rareSets: readonly Sample[] = [
   `chain guard { type filter hook prerouting priority -150; ip saddr != ${addresses[4].friend} drop; }\n${redirect}`,
   // After the redirect, the packet no longer has the address of the VIP.
   `chain guard { type filter hook input priority 0; ct state new iifname eth0 ip daddr != ${addresses[4].vip} drop; }\n${redirect}`,
+  // Only unusual clients avoid the redirect to a closed port.
+  'chain turn { type nat hook prerouting priority -100; tcp sport > 100 tcp dport 80 redirect to :8081; }',
   // A short exchange needs no bare acknowledgement.
   'chain guard { type filter hook input priority 0; tcp flags == ack drop; }',
 ].map(chains => ({ family: 4, steps: [nft(`table ip wall {\n${chains}\n}\n`)] }))

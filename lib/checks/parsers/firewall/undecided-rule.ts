@@ -41,8 +41,11 @@ export function findUndecidedRule(
   if (ordinary.lost !== undefined) return ordinary.lost
   if (ordinary.ends.length === 0) return undefined
   const doubtful = ordinary.ends.findLast(({ way: path }) => path.doubt !== undefined)
-  if (listPassing(ordinary).length > 0) return doubtful && blame(doubtful.way, doubtful.stop)
   const last = ordinary.ends.at(-1)?.stop
+  // The check only tests the target of a redirect that `follow` is certain of.
+  if (last?.how === 'redirected' && ordinary.passed.length === 0 && !follow(ruleset, hooks, packet))
+    return last
+  if (listPassing(ordinary).length > 0) return doubtful && blame(doubtful.way, doubtful.stop)
   const paths = listClients(ruleset, packet).flatMap(client =>
     listPassing(new PacketWalk(ruleset, hooks, client, anyClientAssumptions)),
   )
