@@ -389,8 +389,8 @@ function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }
 /** Returns the start of each keepalived that a dead service has stopped. It does not return with the service. */
 function adviseOnStepDown({ cause, consequences }: Fault): [host: string, action: Action][] {
   if (!hasTrait(cause.rule, 'no socket')) return []
-  return consequences.flatMap(({ rule, host, actions: [start] }) =>
-    rule === 'keepalived-not-running' && start !== undefined ? [[host, start]] : [],
+  return consequences.flatMap(({ rule, shows, host, actions: [start] }) =>
+    shows === 'keepalived' && hasTrait(rule, 'absence') && start !== undefined ? [[host, start]] : [],
   )
 }
 
