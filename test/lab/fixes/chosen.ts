@@ -42,6 +42,8 @@ export const chosen: readonly string[] = [
 
 /** What a user does and knows in a trial, beyond the `reader` of the scenario. */
 export const readers: Readonly<Record<string, Following<Shell>>> = {
+  // "If an edit touches VIPs, …": nobody has edited the file.
+  'lvs/table/virtual-server-added-by-hand': { byHand: [] },
   // "Fix that, then start it": a killed nginx has nothing to fix.
   'pairs/script-always-succeeds': { byHand: [] },
   'random-changes/dr/state-4': { byHand: onEach(listDirectors('dr'), restoreRoutes) },
