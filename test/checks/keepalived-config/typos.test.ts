@@ -1,6 +1,7 @@
 /** What the check shows of a line with a typo, and which version of keepalived it assumes. */
 
 import { afterAll, expect, test } from 'vitest'
+import { success } from '../../../lib/checks/probe/outcome.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { makeDirectory } from '../../support/temporary.ts'
@@ -87,8 +88,20 @@ test('another check reads a copy as the given version does', async () => {
   const server =
     'virtual_server 192.0.2.10 80 {\nlb_kind DR\nprotocol TCP # C:\\\nreal_server 127.0.0.1 80 {\n}\n}\n'
   const call = ['check_lvs_realserver', '--config', folder.write('servers.conf', server)]
+  // The machine may lack ip.
+  const stdout =
+    '[{"ifindex":1,"ifname":"lo","flags":["LOOPBACK","UP"],"addr_info":[{"family":"inet","local":"127.0.0.1","prefixlen":8}]}]'
+  const command = async (_: string, argv: readonly string[]) =>
+    success({
+      exitCode: 0,
+      signal: undefined,
+      stdout: argv.includes('address') ? stdout : '[]',
+      stderr: '',
+      cut: false,
+    })
+  const probes = { ...realProbes, command }
   const run = async (...words: string[]): Promise<string> =>
-    (await runCheck([...call, ...words], signal, { probes: realProbes, colour: false })).stdout
+    (await runCheck([...call, ...words], signal, { probes, colour: false })).stdout
   const [assumed, older] = [await run(), await run('--keepalived-version', '2.2.7')]
   expect(assumed).toContain('2.4.3 is assumed')
   expect(older).not.toContain('assumed')

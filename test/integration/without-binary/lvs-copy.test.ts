@@ -208,10 +208,9 @@ describe('lvs-copy', () => {
     using director = makeDirector({ 'keepalived.conf': `${web}include conf.d/*`, 'conf.d/web.conf': web })
     chmodSync(director.path, 0o755)
     chmodSync(join(director.path, name), mode)
-    const run: Run = await runProgram(
-      ['sh', director.script],
-      process.getuid?.() === 0 ? { user: 'nobody' } : {},
-    )
+    // Root reads each file, unless it has no capabilities. Then it cannot change its user either.
+    const hasCapabilities: boolean = !/^CapEff:\s*0+$/m.test(readFileSync('/proc/self/status', 'latin1'))
+    const run: Run = await runProgram(['sh', director.script], hasCapabilities ? { user: 'nobody' } : {})
     chmodSync(join(director.path, name), 0o755)
     expectFailure(run, words)
   })
