@@ -1,6 +1,15 @@
 import { expect, test } from 'vitest'
-import { findBreak, kinds, listReleases, parseCorpus, readCorpus, readEntries } from './corpus/corpus.ts'
+import {
+  findBreak,
+  kinds,
+  lacksStep,
+  listReleases,
+  parseCorpus,
+  readCorpus,
+  readEntries,
+} from './corpus/corpus.ts'
 import { releases } from './fixtures.ts'
+import { readSteps, stepAdvice } from './upgrade-steps.ts'
 
 test.each(kinds)('%s: each line is understood, and has the states of each release', kind => {
   const corpus: string = readCorpus(kind)
@@ -16,7 +25,26 @@ test('no entry appears twice', () => {
   expect(texts.filter((text, at) => texts.indexOf(text) < at)).toEqual([])
 })
 
+test('each intended change has its upgrade step', () => {
+  const lacking = readEntries().filter(entry => lacksStep(entry, readSteps))
+  expect(
+    lacking.map(({ text, exception }) => `${text}: ${exception?.step}`),
+    stepAdvice,
+  ).toEqual([])
+})
+
 test.each([
+  ['O O', 'add -S', false],
+  ['O O', 'add -k', true],
+  ['O U', 'add -S', true],
+])('after the states %s, the step "%s" is missing: %s', (states, words, isMissing) => {
+  const entries = parseCorpus('calls', `releases: 1 2\n${states} | x\n  = U, upgrade step: ${words}`)
+  const stepsAfter = (release: string): string => (release === '2' ? 'With -J, add -S.' : '')
+  expect(entries.map(entry => lacksStep(entry, stepsAfter))).toEqual([isMissing])
+})
+
+test.each([
+  ['O O | x\n  = U, upgrade step: add -S', 'U', '', undefined],
   ['U O | x', 'O', '', undefined],
   ['O U | x', 'U', '', '1 gave O, but this version gives U'],
   ['UUUU OOOC | x', 'OOOU', '', '2 gave OOOC, but this version gives OOOU'],

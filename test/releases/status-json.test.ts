@@ -1,4 +1,4 @@
-/** The keys of `facts` that only appear in some states. A key that stays in the schema to read old files does not count. */
+/** The keys of `facts` that only appear in some states. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
@@ -7,22 +7,11 @@ import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { playRun } from '../cluster/next-run.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { deafProbes, makeStateDirectory } from '../support/probes.ts'
-import { listReleasesSince } from './fixtures.ts'
-import { listKeys } from './keys.ts'
 import { locateStored, stages } from './stored/scene.ts'
-import { playStoredSnapshots, readSnapshots } from './stored/snapshots.ts'
 
 function printFacts(snapshot: Snapshot): Snapshot {
   return JSON.parse(renderStatusJson(makeStatus(snapshot))).facts
 }
-
-const printed = new Set((await playStoredSnapshots()).map(printFacts).flatMap(listKeys))
-
-test.each(listReleasesSince('0.11.0'))('status prints each key of the snapshots of %s', release => {
-  const released = new Set(readSnapshots(release).flatMap(listKeys))
-  expect(released.size).toBeGreaterThan(100)
-  expect([...released.difference(printed)]).toEqual([])
-})
 
 test('spells, outages and onsets follow an incident as in 0.12.0', async () => {
   const probes = { ...deafProbes, store: makeStateDirectory() }

@@ -5,19 +5,22 @@ import { families } from '../../lib/cluster/report/metrics/families.ts'
 import { textsOf } from '../../lib/plugin/options/parse.ts'
 import { compareVersions, linesOf, readSurface, releases } from './fixtures.ts'
 import { tables } from './surface.ts'
+import { listWithoutStep, readSteps, stepAdvice } from './upgrade-steps.ts'
 
 // `npm run check` verifies that this file is current.
 const today = linesOf(readFileSync(new URL('../../docs/dev/public-surface.txt', import.meta.url), 'utf8'))
 
 describe.each(releases)('what users wrote for %s', release => {
   const released = readSurface(release)
+  const steps: string = readSteps(release)
 
-  test('no line of its public surface has disappeared', () => {
+  test('each documented name stays, or has an upgrade step', () => {
     expect(released.length).toBeGreaterThan(1000)
-    expect([...new Set(released).difference(new Set(today))]).toEqual([])
+    const removed: string[] = [...new Set(released).difference(new Set(today))]
+    expect(listWithoutStep(removed, steps), stepAdvice).toEqual([])
   })
 
-  test('each abbreviation means the same option', () => {
+  test('each abbreviation means the same option, or the option has an upgrade step', () => {
     const changed = [...tables].flatMap(([program, [table]]) => {
       const start = `option ${program}: --`
       const names = released.flatMap(line => (line.startsWith(start) ? line.slice(start.length) : []))
@@ -30,10 +33,10 @@ describe.each(releases)('what users wrote for %s', release => {
             const read = textsOf(table, [`--${prefix}`, ...(takesWord ? ['x'] : [])])
             return !read.ok || read.given[0]?.name !== name
           })
-          .map(prefix => `${program} --${prefix} meant --${name}`),
+          .map(prefix => `${start}${name} was --${prefix}`),
       )
     })
-    expect(changed, 'give each new option its release, with `since`').toEqual([])
+    expect(listWithoutStep(changed, steps), 'give each new option its release, with `since`').toEqual([])
   })
 
   test('the version tells this release from a program that offers more', () => {

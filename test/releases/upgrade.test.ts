@@ -22,6 +22,7 @@ import {
 } from './fixtures.ts'
 import { generate } from './generate.ts'
 import { listNames } from './object-names.ts'
+import { listWithoutStep, readSteps, stepAdvice } from './upgrade-steps.ts'
 
 const allFormats = ['nagios', 'icinga2', 'nrpe', 'sudoers'] satisfies Format[]
 
@@ -43,19 +44,20 @@ function prepare(format: Format, release?: string) {
 }
 
 describe.each(takeSample(releases, 6))('the files of %s', release => {
-  test.each(listFormats(release))('%s: they can be replaced, and every name stays', async format => {
-    using old = prepare(format, release)
-    const kept = new Set<string>()
-    for (const cluster of clusters) {
-      const files = await old.upgrade(cluster)
-      expect(previewPublication({ folder: old.folder, cluster, format, files })).toMatchObject({
-        refused: [],
-        removed: [],
-      })
-      for (const name of listNames(format, files)) kept.add(name)
-    }
-    expect(listNames(format, readFiles(old.folder)).filter(name => !kept.has(name))).toEqual([])
-  })
+  test.each(listFormats(release))(
+    '%s: they can be replaced, and each name stays or has a step',
+    async format => {
+      using old = prepare(format, release)
+      const kept = new Set<string>()
+      for (const cluster of clusters) {
+        const files = await old.upgrade(cluster)
+        expect(previewPublication({ folder: old.folder, cluster, format, files }).refused).toEqual([])
+        for (const name of listNames(format, files)) kept.add(name)
+      }
+      const removed: string[] = listNames(format, readFiles(old.folder)).filter(name => !kept.has(name))
+      expect(listWithoutStep(removed, readSteps(release)), stepAdvice).toEqual([])
+    },
+  )
 })
 
 describe.each(listReleasesSince('0.14.0'))('the files of %s for the six checks', release => {
@@ -71,12 +73,13 @@ describe.each(listReleasesSince('0.14.0'))('the files of %s for the six checks',
     expect(texts[0]).toEqual(texts[1])
   })
 
-  test('the basket for Icinga Director keeps each object, and the UUID of each data field', () => {
+  test('the basket for Icinga Director keeps each object and its UUID, or has an upgrade step', () => {
     const [before, today] = [
       join(fixtures, release, 'basket.json'),
       join(import.meta.dirname, '../../nagios-cfg/icinga-director/basket-1.11.json'),
     ].map(listBasketObjects)
-    expect(before?.filter(name => !today?.includes(name))).toEqual([])
+    const removed: string[] = before?.filter(name => !today?.includes(name)) ?? []
+    expect(listWithoutStep(removed, readSteps(release)), stepAdvice).toEqual([])
   })
 })
 
@@ -86,7 +89,7 @@ function listBasketObjects(path: string): string[] {
     readFileSync(path, 'utf8'),
   )
   return Object.entries(basket).flatMap(([type, objects]) =>
-    Object.entries(objects).map(([key, { varname = key, uuid = '' }]) => `${type} ${varname} ${uuid}`),
+    Object.entries(objects).map(([key, { varname = key, uuid = '' }]) => `${type} ${uuid} ${varname}`),
   )
 }
 

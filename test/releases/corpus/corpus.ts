@@ -13,7 +13,14 @@ export interface Entry {
   /** By release: one letter for each run. */
   readonly states: Readonly<Record<string, string>>
   /** The states that this version must give although a release gave others. */
-  readonly exception?: { readonly states: string; readonly needsNote: boolean }
+  readonly exception?: Exception
+}
+
+interface Exception {
+  readonly states: string
+  readonly needsNote: boolean
+  /** For an intended change: words of its upgrade step. */
+  readonly step?: string
 }
 
 /** What a program has done with an entry. */
@@ -25,7 +32,7 @@ export interface Played {
 const header = /^releases: (.*)$/m
 const entryLine = /^([OWCU -]*)\| (.+)$/gm
 const entryWithException = new RegExp(
-  `${entryLine.source}(?:\\n += ([OWCU]+), (corrected|two meanings): .+)?`,
+  `${entryLine.source}(?:\\n += ([OWCU]+), (corrected|two meanings|upgrade step): (.+))?`,
   'gm',
 )
 
@@ -47,11 +54,18 @@ export function readEntries(): Entry[] {
 
 export function parseCorpus(kind: Kind, corpus: string): Entry[] {
   const releases: string[] = listReleases(corpus)
-  return [...corpus.matchAll(entryWithException)].map(([, cells = '', text = '', states, reason]) => ({
+  return [...corpus.matchAll(entryWithException)].map(([, cells = '', text = '', states, reason, words]) => ({
     kind,
     text,
     states: readCells(cells, releases),
-    exception: states === undefined ? undefined : { states, needsNote: reason === 'two meanings' },
+    exception:
+      states === undefined
+        ? undefined
+        : {
+            states,
+            needsNote: reason === 'two meanings',
+            step: reason === 'upgrade step' ? words : undefined,
+          },
   }))
 }
 
@@ -73,6 +87,13 @@ export function storeStates(kind: Kind, release: string, played: ReadonlyMap<str
     pathOf(kind),
     corpus.replace(header, `releases: ${releases.join(' ')}`).replace(entryLine, rewrite),
   )
+}
+
+/** True if an entry is an intended change, and the steps after the newest release with another state lack its words. */
+export function lacksStep({ states, exception }: Entry, readSteps: (release: string) => string): boolean {
+  if (exception?.step === undefined) return false
+  const [release = '0'] = Object.entries(states).findLast(([, old]) => old !== exception.states) ?? []
+  return !readSteps(release).includes(exception.step)
 }
 
 /** The reason why this version fails an entry. A release that gave UNKNOWN had no result that could be lost. */

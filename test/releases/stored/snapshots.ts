@@ -8,7 +8,7 @@ import { deafProbes, makeStateDirectory } from '../../support/probes.ts'
 import { fixtures, releases } from '../fixtures.ts'
 
 /** Returns the snapshots of a release, oldest first. */
-export function readSnapshots(release: string): Snapshot[] {
+function readSnapshots(release: string): Snapshot[] {
   return globSync(join(fixtures, release, '**/{look.json,looks/*.json}'))
     .map(path => openSnapshot(readFileSync(path, 'utf8')))
     .sort((one, other) => one.ended - other.ended)
