@@ -3,12 +3,13 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { root } from './build/bundle.ts'
-import { architectures, BuildProblem } from './build/node-runtime.ts'
+import { architectures, BuildProblem, nodeVersion } from './build/node-runtime.ts'
 import { readOptions } from './options.ts'
 import { buildBinaries, choose, makePackage, printPath } from './package/make.ts'
 import { formats, readRelease } from './package/release.ts'
 import { findReleaseBlockers } from './release/blockers.ts'
 import { addBinary, joinRelease, removeFilesOf } from './release/files.ts'
+import { findNodeBlocker } from './release/newer-node.ts'
 import type { Origin } from './release/sbom.ts'
 
 const help = `npm run release [-- OPTIONS]
@@ -19,6 +20,7 @@ It runs no tests: run .ci/run --all before you tag the commit.
 
   --trial             continue although the commit is not ready; the notes and the SBOMs then say "trial"
   --fast              a trial that compresses quickly, and accepts a program without complete code caches
+  --allow-old-node    continue although npm's registry has a newer Node.js of the same major version, or does not answer
   --arch x64|arm64    only make the files of this processor
   --join              build nothing, and add the other files to those that --arch has made for both processors
   --repository URL    let the notes link to the manual in this repository on GitHub; default: no links
@@ -37,6 +39,7 @@ async function makeRelease(): Promise<void> {
   const { values } = readOptions(help, {
     trial: 'flag',
     fast: 'flag',
+    'allow-old-node': 'flag',
     arch: 'string',
     join: 'flag',
     repository: 'string',
@@ -48,7 +51,9 @@ async function makeRelease(): Promise<void> {
     throw new BuildProblem(`--repository ${repository}: use a URL such as https://github.com/OWNER/NAME`)
   const archs = values.join ? [] : choose('arch', architectures, values.arch)
   const isTrial: boolean = values.trial || fast
-  reportBlockers(isTrial)
+  const blockers: string[] = findReleaseBlockers(root)
+  const oldNode = values['allow-old-node'] ? undefined : await findNodeBlocker(nodeVersion())
+  reportBlockers(oldNode === undefined ? blockers : [oldNode, ...blockers], isTrial)
 
   const release = readRelease()
   const commit: string = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
@@ -69,10 +74,8 @@ async function makeRelease(): Promise<void> {
 }
 
 /** @throws an error if the commit is not ready, except in a trial */
-function reportBlockers(isTrial: boolean): void {
-  const lines: string = findReleaseBlockers(root)
-    .map(blocker => `\n  ${blocker}`)
-    .join('')
+function reportBlockers(blockers: readonly string[], isTrial: boolean): void {
+  const lines: string = blockers.map(blocker => `\n  ${blocker}`).join('')
   if (lines === '') return
   if (!isTrial) throw new BuildProblem(`this commit is not ready. Use --trial, or do this first:${lines}`)
   process.stderr.write(`release: this is a trial. A release also needs these steps:${lines}\n`)

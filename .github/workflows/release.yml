@@ -16,6 +16,8 @@ defaults:
 
 env:
   TRIAL: ${{ github.event_name == 'workflow_dispatch' && '--trial' || '' }}
+  # To publish with an outdated Node.js, set the repository variable ALLOW_OLD_NODE to the tag.
+  OLD_NODE: ${{ vars.ALLOW_OLD_NODE == github.ref_name && '--allow-old-node' || '' }}
 
 jobs:
   build:
@@ -48,7 +50,7 @@ jobs:
           persist-credentials: false
       # No dependency needs an install script, and the script `prepare` is only for `npm pack`.
       - run: npm ci --ignore-scripts
-      - run: npm run release -- --arch "$ARCH" ${TRIAL:+"$TRIAL"}
+      - run: npm run release -- --arch "$ARCH" ${TRIAL:+"$TRIAL"} ${OLD_NODE:+"$OLD_NODE"}
       - name: Install the .deb, and run its checks
         run: |
           apt-get install -y --no-install-recommends ./dist/release/*.deb
@@ -75,7 +77,7 @@ jobs:
           pattern: files-*
           merge-multiple: true
           path: dist/release
-      - run: npm run release -- --join --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" ${TRIAL:+"$TRIAL"}
+      - run: npm run release -- --join --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" ${TRIAL:+"$TRIAL"} ${OLD_NODE:+"$OLD_NODE"}
       - uses: actions/upload-artifact@v7
         with:
           name: release

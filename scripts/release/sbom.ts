@@ -6,6 +6,7 @@ import { type Architecture, nodeVersion } from '../build/node-runtime.ts'
 import { program } from '../build/output.ts'
 import { type Library, listLibraries } from '../package/copyright.ts'
 import { maintainer, packageName, type Release } from '../package/release.ts'
+import { formatCpe, listNodeParts, type NodePart } from './node-parts.ts'
 
 /** What the files of a release are made from. */
 export interface Origin extends Release {
@@ -19,12 +20,12 @@ interface Component {
   readonly [key: string]: unknown
 }
 
-/** These keys of `process.versions` are Node.js itself, and the versions of its interfaces. */
-const notLibraries: readonly string[] = ['node', 'modules', 'napi']
-
 /** The same arguments always give the same text. */
 export function renderSbom(origin: Origin, arch: Architecture, checksum: string): string {
-  const components: Component[] = [describeNode(), ...listLibraries().map(describeLibrary)]
+  const node: Component = describeNode()
+  const libraries: Component[] = listLibraries().map(describeLibrary)
+  // `describeNode` has proved that this process is the Node.js of the binary.
+  const parts: Component[] = listNodeParts(process.versions).map(describeNodePart)
   const properties = { arch, commit: origin.commit, trial: String(origin.isTrial) }
   const sbom = {
     bomFormat: 'CycloneDX',
@@ -46,20 +47,19 @@ export function renderSbom(origin: Origin, arch: Architecture, checksum: string)
         })),
       },
     },
-    components,
-    dependencies: [{ ref: program, dependsOn: components.map(component => component['bom-ref']) }],
+    // The list is flat, so that a scanner need not read nested components.
+    components: [node, ...parts, ...libraries],
+    dependencies: [
+      { ref: program, dependsOn: [node, ...libraries].map(component => component['bom-ref']) },
+      { ref: node['bom-ref'], dependsOn: parts.map(component => component['bom-ref']) },
+    ],
   }
   return `${JSON.stringify(sbom, undefined, 2)}\n`
 }
 
-/** Node.js with the libraries in it, such as OpenSSL. `nodeVersion` proves that this process has the same version. */
 function describeNode(): Component {
   const version: string = nodeVersion()
   const purl = `pkg:generic/node@${version}`
-  // A library that this build of Node.js lacks has an empty version.
-  const parts = Object.entries(process.versions).filter(
-    ([name, value]) => value && !notLibraries.includes(name),
-  )
   return {
     'bom-ref': purl,
     type: 'platform',
@@ -67,10 +67,13 @@ function describeNode(): Component {
     version,
     purl,
     // Vulnerability scanners find Node.js by this name.
-    cpe: `cpe:2.3:a:nodejs:node.js:${version}:*:*:*:*:*:*:*`,
+    cpe: formatCpe('nodejs:node.js', version),
     licenses: [{ expression: 'MIT' }],
-    components: parts.map(([name, value]) => ({ type: 'library', name, version: value })),
   }
+}
+
+function describeNodePart(part: NodePart): Component {
+  return { 'bom-ref': `node/${part.name}`, type: 'library', ...part }
 }
 
 function describeLibrary({ name, version, license, path }: Library): Component {

@@ -9,6 +9,7 @@ import { listLibraries } from '../../../scripts/package/copyright.ts'
 import { namePackages } from '../../../scripts/package/release.ts'
 import { readFirstSection, replaceRelativeLinks } from '../../../scripts/release/changelog.ts'
 import { addBinary, joinRelease, nameFiles } from '../../../scripts/release/files.ts'
+import { listNodeParts } from '../../../scripts/release/node-parts.ts'
 import { type Origin, renderSbom } from '../../../scripts/release/sbom.ts'
 import { runProgram } from '../../support/binary.ts'
 import { relativeLinksOf } from '../../support/markdown.ts'
@@ -45,13 +46,27 @@ describe('the SBOM', () => {
     expect(metadata.component).toMatchObject({ version: '1.2.0', hashes: [{ content: 'abc' }] })
     const [node, ...libraries] = components
     expect(node).toMatchObject({ name: 'node', version: process.versions.node })
-    expect(node.components).toContainEqual({
-      type: 'library',
-      name: 'openssl',
-      version: process.versions.openssl,
-    })
+    expect(libraries).toContainEqual(
+      expect.objectContaining({ cpe: `cpe:2.3:a:openssl:openssl:${process.versions.openssl}:*:*:*:*:*:*:*` }),
+    )
     const { version } = JSON.parse(readFileSync(join(root, 'node_modules/yaml/package.json'), 'utf8'))
     expect(libraries).toContainEqual(expect.objectContaining({ purl: `pkg:npm/yaml@${version}` }))
+  })
+
+  test('has a purl for each component, and names each once as a dependency', () => {
+    const { components, dependencies } = JSON.parse(renderSbom(origin, 'x64', 'abc'))
+    for (const { purl, version } of components)
+      expect(purl.split('@')).toEqual([expect.stringMatching(/^pkg:/), version])
+    const refs: string[] = components.map((each: { 'bom-ref': string }) => each['bom-ref'])
+    const named: string[] = dependencies.flatMap((each: { dependsOn: string[] }) => each.dependsOn)
+    expect(named.sort()).toEqual([...new Set(refs)].sort())
+  })
+
+  test('gives a fork the version of its original, and refuses an unknown part of Node.js', () => {
+    expect(listNodeParts({ node: '26.0.0', ngtcp2: '', v8: '14.6.202.34-node.59' })).toMatchObject([
+      { cpe: 'cpe:2.3:a:google:v8:14.6.202.34:*:*:*:*:*:*:*' },
+    ])
+    expect(() => listNodeParts({ ngtcp2: '1.0.0' })).toThrow('Node.js contains ngtcp2: add its purl')
   })
 
   test('and the licences list exactly the packages that the program imports', async () => {
