@@ -7,7 +7,7 @@ import { countGarbage } from '../force-gc.ts'
 import { BoundedBytes } from './bounded-bytes.ts'
 
 /** A decoded body, or the original one with the reason why it could not be decoded. */
-interface Decoded {
+export interface Decoded {
   readonly body: Buffer
   /** True if this is only the beginning of the body. */
   readonly bodyCut: boolean

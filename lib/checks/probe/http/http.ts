@@ -23,17 +23,16 @@ export interface HttpReply extends Timed {
   /** In the order they came, with names in lower case. */
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly firstByteMs: number
-  /** Bytes of the body before it was decoded. */
+  /** The size of the body as it was sent. */
   readonly bodyBytes: number
   /** True if the body is longer than `maxBody`. */
   readonly bodyCut: boolean
-  /** The decoded body; only its beginning if `found` is set. */
+  /** The body as it was sent; only its beginning if `found` is set. */
   readonly body: Buffer
   /** The texts of `sought` that the body contains. */
   readonly found?: readonly string[]
-  /** Why the body could not be decoded. */
-  readonly decodeProblem?: string
-  readonly lacksDecoder?: boolean
+  /** The Content-Encoding, if the body is compressed. A caller that needs the content calls `decode`. */
+  readonly encoding?: string
   /** The rules of HTTP that the response breaks, although clients accept it. */
   readonly flaws?: readonly HttpViolation[]
 }
@@ -54,14 +53,7 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
   // Without TLS, only a try shows whether a server speaks HTTP/2.
   if (isHttp2 && facts.tls === undefined && !answer.isHttp2 && !reply.ok && reply.kind !== 'timeout')
     return request({ ...asked, version: '1.1' }, deadline)
-  const { encoding } = answer
-  if (!reply.ok || encoding === undefined || reply.value.body.length === 0) return reply
-  const { decode } = await import('./decode.ts')
-  const { body, bodyCut } = reply.value
-  return success({
-    ...reply.value,
-    ...(await decode(body, encoding, asked.maxKept ?? asked.maxBody, bodyCut)),
-  })
+  return reply
 }
 
 async function exchange(
@@ -121,7 +113,7 @@ function describeReply(
   firstByteMs: number,
   totalMs: number,
 ): HttpReply {
-  const { status, statusLine, headers, bodyBytes, isCut: bodyCut, body, found } = answer
+  const { status, statusLine, headers, bodyBytes, isCut: bodyCut, body, found, encoding } = answer
   const flaws = answer.flaws.size > 0 ? [...answer.flaws] : undefined
   return {
     connection,
@@ -134,6 +126,7 @@ function describeReply(
     bodyCut,
     body,
     found,
+    encoding,
     flaws,
   }
 }

@@ -14,7 +14,7 @@ export interface HttpRequest {
   readonly body?: string
   /** False: the connection is closed after the headers. */
   readonly readBody: boolean
-  /** The size limit for the body, both before and after decoding. */
+  /** The size limit for the body. */
   readonly maxBody: number
   /** A lower limit for a body that has to be in memory as a whole. */
   readonly maxKept?: number

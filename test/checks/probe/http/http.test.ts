@@ -48,9 +48,6 @@ describe('answers', () => {
     ['/status/503', 'HTTP/1.1 503 Service Unavailable', 'This is status 503.\n'],
     ['/empty', 'HTTP/1.1 204 No Content', ''],
     ['/chunked', 'HTTP/1.1 200 OK', 'one two three\n'],
-    ['/gzip', 'HTTP/1.1 200 OK', welcome],
-    ['/deflate', 'HTTP/1.1 200 OK', welcome],
-    ['/brotli', 'HTTP/1.1 200 OK', welcome],
     ['/slow-first-byte/100', 'HTTP/1.1 200 OK', welcome],
     ['/continue', 'HTTP/1.1 200 OK', welcome],
     ['/early-hints', 'HTTP/1.1 200 OK', welcome],
@@ -266,21 +263,8 @@ describe('bodies', () => {
     })
   })
 
-  test('a small answer that unpacks to a hundred megabytes is read to the limit', async () => {
-    const { body, bodyCut } = await replyOf(ask('/gzip-bomb', { maxBody: 200_000 }, site, 25))
-    expect({ length: body.length, bodyCut }).toEqual({ length: 200_000, bodyCut: true })
-  })
-
-  test.each([
-    ['/broken/gzip', 'this is not gzip', /gzip.*incorrect header check/],
-    ['/broken/encoding-unknown', 'jrypbzr', /'compress'/],
-  ])('%s stays as it is, with the reason', async (path, text, problem) => {
-    expect(await replyOf(ask(path))).toMatchObject({ text, decodeProblem: expect.stringMatching(problem) })
-  })
-
-  test('a gzip body that ends too early', async () => {
-    const { decodeProblem } = await replyOf(ask('/broken/gzip-cut'))
-    expect(decodeProblem).toMatch(/gzip.*unexpected end of file/)
+  test('a compressed body stays as it is', async () => {
+    expect(await replyOf(ask('/broken/gzip'))).toMatchObject({ text: 'this is not gzip', encoding: 'gzip' })
   })
 })
 

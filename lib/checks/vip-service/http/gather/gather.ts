@@ -3,6 +3,7 @@ import { formatSize, listSome, quote, shorten } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { unique } from '#core/lists.ts'
 import { redactForeignUrl } from '#parsers/redaction/redact.ts'
+import type { Decoded } from '#probe/http/decode.ts'
 import type { HttpReply } from '#probe/http/http.ts'
 import type { HttpRequest } from '#probe/http/request.ts'
 import type { ConnectionFacts } from '#probe/net/connection-facts.ts'
@@ -95,7 +96,7 @@ async function followRedirects(
     const soFar = { endpoint, hops, firstConnection }
     if (!outcome.ok)
       return { ...soFar, trouble: explainFailure(outcome, hops), connection: outcome.connection }
-    const reply = outcome.value
+    const reply = await decodeIfNeeded(outcome.value, options, limits.maxKept)
     const { connection, status, statusLine, body, bodyBytes, bodyCut, decodeProblem, flaws } = reply
     if (reply.lostMs !== undefined) lostMs = (lostMs ?? 0) + reply.lostMs
     const attempt: HttpAttempt = {
@@ -109,14 +110,15 @@ async function followRedirects(
       decodeProblem,
       lacksDecoder: reply.lacksDecoder,
       flaws: flaws ? unique([...(earlierFlaws ?? []), ...flaws]) : earlierFlaws,
-      excerpt: body.toString('utf8', 0, 1_000),
+      excerpt: reply.encoding === undefined ? body.toString('utf8', 0, 1_000) : undefined,
       failedParts: status >= 500 ? findFailedParts(body) : undefined,
       firstByteMs: spentMs + reply.firstByteMs,
       totalMs: spentMs + reply.totalMs,
       lostMs,
-      searched: isSearched(options)
-        ? await search(reply, options, probes, Math.min(1_000, remaining(deadline)))
-        : undefined,
+      searched:
+        searchesPage(options) || options['header-string'].length > 0
+          ? await search(reply, options, probes, Math.min(1_000, remaining(deadline)))
+          : undefined,
       headers: keepHeaders(reply, capacity),
     }
     const location = findRedirect(reply, options)
@@ -141,6 +143,22 @@ async function followRedirects(
     hops.push({ status: reply.status, to: url })
     step = next
   }
+}
+
+/**
+ * Decompresses the page if an option searches or shows it.
+ * The decoders are native code, so no other call and no redirect lets a server reach them.
+ */
+async function decodeIfNeeded(
+  reply: HttpReply,
+  options: HttpGiven,
+  limit: number,
+): Promise<HttpReply & Decoded> {
+  const { body, bodyCut, encoding } = reply
+  const isNeeded = (searchesPage(options) || options['show-body']) && !findRedirect(reply, options)
+  if (!isNeeded || encoding === undefined || body.length === 0) return reply
+  const { decode } = await import('#probe/http/decode.ts')
+  return { ...reply, encoding: undefined, ...(await decode(body, encoding, limit, bodyCut)) }
 }
 
 /** Finds the failed parts in a health page of Kubernetes. /readyz and /livez have a line for each part. */
@@ -169,9 +187,10 @@ function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['hea
     })
 }
 
-function isSearched(options: HttpGiven): boolean {
-  const texts = options['header-string'].length + options.string.length + options['not-string'].length
-  return texts > 0 || (options.regex ?? options.eregi) !== undefined
+function searchesPage(options: HttpGiven): boolean {
+  return (
+    options.string.length + options['not-string'].length > 0 || (options.regex ?? options.eregi) !== undefined
+  )
 }
 
 /**
