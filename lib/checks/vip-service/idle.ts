@@ -5,7 +5,7 @@ import { idleOnMetrics } from '@lvs/plugin/runner'
 import type { HttpGiven } from './http/options.ts'
 import { asksForPage, followsRedirects, usesTls } from './http/request.ts'
 import type { ServiceOptions, serviceOptions } from './options.ts'
-import { type TcpGiven, usesLogin } from './tcp/options.ts'
+import { isVerified, type TcpGiven, usesLogin } from './tcp/options.ts'
 import { expectsAnswer, type UdpGiven } from './udp/options.ts'
 
 /** The options without effect that all modes share. */
@@ -113,6 +113,11 @@ export const tcpIdle: readonly IneffectiveOptions<TcpGiven>[] = [
     options: ['user', 'database'],
     when: 'without --protocol postgresql',
     applies: ({ protocol }) => protocol !== 'postgresql',
+  },
+  {
+    options: ['cleartext-password'],
+    when: 'without a login to an unverified server',
+    applies: options => !usesLogin(options) || isVerified(options),
   },
   { options: ['user'], when: 'with --auth-file, which names the user', applies: usesLogin },
 ]

@@ -23,6 +23,8 @@ export interface HandshakeRequest {
   readonly protocol: HandshakeProtocol
   readonly user?: string
   readonly password?: string
+  /** True if the server may get the password itself. Otherwise the probe only answers a challenge. */
+  readonly mayDisclose?: boolean
   readonly database?: string
   /** Also queries a database about its limits, its locks and its replication. */
   readonly asksCondition?: boolean

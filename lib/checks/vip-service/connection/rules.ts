@@ -49,6 +49,6 @@ export const connectionRules = {
   'cannot-ask': {
     ...unknownRuleDefaults,
     values: declareValues<{ skipped?: number; port?: number }>(),
-    when: 'this host lacks an address for the name, a route, a file or a permission, or the answer exceeds a limit of the check',
+    when: 'this host lacks an address for the name, a route, a file or a permission, an unverified database asks for the password, or the answer exceeds a limit of the check',
   },
 } as const satisfies Rules

@@ -8,7 +8,7 @@ import type { TcpAttempt } from '../facts.ts'
 import { hideEchoes } from '../http/gather/redact.ts'
 import { addPastedCause } from '../http/gather/secret-line.ts'
 import { readSource } from '../http/gather/secrets.ts'
-import { type TcpGiven, usesLogin } from '../tcp/options.ts'
+import { isVerified, type TcpGiven, usesLogin } from '../tcp/options.ts'
 
 /**
  * Builds the settings for the protocol handshake, with the login from --auth-file.
@@ -25,8 +25,14 @@ export async function readHandshakeRequest(
   if (line === undefined) return success(exchange)
   if (!line.ok) return line
   const at: number = line.value.indexOf(':')
+  const mayDisclose: boolean = options['cleartext-password'] || isVerified(options)
   if (at >= 0)
-    return success({ ...exchange, user: line.value.slice(0, at), password: line.value.slice(at + 1) })
+    return success({
+      ...exchange,
+      user: line.value.slice(0, at),
+      password: line.value.slice(at + 1),
+      mayDisclose,
+    })
   return failure(
     'malformed',
     `${quote(file)} does not contain USER:PASSWORD${addPastedCause(line.value, /:/)}`,

@@ -14,6 +14,7 @@ import {
 } from '@lvs/plugin'
 import { protocols } from '#parsers/handshake/handshake-result.ts'
 import { endpoint, host } from '#runtime/address-kinds.ts'
+import { usesTls } from '../http/request.ts'
 import { expectedText, stateWord } from '../option-types.ts'
 import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
 
@@ -45,6 +46,10 @@ export const tcpOptions = {
     'auth-file': single(file, {
       help: 'File with USER:PASSWORD in its first line. The check logs in, and sees whether the server is writable.',
       since: '0.11.0',
+    }),
+    'cleartext-password': flag({
+      help: 'Send the password of --auth-file even to a server that -S has not verified. Any host that takes the address can then read it. A login by challenge and response does not need this option.',
+      since: '0.15.0',
     }),
     user: single(text('NAME', 'monitor'), {
       help: 'For PostgreSQL without --auth-file: a user that pg_hba.conf accepts. Default: lvs_checks.',
@@ -118,6 +123,11 @@ export function vipOf({ hostname, port }: Pick<TcpGiven, 'hostname' | 'port'>) {
 
 export function usesLogin({ protocol, 'auth-file': path }: TcpGiven): boolean {
   return path !== undefined && protocol !== undefined && protocol !== 'smtp'
+}
+
+/** True if the check talks only to a server with a trusted certificate. */
+export function isVerified(options: TcpGiven): boolean {
+  return usesTls(options) && !options['no-verify']
 }
 
 export function validateTcp(options: TcpGiven): string | undefined {

@@ -142,7 +142,7 @@ test.each<Row>([
     'repeats the password',
     play('', "-ERR unknown 's3cret-word'\r\n"),
     /UNKNOWN .*refuses the check: '…'/,
-    login,
+    [...login, '--cleartext-password'],
   ],
   ['smtp', 'greets slowly', behaviours.slowBanner, /OK .* answers as SMTP/],
   ['smtp', 'changes its mind', play('220-mx\r\n421 4.3.2 All server ports are busy\r\n'), /CRITICAL .*421/],

@@ -71,8 +71,8 @@ export const shape: BootedShape = {
     work: {
       monitor: `cd /etc/lvs-checks
         echo default:${password} | install -m 640 -g nagios /dev/stdin redis.login
-        sed -i -e '/:6379"/s/redis }/redis, options: { auth-file: redis.login } }/' \\
-          -e '/:6380"/s/redis }/redis, options: { auth-file: redis.login, read-only: yes } }/' shop.yaml`,
+        sed -i -e '/:6379"/s/redis }/redis, options: { auth-file: redis.login, cleartext-password: yes } }/' \\
+          -e '/:6380"/s/redis }/redis, options: { auth-file: redis.login, cleartext-password: yes, read-only: yes } }/' shop.yaml`,
     },
   },
   secrets: [password],

@@ -7,6 +7,7 @@ import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
 import type { Deadline } from '@lvs/plugin'
 import { formatSize } from '@lvs/plugin/text'
+import { fix, orElse } from '#core/action.ts'
 import type { DatabaseHealth } from '#parsers/handshake/condition.ts'
 import type { HandshakeParser, HandshakeResult } from '#parsers/handshake/handshake-result.ts'
 import { redactToolMessage } from '#parsers/redaction/redact.ts'
@@ -39,8 +40,8 @@ export class HandshakeConnection {
   /** Set when the server has served the check, with the time of that moment. No later failure changes this result. */
   served: { readonly standing: HandshakeResult; readonly elapsed: number } | undefined
   /**
-   * Set if the target demands TLS, but the server offers none, or none that this host trusts.
-   * Such a server must get no password.
+   * Set if the server must get no password: it lacks the trusted TLS that the target demands, or it is not verified and
+   * asks for the password itself. This is the result of the handshake.
    */
   distrust: Failure | undefined
   lastWords: string | undefined
@@ -90,6 +91,15 @@ export class HandshakeConnection {
     this.served = { standing: unread, elapsed: this.#deadline.elapsed() }
     const condition: DatabaseHealth | undefined = await waitAtMost(conditionMs, ask())
     return condition === undefined ? unread : { ...standing, condition }
+  }
+
+  withholdPassword(): void {
+    const text: string = 'the server is not verified, so the check does not send it the password'
+    const hint = [
+      fix('Use -S, with --ca-cert FILE for your own issuer'),
+      orElse(fix('To send the password to any host that has this address, use --cleartext-password')),
+    ]
+    this.distrust ??= failure('denied', text, hint, this.facts)
   }
 
   wait(milliseconds: number): Promise<void> {

@@ -7,15 +7,37 @@ import { askMysqlCondition, type Query } from '#parsers/handshake/mysql-conditio
 import type { HandshakeRequest } from '../target.ts'
 import type { HandshakeConnection } from './handshake-connection.ts'
 
+type AuthPlugins = NonNullable<ConnectionOptions['authPlugins']>
+
+/** The authentication plugins that always send the password: in clear, or encrypted with a key of the same server. */
+const disclosing: readonly string[] = ['sha256_password', 'mysql_clear_password']
+/** With this packet, caching_sha2_password asks for the password itself, because its cache lacks the account. */
+const fullAuthentication: Buffer = Buffer.of(4)
+
 /**
  * Dummy responses for authentication plugins with which mysql2 would abort the handshake.
  * The server counts aborted handshakes, but not wrong responses.
  */
-const authPlugins: ConnectionOptions['authPlugins'] = Object.fromEntries(
+const dummyPlugins: AuthPlugins = Object.fromEntries(
   [...answerBytes]
-    .filter(([name]) => name !== 'sha256_password')
+    .filter(([name]) => !disclosing.includes(name))
     .map(([name, bytes]) => [name, () => () => Buffer.alloc(bytes)]),
 )
+
+/** Makes plugins that answer a challenge, but call `withhold` where the server asks for the password itself. */
+function makeGuardedPlugins(cachingSha2: AuthPlugins[string], withhold: () => void): AuthPlugins {
+  const sendEmptyPassword = (): Buffer => {
+    withhold()
+    return Buffer.alloc(1)
+  }
+  return {
+    ...Object.fromEntries(disclosing.map(name => [name, () => sendEmptyPassword])),
+    caching_sha2_password: context => {
+      const respond = cachingSha2(context)
+      return data => (fullAuthentication.equals(data) ? sendEmptyPassword() : respond(data))
+    },
+  }
+}
 
 /**
  * Runs the MySQL handshake.
@@ -38,11 +60,25 @@ async function logIn(
   exchange: HandshakeRequest,
   offersTls: boolean,
 ): Promise<HandshakeResult> {
-  const { user = '', password, asksCondition } = exchange
-  const { createConnection } = await import('mysql2')
+  const { user = '', password, mayDisclose, asksCondition } = exchange
+  const { authPlugins: builtIn, createConnection } = await import('mysql2')
+  const guarded: AuthPlugins = makeGuardedPlugins(builtIn.caching_sha2_password({}), () => {
+    if (password !== undefined) line.withholdPassword()
+  })
+  // This plugin of mysql2 does not notice the TLS below our stream.
+  const sendPassword = (): Buffer => Buffer.from(`${line.distrust === undefined ? password : ''}\0`)
+  const trusting: AuthPlugins = offersTls ? { sha256_password: () => sendPassword } : {}
+  const authPlugins: AuthPlugins = { ...dummyPlugins, ...(mayDisclose ? trusting : guarded) }
   const [greeting, stream] = [line.heard, line.lend()]
   const connection = createConnection({
-    ...{ stream, user, password, authPlugins, allowPublicKeyRetrieval: true },
+    ...{
+      stream,
+      user,
+      password,
+      authPlugins,
+      allowPublicKeyRetrieval: mayDisclose,
+      enableCleartextPlugin: mayDisclose,
+    },
     ...{ ssl: offersTls ? {} : undefined, flags: ['-LOCAL_FILES'], connectTimeout: 0, disableEval: true },
   })
   const startTLS = (done: () => void): Promise<void> =>

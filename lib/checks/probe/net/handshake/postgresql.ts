@@ -50,7 +50,7 @@ export async function runPostgresqlHandshake(
 
 async function logIn(
   line: HandshakeConnection,
-  { user, password = '', database, asksCondition }: HandshakeRequest,
+  { user, password = '', database, mayDisclose, asksCondition }: HandshakeRequest,
 ): Promise<HandshakeResult> {
   const { Client, DatabaseError } = await import('pg')
   const stream = Object.assign(line.lend(), {
@@ -68,6 +68,12 @@ async function logIn(
   // Each challenge costs up to 100,000 hashes.
   client.connection.prependListener('authenticationSASLContinue', () => {
     if (++challenges > 1) throw new HandshakeAbortError('a second challenge for the password')
+  })
+  // The error keeps the listener of pg from answering.
+  client.connection.prependListener('authenticationCleartextPassword', () => {
+    if (mayDisclose) return
+    line.withholdPassword()
+    throw new HandshakeAbortError('a request for the password')
   })
   try {
     await client.connect()

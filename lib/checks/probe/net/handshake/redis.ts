@@ -16,8 +16,9 @@ const sections: readonly string[] = ['server', 'clients', 'memory', 'stats', 'er
 
 export async function runRedisHandshake(
   line: HandshakeConnection,
-  { user, password, asksCondition }: HandshakeRequest,
+  { user, password, mayDisclose, asksCondition }: HandshakeRequest,
 ): Promise<HandshakeResult> {
+  if (password !== undefined && !mayDisclose) return pingWithoutLogin(line)
   const login: string[][] = password === undefined ? [] : [['AUTH', ...(user ? [user] : []), password]]
   for (const command of [...login, ['PING']]) {
     line.send(writeCommand(...command))
@@ -32,6 +33,14 @@ export async function runRedisHandshake(
   const standing: HandshakeResult = await line.read(readRedisRole)
   if (!asksCondition || standing.isReadOnly === undefined) return standing
   return line.addCondition(standing, () => askCondition(line))
+}
+
+/** Redis has no login by challenge. A server that is full or loading shows that without one. */
+async function pingWithoutLogin(line: HandshakeConnection): Promise<HandshakeResult> {
+  line.send(writeCommand('PING'))
+  const status: HandshakeResult = await line.read(readRedisStatus)
+  if (status.kind === 'serves' || status.kind === 'refuses us') line.withholdPassword()
+  return status
 }
 
 async function askCondition(line: HandshakeConnection): Promise<DatabaseHealth> {
