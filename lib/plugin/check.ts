@@ -47,8 +47,6 @@ export interface Mode<T extends OptionTable = OptionTable, Facts = unknown, Prob
   readonly idle?: readonly IneffectiveOptions<Given<T>>[]
   /** The rules that this call can report, if the check has others too. `--state` gets a note for those. */
   listRules?(options: Given<T>): Rules
-  /** Notes about options whose meaning differs between releases. Each shows how to make the call explicit. */
-  describeImplied?(options: Given<T>, argv: readonly string[]): readonly string[]
   /** True if this call checks the host that it runs on. Its findings in JSON then name this host. */
   isAboutItsHost?(options: Given<T>): boolean
   /** Collects facts as plain JSON, without evaluating them. `probes` come from the `RunEnvironment` in which the check runs. */

@@ -39,16 +39,16 @@ A quoted \`'$ARG1$'\` can contain one option with its value, such as \`-p 8080\`
 
 const otherDifferences = `## Other differences
 
-| option | the other plugin | our check |
-|---|---|---|
-| \`--sni\` of check_http | sends the name only with this option | always sends the name |
-| \`-a\`, \`-b\` and \`-k\` of check_http | sends them after each redirect | sends them to no other host |
-| \`-l\` of check_http | has no effect after \`-r\` or \`-R\` | has its effect in any order |
-| \`-E\` of check_http | also prints \`time_headers\` | counts that time in \`time_firstbyte\` |
-| \`-L\` | prints HTML | prints no HTML |
-| \`-r\` of check_tcp | also sets the state for an unreachable host | sets it only for a refusal. Add \`--state unreachable=STATE\`. |
-| \`-e\` of check_tcp, without \`-m\` | reads without a limit | reads 64 KiB, and is UNKNOWN if the text is not in them |
-| \`-p\` of check_ping | sends one packet a second | sends five a second, unless \`-i\` is given |
+| option | the other plugin | our check | why |
+|---|---|---|---|
+| \`--sni\` of check_http | sends the name only with this option | always sends the name | It gets the certificate that browsers get. |
+| \`-a\`, \`-b\` and \`-k\` of check_http | sends them after each redirect | sends them to no other host | A redirect cannot collect a secret. |
+| \`-l\` of check_http | has no effect after \`-r\` or \`-R\` | has its effect in any order | The call does what it says. |
+| \`-E\` of check_http | also prints \`time_headers\` | counts that time in \`time_firstbyte\` | Writing a request to a buffer shows nothing about the server. |
+| \`-L\` | prints HTML | prints no HTML | Notifications and most web interfaces would show the tags. |
+| \`-r\` of check_tcp | also sets the state for an unreachable host | sets it only for a refusal. Add \`--state unreachable=STATE\`. | \`-r ok\` does not hide a dead host. |
+| \`-e\` of check_tcp, without \`-m\` | reads without a limit | reads 64 KiB, and is UNKNOWN if the text is not in them | A server cannot use up the memory. |
+| \`-p\` of check_ping | sends one packet a second | sends five a second, unless \`-i\` is given | The result comes sooner. |
 `
 
 /** docs/reference/peers.md: where our check has another exit code than the plugin it replaces, and why. */
@@ -65,7 +65,7 @@ export function renderPeersPage(): string {
     'The old spellings `-wt`, `-ct`, `-to`, `-hn` and `-nohtml` work too.',
     'Both read the [INI files](../services.md#options-in-a-file) of these plugins.',
     `The tests compare ${calls} calls on the same servers: ${calls - differing} of them have the same exit code.`,
-    `This page lists the other ${differing} with the reason. Many of them are wrong calls.`,
+    `This page lists the other ${differing} with the reason. In each, our check refuses the call, or its result is better for you.`,
     'The calls contain each option of check_http, check_curl, check_tcp and check_ping.',
     '',
     'An option that our check accepts has its effect. If it cannot have one, the check refuses the call where the result would',

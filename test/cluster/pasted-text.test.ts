@@ -253,7 +253,7 @@ test.each<readonly [words: string[], shown: string]>([
   [['-k', 'Authorization：Bearer Zq7'], 'U+FF1A'],
   [['-k', 'Authorization Bearer Zq7'], 'is not a header'],
   [['-k', '“Authorization:', 'Bearer', 'Zq7”'], 'U+201C'],
-  [['-k', 'Authorization:', 'Bearer', 'Zq7'], 'is used 3 times'],
+  [['-k', 'Authorization:', 'Bearer', 'Zq7'], 'in quotes'],
   [['–aZq7:Zq7'], "'–a' contains"],
   [['--authorization:u:Zq7'], 'unknown option'],
   [['-I', 'http://u:Zq7＠127.0.0.1/'], 'U+FF20'],

@@ -51,8 +51,6 @@ test.each([
   ['O C | x\n  = C, corrected: why', 'C', '', undefined],
   ['O C | x\n  = C, corrected: why', 'W', '', 'expected C, but this version gives W'],
   ['C C | x\n  = C, corrected: why', 'C', '', 'no release differs: remove the exception'],
-  ['O C | x\n  = C, two meanings: why', 'C', 'line\n', 'the output has no note'],
-  ['O C | x\n  = C, two meanings: why', 'C', 'line\nnote: why\n', undefined],
 ])('the comparison of %j with %s', (lines, states, output, expected) => {
   const found = parseCorpus('calls', `releases: 1 2\n${lines}`).map(entry =>
     findBreak(entry, { states, outputs: [output] }),

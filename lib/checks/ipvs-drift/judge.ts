@@ -34,7 +34,14 @@ import type { DriftFacts, TableFacts } from './facts.ts'
 import { findFailedHosts, judgeHosts } from './health/judge/failed-hosts.ts'
 import { attachHealth } from './health/judge/reasons.ts'
 import { judgeIgnored, judgeKeptFlows } from './health/judge/still-used.ts'
-import { judgeErrors, judgeNothing, judgeRulesFile, reportExcess, reportUnreadable } from './inputs/judge.ts'
+import {
+  judgeErrors,
+  judgeNothing,
+  judgeRulesFile,
+  reportExcess,
+  reportUnmatched,
+  reportUnreadable,
+} from './inputs/judge.ts'
 import { listDriftLabels } from './labels.ts'
 import { judgeLoad, judgeSize } from './load/judge.ts'
 import { measureLoad } from './load/metrics.ts'
@@ -96,6 +103,8 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   ]
   if (drift.services.length + errors.length + ofRules.length === 0) {
     findings.push(judgeNothing(config, expected.value, options))
+  } else if (drift.services.length > 0) {
+    findings.push(...listUnmatched(all, options['virtual-server']).map(reportUnmatched))
   }
   const ofLoad = measureLoad(drift.services, readings, table.value, facts.load, options)
   const metrics = [...metricsOf(drift, table.value, globals.length, options), ...ofLoad]
@@ -166,17 +175,19 @@ function judgeTable(
 function listNotes(all: Drift, selected: readonly ServiceDrift[], options: DriftOptions): string[] {
   // That is UNKNOWN already.
   if (selected.length === 0) return []
-  const isUnmatched = (filter: ServiceFilter): boolean =>
-    !all.services.some(({ expected }) => matches(expected.service, filter)) &&
-    !all.strays.some(({ service }) => matches(service, filter))
-  const filters = (['virtual-server', 'ignore'] as const).flatMap(name =>
-    describeUnmatched(name, options[name].filter(isUnmatched).map(formatFilter), 'virtual server'),
-  )
+  const filters: string[] = describeUnmatched('ignore', listUnmatched(all, options.ignore), 'virtual server')
   const max: number = selected.reduce((max, drift) => Math.max(max, countServers(drift)), 0)
   const thresholds = (['up-warning', 'up-critical'] as const)
     .filter(name => options[name] && canAlert(options[name]) && !canAlert(options[name], max))
     .map(name => `--${name} can never trigger: no virtual server has more than ${count(max, 'real server')}`)
   return [...filters, ...thresholds]
+}
+
+function listUnmatched({ services, strays }: Drift, filters: readonly ServiceFilter[]): string[] {
+  const isUnmatched = (filter: ServiceFilter): boolean =>
+    !services.some(({ expected }) => matches(expected.service, filter)) &&
+    !strays.some(({ service }) => matches(service, filter))
+  return filters.filter(isUnmatched).map(formatFilter)
 }
 
 function formatFilter(filter: ServiceFilter): string {

@@ -198,16 +198,11 @@ export type DriftOptions = Given<typeof driftOptions>
 export const driftIdle: readonly IneffectiveOptions<DriftOptions>[] = [
   familyIdle,
   {
-    options: ['config-id', 'keepalived-version', 'no-keepalived', 'no-health-checks', 'run-scripts'],
+    options: ['config-id', 'keepalived-version', 'no-keepalived', 'no-health-checks'],
     when: 'with --table-only',
     applies: options => options['table-only'],
   },
   { options: ['no-keepalived'], when: 'with --config', applies: ({ config }) => config !== undefined },
-  {
-    options: ['run-scripts'],
-    when: 'with --table: the check repeats no health check for a saved table',
-    applies: ({ table }) => table !== undefined,
-  },
   {
     options: ['counters'],
     when: 'with --table: a saved table has no counters',
@@ -222,9 +217,8 @@ export function validateDrift(options: DriftOptions): string | undefined {
   if (options['table-only'] && pid !== undefined) return 'use only one of --table-only and --pid-file'
   if (table !== undefined && ipvsadm) return 'use only one of --table and --ipvsadm'
   if (table !== undefined && pid !== undefined) return 'use only one of --table and --pid-file'
-  if (options['no-health-checks'] && options['run-scripts']) {
-    return 'use only one of --no-health-checks and --run-scripts'
-  }
+  const withoutChecks = (['no-health-checks', 'table-only', 'table'] as const).find(name => options[name])
+  if (withoutChecks && options['run-scripts']) return `use only one of --${withoutChecks} and --run-scripts`
   const ofKinds = (['up', 'connections', 'server-connections'] as const).map(kind =>
     checkOrder(options[`${kind}-warning`], options[`${kind}-critical`], kind),
   )

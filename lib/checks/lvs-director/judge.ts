@@ -20,7 +20,7 @@ import { report } from './from-outside/rules.ts'
 import { judgeKernelSettings } from './ipvs/judge/kernel-settings.ts'
 import { judgeSyncDaemon } from './ipvs/judge/sync-daemon.ts'
 import { judgeTable, trafficMetrics } from './ipvs/judge/table.ts'
-import { errorsMetric, judgeLog } from './log/judge/log.ts'
+import { errorsMetric, judgeLoadedWithin, judgeLog } from './log/judge/log.ts'
 import { type DirectorOptions, directorDefaults } from './options.ts'
 import { judgePath } from './path/judge/path.ts'
 import { judgeInstances, summarizeRoles, vipMetrics } from './roles/judge/instances.ts'
@@ -57,7 +57,10 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
     : [...processes, ...instances, ...ipvs]
   const reported = [...judgeSecondKeepalived(view), ...reconcileWithKernel(own, view)]
   const restated = options.state.map(({ rule }) => rule)
-  const findings = joinEffects([...reported, ...judgeConfig(view), ...judgeLog(view, reported)], restated)
+  const findings = joinEffects(
+    [...reported, ...judgeConfig(view), ...judgeLog(view, reported), ...judgeLoadedWithin(view)],
+    restated,
+  )
   const details = [...describeConfig(view), ...describeScripts(view), ...describeSettings(view)]
   const metrics = [...vipMetrics(view), ...trafficMetrics(view), ...errorsMetric(view)]
   const unchecked = findings.flatMap(finding => finding.unchecked ?? [])
@@ -75,12 +78,9 @@ function listNotes({ options, expected, facts }: DirectorView): string[] {
   const unmeasured = (['conntrack-warning', 'conntrack-critical'] as const).filter(
     name => options[name] && facts.settings.conntrackCount === undefined,
   )
-  // Only the log shows each reload. A container that copies the file at its start needs no log.
-  const lacksReloads = options['loaded-within'] !== undefined && options['no-log'] && !facts.manager?.isCopied
   return [
     ...describeUnmatched('leader-script', unknown, 'tracked script'),
     ...unmeasured.map(name => `--${name} can never trigger: the check sees no connection tracking table`),
-    ...(lacksReloads ? ['--loaded-within has no effect with --no-log'] : []),
   ]
 }
 

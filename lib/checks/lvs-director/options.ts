@@ -175,11 +175,6 @@ export function limitsOf(kind: keyof typeof usualLimits, options: DirectorOption
 
 export const directorIdle: readonly IneffectiveOptions<DirectorOptions>[] = [
   { options: families, when: 'without -H', applies: ({ hostname }) => hostname === undefined },
-  {
-    options: ['errors-warning', 'errors-critical', 'transitions-warning', 'transitions-critical'],
-    when: 'with --no-log',
-    applies: options => options['no-log'],
-  },
 ]
 
 export function validateDirector(options: DirectorOptions): string | undefined {
@@ -187,7 +182,15 @@ export function validateDirector(options: DirectorOptions): string | undefined {
   if (options.port !== undefined) return '-p requires -H ADDRESS'
   if (options.nrpe) return '--nrpe requires -H ADDRESS'
   if (options['ping-first']) return '--ping-first requires -H ADDRESS'
-  if (options.log !== undefined && options['no-log']) return 'use only one of --log and --no-log'
+  const ofLog = [
+    'log',
+    'errors-warning',
+    'errors-critical',
+    'transitions-warning',
+    'transitions-critical',
+  ] as const
+  const needsLog: string | undefined = ofLog.find(name => options[name] !== undefined)
+  if (needsLog !== undefined && options['no-log']) return `use only one of --${needsLog} and --no-log`
   for (const kind of ['errors', 'transitions', 'conntrack'] as const) {
     const { warning, critical } = limitsOf(kind, options)
     const problem = checkOrder(warning, critical, kind)

@@ -4,58 +4,15 @@ import { defineCheck } from '#runtime/suite.ts'
 import type { DnsFacts } from './dns/facts.ts'
 import { type DnsGiven, dnsDeclined, dnsOptions, nameServerOf, validateDns } from './dns/options.ts'
 import type { ServiceAttempt, ServiceFacts } from './facts.ts'
-import { type HttpGiven, httpDeclined, httpOptions, validateHttp } from './http/options.ts'
-import { asksForPage, followsRedirects, portOf, type TlsChoice, usesTls } from './http/request.ts'
+import { type HttpGiven, httpDeclined, httpOptions } from './http/options.ts'
+import { asksForPage, followsRedirects, portOf, usesTls } from './http/request.ts'
+import { validateHttp } from './http/validate.ts'
 import { httpIdle, serviceIdle, tcpIdle, udpIdle } from './idle.ts'
 import { judgeDnsService, judgeHttpService, judgeTcpService, judgeUdpService } from './judge.ts'
 import type { ServiceOptions } from './options.ts'
 import { rulesOfModes, serviceRules } from './rules.ts'
 import { type TcpGiven, tcpOptions, validateTcp, vipOf } from './tcp/options.ts'
 import { type UdpGiven, udpDeclined, udpOptions, validateUdp } from './udp/options.ts'
-
-/**
- * Returns notes about options that imply TLS or a page check.
- * They do so since 0.10.0, and calls for earlier versions may have meant something else.
- */
-export function describeImpliedHttp(options: HttpGiven, argv: readonly string[]): string[] {
-  const notes: string[] = describeImpliedCheck(options)
-  return argv.some(word => /^--ereg(?:=|$)/.test(word))
-    ? [...notes, '--ereg abbreviates --eregi here, and ignores case. Use -r for --ereg of check_http']
-    : notes
-}
-
-function describeImpliedCheck(options: HttpGiven): string[] {
-  const option: string | undefined = findImplyingTls(options)
-  const path: string = (options.port ?? options.hostname?.port) ? 'remove it' : 'use -p 80'
-  if (option !== undefined)
-    return [
-      `${option} turns on TLS, on port ${portOf(options)}. Use -S to confirm that, or ${path} for plain HTTP`,
-    ]
-  if (options.certificate === undefined || options['continue-after-certificate']) return []
-  if (asksForPage(options))
-    return [
-      'the check judges the page too. Use --continue-after-certificate to confirm that, or remove the options for the page',
-    ]
-  return (options.warning ?? options.critical) === undefined
-    ? []
-    : ['with -C, -w and -c judge the time to connect']
-}
-
-function describeImpliedTcp(options: TcpGiven): string[] {
-  const option: string | undefined = findImplyingTls(options)
-  return option === undefined
-    ? []
-    : [`${option} turns on TLS. Use -S to confirm that, or remove it for plain TCP`]
-}
-
-function findImplyingTls(options: TlsChoice): string | undefined {
-  if (!usesTls(options) || (options.ssl ?? options.certificate) !== undefined || options.hostname?.secure)
-    return undefined
-  const name = (['sni', 'ca-cert', 'client-cert', 'server-name'] as const).find(
-    each => typeof options[each] === 'string',
-  )
-  return `--${name}`
-}
 
 type Facts = ServiceFacts<ServiceAttempt>
 
@@ -148,7 +105,6 @@ export const check: Check = defineCheck({
         critical && Number.isFinite(critical.end) ? Math.floor(critical.end) + 1 : 0,
       idle: httpIdle,
       listRules: () => rulesOfModes.http,
-      describeImplied: describeImpliedHttp,
       gather: async (...given) => (await import('./http/gather/gather.ts')).gatherHttp(...given),
       listLabels: listHttpLabels,
       judge: judgeHttpService,
@@ -168,7 +124,6 @@ export const check: Check = defineCheck({
       validate: validateTcp,
       idle: tcpIdle,
       listRules: () => rulesOfModes.tcp,
-      describeImplied: describeImpliedTcp,
       gather: async (...given) => (await import('./tcp/gather.ts')).gatherTcp(...given),
       listLabels: listTcpLabels,
       judge: judgeTcpService,

@@ -48,7 +48,7 @@ export const httpIdle: readonly IneffectiveOptions<HttpGiven>[] = [
     applies: options => !asksForPage(options) && options['http-version'] !== '2',
   },
   {
-    options: [...tlsNames, 'server-name'],
+    options: [...tlsNames, 'server-name', 'verify-cert'],
     when: withoutTls,
     applies: options => !usesTls(options) && !followsRedirects(options),
   },
@@ -56,7 +56,9 @@ export const httpIdle: readonly IneffectiveOptions<HttpGiven>[] = [
     ...withoutVerification,
     // Unless it turns on TLS.
     applies: options =>
-      options['no-verify'] && usesTls(options) === usesTls({ ...options, 'ca-cert': undefined }),
+      options['no-verify'] &&
+      !options['verify-cert'] &&
+      usesTls(options) === usesTls({ ...options, 'ca-cert': undefined }),
   },
   {
     options: ['continue-after-certificate'],
@@ -64,23 +66,13 @@ export const httpIdle: readonly IneffectiveOptions<HttpGiven>[] = [
     applies: ({ certificate }) => certificate === undefined,
   },
   { options: ['content-type'], when: 'without -P', applies: ({ post }) => post === undefined },
-  {
-    options: ['invert-regex'],
-    when: 'on -s: use --not-string TEXT',
-    applies: ({ string, regex, eregi }) => string.length > 0 && (regex ?? eregi) === undefined,
-  },
-  { options: ['verify-cert'], when: 'with --no-verify', applies: options => options['no-verify'] },
+  { options: ['no-verify'], when: 'with -D', applies: options => options['verify-cert'] },
   {
     options: ['linespan', 'invert-regex'],
     when: 'without -r or -R',
     applies: ({ regex, eregi }) => (regex ?? eregi) === undefined,
   },
   { options: ['max-redirs'], when: 'without -f follow', applies: options => !followsRedirects(options) },
-  {
-    options: ['onredirect'],
-    when: 'with -e, which alone judges the status',
-    applies: options => options.expect !== undefined && !followsRedirects(options),
-  },
   { options: ['no-body'], when: 'with -j HEAD', applies: ({ method }) => method === 'HEAD' },
   {
     options: ['max-body', 'show-body'],
@@ -105,21 +97,15 @@ export const tcpIdle: readonly IneffectiveOptions<TcpGiven>[] = [
     applies: ({ expect }) => expect.length === 0,
   },
   {
-    options: ['read-only', 'auth-file'],
+    options: ['read-only'],
     when: 'without a database: use --protocol postgresql, mysql or redis',
     applies: ({ protocol }) => protocol === undefined || protocol === 'smtp',
-  },
-  {
-    options: ['user', 'database'],
-    when: 'without --protocol postgresql',
-    applies: ({ protocol }) => protocol !== 'postgresql',
   },
   {
     options: ['cleartext-password'],
     when: 'without a login to an unverified server',
     applies: options => !usesLogin(options) || isVerified(options),
   },
-  { options: ['user'], when: 'with --auth-file, which names the user', applies: usesLogin },
 ]
 
 export const udpIdle: readonly IneffectiveOptions<UdpGiven>[] = [

@@ -113,6 +113,9 @@ function parseUrl(text: string): HostOrUrl | undefined {
   return { host, port, secure, path: url.pathname + url.search }
 }
 
+/** A text to send over TCP. It may contain a login. */
+export const sentText: OptionValueType<string> = { ...text('TEXT', 'QUIT'), mayBeSecret: true }
+
 /** The body of a POST, which can be empty. */
 export const postData: OptionValueType<string> = {
   placeholder: 'DATA',

@@ -95,9 +95,12 @@ export const tlsOptions = {
     }),
     'no-verify': flag({ help: 'Accept any certificate.' }),
     'ca-cert': single(file, {
-      help: 'Trust the certificates in this PEM file, not those of the system.',
+      help: 'Trust the certificates in this PEM file, not those of the system. Implies -S on port 443, and without a port unless -f follows redirects.',
     }),
-    'client-cert': single(file, { short: 'J', help: 'PEM file with a client certificate.' }),
+    'client-cert': single(file, {
+      short: 'J',
+      help: 'PEM file with a client certificate. Implies -S as --ca-cert does.',
+    }),
     'private-key': single(file, {
       short: 'K',
       help: 'PEM file with the key of the client certificate.',

@@ -1,5 +1,4 @@
 import { blameLookalike, explainLookalike, hasTypographicQuotes, toAscii } from '../text/lookalike.ts'
-import { hidePassword } from '../text/password.ts'
 import { listSome, quote } from '../text/text.ts'
 import {
   type Many,
@@ -9,6 +8,7 @@ import {
   takesValue,
   type WithValue,
 } from './option.ts'
+import { isSecret, mayContinueSecret, quoteValues } from './secret-words.ts'
 import { findSynonym, type Synonyms } from './synonyms.ts'
 
 /** The first mistake of a command line, as a sentence. */
@@ -23,8 +23,6 @@ export interface GivenOption {
   /** `-w` or `--warning`, as typed. */
   readonly typed: string
   readonly value: string | undefined
-  /** True for a plain word after a secret. If the quotes are missing, it is a part of this secret. */
-  readonly followsSecret?: true
 }
 
 /** The error that ends the scan at the first mistake. It is always caught in this file. */
@@ -103,6 +101,8 @@ function scan(
   const words = [...argv]
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (!word.startsWith('-') && resemblesOption(table, word)) refusePasted(table, word)
+    const last: GivenOption | undefined = given.findLast(option => option !== emptyWord)
+    if (last !== undefined) refuseSplitText(table, last, word, words)
     // With a number, -n is the option of check_icmp.
     const old = word === '-n' && /^-?\d+$/.test(words[0] ?? '') ? undefined : oldSpellings.get(word)
     if (old !== undefined && Object.hasOwn(table, old)) given.push(take(table, old, word, undefined, words))
@@ -110,13 +110,7 @@ function scan(
       for (const rest of words.splice(0)) given.push(asPositional(table, rest, positional))
     } else if (word.startsWith('--')) given.push(scanLong(table, word, words, synonyms))
     else if (word.startsWith('-') && word.length > 1) given.push(...scanShort(table, word, words, synonyms))
-    else {
-      const last: GivenOption | undefined = given.at(-1)
-      if (last !== undefined) refuseSplitText(last, word, words)
-      const followsSecret = last?.followsSecret ?? (isSecret(table[last?.name ?? '']) || undefined)
-      const plain: GivenOption = asPositional(table, word, positional)
-      given.push(followsSecret && plain !== emptyWord ? { ...plain, followsSecret } : plain)
-    }
+    else given.push(asPositional(table, word, positional))
   }
   return resolveNumbers(table, given, positional)
 }
@@ -153,23 +147,30 @@ function refusePasted(table: OptionTable, word: string): void {
     throw new Mistake(`${quote(typed)} ${explainLookalike(typed, isLong ? '--' : '-')}`)
 }
 
-/** Throws a mistake if the shell has split a text in typographic quotes into several words. */
-function refuseSplitText({ typed, value = '' }: GivenOption, word: string, words: readonly string[]): void {
+/** Throws a mistake if the shell has split a value into several words: a text in typographic quotes, or a secret without quotes. */
+function refuseSplitText(
+  table: OptionTable,
+  last: GivenOption,
+  word: string,
+  words: readonly string[],
+): void {
+  const { name, typed, value } = last
+  const [, long] = /^--([^=]*)/.exec(word) ?? []
+  if (!value || /^(?:--|\s*)$/.test(word) || (long && listFitting(table, long).length > 0)) return
   const isOpen: boolean = hasTypographicQuotes(`${value}"`) && !hasTypographicQuotes(value)
-  if (isOpen && [word, ...words].some(each => hasTypographicQuotes(value + each)))
+  if (isOpen && !word.startsWith('-') && [word, ...words].some(each => hasTypographicQuotes(value + each)))
     throw new Mistake(`${typed}: the value ${explainLookalike(value)}`)
-}
-
-/** True if no message may repeat the value of an option. */
-function isSecret(option: Option | undefined): boolean {
-  return option?.secret ?? (takesValue(option) && option.kind.mayBeSecret === true)
+  if (mayContinueSecret(table[name], value, word))
+    throw new Mistake(
+      `${typed}: the next word may be a part of its value. Put the whole value in quotes, or write an option such as -H before that word`,
+    )
 }
 
 function asPositional(table: OptionTable, word: string, positional: string | undefined): GivenOption {
   if (word.trim() === '') return emptyWord
   if (positional === undefined) {
     refusePasted(table, word)
-    throw new Mistake(`unexpected argument ${quote(hidePassword(word))}, see --help`)
+    throw new Mistake(`unexpected argument ${quoteValues([word]) ?? 'without an option'}, see --help`)
   }
   return { name: positional, typed: `--${positional}`, value: word }
 }
@@ -307,7 +308,7 @@ function take(
 ): GivenOption {
   const option = table[name]
   if (!takesValue(option)) {
-    if (inline !== undefined) throw new Mistake(`${typed} does not take a value (${quote(inline)})`)
+    if (inline !== undefined) throw new Mistake(`${typed} does not take a value${addValues([inline])}`)
     return { name, typed, value: undefined }
   }
   if (inline !== undefined || option.type === 'maybe') return { name, typed, value: inline }
@@ -327,13 +328,7 @@ function assign<T extends OptionTable>(table: T, given: readonly GivenOption[]):
     const [uses, option] = [usesOf.get(name), table[name]]
     if (uses === undefined || option === undefined) continue
     const texts = uses.flatMap(({ value }) => value ?? [])
-    const secret: boolean = isSecret(option) || uses.some(use => use.followsSecret)
-    values[name] = readValue(
-      secret ? { ...option, secret } : option,
-      texts,
-      uses[0]?.typed ?? name,
-      uses.length,
-    )
+    values[name] = readValue(option, texts, uses[0]?.typed ?? name, uses.length)
   }
   return values as OptionValues<T>
 }
@@ -364,13 +359,18 @@ function readValue(option: Option, texts: readonly string[], typed: string, uses
     return texts.flatMap(text => splitList(option, text)).map(text => readText(option, text, typed))
   }
   if (option.lastWins === undefined && texts.some(text => text !== texts[0])) {
-    const shown =
-      option.secret === true ? '' : ` (${texts.map(text => quote(hidePassword(text), 30)).join(', ')})`
+    const shown: string = isSecret(option) ? '' : addValues(texts)
     throw new Mistake(`${typed} is used ${texts.length} times${shown}, expected once`)
   }
   if (texts.length > 0)
     return texts.reduce<unknown>((earlier, text) => readText(option, text, typed, earlier), undefined)
   return option.type === 'single' ? option.fallback : uses > 0 || undefined
+}
+
+/** Returns the values in brackets for a message, or nothing if they may be secret. */
+function addValues(texts: readonly string[]): string {
+  const quoted: string | undefined = quoteValues(texts, 30)
+  return quoted === undefined ? '' : ` (${quoted})`
 }
 
 /** True if an option accepts this text as its value. */
@@ -391,11 +391,12 @@ function readText(option: WithValue, text: string, typed: string, earlier?: unkn
   const { kind } = option
   const value = earlier !== undefined && kind.update ? kind.update(text, earlier) : kind.parse(text)
   if (value !== undefined) return value
-  const shown = option.secret === true ? 'the value' : quote(hidePassword(text))
+  const quoted: string | undefined = isSecret(option) ? undefined : quoteValues([text])
+  const shown: string = quoted ?? 'the value'
   const cause = blameLookalike(
     text,
     plain => isValid(option, plain) || hasTypographicQuotes(text),
-    option.secret,
+    quoted === undefined,
   )
   if (cause !== undefined) throw new Mistake(`${typed}: ${shown} ${cause}`)
   const advice = option.kind.advise?.(text)

@@ -58,11 +58,16 @@ export async function loadCall<C extends Check>(
         ? showVersion(check)
         : unknown(check, words.text, words.hint, isTerminal)
     }
-    const call = readCall(check, [...words.value, ...argv])
+    const call = readCall(check, prependFileWords(words.value, argv))
     return 'exitCode' in call ? call : { ...call, argv, fileWords: words.value }
   } catch (error) {
     return unknown(check, describeBug(check, error))
   }
+}
+
+/** Puts the options of files before the command line. The option between them keeps a host from continuing their last value. */
+function prependFileWords(fileWords: readonly string[], argv: readonly string[]): readonly string[] {
+  return fileWords.length === 0 ? argv : [...fileWords, '--extra-opts=', ...argv]
 }
 
 /** Reads a command line without the files of --extra-opts. Returns the result if there is nothing to check: the help, the version, or a mistake. */
@@ -201,7 +206,7 @@ function unknownRule(check: Check, values: OptionValues<typeof commonOptions>): 
 
 /** The options of a call as they were written: those of its files, and those on its command line. */
 export function listGiven({ check, mode, argv, fileWords = [] }: Call): readonly GivenOption[] {
-  const read = textsOf(tableOf(check, mode), [...fileWords, ...argv], mode.positional)
+  const read = textsOf(tableOf(check, mode), prependFileWords(fileWords, argv), mode.positional)
   return read.ok ? read.given : []
 }
 

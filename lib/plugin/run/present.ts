@@ -28,7 +28,6 @@ export function describeCall(call: Call): string[] {
       foreign.map(({ rule }) => rule),
       'rule that this call can report',
     ),
-    ...(mode.describeImplied?.(values, call.argv) ?? []),
   ]
 }
 

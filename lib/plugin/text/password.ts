@@ -1,4 +1,17 @@
 import { toAscii } from './lookalike.ts'
+import { isPlainPath } from './url-path.ts'
+
+/** Matches a name that announces a secret, with a value: `X-Api-Key: a`, `"password": "a"` or `AUTH a`. */
+const announced: RegExp =
+  /(?:pass|pw|secret|token|key|auth|sig|sess|sid|login|cookie|bearer)[\w-]{0,40}["']?[\s=:]\W{0,9}\w/i
+/** A shorter word is no token, whatever its characters are. */
+const minTokenLength: number = 6
+
+/** True if a header, a URL, a body or another free text names a secret, or has a word that looks like a token. */
+export function mayHoldSecret(text: string): boolean {
+  const isToken = (word: string): boolean => word.length >= minTokenLength && !isPlainPath(`/${word}`)
+  return announced.test(text.replace(/^\/[^?;\s]*/, '')) || text.split(/\\[nrt]|\W/).some(isToken)
+}
 
 /** Masks the password and the query of a URL or a login, also if lookalikes stand for its punctuation. */
 export function hidePassword(text: string): string {

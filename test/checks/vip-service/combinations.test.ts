@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest'
-import { check, describeImpliedHttp } from '../../../lib/checks/vip-service/check.ts'
+import { check } from '../../../lib/checks/vip-service/check.ts'
 import { portOf, usesTls } from '../../../lib/checks/vip-service/http/request.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { makeCertificates } from '../../support/certificates.ts'
@@ -42,11 +42,8 @@ test.each([
   ['-r Welc.me -R absent', /does not match 'absent'/],
   ['--no-verify', /^VIP SERVICE OK .*\nnote: --no-verify has no effect without TLS: use -S\n$/],
   ['--no-verify --output=json', /"notes":\["--no-verify has no effect/],
-  [
-    '-s Welcome --invert-regex',
-    /^VIP SERVICE OK .*\nnote: --invert-regex has no effect on -s: use --not-string/,
-  ],
-  ['-D --no-verify', /^VIP SERVICE OK .*\nnote: -D has no effect with --no-verify/s],
+  ['--ereg welcome', /^VIP SERVICE CRITICAL .*does not match/],
+  ['-e HTTP -f warning -u /redirect/ok', /^VIP SERVICE WARNING .*expected no redirect/],
 ])('%s', async (words, stdout) => {
   expect((await ask(plain, words)).stdout).toMatch(stdout)
 })
@@ -61,29 +58,28 @@ test.each([
   ['x --ca-cert a -p 80', 80, false],
   ['http://x/ --ca-cert a', 80, false],
   ['x --ca-cert a -f follow', 80, false],
+  ['x --ca-cert a -f follow -p 443', 443, true],
 ])('%s asks port %i, with TLS: %s', (words, port, isSecure) => {
   const options = httpGiven(...words.split(' '))
   expect([portOf(options), usesTls(options)]).toEqual([port, isSecure])
 })
 
 test.each([
-  [
-    'x --ca-cert a',
-    '--ca-cert turns on TLS, on port 443. Use -S to confirm that, or use -p 80 for plain HTTP',
-  ],
-  ['x:443 --server-name y', '--server-name turns on TLS, on port 443. Use -S to confirm that, or remove it'],
-  ['x -C 30 -u /login', 'judges the page too'],
-  ['x --ereg=a', 'ignores case'],
-  ['x --eregi=a', undefined],
-  ['x --ca-cert a -S', undefined],
-  ['https://x/ --ca-cert a', undefined],
-  ['x --ca-cert a -p 80', undefined],
-  ['x -C 30 --ca-cert a', undefined],
-  ['x -C 30 -u /login --continue-after-certificate', undefined],
-])('%s has the note %j', (words, note) => {
-  expect(describeImpliedHttp(httpGiven(...words.split(' ')), words.split(' '))).toEqual(
-    note ? [expect.stringContaining(note)] : [],
-  )
+  ['-s a --invert-regex', /use --not-string TEXT/],
+  ['-e 200,301 -f critical', /use -f ok/],
+  ['--tcp --auth-file login', /requires --protocol postgresql, mysql or redis/],
+  ['--tcp --protocol smtp --auth-file login', /requires --protocol postgresql, mysql or redis/],
+  ['--tcp --protocol postgresql --auth-file login --user a', /remove --user/],
+  ['--tcp --protocol mysql --auth-file login --database a', /--database requires --protocol postgresql/],
+])('%s is refused, because its OK would mislead', (words, advice) => {
+  expect(readCall(check, ['x:80', ...words.split(' ')])).toMatchObject({
+    exitCode: 3,
+    reason: expect.stringMatching(advice),
+  })
+})
+
+test('-D verifies the certificate despite --no-verify', async () => {
+  expect((await ask(secure, '-S --no-verify -D -t 25')).stdout).toMatch(/^VIP SERVICE CRITICAL .*trust/)
 })
 
 test.each([

@@ -5,7 +5,7 @@ import { tcpDifferences } from './tcp-differences.ts'
 
 /** Cases in which our check has another exit code than a peer, on purpose. */
 export interface Difference {
-  /** The reason, in a sentence. */
+  /** Why our result is better for the user, or why our check refuses the call. */
   readonly why: string
   readonly cases: readonly Row[]
 }

@@ -39,6 +39,8 @@ const statuses: readonly Case[] = [
     '-e HTTP/1.0',
     '-u /status/500 -e HTTP/',
     '-u /status/302 -e 302 -f critical',
+    '-u /status/302 -e HTTP -f critical',
+    '-k Authorization: k7f3a9c2',
     '-u /broken/status-999',
     '-u /broken/status-not-a-number',
     '-u /broken/no-reason',

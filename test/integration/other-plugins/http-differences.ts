@@ -22,10 +22,20 @@ export const httpDifferences: readonly Difference[] = [
     cases: [
       ['web: -I 127.0.0.1 -p {port} -j HEAD -s Welcome', both(2), 3],
       ['web: -I 127.0.0.1 -p {port} -N -s Welcome', both(2), 3],
+      ['web: -I 127.0.0.1 -p {port} -s Welcome --invert-regex', both(0), 3],
+      ['web: -I 127.0.0.1 -p {port} -u /status/302 -e 302 -f critical', both(0), 3],
     ],
   },
   {
-    why: 'A Host header given with -k replaces our own, as in check_curl. check_http ignores it unless -H is given.',
+    why: 'Our check reports a redirect as -f says, also if -e accepts its status line. The other plugins ignore -f, and stay OK.',
+    cases: [['web: -I 127.0.0.1 -p {port} -u /status/302 -e HTTP -f critical', both(0), 2]],
+  },
+  {
+    why: 'Our check rejects a word that may be the rest of a secret without quotes, also a short host name after -a. The other plugins take it for the host. Use quotes, or -H.',
+    cases: [['web: -I 127.0.0.1 -p {port} -k Authorization: k7f3a9c2', both(0), 3]],
+  },
+  {
+    why: 'A Host header given with -k replaces our own, as in check_curl, so the call checks the site that it names. check_http ignores it unless -H is given.',
     cases: [
       [
         "web: -I 127.0.0.1 -p {port} -k 'Host: other.example.com' -u /echo -s other.example.com",
@@ -35,7 +45,7 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check sends the credentials of -b, as check_http does. check_curl sends them only to a proxy.',
+    why: 'Our check sends the credentials of -b, as check_http does, so that -I can name a proxy. check_curl drops them here.',
     cases: [
       [
         'web: -I 127.0.0.1 -p {port} -b monitor:s3cret -u /echo -s bW9uaXRvcjpzM2NyZXQ=',
@@ -53,28 +63,28 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check ignores upper and lower case in headers, as HTTP does.',
+    why: 'Our check ignores upper and lower case in headers, as HTTP does. So a proxy that changes their case causes no false alarm.',
     cases: [
       ['web: -I 127.0.0.1 -p {port} -d TEXT/HTML', both(2), 0],
       ["web: -I 127.0.0.1 -p {port} -d 'Content-Type: text/html'", both(2), 0],
     ],
   },
   {
-    why: 'Our check resolves a relative redirect according to RFC 3986. check_http appends it to the path.',
+    why: 'Our check resolves a relative redirect according to RFC 3986, so it gets the page that browsers get. check_http appends it to the path.',
     cases: [
       ["web: -I 127.0.0.1 -p {port} -u /redirect/relative -f follow -r 'one.two'", { check_http: 2 }, 0],
       ['web: -I 127.0.0.1 -p {port} -u /redirect/relative -f stickyport -s three', { check_http: 2 }, 0],
     ],
   },
   {
-    why: 'The size of a page is that of its body. The other plugins include the headers.',
+    why: 'The size of a page is that of its body, so -m notices an empty page, and a longer cookie changes nothing. The other plugins include the headers.',
     cases: [
       ['web: -I 127.0.0.1 -p {port} -m 10:100', both(1), 0],
       ['web: -I 127.0.0.1 -p {port} -u /empty -m 1', both(0), 1],
     ],
   },
   {
-    why: 'Our check decompresses a page before it searches it.',
+    why: 'Our check decompresses a page before it searches it, so it finds the text that users see.',
     cases: [['web: -I 127.0.0.1 -p {port} -u /gzip -s Welcome', both(2), 0]],
   },
   {
@@ -104,11 +114,11 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Headers above [the limits of our check](limits.md#sizes-of-inputs) are UNKNOWN: it does not read them.',
+    why: 'Headers above [the limits of our check](limits.md#sizes-of-inputs) are UNKNOWN. It does not read them, so that a server cannot use up the memory of the monitoring host.',
     cases: [['web: -I 127.0.0.1 -p {port} -u /broken/many-headers', both(0), 3]],
   },
   {
-    why: 'Our check supports TLS 1.3. check_http does not, and treats 1.3+ as any version.',
+    why: 'Our check demands the version of TLS that the call names. check_http lacks TLS 1.3, and treats 1.3+ as any version.',
     cases: [
       ['https: -I 127.0.0.1 -p {port} -S1.3', { check_http: 2 }, 0],
       ['https, TLS 1.2: -I 127.0.0.1 -p {port} -S1.3+', { check_http: 0 }, 2],
@@ -122,11 +132,11 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'For -C 5, a certificate with five and a half days left is OK. The other plugins report a WARNING.',
+    why: '-C 5 demands five days, so a certificate with five and a half is OK. The other plugins warn a day before the call says.',
     cases: [['https, expires in 5 days: -I 127.0.0.1 -p {port} -C 5', both(1), 0]],
   },
   {
-    why: 'Our check verifies certificates, with and without -C or -D, unless --no-verify is given. The other plugins accept any certificate.',
+    why: 'Our check verifies certificates unless --no-verify is given, because clients reject such a server. The other plugins accept any certificate, and stay OK.',
     cases: [
       ['https, expired: -I 127.0.0.1 -p {port} -S', both(0), 2],
       ['https, not yet valid: -I 127.0.0.1 -p {port} -C 30', both(0), 2],
@@ -150,11 +160,11 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'An empty path counts as /, as in check_curl.',
+    why: 'An empty path counts as /, as in check_curl, so an unset macro causes no false alarm. check_http sends an invalid request.',
     cases: [["web: -I 127.0.0.1 -p {port} -u ''", { check_http: 2 }, 0]],
   },
   {
-    why: 'With -C, our check also judges the page and the time if an option asks for that. The other plugins ignore it.',
+    why: 'With -C, our check also judges the page and the time if an option asks for that. The other plugins ignore this option, and stay OK for a broken page.',
     cases: [
       ['https: -I 127.0.0.1 -p {port} -C 30 -u /status/500', both(0), 2],
       ['https: -I 127.0.0.1 -p {port} -C 30 -s absent', both(0), 2],
@@ -162,7 +172,7 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'With both -r and -R, or with several -s or -d, the page must match all. The other plugins use only the last one.',
+    why: 'With both -r and -R, or with several -s or -d, the page must match all. The other plugins use only the last one, and stay OK if another text is missing.',
     cases: [
       ['web: -I 127.0.0.1 -p {port} -r absent -R welcome', both(0), 2],
       ['web: -I 127.0.0.1 -p {port} -s absent -s Welcome', both(0), 2],
@@ -215,19 +225,15 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'In our check, --ereg abbreviates --eregi and ignores case, and a note says so. In the other plugins, it means -r. Use -r.',
-    cases: [['web: -I 127.0.0.1 -p {port} --ereg=welcome', both(2), 0]],
-  },
-  {
-    why: 'Our check has more options, so some abbreviations are ambiguous, or mean another option. Use the whole name.',
+    why: 'Our check has more options, so it rejects some abbreviations as ambiguous. Use the whole name.',
     cases: [['web: -I 127.0.0.1 -p {port} --st Welcome', both(0), 3]],
   },
   {
-    why: 'Without -t, a -c of 10 s or more extends the timeout, up to 50 s. The other plugins have no maximum, and also override -t.',
+    why: 'Our check keeps -t, so it reports before the monitoring system kills it. Only without -t does a -c of 10 s or more extend the timeout, up to 50 s. The other plugins override -t.',
     cases: [['web: -I 127.0.0.1 -p {port} -u /slow-first-byte/1500 -t 1 -c 20', both(0), 2]],
   },
   {
-    why: 'Our check sends a method in upper case. The other plugins send it unchanged.',
+    why: 'Our check sends a method in upper case, so a typing mistake causes no false alarm. The other plugins send it unchanged, and blame the server.',
     cases: [['web: -I 127.0.0.1 -p {port} -j get', both(2), 0]],
   },
   {
@@ -238,7 +244,7 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check always sends HTTP/1.1 with a Host header, unless --http-version is given. Without -H, check_http sends HTTP/1.0.',
+    why: 'Our check sends HTTP/1.1 with a Host header, because clients do, and some proxies reject HTTP/1.0. Without -H, check_http sends HTTP/1.0. For that, use --http-version 1.0.',
     cases: [['web: -I 127.0.0.1 -p {port} -u /echo -s 1.0', { check_http: 0 }, 2]],
   },
   {
@@ -246,7 +252,7 @@ export const httpDifferences: readonly Difference[] = [
     cases: [["web: -I 127.0.0.1 -p {port} -k 'Connection: keep-alive' -N", both(0), 3]],
   },
   {
-    why: 'In our check, -m 0:0 demands an empty page. The other plugins ignore it.',
+    why: 'In our check, -m 0:0 demands an empty page, as it says. The other plugins ignore it, and stay OK for any page.',
     cases: [['web: -I 127.0.0.1 -p {port} -m 0:0', both(0), 1]],
   },
   {
@@ -254,21 +260,21 @@ export const httpDifferences: readonly Difference[] = [
     cases: [['web: -I 127.0.0.1 -p {port} --cookie-jar=/dev/null', { check_curl: 0 }, 3]],
   },
   {
-    why: '304 Not Modified is not a redirect, so -f does not apply to it.',
+    why: '304 Not Modified is a correct answer and no redirect, so -f raises no false alarm for it.',
     cases: [['web: -I 127.0.0.1 -p {port} -f critical -u /status/304', both(2), 0]],
   },
   {
-    why: 'With -f follow, our check follows each redirect that -e does not expect. With -e, check_http follows none.',
+    why: 'With -f follow, our check follows each redirect that -e does not expect, so both options have their effect. With -e, check_http follows none.',
     cases: [['web: -I 127.0.0.1 -p {port} -u /redirect/ok -f follow -e 200', { check_http: 2 }, 0]],
   },
   {
-    why: 'After a 301, 302 or 303, our check sends GET, as browsers do. check_http repeats the method and the body.',
+    why: 'After a 301, 302 or 303, our check sends GET, so it gets the page that browsers get. check_http repeats the method and the body.',
     cases: [
       ['web: -I 127.0.0.1 -p {port} -u /redirect/status/302 -f follow -P a=1 -s POST', { check_http: 0 }, 2],
     ],
   },
   {
-    why: '-J and -K imply TLS only without -f follow, and on ports that end in 443, because several services may share these options. Otherwise a note says that they have no effect. Add -S.',
+    why: '-J implies TLS on ports that end in 443, and without a port unless -f follows redirects. So one command or site file can give a certificate to all services, and the plain ones keep working. Elsewhere add -S: without it, our check rejects a call with credentials.',
     cases: [
       ['web: -I 127.0.0.1 -p {port} -J {client.crt} -K {client.key}', { check_http: 2 }, 0],
       ['https, client certificate: -I 127.0.0.1 -p {port} -J {client.crt} -K {client.key}', both(0), 2],
@@ -282,7 +288,7 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check uses the port in -H. In check_http, a later -S, -C, -J or -K replaces it with 443.',
+    why: 'Our check asks the port that -H names. In check_http, a later -S, -C, -J or -K replaces it with 443, which is another service.',
     cases: [['https: -H 127.0.0.1:{port} -S', { check_http: 2 }, 0]],
   },
   {

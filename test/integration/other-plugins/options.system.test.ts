@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { check as ping } from '../../../lib/checks/vip-ping/check.ts'
 import { check as service } from '../../../lib/checks/vip-service/check.ts'
-import { listFitting } from '../../../lib/plugin/options/parse.ts'
+import { findName, listFitting } from '../../../lib/plugin/options/parse.ts'
 import { readCall, tableOf } from '../../../lib/plugin/run/call.ts'
 import { runProgram } from '../../support/binary.ts'
 import { need } from '../../support/need.ts'
@@ -21,10 +21,10 @@ const oldSpellings: readonly (readonly [Peer, string])[] = [
   ['check_ping', '-to -nohtml'],
 ]
 
-/** Our releases have given these words another meaning. Except for --ereg, the value of the peer's option does not fit ours. */
+/** These words mean another option here. The value of the peer's option does not fit ours, so the call is refused. */
 const otherMeanings: Partial<Record<Peer, readonly string[]>> = {
-  check_http: ['ereg'],
-  check_curl: ['ereg', 'http'],
+  check_http: [],
+  check_curl: ['http'],
   check_tcp: ['pr', 'pro'],
   check_ping: ['n'],
 }
@@ -66,7 +66,8 @@ need('peers')('the option tables of the peers', () => {
         .filter(
           prefix => prefix === name || names.every(other => other === name || !other.startsWith(prefix)),
         )
-        .filter(prefix => listFitting(table, prefix).length === 1 && listFitting(table, prefix)[0] !== name),
+        .filter(prefix => listFitting(table, prefix).length === 1)
+        .filter(prefix => listFitting(table, prefix)[0] !== (findName(table, name) ?? name)),
     )
     expect(confused).toEqual(otherMeanings[peer])
   })

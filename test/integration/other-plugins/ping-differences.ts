@@ -2,7 +2,7 @@ import type { Difference } from './differences.ts'
 
 export const pingDifferences: readonly Difference[] = [
   {
-    why: 'Our check accepts thresholds below 0.1 ms. check_icmp silently uses 0.1 ms.',
+    why: 'Our check uses a threshold below 0.1 ms as it is written. check_icmp silently uses 0.1 ms.',
     cases: [
       ['nobody: -H 127.0.0.1 -w 0.0001,20% -c 500,60% -p 1', { check_icmp: 0 }, 1],
       ['nobody: -H 127.0.0.1 -w 0.0001,20% -c 0.0002,60% -p 1', { check_icmp: 0 }, 2],
@@ -38,7 +38,7 @@ export const pingDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'A threshold may lack the time, the loss or the percent sign, as in check_icmp.',
+    why: 'A threshold may lack the time, the loss or the percent sign, so the calls of check_icmp work too.',
     cases: [
       ['nobody: -H 127.0.0.1 -w 100,20 -c 500,60 -p 1', { check_ping: 3 }, 0],
       ['nobody: -H 127.0.0.1 -w 5% -c 10% -p 1', { check_ping: 3 }, 0],
@@ -46,11 +46,11 @@ export const pingDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check accepts an interface as the source. The check_icmp of Debian cannot find its address.',
+    why: 'Our check accepts an interface as the source, so the call survives a change of its address. The check_icmp of Debian cannot find this address.',
     cases: [['nobody: -H 127.0.0.1 -n 1 -s lo', { check_icmp: 3 }, 0]],
   },
   {
-    why: 'Thresholds are optional: the defaults are those of check_icmp.',
+    why: 'Thresholds are optional, with the defaults of check_icmp, so its calls work too.',
     cases: [['nobody: -H 127.0.0.1 -p 1', { check_ping: 3 }, 0]],
   },
   {

@@ -13,7 +13,7 @@ export const tcpDifferences: readonly Difference[] = [
     cases: [['nobody: -H nosuch.invalid -p 25', { check_tcp: 2 }, 3]],
   },
   {
-    why: 'If the text is not in the first -m bytes, our check reports a mismatch. check_tcp reports OK.',
+    why: 'If the text is not in the first -m bytes, our check reports a mismatch. check_tcp reports OK, although it has not seen the text.',
     cases: [
       ['mail: -H 127.0.0.1 -p {port} -m 3 -e ESMTP', { check_tcp: 0 }, 1],
       ['banner of 10 MB: -H 127.0.0.1 -p {port} -e 220 -m 1000', { check_tcp: 0 }, 1],
@@ -21,11 +21,11 @@ export const tcpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check also reads what follows a NUL character.',
+    why: 'Our check also reads what follows a NUL character, so -e works for binary greetings such as that of MySQL.',
     cases: [['banner with NUL: -H 127.0.0.1 -p {port} -e lo', { check_tcp: 1 }, 0]],
   },
   {
-    why: 'Our check verifies certificates, with and without -C or -D, unless --no-verify is given. The other plugins accept any certificate.',
+    why: 'Our check verifies certificates unless --no-verify is given, because clients reject such a server. The other plugins accept any certificate, and stay OK.',
     cases: [
       ['mail, TLS, expired: -H 127.0.0.1 -p {port} -S', { check_tcp: 0 }, 2],
       ['mail, TLS, self-signed: -H 127.0.0.1 -p {port} -S', { check_tcp: 0 }, 2],
@@ -46,7 +46,7 @@ export const tcpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'An empty threshold counts as none. check_tcp uses 0.',
+    why: 'An empty threshold counts as none, so an unset macro causes no false alarm. check_tcp uses 0.',
     cases: [["mail: -H 127.0.0.1 -p {port} -w ''", { check_tcp: 1 }, 0]],
   },
   {
@@ -58,7 +58,7 @@ export const tcpDifferences: readonly Difference[] = [
     cases: [['mail: -H 127.0.0.1 -p {port} -w 5 -c 1', { check_tcp: 0 }, 3]],
   },
   {
-    why: 'Our check accepts ranges as thresholds. check_tcp accepts only numbers.',
+    why: 'Our check reads a threshold as a range, as the guidelines for plugins say. check_tcp ignores all after the first number.',
     cases: [['mail: -H 127.0.0.1 -p {port} -w 1:5', { check_tcp: 0 }, 1]],
   },
   {
@@ -93,7 +93,7 @@ export const tcpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'In our check, -E applies to -s and -q in any order. In check_tcp, it applies only to the options after it.',
+    why: 'In our check, -E applies to -s and -q in any order, so it also works if the monitoring system sorts the arguments. In check_tcp, it applies only to the options after it.',
     cases: [["echo: -H 127.0.0.1 -p {port} -s 'a\\tb' -E -e 'a\\tb'", { check_tcp: 0 }, 1]],
   },
   {

@@ -18,7 +18,6 @@ export interface Entry {
 
 interface Exception {
   readonly states: string
-  readonly needsNote: boolean
   /** For an intended change: words of its upgrade step. */
   readonly step?: string
 }
@@ -32,7 +31,7 @@ export interface Played {
 const header = /^releases: (.*)$/m
 const entryLine = /^([OWCU -]*)\| (.+)$/gm
 const entryWithException = new RegExp(
-  `${entryLine.source}(?:\\n += ([OWCU]+), (corrected|two meanings|upgrade step): (.+))?`,
+  `${entryLine.source}(?:\\n += ([OWCU]+), (corrected|upgrade step): (.+))?`,
   'gm',
 )
 
@@ -63,7 +62,6 @@ export function parseCorpus(kind: Kind, corpus: string): Entry[] {
         ? undefined
         : {
             states,
-            needsNote: reason === 'two meanings',
             step: reason === 'upgrade step' ? words : undefined,
           },
   }))
@@ -107,7 +105,5 @@ export function findBreak({ states, exception }: Entry, played: Played): string 
     )[0]
   if (played.states !== exception.states)
     return `expected ${exception.states}, but this version gives ${played.states}`
-  if (exception.needsNote)
-    return /^note: /im.test(played.outputs.join('\n')) ? undefined : 'the output has no note'
   return differing.length === 0 ? 'no release differs: remove the exception' : undefined
 }

@@ -68,6 +68,13 @@ export function judgeNothing(
   return report('nothing-configured', text, { values: { config, isFiltered }, actions })
 }
 
+/** Reports a value of --virtual-server that selects nothing, because an OK would seem to cover it. */
+export function reportUnmatched(filter: string): Finding {
+  return report('nothing-configured', `--virtual-server ${filter} matches no virtual server`, {
+    actions: [inspect('Restore this virtual server, or remove it from the call')],
+  })
+}
+
 export function reportUnreadable(
   rule: 'config-unreadable' | 'table-unreadable',
   { kind, text, hint }: Failure,

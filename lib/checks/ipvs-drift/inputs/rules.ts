@@ -21,7 +21,7 @@ export const inputRules = {
   },
   'nothing-configured': {
     ...unusableFile,
-    when: 'keepalived.conf has no virtual server',
+    when: 'keepalived.conf has no virtual server, or none that matches a value of --virtual-server',
   },
   'config-unreadable': {
     ...unusableFile,

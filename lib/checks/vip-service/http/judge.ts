@@ -135,9 +135,9 @@ function judgeRedirect({ name, report }: ProbedServer, attempt: HttpAttempt, opt
     report('redirect', say`${name} ${text}`, { state, values: { status } }),
   ]
   if (redirectProblem !== undefined) return fail(redirectProblem)
-  if (!isRedirect(status) || options.expect !== undefined) return []
+  if (!isRedirect(status)) return []
   const location = findHeader(attempt, 'location')
-  if (location === undefined && followsRedirects(options))
+  if (location === undefined && followsRedirects(options) && options.expect === undefined)
     return fail(`answers ${describeStatus(attempt)} without a Location header`)
   const level = findRedirectState(options)
   if (level === undefined) return []

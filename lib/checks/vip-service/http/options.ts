@@ -10,7 +10,6 @@ import {
   text,
   withDefault,
 } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
 import { host } from '#runtime/address-kinds.ts'
 import {
   age,
@@ -27,7 +26,7 @@ import {
   site,
   statusTexts,
 } from '../option-types.ts'
-import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
+import { certificateOption, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
 
 /** The options of `check_vip_service`. They have the letters and names of check_http and check_curl. */
 export const httpOptions = {
@@ -133,6 +132,7 @@ export const httpOptions = {
     }),
     regex: single(pattern, {
       short: 'r',
+      aliases: ['ereg'],
       help: 'Regular expression that the page must match.',
       mayBeEmpty: true,
     }),
@@ -197,7 +197,7 @@ export const httpOptions = {
       help: 'With -C: check the page too. An option that names the page or expects something of it implies this.',
     }),
     'server-name': single(host, {
-      help: 'Name for SNI and the certificate. Default: that of -H.',
+      help: 'Name for SNI and the certificate. Default: that of -H. Implies -S as --ca-cert does.',
     }),
     sni: flag({ help: 'For compatibility with check_http: the name is always sent.' }),
   }),
@@ -212,7 +212,7 @@ export const httpOptions = {
   }),
   'verify-cert': flag({
     short: 'D',
-    help: 'For compatibility with check_curl: certificates are always verified.',
+    help: 'Verify the certificate even with --no-verify.',
     section: 'TLS',
   }),
 } as const
@@ -225,21 +225,3 @@ export const httpDeclined = {
   '--timeout-result': 'use --state no-answer=STATE',
   '--state-regex': 'use --state content=STATE',
 } as const
-
-export function validateHttp(options: HttpGiven): string | undefined {
-  if (options.hostname === undefined && options['IP-address'] === undefined) {
-    return 'the host is missing: use -H NAME, -I VIP, or both'
-  }
-  if (options['http-version'] === '2' && options.url?.startsWith('/') === false)
-    return 'HTTP/2 does not allow a whole URL in -u: use a path, and -H for the name'
-  const sources = ['authorization', 'auth-file', 'auth-env', 'bearer-file', 'bearer-env'] as const
-  const given = sources.filter(name => options[name] !== undefined)
-  if (given.length > 1) return `use only one of ${joinWords(given.map(name => `--${name}`))}`
-  const isSearched =
-    [...options.string, ...options['not-string']].length > 0 || (options.regex ?? options.eregi) !== undefined
-  if (options['no-body'] && (isSearched || options.pagesize !== undefined))
-    return '-N does not read the page: remove -s, -r, -R, --not-string and -m, or remove -N'
-  if (options.method === 'HEAD' && isSearched)
-    return 'the answer to HEAD contains no page: remove -s, -r, -R and --not-string, or use GET'
-  return checkThresholds(options)
-}

@@ -2,6 +2,7 @@
 
 import type { State } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
+import { mayHoldSecret } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { HttpGiven } from './options.ts'
 
@@ -22,6 +23,22 @@ export function portOf(options: HttpGiven): number {
 
 export function pathOf({ url, hostname }: HttpGiven): string {
   return url ?? hostname?.path ?? '/'
+}
+
+/** The options that give a login or a token. Only one of them may be used. */
+export const loginOptions = ['authorization', 'auth-file', 'auth-env', 'bearer-file', 'bearer-env'] as const
+
+/** The name of the first option that puts credentials into the request, or a text that looks like them. */
+export function findCredential(options: HttpGiven): string | undefined {
+  const texts = {
+    header: options.header.map(([name, value]) => `${name}: ${value}`),
+    post: [options.post ?? ''],
+    [options.url === undefined ? 'hostname' : 'url']: [pathOf(options)],
+  }
+  return (
+    [...loginOptions, 'proxy-authorization' as const, 'query-file' as const].find(name => options[name]) ??
+    Object.entries(texts).find(([, values]) => values.some(mayHoldSecret))?.[0]
+  )
 }
 
 /** True for the URL that a proxy gets instead of a path. */
@@ -46,10 +63,18 @@ export type TlsChoice = Pick<
   HttpGiven,
   'hostname' | 'ssl' | 'certificate' | 'port' | 'ca-cert' | 'client-cert'
 > &
-  Partial<Pick<HttpGiven, 'server-name' | 'onredirect'>> & { readonly sni?: string | boolean | undefined }
+  Partial<Pick<HttpGiven, 'server-name' | 'onredirect' | 'verify-cert'>> & {
+    readonly sni?: string | boolean | undefined
+  }
 
 export function usesTls(options: TlsChoice): boolean {
-  const { hostname, ssl, certificate, sni, port = hostname?.port ?? 443 } = options
+  const {
+    hostname,
+    ssl,
+    certificate,
+    sni,
+    port = hostname?.port ?? (followsRedirects(options) ? 80 : 443),
+  } = options
   if (ssl !== undefined || certificate !== undefined || hostname?.secure || typeof sni === 'string')
     return true
   // A site file may give these options to services without TLS too, and a redirect may need them.
@@ -57,7 +82,21 @@ export function usesTls(options: TlsChoice): boolean {
   // check_http uses TLS with -J on any port. Ports such as 8443 need it.
   const isTlsPort =
     port === 443 || (port % 1000 === 443 && 'onredirect' in options && options['client-cert'] !== undefined)
-  return isPrepared && isTlsPort && !followsRedirects(options)
+  return isPrepared && isTlsPort
+}
+
+/**
+ * Returns a usage error if an option suggests TLS, but the call would send credentials without it.
+ * `credential` is the name of the option that has them.
+ */
+export function checkPlainCredentials(
+  options: TlsChoice,
+  credential: string | undefined,
+): string | undefined {
+  const names = ['client-cert', 'ca-cert', 'server-name', 'verify-cert'] as const
+  const suggesting: string | undefined = names.find(name => options[name])
+  if (credential === undefined || suggesting === undefined || usesTls(options)) return undefined
+  return `--${suggesting} does not turn on TLS in this call, so --${credential} could send a secret in clear: use -S, or remove --${suggesting}`
 }
 
 /**

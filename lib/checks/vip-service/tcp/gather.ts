@@ -1,4 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
+import { mayHoldSecret } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { Target } from '#probe/net/target.ts'
 import type { TcpRequest } from '#probe/net/tcp.ts'
@@ -25,9 +26,9 @@ export async function gatherTcp(
   const send = options.escape ? unescapeText(options.send) : options.send
   const quit = options.escape ? unescapeText(options.quit) : options.quit?.replace(/(?<!\n)$/, '\r\n')
   const conversation = { send, expect, all, quit, maxBytes: options.maxbytes, delay }
-  // Every local user can read a command line, but the texts of a file may be secret.
-  const hide =
-    options['extra-opts'].length > 0 && (await import('../http/gather/redact.ts')).hideWords([send, quit])
+  // Any text from a file may be secret.
+  const isSecret: boolean = options['extra-opts'].length > 0 || mayHoldSecret(`${send ?? ''}\n${quit ?? ''}`)
+  const hide = isSecret && (await import('../http/gather/redact.ts')).hideWords([send, quit])
   const neededProbes = (words: Partial<TcpRequest>) => async (target: Target, until: Deadline) => {
     const request = { target: { ...target, tls, proxyProtocol: proxyVersionOf(options) }, ...words }
     const attempt = await attemptTcp(request, probes, until)

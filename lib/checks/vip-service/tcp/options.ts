@@ -12,10 +12,11 @@ import {
   text,
   withDefault,
 } from '@lvs/plugin'
+import { mayHoldSecret } from '@lvs/plugin/text'
 import { protocols } from '#parsers/handshake/handshake-result.ts'
 import { endpoint, host } from '#runtime/address-kinds.ts'
-import { usesTls } from '../http/request.ts'
-import { expectedText, stateWord } from '../option-types.ts'
+import { checkPlainCredentials, usesTls } from '../http/request.ts'
+import { expectedText, sentText, stateWord } from '../option-types.ts'
 import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
 
 /** The options of `check_vip_service --tcp`. They have the letters and names of check_tcp. */
@@ -65,7 +66,7 @@ export const tcpOptions = {
       short: 'E',
       help: 'Interpret \\n, \\r, \\t and \\\\ in -s and -q.',
     }),
-    send: single(text('TEXT', 'QUIT'), {
+    send: single(sentText, {
       short: 's',
       help: 'Text to send.',
       mayBeEmpty: true,
@@ -78,7 +79,7 @@ export const tcpOptions = {
       main: true,
     }),
     all: flag({ short: 'A', help: 'The answer must contain all texts of -e.' }),
-    quit: single(text('TEXT', 'QUIT'), {
+    quit: single(sentText, {
       short: 'q',
       help: 'Text to send before closing the connection. Without -E, a line end follows it.',
       mayBeEmpty: true,
@@ -108,7 +109,10 @@ export const tcpOptions = {
   ...tlsOptions,
   // The command ssl of Icinga passes an empty -D if the service sets no days.
   certificate: { ...certificateOption('D').certificate, mayBeEmpty: 'ssl' },
-  sni: single(host, { help: 'Name for SNI and the certificate. Default: that of -H.', section: 'TLS' }),
+  sni: single(host, {
+    help: 'Name for SNI and the certificate. Default: that of -H. Implies -S.',
+    section: 'TLS',
+  }),
 } as const
 
 export type TcpGiven = Given<typeof tcpOptions>
@@ -137,5 +141,17 @@ export function validateTcp(options: TcpGiven): string | undefined {
   const { protocol, send, quit, expect, delay } = options
   if (protocol !== undefined && ((send ?? quit) !== undefined || expect.length > 0 || delay > 0))
     return '--protocol has its own conversation: remove -s, -e, -q and -d, or remove --protocol'
-  return checkThresholds(options)
+  const secretText = (['send', 'quit'] as const).find(name => mayHoldSecret(options[name] ?? ''))
+  const credential: string | undefined = usesLogin(options) ? 'auth-file' : secretText
+  return validateLogin(options) ?? checkThresholds(options) ?? checkPlainCredentials(options, credential)
+}
+
+/** Refuses an account or a database that the check would not try, because its OK would seem to cover them. */
+function validateLogin(options: TcpGiven): string | undefined {
+  const { protocol, user, database, 'auth-file': path } = options
+  if (path !== undefined && !usesLogin(options))
+    return '--auth-file requires --protocol postgresql, mysql or redis'
+  if (path !== undefined && user !== undefined) return 'remove --user: the file of --auth-file names the user'
+  if ((user ?? database) === undefined || protocol === 'postgresql') return undefined
+  return `--${user === undefined ? 'database' : 'user'} requires --protocol postgresql`
 }

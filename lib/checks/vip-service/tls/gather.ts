@@ -46,7 +46,7 @@ export function buildTlsRequest(options: ServiceOptions, serverName: string, fil
   const version = typeof options.ssl === 'object' ? options.ssl : undefined
   return {
     serverName,
-    verify: !options['no-verify'],
+    verify: !options['no-verify'] || ('verify-cert' in options && options['verify-cert'] === true),
     minVersion: version?.min,
     maxVersion: version?.max,
     ...files,

@@ -1,4 +1,5 @@
 import { type Deadline, parseRange } from '@lvs/plugin'
+import { mayHoldSecret } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import { matchesReply, usualUdpPayload } from '#parsers/keepalived/udp-check.ts'
@@ -29,7 +30,10 @@ export async function gatherUdp(options: UdpGiven, probes: Probes, deadline: Dea
   const isOneWay: boolean = options['no-reply-needed'] || (healthCheck !== undefined && !healthCheck.reply)
   // A payload may contain a password, and a server may repeat it.
   const isHidden: boolean =
-    options.jail || configured?.payload !== undefined || options['extra-opts'].length > 0
+    options.jail ||
+    configured?.payload !== undefined ||
+    options['extra-opts'].length > 0 ||
+    mayHoldSecret(datagram.toString())
   const ask: SendTestRequest<UdpAttempt> = async (target, until) => {
     const endpoint: string = formatEndpoint(target.host, target.port)
     const outcome = await probes.udpExchange({ target, compose: () => datagram, isOneWay }, until)

@@ -20,6 +20,7 @@ export const hexBytes: OptionValueType<string> = {
   placeholder: 'HEX',
   expected: 'a datagram with two hexadecimal digits for each byte, such as 70696e67',
   example: '70696e67',
+  mayBeSecret: true,
   parse: text => readHex(text, /^[\da-f]+$/, maxDatagramBytes),
   advise: text => (/^0x/i.test(text) ? 'remove the 0x' : undefined),
 }

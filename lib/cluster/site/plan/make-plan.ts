@@ -122,7 +122,6 @@ export function makePlan(
   const unreachable = new Set(realServers.flatMap(server => (server.isUnreachable ? server.addresses : [])))
   const unchecked: ConfiguredService[] = []
   const incomplete: Advice[] = []
-  const notes: string[] = []
   for (const virtualService of virtualServices) {
     const { key, block } = virtualService
     const isCutOff: boolean = block.realServers.some(({ address }) => unreachable.has(address))
@@ -138,10 +137,6 @@ export function makePlan(
       const isCut = call.options.url !== undefined && call.options.url !== findPath(block)
       const query =
         isCut && given?.check !== 'kubernetes' && (chosen.url ?? chosen['query-file']) === undefined
-      if (name && chosen['verify-cert'] === true)
-        notes.push(
-          `services: ${key}: verify-cert has no effect until hostname names the host that clients ask for`,
-        )
       incomplete.push(...adviseOptions(key, given, { name, query }))
       services.push({ host, name: `${protocolOf(call)} ${endpoint.port}`, groups: [host], call })
     }
@@ -172,12 +167,7 @@ export function makePlan(
     failover: whole && failover && completeService({ ...failover, host: whole.host }, site),
     ...planAlarms(whole, complete, site),
     mismatches,
-    notes: [
-      ...(site.notes ?? []),
-      ...describeSkippedOptions(site),
-      ...notes.slice(0, 1),
-      ...findOverridden(services, site),
-    ],
+    notes: [...(site.notes ?? []), ...describeSkippedOptions(site), ...findOverridden(services, site)],
   }
 }
 

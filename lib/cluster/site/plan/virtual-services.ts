@@ -90,6 +90,8 @@ export function callOverTcp(
       options: dropSwitchedOff({
         ...options,
         ...general,
+        // The login of all services is not for those without one.
+        ...((protocol === undefined || protocol === 'smtp') && { 'auth-file': false }),
         hostname: vip,
         ...(protocol && { protocol }),
         ...given.options,
@@ -103,7 +105,8 @@ export function callOverTcp(
     ...general,
     ...given.options,
   }
-  const isNamed = own.hostname !== undefined || own['server-name'] !== undefined
+  const isNamed =
+    own.hostname !== undefined || own['server-name'] !== undefined || own['verify-cert'] === true
   return {
     check,
     options: dropSwitchedOff({

@@ -129,9 +129,11 @@ export const casesByMode: Readonly<Record<string, readonly [call: string, CasesB
       'server-connections-warning': count,
       'server-connections-critical': count,
       'virtual-server': {
-        never: ['192.0.2.99', '192.0.2.10:81', 'fwmark:5'].map(each => `${each} --virtual-server 192.0.2.10`),
         triggers: ['192.0.2.10:80', '192.0.2.0/24'],
-        refused: ['192.0.2.99'],
+        refused: [
+          '192.0.2.99',
+          ...['192.0.2.99', '192.0.2.10:81', 'fwmark:5'].map(each => `${each} --virtual-server 192.0.2.10`),
+        ],
         needsRun: true,
       },
       ignore: {

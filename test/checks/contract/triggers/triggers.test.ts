@@ -44,7 +44,7 @@ async function listNotes(
   const { finding } = JSON.parse(
     (await skipPauses(runCall(call, new AbortController().signal, surroundings))).stdout,
   )
-  return statementsOf(finding).some(({ rule }) => rule === 'nothing-configured')
+  return statementsOf(finding).some(({ rule, text }) => rule === 'nothing-configured' || /^--/.test(text))
     ? undefined
     : (finding.notes ?? [])
 }
@@ -92,11 +92,9 @@ test('a threshold for connection tracking gets a note on a host without it', asy
   expect(await listNotes(variant, '', true)).toEqual([])
 })
 
-test('--loaded-within gets a note with --no-log', async () => {
+test('--loaded-within is UNKNOWN with --no-log', async () => {
   const variant = variantOf('check_lvs_director')
-  expect(await listNotes(variant, '--loaded-within 1s --no-log', true)).toEqual([
-    '--loaded-within has no effect with --no-log',
-  ])
+  expect(await listNotes(variant, '--loaded-within 1s --no-log', true)).toBeUndefined()
   expect(await listNotes(variant, '--loaded-within 1s', true)).toEqual([])
 })
 

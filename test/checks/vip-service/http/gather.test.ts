@@ -193,8 +193,7 @@ describe('credentials after a redirect', () => {
     await using vip = await startRecorder()
     await runVipService([
       ...at(vip),
-      '--ca-cert',
-      authority.certFile,
+      '--no-verify',
       '-u',
       `/302/https://${better.endpoint}/`,
       '-f',

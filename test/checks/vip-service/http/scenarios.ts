@@ -89,7 +89,9 @@ const redirects: Scenarios = {
   'a redirect, -f critical': ask(moved, ['-f', 'critical'], 'CRITICAL', { rules: ['redirect'] }),
   'a redirect, -f ok': ask(moved, ['-f', 'ok'], 'OK', { names: ['301 Moved'] }),
   'a redirect, by default': ask(moved, [], 'OK'),
-  'a redirect that is expected': ask(moved, ['-f', 'critical', '-e', '301'], 'OK'),
+  'a redirect that only -e accepts': ask(moved, ['-f', 'critical', '-e', 'HTTP'], 'CRITICAL', {
+    rules: ['redirect'],
+  }),
   '304 is not a redirect': ask(status(304, 'Not Modified'), ['-f', 'critical'], 'OK'),
   'a redirect without a place': ask(status(302, 'Found'), ['-f', 'follow'], 'CRITICAL', {
     rules: ['redirect'],

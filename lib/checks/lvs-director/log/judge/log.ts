@@ -94,6 +94,12 @@ function joinInstances(findings: readonly Finding[]): Finding[] {
   return joinAlike(findings, keyOf, number => `the same for ${count(number, 'more instance')}`)
 }
 
+/** Reports --loaded-within with --no-log. Only the log shows each reload, unless a container copies the file at its start. */
+export function judgeLoadedWithin({ options, facts }: DirectorView): Finding[] {
+  if (options['loaded-within'] === undefined || !options['no-log'] || facts.manager?.isCopied) return []
+  return [report('log-unreadable', '--loaded-within needs the log: remove it, or remove --no-log')]
+}
+
 function reportUnread({ what, kind, text, hint }: UnreadLogPart): Finding {
   const actions = [
     ...(hint ?? [fix('For another log, use --log FILE')]),

@@ -1,5 +1,5 @@
 import { type Deadline, remaining } from '@lvs/plugin'
-import { formatSize, listSome, quote, shorten } from '@lvs/plugin/text'
+import { formatSize, listSome, mayHoldSecret, quote, shorten } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { unique } from '#core/lists.ts'
 import { redactForeignUrl } from '#parsers/redaction/redact.ts'
@@ -132,6 +132,11 @@ async function followRedirects(
     const next = nextStep(options, step, location, reply.status)
     if (typeof next === 'string') return { ...attempt, redirectProblem: next }
     const url = shorten(redactForeignUrl(formatUrl(next)), 500)
+    if (exposesSecret(options, step, next))
+      return {
+        ...attempt,
+        redirectProblem: `redirects to ${url}, which must not get the secret of the request`,
+      }
     seen.push(describeStep(step))
     if (seen.includes(describeStep(next)))
       return { ...attempt, redirectProblem: `redirects in a circle, back to ${url}` }
@@ -208,7 +213,8 @@ export async function search(
     found: reply.found?.includes(text) ?? reply.body.includes(Buffer.from(text)),
   })
   const inHead = (text: string) => ({
-    text,
+    // With curl, -d is the body of a POST.
+    text: /^(?:\{|\w+=)/.test(text) && mayHoldSecret(text) ? '***' : text,
     found: reply.headers.some(([name, value]) =>
       `${name}: ${value}`.toLowerCase().includes(text.toLowerCase()),
     ),
@@ -297,6 +303,17 @@ export function nextStep(
     ...request,
     trusted: from.trusted && samePlace,
   }
+}
+
+/** True if a redirect would send a secret body to another service, or a part of a secret query without TLS. */
+function exposesSecret(options: HttpGiven, from: HttpHop, to: HttpHop): boolean {
+  if (!to.trusted && mayHoldSecret(to.body ?? '')) return true
+  if (!from.secure || to.secure || !(options['query-file'] || mayHoldSecret(pathOf(options)))) return false
+  const values: string[] = from.path
+    .split(/[?&]/)
+    .slice(1)
+    .map(field => field.replace(/^[^=]*=/, ''))
+  return values.some(value => value.length > 3 && to.path.includes(value))
 }
 
 /** Returns a key that identifies a request. A POST and then a GET of the same URL are no redirect loop. */

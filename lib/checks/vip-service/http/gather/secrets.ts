@@ -106,10 +106,19 @@ export async function readSource(
   variable: string | undefined,
   probes: Probes,
 ): Promise<Outcome<string> | undefined> {
-  if (variable !== undefined) return probes.environment(variable)
+  if (variable !== undefined) {
+    const value = probes.environment(variable)
+    // A wrong option, or a `$` before the name, puts the secret itself here.
+    return value.ok || /^[A-Z_]+\d?$/.test(variable)
+      ? value
+      : failure('missing', 'the environment variable is not set: give its name, not its value')
+  }
   if (file === undefined) return undefined
   const bytes = await probes.readFile(file, secretLimit)
-  return bytes.ok ? findSecret(bytes.value, file) : bytes
+  if (bytes.ok) return findSecret(bytes.value, file)
+  return bytes.kind === 'denied' || /^\/.*\//.test(file)
+    ? bytes
+    : failure('missing', 'the file with the secret cannot be read: give its whole path, not its content')
 }
 
 function basic(credentials: string): string {
