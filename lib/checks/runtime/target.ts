@@ -1,5 +1,5 @@
 import { listGiven } from '@lvs/plugin/runner'
-import { shorten } from '@lvs/plugin/text'
+import { hideUrl, shorten } from '@lvs/plugin/text'
 import type { Call } from './check.ts'
 
 /** The options that distinguish one call of a check from the others. */
@@ -21,16 +21,13 @@ const targetOptions = [
   'extra-opts',
 ]
 
-/** Describes the target of a call, without passwords and query strings: `192.0.2.10 80 /health`. */
+/** Describes the target of a call, without the secrets of its URL: `192.0.2.10 80 /health`. */
 export function describeTarget(call: Call): string {
   // A section stands for its options, which may be secret.
   const given = listGiven({ ...call, fileWords: [] })
   const words: string[] = given
     .filter(({ name, value }) => targetOptions.includes(name) && value !== '')
     .sort((one, other) => targetOptions.indexOf(one.name) - targetOptions.indexOf(other.name))
-    .map(({ name, value }) => value ?? name)
-  return shorten(
-    words.map(word => word.replace(/[?#;\uff1f].*/s, '').replace(/\/\/.*@/s, '//')).join(' '),
-    200,
-  )
+    .map(({ name, value = name }) => (name === 'url' || name === 'hostname' ? hideUrl(value) : value))
+  return shorten(words.join(' '), 200)
 }

@@ -45,3 +45,4 @@ export {
   upperFirst,
   withVerb,
 } from '../text/text.ts'
+export { hidePath, hideUrl, isPlainPath } from '../text/url-path.ts'

@@ -1,4 +1,5 @@
 /** The names of websites and directories that a configuration declares as such. Settings and quoted errors may show them. */
+import { isPlainPath } from '@lvs/plugin/text'
 import { splitAddress } from '../tree.ts'
 import type { ProxyConfig } from './proxy.ts'
 
@@ -7,12 +8,9 @@ export function isDottedName(word: string): boolean {
   return /^[a-z\d.*-]{1,253}(?::\d{1,5})?$/.test(word) && word.includes('.')
 }
 
-/**
- * True for a path that is safe to show, such as `/var/www/shop.example.com/html`.
- * The directory behind a secret URL has a long or an odd word.
- */
+/** True for a path that is safe to show. The directory behind a secret URL contains that secret. */
 export function isPlainFilePath(word: string): boolean {
-  return /^\/.{1,200}$/.test(word) && word.split(/[/._-]/).every(part => /^[a-z]{0,20}\d{0,2}$/.test(part))
+  return /^\/./.test(word) && isPlainPath(word)
 }
 
 /** Lists the declared names and paths of a configuration. Directories have no slash at their end. */

@@ -4,6 +4,7 @@
  */
 
 import type { Deadline, Gap } from '@lvs/plugin'
+import { isPlainPath } from '@lvs/plugin/text'
 import { isLoopbackAddress, parseAddress } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Setting } from '#core/setting.ts'
@@ -294,12 +295,9 @@ export function readHostName(word: string): string | undefined {
   return /^\*?[a-z\d._-]{1,253}\*?$/.test(name) && /[a-z]/.test(name) ? name : undefined
 }
 
-/**
- * Returns a URL path if it consists of one or two plain words.
- * Any other path may contain a secret, so it does not leave the director.
- */
+/** Returns a URL path that a test request may ask for: one or two directories, whose names are plain enough to leave the director. */
 export function readPath(word: string): string | undefined {
-  return /^(?:\/\.?[a-z][a-z_-]{0,19}\d?){1,2}(?=\/?$)/.exec(word)?.[0]
+  return isPlainPath(word) ? /^(?:\/\.?[a-z][a-z_-]*\d?){1,2}(?=\/?$)/.exec(word)?.[0] : undefined
 }
 
 /** Returns the first page of each pool. `/` stands for the pool that serves it. */

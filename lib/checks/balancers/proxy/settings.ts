@@ -1,9 +1,6 @@
 /** Removes secrets from the configuration lines of a proxy. */
 
-/**
- * The known keywords of a proxy, by the kind of their arguments.
- * Any word in its files may be a password, so a line only shows the words that its keyword is known to take.
- */
+import { isPlainPath } from '@lvs/plugin/text'
 import { omission, type Setting, withChecksum } from '#core/setting.ts'
 
 /**
@@ -27,8 +24,6 @@ export function listWords(text: string): ReadonlySet<string> {
 const amount: RegExp = /^(?:[a-z_]{1,20}=)?\d{1,10}(?:[kmgshd]|[mu]s|r\/[sm])?$/i
 const endpoint: RegExp = /^(?:(?:\d{1,3}\.){3}\d{1,3}|\[[\da-f:]{2,40}\]|\*|::)?(?:[:/]\d{1,5})?$/
 const hostOrName: RegExp = /^(?:(?:https?|grpcs?):\/\/)?(?:\[[\da-f:]{2,40}\]|[\w.*-]{1,100})?(?::\d{1,5})?/
-/** Matches a path that is safe to show. A secret URL has a long or an odd word. */
-const plainPath: RegExp = /^(?:\/(?:[a-z_.-]{1,15}\d?)?){0,6}$/
 
 /**
  * Returns a configuration line without the words that may be secret. If any is omitted, a checksum is added.
@@ -51,13 +46,18 @@ export function describeLine(
     if (takesSecrets && !takesNames) return /^[1-5]\d\d$/.test(word)
     // A number after an unknown option may be a password.
     if (amount.test(word) || endpoint.test(word)) return word.includes('=') || kept.at(-1) !== omission
-    return takesNames && at < 2 && plainPath.test(word.replace(hostOrName, ''))
+    return takesNames && at < 2 && isPlainTarget(word.replace(hostOrName, ''))
   }
   for (const [at, word] of words.entries())
     if (isPublic(word, at)) kept.push(word)
     else if (kept.at(-1) !== omission) kept.push(omission)
   const shown: string = kept.join(' ')
   return { name: keyword, value: shown === whole ? shown : withChecksum(shown, whole) }
+}
+
+/** True if a host or a name is followed by nothing, or by a plain path. */
+function isPlainTarget(rest: string): boolean {
+  return /^(?:\/|$)/.test(rest) && isPlainPath(rest)
 }
 
 export function describeUnknown(words: readonly string[]): Pick<Setting, 'name' | 'value'> {

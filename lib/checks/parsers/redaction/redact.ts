@@ -4,7 +4,7 @@
  * The caller names the command that shows the whole message on its host.
  */
 
-import { shorten } from '@lvs/plugin/text'
+import { hidePath, shorten } from '@lvs/plugin/text'
 import { removeLogin } from '#core/url-login.ts'
 import { httpReasons, phrases, plainWords, shapes, splitList } from './known.ts'
 
@@ -96,14 +96,14 @@ export function redactCommandLine(command: string): string {
   return rest.length === 0 ? program : `${program} ${withheld}`
 }
 
-/** Redacts a URL to its host, and its path as far as that consists of short words. The login and the query never pass. */
+/** Redacts a URL to its host, and the plain part of its path. The login and the query never pass. */
 export function redactForeignUrl(url: string): string {
   const bare: string | undefined = removeLogin(url)
   if (bare === undefined) return withheld
   const [, origin = '', rest = ''] = /^((?:[a-z]{1,10}:)?\/\/[\w.:[\]-]*(?=[/?#]|$))?(.*)/s.exec(bare) ?? []
-  const [path = ''] =
-    /^(?:\/(?:(?:[a-z][a-z._-]{0,19}\d?|\d{1,3})(?=[/?#;]|$))?)*\??/.exec(rest.slice(0, 200)) ?? []
-  return `${origin}${path}${path === rest ? '' : withheld}`
+  const path: string = hidePath(rest)
+  if (path === rest || path.endsWith(withheld)) return origin + path
+  return `${origin}${path}${rest[path.length] === '?' ? '?' : ''}${withheld}`
 }
 
 /** Redacts an HTTP status such as `503 Service Unavailable`. A server may write anything after the number. */

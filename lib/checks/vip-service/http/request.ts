@@ -2,7 +2,7 @@
 
 import type { State } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
-import { mayHoldSecret } from '@lvs/plugin/text'
+import { hideUrl, mayHoldSecret } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { HttpGiven } from './options.ts'
 
@@ -46,10 +46,9 @@ export function isWholeUrl(path: string): boolean {
   return !path.startsWith('/')
 }
 
-/** The URL of the page without its query, which may be secret. */
+/** The URL of the page without the parts that may be secret. */
 export function formatLink(options: HttpGiven): string {
-  // The last one is a full-width question mark.
-  const path: string = pathOf(options).replace(/(?:[?#;]|%EF%BC%9F).*/s, '')
+  const path: string = hideUrl(pathOf(options))
   if (isWholeUrl(path)) return path
   const authority = formatEndpoint(virtualHostOf(options), options.hostname?.port ?? portOf(options))
   const origin = usesTls(options)

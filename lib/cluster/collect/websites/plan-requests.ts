@@ -5,6 +5,7 @@
 
 import { matchesName, type WebsitePage } from '@lvs/checks/balancers'
 import { groupAlike, unique, uniqueBy } from '@lvs/checks/core'
+import { hidePath } from '@lvs/plugin/text'
 import { clusterLimits } from '#core/limits.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Site, SiteWebsite } from '#site/file/site.ts'
@@ -204,7 +205,7 @@ function planPages(offer: WebsiteOnPort): PlannedVisit[] {
     const isSure: boolean = isCertain && path === '/' && pool !== undefined
     const kind: WebsiteRequest['kind'] = isListed ? 'listed' : isSure ? 'discovered' : 'doubtful'
     const isPaused = isDown || lostPools.has(pool) || undefined
-    return { ...makeVisit(offer, { path: path.replace(/[?#;].*/s, ''), pool, kind, isPaused }), url: path }
+    return { ...makeVisit(offer, { path: hidePath(path), pool, kind, isPaused }), url: path }
   })
 }
 

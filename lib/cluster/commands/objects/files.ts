@@ -11,6 +11,9 @@ export const formats = {
 /** Debian's node_exporter reads this folder by default. */
 export const usualTextfileDirectory = '/var/lib/prometheus/node-exporter'
 
+/** The extension of the file with the secrets of a cluster, which the checks read with --extra-opts. */
+export const secretsExtension = '.ini'
+
 export type Format = keyof typeof formats
 
 /** The formats whose files name no host and no service, so they stay valid when the cluster changes. */
@@ -28,6 +31,8 @@ export interface GeneratedFile {
   readonly format?: Format
   /** Default: that of the file it replaces, or 0644. */
   readonly mode?: number
+  /** The id of the group that must be able to read it. Default: that of the file it replaces, or of its directory. */
+  readonly group?: number
   /** True for a file that is the same for every cluster: any run may write it, and none removes it. */
   readonly isShared?: boolean
   /** True for a file that the user maintains by hand after it was generated. */

@@ -48,6 +48,7 @@ import { planObjects } from './plan-objects.ts'
 import { readEarlierOutput } from './publish/earlier-output.ts'
 import type { Publication } from './publish/publication.ts'
 import { previewPublication, publish } from './publish/publish.ts'
+import { describeSecretsFile, separateSecrets } from './secrets.ts'
 import { findSources } from './sources.ts'
 import { renderGrafanaFiles } from './write/grafana.ts'
 import { describePrometheusSetup, joinPrometheusFiles, renderPrometheusFiles } from './write/prometheus.ts'
@@ -171,21 +172,27 @@ async function makeObjects(
   if (!options.anyway) for (const copy of copies) await refuseFaulty(copy, program, deadline)
   const checks = new Map(program.checks.map(check => [check.name, check]))
   const clusterOptions = listClusterOptions(options, sources)
-  const plan: Plan = planObjects(
+  const whole: Plan = planObjects(
     format,
     { site, sources },
     classic ? undefined : clusterOptions,
     checks,
     earlier.hosts,
   )
-  const files = classic
+  const system = monitoringSystems.find(system => system === format)
+  const { plan, file: secrets } = system
+    ? await separateSecrets(whole, isNaemon ? 'naemon' : system, options, deadline)
+    : { plan: whole }
+  const objects = classic
     ? renderClassicFiles(format, plan, site, checks)
     : renderFiles(format, plan, site, checks, earlier.needsCommand)
+  const files = [secrets ?? [], objects].flat()
   const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
   const remarks = renderNotes([
     ...notes,
     ...plan.notes,
     ...(classic ? [] : chosen.notes),
+    ...(secrets && !classic ? describeSecretsFile(secrets, out ?? '', site) : []),
     ...describeRespelledHosts(plan, earlier),
   ])
   const contents: string = describePlan(plan)
@@ -198,8 +205,7 @@ async function makeObjects(
   const result = show(await publishFiles(publication, contents, { verify, replace }, deadline), program)
   if (result.exitCode !== exitCodes.OK) return result
   if (classic)
-    return append(result, advice + describeSteps(plan, site, publication, systems[family], isNaemon))
-  const system = monitoringSystems.find(system => system === format)
+    return append(result, advice + describeSteps(plan, site, publication, systems[family], isNaemon, secrets))
   if (system === undefined) return append(result, advice)
   const file = openStored(
     clusterFiles.objectsCommand,

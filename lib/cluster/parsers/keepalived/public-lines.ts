@@ -1,7 +1,8 @@
 /** Lists the lines that keepalived reads, each with the part that cannot be a secret and so may leave the host. */
 
-import { type LineMark, parseAddress } from '@lvs/checks/core'
+import { type LineMark, omission, parseAddress } from '@lvs/checks/core'
 import { findSecret, type ParsedSyntax, type Statement, textOf } from '@lvs/checks/parsers'
+import { hidePath } from '@lvs/plugin/text'
 
 /** A line of keepalived.conf, with its whole value and the public part of it. */
 export interface PublicLine {
@@ -21,9 +22,9 @@ export const passwordLength = 8
 /** The keywords and blocks in which any word, even a number, may be a secret. */
 const secret = /^(?:authentication|auth_hmac|SSL|payload|require_reply|regex|digest|process|password)$/
 
-/** The keywords whose value begins with a path. Everything after the path may be a secret. */
+/** The keywords whose value begins with the path of a file. Everything after the path may be a secret. */
 const withPath =
-  /^(?:path|misc_path|file|(?:\w+_)?script|notify(?!_priority)\w*|quorum_(?:up|down)|\w+_(?:dir|directory|file|fifo))$/
+  /^(?:misc_path|file|(?:\w+_)?script|notify(?!_priority)\w*|quorum_(?:up|down)|\w+_(?:dir|directory|file|fifo))$/
 
 /** The keywords and lists whose values are names. Of all others, only numbers and addresses are shown. */
 const withNames: ReadonlySet<string> = new Set(
@@ -71,9 +72,10 @@ function readStatement({ keyword, words, raw, block }: Statement, isInSecret: bo
 
 /** Returns the beginning of a value that cannot be a secret. */
 function findPublic(keyword: string, text: string, raw: string): string {
+  if (keyword === 'path') return hidePath(text).replace(omission, '')
   if (withPath.test(keyword) && !withNames.has(keyword)) {
     const path = /^\/[\w./+-]{0,200}/.exec(text)?.[0] ?? ''
-    return findSecret(`path ${path}`) === undefined ? path : ''
+    return findSecret(`file ${path}`) === undefined ? path : ''
   }
   const isName = withNames.has(keyword) && /^[\w .:/[\]-]*$/.test(text)
   const isNumber = (each: string) => /^(?:[\d.-]+|on|off|true|false|yes|no)$/.test(each) || parseAddress(each)

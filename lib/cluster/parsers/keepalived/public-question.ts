@@ -25,13 +25,14 @@ export function findPublicQuestion(question: HealthCheckRequest | undefined): Pu
   if (question?.kind === 'dns') return question
   if (question?.kind !== 'udp') return undefined
   const { payload, reply } = question
-  if (payload && !isPublic(payload)) return { kind: 'secret' }
+  if (payload && !isPublicPayload(payload)) return { kind: 'secret' }
   // Everybody who sends this payload gets the reply. Without bytes to compare, keepalived ignores the limits too.
   const expected = reply?.bytes === '' ? { bytes: '', min: 0, max: 0 } : reply
   return { kind: 'udp', payload: payload || Buffer.from(usualUdpPayload).toString('hex'), reply: expected }
 }
 
-function isPublic(hex: string): boolean {
+/** True if these bytes, in hexadecimal, cannot contain a password. */
+export function isPublicPayload(hex: string): boolean {
   if (standardRequests.some(request => request.test(hex))) return true
   const unknown: string = Buffer.from(hex, 'hex')
     .toString('latin1')

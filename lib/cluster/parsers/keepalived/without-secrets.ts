@@ -7,6 +7,7 @@ import {
   type DescribedInstance,
   type DescribedModel,
 } from '@lvs/checks/parsers'
+import { hidePath, isPlainPath } from '@lvs/plugin/text'
 import { keepDeclared } from '../keep-declared.ts'
 import { passwordLength } from './public-lines.ts'
 import { findPublicQuestion } from './public-question.ts'
@@ -68,7 +69,7 @@ export function hideInChecker({
   question,
   ...checker
 }: KnownChecker): DescribedChecker {
-  const isPath = /^(?:HTTP|SSL)_GET$/.test(checker.type) && subject?.startsWith('/')
+  const path = /^(?:HTTP|SSL)_GET$/.test(checker.type) && subject?.startsWith('/') ? subject : undefined
   const publicQuestion = findPublicQuestion(question)
   return {
     ...checker,
@@ -78,7 +79,7 @@ export function hideInChecker({
       comparesPage: question.pages.some(({ digest, hasRegex }) => digest !== undefined || hasRegex === true),
       ...describeErrors(question.pages[0]),
     }),
-    subject: isPath ? subject?.replace(/[?#;&\s\\].*/s, '?') : undefined,
+    subject: path === undefined || isPlainPath(path) ? path : `${hidePath(path)}?`,
     virtualHost: /^[\w.:[\]-]+$/.test(virtualHost ?? '') ? virtualHost : undefined,
   }
 }

@@ -1,5 +1,5 @@
 /** Compares two lists of settings. It serves to compare a host with its past, with another host, and with its files on disk. */
-import { groupAlike, type Setting, withChecksum } from '@lvs/checks/core'
+import { checksumOfSecret, groupAlike, type Setting, withChecksum } from '@lvs/checks/core'
 import { wordOfSetting } from '#core/setting-values.ts'
 
 export interface SettingDifference {
@@ -38,6 +38,7 @@ export function compareSettings(
   const left = { before: new Set(before.filter(counts)), after: new Set(after.filter(counts)) }
   const neutral = (text: string, side: Side): string => (hosts ? hideIdentity(text, side, hosts) : text)
   const equal: Pair[] = takePairs(left, formatSetting)
+  const redacted: Pair[] = takeRedacted(left)
   const similar: Pair[] = [
     ...takePairs(left, formatSettingName),
     ...takePairs(left, (each, side) => neutral(formatSettingName(each), side)),
@@ -65,7 +66,7 @@ export function compareSettings(
     ...similar.flatMap(comparePair),
     ...listSingle('before').map(each => describe(each, summarize(each), undefined)),
     ...listSingle('after').map(each => describe(each, undefined, summarize(each))),
-    ...findMoves([...equal, ...similar], before, after).map(({ setting, from, to }) =>
+    ...findMoves([...equal, ...redacted, ...similar], before, after).map(({ setting, from, to }) =>
       describe({ ...setting, name: `position of ${setting.name} ${setting.value}` }, `${from}`, `${to}`),
     ),
   ]
@@ -85,6 +86,19 @@ function takePairs(left: Record<Side, Set<Setting>>, keyOf: KeyOf, demand?: 'onl
     left.after.delete(after)
   }
   return pairs
+}
+
+/**
+ * Pairs the lines that have the same text, but show other parts of it.
+ * Stored settings may show more of a line than is safe, and a difference would repeat that part.
+ */
+function takeRedacted(left: Record<Side, Set<Setting>>): Pair[] {
+  return (['before', 'after'] as const).flatMap(redacted =>
+    takePairs(left, ({ name, value, block, file, line }, side) => {
+      const [, sum = side === redacted ? undefined : checksumOfSecret(value)] = value.split('§')
+      return sum && line && !block ? `${file}:${line} ${name} ${sum}` : undefined
+    }),
+  )
 }
 
 function formatSettingName({ name, value, label = '' }: Setting): string {

@@ -11,6 +11,7 @@ import {
   nameDirectors,
 } from '../file/directors.ts'
 import type { Site, SiteService } from '../file/site.ts'
+import { isSecretOption } from '../options/secret-options.ts'
 import { findWhyUnasked, suggestQuestion, whyUnasked } from './dns-udp-calls.ts'
 import { guessAddresses } from './dual-stack.ts'
 import type { RealServerHost } from './hosts.ts'
@@ -100,28 +101,27 @@ function adviseUnchecked(virtual: ConfiguredService, vips: readonly string[]): A
 
 /**
  * Suggests options for a service, all in one line.
- * `lacks.name` stands for its host name for TLS, and `lacks.query` for the part of its URL that was removed.
+ * `lacks.name` stands for its host name for TLS, and `lacks.page` for a page without the secret of its health check.
  */
 export function adviseOptions(
   key: string,
   given: SiteService | undefined,
-  lacks: { readonly name: boolean; readonly query: boolean },
+  lacks: { readonly name: boolean; readonly page: boolean },
 ): Advice[] {
-  if (!lacks.name && !lacks.query) return []
-  const options = {
-    ...given?.options,
-    ...(lacks.name && { hostname: 'www.example.com' }),
-    ...(lacks.query && { 'query-file': `/etc/lvs-checks/${key.replace(/[^\w.]+/g, '_')}.query` }),
-  }
-  const name = given === undefined ? 'Name' : 'Replace their lines to name'
+  if (!lacks.name && !lacks.page) return []
+  const added = { ...(lacks.name && { hostname: 'www.example.com' }), ...(lacks.page && { url: '/' }) }
+  const hasSecret: boolean = Object.entries(given?.options ?? {}).some(isSecretOption)
+  const name = given === undefined || hasSecret ? 'Name' : 'Replace their lines to name'
   const reasons = [
     lacks.name &&
       `The certificates of these services are accepted for any name. ${name} the host that clients ask for`,
-    lacks.query &&
-      `The query was removed from the URLs of these services, because it may contain a token. ${name} a file that contains it, or set url`,
+    lacks.page &&
+      `Only the directors request the health page of these services, because its URL may contain a token. ${name} a page for the VIP`,
   ]
-  const why: string = reasons.filter(Boolean).join('. ')
-  return [{ section: 'services', why, lines: [`${yamlString(key)}: ${flow({ ...given, options })}`] }]
+  const line: string = hasSecret
+    ? `# Add to the options of ${yamlString(key)}: ${flow(added).slice(2, -2)}`
+    : `${yamlString(key)}: ${flow({ ...given, options: { ...given?.options, ...added } })}`
+  return [{ section: 'services', why: reasons.filter(Boolean).join('. '), lines: [line] }]
 }
 
 /** Suggests joining an IPv4 and an IPv6 real server that may be the same host. */

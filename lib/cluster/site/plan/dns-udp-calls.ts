@@ -82,7 +82,7 @@ function hasPayload(options: Options): boolean {
 }
 
 /** True if the option belongs to HTTP or to a plain connection. */
-function needsTcp(name: string): boolean {
+export function needsTcp(name: string): boolean {
   return (
     !Object.hasOwn(serviceOptions, name) &&
     [httpOptions, tcpOptions].some(table => Object.hasOwn(table, name))

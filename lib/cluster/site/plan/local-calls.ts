@@ -16,6 +16,7 @@ import {
 import { toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
+import { isSecretOption } from '../options/secret-options.ts'
 import { optionsOfFile } from './director-calls.ts'
 import { isDnsOrUdpCall, keyOfCall } from './dns-udp-calls.ts'
 import { withFirewall } from './firewall.ts'
@@ -178,6 +179,6 @@ const publicOptions: ReadonlySet<string> = new Set(
 function isPublic({ options }: CheckCall): boolean {
   return (
     Object.keys(options).every(name => publicOptions.has(name)) &&
-    ![options.url, options.hostname].some(text => /[?#;@]/.test(`${text}`))
+    !Object.entries(options).some(isSecretOption)
   )
 }

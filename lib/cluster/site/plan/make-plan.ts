@@ -51,7 +51,7 @@ import type {
   PlanService,
 } from './plan.ts'
 import { indexModels } from './real-server-calls.ts'
-import { callService, endpointOf, findPath } from './virtual-services.ts'
+import { callService, endpointOf, lacksSecret } from './virtual-services.ts'
 
 /**
  * Decides what to monitor in a cluster.
@@ -134,10 +134,8 @@ export function makePlan(
     else {
       const chosen = { ...site.options.check_vip_service, ...given?.options }
       const name = call.options['no-verify'] !== undefined && chosen['no-verify'] === undefined
-      const isCut = call.options.url !== undefined && call.options.url !== findPath(block)
-      const query =
-        isCut && given?.check !== 'kubernetes' && (chosen.url ?? chosen['query-file']) === undefined
-      incomplete.push(...adviseOptions(key, given, { name, query }))
+      const page = (given?.check ?? 'http').startsWith('http') && lacksSecret(block, chosen)
+      incomplete.push(...adviseOptions(key, given, { name, page }))
       services.push({ host, name: `${protocolOf(call)} ${endpoint.port}`, groups: [host], call })
     }
   }
@@ -190,9 +188,12 @@ function completeService({ call, ...service }: PlanService, site: Site): PlanSer
     return { ...service, name: agentServices[site.transport], groups, attempts: Math.max(1, attempts - 1) }
   // docs/rules.md has a heading for each check.
   const url = site['notes-url']?.replace(/[\s"<>`]/g, encodeURIComponent)
-  const general = Object.entries(dropSwitchedOff(site.options[call.check])).filter(
-    // The call of a service has chosen those that fit its mode, and that it has not switched off.
-    ([name]) => call.check !== 'check_vip_service' || (!isDnsOrUdpCall(call) && name in call.options),
+  const general = Object.entries(dropSwitchedOff(site.options[call.check])).filter(([name]) =>
+    call.check === 'check_vip_service'
+      ? // The call of a service has chosen those that fit its mode, and that it has not switched off.
+        !isDnsOrUdpCall(call) && name in call.options
+      : // A call may contain a password, so check_lvs_cluster reads it from the site file.
+        name !== 'call',
   )
   const complete: CheckCall = { ...call, options: { ...Object.fromEntries(general), ...call.options } }
   return {

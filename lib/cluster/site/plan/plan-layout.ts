@@ -8,6 +8,7 @@ import {
   type DescribedVirtualServer,
   servicesOf,
 } from '@lvs/checks/parsers'
+import { hideUrl } from '@lvs/plugin/text'
 import { hideInChecker } from '#parsers/keepalived/without-secrets.ts'
 import { findInstance } from '#wire/floating.ts'
 import type {
@@ -176,10 +177,10 @@ function describeQuestion({ mode, options }: CheckCall): VirtualService['questio
   return options['no-reply-needed'] === undefined ? 'datagram' : 'one-way'
 }
 
-/** Describes the HTTP request of a call, without the query, which may contain a token. */
+/** Describes the HTTP request of a call, without the parts of its URL that may be secret. */
 function describeCall({ mode, options: { url = '/', hostname, ssl } }: CheckCall): PageRequest | undefined {
   if (mode === 'tcp') return undefined
-  const path = String(url).replace(/[?#;&\s\\].*/s, '')
+  const path = hideUrl(String(url))
   const host = typeof hostname === 'string' ? findHostName(hostname) : undefined
   return { isTls: ssl !== undefined, path, host }
 }

@@ -1,16 +1,25 @@
 /** Builds the call of check_vip_service for each service, from its health checks and the site file. */
 
-import { formatEndpoint, isLoopbackAddress, parseAddress, parseEndpoint } from '@lvs/checks/core'
-import { type DescribedRealServer, protocols } from '@lvs/checks/parsers'
+import {
+  formatEndpoint,
+  isLoopbackAddress,
+  omission,
+  parseAddress,
+  parseEndpoint,
+  unique,
+} from '@lvs/checks/core'
+import { type DescribedChecker, type DescribedRealServer, protocols } from '@lvs/checks/parsers'
 import { mayBePlainHttp } from '@lvs/checks/probe'
-import { hideInChecker, type KnownChecker } from '#parsers/keepalived/without-secrets.ts'
+import { hideInChecker } from '#parsers/keepalived/without-secrets.ts'
 import type { ConfiguredService } from '../file/directors.ts'
 import type { SiteOptions, SiteService } from '../file/site.ts'
 import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
-import { makeDnsOrUdpCall } from './dns-udp-calls.ts'
+import { makeDnsOrUdpCall, needsTcp } from './dns-udp-calls.ts'
 
 /** The HTTP statuses to keep accepting if `expect` is set, which replaces the rule that each status below 400 is valid. */
 const usualStatuses: readonly number[] = [200, 204, 301, 302, 303, 307, 308]
+
+const refusals: readonly number[] = [400, 401, 403, 404]
 
 export interface VipEndpoint {
   readonly vip: string
@@ -78,7 +87,14 @@ export function callOverTcp(
   const usual = realServers.length > 0 ? 'tcp' : port === 80 ? 'http' : port === 443 ? 'https' : 'tcp'
   // A database or a service with TLS may have a page for its health check on another port.
   const isPlainWeb: boolean = has('HTTP_GET') && (mayBePlainHttp(port) || asksForPage(service, port))
-  const how = given.check ?? (has('SSL_GET') ? 'https' : isPlainWeb ? 'http' : usual)
+  const chosen: SiteOptions = { ...general, ...given.options }
+  const path: string | undefined = findPath(block)
+  const isSecret: boolean = lacksSecret(block, chosen)
+  // Without its secret, the page may refuse the request. The health checks of the directors judge it.
+  const onlyConnects: boolean = isSecret && given.check === undefined && !Object.keys(chosen).some(needsTcp)
+  const how = onlyConnects ? 'tcp' : (given.check ?? (has('SSL_GET') ? 'https' : isPlainWeb ? 'http' : usual))
+  const hostname = checkers.map(checker => checker.virtualHost).find(each => findHostName(each) !== undefined)
+  const sni: string | undefined = findHostName(hostname)
   const options = chooseTargets(service, endpoint, given)
   const check = 'check_vip_service'
   const protocol = protocols.find(protocol => protocol === how)
@@ -89,6 +105,7 @@ export function callOverTcp(
       mode: 'tcp',
       options: dropSwitchedOff({
         ...options,
+        ...(onlyConnects && has('SSL_GET') && { ...tlsOptions(sni !== undefined), ...(sni && { sni }) }),
         ...general,
         // The login of all services is not for those without one.
         ...((protocol === undefined || protocol === 'smtp') && { 'auth-file': false }),
@@ -97,14 +114,8 @@ export function callOverTcp(
         ...given.options,
       }),
     }
-  // The query may contain a token, and everybody can read the generated files and the command lines.
-  const url = findPath(block)?.replace(/[?#;].*/s, '')
-  const hostname = checkers.map(checker => checker.virtualHost).find(each => findHostName(each) !== undefined)
-  const own: SiteOptions = {
-    ...(hostname === undefined ? {} : { hostname }),
-    ...general,
-    ...given.options,
-  }
+  const url: string | undefined = path?.includes(omission) ? undefined : path?.replace('?', '')
+  const own: SiteOptions = { ...(hostname === undefined ? {} : { hostname }), ...chosen }
   const isNamed =
     own.hostname !== undefined || own['server-name'] !== undefined || own['verify-cert'] === true
   return {
@@ -112,7 +123,9 @@ export function callOverTcp(
     options: dropSwitchedOff({
       'IP-address': vip,
       ...options,
-      ...((how === 'https' || how === 'kubernetes') && own.ssl !== false ? tlsOptions(isNamed) : {}),
+      ...((how === 'https' || how === 'kubernetes') && own.ssl !== false
+        ? { ...tlsOptions(isNamed), 'continue-after-certificate': true }
+        : {}),
       ...(url === undefined ? {} : { url }),
       ...acceptErrors(block, own),
       ...(how === 'kubernetes' && askForReadiness(own)),
@@ -130,10 +143,15 @@ function askForReadiness(own: SiteOptions): CheckCall['options'] {
   return { url: '/readyz', ...(!hasLogin && { expect: '200,401' }) }
 }
 
-/** Returns the option `expect` if the health check accepts an error status for the same page, which is then not an error. */
+/**
+ * Returns the option `expect` if the health check accepts an error status for the same page, which is then not an error.
+ * Neither is the refusal of a request that lacks the secret of the health check.
+ */
 function acceptErrors(block: ConfiguredService['block'], own: SiteOptions): CheckCall['options'] {
-  const checker: KnownChecker | undefined = findPageCheck(block)
-  const errors: readonly number[] = (checker && hideInChecker(checker).acceptedErrors) ?? []
+  const errors: readonly number[] = unique([
+    ...(findPageCheck(block)?.acceptedErrors ?? []),
+    ...(lacksSecret(block, own) ? refusals : []),
+  ])
   if (errors.length === 0 || own.url !== undefined || own.onredirect !== undefined) return {}
   return { expect: [...errors, ...usualStatuses].join() }
 }
@@ -145,14 +163,24 @@ export function asksForPage({ block }: ConfiguredService, usual: number): boolea
   )
 }
 
-/** The first page that the health checks ask for. */
+/** The public part of the first page that the health checks ask for. It ends with `?` if a part may be secret. */
 export function findPath(block: ConfiguredService['block']): string | undefined {
   return findPageCheck(block)?.subject
 }
 
-function findPageCheck({ realServers }: ConfiguredService['block']): KnownChecker | undefined {
+/** True if the page of the health checks may contain a secret, and the options of the site file do not provide it. */
+export function lacksSecret(block: ConfiguredService['block'], chosen: SiteOptions): boolean {
+  const path: string = findPath(block) ?? ''
+  const hasQuery: boolean = chosen['query-file'] !== undefined && !path.includes(omission)
+  return path.endsWith('?') && chosen.url === undefined && !hasQuery
+}
+
+function findPageCheck({ realServers }: ConfiguredService['block']): DescribedChecker | undefined {
   const checkers = realServers.flatMap(server => server.checkers)
-  return checkers.find(({ type, subject }) => /^(?:HTTP|SSL)_GET$/.test(type) && subject?.startsWith('/'))
+  const found = checkers.find(
+    ({ type, subject }) => /^(?:HTTP|SSL)_GET$/.test(type) && subject?.startsWith('/'),
+  )
+  return found && hideInChecker(found)
 }
 
 /** The name in a Host header. undefined if it is not a name that a certificate can have. */
@@ -167,7 +195,7 @@ export function findHostName(header: string | undefined): string | undefined {
  * Health checks accept every certificate: without a name, this check does so too.
  */
 function tlsOptions(isNamed: boolean): CheckCall['options'] {
-  const watch = { ssl: true, certificate: '14,7', 'continue-after-certificate': true } as const
+  const watch = { ssl: true, certificate: '14,7' } as const
   return isNamed ? watch : { ...watch, 'no-verify': true }
 }
 

@@ -1,5 +1,7 @@
 /** Finds and masks the passwords, keys and script arguments in a line of keepalived.conf, so that the line can be printed. */
 
+import { hidePath } from '@lvs/plugin/text'
+
 /** Replaces a secret, whatever its length. */
 export const hidden = '********'
 
@@ -35,6 +37,9 @@ const beforeSecrets: readonly RegExp[] = [
   /(?<![^ \t{#!])\$\w+[ \t]*=[ \t]*|~LST[ \t]*\([^,()]*,/,
 ]
 
+/** Matches the path of a health check. */
+const pagePath = /(?<=(?<![\w/.-])path[ \t"=:]{1,40})[^ \t\r"=:{}][^ \t\r"}]*/
+
 /**
  * Matches a Unicode space, in bytes or decoded.
  * keepalived does not read it as a blank, but people do, so a secret may follow it.
@@ -60,6 +65,9 @@ export function findSecret(line: string, from = maxLength): TextRange | undefine
     const found = pattern.exec(head)
     if (found !== null && !/^PASS[ \t]/.test(found[0])) start = Math.min(start, found.index + found[0].length)
   }
+  const page = pagePath.exec(head)
+  const cut: number = hidePath(page?.[0] ?? '').indexOf('…')
+  if (page !== null && cut >= 0) start = Math.min(start, page.index + cut)
   let end = account.exec(head)?.[1]?.length ?? line.length
   while (end > start && ' \t\r{}"\\'.includes(line.charAt(end - 1))) end--
   while (start < end && ' \t"'.includes(line.charAt(start))) start++

@@ -1,10 +1,9 @@
 /** Repeats an HTTP_GET or SSL_GET health check of keepalived for one page. */
 
 import { type Deadline, remaining } from '@lvs/plugin'
-import { formatSize } from '@lvs/plugin/text'
+import { formatSize, hidePath, isPlainPath } from '@lvs/plugin/text'
 import { elsewhere, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
-import { maskSecrets } from '#parsers/keepalived/file/secrets.ts'
 import type { CheckerUrl, HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import { maxHeadBytes, PageDigest } from '../../http/page-digest.ts'
 import type { Target } from '../../net/target.ts'
@@ -46,7 +45,10 @@ export async function runHttpCheck(
   return {
     ...verdict,
     host: page.host,
-    url: `${scheme}://${formatEndpoint(target.host, target.port)}${showPath(page)}`,
+    // Without its secret, the request would get another answer.
+    url: isPlainPath(page.path)
+      ? `${scheme}://${formatEndpoint(target.host, target.port)}${page.path}`
+      : undefined,
   }
 }
 
@@ -64,7 +66,7 @@ async function judgePage(
     isArriving = remaining(deadline) < halfTime
   }
   const reply = await probes.tcp({ ...request, watch }, deadline)
-  const path = showPath(page)
+  const path = hidePath(page.path)
   const fail = (text: string, kind: FailedVerdict['kind'] = 'malformed'): FailedVerdict => ({
     result: 'failed',
     kind,
@@ -136,9 +138,4 @@ function findHeadFlaw({ head, start }: PageDigest): string | undefined {
 /** Formats status ranges, such as `200`, `200-299` or `200 or 301`. */
 function describeStatus(ranges: CheckerUrl['status']): string {
   return ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' or ')
-}
-
-/** A path without its query, which often contains a token. */
-function showPath({ path }: CheckerUrl): string {
-  return maskSecrets(path.replace(/[?#;].*/s, ''))
 }

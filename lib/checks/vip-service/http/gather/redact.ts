@@ -2,10 +2,8 @@
 
 import { clean } from '@lvs/plugin/text'
 import { unique } from '#core/lists.ts'
+import { isHarmlessHeader } from '#parsers/redaction/headers.ts'
 
-/** The headers that contain no secret. Any other header may contain a credential. */
-const harmless =
-  /^(?:host|accept.*|content-.*|user-agent|connection|cache-control|pragma|origin|range|x-forwarded-(?:for|host|port|proto))$/i
 const secretFieldName = /pass|pw|secret|token|key|auth|sig|sess|sid/i
 /** This many letters and digits of a secret in a row do not occur by chance. */
 const distinctiveLength = 8
@@ -18,7 +16,7 @@ export function listSentSecrets(
   forms: readonly string[],
 ): string[] {
   const ofHeaders = headers.flatMap(([name, value]) => {
-    if (harmless.test(name)) return []
+    if (isHarmlessHeader(name)) return []
     if (!/authorization$/i.test(name))
       return value.length < minPartLength ? [] : [value, ...listValues(value)]
     const token = value.replace(/^\S+ +/, '')

@@ -1,3 +1,4 @@
+import { hideUrl } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -44,11 +45,13 @@ export async function makeHider(
 ): Promise<(attempt: HttpAttempt) => HttpAttempt> {
   const headers = [...secrets.headers, ...options.header]
   const forms = [/\?(.*)/.exec(pathOf(options))?.[1], secrets.query, options.post].flatMap(each => each ?? [])
-  if (headers.length + forms.length === 0) return attempt => attempt
+  const [page = ''] = pathOf(options).split('?', 1)
+  const segments: string[] = page.slice(hideUrl(page).replace('…', '').length).split(/[/;]/).filter(Boolean)
+  if (headers.length + forms.length + segments.length === 0) return attempt => attempt
   const { hideEchoes, listSentSecrets } = await import('./redact.ts')
   // Even a short query or body may be a secret if it comes from a file.
   const whole = options['extra-opts'].length > 0 ? forms.filter(form => form !== '') : []
-  const hide = hideEchoes([...listSentSecrets(headers, forms), ...whole])
+  const hide = hideEchoes([...listSentSecrets(headers, forms), ...whole, ...segments])
   const hideIn = (text: string | undefined) => text && hide(text)
   const hideInAction = (action: Action) => ({
     ...action,

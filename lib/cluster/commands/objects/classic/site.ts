@@ -65,15 +65,13 @@ export function toClassicCluster(
 
 /**
  * Chooses the check of a service on a VIP. It does not query the real servers, because each has a service of its own. It
- * only opens a connection if the VIP may not serve the page of the health check: that page is on another port, or needs a
- * query string, which may be secret.
+ * only opens a connection if the VIP may not serve the page of the health check: that page is on another port.
  */
 function chooseRequest(
   service: ConfiguredService,
   port: number,
   given: SiteService | undefined,
 ): SiteService {
-  const path: string | undefined = findPath(service.block)
-  const isDoubtful: boolean = path !== undefined && (!asksForPage(service, port) || /[?#;]/.test(path))
+  const isDoubtful: boolean = findPath(service.block) !== undefined && !asksForPage(service, port)
   return { 'ask-real-servers': false, ...(given ?? (isDoubtful && { check: 'tcp' })) }
 }

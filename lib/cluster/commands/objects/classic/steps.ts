@@ -3,8 +3,11 @@ import { type DistributionProfile, familyOf, install, systems, unique } from '@l
 import { defaultConfigs } from '@lvs/checks/parsers'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import type { Site } from '#site/file/site.ts'
+import { siteDirectory } from '#site/file/site-directory.ts'
 import type { Plan } from '#site/plan/plan.ts'
+import { secretsExtension } from '../files.ts'
 import type { Publication } from '../publish/publication.ts'
+import type { SecretsFile } from '../secrets.ts'
 import { prefixOf } from './plan.ts'
 
 /** What to do and where, and the commands for it. */
@@ -21,6 +24,7 @@ export function describeSteps(
   publication: Publication,
   local: DistributionProfile,
   isNaemon: boolean,
+  secrets: SecretsFile | undefined,
 ): string {
   const { folder, format } = publication
   const remote: DistributionProfile = systems[site.system ?? 'debian']
@@ -66,10 +70,19 @@ export function describeSteps(
       ...(configs === '' ? [] : [`sudo chgrp ${user} ${configs}`, `sudo chmod g=r ${configs}`]),
       restart,
     ],
+    ...(secrets === undefined ? [] : [describeSecretsStep(secrets, folder)]),
     ...(format === 'nrpe' ? [] : [describeObjectsStep(publication, local, isNaemon)]),
   ]
   const lines = steps.map(([title, ...commands], at) => [`${at + 1}. ${title}`, ...commands].join('\n     '))
   return `\nNext steps, for directors and real servers with ${remote.title} (see --system):\n\n${lines.join('\n')}\n`
+}
+
+function describeSecretsStep({ path, groupName }: SecretsFile, folder: string): Step {
+  const words: string[] = ['-g', groupName, join(folder, path), join(siteDirectory, path)]
+  return [
+    'On the monitoring host, install the secrets of the site file:',
+    `sudo install -D -m 640 ${quoteWords(words)}`,
+  ]
 }
 
 function describeObjectsStep(
@@ -82,7 +95,9 @@ function describeObjectsStep(
     format === 'nagios'
       ? [nagios.folder, `${nagios.program} -v ${nagios.main}`, nagios.unit]
       : ['/etc/icinga2/conf.d', 'icinga2 daemon -C', format]
-  const paths: string[] = files.flatMap(file => (file.format === 'nrpe' ? [] : join(folder, file.path)))
+  const paths: string[] = files.flatMap(file =>
+    file.format === 'nrpe' || file.path.endsWith(secretsExtension) ? [] : join(folder, file.path),
+  )
   const title = `On the monitoring host, install the objects in a directory that it reads. If it has a host of the same name, first delete that definition from ${quoteWord(paths.at(-1) ?? '')}.`
   const step: Step = [title, `sudo ${install('ping', 'check_nrpe')(local)}`]
   if (isNaemon) return step

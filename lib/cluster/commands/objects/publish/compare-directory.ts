@@ -5,7 +5,7 @@ import { dirname, extname, join, relative } from 'node:path'
 import { fix, unique } from '@lvs/checks/core'
 import { readFile } from '@lvs/checks/probe'
 import { quotePath, UserError } from '#site/options/user-error.ts'
-import { type Format, formats, type GeneratedFile } from '../files.ts'
+import { type Format, formats, type GeneratedFile, secretsExtension } from '../files.ts'
 import { ownerOf, readHeader, withHeader } from './header.ts'
 import { inDirectoryOf } from './in-directory.ts'
 import type { Publication, PublishSettings } from './publication.ts'
@@ -22,6 +22,7 @@ export interface OutputDestination {
 export interface FileChange extends OutputDestination {
   readonly text: string
   readonly mode: number
+  readonly group?: GeneratedFile['group']
   /** Owner of the file that is replaced. */
   readonly owner?: { readonly uid: number; readonly gid: number }
 }
@@ -76,9 +77,10 @@ function compare(
   path: string,
 ): FileChange | undefined {
   const text = withHeader(file, publication)
+  const { group } = file
   const stats = statFile(path)
   const stamp = stampOf(stats)
-  if (stats === undefined) return { path, stamp, text, mode: file.mode ?? 0o644 }
+  if (stats === undefined) return { path, stamp, text, mode: file.mode ?? 0o644, group }
   if (!stats.isFile())
     throw new UserError(`${quotePath(path)} is not a regular file`, [
       fix('Move it away, or use another directory'),
@@ -89,8 +91,9 @@ function compare(
   refuseForeign(old, file, publication, settings, path)
   const oldMode = Number(stats.mode) & 0o7777
   const mode = file.mode ?? oldMode
-  if (old === text && mode === oldMode) return undefined
-  return { path, stamp, text, mode, owner: { uid: Number(stats.uid), gid: Number(stats.gid) } }
+  const owner = { uid: Number(stats.uid), gid: Number(stats.gid) }
+  if (old === text && mode === oldMode && (group ?? owner.gid) === owner.gid) return undefined
+  return { path, stamp, text, mode, owner, group }
 }
 
 /**
@@ -159,7 +162,9 @@ function findObsolete(
   const found = listFiles(directory)
   const ownFormats: Format[] = unique([format, ...files.flatMap(file => file.format ?? [])])
   for (const path of found) {
-    const fitting: string[] = ownFormats.filter(format => formats[format].extension === extname(path))
+    const fitting: string[] = ownFormats.filter(format =>
+      [formats[format].extension, secretsExtension].includes(extname(path)),
+    )
     if (made.has(path) || fitting.length === 0) continue
     const stamp = stampOf(statFile(path))
     const text = readText(path)

@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto'
-import { type Format, formats, type GeneratedFile } from '../files.ts'
+import { type Format, formats, type GeneratedFile, secretsExtension } from '../files.ts'
 import type { Publication } from './publication.ts'
 
 /** What the first two lines of a generated file say. */
@@ -29,7 +29,7 @@ const inJson = /^\{ "__generated": \["([^"\n]*)","([^"\n]*)"\],/
 /** Returns the text of a file with the header before it. */
 export function withHeader(file: GeneratedFile, { cluster, format: usual }: Publication): string {
   const { format = usual } = file
-  const { comment } = formats[format]
+  const comment: string = file.path.endsWith(secretsExtension) ? '#' : formats[format].comment
   const owner = ownerOf(file.isShared === true ? undefined : cluster, format)
   const advice: string = file.isEditable ? 'you may edit it' : 'change the site file, not this one'
   const line = `${comment} Made by lvs-checks objects for ${owner}: ${advice}.`

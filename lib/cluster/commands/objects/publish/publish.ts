@@ -198,12 +198,14 @@ function makeDirectoryOf(path: string, made: string[]): void {
   })
 }
 
-function write({ path, text, mode, owner }: FileChange): void {
+function write({ path, text, mode, owner, group }: FileChange): void {
   inDirectoryOf(path, (place, directory) => {
     const descriptor = openSync(besideOf(place, 'new'), 'wx', 0o600)
     try {
       writeFileSync(descriptor, text)
-      give(descriptor, owner ?? fstatSync(directory), mode)
+      const { uid, gid } = owner ?? fstatSync(directory)
+      if (group !== undefined) fchownSync(descriptor, -1, group)
+      give(descriptor, { uid, gid: group ?? gid }, mode)
       fsyncSync(descriptor)
     } finally {
       closeSync(descriptor)

@@ -3,6 +3,7 @@ import { type CommandResult, findProgram, runCommand } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWords, shorten } from '@lvs/plugin/text'
 import { UserError } from '#site/options/user-error.ts'
+import { secretsExtension } from '../files.ts'
 import type { DirectoryComparison } from './compare-directory.ts'
 import type { Publication, PublishSettings } from './publication.ts'
 import { besideOf, nameFinalPaths } from './temporary-files.ts'
@@ -25,8 +26,9 @@ export interface FileSwap {
 }
 
 export function swapOf({ changes, removals }: DirectoryComparison): FileSwap {
+  const objects = changes.filter(({ path }) => !path.endsWith(secretsExtension))
   return {
-    replaced: new Map(changes.map(({ path }) => [path, besideOf(path, 'new')])),
+    replaced: new Map(objects.map(({ path }) => [path, besideOf(path, 'new')])),
     removed: new Set(removals.map(({ path }) => path)),
   }
 }

@@ -1,0 +1,114 @@
+/** Moves the secrets of the site file out of the generated commands, into a closed file that the checks read with --extra-opts. */
+
+import { resolve } from 'node:path'
+import { fix } from '@lvs/checks/core'
+import type { Deadline } from '@lvs/plugin'
+import type { Site } from '#site/file/site.ts'
+import { siteDirectory } from '#site/file/site-directory.ts'
+import { valuesOf } from '#site/options/call.ts'
+import { isSecretOption } from '#site/options/secret-options.ts'
+import { UserError } from '#site/options/user-error.ts'
+import type { Plan, PlanService } from '#site/plan/plan.ts'
+import { prefixOf } from './classic/plan.ts'
+import { type GeneratedFile, secretsExtension } from './files.ts'
+import type { ObjectsOptions } from './options.ts'
+import { readText } from './publish/compare-directory.ts'
+import { readVariable } from './publish/nagios-main.ts'
+import { findId } from './publish/verification.ts'
+import { findNagiosMain } from './publish/verify-nagios.ts'
+
+/** The file with the secrets of a cluster. */
+export interface SecretsFile extends GeneratedFile {
+  /** The group that must read it. */
+  readonly groupName: string
+}
+
+interface SeparatedPlan {
+  /** The plan whose calls contain no secret. */
+  readonly plan: Plan
+  /** undefined if the site file has no secret. */
+  readonly file?: SecretsFile
+}
+
+/**
+ * Separates the secrets from the plan for a monitoring system.
+ * @param system `nagios`, `naemon` or `icinga2`
+ * @throws UserError
+ */
+export async function separateSecrets(
+  whole: Plan,
+  system: string,
+  { out, classic, main }: Pick<ObjectsOptions, 'out' | 'classic' | 'main'>,
+  deadline: Deadline,
+): Promise<SeparatedPlan> {
+  const name: string = `${classic ? `${prefixOf(whole)}-checks` : `lvs-${whole.cluster}`}${secretsExtension}`
+  const { plan, text } = moveToSections(whole, resolve(classic ? siteDirectory : (out ?? ''), name))
+  if (text === '') return { plan }
+  if (out === undefined)
+    throw new UserError('the site file has options that may be secret, so they need a file of their own', [
+      fix('Use -o DIR'),
+    ])
+  const [groupName, id] = await findMonitoringGroup(system, main, deadline)
+  // The user installs the files of --classic.
+  const group: number | undefined = classic ? undefined : id
+  return { plan, file: { path: name, text, mode: group === undefined ? 0o600 : 0o640, group, groupName } }
+}
+
+/** Returns the notes about what the user must do before the checks can read the file. */
+export function describeSecretsFile({ path, group }: SecretsFile, out: string, { icinga2 }: Site): string[] {
+  const file: string = resolve(out, path)
+  if (group === undefined)
+    return [
+      `only you can read the secrets in ${file}. Run this again when the monitoring system is installed`,
+    ]
+  return icinga2 === undefined
+    ? []
+    : [`copy ${file} to the same path on each satellite, with its owner and its mode: it has the secrets`]
+}
+
+/**
+ * Replaces the secret options of each test request with a section of an INI file, and returns the text of this file.
+ * @param path where the checks will find it
+ */
+function moveToSections(plan: Plan, path: string): { readonly plan: Plan; readonly text: string } {
+  const sections: string[] = []
+  const services = plan.services.map((service): PlanService => {
+    const { host, name, call } = service
+    if (call?.check !== 'check_vip_service') return service
+    const { secret, open = [] } = Object.groupBy(Object.entries(call.options), option =>
+      isSecretOption(option) ? 'secret' : 'open',
+    )
+    if (secret === undefined) return service
+    const section: string = `${host} ${name}`.replaceAll(' ', '-')
+    const lines: string[] = secret.flatMap(([option, value]) =>
+      valuesOf(value).map(text => {
+        if (text === text.trim() && !text.includes('\n')) return `${option}=${text}\n`
+        throw new UserError(
+          `${name} on ${host}: ${option} may contain a secret, but --extra-opts cannot read a line break or a blank at its ends`,
+          [fix('Remove them. For send and quit, write \\r\\n in single quotes, and add escape: true')],
+        )
+      }),
+    )
+    sections.push(`[${section}]\n${lines.join('')}`)
+    const files: string[] = [...valuesOf(call.options['extra-opts']), `${section}@${path}`]
+    return { ...service, call: { ...call, options: { ...Object.fromEntries(open), 'extra-opts': files } } }
+  })
+  return { plan: { ...plan, services }, text: sections.join('\n') }
+}
+
+/** Returns the name of the group with which the monitoring system runs its checks, and its id if this host has it. */
+async function findMonitoringGroup(
+  system: string,
+  main: string | undefined,
+  deadline: Deadline,
+): Promise<readonly [name: string, id?: number]> {
+  const configured: string | undefined =
+    system === 'nagios' ? readVariable(readText(main ?? findNagiosMain() ?? ''), 'nagios_group') : undefined
+  const own: string = configured ?? system.replace('2', '')
+  // Debian's Icinga runs as nagios.
+  for (const name of [own, 'nagios']) {
+    const id: number | undefined = await findId('group', name, deadline)
+    if (id !== undefined) return [name, id]
+  }
+  return [own]
+}
