@@ -61,6 +61,7 @@ export const requirements = {
   ping: program('ping', 'iputils-ping'),
   netstat: program('netstat', 'net-tools'),
   openssl: program('openssl', 'openssl', 'ca-certificates'),
+  strace: program('strace', 'strace'),
   setpriv: program('setpriv', 'util-linux'),
   journald: { met: () => isExecutable('/lib/systemd/systemd-journald'), packages: ['systemd'] },
   keepalived: program('keepalived', 'keepalived'),

@@ -1,0 +1,1 @@
+import './cluster.system.test.ts'
