@@ -27,9 +27,12 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   const context: Context = { ...own, probes: watch.probes }
   const { probes, deadline } = context
   const outputs: Output[] = [[versionCall, exitCodes.UNKNOWN, `${versionCall[0]} ${version}\n`]]
-  // The arguments of check_vip_service may contain secrets.
+  // The arguments of check_vip_service, and each URL, may contain secrets.
   const onResult: Context['onResult'] = (words, { exitCode, stdout }) =>
-    void (words[0] !== 'check_vip_service' && outputs.push([words, exitCode, stdout]))
+    void (
+      !words.some(word => /^(?:check_vip_service$|-u|--ur)/.test(word)) &&
+      outputs.push([words, exitCode, stdout])
+    )
   const gather = async (
     given: ClusterOptions,
     more?: Pick<Context, 'onResult' | 'onChecked'>,

@@ -7,9 +7,18 @@ const announced: RegExp =
 /** A shorter word is no token, whatever its characters are. */
 const minTokenLength: number = 6
 
+function isToken(word: string): boolean {
+  return word.length >= minTokenLength && !isPlainPath(`/${word}`)
+}
+
+/** Replaces each word that looks like a token with `…`, for a message that repeats a mistyped text. Numbers stay. */
+export function hideTokens(text: string): string {
+  const hasToken = (word: string): boolean => word.split(/[_+-]/).some(part => /\D/.test(part) && isToken(part))
+  return text.replace(/[\w+-]+/g, word => (hasToken(word) ? '…' : word))
+}
+
 /** True if a header, a URL, a body or another free text names a secret, or has a word that looks like a token. */
 export function mayHoldSecret(text: string): boolean {
-  const isToken = (word: string): boolean => word.length >= minTokenLength && !isPlainPath(`/${word}`)
   return announced.test(text.replace(/^\/[^?;\s]*/, '')) || text.split(/\\[nrt]|\W/).some(isToken)
 }
 

@@ -8,7 +8,7 @@ const plainWord: RegExp =
   /^(?:(?:[a-z]{1,15}|[A-Z]{1,8})?(?:[A-Z][a-z]{2,14}|Up|O[Kk])*\d{0,3}|[a-z]\d\d?[a-z])$/
 
 /** Matches random characters that may look like words: a long text, three numbers, or seven consonants in a row. */
-const random: RegExp = /.{41}|(?:\d\D+){2}\d|[b-df-hj-np-tv-xz]{7}/i
+const random: RegExp = /.{41}|\d\D+\d+\D+\d|[b-df-hj-np-tv-xz]{7}/i
 
 /** Matches a path that announces a secret, such as `/token/abc`. */
 const announced: RegExp = /(?:token|secret|passw(?:or)?d|(?:\b|api)key)[/_.-]./i

@@ -68,15 +68,14 @@ describe('lvs-checks objects', () => {
     },
   )
   test.each(['nagios', 'icinga2'])(
-    '%s: removes the query of a health check, and reports that',
+    '%s: only connects if a health check has a query, and reports that',
     async format => {
       using made = makePair()
       for (const name of ['d1', 'd2'] as const)
         made.folder.write(`${name}.conf`, directorConfig(name).replaceAll('/health', '/health?k=hunter2'))
       const { stdout, stderr } = await objects(format, ...made.pair)
-      expect(stdout).toContain('/health')
-      expect(stdout + stderr).not.toContain('hunter2')
-      expect(stderr).toContain('query-file')
+      expect(stdout + stderr).not.toMatch(/hunter2|\/health/)
+      expect(stderr).toContain('Only the directors request the health page')
     },
   )
   test('does not touch the files of others', async () => {

@@ -201,7 +201,7 @@ test('in keepalived.conf', () =>
 
 test.each([
   ['HTTP/1.0 500 @@\r\n\r\n@@', []],
-  ['HTTP/1.0 302 Found\r\nLocation: http://a:b@shop/in/X@@?t=@@\r\n\r\n', ['-f', 'critical']],
+  ['HTTP/1.0 302 Found\r\nLocation: http://a:b@shop/in/7x@@?t=@@\r\n\r\n', ['-f', 'critical']],
   ['@@\r\n', ['--tcp', '-e', 'hello']],
   ['421 4.3.2 @@\r\n', ['--tcp', '--protocol', 'smtp']],
   ['-ERR @@\r\n', ['--tcp', '--protocol', 'redis']],

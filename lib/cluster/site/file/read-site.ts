@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import { fix, type Hint, inspect, orderBy } from '@lvs/checks/core'
-import { formatAction } from '@lvs/plugin/text'
+import { formatAction, hideTokens } from '@lvs/plugin/text'
 import {
   type Document,
   type ErrorCode,
@@ -64,7 +64,9 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
   const lineOf = ({ at }: PlacedMistake): number => lines.linePos(at).line
   const locate = ({ at, problem, hint }: PlacedMistake): UserError => {
     const { line, col } = lines.linePos(at)
-    return new UserError(`${file}:${line}:${col}: ${problem}`, hint)
+    // A password without quotes may be read as a key or an alias.
+    const actions = hint?.map(action => ({ ...action, text: hideTokens(action.text) }))
+    return new UserError(`${file}:${line}:${col}: ${hideTokens(problem)}`, actions)
   }
   // A mistyped text or a pasted character is the likely cause of any other mistake in its line.
   const pasted: PlacedMistake[] = findPasted(yaml, lines.lineStarts)

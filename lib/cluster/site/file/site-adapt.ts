@@ -162,6 +162,8 @@ function adaptOption(value: unknown, path: Path, context: SiteContext): unknown 
     const { kind } = option
     if (kind.parse !== file.parse) return respell(text, each instanceof Unquoted ? each.value : text, kind)
     if (text === '' || text.startsWith('/') || isProgramName(text, kind)) return text
+    if (name === 'auth-file' && text.includes(':'))
+      throw context.refuse(path, 'expected the path of a file that contains USER:PASSWORD')
     if (receiver?.isLocal) return resolveLocal(text, path, context)
     context.doubt(path, 'write the full path: this check runs on another host')
     return text

@@ -1,7 +1,7 @@
 /** Decides which options of a test request may contain a secret. */
 
 import { isHarmlessHeader } from '@lvs/checks/parsers'
-import { hideUrl } from '@lvs/plugin/text'
+import { hideUrl, mayHoldSecret } from '@lvs/plugin/text'
 import { isPublicPayload } from '#parsers/keepalived/public-question.ts'
 import { type CallOptionValue, valuesOf } from './call.ts'
 
@@ -20,7 +20,7 @@ export function isSecretOption([name, value]: readonly [string, CallOptionValue 
       case 'post':
       case 'send':
       case 'quit':
-        return !isPublicPayload(Buffer.from(text.replace(/\\[rn]/g, '')).toString('hex'))
+        return mayHoldSecret(text)
       case 'send-hex':
         return !isPublicPayload(text.toLowerCase().replace(/[\s:]/g, ''))
       default:

@@ -10,7 +10,8 @@ import { listLeaks, mark, plant } from './markers.ts'
 /** Each server repeats the request. */
 const answers: readonly ((request: string, target: string) => string)[] = [
   request => `HTTP/1.0 200 OK\r\n\r\n${request}`,
-  (request, target) => `HTTP/1.0 500 No ${target}\r\nX-Echo: ${encodeURIComponent(request)}\r\n\r\n${request}`,
+  (request, target) =>
+    `HTTP/1.0 500 No ${target}\r\nX-Echo: ${encodeURIComponent(request)}\r\n\r\n${request}`,
   (_, target) => `HTTP/1.0 302 Found\r\nLocation: ${target}\r\n\r\n`,
   request => request,
   () => '',
@@ -57,6 +58,8 @@ const mistakes: readonly string[] = [
   'check_vip_service -I HOST -p PORT -a @call:authorization@',
   'check_vip_service -I HOST -p PORT --password=@call:authorization@',
   'check_vip_service -I HOST -p PORT --auth-file monitor:@call:authorization@',
+  'check_vip_service -I HOST -p PORT --bearer-env @call:header@',
+  'check_vip_service -I HOST -p PORT --bearer-file @call:header@',
   'check_lvs_realserver -H HOST -n 0 -p PORT -u health/@call:path@',
   'check_vip_ping http://HOST/@call:path@',
   "check_lvs_cluster --call 'check_vip_service -a monitor:@call:authorization@ \"'",

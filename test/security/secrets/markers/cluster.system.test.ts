@@ -4,7 +4,14 @@ import { type Host, replaceFile } from '../../../support/hosts/host.ts'
 import { namespaces } from '../../../support/hosts/namespaces.ts'
 import { Network } from '../../../support/hosts/network.ts'
 import { need } from '../../../support/need.ts'
-import { allowKey, makeRootKey, prepareForSsh, sshNeeds, startSshd, trustHost } from '../../../support/sshd.ts'
+import {
+  allowKey,
+  makeRootKey,
+  prepareForSsh,
+  sshNeeds,
+  startSshd,
+  trustHost,
+} from '../../../support/sshd.ts'
 import { byTier } from '../../../support/sweep.ts'
 import { until } from '../../../support/until.ts'
 import { holderOf, startKeepalived } from '../../../support/vrrp.ts'
@@ -34,7 +41,8 @@ real-servers: { web1: [192.0.2.21] }
 ${siteOptions}`
 
 /** Writes the arguments of each program that a command starts into a file. */
-const trace: string = 'strace --seccomp-bpf -f -qq -A -e trace=execve -e signal=none -s 9999 -o /run/out/arguments'
+const trace: string =
+  'strace --seccomp-bpf -f -qq -A -e trace=execve -e signal=none -s 9999 -o /run/out/arguments'
 
 /** This kernel has no IPVS. So check_ipvs_drift gets a table without real servers, and repeats each health check. */
 const withTable: string = `unshare -m sh -c 'cp -r /proc/self/net/. /run/net 2>/dev/null
@@ -55,13 +63,32 @@ async function runGenerated(emitted: Emitted, phase: string, monitor: Host): Pro
   const lines: string[] = [...objects.matchAll(/check_command +\S*vip[_-]service(\S*?)!(.*)/g)].map(
     ([, mode, words]) => `check_vip_service ${mode ? '--tcp -H' : '-I'} 192.0.2.10 ${words} -vvv`,
   )
-  await runAll(emitted, phase, monitor, lines, `${trace} setpriv --reuid=nagios --regid=nagios --clear-groups`)
+  await runAll(
+    emitted,
+    phase,
+    monitor,
+    lines,
+    `${trace} setpriv --reuid=nagios --regid=nagios --clear-groups`,
+  )
   return lines.map(line => emitted.get(`${phase}, monitor: ${line}`)?.split('\n', 1)).join('\n')
 }
 
-need(...sshNeeds, 'keepalived', 'haproxy', 'nginx', 'nagios4', 'tcpdump', 'strace', 'setpriv')('a cluster with a marker in each place for a secret', () => {
+need(
+  ...sshNeeds,
+  'keepalived',
+  'haproxy',
+  'nginx',
+  'nagios4',
+  'tcpdump',
+  'strace',
+  'setpriv',
+)('a cluster with a marker in each place for a secret', () => {
   test('no output, argument, file or packet has one', { timeout: 900_000 }, async () => {
-    await using network = new Network(namespaces, { monitor: '192.0.2.100', lvs1: '192.0.2.2', web1: '192.0.2.21' })
+    await using network = new Network(namespaces, {
+      monitor: '192.0.2.100',
+      lvs1: '192.0.2.2',
+      web1: '192.0.2.21',
+    })
     const { monitor, lvs1, web1 } = await network.bootAll()
     await Promise.all([monitor, lvs1].map(prepareForSsh))
     await Promise.all([lvs1, web1].map(startWebServer))
@@ -70,7 +97,9 @@ need(...sshNeeds, 'keepalived', 'haproxy', 'nginx', 'nagios4', 'tcpdump', 'strac
     for (const name of ['192.0.2.2', 'lvs1']) await trustHost(monitor, lvs1, name)
     using _ = replaceFile(monitor, '/etc/resolv.conf', 'nameserver 192.0.2.21\n')
     const formats: string[] = byTier(['nagios'], ['nagios', 'icinga2', 'sudoers', 'prometheus', 'grafana'])
-    await monitor.shell(`mkdir -p /etc/lvs-checks /run/out; cd /run/out; mkdir ${formats.join(' ')}; echo 192.0.2.2 lvs1 >>/etc/hosts`)
+    await monitor.shell(
+      `mkdir -p /etc/lvs-checks /run/out; cd /run/out; mkdir ${formats.join(' ')}; echo 192.0.2.2 lvs1 >>/etc/hosts`,
+    )
     await lvs1.shell('mkdir /run/out /run/net')
     writeFileSync(monitor.path(site), siteFile, { mode: 0o600 })
     writeFileSync(monitor.path('/run/out/copy.conf'), config, { mode: 0o600 })
@@ -88,7 +117,12 @@ need(...sshNeeds, 'keepalived', 'haproxy', 'nginx', 'nagios4', 'tcpdump', 'strac
       await runAll(emitted, phase, monitor, byTier(onMonitor, [...onMonitor, ...moreOnMonitor]), trace)
       const results: string = await runGenerated(emitted, phase, monitor)
       for (const host of [monitor, lvs1])
-        await keepFiles(emitted, phase, host, '/run/out /etc/lvs-checks /var/cache/lvs-checks /var/tmp/lvs-checks*')
+        await keepFiles(
+          emitted,
+          phase,
+          host,
+          '/run/out /etc/lvs-checks /var/cache/lvs-checks /var/tmp/lvs-checks*',
+        )
       return results
     }
     await runAll(emitted, 'healthy', monitor, generate(formats, '/run/out/copy.conf'), trace)
@@ -96,14 +130,15 @@ need(...sshNeeds, 'keepalived', 'haproxy', 'nginx', 'nagios4', 'tcpdump', 'strac
 
     await Promise.all([lvs1, web1].map(host => host.shell(': >/run/failing')))
     await keepalived.reload(breakConfig(config))
-    const isDown = async () => (await lvs1.shell('busybox wget -qO- 127.0.0.1:8080 2>&1 || :')).includes('503') || undefined
+    const isDown = async () =>
+      (await lvs1.shell('busybox wget -qO- 127.0.0.1:8080 2>&1 || :')).includes('503') || undefined
     await until('HAProxy to remove its server', isDown)
     expect.soft(await play('failing')).toMatch(/CRITICAL.*500/)
     keepPackets(emitted, monitor)
 
-    if (process.env.DUMP) writeFileSync(process.env.DUMP, [...emitted].map(each => `##### ${each.join('\n')}`).join('\n'))
     expect.soft(listLeaks(emitted)).toEqual([])
     const drift: string | undefined = emitted.get(`failing, lvs1: ${onDirector[1]}`)
-    for (const path of ['/HealthCheck', '/health/…', '/health', '/…']) expect.soft(drift).toContain(` ${path} answers 500`)
+    for (const path of ['/HealthCheck', '/health/…', '/health', '/…'])
+      expect.soft(drift).toContain(` ${path} answers 500`)
   })
 })

@@ -73,7 +73,10 @@ ${virtualServer(161, `UDP_CHECK {\n      payload ${Buffer.from(mark('director:ud
 export const breakConfig = (config: string): string =>
   plant(
     config
-      .replace('advert_int 1', 'advert_int 1\n  auth_pas @director:typo@\n  notify_fault "/bin/true @director:open-quote@')
+      .replace(
+        'advert_int 1',
+        'advert_int 1\n  auth_pas @director:typo@\n  notify_fault "/bin/true @director:open-quote@',
+      )
       .replace(mark('director:health-path'), '@director:new-health-path@ status_code 200'),
   )
 

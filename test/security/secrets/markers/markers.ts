@@ -15,10 +15,14 @@ const placesByPart = new Map<string, string>()
 
 /** Returns the marker of a place. TEST_SEED chooses it. */
 export function mark(place: string): string {
-  const bytes: Buffer = createHash('sha256').update(`${process.env.TEST_SEED ?? 1} ${place}`).digest()
+  const bytes: Buffer = createHash('sha256')
+    .update(`${process.env.TEST_SEED ?? 1} ${place}`)
+    .digest()
   const marker: string = forms[bytes.readUInt8(31) % forms.length]?.(bytes) ?? ''
   // Base64 has three spellings, by the length of the text before the marker.
-  const encoded: string[] = [0, 1, 2].map(skip => Buffer.from(marker.slice(skip, skip + 9)).toString('base64'))
+  const encoded: string[] = [0, 1, 2].map(skip =>
+    Buffer.from(marker.slice(skip, skip + 9)).toString('base64'),
+  )
   for (const part of [...listParts(marker), ...encoded.map(text => text.slice(0, partLength))])
     placesByPart.set(part.toLowerCase(), place)
   hexParts.set(Buffer.from(marker.slice(0, partLength)).toString('hex'), place)

@@ -56,7 +56,11 @@ test.each(takeSample(inConfig, 3))('no output has the secret of %j in keepalived
   const file = directory.write('lvs1.conf', plant(configWith(lines).replaceAll('@@', '@config:path@')), 0o600)
   const check = (...words: string[]) =>
     runCheck(['check_keepalived_config', '--copy', '--strict', file, ...words], new AbortController().signal)
-  const results = await Promise.all([check('-vvv'), check('--output', 'json'), objects('nagios', file, '--anyway', '--offline')])
+  const results = await Promise.all([
+    check('-vvv'),
+    check('--output', 'json'),
+    objects('nagios', file, '--anyway', '--offline'),
+  ])
   expect(results[0].stdout).toMatch(/^KEEPALIVED CONFIG [OWC]/)
   expect(listLeaks(results.map(({ stdout, stderr }, at) => [`output ${at}`, stdout + stderr]))).toEqual([])
 })
@@ -125,7 +129,10 @@ test.each(takeSample(inSite, 6))('no output has the secret of %j in a site file'
   const text: string = `directors: [{ name: lvs1, address: 192.0.2.2, config: lvs1.conf }]\n${lines}\n`
   const site: string = directory.write('shop.yaml', plant(text.replace(/@@(?=@?)/g, '@site:mistake@')), 0o600)
   const words: string[] = ['--site', site, '--offline']
-  const results = [await objects('nagios', ...words), await objects('icinga2', ...words, '-o', directory.path)]
+  const results = [
+    await objects('nagios', ...words),
+    await objects('icinga2', ...words, '-o', directory.path),
+  ]
   expect(results[1]?.stdout).toMatch(/^LVS OBJECTS/)
   expect(listLeaks(results.map(({ stdout, stderr }, at) => [`output ${at}`, stdout + stderr]))).toEqual([])
 })

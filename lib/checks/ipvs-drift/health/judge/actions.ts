@@ -94,7 +94,10 @@ function adviseCause(pair: ServerPair): Hint | undefined {
     ]
   if (kind !== 'answer' || url === undefined) return hint ?? [adviseInspection(pair)]
   const header = host === undefined ? '' : ` -H ${quoteWord(`Host: ${host}`)}`
-  const seeAnswer: Action = inspect('See what it answers', `curl -gi${header} ${quoteWord(url)}`)
+  // A URL without its token is another page.
+  const seeAnswer: Action = url.endsWith('…')
+    ? adviseInspection(pair)
+    : inspect('See what it answers', `curl -gi${header} ${quoteWord(url)}`)
   return [
     seeAnswer,
     health.asksRole

@@ -37,8 +37,9 @@ const beforeSecrets: readonly RegExp[] = [
   /(?<![^ \t{#!])\$\w+[ \t]*=[ \t]*|~LST[ \t]*\([^,()]*,/,
 ]
 
-/** Matches the path of a health check. */
-const pagePath = /(?<=(?<![\w/.-])path[ \t"=:]{1,40})[^ \t\r"=:{}][^ \t\r"}]*/
+/** Matches the path of a health check, also if a blank has split it, or its keyword is missing. */
+const pagePath =
+  /(?:(?<=(?<![\w/.-])path[ \t"=:]{1,40})[^ \t\r"=:{}]|\/(?<=(?<![\w/.-])(?:path|url)[ \t].{0,200}\/))[^ \t\r"}]*/g
 
 /**
  * Matches a Unicode space, in bytes or decoded.
@@ -65,9 +66,10 @@ export function findSecret(line: string, from = maxLength): TextRange | undefine
     const found = pattern.exec(head)
     if (found !== null && !/^PASS[ \t]/.test(found[0])) start = Math.min(start, found.index + found[0].length)
   }
-  const page = pagePath.exec(head)
-  const cut: number = hidePath(page?.[0] ?? '').indexOf('…')
-  if (page !== null && cut >= 0) start = Math.min(start, page.index + cut)
+  for (const { 0: path, index } of head.matchAll(pagePath)) {
+    const cut: number = hidePath(path).indexOf('…')
+    if (cut >= 0) start = Math.min(start, index + cut)
+  }
   let end = account.exec(head)?.[1]?.length ?? line.length
   while (end > start && ' \t\r{}"\\'.includes(line.charAt(end - 1))) end--
   while (start < end && ' \t"'.includes(line.charAt(start))) start++

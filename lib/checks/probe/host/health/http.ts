@@ -1,7 +1,7 @@
 /** Repeats an HTTP_GET or SSL_GET health check of keepalived for one page. */
 
 import { type Deadline, remaining } from '@lvs/plugin'
-import { formatSize, hidePath, isPlainPath } from '@lvs/plugin/text'
+import { formatSize, hidePath } from '@lvs/plugin/text'
 import { elsewhere, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { CheckerUrl, HealthCheckRequest } from '#parsers/keepalived/model.ts'
@@ -45,10 +45,7 @@ export async function runHttpCheck(
   return {
     ...verdict,
     host: page.host,
-    // Without its secret, the request would get another answer.
-    url: isPlainPath(page.path)
-      ? `${scheme}://${formatEndpoint(target.host, target.port)}${page.path}`
-      : undefined,
+    url: `${scheme}://${formatEndpoint(target.host, target.port)}${hidePath(page.path)}`,
   }
 }
 

@@ -21,7 +21,7 @@ test.each([
   'script "env «PGPW=hunter2 psql»"',
   'misc_pth /bin/check «-phunter2»',
   'notify_up "/bin/x «hunter2»" nobody nogroup',
-  'path http://monitor:«hunter2@192.0.2.11/»',
+  'path «http://monitor:hunter2@192.0.2.11/»',
   'path /health?«k=hunter2»',
   'auth_hmac «sha256 hunter2»',
   ...[
