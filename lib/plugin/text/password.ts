@@ -13,7 +13,8 @@ function isToken(word: string): boolean {
 
 /** Replaces each word that looks like a token with `…`, for a message that repeats a mistyped text. Numbers stay. */
 export function hideTokens(text: string): string {
-  const hasToken = (word: string): boolean => word.split(/[_+-]/).some(part => /\D/.test(part) && isToken(part))
+  const hasToken = (word: string): boolean =>
+    word.split(/[_+-]/).some(part => /\D/.test(part) && isToken(part))
   return text.replace(/[\w+-]+/g, word => (hasToken(word) ? '…' : word))
 }
 

@@ -1,6 +1,6 @@
-import { hideTokens } from '../../../lib/plugin/text/password.ts'
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
+import { hideTokens } from '../../../lib/plugin/text/password.ts'
 import { hidePath, hideUrl, isPlainPath } from '../../../lib/plugin/text/url-path.ts'
 
 test.each(
