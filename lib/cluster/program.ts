@@ -38,7 +38,8 @@ const commands: Readonly<Record<string, Command>> = {
     }),
   permissions: async (...call) =>
     (await import('./commands/permissions/permissions.ts')).runPermissions(...call, registry, realProbes),
-  door: async (...call) => (await import('./commands/door/command.ts')).runDoor(...call, realProbes),
+  door: async (...call) =>
+    (await import('./commands/door/command.ts')).runDoor(...call, registry, realProbes),
   'try-script': async (...call) =>
     (await import('./commands/try-script/command.ts')).runTryScript(...call, realProbes),
   'ssh-setup': async (...call) =>

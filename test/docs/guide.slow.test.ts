@@ -188,7 +188,7 @@ async function undoSsh(cluster: StockCluster, beforeSetup: readonly string[]): P
   await monitor.shell(`systemctl disable -q --now icinga2
       echo '{ cluster: blog, transport: ssh, directors: [{ name: lvs1 }] }' >/etc/lvs-checks/blog.yaml`)
   expect(await monitor.shell(undo)).toContain(
-    'lvs1 stays as it is, because /etc/lvs-checks/blog.yaml needs it',
+    'lvs1 keeps its agent, because /etc/lvs-checks/blog.yaml needs it',
   )
   await monitor.shell(
     'runuser -u nagios -- check_lvs_cluster --relay --site /etc/lvs-checks/blog.yaml --on lvs1',

@@ -49,17 +49,20 @@ async function list(directory: string, probes: Probes): Promise<string[]> {
   return [...entries.filter(path => path.endsWith('.cfg')), ...(await joinLists(inDirectories))]
 }
 
-/**
- * Returns the checks in the NRPE commands, each as the words of its command line.
- * It skips the `--agent` command, which only repeats them.
- */
-export function listCalls(commands: NrpeConfig['commands'], checks: readonly string[]): string[][] {
+/** Returns the checks in the NRPE commands, each as the words of its command line. */
+export function listCommandCalls(commands: NrpeConfig['commands'], checks: readonly string[]): string[][] {
   return Object.values(commands).flatMap(line => {
     const words = splitWords(line)
     const at = words.findIndex(word => checks.includes(basename(word)))
-    if (at < 0 || line.includes('$ARG') || words.includes('--agent')) return []
-    return [[basename(words[at] ?? ''), ...words.slice(at + 1)]]
+    return at < 0 ? [] : [[basename(words[at] ?? ''), ...words.slice(at + 1)]]
   })
+}
+
+/** Like `listCommandCalls`, without commands that take arguments, and without `--agent`, which only repeats the others. */
+export function listCalls(commands: NrpeConfig['commands'], checks: readonly string[]): string[][] {
+  return listCommandCalls(commands, checks).filter(
+    words => !words.join().includes('$ARG') && !words.includes('--agent'),
+  )
 }
 
 /** Returns the values of --call in a command of the agent, or undefined if NRPE lacks the command. */

@@ -67,7 +67,7 @@ const scenes: Readonly<Record<string, Scene>> = {
   'a log that an option names': {
     close: 'install -m 600 /var/log/messages /run/vrrp.log',
     nrpe: ['check_lvs_director --log /run/vrrp.log'],
-    commands: [/ door --open --user nagios --allow log=\/run\/vrrp.log$/],
+    commands: [/ door --open --user nagios --prune --allow log=\/run\/vrrp.log$/],
     check: 'check_lvs_director --log /run/vrrp.log',
   },
   'a password of a check that does not pass the privileged helper': {

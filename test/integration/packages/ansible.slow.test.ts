@@ -61,7 +61,7 @@ need(
     expect(await ask('check_keepalived_config')).toMatch(/^KEEPALIVED CONFIG OK/)
     expect(await ask(`check_lvs_director --log ${JSON.stringify(log)}`)).toMatch(/^LVS DIRECTOR (?!UNKNOWN)/)
     expect(await ask('id')).toContain('this key only runs the agent')
-    await d1.shell('sed -i s/agent_allow/agent_revoke/ /run/play.yml')
+    await d1.shell('sed -i s/agent_allow/no_longer/ /run/play.yml')
     expect(await runAnsible('ansible-playbook', 'play.yml')).toMatch(/ changed=2 /)
     expect(await ask(`check_lvs_director --log ${JSON.stringify(log)}`)).toContain('does not allow')
     expect(await d1.shell('cat /etc/lvs-checks-door/lvs-checks')).not.toContain('log=')

@@ -8,6 +8,8 @@ const site: string = '/etc/lvs-checks/shop.yaml'
 const setup: string = 'lvs-checks setup lvs1 lvs2 --cluster shop --yes'
 const undo: string = `${setup} --undo`
 const sshSetup: string = `lvs-checks ssh-setup --site ${site}`
+const helperFile: string = '/etc/lvs-checks-door/lvs-checks'
+const keyFile: string = '~lvs-checks/.ssh/authorized_keys'
 const timeout: number = 1_800_000
 
 need(...bootNeeds, 'debian13')('after lvs-checks setup', () => {
@@ -23,6 +25,7 @@ need(...bootNeeds, 'debian13')('after lvs-checks setup', () => {
       for (const host of directors) {
         const keys: string = await host.shell('cat ~lvs-checks/.ssh/authorized_keys')
         expect(/--allow '?log=([\w/.]+)/.exec(keys)?.[1], command).toBe(log)
+        expect(await listLogs(host, helperFile), command).toEqual(log === undefined ? [] : [log])
       }
       await type(monitor, `runuser -u nagios -- lvs-checks status --site ${site} -t 60`)
     }
@@ -35,6 +38,63 @@ need(...bootNeeds, 'debian13')('after lvs-checks setup', () => {
     // The restricted key cannot ask a director that has lost it.
     for (const host of directors) await host.shell(': >~lvs-checks/.ssh/authorized_keys')
     await change(undefined, `${sshSetup} --run`)
+  })
+
+  test('a shared host keeps the options of each cluster and each key, and no others', {
+    timeout,
+  }, async () => {
+    await using cluster = await setUp('debian-12', 'nagios4')
+    const { monitor } = cluster
+    const lvs1 = cluster.directors[0] as BootedHost
+    const blog: string = '/etc/lvs-checks/blog.yaml'
+    const setUpShop: string = `${sshSetup} --run`
+    const setUpBlog: string = `lvs-checks ssh-setup --site ${blog} --run`
+    for (const host of cluster.directors) await host.shell('cd /; touch shop blog both')
+    await monitor.shell(
+      `cp ${site} /root/shop; printf 'cluster: blog\\ntransport: ssh\\ndirectors: [{ name: lvs1 }]\\n' >/root/blog`,
+    )
+    const useLog = (name: string, log: string) =>
+      monitor.shell(
+        `{ cat /root/${name}; echo 'options: { check_lvs_director: { log: ${log} } }'; } >/etc/lvs-checks/${name}.yaml`,
+      )
+    const expectLogs = async (
+      command: string,
+      logs: readonly string[],
+      onlyHelper: readonly string[] = ['/manual'],
+    ) => {
+      await type(monitor, command)
+      expect(await listLogs(lvs1, keyFile), command).toEqual(logs)
+      expect(await listLogs(lvs1, helperFile), command).toEqual([...logs, ...onlyHelper].sort())
+    }
+    await lvs1.shell('lvs-checks door --open --user lvs-checks --allow log=/manual')
+    await useLog('shop', '/both')
+    await useLog('blog', '/both')
+    await expectLogs(`${setUpShop}; ${setUpBlog}`, ['/both'])
+    await useLog('shop', '/shop')
+    await expectLogs(setup, ['/both', '/shop'])
+    await useLog('blog', '/blog')
+    await expectLogs(setUpBlog, ['/blog', '/shop'])
+    expect(await type(monitor, `${setUpShop}; ${setUpBlog}`)).not.toMatch(/^\+ /m)
+
+    // 0.14.0 kept no options by cluster, and took none back.
+    await lvs1.shell(`rm /var/lib/lvs-checks-setup/allow-*; sed -i '1a log=/left' ${helperFile}
+      sed -i 's| ssh-command|& --allow log=/left|' ${keyFile}`)
+    await expectLogs(setUpShop, ['/blog', '/left', '/shop'])
+    await expectLogs(setUpBlog, ['/blog', '/shop'])
+
+    await expectLogs(`${setUpBlog} --undo`, ['/shop'])
+    await expectLogs(setUpBlog, ['/blog', '/shop'])
+    await expectLogs(undo, ['/blog'])
+    await type(
+      monitor,
+      `runuser -u nagios -- lvs-checks status --site ${blog} -t 60 >/dev/null || test $? = 1`,
+    )
+
+    // A second monitoring host has its own key.
+    const entry = `restrict,command="/usr/bin/lvs-checks ssh-command --allow log=/second" ssh-ed25519 ${'A'.repeat(68)}`
+    await lvs1.shell(`echo '${entry}' >>${keyFile}; sed -i '1a log=/second' ${helperFile}`)
+    await expectLogs(setUpBlog, ['/blog', '/second'])
+    await expectLogs(`${setUpBlog} --undo`, ['/second'])
   })
 
   test('the undo removes the agents, although Nagios needs the objects', { timeout }, async () => {
@@ -121,6 +181,10 @@ async function type(host: BootedHost, command: string, expectedCode: number = 0)
   const screen: string = await host.shell(`code=0; { ${command}; } 2>&1 || code=$?; echo "exit $code"`, 600)
   expect(screen, command).toMatch(new RegExp(`^exit ${expectedCode}\\n$`, 'm'))
   return screen
+}
+
+async function listLogs(host: BootedHost, file: string): Promise<string[]> {
+  return (await host.shell(`cat ${file}`)).match(/(?<=\blog=)[\w/.]+/g)?.sort() ?? []
 }
 
 function findCommand(screen: string, pattern: RegExp): string {

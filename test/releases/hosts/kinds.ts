@@ -54,7 +54,7 @@ const kinds: Readonly<Record<string, RegExp>> = {
   'list of public keys': /-ssh\/public-keys$/,
   'host keys': /-ssh\/.+\+lvs-checks$/,
   'list of hosts': /-ssh\/hosts-of-/,
-  'record of an agent': /-setup\/changes$/,
+  'record of an agent, with the options of each cluster': /-setup\/(?:changes|allow-\w+)$/,
   'scratch files of the installer': /-setup\/(?:log|packages)$/,
   'missing programs': /\/lvs-checks-missing$/,
   'restricted key': /\.ssh\/authorized_keys$/,

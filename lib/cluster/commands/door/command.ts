@@ -16,7 +16,7 @@ import {
   unique,
 } from '@lvs/checks/core'
 import { explainSystemError, type Probes, pause, readOutput } from '@lvs/checks/probe'
-import { hasSystemd, nameHelper, readAllowed } from '@lvs/checks/runtime'
+import { hasSystemd, nameHelper } from '@lvs/checks/runtime'
 import { type Deadline, type OptionValues, remaining, type Signal, withinSeconds } from '@lvs/plugin'
 import { containsFlag, type Result, renderLine, startDeadline } from '@lvs/plugin/runner'
 import { clean, quote, quoteWords } from '@lvs/plugin/text'
@@ -24,7 +24,9 @@ import { makeResult, parseCommand } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { askProgram } from '../ask-program.ts'
 import { type AgentAccount, findAccount } from '../permissions/account.ts'
+import type { AllowedChecks } from '../ssh/allowed.ts'
 import { doorHelp, doorOptions } from './options.ts'
+import { findNeeds, type Rights, readRights, renderRights } from './rights.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from './state.ts'
 import { renderUnit, unitFile } from './unit.ts'
 
@@ -72,7 +74,12 @@ class Changes {
 }
 
 /** Enables (--open) or disables (--close) the privileged helper for one user. A second run changes nothing. */
-export async function runDoor(words: readonly string[], signal: Signal, probes: Probes): Promise<Result> {
+export async function runDoor(
+  words: readonly string[],
+  signal: Signal,
+  checks: AllowedChecks,
+  probes: Probes,
+): Promise<Result> {
   if (containsFlag(doorOptions, words, 'help')) return makeResult('UNKNOWN', doorHelp())
   using deadline = startDeadline(seconds, signal)
   const changes = new Changes(probes, deadline)
@@ -84,21 +91,23 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
   try {
     const parsed = parseCommand(doorOptions, words)
     if (!parsed.ok) throw new RangeError(parsed.problem)
-    const { open, close, user, allow, revoke } = parsed.values
-    if (open === close || user === undefined)
+    const { open, close, user, allow, revoke, prune } = parsed.values
+    if (close === (open || prune) || user === undefined)
       throw new RangeError('use either --open or --close, and --user NAME')
-    if (close && allow.length > 0) throw new RangeError('--allow requires --open')
-    if (close && revoke.length > 0) throw new RangeError('--revoke requires --open')
+    if (!open && allow.length > 0) throw new RangeError('--allow requires --open')
+    if (!open && revoke.length > 0) throw new RangeError('--revoke requires --open')
     const both: string | undefined = allow.find(each => revoke.includes(each))
     if (both !== undefined) throw new RangeError(`use either --allow or --revoke for ${quote(both)}`)
     if (!runsAsRoot()) throw new RangeError('only root can start or stop the privileged helper')
     const account = await findAccount(user, probes, deadline)
     process.umask(0o022)
-    if (account !== undefined && open) await openHelper(account, parsed.values, changes)
+    if (account !== undefined && open) await openHelper(account, parsed.values, checks, changes)
+    else if (account !== undefined && prune) await saveRights(account, parsed.values, checks, changes)
     else if (account !== undefined) await closeHelper(nameHelper(account), changes)
     else if (close && listNames(helperSettings).includes(user)) await closeHelper(user, changes)
     else throw new RangeError(`this host has no user ${quote(user)}`)
-    return end('OK', `the privileged helper for ${account?.name ?? user} is ${open ? 'open' : 'closed'}`)
+    const result: string = open ? 'is open' : close ? 'is closed' : 'has no unneeded option'
+    return end('OK', `the privileged helper for ${account?.name ?? user} ${result}`)
   } catch (error) {
     if (error instanceof RangeError) return end('UNKNOWN', error.message)
     throw error
@@ -107,16 +116,16 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
 
 async function openHelper(
   account: AgentAccount,
-  { allow, revoke }: OptionValues<typeof doorOptions>,
+  given: OptionValues<typeof doorOptions>,
+  checks: AllowedChecks,
   changes: Changes,
 ): Promise<void> {
   const program: string = process.execPath
-  const name: string = nameHelper(account)
   const refusal: string | undefined = findRefusal(program)
   if (refusal !== undefined) throw new RangeError(refusal)
   if (account.uid === 0 || account.name === helperWorkerUser)
     throw new RangeError(`${account.name} needs no privileged helper`)
-  if (allow.some(each => /^#|[\0-\x1f]/.test(each)))
+  if (given.allow.some(each => /^#|[\0-\x1f]/.test(each)))
     throw new RangeError('--allow: a value contains a control character, or begins with #')
   if (!(await changes.succeeds('id', helperWorkerUser)))
     await changes.run(
@@ -132,18 +141,40 @@ async function openHelper(
     )
   if (!existsSync(helperWorkerStateDirectory))
     await changes.run('install', '-d', '-m', '700', '-o', helperWorkerUser, helperWorkerStateDirectory)
-  const known: string[] = readAllowed(name) ?? []
-  const allowed: string[] = unique([...known, ...allow]).filter(each => !revoke.includes(each))
-  const settings: string = `${helperSettings}/${name}`
-  if (allowed.join('\n') !== known.join('\n') || !existsSync(settings))
-    changes.write(
-      settings,
-      ['# The further options that the checks in the privileged helper may have.', ...allowed, ''].join('\n'),
-    )
-  // A mistyped value must not look like a removed one.
-  if (revoke.length > 0) changes.lines.push(...allowed.map(each => `still allowed: ${each}`))
+  await saveRights(account, given, checks, changes)
   await (hasSystemd() ? startUnit(program, account, changes) : startByHand(program, account, changes))
   await waitForAnswer(account, changes.deadline)
+}
+
+/** A running helper needs no restart, because each worker reads the file. */
+async function saveRights(
+  account: AgentAccount,
+  { open, allow, revoke, prune }: OptionValues<typeof doorOptions>,
+  checks: AllowedChecks,
+  changes: Changes,
+): Promise<void> {
+  const known: Rights = readRights(nameHelper(account))
+  const unwanted: string[] = known.automatic.filter(each => !allow.includes(each))
+  const needed: readonly string[] | undefined =
+    prune && unwanted.length > 0
+      ? (await findNeeds(account.name, checks, changes.probes, changes.deadline))?.options
+      : unwanted
+  if (needed === undefined)
+    throw new RangeError(`cannot read ~${account.name}/.ssh/authorized_keys, so no option is removed`)
+  const pruned: string[] = unwanted.filter(each => !needed.includes(each))
+  const manual: string[] = unique([...known.manual, ...(prune ? [] : allow)]).filter(
+    each => !revoke.includes(each),
+  )
+  const automatic: string[] = unique([...known.automatic, ...allow]).filter(
+    each => ![...manual, ...revoke, ...pruned].includes(each),
+  )
+  const settings: string = `${helperSettings}/${nameHelper(account)}`
+  const text: string = renderRights({ automatic, manual })
+  if (text !== renderRights(known) || (open && !existsSync(settings))) changes.write(settings, text)
+  changes.lines.push(...pruned.map(each => `no longer allowed: ${each}`))
+  // A mistyped value must not look like a removed one.
+  if (revoke.length > 0)
+    changes.lines.push(...[...automatic, ...manual].map(each => `still allowed: ${each}`))
 }
 
 async function startUnit(program: string, account: AgentAccount, changes: Changes): Promise<void> {

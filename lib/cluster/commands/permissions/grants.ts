@@ -30,7 +30,7 @@ const showProcesses: readonly string[] = [
 
 /** Returns the fewest shell commands that give the user of the agent what it lacks. */
 export function planCommands(
-  { programs, helper, closed, ping, processes }: MissingAccess,
+  { programs, helper, unneeded, closed, ping, processes }: MissingAccess,
   host: GrantHost,
 ): string[] {
   const { name, gid, group } = host.account
@@ -52,7 +52,12 @@ export function planCommands(
   return [
     ...installPrograms([...programs, ...tools], host.family),
     ...(processes ? showProcesses : []),
-    ...(helper ? [`${helper.program} door --open --user ${quoteWord(name)}${allow}`] : []),
+    ...(helper
+      ? [`${helper.program} door --open --user ${quoteWord(name)}${helper.prunes ? ' --prune' : ''}${allow}`]
+      : []),
+    ...(unneeded.length > 0
+      ? [`${quoteWord(process.execPath)} door --open --user ${quoteWord(name)} --prune`]
+      : []),
     ...(regrouped.length > 0 ? [`chgrp ${quoteWord(group)} ${listPaths(regrouped)}`] : []),
     ...[...modes].map(([mode, some]) => `chmod g+${mode} ${listPaths(some)}`),
     ...listed.map(({ path, lacks }) => `setfacl -m ${quoteWord(`u:${name}:${lacks}`)} ${quoteWord(path)}`),

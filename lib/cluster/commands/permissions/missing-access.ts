@@ -10,18 +10,28 @@ import { locateConfig, type Probes, readLog, readTextFile } from '@lvs/checks/pr
 import { nameHelper, readAllowed, requestHelperWithRetries } from '@lvs/checks/runtime'
 import type { Deadline } from '@lvs/plugin'
 import { findChangeable } from '../door/ownership.ts'
+import { type Needs, readRights } from '../door/rights.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from '../door/state.ts'
 import type { AgentCall } from '../ssh/allowed.ts'
 import { type AccessBarrier, hasAccess, listBarriers, requiredPermission } from './access-barriers.ts'
 import type { AgentAccount } from './account.ts'
 import type { AccessRecord } from './record.ts'
 
+interface HelperSetup {
+  readonly program: string
+  readonly allow: readonly string[]
+  /** True if keys or NRPE commands need all of `allow`, so that it can leave with them. */
+  readonly prunes: boolean
+}
+
 /** What the user of the agent lacks on this host. Plain data. */
 export interface MissingAccess {
   /** Programs that are not installed. */
   readonly programs: readonly Tool[]
   /** How to set up the privileged helper. Absent if it responds and allows all calls. */
-  readonly helper?: { readonly program: string; readonly allow: readonly string[] } | undefined
+  readonly helper?: HelperSetup | undefined
+  /** The options that the privileged helper should no longer allow. */
+  readonly unneeded: readonly string[]
   /** The reasons why the privileged helper withholds data. No generated command should override them. */
   readonly refusals: readonly string[]
   /** The files that the user cannot read without the privileged helper. */
@@ -61,9 +71,27 @@ export function prepareAccessTest({ paths }: AccessRecord): () => InaccessiblePa
     )
 }
 
+/** True if the keys and NRPE commands explain all of these calls. Otherwise the user has callers that we do not see. */
+function explainsAll(needs: Needs | undefined, calls: readonly AgentCall[]): needs is Needs {
+  return (
+    needs?.isComplete === true &&
+    calls.every(({ risky }) => risky.every(each => needs.options.includes(each)))
+  )
+}
+
+export function listUnneeded(
+  calls: readonly AgentCall[],
+  needs: Needs | undefined,
+  account: AgentAccount,
+): string[] {
+  if (!explainsAll(needs, calls)) return []
+  return readRights(nameHelper(account)).automatic.filter(each => !needs.options.includes(each))
+}
+
 /** Sends each call through the privileged helper. Returns the setup that is missing, or the reasons why the helper refuses. */
 export async function testHelper(
   calls: readonly AgentCall[],
+  needs: Needs | undefined,
   account: AgentAccount,
   probes: Probes,
   deadline: Deadline,
@@ -76,7 +104,7 @@ export async function testHelper(
   const allowed: string[] = readAllowed(nameHelper(account)) ?? []
   const allow: string[] = unique(calls.flatMap(({ risky }) => risky)).filter(each => !allowed.includes(each))
   if (!isOpen || allow.length > 0 || !isUnitCurrent(program))
-    return { helper: { program, allow }, refusals: [] }
+    return { helper: { program, allow, prunes: allow.length > 0 && explainsAll(needs, calls) }, refusals: [] }
   const answers = await Promise.all(
     calls.map(({ check, argv }) =>
       requestHelperWithRetries(

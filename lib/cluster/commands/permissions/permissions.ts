@@ -9,19 +9,21 @@ import {
   run,
   startDeadline,
 } from '@lvs/plugin/runner'
-import { clean, count, joinWords } from '@lvs/plugin/text'
+import { clean, count, joinWords, quote } from '@lvs/plugin/text'
 import { findCalls, readNrpe } from '#agent/nrpe-calls.ts'
 import { makeResult, parseCommand } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { setupUser } from '#site/file/ssh-login.ts'
 import { firewallReaders } from '#site/plan/firewall.ts'
-import { type AgentCall, type AllowedChecks, readAgentCall } from '../ssh/allowed.ts'
+import { findNeeds } from '../door/rights.ts'
+import { type AgentCall, type AllowedChecks, tryAgentCall } from '../ssh/allowed.ts'
 import { type AgentAccount, becomeUser, chooseAccount } from './account.ts'
 import { type GrantHost, planCommands } from './grants.ts'
 import {
   findRefusedPing,
   hidesProcesses,
   lacksLog,
+  listUnneeded,
   type MissingAccess,
   neededPrograms,
   prepareAccessTest,
@@ -88,8 +90,10 @@ async function testHost(
     }),
   )
   const helperCalls: AgentCall[] = behindHelper.filter(call => call !== undefined)
+  const needs = await findNeeds(account.name, checks, probes, deadline)
   const found = {
-    ...(await testHelper(helperCalls, account, probes, deadline)),
+    unneeded: listUnneeded(helperCalls, needs, account),
+    ...(await testHelper(helperCalls, needs, account, probes, deadline)),
     programs: neededPrograms.filter(program =>
       [ofHelper, ofUser].some(({ programs }) => programs.get(program) === false),
     ),
@@ -112,11 +116,9 @@ async function parseLocalAgentCall(
   words: readonly string[],
   checks: AllowedChecks,
 ): Promise<AgentCall | undefined> {
-  const call = await readAgentCall(words, 'the privileged helper', checks).catch(error => {
-    if (!(error instanceof RangeError)) throw error
-  })
+  const call = await tryAgentCall(words, checks)
   const isRemote = words[0] !== 'check_vip_conflict' && call?.risky.some(each => each.startsWith('hostname='))
-  return isRemote ? undefined : (call ?? undefined)
+  return isRemote ? undefined : call
 }
 
 async function describeHost(account: AgentAccount, probes: Probes): Promise<GrantHost> {
@@ -188,6 +190,11 @@ function listProblems(lacks: MissingAccess, name: string): AccessProblem[] {
     add(
       `the privileged helper is not enabled for all checks of ${name}`,
       'Without it, they may miss the log, the firewall, limits of IPVS, open files, and the statistics and errors of a proxy.',
+    )
+  if (lacks.unneeded.length > 0)
+    add(
+      `the privileged helper allows ${joinWords(lacks.unneeded.map(each => quote(each)))}, but no ssh key or NRPE command of ${name} needs that`,
+      'To keep such an option, allow it by hand: see lvs-checks door --help.',
     )
   for (const refusal of lacks.refusals) add(refusal, `So the checks only see what ${name} may read.`)
   if (lacks.unseen.length > 0)

@@ -8,7 +8,9 @@ import { quoteWord } from '@lvs/plugin/text'
 import { readSiteFile } from '#site/file/read-cluster.ts'
 import { setupUser } from '#site/file/ssh-login.ts'
 import { UserError } from '#site/options/user-error.ts'
+import { leaveSteps } from '../ssh/authorized-keys.ts'
 import { setupSteps } from '../ssh/host-steps.ts'
+import { renderClusterIds } from '../ssh/other-clusters.ts'
 import { renderKeySteps } from '../ssh/own-keys.ts'
 import { locateHostList } from '../ssh/plan-undo.ts'
 import { renderSettings, type SshSetupTarget } from '../ssh/script.ts'
@@ -58,15 +60,13 @@ export async function findAgentTargets(
   }))
 }
 
-/** Creates the ssh keys, and records the host for the undo. Returns the shell line that sets the variable `shared`. */
-export function prepareKey(
+/** Creates the ssh keys, and records the host for the undo. */
+export async function prepareKey(
   session: SetupSession,
   address: string,
   { site, owner }: AgentSettings,
-): Promise<string> {
-  return new SshKeyInstaller(session, owner).run(
-    `${renderKeySteps(locateHostList(site.path), [address])}\nprint_shared "$list"`,
-  )
+): Promise<void> {
+  await new SshKeyInstaller(session, owner).run(renderKeySteps(locateHostList(site.path), [address]))
 }
 
 /** Sets up the agent and its ssh key on one host. Throws `UserError` on failure. */
@@ -76,8 +76,9 @@ export async function setUpAgent(
   target: SshSetupTarget,
   settings: AgentSettings,
 ): Promise<void> {
-  const shared: string = await prepareKey(session, target.address, settings)
-  const steps = `${shared} ${renderSettings(target, settings.opensHelper)}\n${setupSteps}`
+  await prepareKey(session, target.address, settings)
+  const ids: string = await renderClusterIds(settings.site.path, session.program.probes)
+  const steps = `${ids} ${renderSettings(target, settings.opensHelper)}\n${setupSteps}`
   await new SshKeyInstaller(session, settings.owner).give(machine, target, steps)
 }
 
@@ -86,4 +87,15 @@ export async function undoAgent(session: SetupSession, machine: Machine, keys: s
   const script = `user=${setupUser} ours=${quoteWord(keys)}\n${undoSteps}`
   const { stderr } = await session.runScript(machine, script)
   session.report(...(stderr.match(/^(?:.* stays?, because .*|This host has nothing .*)$/gm) ?? []))
+}
+
+/** Removes the options of this site file from a host that another cluster still needs. */
+export async function leaveAgent(
+  session: SetupSession,
+  machine: Machine,
+  keys: string,
+  site: string,
+): Promise<void> {
+  const ids: string = await renderClusterIds(site, session.program.probes)
+  await session.runScript(machine, `user=${setupUser} ours=${quoteWord(keys)} ${ids}\n${leaveSteps}`)
 }

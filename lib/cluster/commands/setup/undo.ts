@@ -8,7 +8,7 @@ import { ownKeyFunctions, renderKeyRemoval } from '../ssh/own-keys.ts'
 import { locateHostList, planUndo, readHostList } from '../ssh/plan-undo.ts'
 import type { UndoneHost } from '../ssh/script.ts'
 import { queryClusterHosts } from '../ssh/setup.ts'
-import { undoAgent } from './agents.ts'
+import { leaveAgent, undoAgent } from './agents.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
 import { findMonitoring } from './monitoring.ts'
 import { planObjectsUndo } from './objects.ts'
@@ -118,13 +118,14 @@ async function planAgentsUndo(
       title:
         neededBy === undefined
           ? `Remove the agent from ${title}, with the packages that the setup has installed there`
-          : `Leave ${title} as it is, because ${neededBy.site} needs it`,
+          : `Keep the agent on ${title}, because ${neededBy.site} needs it. Only remove the options of this cluster`,
       mayFail: true,
       left: `the agent on ${title}, which may still have the key and the privileged helper. If that host is gone for good, run: sudo sh -c ${quoteWord(forget)}`,
       async run() {
         // If the setup has ended before this host, its key belongs to another cluster.
         const keys: string = listed.includes(address) ? await runWithKeys('list_our_keys') : ''
         if (neededBy === undefined) await undoAgent(session, machine, keys)
+        else await leaveAgent(session, machine, keys, path)
         if (neededBy?.address !== address) await runWithKeys(`${forget}; settle_host ${quoteWord(address)}`)
       },
     }

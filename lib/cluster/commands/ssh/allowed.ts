@@ -69,6 +69,17 @@ export async function readAgentCall(
   return { check, argv: wordsOf({ ...call, options }, check), risky }
 }
 
+/** Like `readAgentCall`, but returns undefined for a call that the privileged helper never runs. */
+export function tryAgentCall(
+  words: readonly string[],
+  checks: AllowedChecks,
+): Promise<AgentCall | undefined> {
+  return readAgentCall(words, 'the privileged helper', checks).catch(error => {
+    if (error instanceof RangeError) return undefined
+    throw error
+  })
+}
+
 /**
  * Returns the value of `--allow` that admits a test request.
  * It contains all arguments, because a request to a service of this host could change something.

@@ -114,27 +114,60 @@ ${obstacleFunctions}
   }`
 
 /**
- * The shell function authorize_key, which writes the restricted line of authorized_keys.
- * It also needs the variables `allow`, with one option per line, and `shared`, with the host keys of the other clusters.
+ * Shell functions that write the restricted line of authorized_keys, with the options of all clusters of this host.
+ * They also need the variables `cluster` and `shared` of `renderClusterIds`. The record has the options of each cluster, one per line.
  */
-export const entryFunction: string = String.raw`  authorize_key() {
-    choose_key
+export const entryFunctions: string = String.raw`  list_other_clusters() {
+    printf '%s\n' "$shared" | while read -r id code; do
+      [ -z "$code" ] || ! grep -qF "$code" /etc/ssh/ssh_host_*_key.pub || echo "$id"
+    done
+  }
+  write_entry() {
+    step="write ~$user/.ssh/authorized_keys"
     # The administrator may have limited the key to the address of the monitoring host.
     from=$(printf '%s\n' "$current" | grep -o 'from="[^"]*"' | head -n 1)
-    options=
-    # Another cluster needs its options too.
-    if [ -n "$shared" ] && grep -qF "$shared" /etc/ssh/ssh_host_*_key.pub; then
+    options= files=
+    for id in $({ list_other_clusters; echo "$cluster"; } | sort -u); do
+      if [ -e $record/allow-$id ]; then files="$files $record/allow-$id"; continue; fi
       options=$(printf '%s\n' "$current" | sed -nE '1s/.* ssh-command((\\"|[^"])*[^\\"])?".*/\1/p')
-    fi
+      [ -z "$options" ] || echo 'Note: The key keeps its old options until you run the setup of the other clusters of this host.' >&2
+    done
     while IFS= read -r option; do
       case "$options --allow " in *"$option --allow "*) ;; *) options=$options$option ;; esac
     done <<OPTIONS
-$allow
+$(cat $files)
 OPTIONS
     entry=$(printf 'restrict,command="%s ssh-command%s" %s' "$program" "$options" "$key")
     [ "$(printf '%s\n' "$current" | sed 's/from="[^"]*",//; s/,from="[^"]*"//')" = "$entry" ] ||
       edit_keys "$key" "${'$'}{from:+$from,}$entry"
+  }
+  # record_options OPTIONS: those of this cluster.
+  record_options() {
+    step="write $record/allow-$cluster"
+    printf '%s\n' "$1" | cmp -s - $record/allow-$cluster && return
+    printf '%s\n' "$1" >$record/allow.new
+    mv $record/allow.new $record/allow-$cluster
   }`
+
+/** A script for a host that another cluster still needs. It only removes the options of this cluster. */
+export const leaveSteps: string = `{
+${hostScriptPrelude}
+
+${entryFunctions}
+
+  if has_user && [ -n "$(list_other_clusters)" ] && program=$(command -v lvs-checks); then
+    start_record
+    record_options ''
+    # During a replacement, the host has two keys.
+    while read -r key <&3; do
+      ! current=$(find_keys "$key") || write_entry
+    done 3<<KEYS
+$ours
+KEYS
+    prune_helper
+  fi
+  echo; echo undone
+} </dev/null`
 
 /** A script that adds the new key with all options of the old one. It needs no program of ours. */
 export const newKeySteps: string = String.raw`{

@@ -1,3 +1,5 @@
+import { helperSettings } from '@lvs/checks/core'
+
 /** The directory in which a host records the changes of the setup, for the undo. */
 export const hostRecord: string = '/var/lib/lvs-checks-setup'
 
@@ -34,6 +36,15 @@ export const hostScriptPrelude: string = String.raw`  set -e; umask 022
     printf '%s\n' "$2" | as_user 'cd; mkdir -p .ssh; cd .ssh; touch authorized_keys; trap "rm -f authorized_keys.new" EXIT
       { grep -vF "$0" authorized_keys || test $? = 1; sed "/^$/d"; } >authorized_keys.new; mv authorized_keys.new authorized_keys' "$1"
     end_connections
+  }
+  # The privileged helper keeps the options that another key of the user needs.
+  prune_helper() {
+    step="lvs-checks door --prune --user $user"
+    grep -qs '^[^#]' "${helperSettings}/$user" && has_user && command -v lvs-checks >/dev/null || return 0
+    lvs-checks door --help | grep -q -e --prune ||
+      { echo 'Note: The privileged helper keeps its old options until you upgrade this host.' >&2; return; }
+    pruned=$($step) || { printf '%s\n' "$pruned" >&2; exit 1; }
+    printf '%s\n' "$pruned" | sed 1d >&2
   }
   sudoers=/etc/sudoers.d/lvs-checks-$user
 

@@ -2,7 +2,7 @@
 
 import { listSystems, missingProgramsFile, unique } from '@lvs/checks/core'
 import { neededPrograms } from '../permissions/missing-access.ts'
-import { entryFunction, keyFunctions } from './authorized-keys.ts'
+import { entryFunctions, keyFunctions } from './authorized-keys.ts'
 import { hostScriptPrelude } from './host-start.ts'
 
 const installers: readonly string[] = listSystems().map(({ installer }) => installer)
@@ -65,7 +65,7 @@ export const grantFunctions: string = String.raw`  list_packages() {
 
 /**
  * The script that sets up the agent.
- * It runs as root on a director or a real server, after `user`, `door` and the variables for the keys are set.
+ * It runs as root on a director or a real server, after `user`, `door`, `allow` and the variables for the keys are set.
  * Its arguments are the checks.
  */
 export const setupSteps: string = String.raw`{
@@ -75,7 +75,7 @@ ${grantFunctions}
 
 ${keyFunctions}
 
-${entryFunction}
+${entryFunctions}
 
   # The checks do without these programs, and report what they have not checked.
   note_missing_programs() {
@@ -97,7 +97,10 @@ ${entryFunction}
     run useradd --system --create-home --shell /bin/sh --password '*' "$user"
     note home $(getent passwd "$user" | cut -d : -f 3,6 | tr : ' ')
   fi
-  authorize_key
+  record_options "$allow"
+  choose_key
+  write_entry
+  prune_helper
 
   # lvs-checks permissions runs the checks once, and prints what the user lacks.
   # A new program may need a permission too, so this takes up to two rounds.

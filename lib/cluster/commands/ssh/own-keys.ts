@@ -74,13 +74,6 @@ print_keys() {
   types=$(runuser -u "$owner" -- ssh -G -- "$1" 2>/dev/null </dev/null | sed -n 's/^pubkeyaccepted[a-z]* //p' | tr , '\n')
   echo "ours='$(list_our_keys)' offered='$(list_public_keys | grep -F "$types" || list_public_keys)'"
 }
-# print_shared LIST: prints the variable with the host keys of the clusters that have another list.
-print_shared() {
-  codes=$(find ${setupDirectory} -name 'hosts-of-*' ! -samefile "$1" -exec cat {} + | while read -r host; do
-    grep -soE 'AAAA[A-Za-z0-9+/]{40,}' "${setupDirectory}/$host+${setupUser}" | cut -c -100
-  done)
-  echo "shared='$codes'"
-}
 read_output() { printf '%s\n' "$output" | sed -n "s/^$1: //p" | tr -d '\000-\011\013-\037'; }
 
 # try_login HOST SITE: logs in once as the checks will, with the key that the output of this host names. Prints why that fails.

@@ -5,7 +5,7 @@ import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { listJumps } from '#collect/jump-host.ts'
 import type { Site } from '#site/file/site.ts'
 import { locateHostKeys, setupDirectory, setupUser } from '#site/file/ssh-login.ts'
-import { newKeySteps, oldKeySteps } from './authorized-keys.ts'
+import { leaveSteps, newKeySteps, oldKeySteps } from './authorized-keys.ts'
 import { describeNewKey, jumpAdvice, keyChanges, listHostChanges, ownChanges } from './changes.ts'
 import { setupSteps } from './host-steps.ts'
 import { newKeyFunctions, ownKeyFunctions, renderKeyRemoval, renderKeySteps } from './own-keys.ts'
@@ -34,6 +34,8 @@ interface Script {
   readonly isIncomplete: boolean
   /** The file that lists the hosts that were set up for this site file. */
   readonly hostList: string
+  /** The result of `renderClusterIds`. */
+  readonly clusterIds: string
 }
 
 export interface SetupScriptInput extends Script {
@@ -75,6 +77,7 @@ export function renderSetup({
   targets,
   isIncomplete,
   hostList,
+  clusterIds,
 }: SetupScriptInput): string {
   return `# Run this script as root on the monitoring host, or use --run. lvs-checks ssh-setup --undo undoes it.
 ${renderComment([
@@ -87,7 +90,7 @@ ${renderStart(login, listOwnLogins(login, targets), setupSteps)}
 ${renderKeyGiving(owner)}
 
 ${renderKeySteps(hostList, addressesOf(targets))}
-shared=$(print_shared "$list")
+shared=${quoteSettings(clusterIds)}
 
 ${targets.map(target => renderTarget(target, renderSettings(target, opensHelper))).join('\n')}
 end_replacement
@@ -133,10 +136,12 @@ export function renderUndo({
   folders,
   isIncomplete,
   hostList,
+  clusterIds,
 }: UndoScriptInput): string {
   return `# Run this script as root on the monitoring host, or use --run. It undoes lvs-checks ssh-setup, and prints each change.
 # It logs in to each host at its end with your own ssh, and removes the key of this host there.
 # If no other key remains, it also removes the permissions, the user ${setupUser}, and the packages that the setup has installed.
+# A host of another cluster only loses the options of this one.
 # On this host, it removes the host keys. If no other host has the key, it removes ${setupDirectory}.
 ${renderStart(login, listOwnLogins(login, targets), undoSteps)}
 # undo HOST FILE: also removes the file with its host keys.
@@ -146,6 +151,11 @@ undo() {
   step="remove $2"; rm -f "$2"
   settle_host "$1"
 }
+
+${renderPrinter('print_leaving', leaveSteps)}
+
+# leave HOST: only removes the options of this cluster.
+leave() { run_steps "$1" print_leaving "ours='$(list_our_keys)' "${quoteSettings(clusterIds)} '^undone$'; }
 
 ${hosts.map(renderUndone).join('\n')}
 ${renderEnd('The setup is not undone everywhere', isIncomplete)}
@@ -264,8 +274,9 @@ function renderEnd(result: string, isIncomplete: boolean): string {
 function renderUndone({ address, neededBy }: UndoneHost): string {
   const hostKeys: string = quoteWord(locateHostKeys(address))
   if (neededBy === undefined) return `undo ${quoteWord(address)} ${hostKeys}`
-  const remark = `echo ${quoteWord(`${address} stays as it is, because ${neededBy.site} needs it.`)}`
-  return neededBy.address === address ? remark : `${remark}; rm -f ${hostKeys}`
+  const remark = `echo ${quoteWord(`${address} keeps its agent, because ${neededBy.site} needs it.`)}`
+  const forget: string = neededBy.address === address ? 'true' : `rm -f ${hostKeys}`
+  return `${remark}; if leave ${quoteWord(address)}; then ${forget}; fi`
 }
 
 /** Quotes a text for the shell with double quotation marks, which keep the single ones inside readable. */

@@ -19,6 +19,7 @@ import { askProgram } from '../ask-program.ts'
 import { validateCalls } from '../objects/validate-plan.ts'
 import { nameRequest } from './allowed.ts'
 import { sshSetupHelp, sshSetupOptions } from './options.ts'
+import { renderClusterIds } from './other-clusters.ts'
 import { writeTrialSite } from './own-keys.ts'
 import { planReplacement } from './plan-replacement.ts'
 import { type ClusterHosts, locateHostList, planUndo } from './plan-undo.ts'
@@ -102,6 +103,7 @@ async function writeScript(
     ...cluster,
     login: listLoginWords(site, given.login),
     hostList: locateHostList(given.site),
+    clusterIds: await renderClusterIds(given.site, probes),
   }
   if (owner !== undefined) return renderSetup({ ...common, owner, opensHelper: !given['no-door'] })
   return renderUndo({

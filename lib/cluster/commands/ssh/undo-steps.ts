@@ -133,6 +133,7 @@ ${leftovers}
     edit_keys "$ours"
     keys=$(list_keys)
   fi
+  ! printf '%s\n' "$keys" | grep -q '^[^#]' || [ ! -d $record ] || prune_helper
   origin=$(sed -n 's/^user //p' $record/changes 2>/dev/null) || true
   # A user that existed before keeps its own keys. In our user, each other key belongs to somebody who needs it.
   [ "$origin" = foreign ] && other=' ssh-command' || other='^[^#]'

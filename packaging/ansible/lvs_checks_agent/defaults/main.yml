@@ -9,7 +9,7 @@ lvs_checks_agent_keys: []
 # Further options that the checks may have, such as log=/var/log/vrrp.log.
 lvs_checks_agent_allow: []
 
-# The privileged helper keeps an option that you only remove from the list above. Move it to this list instead.
+# Options to remove that somebody has allowed by hand. An option that leaves the list above needs no entry here.
 lvs_checks_agent_revoke: []
 
 lvs_checks_agent_program: /usr/bin/lvs-checks

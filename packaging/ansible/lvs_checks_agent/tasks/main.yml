@@ -29,7 +29,7 @@
     - name: Start the privileged helper
       ansible.builtin.command:
         argv: >-
-          {{ [lvs_checks_agent_program, 'door', '--open', '--user', item]
+          {{ [lvs_checks_agent_program, 'door', '--open', '--prune', '--user', item]
              + lvs_checks_agent_allow | map('regex_replace', '^', '--allow=') | list
              + lvs_checks_agent_revoke | map('regex_replace', '^', '--revoke=') | list }}
       loop: "{{ lvs_checks_agent_users }}"

@@ -103,6 +103,28 @@ need(...pairNeeds, 'backEnds')('the privileged helper', () => {
       )
     })
 
+    test('permissions takes back what NRPE and the keys no longer need, but not what root has allowed by hand', async () => {
+      const list = () => d1.shell('grep -o "^log=.*" /etc/lvs-checks-door/daemon | sort | xargs')
+      const grant = (...logs: string[]) =>
+        d1.shell(`mkdir -p /etc/nagios; { echo nrpe_user=daemon
+          ${logs.map(log => `echo 'command[${log}]=/usr/bin/check_lvs_director --log /${log}'`).join('\n')}
+          } >/etc/nagios/nrpe.cfg; lvs-checks permissions | grep ' door --open ' | sh -e`)
+      await using _cleanUp = {
+        [Symbol.asyncDispose]: async () =>
+          void (await d1.shell('lvs-checks door --close --user daemon; rm /etc/nagios/nrpe.cfg')),
+      }
+      // A file of 0.14.0 does not say who has allowed an option.
+      await d1.shell(`printf '# Options\\nlog=/left\\nlog=/used\\n' >/etc/lvs-checks-door/daemon
+        lvs-checks door --open --user daemon --allow log=/manual`)
+      await grant('used', 'new')
+      expect(await list()).toBe('log=/manual log=/new log=/used\n')
+      await grant('used')
+      expect(await list()).toBe('log=/manual log=/used\n')
+      await d1.shell('install -m 600 /dev/null /new; install -m 600 /dev/null /used')
+      expect(await runAs(d1, 'daemon', 'check_lvs_director --log /new')).toContain('permission denied')
+      expect(await runAs(d1, 'daemon', 'check_lvs_director --log /used')).not.toContain('permission denied')
+    })
+
     test('a snapshot needs the permission of both the key and the privileged helper for a further option', async () => {
       const option = 'log=/var/log/vrrp.log'
       const open = 'lvs-checks door --open --user lvs-checks'

@@ -5,6 +5,7 @@ import { renderReport } from '../../../../lib/cluster/commands/permissions/permi
 
 const nothing: MissingAccess = {
   programs: [],
+  unneeded: [],
   refusals: [],
   unseen: [],
   closed: [],
@@ -33,7 +34,11 @@ test('bare Debian: one line installs programs, one opens the privileged helper, 
   const lacks: MissingAccess = {
     ...nothing,
     programs: ['arping'],
-    helper: { program: '/usr/lib/nagios/plugins/lvs-checks', allow: ['log=/var/log/my vrrp.log'] },
+    helper: {
+      program: '/usr/lib/nagios/plugins/lvs-checks',
+      allow: ['log=/var/log/my vrrp.log'],
+      prunes: false,
+    },
     unseen: ['/etc/keepalived/keepalived.conf'],
   }
   expect(renderReport(lacks, debian, 4)).toEqual({

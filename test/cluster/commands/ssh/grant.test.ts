@@ -22,7 +22,8 @@ ${lines.map(line => `grant ${quoteWord(line)}`).join('\n')}`
 
 const lacks: MissingAccess = {
   programs: neededPrograms,
-  helper: { program: '/usr/lib/nagios/plugins/lvs-checks', allow: ["table=/run/it's here"] },
+  helper: { program: '/usr/lib/nagios/plugins/lvs-checks', allow: ["table=/run/it's here"], prunes: true },
+  unneeded: [],
   refusals: [],
   unseen: [],
   closed: [],
@@ -39,7 +40,9 @@ test.each(['debian', 'redhat'] as const)(
     expect({ stderr, exitCode }).toEqual({ stderr: '', exitCode: 0 })
     expect(stdout).toMatch(/^\S+ install -y tcpdump$/m)
     expect(stdout).toContain('mount -o remount,gid=procview /proc\n')
-    expect(stdout).toContain("lvs-checks door --open --user lvs-checks --allow table=/run/it's here\n")
+    expect(stdout).toContain(
+      "lvs-checks door --open --user lvs-checks --prune --allow table=/run/it's here\n",
+    )
   },
 )
 
