@@ -48,11 +48,12 @@ need('git')('the Node.js of a release', () => {
       '--to',
       output.path,
     ]
-    const refused = await runProgram(release, { env: process.env })
+    const env = process.env as Record<string, string>
+    const refused = await runProgram(release, { env })
     expect(refused.exitCode).toBe(2)
     expect(refused.stderr).toMatch(/^release: this commit is not ready/)
     expect(refused.stderr).toContain(`Upgrade Node.js from ${process.versions.node} to ${newer}`)
-    const overridden = await runProgram([...release, '--allow-old-node'], { env: process.env })
+    const overridden = await runProgram([...release, '--allow-old-node'], { env })
     expect(overridden.stderr).toMatch(/^release: (?!.*Node\.js)/s)
   })
 })
