@@ -59,7 +59,7 @@ function listEventsWithoutLog({ now, uptime, expected }: LocalFacts): LogEvent[]
 
 const reloads: Readonly<Record<Reload['kind'], string>> = {
   start: logNotes.start,
-  reload: 'keepalived reloaded its configuration',
+  reload: logNotes.reload,
   stop: logNotes.stop,
 }
 

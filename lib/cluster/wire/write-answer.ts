@@ -26,6 +26,7 @@ import type { Snapshot } from './snapshot.ts'
 export const logNotes = {
   boot: 'the host started',
   start: 'keepalived started',
+  reload: 'keepalived reloaded its configuration',
   stop: 'keepalived stopped',
 } as const
 

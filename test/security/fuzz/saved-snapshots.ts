@@ -25,7 +25,7 @@ export async function showSavedSnapshot(text: string): Promise<void> {
       renderStatusText({ worst }, { colour: false, isVerbose: true }),
       renderStatusJson(worst),
       renderStatusMetrics(worst),
-      renderPage([makeClusterDashboard(worst, since)]),
+      renderPage([makeClusterDashboard(worst, since), makeClusterDashboard(worst, since, true)]),
     )
     const [director = 'none', server = 'none'] = [look.layout.directors, look.layout.realServers].map(
       ([first]) => first?.name,

@@ -128,6 +128,7 @@ async function findSnapshots(
 }
 
 function validatePast(values: StatusOptions): string | undefined {
+  if (values['html-details'] && values.html === undefined) return '--html-details requires --html'
   if (values.at !== undefined && values.every !== undefined) return 'use only one of --at and --every'
   const conflict = (['at', 'from', 'every', 'history'] as const).find(name => values[name])
   const change = (['forget-sources', 'confirm-repair'] as const).find(name => values[name])
@@ -161,12 +162,16 @@ function render(
 }
 
 /** Returns a function that renders the page of each run, with charts of the runs before it. */
-function startPages({ every, timeout }: StatusOptions): (answer: StatusResult, since?: number) => string {
+function startPages({
+  every,
+  timeout,
+  'html-details': isDetailed,
+}: StatusOptions): (answer: StatusResult, since?: number) => string {
   let runs: ChartSamples = new Map()
   return ({ worst, others = [] }, since) => {
     const boards = [
-      makeClusterDashboard(worst, since),
-      ...others.map(other => makeClusterDashboard(other, since)),
+      makeClusterDashboard(worst, since, isDetailed),
+      ...others.map(other => makeClusterDashboard(other, since, isDetailed)),
     ] as const
     runs = addRuns(runs, boards)
     return renderPage(

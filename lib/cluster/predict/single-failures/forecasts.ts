@@ -41,6 +41,7 @@ function groupRepeated(predictions: readonly Prediction[]): Forecast[] {
       failures: same.length,
       state: stateOf(same[0]),
       result: same[0].concerns[0]?.text ?? '',
+      concern: same[0].concerns[0],
       isAsNow: true,
     }),
   )
@@ -66,6 +67,7 @@ function groupForecasts(predictions: readonly Prediction[], cluster: Cluster): F
       failures: same.length,
       state,
       result: isOfServer(first) ? describeServerResult(first, same, kind) : describeDirectorResult(first),
+      concern: state === 'OK' ? undefined : first.concerns[0],
       isByDesign: (state !== 'OK' && problems.every(({ isByDesign }) => isByDesign)) || undefined,
       isAsNow: false,
     }
@@ -110,6 +112,8 @@ export interface Forecast {
   readonly state: State
   /** `lvs2 takes over within 3.6 s` */
   readonly result: string
+  /** The concern whose text `result` has. Absent if the failures are safe. */
+  readonly concern: Concern | undefined
   /** True if the cluster is built that way, as with a service that has one real server. */
   readonly isByDesign?: true
   /** True if the worst result of these failures is the fault that clients already have. */

@@ -1,13 +1,13 @@
 /** Builds the timeline of `--since` from the keepalived logs of all directors and the changes of settings. */
 
-import { describeAge } from '@lvs/checks/core'
+import { describeAge, uniqueBy } from '@lvs/checks/core'
 import { count, joinWords } from '@lvs/plugin/text'
 import { findNamed } from '#core/lists.ts'
 import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listAllChanges } from '#model/group/suspects/recent-changes.ts'
 import type { Director } from '#model/parts.ts'
-import { describeEdit } from '#model/settings/sentences.ts'
+import { describeEdit, formatSection } from '#model/settings/sentences.ts'
 import type { LogEvent } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
 
@@ -38,14 +38,19 @@ interface Burst {
  */
 const maxBurstMs = { note: 2_000, role: 2_000, server: 10_000 }
 
-/** Puts the events of all directors within the last `seconds` in order. */
-export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
+/**
+ * Puts the events of all directors within the last `seconds` in order.
+ * With `isPublic`, it quotes no log and no setting.
+ */
+export function makeTimeline(cluster: Cluster, seconds: number, isPublic: boolean = false): Timeline {
   const { directors, index, began } = cluster
   const since = began - seconds * 1000
 
   const bursts: Burst[] = []
   const open = new Map<string, Burst>()
-  for (const { time, kind, host, subject } of listEvents(directors)) {
+  for (const { time, kind, host, subject: text } of listEvents(directors)) {
+    const isHidden: boolean = isPublic && kind === 'note' && !Object.values<string>(logNotes).includes(text)
+    const subject: string = isHidden ? 'an error in the log, or an edited file' : text
     const isServer = kind === 'removed' || kind === 'added'
     const key = kind === 'note' ? `note ${subject}` : isServer ? 'server' : `role ${host}`
     const known = open.get(key)
@@ -63,9 +68,12 @@ export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
     time: burst.time,
     text: describeBurst(burst, bursts, masters, directors),
   }))
-  const remarks = directors.flatMap(director => remarkOn(director, since, began))
+  const remarks = directors.flatMap(director => remarkOn(director, since, began, isPublic))
   if (directors.length === 0) return { moments: [], remarks: ['--since only reads the logs of directors'] }
-  const all: TimelineEntry[] = [...moments.filter(({ time }) => time >= since), ...listEdits(since, cluster)]
+  const all: TimelineEntry[] = [
+    ...moments.filter(({ time }) => time >= since),
+    ...listEdits(since, cluster, isPublic),
+  ]
   return { moments: all.sort((one, other) => one.time - other.time), remarks }
 }
 
@@ -75,12 +83,17 @@ const maxPerSnapshot: number = 3
  * Lists the changes of settings as timeline entries.
  * A change has the time of its reload, or else that of the snapshot that found it.
  */
-function listEdits(since: number, cluster: Cluster): TimelineEntry[] {
-  return listAllChanges(since, cluster).flatMap(all =>
+function listEdits(since: number, cluster: Cluster, isPublic: boolean): TimelineEntry[] {
+  const changes = listAllChanges(since, cluster).map(all =>
+    isPublic ? uniqueBy(all, ({ hosts, section }) => `${hosts} ${section}`) : all,
+  )
+  return changes.flatMap(all =>
     all.slice(0, maxPerSnapshot).map((each, at) => {
       const { hosts, loaded, until } = each
       const rest: number = at === maxPerSnapshot - 1 ? all.length - maxPerSnapshot : 0
-      const edit: string = describeEdit({ ...each, loaded: undefined }, cluster.ended)
+      const edit: string = isPublic
+        ? formatSection(each.section)
+        : describeEdit({ ...each, loaded: undefined }, cluster.ended)
       const more: string = rest > 0 ? `, and ${count(rest, 'more change')}` : ''
       return {
         time: loaded ?? until,
@@ -135,14 +148,21 @@ function describeBurst(
   return hasLeft && !before.includes(host) ? `${vips} moved to ${host}` : `${host} took ${vips}`
 }
 
-function remarkOn({ name, history: log, clock }: Director, since: number, now: number): string[] {
+function remarkOn(
+  { name, history: log, clock }: Director,
+  since: number,
+  now: number,
+  isPublic: boolean,
+): string[] {
   const history = log.or(undefined)
   if (history === undefined) return [`the log of ${name} is missing here: its agent has not sent it`]
   const offset = clock.ahead
   const begins = history.begins === undefined ? since : history.begins - offset
   const error = clock.error > 1_000 ? describeAge(clock.error / 1000) : undefined
   return [
-    ...(history.problem === undefined ? [] : [`the log of ${name} is missing here: ${history.problem}`]),
+    ...(history.problem === undefined
+      ? []
+      : [`the log of ${name} is missing here${isPublic ? '' : `: ${history.problem}`}`]),
     ...(begins > since + 60_000
       ? [`the log of ${name} is only known from ${formatTime(begins, now)} on`]
       : []),

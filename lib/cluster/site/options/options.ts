@@ -296,6 +296,10 @@ export const statusOptions = {
   timeout: clusterOptions.timeout,
   ...inSection('Output', {
     html: single(file, { help: 'Also write the status to this file, as one web page.' }),
+    'html-details': flag({
+      help: 'Let the page show all texts and fixes, with firewall rules, settings and log messages. Only for a page behind a login.',
+      since: '0.15.0',
+    }),
     save: single(file, {
       help: 'Also save a snapshot of the cluster, without secrets, for --from.',
       since: '0.11.0',

@@ -204,8 +204,8 @@ describe('--at', () => {
       time: new Date(night + 3 * minute).toISOString(),
       causes: [{ rule: 'keepalived-not-running' }],
     })
-    for (const path of [file, page])
-      expect(readFileSync(path, 'utf8')).toContain(`snapshot is from ${day} 03:03:10`)
+    expect(readFileSync(file, 'utf8')).toContain(`snapshot is from ${day} 03:03:10`)
+    expect(readFileSync(page, 'utf8')).toContain(`Its time is ${day} 03:03:10`)
     const predict = async (time: string) =>
       (await run(runWhatIf, host.root, '--at', day, time, '--stop', 'lvs1')).exitCode
     expect([await predict('03:01'), await predict('03:03')]).toEqual([0, 2])

@@ -6,7 +6,15 @@ import { need } from '../../../support/need.ts'
 import { makeDirectory } from '../../../support/temporary.ts'
 import { explainAll } from '../../diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from '../../support.ts'
-import { boardOf, readTwoVips, renderClusters, renderRuns, setClock, startBrowser } from './pages.ts'
+import {
+  boardOf,
+  readTwoVips,
+  renderClusters,
+  renderDetails,
+  renderRuns,
+  setClock,
+  startBrowser,
+} from './pages.ts'
 import { addDomain, addThirdDirector, makeLarge, rename } from './variants.ts'
 
 const wall = readWallScene()
@@ -62,7 +70,7 @@ need('chromium')('the page of --html, in a browser', () => {
   }
 
   test('shows the verdicts, the cause, the fix and the way of the traffic, and loads nothing else', async () => {
-    await using page = await open(renderClusters(broken))
+    await using page = await open(renderDetails(broken))
     const text = await page.evaluate('document.body.innerText')
     for (const { sentence } of explainAll(broken)) expect(text).toContain(sentence)
     expect(text).toMatch(
@@ -149,7 +157,7 @@ need('chromium')('the page of --html, in a browser', () => {
     const report = reportOf({ host: 'r1', check: 'check_lvs_realserver' }, 'load', attack, { hint: attack })
     const directors = [...healthy.layout.directors, { name: attack, addresses: [] }]
     await using page = await open(
-      renderClusters(withReports({ ...healthy, layout: { ...healthy.layout, directors } }, report)),
+      renderDetails(withReports({ ...healthy, layout: { ...healthy.layout, directors } }, report)),
     )
     expect(await page.title()).toBe('shop is CRITICAL')
     expect(await page.evaluate('document.querySelectorAll("img, script").length')).toBe(1)

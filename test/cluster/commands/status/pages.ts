@@ -27,6 +27,11 @@ export function renderClusters(first: Snapshot, ...others: readonly Snapshot[]):
   return renderPage([boardOf(first), ...others.map(each => boardOf(each))])
 }
 
+/** The page of one run with --html-details. */
+export function renderDetails(facts: Snapshot): string {
+  return renderPage([makeClusterDashboard(makeStatus(facts), undefined, true)])
+}
+
 /** The page that --every writes after these runs of one cluster. */
 export function renderRuns(earlier: readonly Snapshot[], last: Snapshot): string {
   const runs = [...earlier, last].reduce<ChartSamples>(

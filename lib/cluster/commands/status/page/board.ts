@@ -11,10 +11,13 @@ import type { Status } from '../output/status.ts'
 import { type FoldedService, foldPicture, foldService } from '../picture/fold.ts'
 import type { Picture } from '../picture/picture.ts'
 import { hasWebsites } from '../picture/services.ts'
+import { makePublicTexts } from './public-texts.ts'
+import { makeDetailedTexts, type PageTexts } from './texts.ts'
 
 /** All that the page shows about one cluster. */
 export interface ClusterDashboard {
   readonly status: Status
+  readonly texts: PageTexts
   readonly verdicts: Verdicts
   readonly tables: readonly ServiceTable[]
   /** What each single failure would do. Empty if this run cannot predict. */
@@ -41,7 +44,11 @@ const cardLimits = {
   allWebsites: 18,
 }
 
-export function makeClusterDashboard(status: Status, since: number = pageHistory): ClusterDashboard {
+export function makeClusterDashboard(
+  status: Status,
+  since: number = pageHistory,
+  isDetailed: boolean = false,
+): ClusterDashboard {
   const { cluster, picture } = status
   const tables: ServiceTable[] = listTables(cluster)
   const forecasts = hasConfiguration(cluster) && !cluster.isLate ? listForecasts(cluster) : []
@@ -54,6 +61,7 @@ export function makeClusterDashboard(status: Status, since: number = pageHistory
   ]
   return {
     status,
+    texts: (isDetailed ? makeDetailedTexts : makePublicTexts)(status, since),
     verdicts: findVerdicts(status, forecasts),
     tables,
     forecasts,

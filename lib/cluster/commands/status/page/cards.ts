@@ -45,8 +45,10 @@ export function renderService(
   board: ClusterDashboard,
   runs: readonly ChartSample[],
 ): Markup {
-  const { key, name, settings, mark, servers, moreServers, websites, moreWebsites, moreAlike } = service
+  const { key, name, mark, servers, moreServers, websites, moreWebsites, moreAlike } = service
   const modelled = findService(key, board.status)
+  const isHidden: boolean = !board.texts.showsSettings && service.settings === modelled?.pools[0]?.settings
+  const settings: string = isHidden ? '' : service.settings
   const responseSeconds = modelled?.responseSeconds
   const expiry = modelled && findFirstExpiry([modelled], board.status.cluster)
   const doubt =
@@ -92,11 +94,13 @@ function renderWebsite(
   board: ClusterDashboard,
 ): Markup {
   const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, max.pools)
-  const routes: string = listSome(pools.filter(pool => !broken.includes(pool)).map(describeRoute), max.pools)
+  const describe = (pool: FoldedWebsite['pools'][number]): string =>
+    describeRoute(board.texts.showsSettings ? pool : { ...pool, paths: [] })
+  const routes: string = listSome(pools.filter(pool => !broken.includes(pool)).map(describe), max.pools)
   const tone = mark?.state ?? (health === 'troubled' ? 'WARNING' : undefined)
   const renderPool = (pool: FoldedWebsite['pools'][number]): Markup => {
     const cell: number = measureNames(pool.servers) + 14
-    return html`<small>${describeRoute(pool)}</small><ul class="servers" style="--cell:${cell}ch">${pool.servers.map(server => renderServer(server, busy.has(server.name), board))}</ul>${pool.moreServers !== undefined && html`<small>${pool.moreServers}</small>`}`
+    return html`<small>${describe(pool)}</small><ul class="servers" style="--cell:${cell}ch">${pool.servers.map(server => renderServer(server, busy.has(server.name), board))}</ul>${pool.moreServers !== undefined && html`<small>${pool.moreServers}</small>`}`
   }
   return html`<li class="${tone ?? ''}" data-health="${health}"><p><b>${tone && drawIcon(tone)}${title}</b><small>${pools.length === 0 ? 'the proxy answers itself' : routes}</small></p>${renderRates(traffic)}${broken.map(renderPool)}</li>`
 }
@@ -110,7 +114,7 @@ function renderServer(server: ServerRow, hasConnections: boolean, board: Cluster
       ? html`${share === 0 && hasConnections ? '<1' : share}&#8239;%`
       : state
   const title = [
-    weight === undefined ? [] : `weight ${weight}`,
+    weight === undefined || !board.texts.showsSettings ? [] : `weight ${weight}`,
     abbreviateRates(traffic).slice(0, 1),
     mark === undefined ? [] : describeMark(mark, status.causes.length),
   ].flat()

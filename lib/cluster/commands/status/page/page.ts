@@ -8,12 +8,12 @@ import { formatTime } from '#core/time.ts'
 import type { Fault } from '#model/fault.ts'
 import type { Forecast } from '#predict/single-failures/forecasts.ts'
 import { verdicts } from '../../what-if/output/verdict.ts'
-import { listEvidence, type Status } from '../output/status.ts'
 import type { ChartSample, ChartSamples, ClusterDashboard } from './board.ts'
 import { renderFigures } from './figures.ts'
 import { html, Markup } from './markup.ts'
 import { style } from './style.ts'
 import { drawIcon, type Tone } from './symbols.ts'
+import type { PageTexts } from './texts.ts'
 import { renderTimeline } from './timeline.ts'
 import { renderDirectors, renderTraffic } from './traffic.ts'
 import { renderCause, renderStep, renderVerdicts } from './verdicts.ts'
@@ -90,18 +90,18 @@ function renderCluster(
   runs: readonly ChartSample[],
   clock: Markup | false,
 ): Markup {
-  const { status } = board
-  const { cluster, picture } = status
+  const { cluster, picture } = board.status
   return html`<article id="cluster-${at + 1}"><div class="${picture ? 'screen' : 'screen bare'}"><header><h1>${cluster.name}</h1>${clock}</header>
 <div class="top">${renderVerdicts(board, runs)}${renderCause(board)}</div>
 ${picture && html`<div class="main">${renderTraffic(board, picture, runs)}<aside>${renderForecasts(board)}${renderTimeline(board, runs)}</aside></div>`}</div>
-${renderDetails(status)}</article>`
+${renderDetails(board)}</article>`
 }
 
 /** Renders what would happen at each single failure, the worst first. */
 function renderForecasts({
   status: { cluster },
   forecasts,
+  texts,
   verdicts: { clients },
 }: ClusterDashboard): Markup {
   const sorted = forecasts.toSorted(
@@ -118,37 +118,37 @@ function renderForecasts({
     : 'This run has made no prediction: use lvs-checks what-if'
   const isBroken: boolean = clients.state === 'CRITICAL' || forecasts.some(({ isAsNow }) => isAsNow)
   return html`<section class="forecasts"><h3>If one ${isBroken && 'more '}thing fails${forecasts.length > 0 && !isBroken && html`<span>${safe} of ${sum(forecasts)} are safe</span>`}</h3>
-${forecasts.length === 0 ? html`<p class="note">${missing}</p>` : html`<ul>${sorted.slice(0, max.rows).map(renderForecast)}</ul>`}
-${rest.length > 0 && html`<details><summary>${count(sum(rest), 'more failure')}</summary><ul>${rest.map(renderForecast)}</ul></details>`}</section>`
+${forecasts.length === 0 ? html`<p class="note">${missing}</p>` : html`<ul>${sorted.slice(0, max.rows).map(each => renderForecast(each, texts))}</ul>`}
+${rest.length > 0 && html`<details><summary>${count(sum(rest), 'more failure')}</summary><ul>${rest.map(each => renderForecast(each, texts))}</ul></details>`}</section>`
 }
 
-function renderForecast({ condition, state, result, isByDesign, isAsNow }: Forecast): Markup {
+function renderForecast(forecast: Forecast, texts: PageTexts): Markup {
+  const { condition, state, isByDesign, isAsNow } = forecast
   const tone: Tone = isAsNow ? 'neutral' : state
   const verdict: string = isAsNow ? '' : `${verdicts[state]}${isByDesign ? ', by design' : ''}`
-  return html`<li class="${tone}">${drawIcon(tone)}<b>${condition}</b><span class="mark">${verdict}</span><small>${shorten(result, max.characters)}</small></li>`
+  return html`<li class="${tone}">${drawIcon(tone)}<b>${condition}</b><span class="mark">${verdict}</span><small>${shorten(texts.describeForecast(forecast), max.characters)}</small></li>`
 }
 
 /** Renders the details at the end of a cluster's page, for a reader at a desk rather than a wall screen. */
-function renderDetails(status: Status): Markup | false {
-  const { causes, remarks } = status
+function renderDetails({ status: { causes }, texts }: ClusterDashboard): Markup | false {
+  const { remarks } = texts
   const hidden = causes.length > max.causes ? [count(causes.length - max.causes, 'more fault')] : []
   return (
     causes.length + remarks.length > 0 &&
-    html`<section class="details"><h3>Details</h3>${causes.slice(0, max.causes).map((cause, at) => renderFault(cause, at + 1, status))}
+    html`<section class="details"><h3>Details</h3>${causes.slice(0, max.causes).map((cause, at) => renderFault(cause, at + 1, texts))}
 ${[...hidden, ...remarks].map(each => html`<p class="note">${each}</p>`)}</section>`
   )
 }
 
-function renderFault(cause: Fault, number: number, status: Status): Markup {
+function renderFault(cause: Fault, number: number, texts: PageTexts): Markup {
   const { state } = cause
-  const { sentence, lines, steps, follows, details } = status.explain(cause)
-  const evidence = listEvidence(cause, status)
+  const { sentence, lines, steps, follows, evidence, namesRule } = texts.describeFault(cause)
   const rest = evidence.length - max.evidence
   const listed = rest > 0 ? [...evidence.slice(0, max.evidence), `${rest} more`] : evidence
   return html`<div class="${state}"><p><b>Fault ${number} is ${state}:</b> ${sentence}</p>
 ${lines.map(line => html`<p>${line}</p>`)}
 ${steps.map(step => html`<p><span>${step.label}:</span> ${renderStep(step)}</p>`)}
-${!details.inquiry?.isWeak && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
+${namesRule && html`<p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>`}
 ${follows.length > 0 && html`<p><span>effect:</span> ${follows.join(' · ')}</p>`}
 ${evidence.length > 1 && html`<details><summary>what the checks report</summary>${listed.map(each => html`<p>${each}</p>`)}</details>`}</div>`
 }

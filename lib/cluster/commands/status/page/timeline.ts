@@ -2,7 +2,7 @@ import { describeAge, orderBy, uniqueBy } from '@lvs/checks/core'
 import { count } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
 import { listRolePeriods } from '#report/sentences/role-periods.ts'
-import { listEvents, makeTimeline, type TimelineEntry } from '#report/sentences/timeline.ts'
+import { listEvents, type TimelineEntry } from '#report/sentences/timeline.ts'
 import type { ChartSample, ClusterDashboard } from './board.ts'
 import { html, type Markup } from './markup.ts'
 
@@ -13,10 +13,10 @@ const minMs = 180_000
 
 /** Renders the timeline: one lane for each director, and the list of events, the newest first. */
 export function renderTimeline(
-  { status: { cluster }, since, forecasts }: ClusterDashboard,
+  { status: { cluster }, since, forecasts, texts }: ClusterDashboard,
   runs: readonly ChartSample[],
 ): Markup {
-  const { moments, remarks } = makeTimeline(cluster, since)
+  const { moments, remarks } = texts.timeline
   const earliest = cluster.began - since * 1000
   const events = listEvents(cluster.directors).filter(({ time }) => time >= earliest)
   const buckets = listRolePeriods(cluster, earliest)

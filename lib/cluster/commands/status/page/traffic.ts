@@ -102,7 +102,9 @@ function renderDirector({ name, role, isActive, mark }: DirectorBox, board: Clus
     instances.flatMap(({ standing }) => standing?.effectivePriority ?? standing?.priority ?? []),
   )
   const note =
-    priorities.size > 0 && html`<small>priority ${listSome([...priorities].map(String), 2)}</small>`
+    board.texts.showsSettings &&
+    priorities.size > 0 &&
+    html`<small>priority ${listSome([...priorities].map(String), 2)}</small>`
   return html`<li class="${isActive ? 'active' : ''} ${classOf(mark)}" data-director="${name}"><span>${name}</span><b>${role}</b>${renderMark(mark, board) ?? note}</li>`
 }
 

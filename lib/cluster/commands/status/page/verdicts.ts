@@ -2,44 +2,38 @@
 
 import { count, shorten } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
-import { type Cause, explainCause, identifyCause } from '#report/notifications/causes.ts'
-import { describeStay } from '#report/sentences/missed-failover.ts'
-import type { NextStep } from '#report/sentences/steps.ts'
-import { describeSuspect } from '#report/sentences/suspects.ts'
+import { type Cause, identifyCause } from '#report/notifications/causes.ts'
 import type { ChartSample, ClusterDashboard } from './board.ts'
 import { html, type Markup } from './markup.ts'
 import { drawBars, drawIcon, toneOf } from './symbols.ts'
+import type { PageStep } from './texts.ts'
 
 /** The maximum number of further faults, and of characters in the description of one. */
 const max = { otherFaults: 2, characters: 240 }
 
-export function renderVerdicts({ verdicts, status }: ClusterDashboard, runs: readonly ChartSample[]): Markup {
+export function renderVerdicts(
+  { verdicts, status, texts }: ClusterDashboard,
+  runs: readonly ChartSample[],
+): Markup {
   const tiles = (['clients', 'reserve'] as const).map(question => {
     const verdict = verdicts[question]
     const recent =
       runs.length > 1 &&
       html`<div class="recent"><span>${runs.length} runs since ${formatTime(runs[0]?.time ?? 0, status.cluster.ended)}</span>${drawBars(runs.map(run => toneOf(run[question])))}</div>`
-    return html`<div class="verdict ${toneOf(verdict)}" data-about="${question}" data-state="${verdict.state}">${drawIcon(toneOf(verdict))}<div><h2>${verdict.title}</h2><p>${verdict.text}</p></div>${recent}</div>`
+    return html`<div class="verdict ${toneOf(verdict)}" data-about="${question}" data-state="${verdict.state}">${drawIcon(toneOf(verdict))}<div><h2>${verdict.title}</h2><p>${texts.describeVerdict(verdict)}</p></div>${recent}</div>`
   })
   return html`<div class="verdicts">${tiles}</div>`
 }
 
 /** Renders the first cause and its next step. `listed` is the number of further faults that get a line. */
 export function renderCause(
-  { verdicts, status }: ClusterDashboard,
+  { verdicts, status, texts }: ClusterDashboard,
   listed: number = max.otherFaults,
 ): Markup {
   const [first, ...others] = verdicts.causes
-  if (first === undefined)
-    return html`<p class="calm"><b>No fault.</b> ${[status.sentence, ...status.basis].join('. ')}</p>`
-  const describe = (cause: Cause): string => {
-    const { reason, details } = explainCause(cause, status)
-    const { stay, inquiry } = details
-    const lead = inquiry?.isLead ? inquiry.suspects.slice(0, 1) : []
-    const changes: string[] = lead.map(suspect => describeSuspect(suspect, status.cluster))
-    return shorten([reason[0], ...changes, ...describeStay(stay)].join('. '), max.characters)
-  }
-  const [step] = explainCause(first, status).steps
+  if (first === undefined) return html`<p class="calm"><b>No fault.</b> ${texts.calm}</p>`
+  const describe = (cause: Cause): string => shorten(texts.describeCause(cause).summary, max.characters)
+  const { step } = texts.describeCause(first)
   const noun = status.causes.length === 0 ? 'Failover risk' : 'Fault'
   const rest = others.length - listed
   const title = others.length > 0 ? `${noun} 1 of ${others.length + 1}` : noun === 'Fault' ? 'Cause' : noun
@@ -51,6 +45,6 @@ export function renderCause(
   }</div>`
 }
 
-export function renderStep({ lead, command = '' }: NextStep): Markup {
+export function renderStep({ lead, command = '' }: PageStep): Markup {
   return html`${lead}${command !== '' && html`<code>${command}</code>`}`
 }

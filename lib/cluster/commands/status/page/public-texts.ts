@@ -1,0 +1,113 @@
+/**
+ * The default texts of the HTML status page, which everybody may read.
+ * The sentence or the command of a finding may quote a firewall rule, a setting or a log, so none of them appears.
+ * The fixed description of its rule stands in its place, with the names of what it is about.
+ */
+
+import { aboutAll, type ProblemSubjects, shortenKey, unique } from '@lvs/checks/core'
+import { count, joinWords, listSome, withVerb } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Fault } from '#model/fault.ts'
+import type { Suspect } from '#model/group/suspects/ranking.ts'
+import { type Concern, hostsOf, type Problem } from '#model/problem.ts'
+import { formatSection } from '#model/settings/sentences.ts'
+import { isFault } from '#report/notifications/causes.ts'
+import { makeTimeline } from '#report/sentences/timeline.ts'
+import { tables } from '#rules/findings.ts'
+import { findRule } from '#rules/rule-index.ts'
+import type { Status } from '../output/status.ts'
+import type { PageStep, PageTexts } from './texts.ts'
+
+const command: string = 'sudo lvs-checks status'
+const step: PageStep = {
+  label: 'next step',
+  lead: 'See the details and the fix on the monitoring host: ',
+  command,
+}
+const maxNames: number = 3
+const maxEffects: number = 5
+
+export function makePublicTexts(status: Status, since: number): PageTexts {
+  const { cluster } = status
+  const hidePaths = prepareHidingOfPaths(cluster)
+  const describeConcern = (
+    { rule, about }: Pick<Concern, 'rule' | 'about'>,
+    check: string = 'check_lvs_failover',
+  ): string => hidePaths(describeRule(check, rule) + mentionSubjects(about, cluster))
+  const describeProblems = (same: readonly Problem[], { rule, check, place }: Problem): string => {
+    const about: ProblemSubjects = aboutAll(same.map(problem => problem.about))
+    const hosts: string =
+      place === 'director' || place === 'real server'
+        ? joinWords(hostsOf(same.filter(each => each.place === place)), maxNames)
+        : ''
+    return `${hosts && `${hosts}: `}${describeConcern({ rule, about }, check)}`
+  }
+  const listSuspects = (fault: Fault): string[] =>
+    unique(status.explain(fault).details.inquiry?.suspects.map(describeSuspect) ?? [])
+  const { length: remarks } = status.remarks
+  return {
+    showsSettings: false,
+    calm: hidePaths([status.sentence, ...status.basis].join('. ')),
+    remarks: [
+      ...(cluster.planned.length > 0 ? [`${withVerb(cluster.planned)} in maintenance`] : []),
+      ...(remarks > 0 ? [`${command} -v shows ${count(remarks, 'remark')}`] : []),
+    ],
+    timeline: makeTimeline(cluster, since, true),
+    describeVerdict: ({ text }) => hidePaths(text),
+    describeCause(cause) {
+      if (!isFault(cause)) return { summary: describeConcern(cause), step }
+      const lead: string[] = status.explain(cause).details.inquiry?.isLead
+        ? listSuspects(cause).slice(0, 1)
+        : []
+      return { summary: [describeProblems(cause.alike, cause.cause), ...lead].join('. '), step }
+    },
+    describeFault: fault => ({
+      sentence: describeProblems(fault.alike, fault.cause),
+      lines: listSuspects(fault),
+      steps: [],
+      follows: [...Map.groupBy(fault.consequences, ({ rule }) => rule).values()]
+        .slice(0, maxEffects)
+        .map(same => describeProblems(same, same[0] ?? fault.cause)),
+      evidence: [],
+      namesRule: true,
+    }),
+    describeForecast({ result, concern, isAsNow }) {
+      if (concern === undefined) return hidePaths(result)
+      return isAsNow
+        ? hidePaths(`the present fault remains${mentionSubjects(concern.about, cluster)}`)
+        : describeConcern(concern)
+    },
+  }
+}
+
+/** A concern does not say which check has its rule. Of a rule that only a later agent knows, this returns the id. */
+function describeRule(check: string, id: string): string {
+  const [when = id] = [check, ...Object.keys(tables)].flatMap(each => findRule(each, id)?.when ?? [])
+  // The options that enable a rule do not matter here.
+  return when.replace(/^with(?:out)? -[^:]*: /, '')
+}
+
+/** Returns the suffix with the names: ` (web1, 192.0.2.10:80)`. */
+function mentionSubjects(about: ProblemSubjects, { index }: Cluster): string {
+  const { trackers, interfaces, backEnds, realServers, websites, pools, services, vips, instances } = about
+  const parts = [trackers, interfaces, backEnds ?? realServers?.map(address => index.nameOf(address))]
+  const target = [websites, pools, services?.map(shortenKey), vips, instances].find(names => names?.length)
+  const lists: string[] = [...parts, target].flatMap(names =>
+    names?.length ? listSome(unique(names), maxNames) : [],
+  )
+  return lists.length === 0 ? '' : ` (${lists.join('; ')})`
+}
+
+function describeSuspect({ hosts, section, found }: Suspect): string {
+  const subject: string = `${formatSection(section)} on ${joinWords(hosts, maxNames)}`
+  return `${found === 'differs' ? 'A difference' : 'A change'} may be the cause: ${subject}`
+}
+
+/** Returns a function for texts that name a website with a path. That path is the value of a setting of the proxy. */
+function prepareHidingOfPaths({ trees }: Cluster): (text: string) => string {
+  const paths: string[] = trees
+    .flatMap(({ websites }) => websites.flatMap(({ routes }) => routes))
+    .flatMap(({ path = '' }) => (path.length > 1 ? path : []))
+  const longestFirst: string[] = unique(paths).sort((one, other) => other.length - one.length)
+  return text => longestFirst.reduce((rest, path) => rest.replaceAll(path, '/…'), text)
+}

@@ -1,0 +1,2 @@
+// The same tests, with all recordings: see bySweep.
+import './public-page.test.ts'
