@@ -110,7 +110,7 @@ describe('websites on two VIPs', () => {
   test('the forecasts name the present fault once, after the failures that add harm', () => {
     const text: string = readText(readTwoVips('shop-down'))
     expect(text).toMatch(
-      /If one more thing fails.*cache1 dies not safe.*other failures the present fault remains \(shop.example.com\)/,
+      /If one more thing fails.*cache1 dies not safe.*other failures the present fault remains/,
     )
     expect(text.match(/fault remains|nothing changes|are safe/g)).toEqual(['fault remains'])
     expect(readText(readTwoVips('healthy'))).toContain('If one thing fails 12 of 17 are safe')

@@ -10,13 +10,14 @@ import { instance, vip } from '../../lvs-failover/cluster.ts'
 need(
   'netns',
   'keepalived',
+  'iptables',
   'binaries',
 )('the page of a real director', () => {
   test('has a comment of the firewall and a wrong value only with --html-details', async () => {
     await using host = await makeHost('d1')
     await host.shell(`ip link add eth0 type veth peer name eth1; ip link set eth0 up; ip link set eth1 up
       ip address add 192.0.2.1/24 dev eth0
-      nft 'add table inet wall; add chain inet wall in { type filter hook input priority 0; ip protocol 112 drop comment "ticket zq7"; }'`)
+      iptables -A INPUT -p 112 -m comment --comment 'ticket zq7' -j DROP`)
     await startKeepalived(host, instance(150, 'advert_int 0.2\nversion 3\npreempt_delay zq8'))
     await until('the VIP', async () => (await host.shell('ip address')).includes(vip) || undefined)
     const calls: string = "--call 'check_lvs_director --firewall' --call check_keepalived_config"
