@@ -1,4 +1,5 @@
 import { blameLookalike, explainLookalike, hasTypographicQuotes, toAscii } from '../text/lookalike.ts'
+import { hideTokens } from '../text/password.ts'
 import { listSome, quote } from '../text/text.ts'
 import {
   type Many,
@@ -156,7 +157,8 @@ function refuseSplitText(
 ): void {
   const { name, typed, value } = last
   const [, long] = /^--([^=]*)/.exec(word) ?? []
-  if (!value || /^(?:--|\s*)$/.test(word) || (long && listFitting(table, long).length > 0)) return
+  if (value === undefined || /^(?:--|\s*)$/.test(word) || (long && listFitting(table, long).length > 0))
+    return
   const isOpen: boolean = hasTypographicQuotes(`${value}"`) && !hasTypographicQuotes(value)
   if (isOpen && !word.startsWith('-') && [word, ...words].some(each => hasTypographicQuotes(value + each)))
     throw new Mistake(`${typed}: the value ${explainLookalike(value)}`)
@@ -233,9 +235,9 @@ function findLong(table: OptionTable, written: string, synonyms: Synonyms): stri
   refusePasted(table, `--${written}`)
   const near = findSynonym(written, Object.keys(table), synonyms)
   const advice = near === undefined ? 'see --help' : `did you mean --${near}?`
-  throw new Mistake(
-    `unknown option ${quote(cutValue(`--${written}`))}, ${adviseOnUnknownOption(table, written) ?? advice}`,
-  )
+  // Without `=`, a token continues the name.
+  const typed: string = cutValue(`--${written}`).replace(/\w*[\dA-Z]\w*/g, word => hideTokens(word))
+  throw new Mistake(`unknown option ${quote(typed)}, ${adviseOnUnknownOption(table, written) ?? advice}`)
 }
 
 /** The advice that an option of the table has for an unknown name or letter. */

@@ -18,12 +18,13 @@ export function isSecret(option: Option | undefined): boolean {
  * `word` follows the value of `option`, and is no known long option.
  */
 export function mayContinueSecret(option: Option | undefined, value: string, word: string): boolean {
-  const lacksValue: boolean = /[a-z][:=]$/i.test(value)
+  const lacksValue: boolean =
+    /[a-z][:=]$/i.test(value) || (isSecret(option) && /(?:^|[ :])(?:bearer|basic|auth)$/i.test(value))
   if (/^-[^-]/.test(word)) return lacksValue && mayHoldSecret(word)
   if (lacksValue) return true
   if (obviousHost.test(word)) return false
-  const isFreeText: boolean = isSecret(option) || /^(?:\/|https?:).*[?;]/.test(value)
-  return option?.secret === true || (isFreeText && mayHoldSecret(`${value} ${word}`))
+  const isFreeText: boolean = isSecret(option) || /^(?:\/|https?:).*(?:[?;]|\/$)/.test(value)
+  return (option?.secret === true && value !== '') || (isFreeText && mayHoldSecret(`${value} ${word}`))
 }
 
 /** Quotes invalid values for a message. Returns undefined if they may be a secret that was meant for another option. */

@@ -97,6 +97,7 @@ describe.each(['k7f3a9c2e41b8d6', 'eyJhbGc.eyJzdWIi.SflKxw', 'Tr0ub4dor'])('the 
       ...["-H 'Authorization: Bearer @'", '-H X-Key: @', '-A X-Key: @', '-u user:@', '-H user:@', '-S@'],
       ...['-d password=@', '-w -a user:@', '--no-verify=@', '--auth-file user:@', '--auth-env user:@'],
       ...['--bearer-file @', '--bearer-env @', '--query-file token=@'],
+      ...["-a '' @", '-u /api/ @', '--authorization@', '-k Authorization:Bearer @.abc'],
     ].map(words => `${http} ${words}`),
     ...['-s AUTH @', '-q AUTH @', "-s 'AUTH @' -e OK -m 20", '-s a -s @'].map(words => `${tcp} ${words}`),
     'check_vip_service --udp -p 7 -s login @',
@@ -120,6 +121,7 @@ test.each([
   '-P password=a https://www.example.com/',
   "-k 'Accept: text/html' web1",
   '-u /login web1',
+  "-a '' web1",
   "-k 'Accept:' -w5 -H web1",
   '--tcp -s PING web1:6379',
 ])('the host in %s is no part of a secret', words => expect(findRefusal(words)).toBeUndefined())

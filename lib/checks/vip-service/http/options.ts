@@ -212,7 +212,7 @@ export const httpOptions = {
   }),
   'verify-cert': flag({
     short: 'D',
-    help: 'Verify the certificate even with --no-verify.',
+    help: 'For compatibility with check_curl: certificates are verified anyway. It overrides --no-verify.',
     section: 'TLS',
   }),
 } as const
