@@ -20,7 +20,6 @@ export const sloppyAnswers: readonly (readonly [HttpViolation, string])[] = [
   ['header-name', `${status}Content-Length : 20\r\n\r\nok`],
   ['header-name', `${status}: b\r\n${rest}`],
   ['header-value', `${status}A: \x01\r\x7f\r\n${rest}`],
-  ['no-empty-line', `${status}${chunked}\r\n2\r\nok\r\n0\r\n`],
   ['length-twice', `${status}Content-Length: 2\r\n${rest}`],
   ['length-twice', `${status}Content-Length: 2, 2\r\n\r\nokay`],
   ['length-invalid', `${status}Content-Length: +2 bytes\r\n\r\nokay`],

@@ -25,6 +25,24 @@ export function parseHost(text: string): string | undefined {
   return name.split('.').every(part => label.test(part)) ? text : undefined
 }
 
+/** The form in which two spellings of a name are equal: in lower case, and without a last dot. */
+export function normalizeName(name: string): string {
+  return name.toLowerCase().replace(/\.$/, '')
+}
+
+/**
+ * Converts the labels of an international name, such as `商店.example.com`, to ASCII.
+ * A label with a lookalike of ASCII stays as it is, because that is a mistake from pasting.
+ */
+export function toAsciiName(text: string): string {
+  return text.replace(/[^.:]+/g, part => {
+    if (/^[ -~]+$/.test(part)) return part
+    const isMixed = /[a-z]/i.test(part) && /[\p{sc=Cyrillic}\p{sc=Greek}]/u.test(part)
+    const isWord = /^[\p{L}\p{M}\d-]+$/u.test(part) && part === part.normalize('NFKC')
+    return (isWord && !isMixed && URL.parse(`http://${part}`)?.hostname) || part
+  })
+}
+
 /** Explains that a name exceeds the length limits of DNS. Returns undefined if it does not. */
 export function explainLongName(text: string): string | undefined {
   const isLong: boolean = /^[\w.-]+$/.test(text) && /^.{254}|[^.]{64}/.test(text)

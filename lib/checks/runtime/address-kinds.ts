@@ -9,6 +9,7 @@ import {
   guessHost,
   parseEndpoint,
   parseHost,
+  toAsciiName,
 } from '#core/endpoint.ts'
 
 /** Suggests what to write if an option got a URL, a login, a list, or an address with its prefix length instead of a host. */
@@ -24,7 +25,7 @@ export const host: OptionValueType<string> = {
   placeholder: 'HOST',
   expected: 'a host name or an address such as www.example.com, 192.0.2.10 or 2001:db8::10',
   example: '192.0.2.10',
-  parse: parseHost,
+  parse: text => parseHost(toAsciiName(text)),
   advise: text => adviseHost(text, parseHost),
 }
 
@@ -54,6 +55,6 @@ export const endpoint: OptionValueType<Endpoint> = {
   placeholder: 'RIP[:PORT]',
   expected: 'an address with an optional port such as 192.0.2.11, 192.0.2.11:8080 or [2001:db8::11]:8080',
   example: '192.0.2.11:8080',
-  parse: parseEndpoint,
+  parse: text => parseEndpoint(toAsciiName(text)),
   advise: text => adviseHost(text, parseEndpoint),
 }

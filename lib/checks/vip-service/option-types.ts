@@ -1,7 +1,7 @@
 import { choice, type OptionValueType, parseRange, type Range, range, text } from '@lvs/plugin'
 import { canAlert, whyRangeNeverTriggers } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import { type Endpoint, parseEndpoint, parseHost } from '#core/endpoint.ts'
+import { type Endpoint, parseEndpoint, parseHost, toAsciiName } from '#core/endpoint.ts'
 import type { TlsVersion } from '#probe/net/target.ts'
 import { adviseHost } from '#runtime/address-kinds.ts'
 import { compilePattern, matchesEverything, matchesNothing } from './http/posix-pattern.ts'
@@ -74,7 +74,7 @@ export const header: OptionValueType<readonly [name: string, value: string]> = {
   mayBeSecret: true,
   parse: text => {
     const [, name = '', value = ''] =
-      /^([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([\t\x20-\x7e\x80-\xff]*)$/.exec(text) ?? []
+      /^([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([\t\x20-\x7e\x80-\xff\p{L}\p{M}]*)$/u.exec(text) ?? []
     const isReserved = reserved.has(name.toLowerCase()) && !/^connection:\s*close\s*$/i.test(text)
     return name === '' || isReserved ? undefined : [name, value.trim()]
   },
@@ -93,7 +93,7 @@ export const site: OptionValueType<HostOrUrl> = {
   expected:
     'a host, an endpoint or a URL such as www.example.com, 192.0.2.10:8080 or https://www.example.com/health',
   example: 'www.example.com',
-  parse: text => parseEndpoint(text) ?? parseUrl(text),
+  parse: text => parseEndpoint(toAsciiName(text)) ?? parseUrl(text),
   advise: text => {
     if (text.includes('@')) return 'use --auth-file for the password'
     if (text.startsWith('/') && !text.endsWith('.conf')) return 'use -u for the path of a page'
@@ -146,12 +146,13 @@ export const httpVersion: typeof httpVersions = {
   parse: text => httpVersions.parse(text === '2.0' ? '2' : text),
 }
 
-/** The path and query of a URL, percent-encoded. */
+/** The path and query of a URL, percent-encoded. Letters outside ASCII, such as Chinese, may be written as they are. */
 export const path: OptionValueType<string> = {
   placeholder: 'PATH',
   expected: 'a path that begins with / and is percent-encoded, such as /health?full=1',
   example: '/health',
-  parse: text => (/^\/[\x21-\x7e]*$/.test(text) ? text : undefined),
+  parse: text =>
+    /^\/[\x21-\x7e\p{L}\p{M}]*$/u.test(text) ? text.replace(/\P{ASCII}/gu, encodeURI) : undefined,
 }
 
 /** The target of a request. A proxy gets the whole URL (RFC 9112, absolute-form). */

@@ -89,7 +89,7 @@ export const tlsOptions = {
   ...inSection('TLS', {
     ssl: maybe(tlsVersion, {
       short: 'S',
-      help: 'Use TLS. 1.2 allows only this version, 1.2+ also later ones.',
+      help: 'Use TLS. 1.2 allows only this version, 1.2+ also later ones. Versions below 1.2 also allow weak keys and signatures.',
       lastWins: true,
       main: true,
     }),

@@ -1,5 +1,4 @@
 import { constants, createServer, type ServerHttp2Stream } from 'node:http2'
-import { zstdCompressSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { listen } from '../../support/servers.ts'
 import { startTcp } from '../../support/tcp-server.ts'
@@ -46,8 +45,17 @@ test.each<[name: string, answer: string, words: string, expected: RegExp]>([
     '-f follow',
     /^VIP SERVICE UNKNOWN.*limit of 8 KiB/,
   ],
-  ['zstd', zstd, '-s welcome', /^VIP SERVICE UNKNOWN.*'zstd'/],
-  ['zstd', zstd, '-d absent -s welcome', /^VIP SERVICE CRITICAL.*'absent'/],
+  ['an unknown compression', unknown, '-s welcome', /^VIP SERVICE UNKNOWN.*'compress'/],
+  ['an unknown compression', unknown, '-d absent -s welcome', /^VIP SERVICE CRITICAL.*'absent'/],
+  ['GBK', gbk, '-s 正常 -r 正.', /^VIP SERVICE OK/],
+  ['GBK', gbk, '--not-string 正常', /^VIP SERVICE CRITICAL/],
+  [
+    'GBK',
+    gbk,
+    '--not-string 正常 --max-body 400000 --connections 10',
+    /^VIP SERVICE UNKNOWN.*first 120000 bytes/s,
+  ],
+  ['GBK', page('', '<meta charset=gbk>\xd5\xfd\xb3\xa3.'), '-B', /page: .*正常/],
   ['a large page', page('', large), '--max-body 10 -m 5', /^VIP SERVICE OK/],
   ['a large page', page('', large), '--max-body 10 -m 1:5', /^VIP SERVICE WARNING.*at least/],
   ['a large page', page('', large), '--max-body 10 -m 200000', /^VIP SERVICE UNKNOWN.*--max-body/s],

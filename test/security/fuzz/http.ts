@@ -1,6 +1,7 @@
 import type { HttpViolation } from '../../../lib/checks/parsers/http/flaws.ts'
 import { FrameWatcher } from '../../../lib/checks/parsers/http/frames.ts'
 import { type ResponseListener, ResponseParser } from '../../../lib/checks/parsers/http/response.ts'
+import { findCharset } from '../../../lib/checks/probe/http/charset.ts'
 import { properAnswers, sloppyAnswers } from '../../support/http-answers.ts'
 import type { Target } from './target.ts'
 
@@ -18,7 +19,7 @@ export function readAnswer(text: string, size = text.length) {
   const parser = new ResponseParser(listener, { lines: 400, bytes: 65_536 }, flaws)
   const bytes = Buffer.from(text, 'latin1')
   for (let at = 0; at < bytes.length; at += size) parser.add(bytes.subarray(at, at + size))
-  parser.finish(false)
+  parser.finish()
   return { ...seen, flaws: [...flaws] }
 }
 
@@ -30,6 +31,7 @@ export const httpAnswer: Target = {
   seeds: [...properAnswers, ...sloppyAnswers.map(([, text]) => text), http2Answer],
   run(input) {
     new FrameWatcher().add(Buffer.from(input, 'latin1'))
+    findCharset({ headers: [['content-type', input]], body: Buffer.from(input, 'latin1') })
     const [whole, split] = [readAnswer(input), readAnswer(input, 7)]
     if (whole.isComplete !== split.isComplete || whole.body !== split.body)
       throw new Error('the result depends on the size of the packets')

@@ -7,7 +7,6 @@ export const httpViolations = {
   'no-colon': 'a header has no colon',
   'header-name': 'the name of a header is empty or contains an invalid character',
   'header-value': 'a header contains a control character',
-  'no-empty-line': 'the empty line at the end of the headers or chunks is missing',
   'length-twice': 'Content-Length is repeated',
   'length-invalid': 'Content-Length is not a valid number',
   'length-and-chunks': 'the answer has both Content-Length and Transfer-Encoding',

@@ -54,12 +54,8 @@ export class ResponseParser {
           : this.#readLine(bytes, at)
   }
 
-  /** Handles the end of the connection. `isReset` is true if it was not closed cleanly. */
-  finish(isReset: boolean): void {
-    if (!isReset && (this.#stage === 'headers' || this.#stage === 'trailers')) {
-      this.#flaws.add('no-empty-line')
-      this.#takeLine('')
-    }
+  /** Handles the end of the connection. It only completes a body without a length (RFC 9112, 8). */
+  finish(): void {
     if (this.#stage === 'body' && this.#left === Infinity) this.#end()
     this.#stage = 'stopped'
   }

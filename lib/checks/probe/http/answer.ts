@@ -6,6 +6,7 @@ import type { HeadLimits } from '#parsers/http/response.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, type FailureKind, overLimit } from '../outcome.ts'
 import { BoundedBytes, noBytes } from './bounded-bytes.ts'
+import { isAscii } from './charset.ts'
 import type { HttpRequest } from './request.ts'
 import { StreamSearch } from './stream-search.ts'
 
@@ -62,13 +63,15 @@ export class HttpResponseCollector {
   /** Stores the status and the headers. Returns false if the body is not needed. */
   takeHead({ status, statusLine, headers }: Head): boolean {
     Object.assign(this, { status, statusLine, headers })
-    const encoding = headers.find(header => header[0] === 'content-encoding')?.[1] ?? 'identity'
+    const encodings = headers.filter(([name]) => name === 'content-encoding').map(([, value]) => value)
+    const encoding = encodings.length === 0 ? 'identity' : encodings.join()
     if (compressions.test(encoding)) this.encoding = encoding
     else if (encoding.toLowerCase() !== 'identity') this.flaws.add('content-encoding')
     const { method, readBody, sought, maxBody, maxKept = maxBody } = this.#asked
     if (sought !== undefined && this.encoding === undefined) this.#finder = new StreamSearch(sought)
     this.#limit = this.#finder === undefined ? maxKept : maxBody
-    this.#body = new BoundedBytes(this.#finder === undefined ? maxKept : beginningBytes)
+    // The finder only knows UTF-8. The search in another charset needs the whole page.
+    this.#body = new BoundedBytes(this.#finder && sought?.every(isAscii) ? beginningBytes : maxKept)
     this.isComplete = !readBody || method === 'HEAD'
     return !this.isComplete
   }
@@ -100,6 +103,6 @@ export interface HttpProtocolClient {
   /** Gets each part that the server sends. */
   add(part: Buffer): void
   /** Called when the connection has ended. Resolves when all received data has been added to the response. */
-  finish(isReset: boolean): Promise<void> | void
+  finish(): Promise<void> | void
   close?(): void
 }

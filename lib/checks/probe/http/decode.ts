@@ -1,7 +1,14 @@
-/** Decompresses the body of an HTTP response (gzip, deflate, Brotli) within a size limit. */
+/** Decompresses the body of an HTTP response (gzip, deflate, Brotli, zstd) within a size limit. */
 
 import type { Transform } from 'node:stream'
-import { constants, createBrotliDecompress, createGunzip, createInflate, createInflateRaw } from 'node:zlib'
+import {
+  constants,
+  createBrotliDecompress,
+  createGunzip,
+  createInflate,
+  createInflateRaw,
+  createZstdDecompress,
+} from 'node:zlib'
 import { quote } from '@lvs/plugin/text'
 import { countGarbage } from '../force-gc.ts'
 import { BoundedBytes } from './bounded-bytes.ts'
@@ -21,7 +28,14 @@ export interface Decoded {
  * If `cut` is true, the body is incomplete, and as much as possible is decoded.
  */
 export function decode(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
-  const decoded = queue.then(() => decodeNow(body, encoding, limit, cut))
+  // A proxy may compress a page once more. The last name belongs to the outer layer.
+  const [, inner, outer = ''] = /^(?:(.*),)?(.*)$/s.exec(encoding) ?? []
+  const decoded = queue.then(async () => {
+    const first = await decodeNow(body, outer, limit, cut)
+    return inner === undefined || first.decodeProblem
+      ? first
+      : decodeNow(first.body, inner, limit, first.bodyCut)
+  })
   queue = Promise.allSettled([decoded]).then(() => undefined)
   return decoded
 }
@@ -54,6 +68,8 @@ function decodeNow(body: Buffer, encoding: string, limit: number, cut: boolean):
 function createDecoder(name: string, body: Buffer, cut: boolean): Transform | undefined {
   if (name === 'br')
     return createBrotliDecompress(cut ? { finishFlush: constants.BROTLI_OPERATION_FLUSH } : {})
+  // RFC 9659 limits the window to 8 MB.
+  if (name === 'zstd') return createZstdDecompress({ params: { [constants.ZSTD_d_windowLogMax]: 23 } })
   const flush = cut ? { finishFlush: constants.Z_SYNC_FLUSH } : {}
   if (name === 'gzip' || name === 'x-gzip') return createGunzip(flush)
   if (name !== 'deflate') return undefined

@@ -27,7 +27,7 @@ export interface HttpReply extends Timed {
   readonly bodyBytes: number
   /** True if the body is longer than `maxBody`. */
   readonly bodyCut: boolean
-  /** The body as it was sent; only its beginning if `found` is set. */
+  /** The body as it was sent; it may be only its beginning if `found` is set. */
   readonly body: Buffer
   /** The texts of `sought` that the body contains. */
   readonly found?: readonly string[]
@@ -85,7 +85,7 @@ async function exchange(
       else if (remaining(deadline) === 0) end(expire())
     }
     const close = async (verb: 'closed' | 'reset') => {
-      await speaker?.finish(verb === 'reset')
+      await speaker?.finish()
       answer.refuse(`the server ${verb} the connection ${answer.progress}`, undefined, 'closed')
       update()
     }

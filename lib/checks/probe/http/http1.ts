@@ -41,6 +41,6 @@ export function startHttp1Request(
       parser.add(part)
       releaseBuffer(part)
     },
-    finish: isReset => parser.finish(isReset),
+    finish: () => parser.finish(),
   }
 }

@@ -19,7 +19,7 @@ export interface HttpRequest {
   /** A lower limit for a body that has to be in memory as a whole. */
   readonly maxKept?: number
   readonly maxHead?: HeadLimits
-  /** Texts to search for in the body. If this is set, only the beginning of the body is kept. */
+  /** Texts to search for in the body. If they are all ASCII, only the beginning of the body is kept. */
   readonly sought?: readonly string[]
 }
 

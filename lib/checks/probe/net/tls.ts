@@ -9,6 +9,7 @@ import {
   createSecureContext,
   type DetailedPeerCertificate,
   getCACertificates,
+  type PeerCertificate,
   type SecureContext,
   type TLSSocket,
 } from 'node:tls'
@@ -17,6 +18,7 @@ import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
 import { fix, type Hint, orElse } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { describeDays, months } from '#core/days.ts'
+import { normalizeName } from '#core/endpoint.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Connection, ConnectionFacts, TlsFacts } from './connection-facts.ts'
@@ -25,6 +27,7 @@ import type { TlsRequest } from './target.ts'
 
 /** Problems that other root certificates may solve. */
 const issuerProblems = new Set([
+  'UNABLE_TO_GET_ISSUER_CERT',
   'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
   'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
   'SELF_SIGNED_CERT_IN_CHAIN',
@@ -60,6 +63,8 @@ function makeContext(request: TlsRequest): Outcome<SecureContext> {
         maxVersion: request.maxVersion,
         ciphers: request.ciphers,
         ca: request.ca,
+        // Each certificate of the file is trusted, also an intermediate one without its root.
+        allowPartialTrustChain: request.ca !== undefined,
         cert: request.certificate,
         key: request.key,
       }),
@@ -92,7 +97,10 @@ export async function upgradeToTls(
   const facts: ConnectionFacts = { ...plain.facts, tlsMs, tls }
   if (tls.problem === undefined || !request.verify) return success({ socket: secured, facts })
   leave(secured)
-  if (request.ca === undefined && issuerProblems.has(problemCode(secured))) return 'issuer unknown'
+  // OpenSSL names only the last problem. With other roots, the path may not need an expired issuer.
+  const code = problemCode(secured)
+  const needsRoots = issuerProblems.has(code) || (code === 'CERT_HAS_EXPIRED' && tls.daysLeft > 0)
+  if (request.ca === undefined && needsRoots) return 'issuer unknown'
   return failure('untrusted', tls.problem, tls.hint, facts)
 }
 
@@ -115,6 +123,8 @@ function readSystemRoots(): string[] {
 let roots: string | undefined
 
 export function startTls(socket: Socket, request: TlsRequest, context: SecureContext): TLSSocket {
+  // SNI has no last dot (RFC 6066, 3), and some proxies compare it only in lower case.
+  const name = normalizeName(request.serverName)
   return connectTls({
     socket,
     secureContext: context,
@@ -122,10 +132,17 @@ export function startTls(socket: Socket, request: TlsRequest, context: SecureCon
     ...{ highWaterMark: 16_384 },
     // secure() verifies the certificate itself, so that it can be shown whatever is wrong with it.
     rejectUnauthorized: false,
-    checkServerIdentity: (_, certificate) => checkServerIdentity(request.serverName, certificate),
-    servername: parseAddress(request.serverName) === undefined ? request.serverName : undefined,
+    checkServerIdentity: (_, certificate) => checkName(name, certificate),
+    servername: parseAddress(name) === undefined ? name : undefined,
     ...(request.protocols === undefined ? {} : { ALPNProtocols: [...request.protocols] }),
   })
+}
+
+/** Unlike Node, curl and browsers accept no wildcard such as `sh*.example.com`, and no common name beside addresses. */
+function checkName(name: string, certificate: PeerCertificate): Error | undefined {
+  const subjectaltname = certificate.subjectaltname?.replace(/(?<!DNS:)\*|\*(?!\.)/g, '?')
+  const subject = subjectaltname?.includes('IP Address:') ? {} : certificate.subject
+  return checkServerIdentity(name, { ...certificate, subject, subjectaltname })
 }
 
 async function handshake(
@@ -166,6 +183,11 @@ function problemCode(secured: TLSSocket): string {
   return typeof problem === 'string' ? problem : ''
 }
 
+/** OpenSSL's words for the problem. `authorizationError` only says UNSPECIFIED for some, such as a short key. */
+function describeFlaw(secured: TLSSocket & { ssl?: { verifyError?(): Error | null } }): string | undefined {
+  return secured.ssl?.verifyError?.()?.message
+}
+
 function describe(secured: TLSSocket, request: TlsRequest, deadline: Deadline): TlsFacts {
   const certificate = secured.getPeerCertificate(true)
   const expires = Date.parse(certificate.valid_to)
@@ -187,7 +209,7 @@ function describe(secured: TLSSocket, request: TlsRequest, deadline: Deadline): 
     expiringIssuer: findExpiringIssuer(secured, certificate, request, deadline),
   }
   if (secured.authorized) return about
-  return { ...about, ...explainProblem(problemCode(secured), about, certificate, request) }
+  return { ...about, ...explainProblem(secured, about, certificate, request) }
 }
 
 /** A server may send hundreds of certificates, but real chains have at most five. */
@@ -244,11 +266,12 @@ function parseRoots(text: string): readonly X509Certificate[] {
 }
 
 function explainProblem(
-  code: string,
+  secured: TLSSocket,
   about: Omit<TlsFacts, 'problem'>,
   certificate: DetailedPeerCertificate,
   request: TlsRequest,
 ): { problem: string; hint?: Hint } {
+  const code = problemCode(secured)
   // Clients may fail in the same way, so the advice for the server comes first.
   const ca = [
     fix(
@@ -288,6 +311,8 @@ function explainProblem(
     }
     default:
       if (certificate.issuer === undefined) return { problem: 'the server has no certificate', hint: ca }
+      if (!issuerProblems.has(code))
+        return { problem: `${own} is invalid: ${describeFlaw(secured) ?? code}`, hint: ca.slice(0, 1) }
       return {
         problem: `${own} is signed by ${quote(about.issuer)}, which this host does not trust`,
         hint: ca,

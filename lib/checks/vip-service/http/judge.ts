@@ -221,7 +221,9 @@ function judgeSize(
 
 function describeWrongAge(attempt: HttpAttempt, { 'max-age': limit }: HttpGiven): string | undefined {
   if (limit === undefined) return undefined
-  const dateOf = (header: string) => Date.parse(findHeader(attempt, header) ?? '')
+  // A date without a zone, as that of asctime, is GMT (RFC 9110, 5.6.7).
+  const dateOf = (header: string) =>
+    Date.parse(findHeader(attempt, header)?.replace(/:\d\d:\d\d(?: \d{4})?$/, '$& GMT') ?? '')
   const [modified, now] = [dateOf('last-modified'), dateOf('date')]
   const age = (now - modified) / 1000
   if (Number.isNaN(age)) {

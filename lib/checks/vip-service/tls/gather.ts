@@ -49,6 +49,8 @@ export function buildTlsRequest(options: ServiceOptions, serverName: string, fil
     verify: !options['no-verify'] || ('verify-cert' in options && options['verify-cert'] === true),
     minVersion: version?.min,
     maxVersion: version?.max,
+    // At a higher level, OpenSSL refuses these versions.
+    ciphers: version?.min === 'TLSv1' || version?.min === 'TLSv1.1' ? 'DEFAULT@SECLEVEL=0' : undefined,
     ...files,
   }
 }

@@ -12,9 +12,13 @@ test.each(sloppyAnswers)('%s: %j is accepted', (flaw, text) => {
   for (const size of [1, 3, 1000]) expect(readAnswer(text, size)).toEqual({ ...served, flaws: [flaw] })
 })
 
-test('the end of the connection ends the headers, but not a body that they promise', () => {
-  expect(readAnswer('HTTP/1.1 200 OK\r\n')).toEqual({ ...served, body: '', flaws: ['no-empty-line'] })
-  expect(readAnswer('HTTP/1.1 200 OK\r\nContent-Length: 2\r\n').isComplete).toBe(false)
+test.each([
+  'HTTP/1.1 200 OK\r\n',
+  'HTTP/1.1 200 OK\r\nContent-Le',
+  'HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n',
+  'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n',
+])('%j is incomplete, although the connection has ended', text => {
+  expect(readAnswer(text).isComplete).toBe(false)
 })
 
 test('folded lines count towards the limits', () => {

@@ -188,7 +188,7 @@ describe('credentials after a redirect', () => {
     expect(plain.requests[0]).not.toMatch(secret)
   })
 
-  test('from HTTP to HTTPS on the same host, they are sent', async () => {
+  test('from HTTP to HTTPS on another port than 443, they are not sent', async () => {
     await using better = await startRecorder({ tls })
     await using vip = await startRecorder()
     await runVipService([
@@ -200,7 +200,7 @@ describe('credentials after a redirect', () => {
       'follow',
       ...secrets,
     ])
-    expect(better.requests[0]).toMatch(secret)
+    expect(better.requests).toEqual([expect.not.stringMatching(secret)])
   })
 })
 

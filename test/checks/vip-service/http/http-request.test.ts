@@ -5,7 +5,7 @@ import {
   formatUrl,
   type HttpHop,
   nextStep,
-} from '../../../../lib/checks/vip-service/http/gather/gather.ts'
+} from '../../../../lib/checks/vip-service/http/gather/hop.ts'
 import { addressOf, portOf } from '../../../../lib/checks/vip-service/http/request.ts'
 import { httpGiven } from '../../../support/vip-service.ts'
 
@@ -60,6 +60,28 @@ describe('a redirect to the port that -H names', () => {
     expect((nextStep(options, first, location, 302) as HttpHop).target.port).toBe(port)
   })
 })
+
+test.each([
+  ['-H Shop.Example.com', ['/login'], '192.0.2.10:80 with credentials'],
+  ['-H shop.example.com.', ['http://SHOP.example.com:80/'], '192.0.2.10:80 with credentials'],
+  ['-H 商店.example.com', ['//xn--czrs0t.example.com/'], '192.0.2.10:80 with credentials'],
+  ['-k Host:shop.example.com', ['http://shop.example.com/'], '192.0.2.10:80 with credentials'],
+  ['-H shop.example.com', ['https://shop.example.com/'], '192.0.2.10:443 with credentials'],
+  ['-H shop.example.com', ['https://shop.example.com:8443/'], '192.0.2.10:8443'],
+  ['-H shop.example.com', ['https://shop.example.com/', 'http://shop.example.com/'], '192.0.2.10:80'],
+  ['-H shop.example.com', ['//login.example.net/'], 'login.example.net:80'],
+  ['-H shop.example.com', ['//login.example.net/', '//shop.example.com/'], '192.0.2.10:80'],
+])('with %s, redirects to %j lead to %s', (words, locations, expected) => {
+  const options = httpGiven('-I', '192.0.2.10', '-f', 'follow', ...words.split(' '))
+  let hop = firstStep(options, { host: '192.0.2.10', port: 80 })
+  for (const location of locations) hop = nextStep(options, hop, location, 302) as HttpHop
+  expect(`${hop.target.host}:${hop.target.port}${hop.trusted ? ' with credentials' : ''}`).toBe(expected)
+})
+
+test.each(['sh\u043ep.example.com', 'ｓｈｏｐ.example.com', 'shop。example.com', 'shop\u200b.example.com'])(
+  '%s is a mistake from pasting, and no international name',
+  name => expect(() => httpGiven('-H', name)).toThrow(),
+)
 
 test('curl means follow', () => {
   expect(httpGiven('-H', 'x', '-f', 'curl').onredirect).toBe('follow')

@@ -1,39 +1,30 @@
 import { type Deadline, remaining } from '@lvs/plugin'
-import { formatSize, listSome, mayHoldSecret, quote, shorten } from '@lvs/plugin/text'
+import { formatSize, listSome, shorten } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { unique } from '#core/lists.ts'
 import { redactForeignUrl } from '#parsers/redaction/redact.ts'
-import type { Decoded } from '#probe/http/decode.ts'
 import type { HttpReply } from '#probe/http/http.ts'
-import type { HttpRequest } from '#probe/http/request.ts'
 import type { ConnectionFacts } from '#probe/net/connection-facts.ts'
-import type { Target, TlsRequest } from '#probe/net/target.ts'
+import type { Target } from '#probe/net/target.ts'
 import { type Failure, overLimit } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type {
-  HttpAttempt,
-  HttpRedirect,
-  ResponseSearchResults,
-  ServiceFacts,
-  SoughtPattern,
-} from '../../facts.ts'
+import type { HttpAttempt, HttpRedirect, ServiceFacts } from '../../facts.ts'
 import { factsWithoutRequests, maxAtOnce, probeService, type SendTestRequest } from '../../gather.ts'
 import { proxyVersionOf } from '../../options.ts'
 import { attemptTcp } from '../../tcp/gather.ts'
-import { buildTlsRequest } from '../../tls/gather.ts'
 import type { HttpGiven } from '../options.ts'
-import { compilePattern } from '../posix-pattern.ts'
+import { addressOf, asksForPage, portOf, virtualHostOf } from '../request.ts'
 import {
-  addressOf,
-  asksForPage,
-  followsRedirects,
-  isRedirect,
-  isWholeUrl,
-  pathOf,
-  portOf,
-  usesTls,
-  virtualHostOf,
-} from '../request.ts'
+  buildHttpsRequest,
+  buildRequest,
+  describeStep,
+  exposesSecret,
+  findRedirect,
+  firstStep,
+  formatUrl,
+  nextStep,
+} from './hop.ts'
+import { decodeIfNeeded, readExcerpt, readHeaderValue, search, searchesPage } from './page.ts'
 import { makeHider, readHttpSecrets, type Secrets } from './secrets.ts'
 
 /** All connections together keep at most this many pages of --max-body in memory. */
@@ -110,7 +101,7 @@ async function followRedirects(
       decodeProblem,
       lacksDecoder: reply.lacksDecoder,
       flaws: flaws ? unique([...(earlierFlaws ?? []), ...flaws]) : earlierFlaws,
-      excerpt: reply.encoding === undefined ? body.toString('utf8', 0, 1_000) : undefined,
+      excerpt: reply.encoding === undefined ? readExcerpt(reply) : undefined,
       failedParts: status >= 500 ? findFailedParts(body) : undefined,
       firstByteMs: spentMs + reply.firstByteMs,
       totalMs: spentMs + reply.totalMs,
@@ -150,22 +141,6 @@ async function followRedirects(
   }
 }
 
-/**
- * Decompresses the page if an option searches or shows it.
- * The decoders are native code, so no other call and no redirect lets a server reach them.
- */
-async function decodeIfNeeded(
-  reply: HttpReply,
-  options: HttpGiven,
-  limit: number,
-): Promise<HttpReply & Decoded> {
-  const { body, bodyCut, encoding } = reply
-  const isNeeded = (searchesPage(options) || options['show-body']) && !findRedirect(reply, options)
-  if (!isNeeded || encoding === undefined || body.length === 0) return reply
-  const { decode } = await import('#probe/http/decode.ts')
-  return { ...reply, encoding: undefined, ...(await decode(body, encoding, limit, bodyCut)) }
-}
-
 /** Finds the failed parts in a health page of Kubernetes. /readyz and /livez have a line for each part. */
 function findFailedParts(body: Buffer): string | undefined {
   const parts = body.toString('latin1', 0, 16_384).match(/^\[-\][\w/.-]{1,80} failed/gm)
@@ -181,7 +156,7 @@ function explainFailure(failure: Failure, hops: readonly HttpRedirect[]): Failur
 function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['headers'] {
   let capacity = characters
   return headers
-    .map(header => (header[1].length > 1_000 ? ([header[0], header[1].slice(0, 1_000)] as const) : header))
+    .map(([name, value]) => [name, readHeaderValue(value).slice(0, 1_000)] as const)
     .filter((header, at, all) => {
       const [name, value] = header
       capacity -= name.length + value.length
@@ -190,200 +165,4 @@ function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['hea
         (judgedHeaders.includes(name) && all.find(each => each[0] === name) === header)
       )
     })
-}
-
-function searchesPage(options: HttpGiven): boolean {
-  return (
-    options.string.length + options['not-string'].length > 0 || (options.regex ?? options.eregi) !== undefined
-  )
-}
-
-/**
- * Searches a response. Texts are compared as bytes, so that the encoding of the page does not matter.
- * A pattern is tried on the page as UTF-8. `ms` is the time limit for each pattern.
- */
-export async function search(
-  reply: Pick<HttpReply, 'headers' | 'body' | 'found'>,
-  options: HttpGiven,
-  probes: Pick<Probes, 'match'>,
-  ms: number,
-): Promise<ResponseSearchResults> {
-  const inPage = (text: string) => ({
-    text,
-    found: reply.found?.includes(text) ?? reply.body.includes(Buffer.from(text)),
-  })
-  const inHead = (text: string) => ({
-    // With curl, -d is the body of a POST.
-    text: /^(?:\{|\w+=)/.test(text) && mayHoldSecret(text) ? '***' : text,
-    found: reply.headers.some(([name, value]) =>
-      `${name}: ${value}`.toLowerCase().includes(text.toLowerCase()),
-    ),
-  })
-  const searched = {
-    headers: options['header-string'].map(inHead),
-    strings: options.string.map(inPage),
-    notStrings: options['not-string'].map(inPage),
-  }
-  const { regex, eregi, linespan } = options
-  const patterns: SoughtPattern[] = []
-  for (const [text, anyCase] of [
-    [regex, false],
-    [eregi, true],
-  ] as const) {
-    const expression = text === undefined ? undefined : compilePattern(text, { linespan, anyCase })
-    if (text === undefined || expression === undefined) continue
-    const matched = await probes.match(expression, reply.body.toString('utf8'), ms)
-    patterns.push(matched.ok ? { text, found: matched.value } : { text, found: false, problem: matched.text })
-  }
-  const [pattern, secondPattern] = patterns
-  return { ...searched, pattern, secondPattern }
-}
-
-/** One request of an attempt: the first one, or one for a redirect. */
-export interface HttpHop {
-  readonly target: Target
-  readonly secure: boolean
-  /** The host of the URL, for the Host header, SNI and the certificate. */
-  readonly host: string
-  /** The port in the Host header. It differs from the port of the connection if -H names another. */
-  readonly namedPort: number
-  readonly path: string
-  readonly method: string
-  readonly body: string | undefined
-  /** False after a redirect to another host: it gets no credentials. */
-  readonly trusted: boolean
-}
-
-export function firstStep(options: HttpGiven, target: Target, query?: string): HttpHop {
-  const path = pathOf(options)
-  const method = options.method ?? (options.post === undefined ? 'GET' : 'POST')
-  return {
-    target,
-    secure: usesTls(options),
-    host: virtualHostOf(options),
-    namedPort: options.hostname?.port ?? target.port,
-    path: query === undefined ? path : `${path}${path.includes('?') ? '&' : '?'}${query}`,
-    method,
-    body: options.post,
-    trusted: true,
-  }
-}
-
-/** The request that a redirect asks for, or why it cannot be sent. */
-export function nextStep(
-  options: HttpGiven,
-  from: HttpHop,
-  location: string,
-  status: number,
-): HttpHop | string {
-  if (!URL.canParse(location, formatUrl(from))) return 'redirects to an invalid URL'
-  const url = new URL(location, formatUrl(from))
-  if (url.protocol !== 'http:' && url.protocol !== 'https:')
-    return `redirects to ${quote(redactForeignUrl(url.href))}, expected http: or https:`
-  const keepsMethod = status === 307 || status === 308 || from.method === 'HEAD'
-  const request = keepsMethod ? { method: from.method, body: from.body } : { method: 'GET', body: undefined }
-  // A proxy also gets the other pages of the same site.
-  if (isWholeUrl(from.path) && url.origin === new URL(from.path).origin)
-    return { ...from, ...request, path: `${url.origin}${url.pathname}${url.search}` }
-  const host = url.hostname.replace(/^\[|\]$/g, '')
-  const secure = url.protocol === 'https:'
-  const same = host === from.host
-  const urlPort = Number(url.port) || (secure ? 443 : 80)
-  const stayPort = options.onredirect === 'stickyport' || (same && urlPort === from.namedPort)
-  const port = stayPort ? from.target.port : urlPort
-  const stay = same || options.onredirect !== 'follow'
-  // Another port is another service. From http: to https: on the same host, credentials are only safer.
-  const samePlace = same && (secure === from.secure ? port === from.target.port : secure)
-  return {
-    target: { ...from.target, host: stay ? from.target.host : host, port },
-    secure,
-    host,
-    namedPort: options.onredirect === 'stickyport' ? port : urlPort,
-    path: `${url.pathname}${url.search}`,
-    ...request,
-    trusted: from.trusted && samePlace,
-  }
-}
-
-/** True if a redirect would send a secret body to another service, or a part of a secret query without TLS. */
-function exposesSecret(options: HttpGiven, from: HttpHop, to: HttpHop): boolean {
-  if (!to.trusted && mayHoldSecret(to.body ?? '')) return true
-  if (!from.secure || to.secure || !(options['query-file'] || mayHoldSecret(pathOf(options)))) return false
-  const values: string[] = from.path
-    .split(/[?&]/)
-    .slice(1)
-    .map(field => field.replace(/^[^=]*=/, ''))
-  return values.some(value => value.length > 3 && to.path.includes(value))
-}
-
-/** Returns a key that identifies a request. A POST and then a GET of the same URL are no redirect loop. */
-function describeStep(step: HttpHop): string {
-  return `${step.method} ${formatUrl(step)}`
-}
-
-export function formatUrl(step: HttpHop): string {
-  if (isWholeUrl(step.path)) return step.path
-  const scheme = step.secure ? 'https' : 'http'
-  return `${scheme}://${authorityOf(step)}${step.path}`
-}
-
-function authorityOf(step: HttpHop): string {
-  const usual = step.namedPort === (step.secure ? 443 : 80)
-  const host = step.host.replace(/%.*/, '')
-  if (usual) return host.includes(':') ? `[${host}]` : host
-  return formatEndpoint(host, step.namedPort)
-}
-
-export function buildRequest(
-  options: HttpGiven,
-  step: HttpHop,
-  secrets: Secrets,
-  { maxKept, maxHead }: Pick<HttpRequest, 'maxKept' | 'maxHead'> = {},
-): HttpRequest {
-  const defaults: (readonly [string, string])[] = [
-    ['Host', authorityOf(step)],
-    ['User-Agent', options.useragent ?? 'check_vip_service (nagios-plugins-lvs)'],
-    ['Accept', '*/*'],
-  ]
-  if (step.body !== undefined) {
-    defaults.push(['Content-Type', options['content-type'] ?? 'application/x-www-form-urlencoded'])
-  }
-  if (step.trusted) defaults.push(...secrets.headers)
-  // Another host gets none of the headers from the command line: any of them may be a secret.
-  // The probe sends `Connection: close` by itself.
-  const own = step.trusted ? options.header.filter(([name]) => name.toLowerCase() !== 'connection') : []
-  const isReplaced = (name: string) => own.some(([given]) => given.toLowerCase() === name.toLowerCase())
-  return {
-    target: {
-      ...step.target,
-      tls: step.secure ? buildHttpsRequest(options, step.host, secrets) : undefined,
-      proxyProtocol: proxyVersionOf(options),
-    },
-    version: options['http-version'],
-    method: step.method,
-    path: step.path,
-    headers: defaults.filter(header => !isReplaced(header[0])).concat(own),
-    body: step.body,
-    readBody: !options['no-body'],
-    maxBody: options['max-body'],
-    maxKept,
-    maxHead,
-    sought:
-      (options.regex ?? options.eregi) === undefined
-        ? [...options.string, ...options['not-string']]
-        : undefined,
-  }
-}
-
-function buildHttpsRequest(options: HttpGiven, host: string, { tls }: Secrets): TlsRequest {
-  const serverName = (host === virtualHostOf(options) ? options['server-name'] : undefined) ?? host
-  const protocols = options['http-version'] === '2' ? ['h2', 'http/1.1'] : ['http/1.1']
-  return { ...buildTlsRequest(options, serverName, tls), protocols }
-}
-
-/** Returns the location of a redirect, if the check follows it. A redirect that -e expects is the final response. */
-function findRedirect(reply: HttpReply, options: HttpGiven): string | undefined {
-  if (!followsRedirects(options) || !isRedirect(reply.status)) return undefined
-  if (options.expect?.some(text => reply.statusLine.includes(text))) return undefined
-  return reply.headers.find(([name]) => name === 'location')?.[1]
 }
