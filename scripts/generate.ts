@@ -49,7 +49,7 @@ export async function generateFromTables(): Promise<Map<string, string>> {
     )
   files.set('docs/site.schema.json', renderSiteSchema())
   const reference: [name: string, source: string, page: string][] = [
-    ['peers', 'test/integration/other-plugins/', renderPeersPage()],
+    ['peers', 'test/integration/other-plugins/ and test/oracle/curl/', renderPeersPage()],
     ['keepalived', 'test/oracle/differences.ts and the keywords', renderKeepalivedPage()],
     ['permissions', 'lib/checks/core/permissions.ts', renderPermissionsPage()],
   ]

@@ -7,6 +7,7 @@ runSubcommand('oracle', {
     about: 'real clients find random changes of settings that hurt',
     file: 'test/lab/random-changes/command.ts',
   },
+  curl: { about: 'curl judges 1,000 calls of check_vip_service', file: 'test/oracle/curl/command.ts' },
   fixes: {
     about: 'real clients judge the printed fixes, also after a failover',
     file: 'test/lab/fixes/command.ts',

@@ -6,7 +6,8 @@ import { readOptions } from './options.ts'
 
 readOptions('[TEST_SEED=N] npm run oracle -- seeds', {})
 const seed: string = process.env.TEST_SEED ?? String(randomInt(2, 1e6))
-const isRandom = (path: string): boolean => /'fast-check'|TEST_SEED/.test(readFileSync(path, 'utf8'))
+const isRandom = (path: string): boolean =>
+  /'fast-check'|TEST_SEED|runOracle/.test(readFileSync(path, 'utf8'))
 const files: string[] = globSync('test/**/*.test.ts').filter(isRandom)
 
 const statuses = [

@@ -2,6 +2,7 @@ import type { Peer } from '../../test/integration/other-plugins/case.ts'
 import { cases } from '../../test/integration/other-plugins/cases.ts'
 import { type Difference, differences, type Row } from '../../test/integration/other-plugins/differences.ts'
 import { newerOptions } from '../../test/integration/other-plugins/newer-options.ts'
+import { deliberateDifferences } from '../../test/oracle/curl/differences.ts'
 import { escapeCell } from './cell.ts'
 
 const sections: readonly (readonly [title: string, ...peers: readonly Peer[]])[] = [
@@ -81,6 +82,15 @@ export function renderPeersPage(): string {
       ...differences.filter(difference => isAbout(difference, peers)).flatMap(renderDifference),
     ]),
     otherDifferences,
+    '## curl',
+    '',
+    'Random calls compare check_vip_service with curl 7.88 and its `--resolve`. Both send equivalent requests to the same',
+    'addresses, and agree about success. These are the exceptions:',
+    '',
+    '| case | curl | our check |',
+    '|---|---|---|',
+    ...deliberateDifferences.map(({ subject, curl, ours }) => `| ${subject} | ${curl} | ${ours} |`),
+    '',
     '## Options of later versions',
     '',
     'monitoring-plugins 3.0.3 also has these options. Our checks reject them.',

@@ -67,6 +67,7 @@ export const requirements = {
   keepalived: program('keepalived', 'keepalived'),
   haproxy: program('haproxy', 'haproxy'),
   nginx: program('nginx', 'nginx'),
+  curl: program('curl', 'curl'),
   nsd: program('nsd', 'nsd'),
   ldirectord: program('ldirectord', 'ldirectord'),
   // The awk of CentOS. The tests of lvs-copy use each awk of the machine.
