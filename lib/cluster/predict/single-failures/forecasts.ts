@@ -41,7 +41,7 @@ function groupRepeated(predictions: readonly Prediction[]): Forecast[] {
       failures: same.length,
       state: stateOf(same[0]),
       result: same[0].concerns[0]?.text ?? '',
-      concern: same[0].concerns[0],
+      concern: identifyWorst(same[0]),
       isAsNow: true,
     }),
   )
@@ -67,11 +67,15 @@ function groupForecasts(predictions: readonly Prediction[], cluster: Cluster): F
       failures: same.length,
       state,
       result: isOfServer(first) ? describeServerResult(first, same, kind) : describeDirectorResult(first),
-      concern: state === 'OK' ? undefined : first.concerns[0],
+      concern: state === 'OK' ? undefined : identifyWorst(first),
       isByDesign: (state !== 'OK' && problems.every(({ isByDesign }) => isByDesign)) || undefined,
       isAsNow: false,
     }
   })
+}
+
+function identifyWorst({ concerns: [first] }: Prediction): Forecast['concern'] {
+  return first && { rule: first.rule, about: first.about }
 }
 
 function describeConditions(same: readonly Prediction[]): string {
@@ -113,7 +117,7 @@ export interface Forecast {
   /** `lvs2 takes over within 3.6 s` */
   readonly result: string
   /** The concern whose text `result` has. Absent if the failures are safe. */
-  readonly concern: Concern | undefined
+  readonly concern: Pick<Concern, 'rule' | 'about'> | undefined
   /** True if the cluster is built that way, as with a service that has one real server. */
   readonly isByDesign?: true
   /** True if the worst result of these failures is the fault that clients already have. */
