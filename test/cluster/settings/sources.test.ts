@@ -275,3 +275,13 @@ test('a damaged or a huge text is unknown, not empty', () => {
     expect(new Unpacker().readSettings(packed)).toBeUndefined()
   expect(new Unpacker().readSettings(pack(''))).toEqual([])
 })
+
+test('a line that stored settings show in full is no change, and so its token is not repeated', () => {
+  const path = '/health/k7f3a9c2e41b8d6'
+  const read = (text: string) =>
+    readKeepalived(keepalived.replace('TCP_CHECK {', `HTTP_GET {\nurl {\npath ${text}\n}`))
+  const stored: Setting[] = JSON.parse(JSON.stringify(read(path)).replace(/\/health\/…§\d+/, path))
+  expect(JSON.stringify(stored)).toContain(path)
+  expect(compare(stored, read(path))).toEqual([])
+  expect(compare(read(path), read(`${path}1`))).toHaveLength(1)
+})

@@ -2,8 +2,10 @@
 
 import { fix, type Hint } from '@lvs/checks/core'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
+import type { Site } from '#site/file/site.ts'
+import { isSecretOption } from '#site/options/secret-options.ts'
 import { UserError } from '#site/options/user-error.ts'
-import { formats } from '../objects/files.ts'
+import { formats, secretsExtension } from '../objects/files.ts'
 import { adviseLog, icingaListener, type MonitoringInstallation } from './monitoring.ts'
 import { locateRecords, type SetupRecord } from './record.ts'
 import type { SetupSession, SetupStep } from './session.ts'
@@ -13,14 +15,19 @@ import type { SiteFile } from './site.ts'
 export function planObjects(
   session: SetupSession,
   monitoring: MonitoringInstallation,
-  { cluster, path }: SiteFile,
+  { cluster, path, site }: SiteFile,
 ): SetupStep {
   const { format, title, folder, unit, isRunning } = monitoring
   const stamp: string = locateRecords(cluster).reload
   const files: string[] = [cluster, 'commands'].map(name => locateFile(monitoring, name))
   return {
     title: `Write the objects to ${folder}. If they are new and valid, ${isRunning ? 'reload' : 'start'} ${title}`,
-    details: [`The files are ${files.join(' and ')}.`],
+    details: [
+      `The files are ${files.join(' and ')}.`,
+      ...(hasSecrets(site)
+        ? [`The secrets of the site file go to ${folder}/lvs-${cluster}${secretsExtension}.`]
+        : []),
+    ],
     async run() {
       await session.runCommand(['objects', format, '--site', path, '-o', folder, '--verify'])
       // An earlier run may have ended between the files and the reload.
@@ -35,6 +42,14 @@ systemctl -q is-active ${unit} || run systemctl start ${unit}`,
       )
     },
   }
+}
+
+function hasSecrets(site: Site | undefined): boolean {
+  const all = [
+    site?.options.check_vip_service,
+    ...Object.values(site?.services ?? {}).map(each => each.options),
+  ]
+  return all.some(options => Object.entries(options ?? {}).some(isSecretOption))
 }
 
 /**

@@ -22,7 +22,6 @@ import {
   type Emitted,
   generate,
   keepFiles,
-  keepPackets,
   moreOnDirector,
   moreOnMonitor,
   onDirector,
@@ -37,7 +36,7 @@ transport: ssh
 ssh: { user: root }
 directors: [{ name: lvs1, address: 192.0.2.2 }]
 unreachable-hosts: [web1]
-real-servers: { web1: [192.0.2.21] }
+real-servers: { web1: [192.0.2.21, 192.0.2.22] }
 ${siteOptions}`
 
 /** Writes the arguments of each program that a command starts into a file. */
@@ -87,7 +86,7 @@ need(
     await using network = new Network(namespaces, {
       monitor: '192.0.2.100',
       lvs1: '192.0.2.2',
-      web1: '192.0.2.21',
+      web1: { links: [{ addresses: ['192.0.2.21/24', '192.0.2.22/24'] }] },
     })
     const { monitor, lvs1, web1 } = await network.bootAll()
     await Promise.all([monitor, lvs1].map(prepareForSsh))
@@ -108,7 +107,7 @@ need(
     await lvs1.shell('haproxy -D -f /run/haproxy.cfg')
     const keepalived = await startKeepalived(lvs1, config, 0o600)
     await holderOf('192.0.2.10', lvs1)
-    await capture(monitor)
+    using packets = await capture(monitor)
 
     const emitted: Emitted = new Map()
     const play = async (phase: string): Promise<string> => {
@@ -134,7 +133,7 @@ need(
       (await lvs1.shell('busybox wget -qO- 127.0.0.1:8080 2>&1 || :')).includes('503') || undefined
     await until('HAProxy to remove its server', isDown)
     expect.soft(await play('failing')).toMatch(/CRITICAL.*500/)
-    keepPackets(emitted, monitor)
+    packets.keep(emitted)
 
     expect.soft(listLeaks(emitted)).toEqual([])
     const drift: string | undefined = emitted.get(`failing, lvs1: ${onDirector[1]}`)

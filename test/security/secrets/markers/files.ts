@@ -1,4 +1,4 @@
-/** The files of a cluster with a marker in each place for a secret. The VIP is 192.0.2.10, and the real server 192.0.2.21. */
+/** The files of a cluster with a marker in each place for a secret. The VIP is 192.0.2.10, and the real servers end with 21 and 22. */
 import { mark, plant } from './markers.ts'
 
 /** Each port echoes the request in its page and in a header. It answers 500 while /run/failing exists. */
@@ -17,17 +17,18 @@ http {
 }
 `
 
+const realServer = (address: string, port: number, check: string): string => `
+  real_server ${address} ${port} {
+    notify_down "/bin/true --token=@director:server-script@"
+    ${check}
+  }`
 const virtualServer = (port: number, check: string, protocol = 'TCP'): string => `
 virtual_server 192.0.2.10 ${port} {
   delay_loop 2
   lb_algo rr
   lb_kind DR
   protocol ${protocol}
-  quorum_down "/bin/true @director:quorum-script@"
-  real_server 192.0.2.21 ${port} {
-    notify_down "/bin/true --token=@director:server-script@"
-    ${check}
-  }
+  quorum_down "/bin/true @director:quorum-script@"${realServer('192.0.2.21', port, check)}${realServer('192.0.2.22', port, check)}
 }`
 const page = (path: string): string => `HTTP_GET {\n      url {\n        path ${path}\n      }\n    }`
 

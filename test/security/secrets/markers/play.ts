@@ -1,7 +1,12 @@
 /** Runs the commands and checks of the product on a cluster with markers, and collects all that they emit. */
-import { readFileSync } from 'node:fs'
+import { spawn } from 'node:child_process'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect } from 'vitest'
+import { usualPath } from '../../../support/binary.ts'
 import type { Host } from '../../../support/hosts/host.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
+import { until } from '../../../support/until.ts'
 import { findMarkers } from './markers.ts'
 
 /** Texts that must have no marker, by their source. */
@@ -49,7 +54,7 @@ export const moreOnMonitor: readonly string[] = [
   `diff --site ${site}`,
   `diff --site ${site} --since 1h`,
   `ssh-setup --site ${site}`,
-  'init lvs1 --ssh --cluster other -o /run/out/other.yaml',
+  'init lvs1 --ssh --cluster other -o /run/out/other-$$.yaml',
 ]
 
 /** The commands that generate files. `copy` is a copy of keepalived.conf. */
@@ -87,22 +92,39 @@ export async function keepFiles(emitted: Emitted, phase: string, host: Host, pla
     emitted.set(`${phase}, ${host.name}: ${part.split('\n', 1)}`, part)
 }
 
-/** Records the packets of the monitoring host: its test requests with their responses, and all others. */
-export async function capture(monitor: Host, enter: Host = monitor): Promise<void> {
-  const requests: string = 'tcp and (host 192.0.2.10 or host 192.0.2.21 or port 8080) and not port 22'
-  const start = (name: string, filter: string): string =>
-    `tcpdump -Z root -Ui eth0 -w /run/${name}.pcap '${filter}' >/dev/null 2>&1 </dev/null &`
-  // keepalived itself sends auth_pass to everybody.
-  await enter.shell(`${start('requests', requests)}\n${start('others', `not (${requests}) and not vrrp`)}
-    until [ -e /run/requests.pcap ] && [ -e /run/others.pcap ]; do sleep 0.1; done`)
+/** The packets of the monitoring host. */
+export interface Capture extends Disposable {
+  /** Expects that the test requests have only the secrets of the site file, and keeps all other packets. */
+  keep(emitted: Emitted): void
 }
 
-/** The secrets of the site file reach their services, and no other one goes anywhere. */
-export function keepPackets(emitted: Emitted, monitor: Host): void {
-  const read = (name: string): string => readFileSync(monitor.path(`/run/${name}.pcap`), 'latin1')
-  emitted.set('other packets', read('others'))
-  const sent: string[] = [...findMarkers(read('requests')).keys()]
-  expect.soft(sent.filter(place => !place.startsWith('site:'))).toEqual([])
-  const names = ['url-path', 'authorization', 'header', 'post', 'send', 'website-path', 'call']
-  expect.soft(sent).toEqual(expect.arrayContaining(names.map(name => `site:${name}`)))
+/** Starts tcpdump of this machine in the network of the monitoring host. */
+export async function capture(monitor: Host): Promise<Capture> {
+  const directory = makeDirectory()
+  const requests: string = 'tcp and (portrange 80-84 or port 8080)'
+  // keepalived itself sends auth_pass to everybody, and its health checks may be flooded to each port of a switch.
+  const own: string = 'host 192.0.2.100'
+  const filters = { requests: `${own} and ${requests}`, others: `${own} and not (${requests})` }
+  const children = Object.entries(filters).map(([name, filter]) => {
+    const words: string[] = ['tcpdump', '-Z', 'root', '-Ui', 'eth0', '-w', join(directory.path, name), filter]
+    return spawn('nsenter', ['--target', `${monitor.pid}`, '--net', ...words], {
+      stdio: 'ignore',
+      env: { PATH: usualPath },
+    })
+  })
+  await until('tcpdump', () => readdirSync(directory.path).length === 2 || undefined)
+  const read = (name: string): string => readFileSync(join(directory.path, name), 'latin1')
+  return {
+    keep(emitted) {
+      emitted.set('other packets', read('others'))
+      const sent: string[] = [...findMarkers(read('requests')).keys()]
+      expect.soft(sent.filter(place => !place.startsWith('site:'))).toEqual([])
+      const names = ['url-path', 'authorization', 'header', 'post', 'send', 'website-path', 'call']
+      expect.soft(sent).toEqual(expect.arrayContaining(names.map(name => `site:${name}`)))
+    },
+    [Symbol.dispose]() {
+      for (const child of children) child.kill('SIGKILL')
+      directory[Symbol.dispose]()
+    },
+  }
 }

@@ -1,0 +1,105 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { parse, stringify } from 'yaml'
+import { password, typeAsAdmin } from '../../../docs/admin.ts'
+import { printedStep } from '../../../docs/guide.ts'
+import { lvsNeeds, makeLvsCluster } from '../../../docs/lvs-cluster.ts'
+import { checkOnce, nagios, readServices } from '../../../docs/monitoring-system.ts'
+import type { Host } from '../../../support/hosts/host.ts'
+import { need } from '../../../support/need.ts'
+import { until } from '../../../support/until.ts'
+import { breakConfig, haproxyCfg, keepalivedConf, siteOptions, webServer } from './files.ts'
+import { listLeaks } from './markers.ts'
+import {
+  capture,
+  type Emitted,
+  keepFiles,
+  moreOnMonitor,
+  onDirector,
+  onMonitor,
+  runAll,
+  site,
+} from './play.ts'
+
+const write = (host: Host, path: string, text: string): Promise<string> =>
+  host.shell(`umask 077; cat >${path} <<'END'\n${text}\nEND`)
+
+const ofAgents: string =
+  '/etc/lvs-checks* /var/cache/lvs-checks* /var/tmp/lvs-checks* /var/lib/lvs-checks* ~lvs-checks'
+const ofMonitor: string = `${ofAgents} /run/out /run/lvs-checks* /etc/nagios4/conf.d /var/lib/nagios4 /var/log/nagios4 /var/cache/nagios4`
+
+need(...lvsNeeds, 'tcpdump')('booted hosts with IPVS, and a marker in each place for a secret', () => {
+  test('the setup, Nagios, serve and the privileged helper repeat none', { timeout: 3_000_000 }, async () => {
+    await using cluster = await makeLvsCluster()
+    const { monitor, directors, realServers } = cluster
+    const configs: string[] = directors.map(({ name }, at) => keepalivedConf(name, 150 - 50 * at))
+    for (const host of realServers) {
+      await write(host, '/etc/nginx/nginx.conf', webServer.replace('/run/web.pid', '/run/nginx.pid'))
+      await host.shell('systemctl restart nginx')
+    }
+    for (const [at, host] of directors.entries()) {
+      await write(host, '/etc/keepalived/keepalived.conf', configs[at] ?? '')
+      await write(host, '/etc/haproxy/haproxy.cfg', haproxyCfg)
+      await host.shell('systemctl restart keepalived haproxy', 120)
+    }
+    const fetch = () =>
+      monitor.shell('timeout 10 busybox wget -qO- http://192.0.2.10:81/').catch(() => undefined)
+    await until('the VIP to answer', fetch, 120)
+    using packets = await capture(monitor)
+    const emitted: Emitted = new Map()
+    const type = async (lines: string): Promise<string> => {
+      const { screen } = await typeAsAdmin(monitor, lines)
+      emitted.set(`${emitted.size}: ${lines}`, screen)
+      return screen
+    }
+    await type(printedStep(2, 'nagios4'))
+    await monitor.shell(`${nagios.connect}\nsystemctl restart nagios4; mkdir /run/out`)
+    const setUp = async () =>
+      (await type(printedStep(3, 'setup'))).includes('Nagios has got a result') || undefined
+    await until('the setup', setUp, 600)
+    const [written, added] = [readFileSync(monitor.path(site), 'utf8'), siteOptions].map(text => parse(text))
+    writeFileSync(
+      monitor.path(site),
+      stringify({ ...written, ...added, services: { ...written.services, ...added.services } }),
+    )
+    await monitor.shell(`chgrp nagios ${site}; chmod 640 ${site}`)
+    await until('the second setup', setUp, 600)
+
+    const play = async (phase: string): Promise<Map<string, number>> => {
+      const states = new Map<string, number>()
+      for (const name of (await readServices(monitor, nagios)).keys())
+        if (/!(?:TCP \d+|Clients|Redundancy|IPVS table)$/.test(name))
+          states.set(name.replace(/.*vip.*!/, ''), (await checkOnce(monitor, nagios, name)).state)
+      await runAll(emitted, phase, monitor, [...onMonitor, ...moreOnMonitor])
+      await runAll(emitted, phase, directors[0] ?? expect.fail(), onDirector, 'runuser -u lvs-checks --')
+      await keepFiles(emitted, phase, monitor, ofMonitor)
+      for (const host of [...directors, ...realServers]) await keepFiles(emitted, phase, host, ofAgents)
+      emitted.set(
+        `${phase}: the journal and the processes`,
+        await monitor.shell('journalctl; cat /proc/*/cmdline || :'),
+      )
+      return states
+    }
+    const healthy = await play('healthy')
+    expect.soft([80, 81, 82, 83, 84].map(port => healthy.get(`TCP ${port}`))).toEqual([0, 0, 0, 0, 0])
+
+    await realServers[1]?.shell(': >/run/failing')
+    await write(
+      directors[1] ?? expect.fail(),
+      '/etc/keepalived/keepalived.conf',
+      breakConfig(configs[1] ?? ''),
+    )
+    const isRemoved = () => directors[0]?.shell('! ipvsadm -Sn | grep 192.0.2.22:81').catch(() => undefined)
+    await until('the director to remove web2', isRemoved, 120)
+    await play('failing')
+    await type('lvs-checks setup lvs1 lvs2 --real-servers --cluster shop --undo')
+    packets.keep(emitted)
+
+    if (process.env.DUMP)
+      writeFileSync(process.env.DUMP, [...emitted].map(each => `##### ${each.join('\n')}`).join('\n'))
+    expect.soft(listLeaks(emitted)).toEqual([])
+    expect.soft([...emitted].filter(([, text]) => text.includes(password))).toEqual([])
+    expect.soft(emitted.get(`failing, monitor: ${onMonitor[0]}`)).toContain('/health/… answers 500')
+    expect(await monitor.shell('ls /etc/nagios4/conf.d')).not.toContain('lvs-shop')
+  })
+})
