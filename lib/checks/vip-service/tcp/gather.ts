@@ -28,7 +28,7 @@ export async function gatherTcp(
   const conversation = { send, expect, all, quit, maxBytes: options.maxbytes, delay }
   // Any text from a file may be secret.
   const isSecret: boolean = options['extra-opts'].length > 0 || mayHoldSecret(`${send ?? ''}\n${quit ?? ''}`)
-  const hide = isSecret && (await import('../http/gather/redact.ts')).hideWords([send, quit])
+  const hide = isSecret && (await import('#parsers/redaction/echoes.ts')).hideWords([send, quit])
   const neededProbes = (words: Partial<TcpRequest>) => async (target: Target, until: Deadline) => {
     const request = { target: { ...target, tls, proxyProtocol: proxyVersionOf(options) }, ...words }
     const attempt = await attemptTcp(request, probes, until)

@@ -192,7 +192,7 @@ async function makeObjects(
     ...notes,
     ...plan.notes,
     ...(classic ? [] : chosen.notes),
-    ...(secrets && !classic ? describeSecretsFile(secrets, out ?? '', site) : []),
+    ...(secrets ? describeSecretsFile(secrets, options, site) : []),
     ...describeRespelledHosts(plan, earlier),
   ])
   const contents: string = describePlan(plan)

@@ -1,8 +1,10 @@
 /** Moves the secrets of the site file out of the generated commands, into a closed file that the checks read with --extra-opts. */
 
+import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import type { Deadline } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
 import type { Site } from '#site/file/site.ts'
 import { siteDirectory } from '#site/file/site-directory.ts'
 import { valuesOf } from '#site/options/call.ts'
@@ -54,16 +56,22 @@ export async function separateSecrets(
   return { plan, file: { path: name, text, mode: group === undefined ? 0o600 : 0o640, group, groupName } }
 }
 
-/** Returns the notes about what the user must do before the checks can read the file. */
-export function describeSecretsFile({ path, group }: SecretsFile, out: string, { icinga2 }: Site): string[] {
+/** Returns the notes about what the user must do so that the checks, and nobody else, can read the secrets. */
+export function describeSecretsFile(
+  { path, group, groupName }: SecretsFile,
+  { out = '', classic, site = '' }: ObjectsOptions,
+  { icinga2 }: Site,
+): string[] {
   const file: string = resolve(out, path)
-  if (group === undefined)
-    return [
-      `only you can read the secrets in ${file}. Run this again when the monitoring system is installed`,
-    ]
-  return icinga2 === undefined
-    ? []
-    : [`copy ${file} to the same path on each satellite, with its owner and its mode: it has the secrets`]
+  const isOpen: boolean = ((statSync(site, { throwIfNoEntry: false })?.mode ?? 0) & 0o004) !== 0
+  const close: string = `sudo chgrp ${groupName} ${quoteWord(site)} && sudo chmod 640 ${quoteWord(site)}`
+  return [
+    isOpen && `each user can read the secrets in the site file. Close it: ${close}`,
+    !classic &&
+      group === undefined &&
+      `only you can read ${file}. Run this again when the monitoring system is installed`,
+    icinga2 !== undefined && `copy ${file} to the same path on each satellite, with its owner and its mode`,
+  ].filter(note => note !== false)
 }
 
 /**

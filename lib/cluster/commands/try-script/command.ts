@@ -1,5 +1,6 @@
 import { fix, inspect, unique } from '@lvs/checks/core'
 import type { Model } from '@lvs/checks/parsers'
+import { hideWords } from '@lvs/checks/parsers'
 import {
   type ChildRole,
   type ConfigLocation,
@@ -26,6 +27,7 @@ import {
   formatAction,
   formatPhrase,
   joinWords,
+  mayHoldSecret,
   quote,
   shorten,
   withVerb,
@@ -231,7 +233,7 @@ function renderRun(
     `program: ${usesShell ? `${words[0]}, through /bin/sh` : `${argv[0]}, without a shell`}, with ${count(words.length - 1, 'argument')}`,
     `user:    ${user.name} (uid ${user.uid}, gid ${user.gid})`,
     `start:   in ${folder}, with umask ${umask.toString(8).padStart(4, '0')}, no input, and a time limit of ${timeout} s`,
-    ...section('Output, which keepalived discards:', listOutput(run)),
+    ...section('Output, which keepalived discards:', listOutput(run, words)),
     ...section(
       'Known pitfalls:',
       pitfalls.flatMap(({ text, hint = [] }) => [
@@ -272,8 +274,17 @@ function describeEffects(
   })
 }
 
-function listOutput({ output }: ScriptRun): string[] {
-  const lines: string[] = output.total === 0 ? [] : output.bytes.toString().replace(/\n$/, '').split('\n')
+/** Lists the lines of the output. A script may repeat its arguments, so it hides those that look like a secret. */
+function listOutput({ output }: ScriptRun, [, ...argv]: readonly string[]): string[] {
+  const words: string[] = argv.flatMap(word => word.split(/\s+/))
+  const secrets: string[] = words.filter(
+    (word, at) =>
+      mayHoldSecret(word) ||
+      /^-p\D|^\w+:[^/\d]/.test(word) ||
+      /^-[pa]$|pass|token|key/i.test(words[at - 1] ?? ''),
+  )
+  const text: string = hideWords(secrets.map(word => word.replace(/^-p/, '')))(output.bytes.toString())
+  const lines: string[] = output.total === 0 ? [] : text.replace(/\n$/, '').split('\n')
   const isCut: boolean = output.isCut || lines.length > maxLines
   return [...lines.slice(0, maxLines), ...(isCut ? [`… (${output.total} bytes in all)`] : [])]
 }

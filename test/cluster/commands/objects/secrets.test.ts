@@ -88,6 +88,7 @@ test('the secrets of the site file are in a closed file, as long as it has any',
   expect(readFileSync(join(path, 'lvs-lvs.cfg'), 'utf8')).toContain(
     `--extra-opts own@/etc/own.ini --extra-opts lvs-vip-192.0.2.10-TCP-443@${ini}\n`,
   )
+  expect((await generate(login)).stdout).toMatch(/each user can read the secrets in the site file.*chmod 640/)
   chmodSync(ini, 0o644)
   expect((await generate(login, '--check')).stdout).toContain('lvs-lvs.ini is out of date')
   await generate(login)

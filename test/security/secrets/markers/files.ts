@@ -40,7 +40,7 @@ global_defs {
   script_user root
 }
 vrrp_script chk_db {
-  script "/usr/bin/test ! -e /run/failing -a -p@director:tracked-script@"
+  script "/bin/sh -xc 'test ! -e /run/failing -a -p@director:tracked-script@'"
   interval 2
   weight -60
 }
@@ -65,7 +65,7 @@ vrrp_instance VI_1 {
 ${virtualServer(80, page('/HealthCheck'))}
 ${virtualServer(81, page('/health/@director:health-path@'))}
 ${virtualServer(82, page('/health?token=@director:health-query@'))}
-${virtualServer(83, 'MISC_CHECK {\n      misc_path "/usr/bin/test ! -e /run/failing -a @director:misc-check@"\n    }')}
+${virtualServer(83, 'MISC_CHECK {\n      misc_path "/bin/sh -xc \'test ! -e /run/failing -a @director:misc-check@\'"\n    }')}
 ${virtualServer(84, page('/@director:health-file@.html'))}
 ${virtualServer(161, `UDP_CHECK {\n      payload ${Buffer.from(mark('director:udp-payload')).toString('hex')}\n    }`, 'UDP')}
 `)

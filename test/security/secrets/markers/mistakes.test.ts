@@ -65,6 +65,19 @@ test.each(takeSample(inConfig, 3))('no output has the secret of %j in keepalived
   expect(listLeaks(results.map(({ stdout, stderr }, at) => [`output ${at}`, stdout + stderr]))).toEqual([])
 })
 
+test('no comparison of two files shows their tokens', async () => {
+  using directory = makeDirectory()
+  const [one = '', other = ''] = ['one', 'other'].map(name =>
+    directory.write(`${name}.conf`, plant(configWith(`url {\npath /health/@config:${name}@\n}`)), 0o600),
+  )
+  const texts = ['--peer', '--backup'].map(async (option): Promise<[string, string]> => {
+    const words: string[] = ['check_keepalived_config', '--copy', one, option, other, '-vvv']
+    return [option, (await runCheck(words, new AbortController().signal)).stdout]
+  })
+  for (const [, text] of await Promise.all(texts)) expect(text).toMatch(/^KEEPALIVED CONFIG [WC]/)
+  expect(listLeaks(await Promise.all(texts))).toEqual([])
+})
+
 const inOptions: readonly string[] = [
   'authorization: @@',
   'authorization: monitor: @@',

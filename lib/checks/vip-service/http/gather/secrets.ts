@@ -48,7 +48,7 @@ export async function makeHider(
   const [page = ''] = pathOf(options).split('?', 1)
   const segments: string[] = page.slice(hideUrl(page).replace('…', '').length).split(/[/;]/).filter(Boolean)
   if (headers.length + forms.length + segments.length === 0) return attempt => attempt
-  const { hideEchoes, listSentSecrets } = await import('./redact.ts')
+  const { hideEchoes, listSentSecrets } = await import('#parsers/redaction/echoes.ts')
   // Even a short query or body may be a secret if it comes from a file.
   const whole = options['extra-opts'].length > 0 ? forms.filter(form => form !== '') : []
   const hide = hideEchoes([...listSentSecrets(headers, forms), ...whole, ...segments])

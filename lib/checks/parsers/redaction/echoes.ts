@@ -2,7 +2,7 @@
 
 import { clean } from '@lvs/plugin/text'
 import { unique } from '#core/lists.ts'
-import { isHarmlessHeader } from '#parsers/redaction/headers.ts'
+import { isHarmlessHeader } from './headers.ts'
 
 const secretFieldName = /pass|pw|secret|token|key|auth|sig|sess|sid/i
 /** This many letters and digits of a secret in a row do not occur by chance. */
