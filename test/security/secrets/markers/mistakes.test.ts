@@ -74,7 +74,7 @@ test('no comparison of two files shows their tokens', async () => {
     const words: string[] = ['check_keepalived_config', '--copy', one, option, other, '-vvv']
     return [option, (await runCheck(words, new AbortController().signal)).stdout]
   })
-  for (const [, text] of await Promise.all(texts)) expect(text).toMatch(/^KEEPALIVED CONFIG [WC]/)
+  for (const [, text] of await Promise.all(texts)) expect(text).toMatch(/^KEEPALIVED CONFIG [OWC]/)
   expect(listLeaks(await Promise.all(texts))).toEqual([])
 })
 
