@@ -1,4 +1,4 @@
-import { hideUrl } from '@lvs/plugin/text'
+import { hideUrl, mayHoldSecret } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -45,8 +45,7 @@ export async function makeHider(
 ): Promise<(attempt: HttpAttempt) => HttpAttempt> {
   const headers = [...secrets.headers, ...options.header]
   const forms = [/\?(.*)/.exec(pathOf(options))?.[1], secrets.query, options.post].flatMap(each => each ?? [])
-  const [page = ''] = pathOf(options).split('?', 1)
-  const segments: string[] = page.slice(hideUrl(page).replace('…', '').length).split(/[/;]/).filter(Boolean)
+  const segments: string[] = listSecretSegments(pathOf(options))
   if (headers.length + forms.length + segments.length === 0) return attempt => attempt
   const { hideEchoes, listSentSecrets } = await import('#parsers/redaction/echoes.ts')
   // Even a short query or body may be a secret if it comes from a file.
@@ -79,6 +78,13 @@ export async function makeHider(
           : trouble,
     }
   }
+}
+
+/** Lists the segments of a path that may be secret: the first one that is not plain, and each later token. */
+function listSecretSegments(target: string): string[] {
+  const [page = ''] = target.split('?', 1)
+  const hidden: string[] = page.slice(hideUrl(page).replace('…', '').length).split(/[/;]/)
+  return hidden.filter((segment, at) => mayHoldSecret(segment) || (at === 0 && /^[\w.-]+$/.test(segment)))
 }
 
 async function readAuthorization(options: HttpGiven, probes: Probes): Promise<Outcome<string | undefined>> {
