@@ -36,5 +36,5 @@ test('the index links to each page', () => {
 
 test('only the upgrade page names a version of this project', () => {
   const pages: string[] = userPages.filter(path => path !== 'docs/upgrade.md')
-  expect(pages.filter(path => /(?<![\d.])0\.(?:[12]|1[0-4])\.0(?!\.?\d)/.test(read(path)))).toEqual([])
+  expect(pages.filter(path => /(?<![\d.])0\.(?:[12]|1[0-5])\.0(?!\.?\d)/.test(read(path)))).toEqual([])
 })

@@ -64,7 +64,7 @@ need(
           ask('check_lvs_director --log /var/log/messages -vvv'),
           ask('check_keepalived_config --keepalived-test -vvv'),
           ask(`check_lvs_cluster --agent --since 1h ${calls} --with check_lvs_director`),
-          ask(`status ${calls} --save /run/out/look.json --html /run/out/page.html`),
+          ask(`status ${calls} --save /run/out/look.json --html /run/out/page.html --html-details`),
         ])
         // Unlike cat, awk ends each file with a newline, so packed parts stay apart.
         const files: string = await host.shell('find /run/out /var/cache/lvs-checks -type f -exec awk 1 {} +')

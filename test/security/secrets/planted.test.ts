@@ -81,7 +81,7 @@ async function watchCluster(
   const [look, page] = [`${folder.path}/look.json`, `${folder.path}/page.html`]
   return [
     await run(probes, 'check_lvs_cluster', '--site', siteFile, '--shared', '70,new', '-vvv'),
-    await status('--site', siteFile, '-v', '--save', look, '--html', page),
+    await status('--site', siteFile, '-v', '--save', look, '--html', page, '--html-details'),
     await status('--from', look, '--output', 'json'),
     await status('--from', look, '--output', 'prometheus'),
     ...[look, page].map(path => readFileSync(path, 'utf8')),

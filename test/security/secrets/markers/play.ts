@@ -38,7 +38,7 @@ export const moreOnDirector: readonly string[] = [
 ]
 
 export const onMonitor: readonly string[] = [
-  `status --site ${site} -v --since 1h --save /run/out/snapshot.json --html /run/out/page.html`,
+  `status --site ${site} -v --since 1h --save /run/out/snapshot.json --html /run/out/page.html --html-details`,
   `check_lvs_cluster --site ${site} --shared 70,new -vvv`,
 ]
 
