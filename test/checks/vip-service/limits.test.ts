@@ -15,10 +15,8 @@ const page = (headers: string, body: string = 'ok', status: number = 200): strin
 const lines = (count: number): string => 'a: b\r\n'.repeat(count)
 const date: string = new Date(0).toUTCString()
 const large: string = 'x'.repeat(300_000)
-const zstd: string = page(
-  'Content-Encoding: zstd\r\n',
-  zstdCompressSync('shop '.repeat(99)).toString('latin1'),
-)
+const unknown: string = page('Content-Encoding: compress\r\n', 'jrypbzr')
+const gbk: string = page('Content-Type: text/html; charset=GBK\r\n', `${large}\xd5\xfd\xb3\xa3`)
 
 test.each<[name: string, answer: string, words: string, expected: RegExp]>([
   ['400 headers', page(lines(400)), '', /^VIP SERVICE OK/],

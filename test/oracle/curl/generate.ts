@@ -65,15 +65,35 @@ function chooseHandshake(random: Random, mode: Mode): Options {
   return addOption(mode, { ssl: true, ...days }, name, random.pick(choices[mode][name]?.values ?? []))
 }
 
-/** One case for each value of each option, with a server that suits it. All of them must succeed. */
+/** Cases that contain each value of each option, with a server that suits them. All of them must succeed. */
 export function makeSoundCases(seed: number): Case[] {
   const random = makeRandom(seed)
-  return (['http', 'tcp'] as const).flatMap(mode => {
-    const base: Options = mode === 'tcp' ? { ...conversation, ssl: true } : {}
-    return Object.entries(choices[mode]).flatMap(([name, { values }]) =>
-      values.map(value => completeCase(random, mode, addOption(mode, base, name, value), true)),
-    )
-  })
+  return (['http', 'tcp'] as const).flatMap(mode =>
+    listSoundCalls(mode).map(options => completeCase(random, mode, options, true)),
+  )
+}
+
+/** These options need a certain server or page. A sound call has only one of them. */
+const demanding = [
+  ...['ssl', 'ca-cert', 'client-cert', 'private-key', 'haproxy-protocol', 'proxy-protocol', 'use-ipv6'],
+  ...['http-version', 'url', 'header', 'method', 'regex', 'linespan', 'invert-regex'],
+]
+
+/** The other values join these calls, because each case costs time. */
+function listSoundCalls(mode: Mode): Options[] {
+  const base: Options = mode === 'tcp' ? { ...conversation, ssl: true } : {}
+  const pairs = Object.entries(choices[mode]).flatMap(([name, { values }]) =>
+    values.map(value => ({ name, value })),
+  )
+  const calls = pairs
+    .filter(({ name }) => demanding.includes(name))
+    .map(({ name, value }) => addOption(mode, base, name, value))
+  for (const { name, value } of pairs.filter(pair => !demanding.includes(pair.name))) {
+    const at = calls.findIndex(call => !(name in call) && addOption(mode, call, name, value) !== call)
+    const [call = base] = at < 0 ? [] : calls.splice(at, 1)
+    calls.push(addOption(mode, call, name, value))
+  }
+  return calls
 }
 
 const spellings = ['shop.example.com', 'Shop.Example.COM', 'shop.example.com.']
