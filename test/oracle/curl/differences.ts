@@ -127,6 +127,13 @@ export const deliberateDifferences: readonly DeliberateDifference[] = [
       /HTTP\/0\.9|without colon|Unrecognized content encoding/.test(curl),
   },
   {
+    subject: 'a status line in lower case, such as `http/1.1 503`',
+    curl: 'takes it for 200',
+    ours: 'reads its status, so that the error is not hidden.',
+    covers: ({ field }, scene) =>
+      field === 'success' && scene.responses.some(({ head }) => /^http\/1.1 (?!200)/.test(head)),
+  },
+  {
     subject: 'a sloppy response, with `--strict`',
     curl: 'succeeds',
     ours: 'is a WARNING, as the option demands.',
