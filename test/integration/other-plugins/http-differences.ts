@@ -105,6 +105,7 @@ export const httpDifferences: readonly Difference[] = [
   {
     why: 'An incomplete answer, or one that is not valid HTTP, is CRITICAL: nobody knows what is missing.',
     cases: [
+      ['web: -I 127.0.0.1 -p {port} -u /broken/close-in-headers', both(0), 2],
       ['web: -I 127.0.0.1 -p {port} -u /broken/close-in-body', { check_http: 3 }, 2],
       ['web: -I 127.0.0.1 -p {port} -u /broken/length-too-long', { check_http: 0 }, 2],
       ['web: -I 127.0.0.1 -p {port} -u /broken/reset-in-body', { check_http: 0 }, 2],

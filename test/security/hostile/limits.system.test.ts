@@ -1,4 +1,4 @@
-import { brotliCompressSync, constants, gzipSync } from 'node:zlib'
+import { brotliCompressSync, constants, gzipSync, zstdCompressSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { runBinary } from '../../support/binary.ts'
 import { makeIdentity } from '../../support/certificate.ts'
@@ -98,6 +98,12 @@ need('binaries', 'time')('the memory for 200 connections to a hostile web server
     ['blanks in a header', `${ok}a:`, ' ', '-s'],
     ['many trailers', `${ok}Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n0\r\n`, 'a:\r\n', '-s'],
     ['gzip', packed('gzip', gzipSync(zeros)), '', '-s'],
+    [
+      'zstd',
+      packed('zstd', zstdCompressSync(zeros, { params: { [constants.ZSTD_c_windowLog]: 23 } })),
+      '',
+      '-s',
+    ],
     ['Brotli', packed('br', brotliCompressSync(zeros, { params })), '', '-s'],
   ])('%s', async (_, head, part, option) => {
     const parts = Buffer.from(part.repeat(60_000), 'latin1')

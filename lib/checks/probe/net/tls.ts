@@ -18,7 +18,6 @@ import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
 import { fix, type Hint, orElse } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { describeDays, months } from '#core/days.ts'
-import { normalizeName } from '#core/endpoint.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Connection, ConnectionFacts, TlsFacts } from './connection-facts.ts'
@@ -123,8 +122,6 @@ function readSystemRoots(): string[] {
 let roots: string | undefined
 
 export function startTls(socket: Socket, request: TlsRequest, context: SecureContext): TLSSocket {
-  // SNI has no last dot (RFC 6066, 3), and some proxies compare it only in lower case.
-  const name = normalizeName(request.serverName)
   return connectTls({
     socket,
     secureContext: context,
@@ -132,8 +129,8 @@ export function startTls(socket: Socket, request: TlsRequest, context: SecureCon
     ...{ highWaterMark: 16_384 },
     // secure() verifies the certificate itself, so that it can be shown whatever is wrong with it.
     rejectUnauthorized: false,
-    checkServerIdentity: (_, certificate) => checkName(name, certificate),
-    servername: parseAddress(name) === undefined ? name : undefined,
+    checkServerIdentity: (_, certificate) => checkName(request.serverName, certificate),
+    servername: parseAddress(request.serverName) === undefined ? request.serverName : undefined,
     ...(request.protocols === undefined ? {} : { ALPNProtocols: [...request.protocols] }),
   })
 }

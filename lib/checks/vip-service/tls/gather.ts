@@ -1,4 +1,5 @@
 import { decodeSavedText, quote } from '@lvs/plugin/text'
+import { normalizeName } from '#core/endpoint.ts'
 import type { TlsRequest } from '#probe/net/target.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -45,7 +46,8 @@ function tidyPem(text: string): string {
 export function buildTlsRequest(options: ServiceOptions, serverName: string, files: TlsFiles): TlsRequest {
   const version = typeof options.ssl === 'object' ? options.ssl : undefined
   return {
-    serverName,
+    // SNI has no last dot (RFC 6066, 3), and some proxies compare it only in lower case.
+    serverName: normalizeName(serverName),
     verify: !options['no-verify'] || ('verify-cert' in options && options['verify-cert'] === true),
     minVersion: version?.min,
     maxVersion: version?.max,
