@@ -71,7 +71,7 @@ need(...lvsNeeds, 'tcpdump')('booted hosts with IPVS, and a marker in each place
         if (/!(?:TCP \d+|Clients|Redundancy|IPVS table)$/.test(name))
           states.set(name.replace(/.*vip.*!/, ''), (await checkOnce(monitor, nagios, name)).state)
       await runAll(emitted, phase, monitor, [...onMonitor, ...moreOnMonitor])
-      await runAll(emitted, phase, directors[0] ?? expect.fail(), onDirector, 'runuser -u lvs-checks --')
+      await runAll(emitted, phase, directors[0] ?? expect.fail(), onDirector)
       await keepFiles(emitted, phase, monitor, ofMonitor)
       for (const host of [...directors, ...realServers]) await keepFiles(emitted, phase, host, ofAgents)
       emitted.set(
@@ -95,8 +95,6 @@ need(...lvsNeeds, 'tcpdump')('booted hosts with IPVS, and a marker in each place
     await type('lvs-checks setup lvs1 lvs2 --real-servers --cluster shop --undo')
     packets.keep(emitted)
 
-    if (process.env.DUMP)
-      writeFileSync(process.env.DUMP, [...emitted].map(each => `##### ${each.join('\n')}`).join('\n'))
     expect.soft(listLeaks(emitted)).toEqual([])
     expect.soft([...emitted].filter(([, text]) => text.includes(password))).toEqual([])
     expect.soft(emitted.get(`failing, monitor: ${onMonitor[0]}`)).toContain('/health/… answers 500')

@@ -102,9 +102,12 @@ export interface Capture extends Disposable {
 export async function capture(monitor: Host): Promise<Capture> {
   const directory = makeDirectory()
   const requests: string = 'tcp and (portrange 80-84 or port 8080)'
-  // keepalived itself sends auth_pass to everybody, and its health checks may be flooded to each port of a switch.
+  // keepalived itself sends auth_pass to everybody, so only the packets of this host count. Those of ssh are encrypted.
   const own: string = 'host 192.0.2.100'
-  const filters = { requests: `${own} and ${requests}`, others: `${own} and not (${requests})` }
+  const filters = {
+    requests: `${own} and ${requests}`,
+    others: `${own} and not (${requests}) and not port 22`,
+  }
   const children = Object.entries(filters).map(([name, filter]) => {
     const words: string[] = ['tcpdump', '-Z', 'root', '-Ui', 'eth0', '-w', join(directory.path, name), filter]
     return spawn('nsenter', ['--target', `${monitor.pid}`, '--net', ...words], {
