@@ -58,6 +58,8 @@ need(...lvsNeeds, 'tcpdump')('booted hosts with IPVS, and a marker in each place
       (await type(printedStep(3, 'setup'))).includes('Nagios has got a result') || undefined
     await until('the setup', setUp, 600)
     const [written, added] = [readFileSync(monitor.path(site), 'utf8'), siteOptions].map(text => parse(text))
+    // Without an entry, this service only connects.
+    delete written.services['192.0.2.10:81']
     writeFileSync(
       monitor.path(site),
       stringify({ ...written, ...added, services: { ...written.services, ...added.services } }),
@@ -83,21 +85,24 @@ need(...lvsNeeds, 'tcpdump')('booted hosts with IPVS, and a marker in each place
     const healthy = await play('healthy')
     expect.soft([80, 81, 82, 83, 84].map(port => healthy.get(`TCP ${port}`))).toEqual([0, 0, 0, 0, 0])
 
+    await realServers[1]?.shell(': >/run/sick')
+    const isRemoved = () => directors[0]?.shell('! ipvsadm -Sn | grep 192.0.2.22:81').catch(() => undefined)
+    await until('the director to remove web2', isRemoved, 120)
+    const status: string = await type('sudo lvs-checks status -v')
+    expect.soft(status).toMatch(/is WARNING: .*web2.*\/health\/… answers 500/)
+
     await realServers[1]?.shell(': >/run/failing')
     await write(
       directors[1] ?? expect.fail(),
       '/etc/keepalived/keepalived.conf',
       breakConfig(configs[1] ?? ''),
     )
-    const isRemoved = () => directors[0]?.shell('! ipvsadm -Sn | grep 192.0.2.22:81').catch(() => undefined)
-    await until('the director to remove web2', isRemoved, 120)
     await play('failing')
     await type('lvs-checks setup lvs1 lvs2 --real-servers --cluster shop --undo')
     packets.keep(emitted)
 
     expect.soft(listLeaks(emitted)).toEqual([])
     expect.soft([...emitted].filter(([, text]) => text.includes(password))).toEqual([])
-    expect.soft(emitted.get(`failing, monitor: ${onMonitor[0]}`)).toContain('/health/… answers 500')
     expect(await monitor.shell('ls /etc/nagios4/conf.d')).not.toContain('lvs-shop')
   })
 })

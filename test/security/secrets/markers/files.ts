@@ -1,7 +1,7 @@
 /** The files of a cluster with a marker in each place for a secret. The VIP is 192.0.2.10, and the real servers end with 21 and 22. */
 import { mark, plant } from './markers.ts'
 
-/** Each port echoes the request in its page and in a header. It answers 500 while /run/failing exists. */
+/** Each port echoes the request in its page and in a header. It answers 500 while /run/failing exists, and below /health/ for /run/sick. */
 export const webServer: string = `pid /run/web.pid;
 error_log /dev/null;
 events {}
@@ -12,7 +12,8 @@ http {
     set $echo "$request_uri $http_authorization $http_proxy_authorization $http_x_api_key $http_cookie";
     add_header X-Echo $echo always;
     if (-f /run/failing) { return 500 $echo; }
-    return 200 $echo;
+    location /health/ { if (-f /run/sick) { return 500; } return 200; }
+    location / { return 200 $echo; }
   }
 }
 `
