@@ -87,6 +87,16 @@ export const deliberateDifferences: readonly DeliberateDifference[] = [
     covers: difference => onlyOursFails(difference, /without a Location/),
   },
   {
+    subject: '304 Not Modified, with `-f critical` or another state',
+    curl: 'has no option for it, and check_curl reports that state',
+    ours: 'is OK. A 304 is no redirect.',
+    covers: ({ field, curl, ours }, { options }) =>
+      field === 'success' &&
+      ours === 'OK' &&
+      'onredirect' in options &&
+      /^check_curl: \D+1\.1 304 Reason - \d+ bytes/.test(curl),
+  },
+  {
     subject: '`-f stickyport`',
     curl: 'with `--connect-to`, names the port of the redirect in the Host header',
     ours: 'names the port of the connection, as check_http does. A server finds its virtual host by that port.',
