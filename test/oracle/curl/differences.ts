@@ -155,7 +155,7 @@ export const deliberateDifferences: readonly DeliberateDifference[] = [
     curl: 'has no option for it, and check_tcp only reads the first certificate',
     ours: 'applies `-C` and `-D` to the whole chain. Clients fail when any part of it expires.',
     covers: (difference, { listener }) =>
-      listener.chain === 'expiring-issuer' && onlyOursFails(difference, /Expiring CA/),
+      /^expir(?:ing|ed)-issuer$/.test(`${listener.chain}`) && onlyOursFails(difference, /Expir(?:ing|ed) CA/),
   },
   {
     subject: 'typographic punctuation in `-k` or `-u`',
