@@ -152,6 +152,8 @@ function defineAlarmTests(release: Release): void {
   )
 }
 
+need(...bootNeeds, 'debian13')('the upgrade of a running 0.14.0', () => defineAlarmTests('0.14.0'))
+
 need(...bootNeeds, 'debian13')('the upgrade of a running 0.13.0', () => {
   defineAlarmTests('0.13.0')
 

@@ -25,6 +25,7 @@ const longest: readonly string[] = [
     'scenarios/pairs/live',
     'cluster/commands/serve/nagios',
     'security/hostile/limits',
+    'security/secrets/markers/cluster',
     // Otherwise these files would come last, and the processors would be idle at the end.
     'cluster/settings/pair',
     'oracle/oracle',

@@ -1,8 +1,11 @@
+import { generateKeyPairSync } from 'node:crypto'
 import { afterAll, describe, expect, test } from 'vitest'
+import { makeIdentity } from '../../../support/certificate.ts'
 import { makeCertificates } from '../../../support/certificates.ts'
 import { startSite } from '../../../support/http-server.ts'
 import type { RunningServer, ServerOptions } from '../../../support/servers.ts'
 import { behaviours, findRefusingPort, startTcp } from '../../../support/tcp-server.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
 import { runVipService } from '../../../support/vip-service.ts'
 
 const certificates = makeCertificates()
@@ -248,6 +251,22 @@ describe('the address and the name', () => {
     const run = await runVipService([...first, '-u', to, '-f', 'follow', '-4'])
     expect(run.sentence).toMatch(/'other\.example\.net'.* localhost$/)
   })
+})
+
+test('a trusted issuer with a short key is named for that flaw', async () => {
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 1024 })
+  const days = { from: -1, until: 90 }
+  const issuer = makeIdentity({
+    name: 'Short',
+    ...days,
+    isAuthority: true,
+    keyOf: { ...authority, privateKey },
+  })
+  const identity = makeIdentity({ name: 'localhost', names: ['127.0.0.1'], ...days, issuer })
+  using directory = makeDirectory()
+  await using vip = await startRecorder({ tls: { identity } })
+  const run = await runVipService([...at(vip), '-S', '--ca-cert', directory.write('ca.pem', issuer.cert)])
+  expect(run).toMatchObject({ exitCode: 2, sentence: expect.stringContaining('key too weak') })
 })
 
 describe('-C', () => {

@@ -89,7 +89,7 @@ need(...lvsNeeds, 'tcpdump')('booted hosts with IPVS, and a marker in each place
     const isRemoved = () => directors[0]?.shell('! ipvsadm -Sn | grep 192.0.2.22:81').catch(() => undefined)
     await until('the director to remove web2', isRemoved, 120)
     const status: string = await type('sudo lvs-checks status -v')
-    expect.soft(status).toMatch(/is WARNING: .*web2.*\/health\/… answers 500/)
+    expect.soft(status).toMatch(/web2 .* is down in .*\/health\/… answers 500/)
 
     await realServers[1]?.shell(': >/run/failing')
     await write(
