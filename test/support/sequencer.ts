@@ -12,7 +12,6 @@ const longest: readonly string[] = [
     'checks/probe/host/arp',
     'integration/binary/vip-ping',
     'oracle/predictions/predictions',
-    'oracle/predictions/clients/verdicts',
     'integration/keepalived/vmac',
     'integration/keepalived/started-twice',
     'integration/keepalived/own-network',
@@ -27,7 +26,6 @@ const longest: readonly string[] = [
     'security/hostile/limits',
     'security/secrets/markers/cluster',
     // Otherwise these files would come last, and the processors would be idle at the end.
-    'cluster/settings/pair',
     'oracle/oracle',
     'checks/keepalived-config/secrets',
     'releases/upgrade',

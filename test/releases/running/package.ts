@@ -13,11 +13,14 @@ const commits = {
 
 export type Release = keyof typeof commits
 
-/** It uses today's libraries. Node.js runs no TypeScript below node_modules, so the source needs another folder. */
+/** It uses today's Node.js and libraries, but its own workspaces. Node.js runs no TypeScript below node_modules, so the source needs another folder. */
 const build: string = `[ ! -d done ] || exit 0
 source=$(mktemp -d); trap 'rm -rf "$source"' EXIT
 git -C "$PROJECT" archive "$COMMIT" | tar -x -C "$source"
-ln -s "$PROJECT/node_modules" "$source/node_modules"
+mkdir "$source/node_modules"
+ln -s "$PROJECT"/node_modules/* "$source/node_modules"
+rm "$source/node_modules/@lvs"; cp -a "$PROJECT/node_modules/@lvs" "$source/node_modules"
+find "$source/lib" "$source/packaging" -name package.json -exec sed -i -E 's/("node-linux-.*": )".*"/\\1"${process.versions.node}"/' {} +
 export SOURCE_DATE_EPOCH=$(git -C "$PROJECT" log -1 --format=%ct "$COMMIT")
 "$NODE" "$source/scripts/package.ts" --to new --format deb --arch ${process.arch} --fast
 mv new done`

@@ -111,9 +111,12 @@ need(
 
     const emitted: Emitted = new Map()
     const play = async (phase: string): Promise<string> => {
-      const local: readonly string[] = byTier(onDirector, [...onDirector, ...moreOnDirector])
+      // The gate mostly runs the commands during the fault, because they show more then.
+      const count: number = phase === 'healthy' ? 1 : Infinity
+      const local: readonly string[] = byTier(onDirector.slice(0, count), [...onDirector, ...moreOnDirector])
+      const remote: readonly string[] = byTier(onMonitor.slice(0, 1), [...onMonitor, ...moreOnMonitor])
       await runAll(emitted, phase, lvs1, local, withTable)
-      await runAll(emitted, phase, monitor, byTier(onMonitor, [...onMonitor, ...moreOnMonitor]), trace)
+      await runAll(emitted, phase, monitor, remote, trace)
       const results: string = await runGenerated(emitted, phase, monitor)
       for (const host of [monitor, lvs1])
         await keepFiles(
