@@ -285,3 +285,8 @@ test('a line that stored settings show in full is no change, and so its token is
   expect(compare(stored, read(path))).toEqual([])
   expect(compare(read(path), read(`${path}1`))).toHaveLength(1)
 })
+
+test("Debian's lines of HAProxy are shown as in the checksums of recorded failovers", () => {
+  const [defaults] = readHaproxy('defaults\n errorfile 400 /etc/haproxy/errors/400.http\n')
+  expect(defaults?.block?.map(({ value }) => value)).toEqual(['400 …§135'])
+})

@@ -8,9 +8,14 @@ export function isDottedName(word: string): boolean {
   return /^[a-z\d.*-]{1,253}(?::\d{1,5})?$/.test(word) && word.includes('.')
 }
 
-/** True for a path that is safe to show. The directory behind a secret URL contains that secret. */
+/**
+ * True for a plain path in lower case. The directory behind a secret URL contains that secret.
+ * Recorded failovers have checksums of the settings that show such paths, so it must not begin to accept more.
+ */
 export function isPlainFilePath(word: string): boolean {
-  return /^\/./.test(word) && isPlainPath(word)
+  return (
+    /^\/./.test(word) && word.split(/[/._-]/).every(part => /^[a-z]*\d{0,2}$/.test(part)) && isPlainPath(word)
+  )
 }
 
 /** Lists the declared names and paths of a configuration. Directories have no slash at their end. */

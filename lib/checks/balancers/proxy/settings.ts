@@ -55,9 +55,12 @@ export function describeLine(
   return { name: keyword, value: shown === whole ? shown : withChecksum(shown, whole) }
 }
 
-/** True if a host or a name is followed by nothing, or by a plain path. */
+/**
+ * True if a host or a name is followed by nothing, or by a plain path in lower case.
+ * Recorded failovers have checksums of the lines as they are shown, so a line must not begin to show more.
+ */
 function isPlainTarget(rest: string): boolean {
-  return /^(?:\/|$)/.test(rest) && isPlainPath(rest)
+  return /^(?:\/(?:[a-z_.-]{1,15}\d?)?){0,6}$/.test(rest) && isPlainPath(rest)
 }
 
 export function describeUnknown(words: readonly string[]): Pick<Setting, 'name' | 'value'> {
