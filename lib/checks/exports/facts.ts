@@ -12,8 +12,7 @@ export {
 export { compare, compareFacts } from '../ipvs-drift/compare/compare.ts'
 export { type DriftFacts, type ExpectedTableFacts, syncDaemonGap } from '../ipvs-drift/facts.ts'
 export type { ConfigFacts } from '../keepalived-config/facts.ts'
-export { findLoaded, findStartTime, listLoads } from '../lvs-director/daemon/config-loaded.ts'
-export { findNewest } from '../lvs-director/daemon/gather/expected.ts'
+export { findLoaded, findStartTime } from '../lvs-director/daemon/config-loaded.ts'
 export type { DirectorFacts, LocalFacts as LocalDirectorFacts } from '../lvs-director/facts.ts'
 export { listSources } from '../lvs-director/firewall/adverts-to-follow.ts'
 export type { InstanceLog, LogFacts } from '../lvs-director/log/facts.ts'
@@ -42,6 +41,7 @@ export type { TunnelDevice, TunnelTraffic } from '../lvs-realserver/tunnel/unpac
 export { readLocalRoutes } from '../lvs-realserver/vips/gather.ts'
 export { explainUnread, notAsked } from '../shared/firewall/facts.ts'
 export type { PacketToTrace } from '../shared/firewall/packet-to-follow.ts'
+export { findLoad, findNewest } from '../shared/loaded-config/last-load.ts'
 export {
   type DirectorSetup,
   findOtherServers,

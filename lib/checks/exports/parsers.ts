@@ -129,7 +129,7 @@ export { changesOf, isNewer, newestVersion, unknownVersion } from '../parsers/ke
 export { suggestCheck } from '../parsers/keepalived/virtual-server/suggest-check.ts'
 export { listLogErrorOnsets } from '../parsers/log/errors.ts'
 export type { LoggedCause, LogLine, Reload } from '../parsers/log/event.ts'
-export { findReloads, reloadOf } from '../parsers/log/reloads.ts'
+export { findReloads } from '../parsers/log/reloads.ts'
 export { externalCauseKinds } from '../parsers/log/role-history.ts'
 export { findServerChanges } from '../parsers/log/server-changes.ts'
 export { refusals, type ScriptRefusal, type TrackingLog } from '../parsers/log/tracking.ts'

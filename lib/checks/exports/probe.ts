@@ -41,7 +41,7 @@ export {
   readRoute,
 } from '../probe/host/iproute.ts'
 export { readServiceCounters } from '../probe/host/ipvs.ts'
-export { findKeepalived, type KeepalivedSearchResult } from '../probe/host/keepalived.ts'
+export { findKeepalived } from '../probe/host/keepalived.ts'
 export {
   type ConfigLocation,
   findKeepalivedOf,
@@ -60,7 +60,7 @@ export { runSsWithCgroups } from '../probe/host/listeners.ts'
 export { readLocalAddresses } from '../probe/host/local-addresses.ts'
 export { readLog } from '../probe/host/log.ts'
 export { readNeighbours } from '../probe/host/neighbours.ts'
-export { isStartedByRoot, readMounts, readProcess, readUptime } from '../probe/host/processes.ts'
+export { isStartedByRoot, readMounts, readProcess } from '../probe/host/processes.ts'
 export { readOutput } from '../probe/host/program-output.ts'
 export { findFlaw, scriptLimit } from '../probe/host/script-flaw.ts'
 export {
@@ -79,7 +79,7 @@ export {
   readProgramOutput,
 } from '../probe/host/sources.ts'
 export { readSetting, readSysctl } from '../probe/host/sysctl.ts'
-export { findBootStartBlocker, readLastReload } from '../probe/host/systemd.ts'
+export { findBootStartBlocker } from '../probe/host/systemd.ts'
 export {
   listNames,
   parseTextFile,

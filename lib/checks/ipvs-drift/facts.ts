@@ -10,6 +10,7 @@ import type { OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
 import type { RulesFile } from '#probe/host/ipvs-rules.ts'
 import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
 import type { Failure, Outcome } from '#probe/outcome.ts'
+import type { PendingEdit } from '#shared/loaded-config/pending-edit.ts'
 
 /** What check_ipvs_drift has read, as plain JSON without passwords and scripts. So the facts of an incident can become a test. */
 export interface DriftFacts {
@@ -148,6 +149,8 @@ export interface ExpectedTableFacts {
   readonly hasClientCertificate?: true
   /** Only errors that may hide a virtual server or a real server. */
   readonly errors: readonly Diagnostic[]
+  /** A change that keepalived has not loaded. The other facts are those from before it. */
+  readonly edit?: PendingEdit
   /** The rules file of the boot. Only if it has problems, or if the check cannot read it. */
   readonly faultyRules?: Outcome<Pick<RulesFile, 'path' | 'problems' | 'losesService'>>
 }

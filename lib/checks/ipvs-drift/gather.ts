@@ -18,6 +18,7 @@ import { netDirectory } from '#probe/host/sources.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { readSettled } from '#probe/read-settled.ts'
+import { findLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import {
   kernelTable,
   lacksKeepalived,
@@ -31,6 +32,7 @@ import type { DriftFacts, ExpectedTableFacts } from './facts.ts'
 import { markKeptFlows } from './health/gather/kept-flows.ts'
 import { repeatChecks } from './health/gather/repeat-checks.ts'
 import { concealChecks, readExpected } from './inputs/gather/config.ts'
+import { expectBeforeReload } from './inputs/gather/pending-edit.ts'
 import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
 import { noteUnchecked } from './inputs/gather/unchecked.ts'
 import {
@@ -137,18 +139,19 @@ async function readConfigAndTable(
   const rules: RulesText | undefined = findRulesText(files.value)
   if (rules !== undefined) return readWithoutKeepalived(rules, { ...options, config }, probes, deadline)
   const parsed = readFiles(files.value)
-  const value = readExpected(files.value, parsed)
   // A saved table may be that of another host, whose addresses are unknown.
   if (options.table !== undefined) {
-    return { config, expected: success(value), table: await readTableFile(options.table, probes) }
+    const expected = success(readExpected(files.value, parsed))
+    return { config, expected, table: await readTableFile(options.table, probes) }
   }
+  const { model, edit } = await findLoadedModel(located.value, parsed.read.model, options, probes, deadline)
+  const value = readExpected(files.value, { ...parsed, read: { ...parsed.read, model } })
   // The located process may belong to another file, and a hint must never end that one.
   const outcome = await findKeepalivedOf(located.value, options['pid-file'], value.global, probes)
   const running = valueIfOk(outcome)?.running
   const manager = findManager(located.value, value.global, running)
   const table = await readLiveTable(options, located.value, value, probes, deadline)
   if (!table.ok) return { config, manager, expected: success(value), table }
-  const { model } = parsed.read
   const { instances } = model
   const isLeft: boolean =
     instances.length > 0 && value.errors.length === 0 && leavesTableToOthers({ model, running })
@@ -156,7 +159,8 @@ async function readConfigAndTable(
     ? await expectWithoutKeepalived(table.value, { model, running }, probes, deadline)
     : undefined
   const hasOthers: boolean = others?.faultyRules !== undefined || Boolean(others?.virtualServers.length)
-  const expected = success(others && hasOthers ? others : expectScripted(value, table.value, model))
+  const loaded = others && hasOthers ? others : expectScripted(value, table.value, model)
+  const expected = success(expectBeforeReload(loaded, table.value, edit))
   const facts: DriftFacts = nameSource({ config, manager, expected, table })
   const isEmpty: boolean = table.value.services.length === 0 && !table.value.enter?.length
   if (isEmpty && running !== undefined && findScript(instances) !== undefined) {
@@ -236,5 +240,5 @@ async function mayBeLoading(
   if (!files.some(file => file.ok && Math.abs(now - file.value.modified) < newFor)) return false
   const { services, strays, inconsistentTimeouts } = compare(expected.value, table.value, addresses)
   const isSame = services.every(isAsConfigured) && strays.length + inconsistentTimeouts.length === 0
-  return !isSame || expected.value.errors.length > 0
+  return !isSame || expected.value.edit !== undefined || expected.value.errors.length > 0
 }

@@ -35,6 +35,7 @@ import { findFailedHosts, judgeHosts } from './health/judge/failed-hosts.ts'
 import { attachHealth } from './health/judge/reasons.ts'
 import { judgeIgnored, judgeKeptFlows } from './health/judge/still-used.ts'
 import {
+  judgeEdit,
   judgeErrors,
   judgeNothing,
   judgeRulesFile,
@@ -96,6 +97,7 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
       .map(problem => fitToOrigin(problem, byName, rules, ofRules.length > 0))
       .map(finding => blameOwner(finding, facts.otherOwner, configured)),
     ...globals,
+    ...judgeEdit(expected.value, config, options),
     ...errors,
     ...ofRules,
     ...judgeShares(drift.services, facts.shares),

@@ -189,7 +189,7 @@ export function allowForChange<const Facts extends { readonly values?: Values; r
       { ...facts, actions: [], case: 'while keepalived starts' },
     ]
   }
-  if (loaded === 'yes' || expected?.newest === undefined) return [text, facts]
+  if (loaded === 'yes' || expected?.newest === undefined || expected.isAsLoaded) return [text, facts]
   const { path, modified } = expected.newest
   return [
     say`${text}; ${path} was changed ${describeAge((now - modified) / 1000)} ago and may not be loaded`,

@@ -90,6 +90,8 @@ export interface ExpectedFacts {
   readonly conditional: boolean
   /** The main or included file that was changed last, in milliseconds since the epoch. */
   readonly newest: { readonly path: string; readonly modified: number } | undefined
+  /** Set if these facts are those of the configuration that keepalived has loaded, even if a file was changed since. */
+  readonly isAsLoaded?: true | undefined
   readonly instances: readonly ExpectedInstance[]
   /** The vrrp_sync_group blocks. Their instances change their role together. */
   readonly groups?: readonly ExpectedGroup[]

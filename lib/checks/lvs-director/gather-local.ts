@@ -93,7 +93,7 @@ async function readLocal(
     judged,
   } = needsNoKeepalived
     ? await gatherWithoutKeepalived(isPrivileged, probes, deadline)
-    : await gatherExpected(located, isPrivileged, probes, deadline)
+    : await gatherExpected(located, options, isPrivileged, probes, deadline)
   const expected = await renameVmacs(written, probes, deadline)
   const known = valueIfOk(expected)
   const firewall: FirewallFacts = isPrivileged

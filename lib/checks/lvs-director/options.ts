@@ -25,6 +25,7 @@ import {
   noKeepalivedOption,
   pidFile,
 } from '#shared/config-options.ts'
+import { reloadSeconds } from '#shared/loaded-config/pending-edit.ts'
 import { firewallOption } from '#shared/firewall/option.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
 
@@ -59,7 +60,7 @@ export const directorDefaults = {
   /** Seconds. */
   since: 900,
   /** Seconds: somebody may load a change a moment after writing it. */
-  loadedWithin: 300,
+  loadedWithin: reloadSeconds,
   port: 22,
   nrpePort: 5666,
 } as const

@@ -3,7 +3,7 @@ import { quote, quoteWord } from '@lvs/plugin/text'
 import { fix, inspect } from '#core/action.ts'
 import { isLoopbackAddress, parseAddress, vipsOf } from '#core/address.ts'
 import { listVipsWithoutVrrp } from '#parsers/keepalived/services.ts'
-import { readModel } from '#probe/host/config-model.ts'
+import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import { findOwnAddresses } from '#probe/host/own-address.ts'
 import { type FindFirstHop, prepareFirstHop } from '#probe/host/prepare-first-hop.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
@@ -93,7 +93,7 @@ export async function listTargets(
 ): Promise<Outcome<readonly string[]>> {
   const { hostname, config } = options
   if (config === undefined) return success(withoutRepeats(hostname))
-  const model = await readModel(config, options['config-id'], probes, deadline)
+  const model = await readLoadedModel(config, options['config-id'], probes, deadline)
   if (!model.ok) return model
   const vips = listVipsWithoutVrrp(model.value) ?? vipsOf(model.value.instances)
   const family = chosenFamily(options)

@@ -1,12 +1,15 @@
-import { count, formatCount, quoteWord } from '@lvs/plugin/text'
+import { count, formatCount, listSome, quoteWord } from '@lvs/plugin/text'
 import { checkTableOwner } from '#advice/kernel.ts'
 import { fix, inspect } from '#core/action.ts'
+import { describeAge } from '#core/days.ts'
 import { rulesFiles } from '#core/systems.ts'
 import type { Finding } from '#findings.ts'
 import type { Failure } from '#probe/outcome.ts'
+import { adviseLoad } from '#shared/loaded-config/pending-edit.ts'
 import { serverLimit, serviceLimit } from '../compare/expected.ts'
 import type { ExpectedTableFacts } from '../facts.ts'
-import type { DriftOptions } from '../options.ts'
+import { nameService } from '../names.ts'
+import { type DriftOptions, isSelected } from '../options.ts'
 import { report } from '../rules.ts'
 
 /** The maximum number of errors to report. check_keepalived_config shows the others. */
@@ -24,6 +27,17 @@ export function judgeErrors({ errors }: ExpectedTableFacts, config: string): Fin
   if (left === 0) return findings
   const text = `${config} has ${count(left, 'more error')} that may hide a virtual server`
   return [...findings, report('config-error', text, { values: { moreErrors: left }, actions: advice })]
+}
+
+/** Reports a change that keepalived has not loaded. The table is compared with the configuration from before it. */
+export function judgeEdit({ edit }: ExpectedTableFacts, config: string, options: DriftOptions): Finding[] {
+  const names = edit?.changes?.filter(service => isSelected(service, options)).map(nameService)
+  if (edit === undefined || !names?.length) return []
+  const { path, seconds, isCertain } = edit
+  const verb: string = isCertain ? 'has not loaded' : 'may not have loaded'
+  const text = `${path} was changed ${describeAge(seconds)} ago, but keepalived ${verb} it since: the table differs in ${listSome(names)}`
+  const values = { file: path, seconds: Math.round(seconds) }
+  return [report('config-not-loaded', text, { values, actions: adviseLoad(config) })]
 }
 
 /** Names the lines of a rules file that ipvsadm does not load, and those that the check cannot evaluate. */

@@ -15,6 +15,13 @@ export const inputRules = {
     values: declareValues<{ file: string; line: number; losesService: boolean }>(),
     when: 'ipvsadm stops at a line of the rules file, or does not load a rule',
   },
+  'config-not-loaded': {
+    state: 'WARNING',
+    basis: 'risk',
+    breaks: ['loaded file'],
+    when: 'a change of keepalived.conf or an included file waits for its reload, which would change a virtual server',
+    reads: ['keepalived.conf', 'ip_vs table', 'processes', 'journal', 'log file', 'systemctl show'],
+  },
   'config-error': {
     ...unusableFile,
     when: 'an error in keepalived.conf, or a line of a rules file that the check cannot evaluate, may hide a virtual server or a real server',

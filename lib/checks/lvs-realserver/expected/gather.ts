@@ -10,7 +10,7 @@ import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import { servicesOf } from '#parsers/keepalived/services.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { readModel } from '#probe/host/config-model.ts'
+import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { findStandbyScript } from '#shared/standby-script.ts'
@@ -39,7 +39,7 @@ export async function listExpected(
   }
   // The addresses of this host decide which real server of the file it is.
   if (!interfaces.ok) return interfaces
-  const model = await readModel(config, options['config-id'], probes, deadline)
+  const model = await readLoadedModel(config, options['config-id'], probes, deadline)
   if (!model.ok) return model
   const addresses = ownAddressesOf(interfaces.value)
   const own = selectOwn(addresses, model.value)

@@ -8,7 +8,7 @@ import { keyOfService } from '#core/service.ts'
 import { findAddressAssignments, type Interface, isLoopback } from '#parsers/host/interface.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import { runsScriptAsMaster } from '#parsers/keepalived/notify.ts'
-import { readModel } from '#probe/host/config-model.ts'
+import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { locateConfig } from '#probe/host/keepalived-config.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
@@ -120,7 +120,7 @@ async function readOwnConfig(
   const located = await locateConfig({ config, configId }, probes)
   if (!located.ok) return { isElsewhere: false, ownConfig: located }
   const { source, running, namespace } = located.value
-  const read = await readModel(source, located.value.configId, probes, deadline, located.value.programs)
+  const read = await readLoadedModel(source, located.value.configId, probes, deadline, located.value.programs)
   const model = valueIfOk(read)
   const ownNamespace = namespace ?? model?.global.netNamespace
   const isElsewhere = running === undefined ? ownNamespace !== undefined : running.network === 'other'

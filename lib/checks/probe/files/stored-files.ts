@@ -88,6 +88,16 @@ export const storedFiles = {
    * reads or pastes.
    */
   keepalived: { name: 'keepalived-of-*', schema: keepalived, readers: 'not root' },
+  /** The configuration that keepalived has loaded, without secrets. */
+  loadedConfig: {
+    name: 'loaded-config-*',
+    schema: {
+      version: 'string',
+      model: { global: {}, instances: [{}], syncGroups: [{}], virtualServers: [{}] },
+    },
+    readers: 'not root',
+    maxBytes: 16 * MB,
+  },
   logLines: { name: 'states-of-keepalived-*', schema: logLines, readers: 'not root' },
   traffic: { name: 'traffic-*', schema: traffic, readers: 'owner', maxBytes: 8 * MB },
   visitors: { name: 'visitors-*', schema: visitors, readers: 'owner', maxBytes: 8 * MB },

@@ -3,7 +3,7 @@ import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { type Endpoint, formatEndpoint } from '#core/endpoint.ts'
 import type { HealthCheckRequest, Model, VirtualServer } from '#parsers/keepalived/model.ts'
-import { readModel } from '#probe/host/config-model.ts'
+import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ServiceTarget } from '../facts.ts'
@@ -17,7 +17,7 @@ export async function readOptionalModel(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<Model | undefined>> {
-  return config === undefined ? success(undefined) : readModel(config, id, probes, deadline)
+  return config === undefined ? success(undefined) : readLoadedModel(config, id, probes, deadline)
 }
 
 /**

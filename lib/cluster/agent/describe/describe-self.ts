@@ -8,6 +8,8 @@ import { addressesOf, fix, inspect, isLoopbackAddress, networkOf, vipsOf } from 
 import {
   compare,
   type DirectorSetup,
+  findLoad,
+  findNewest,
   findOtherServers,
   kernelTable,
   lacksKeepalived,
@@ -19,6 +21,7 @@ import { type DirectorOptions, directorOptions } from '@lvs/checks/options'
 import {
   type ConfigFiles,
   type DescribedModel,
+  filesOf,
   listVipsWithoutVrrp,
   type OtherServer,
   type ReadConfig,
@@ -55,7 +58,6 @@ import { undefinedIfEmpty } from '#core/lists.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { maxListed } from '#wire/description/list-limits.ts'
 import { parseCall } from '../parse-call.ts'
-import { findLoad } from './load.ts'
 import type { DescriptionInput } from './write-self.ts'
 
 /**
@@ -152,7 +154,8 @@ async function readKeepalived(
   if (mismatch !== undefined && own !== undefined) return mismatch
   const manager = findManager(location, model.global, own)
   const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
-  const load = await findLoad(files.value, keepalived, manager, options, probes, deadline)
+  const newest = await findNewest(filesOf(files.value.sources), probes)
+  const load = await findLoad(newest, keepalived, manager, options, probes, deadline)
   return success({
     file,
     configId: location.configId,

@@ -1,6 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { findRefusal } from '../../../../lib/cluster/agent/describe/load.ts'
+import { findRefusal } from '../../../../lib/checks/shared/loaded-config/last-load.ts'
 import type { Host } from '../../../support/hosts/host.ts'
 import { makeHost } from '../../../support/hosts/namespaces.ts'
 import { isBound } from '../../../support/lan.ts'

@@ -32,9 +32,9 @@ export const scenario: LvsScenario = {
       },
       {
         by: 'drift d1',
-        rule: 'persistence-differs',
+        rule: 'config-not-loaded',
         state: 'WARNING',
-        names: ['192.0.2.10:8080 TCP', '60 s', '120 s'],
+        names: ['/etc/keepalived/keepalived.conf', '192.0.2.10:8080 TCP'],
         advice: 'systemctl reload keepalived',
         within: 3,
       },

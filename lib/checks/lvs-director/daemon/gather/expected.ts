@@ -13,9 +13,12 @@ import { findDefaultConfig, resolveConfig } from '#probe/host/keepalived-file.ts
 import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
+import { findNewest } from '#shared/loaded-config/last-load.ts'
+import { findLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import { listOtherServers, readWithoutKeepalived } from '#shared/other-servers/find.ts'
 import type { ExpectedFacts } from '../../facts.ts'
 import { listServices } from '../../firewall/gather/gather.ts'
+import type { DirectorOptions } from '../../options.ts'
 import { listRealServers } from '../../path/gather/real-servers.ts'
 
 /** Reads what the check needs from keepalived.conf, without passwords and arguments of scripts. */
@@ -26,13 +29,12 @@ export async function readExpected(
   probes: Probes,
 ): Promise<ExpectedFacts> {
   const files = [...sources.main, ...[...sources.includes.values()].flat()]
-  const paths = new Set(files.filter(({ status }) => status === 'read').map(({ path }) => path))
   const { delays, netNamespace, ipvsNamespace } = model.global
   const tracked = mapTracked(model)
   return {
     configId,
     conditional: parsed.conditions.size > 0,
-    newest: await findNewest([...paths], probes),
+    newest: await findNewest(files, probes),
     instances: model.instances.map(instance => ({
       name: instance.name,
       interface: instance.interface?.value,
@@ -111,17 +113,6 @@ function listTracked(trackers: readonly (VrrpInstance | SyncGroup)[]) {
   }
 }
 
-export async function findNewest(paths: readonly string[], probes: Probes): Promise<ExpectedFacts['newest']> {
-  let newest: ExpectedFacts['newest']
-  for (const path of paths) {
-    const about = await probes.describeFile(path)
-    if (about.ok && about.value.modified > (newest?.modified ?? 0)) {
-      newest = { path, modified: about.value.modified }
-    }
-  }
-  return newest
-}
-
 /**
  * Returns the virtual server if its persistent clients may stay on a failed real server.
  * With inhibit_on_failure, that server stays in the table with weight 0, and keeps them.
@@ -176,6 +167,7 @@ export async function gatherWithoutKeepalived(
 
 export async function gatherExpected(
   located: Outcome<ConfigLocation>,
+  options: DirectorOptions,
   withServices: boolean,
   probes: Probes,
   deadline: Deadline,
@@ -186,19 +178,21 @@ export async function gatherExpected(
   if (!files.ok) return { expected: files }
   const read = await parseCompleteConfig(files.value)
   if (!read.ok) return { expected: read }
-  const { model } = read.value
+  const { model, edit } = await findLoadedModel(located.value, read.value.model, options, probes, deadline)
+  const loaded: ReadConfig = { ...read.value, model }
+  const isAsLoaded = edit === undefined || edit.changes !== undefined || undefined
   const others =
     model.instances.length > 0 ? await listOtherServers({ model, running }, probes, deadline) : []
   const expected = addOthers(
-    await readExpected(files.value, read.value, withServices, probes),
+    await readExpected(files.value, loaded, withServices, probes),
     others,
     withServices,
   )
   const { judgeLines } = await import('#parsers/keepalived/judged-lines.ts')
   return {
-    expected: success({ ...expected, netNamespace: namespace ?? expected.netNamespace }),
+    expected: success({ ...expected, isAsLoaded, netNamespace: namespace ?? expected.netNamespace }),
     model,
-    read: read.value,
+    read: loaded,
     judged: {
       judgeLine: judgeLines({ ...files.value, read: read.value }),
       modified: expected.newest?.modified ?? 0,

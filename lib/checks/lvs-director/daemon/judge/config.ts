@@ -1,7 +1,8 @@
 import { quoteWord } from '@lvs/plugin/text'
-import { daemon, fix, inspect, runAfter, splitWarning } from '#core/action.ts'
+import { daemon, fix, inspect, runAfter } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import type { Finding } from '#findings.ts'
+import { adviseLoad } from '#shared/loaded-config/pending-edit.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
@@ -60,13 +61,8 @@ function judgeFile({ facts, loaded, age }: DirectorView): Finding[] {
   const seconds = (facts.now - newest.modified) / 1000
   const text = `${newest.path} was changed ${describeAge(seconds)} ago, but keepalived has not loaded it since`
   const values = { file: newest.path, seconds: Math.round(seconds) }
-  const load = fix(`${splitWarning} Otherwise load it`, {
-    ...daemon.reload,
-    cutsOff: ['anything that the change removes'],
-  })
-  const actions = [inspect('Check the change', lint), load]
   const details = [`keepalived has been running for ${describeAge(age)}`]
-  return [report('config-not-loaded', text, { values, actions, details })]
+  return [report('config-not-loaded', text, { values, actions: adviseLoad(file), details })]
 }
 
 /** Returns a line for -v: when the configuration was changed, and whether it is loaded. */

@@ -5,6 +5,7 @@ import { addressesOf } from '#core/address.ts'
 import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import { readModel } from '#probe/host/config-model.ts'
+import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import { locateConfig } from '#probe/host/keepalived-config.ts'
 import { isOutsideNamespace } from '#probe/host/processes.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
@@ -96,7 +97,7 @@ async function readOwn(
   if (!located.ok) return located
   const { other, running, source } = located.value
   if (other === undefined || !isUsual) {
-    const model = await readModel(source, located.value.configId, probes, deadline, located.value.programs)
+    const model = await readLoadedModel(source, located.value.configId, probes, deadline, located.value.programs)
     // keepalived may be stopped for planned work.
     const isOwn =
       other === undefined &&

@@ -1,38 +1,59 @@
-import { keepalivedUnit } from '@lvs/checks/core'
-import { findLoaded, findNewest, findStartTime, listLoads } from '@lvs/checks/facts'
-import type { DirectorOptions } from '@lvs/checks/options'
-import { type ConfigFiles, filesOf, findReloads, type LogLine, reloadOf } from '@lvs/checks/parsers'
-import {
-  type KeepalivedManager,
-  type KeepalivedSearchResult,
-  type Outcome,
-  type Probes,
-  readLastReload,
-  readLogOf,
-  readUptime,
-  success,
-  valueIfOk,
-} from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
-import type { Description } from '#wire/description/description.ts'
+import { keepalivedUnit } from '#core/systems.ts'
+import { findLoaded, findStartTime, listLoads } from '#lvs-director/daemon/config-loaded.ts'
+import type { SourceFile } from '#parsers/keepalived/sources.ts'
+import type { LogLine } from '#parsers/log/event.ts'
+import { findReloads, reloadOf } from '#parsers/log/reloads.ts'
+import type { KeepalivedSearchResult } from '#probe/host/keepalived.ts'
+import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
+import { readUptime } from '#probe/host/processes.ts'
+import { readLastReload } from '#probe/host/systemd.ts'
+import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+
+export interface LogChoice {
+  readonly log?: string | undefined
+  readonly 'no-log'?: boolean
+}
+
+/** A file, and the time of its last change in milliseconds since the epoch. */
+interface ChangedFile {
+  readonly path: string
+  readonly modified: number
+}
+
+interface LastLoad {
+  readonly loaded: 'yes' | 'no' | 'unknown' | 'stopped'
+  /** Seconds since keepalived has loaded its earlier files. */
+  readonly loadedAgo?: number
+  readonly manager?: KeepalivedManager | undefined
+  readonly refusedFor?: RefusedReload['reason']
+}
+
+export async function findNewest(files: readonly SourceFile[], probes: Probes): Promise<ChangedFile | undefined> {
+  let newest: ChangedFile | undefined
+  for (const path of new Set(files.filter(({ status }) => status === 'read').map(file => file.path))) {
+    const about = await probes.describeFile(path)
+    if (about.ok && about.value.modified > (newest?.modified ?? 0)) {
+      newest = { path, modified: about.value.modified }
+    }
+  }
+  return newest
+}
 
 /**
- * Finds out whether the running keepalived has loaded its present files.
- * It reads the log only if a file is newer than the process.
+ * Finds out whether the running keepalived has loaded its newest file.
+ * It reads the log only if this file is newer than the process.
  */
 export async function findLoad(
-  { sources }: ConfigFiles,
+  newest: ChangedFile | undefined,
   keepalived: Outcome<KeepalivedSearchResult>,
   manager: KeepalivedManager | undefined,
-  options: Pick<DirectorOptions, 'log' | 'no-log'>,
+  options: LogChoice,
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<Description, 'loaded' | 'loadedAgo' | 'manager' | 'refusedFor'>> {
+): Promise<LastLoad> {
   if (keepalived.ok && keepalived.value.running === undefined) return { loaded: 'stopped' }
-  const newest = await findNewest(
-    filesOf(sources).map(({ path }) => path),
-    probes,
-  )
   const known = {
     keepalived,
     manager,
@@ -43,6 +64,7 @@ export async function findLoad(
   const since = findStartTime(known)
   if (since === undefined) return { loaded: 'unknown' }
   if (findLoaded(known, 0) === 'yes') return { loaded: 'yes' }
+  const { readLogOf } = await import('#probe/host/keepalived-log.ts')
   const owner = { running: valueIfOk(keepalived)?.running, manager }
   const unit = manager === undefined ? keepalivedUnit : manager.unit
   const [log, reloaded] = await Promise.all([
@@ -67,7 +89,7 @@ export async function findLoad(
 }
 
 interface RefusedReload {
-  readonly reason: NonNullable<Description['refusedFor']>
+  readonly reason: 'setting' | 'test'
   /** When keepalived last accepted a configuration, in milliseconds since the epoch. 0 if the log does not show it. */
   readonly lastLoad: number
 }

@@ -1,0 +1,35 @@
+import { toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
+import type { VirtualServer } from '#parsers/keepalived/model.ts'
+import type { PendingEdit } from '#shared/loaded-config/pending-edit.ts'
+import { compare, type ServiceDrift } from '../../compare/compare.ts'
+import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
+
+/**
+ * Returns what the table should contain while an edit waits for its reload.
+ * If no earlier run has seen the loaded configuration, the table replaces each block that would look like an outage only
+ * because of the edit. Its entries still need a usable real server.
+ */
+export function expectBeforeReload(
+  expected: ExpectedTableFacts,
+  table: TableFacts,
+  edit: PendingEdit | undefined,
+): ExpectedTableFacts {
+  if (edit === undefined) return expected
+  if (edit.changes !== undefined) return { ...expected, edit }
+  if (table.services.length === 0) return expected
+  const { services, strays } = compare(expected, table)
+  const edited: ServiceDrift[] = services.filter(mayBeEdited)
+  const blocks = new Set<VirtualServer>(edited.map(drift => drift.expected.block))
+  const entries = services.flatMap(({ expected: { block }, found }) => (blocks.has(block) && found) || [])
+  const changes = [...edited.map(drift => drift.expected), ...strays].map(({ service }) => service)
+  const virtualServers: VirtualServer[] = [
+    ...expected.virtualServers.filter(block => !blocks.has(block)),
+    ...[...entries, ...strays].map(entry => toVirtualServer(entry, 'table', table.from)),
+  ]
+  return { ...expected, virtualServers, edit: { ...edit, changes: changes } }
+}
+
+function mayBeEdited({ found, strays, pairs }: ServiceDrift): boolean {
+  const hasOtherMethod = pairs.some(({ differences }) => differences.some(({ rule }) => rule === 'forward-differs'))
+  return found === undefined || strays.length > 0 || hasOtherMethod
+}

@@ -1,0 +1,82 @@
+/** Saves the configuration that keepalived has loaded, without its secrets. After an edit, no file shows it any more. */
+
+import { resolve } from 'node:path'
+import { checksum, checksumOfSecret } from '#core/checksum.ts'
+import type { Checker, Model, VirtualServer, VrrpInstance } from '#parsers/keepalived/model.ts'
+import { openStored, type StateFileProbes, type StoredFile } from '#probe/files/stored-file.ts'
+import { storedFiles } from '#probe/files/stored-files.ts'
+import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
+import { version } from '#version.ts'
+
+/** The parts of a configuration that are saved. Its scripts are not, because their arguments may be secret. */
+export type SavedModel = Pick<Model, 'global' | 'instances' | 'syncGroups' | 'virtualServers'>
+
+export interface SavedConfig {
+  /** The version of this program. Another one saves the model again, as soon as keepalived has loaded the present file. */
+  readonly version: string
+  readonly model: SavedModel
+}
+
+/** Opens the stored file. A check works without it, so its failures are no gaps. */
+export function openSavedConfig(
+  { path, configId }: ConfigLocation,
+  { global }: Model,
+  { store }: StateFileProbes,
+): StoredFile<SavedConfig> {
+  const key: number = checksum(JSON.stringify([resolve(path), configId, global.version]))
+  return openStored<SavedConfig>(storedFiles.loadedConfig, `${key}`, { store })
+}
+
+/** Removes the passwords, and replaces the request of each health check by a weak checksum. */
+export function removeSecrets({ global, instances, syncGroups, virtualServers }: Model): SavedConfig {
+  const withoutPassword = ({ authentication, hmac, hmacSecrets, ...rest }: VrrpInstance): VrrpInstance => ({
+    ...rest,
+    authentication: authentication && { ...authentication, password: '' },
+  })
+  const withoutRequest = (checker: Checker): Checker => ({
+    ...checker,
+    question: undefined,
+    subject: identify(checker),
+  })
+  const model: SavedModel = {
+    global,
+    instances: instances.map(withoutPassword),
+    syncGroups,
+    virtualServers: mapCheckers(virtualServers, withoutRequest),
+  }
+  return { version, model }
+}
+
+/**
+ * Completes a saved model with the scripts of the present one, and with the requests of its unchanged health checks.
+ * The other health checks lose their address, so that nothing repeats them.
+ */
+export function completeModel(saved: SavedModel, present: Model): Model {
+  const checkers: Checker[] = present.virtualServers.flatMap(({ realServers }) =>
+    realServers.flatMap(real => real.checkers),
+  )
+  const byIdentity = new Map(checkers.map(checker => [identify(checker), checker]))
+  const complete = (checker: Checker): Checker => {
+    const same: Checker | undefined = byIdentity.get(checker.subject ?? '')
+    return { ...checker, address: same?.address, question: same?.question, subject: same?.subject }
+  }
+  return { ...present, ...saved, virtualServers: mapCheckers(saved.virtualServers, complete) }
+}
+
+/** True if two models only differ in the files and lines of their settings. */
+export function isSameModel(one: SavedModel, other: SavedModel): boolean {
+  const format = (model: SavedModel): string =>
+    JSON.stringify(model, (key: string, value: unknown) => (/mark$/i.test(key) && key !== 'fwmark' ? undefined : value))
+  return format(one) === format(other)
+}
+
+function identify({ type, address, port, question }: Checker): string {
+  return [type, address, port, checksumOfSecret(JSON.stringify(question ?? null))].join(' ')
+}
+
+function mapCheckers(blocks: readonly VirtualServer[], change: (checker: Checker) => Checker): VirtualServer[] {
+  return blocks.map(block => ({
+    ...block,
+    realServers: block.realServers.map(real => ({ ...real, checkers: real.checkers.map(change) })),
+  }))
+}
