@@ -32,6 +32,7 @@ export {
 } from '../balancers/proxy/proxy.ts'
 export { formatReload } from '../balancers/proxy/reload.ts'
 export { type FoundProxy, findProxies, readConfig } from '../balancers/proxy/running.ts'
+export { showsUse } from '../balancers/proxy/used-pools.ts'
 export {
   limitSources,
   maxSources,

@@ -12,7 +12,7 @@ export {
 export { compare, compareFacts } from '../ipvs-drift/compare/compare.ts'
 export { type DriftFacts, type ExpectedTableFacts, syncDaemonGap } from '../ipvs-drift/facts.ts'
 export type { ConfigFacts } from '../keepalived-config/facts.ts'
-export { findLoaded, findStartTime } from '../lvs-director/daemon/config-loaded.ts'
+export { findLoaded, findStartTime, listLoads } from '../lvs-director/daemon/config-loaded.ts'
 export type { DirectorFacts, LocalFacts as LocalDirectorFacts } from '../lvs-director/facts.ts'
 export { listSources } from '../lvs-director/firewall/adverts-to-follow.ts'
 export type { InstanceLog, LogFacts } from '../lvs-director/log/facts.ts'

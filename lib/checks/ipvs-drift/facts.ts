@@ -82,6 +82,8 @@ export interface HealthFact {
   /** Set if the path of the health check names a role, such as `/primary`. Vault has its own statuses for a standby. */
   readonly asksRole?: true | 'of Vault'
   readonly verdict: HealthCheckResult
+  /** Set if the server fails the health check for a role, but neither it nor --role-checks says that it has another one. */
+  readonly lacksOtherRole?: true | undefined
   /** Set if the real server does not respond, but its host answers ARP: something drops the packets. */
   readonly answersArp?: true
   readonly ignoresPing?: boolean
@@ -104,9 +106,10 @@ export interface HealthFact {
   readonly client?: ClientFact
 }
 
-/** True if the server responds to a health check for a role with another HTTP status than the expected one. */
-export function hasOtherRole({ asksRole, verdict }: Pick<HealthFact, 'asksRole' | 'verdict'>): boolean {
-  if (asksRole === undefined || verdict.result !== 'failed') return false
+/** True if the server fails a health check for a role because it has another one. */
+export function hasOtherRole(fact: Pick<HealthFact, 'asksRole' | 'verdict' | 'lacksOtherRole'>): boolean {
+  const { asksRole, verdict, lacksOtherRole } = fact
+  if (asksRole === undefined || lacksOtherRole || verdict.result !== 'failed') return false
   return asksRole === 'of Vault' ? isVaultStandby(verdict.status) : verdict.status !== undefined
 }
 
@@ -149,6 +152,8 @@ export interface ExpectedTableFacts {
   readonly hasClientCertificate?: true
   /** Only errors that may hide a virtual server or a real server. */
   readonly errors: readonly Diagnostic[]
+  /** The stored file with the entries that earlier runs have seen in the table. */
+  readonly history?: string | undefined
   /** A change that keepalived has not loaded. The other facts are those from before it. */
   readonly edit?: PendingEdit
   /** The rules file of the boot. Only if it has problems, or if the check cannot read it. */

@@ -94,7 +94,7 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const byName = new Map(drift.services.map(service => [formatService(service.expected.service), service]))
   const findings = [
     ...problems
-      .map(problem => fitToOrigin(problem, byName, rules, ofRules.length > 0))
+      .map(problem => fitToOrigin(problem, byName, rules, ofRules.length > 0, expected.value.history))
       .map(finding => blameOwner(finding, facts.otherOwner, configured)),
     ...globals,
     ...judgeEdit(expected.value, config, options),

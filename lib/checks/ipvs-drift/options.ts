@@ -30,6 +30,7 @@ import {
   noKeepalivedOption,
   pidFile,
 } from '#shared/config-options.ts'
+import { roleChecksOption } from '#shared/role-checks.ts'
 
 /** Selects the virtual servers of an address, of an address and a port, of a network, or of a firewall mark. */
 export type ServiceFilter =
@@ -103,7 +104,7 @@ export const driftOptions = {
   'keepalived-version': keepalivedVersionOption('Configuration'),
   'no-keepalived': noKeepalivedOption('Configuration'),
   'table-only': flag({
-    help: 'Compare with no file: each virtual server of the table needs a usable real server. Default if no file has a virtual server.',
+    help: 'Compare with no file: each virtual server needs a usable real server, and nothing may leave the table. Default if no file has a virtual server.',
     section: 'Configuration',
     since: '0.13.0',
   }),
@@ -124,6 +125,7 @@ export const driftOptions = {
       help: 'Do not connect to real servers. By default the check repeats the health checks of those that are down, and of a few others.',
       since: '0.2.0',
     }),
+    'role-checks': roleChecksOption('real server'),
     'run-scripts': flag({
       help: 'Run the programs of MISC_CHECK, too, for real servers that are down.',
       since: '0.2.0',
@@ -201,6 +203,11 @@ export const driftIdle: readonly IneffectiveOptions<DriftOptions>[] = [
     options: ['config-id', 'keepalived-version', 'no-keepalived', 'no-health-checks'],
     when: 'with --table-only',
     applies: options => options['table-only'],
+  },
+  {
+    options: ['role-checks'],
+    when: 'with --no-health-checks, --table or --table-only',
+    applies: options => options['no-health-checks'] || options['table-only'] || options.table !== undefined,
   },
   { options: ['no-keepalived'], when: 'with --config', applies: ({ config }) => config !== undefined },
   {

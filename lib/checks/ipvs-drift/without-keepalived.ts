@@ -3,6 +3,7 @@
  * alone.
  */
 
+import { quoteWord } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { addService, putServer } from '#shared/ipvs-commands.ts'
@@ -16,29 +17,35 @@ type ServiceIndex = ReadonlyMap<string, ServiceDrift>
  * Replaces the hints of a finding if its virtual servers do not come from keepalived.conf.
  * @param rules the path of the rules file that the table was compared with
  * @param isFaulty ipvsadm may not load all of that file
+ * @param history the stored file with the entries of earlier runs
  */
 export function fitToOrigin(
   finding: Finding,
   services: ServiceIndex,
   rules: string | undefined,
   isFaulty: boolean,
+  history: string | undefined,
 ): Finding {
   const drifts: ServiceDrift[] = finding.about?.services?.flatMap(name => services.get(name) ?? []) ?? []
   const isOfTable: boolean =
     drifts.length > 0 && drifts.every(({ expected }) => expected.block.origin === 'table')
   if (finding.state === 'OK' || (rules === undefined && !isOfTable)) return finding
-  if (rules === undefined || isOfTable) return { ...finding, actions: adviseTable(finding) }
+  if (rules === undefined || isOfTable) return { ...finding, actions: adviseTable(finding, history) }
   return { ...finding, actions: adviseRules(finding, drifts, services, rules, isFaulty) }
 }
 
-function adviseTable({ about }: Finding): Action[] {
+function adviseTable({ about, rule }: Finding, history: string | undefined): Action[] {
   const [server] = about?.realServers ?? []
   const adviseOnTableOwner: Action = inspect(
     'Read the log of the program that fills the table, such as ldirectord',
   )
-  return server === undefined
-    ? [adviseOnTableOwner]
-    : [elsewhere(inspect(`Check the service on ${server}`)), adviseOnTableOwner]
+  const steps: Action[] =
+    server === undefined
+      ? [adviseOnTableOwner]
+      : [elsewhere(inspect(`Check the service on ${server}`)), adviseOnTableOwner]
+  if (history === undefined || !rule?.endsWith('-missing')) return steps
+  const forget: string = 'If all missing servers were removed on purpose, let the check forget them'
+  return [...steps.slice(0, 1), fix(forget, `rm ${quoteWord(history)}`)]
 }
 
 /**

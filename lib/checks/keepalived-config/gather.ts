@@ -5,6 +5,8 @@ import { unknownVersion } from '#parsers/keepalived/version.ts'
 import { type ConfigLocation, locateConfig, readLocated } from '#probe/host/keepalived-config.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
+import type { Backups } from './backup/facts.ts'
+import { listScripts } from './backup/files.ts'
 import { compareWithBackup } from './backup/gather.ts'
 import type { ConfigFacts } from './facts.ts'
 import { toReading } from './file/gather/remarks.ts'
@@ -56,6 +58,10 @@ export async function gatherConfig(
       (candidate?.conduct?.watches ?? candidate?.trackers)?.some(watch => watch.name === name),
     )
   const unknownPreferences: string[] = options.preference.filter(name => !isTracked(name))
+  const compareBackups = async (copy: string): Promise<Backups> => {
+    const scripts = await listScripts(model.scripts, !options.copy && place === 'host', probes)
+    return compareWithBackup([...filesOf(files.value.sources), ...scripts], copy, probes, deadline)
+  }
   return {
     path,
     configId,
@@ -63,10 +69,7 @@ export async function gatherConfig(
     reading: success(reading),
     running: await gatherRunning(located.value, model, reading.remarks, probes, deadline),
     peer: peer === undefined ? undefined : await gatherPeer(config, peer, ofPair, probes, deadline),
-    backup:
-      backup === undefined
-        ? undefined
-        : await compareWithBackup(filesOf(files.value.sources), backup, probes, deadline),
+    backup: backup === undefined ? undefined : await compareBackups(backup),
     test: options['keepalived-test'] ? await runTest(config, ofHost, tested, probes, deadline) : undefined,
   }
 }

@@ -92,7 +92,7 @@ export const configOptions = {
   }),
   ...inSection('Backup', {
     backup: single(backupPath, {
-      help: 'A backup that must be identical to the file, or a directory with backups of the file and its includes.',
+      help: 'A directory with identical copies of the file, its includes and its scripts. Or a copy of the file, with the others beside it.',
       main: true,
     }),
     'backup-age': single(ageRange, {

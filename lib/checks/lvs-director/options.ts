@@ -25,9 +25,9 @@ import {
   noKeepalivedOption,
   pidFile,
 } from '#shared/config-options.ts'
-import { reloadSeconds } from '#shared/loaded-config/pending-edit.ts'
 import { firewallOption } from '#shared/firewall/option.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
+import { reloadSeconds } from '#shared/loaded-config/pending-edit.ts'
 
 export interface ExpectedRole {
   /** undefined for all instances. */

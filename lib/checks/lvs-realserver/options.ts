@@ -22,6 +22,7 @@ import { configOptions } from '#keepalived-config/options.ts'
 import { address, host, interfaceName } from '#runtime/address-kinds.ts'
 import { checkConfigId, checkFamily, checkOrder, configOptionsFor } from '#shared/config-options.ts'
 import { firewallOption } from '#shared/firewall/option.ts'
+import { roleChecksOption } from '#shared/role-checks.ts'
 import { path, statusTexts } from '#vip-service/option-types.ts'
 
 /** The protocols that -p accepts after a port. */
@@ -106,6 +107,7 @@ const localOptions = {
       help: 'With --local-service: no client uses this pool of HAProxy or nginx, so it needs no backend.',
       since: '0.12.0',
     }),
+    'role-checks': roleChecksOption('backend of HAProxy'),
   }),
   firewall: firewallOption(here),
   ...inSection(script, {
@@ -202,7 +204,7 @@ export const realServerIdle: readonly IneffectiveOptions<RealServerOptions>[] = 
       options['local-service'].length > 0 || (options.hostname ?? options.config) === undefined,
   },
   {
-    options: ['unused-pool'],
+    options: ['unused-pool', 'role-checks'],
     when: 'without --local-service',
     applies: options => options['local-service'].length === 0,
   },

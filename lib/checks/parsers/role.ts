@@ -19,6 +19,28 @@ export function findAskedRole(text: string): 'leader' | 'follower' | undefined {
   return found ? (found[1] === undefined ? 'follower' : 'leader') : undefined
 }
 
+/**
+ * Returns the role that a server reports in the body of its response: as Patroni does in JSON, or as its only word.
+ * A database that does not run has no role, and an error page that repeats the path reports none.
+ */
+export function findReportedRole(body: string): 'leader' | 'follower' | undefined {
+  const read = (key: string): string | undefined => new RegExp(`"${key}" ?: ?"([^"]{1,40})"`).exec(body)?.[1]
+  // Patroni also lists the states of the replicas of a leader.
+  if (!/^(?:running|streaming)$/.test(read('state') ?? 'running')) return undefined
+  const word: string = read('role') ?? body.trim()
+  const isName: boolean = /^[a-z_-]{1,40}$/i.test(word) && !/^(?:is|check|role)/i.test(word)
+  return isName ? findAskedRole(word.replace(/^secondary$/i, 'replica')) : undefined
+}
+
+/** True if the body of a response shows why a healthy server fails the health check with this path. */
+export function reportsOtherRole(body: string, path: string): boolean {
+  const [reported, asked] = [findReportedRole(body), findAskedRole(path.replace(/\?.*/s, ''))]
+  if (reported === undefined) return false
+  // Patroni has more paths: its root for the leader, and those for some kinds of replicas.
+  if (asked === undefined) return reported === 'follower' || path !== '/'
+  return reported !== asked || /"noloadbalance" ?: ?true/.test(body)
+}
+
 /** True if only the active Vault passes a health check with this path. Its query may let standbys pass too. */
 export function asksForActiveVault(path: string): boolean {
   return /^\/v1\/sys\/health(?:$|[?\s])/.test(path) && !/standby(?:ok(?!=false)|code)/.test(path)

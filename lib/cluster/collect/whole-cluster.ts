@@ -3,14 +3,13 @@
  * checks, and adds what earlier runs have saved.
  */
 
-import { minFailures, sumPresent } from '@lvs/checks/balancers'
+import { minFailures, showsUse, sumPresent } from '@lvs/checks/balancers'
 import { inspect } from '@lvs/checks/core'
 import { collectGarbage, type Probes, waitAtMost } from '@lvs/checks/probe'
 import { isStarved } from '@lvs/plugin/runner'
 import { quoteWord } from '@lvs/plugin/text'
 import { type Context, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
 import { describeFailure } from '#agent/summarize.ts'
-import { showsUse } from '#balancers/pool-use.ts'
 import { undefinedIfEmpty } from '#core/lists.ts'
 import { shareRoutes } from '#probe/share-routes.ts'
 import { clusterFiles } from '#probe/stored-files.ts'

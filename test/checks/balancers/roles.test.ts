@@ -4,10 +4,11 @@ import { haproxy } from '../../../lib/checks/balancers/haproxy/balancer.ts'
 import { parseHaproxyConfig } from '../../../lib/checks/balancers/haproxy/config.ts'
 import { reader } from '../../../lib/checks/balancers/haproxy/reader.ts'
 import type { RunningProxy } from '../../../lib/checks/balancers/proxy/proxy.ts'
+import { markUsedPools } from '../../../lib/checks/balancers/proxy/used-pools.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { within } from '../../support/deadline.ts'
-import { probesThatAnswer } from '../../support/probes.ts'
+import { makeStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 import { follower, makePool } from './trees.ts'
 
 const proxy = {
@@ -29,6 +30,7 @@ async function observe(
   [write, read, check]: typeof patroni | typeof redis,
   given: Partial<Probes>,
   isOpen: boolean,
+  trustsRoleChecks: boolean = false,
 ): Promise<string[]> {
   const server: string = `server db 192.0.2.21:6432 ${check}`
   const config = parseHaproxyConfig(
@@ -36,7 +38,7 @@ async function observe(
   )
   const tcp = async () => (isOpen ? success({} as never) : failure('refused', 'connection refused'))
   const probes: Probes = { ...probesThatAnswer(failure('missing', '')), tcp, ...given }
-  const request = { proxy, config, pools: config.pools, services: [], isEdited: false }
+  const request = { proxy, config, pools: config.pools, services: [], isEdited: false, trustsRoleChecks }
   const { pools } = await within(30, deadline => reader.observe(request, probes, deadline))
   return pools.flatMap(({ servers }) => servers.map(each => each.defect?.kind ?? each.whyUnused ?? 'used'))
 }
@@ -44,7 +46,7 @@ async function observe(
 test.each([
   ['a replica of Patroni', patroni, [rejected, up], true, ['other role', 'used']],
   ['a replica whose PgBouncer is dead', patroni, [rejected, up], false, ['unchecked port', 'unchecked port']],
-  ['a member that Patroni excludes', patroni, [rejected, rejected], true, ['other role', 'other role']],
+  ['a member that reports no role', patroni, [rejected, rejected], true, ['no other role', 'no other role']],
   ['a Redis that rejects the password', redis, [timeout, timeout], true, ['no role', 'no role']],
   ['a Redis that has just become the master', redis, [rising, timeout], true, ['other role', 'other role']],
   ['a Redis that has just become a replica', redis, [timeout, rising], true, ['other role', 'other role']],
@@ -55,8 +57,12 @@ test.each([
 
 test.each([
   [503, '{"state": "stopped", "patroni": {}}', 'no database'],
-  [200, '{"state": "running", "patroni": {}}', 'other role'],
-  [503, 'not the primary', 'other role'],
+  [
+    200,
+    '{"state": "running", "role": "replica", "tags": {"noloadbalance": true}, "patroni": {}}',
+    'other role',
+  ],
+  [503, 'not the primary', 'no other role'],
 ])('a member fails both health checks, and /health gives %d %s', async (status, body, expected) => {
   const csv: string = `# pxname,svname,status,check_desc,check_code,\nwrite,db,${rejected},\nread,db,${rejected},\n`
   const http = async () => success({ status, body: Buffer.from(body) } as never)
@@ -64,6 +70,21 @@ test.each([
     expected,
     expected,
   ])
+})
+
+test('with --role-checks, a backend need not report its role', async () => {
+  const csv: string = `# pxname,svname,status,check_desc,check_code,\nwrite,db,${rejected},\n`
+  expect(await observe(patroni, { statistics: async () => success(csv) }, true, true)).toEqual(['other role'])
+})
+
+test('an empty pool stays in use after an earlier run has seen its backend', async () => {
+  const probes = { store: makeStateDirectory() }
+  const empty = [makePool('web', [], [])]
+  expect((await markUsedPools(empty, [], probes))[0]?.hadServer).toBeUndefined()
+  await markUsedPools([makePool('web', [], [{}])], [], probes)
+  expect((await markUsedPools(empty, [], probes))[0]?.hadServer).toBe(true)
+  await markUsedPools([], [], probes)
+  expect((await markUsedPools(empty, [], probes))[0]?.hadServer).toBeUndefined()
 })
 
 test.each([

@@ -3,18 +3,33 @@ import type { Host } from '../../support/drift.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { first, kernel, onHost, real, second, titles, vip, virtual } from './situations.ts'
 
-const page = (status: number): string => `HTTP/1.1 ${status} Status\r\n\r\nhello`
+const page = (status: number, body = 'hello'): string => `HTTP/1.1 ${status} Status\r\n\r\n${body}`
 const refused = failure('refused', 'connection refused')
 
 /** keepalived has removed the first real server. Its health check asks port 8008 for this path. */
-function askFor(path: string, answers: Host['answers'], used: readonly string[] = [second]) {
+function askFor(
+  path: string,
+  answers: Host['answers'],
+  used: readonly string[] = [second],
+  ...argv: string[]
+) {
   const check = ['HTTP_GET {', 'connect_port 8008', 'url {', `path ${path}`, 'status_code 200', '}', '}']
   const config = virtual('192.0.2.10 80', real('192.0.2.11 80', ...check), real('192.0.2.12 80', ...check))
   const commands = { 'ipvsadm -Sn': { stdout: kernel(`-t ${vip} -s rr`, ...used) } }
-  return onHost({ config, files: { '/proc/net/ip_vs': titles }, commands, answers }, '--ipvsadm', '-t', '60')
+  return onHost(
+    { config, files: { '/proc/net/ip_vs': titles }, commands, answers },
+    '--ipvsadm',
+    '-t',
+    '60',
+    ...argv,
+  )
 }
 
-const replica = { '192.0.2.11:8008': page(503), [first]: page(200) }
+const replica = {
+  '192.0.2.11:8008': page(503, '{"state": "running", "role": "replica"}'),
+  [first]: page(200),
+}
+const silent = { ...replica, '192.0.2.11:8008': page(503) }
 const primary = { '192.0.2.12:8008': page(200), [second]: page(200) }
 
 export const standbys: Scenarios = {
@@ -22,6 +37,21 @@ export const standbys: Scenarios = {
     ...askFor('/primary', { ...replica, ...primary }),
     state: 'OK',
     rules: [],
+  },
+  'a real server fails the health check for the primary, but reports no role': {
+    ...askFor('/primary', { ...silent, ...primary }),
+    state: 'WARNING',
+    rules: ['real-server-missing'],
+    hints: ['--role-checks'],
+  },
+  '--role-checks declares that it is a standby': {
+    ...askFor('/primary', { ...silent, ...primary }, [second], '--role-checks'),
+    state: 'OK',
+  },
+  'a replica fails the health check for replicas': {
+    ...askFor('/replica', { ...replica, ...primary }),
+    state: 'WARNING',
+    rules: ['real-server-missing'],
   },
   'a path only begins like a role': {
     ...askFor('/masterdata', { ...replica, ...primary }),

@@ -2,7 +2,8 @@
  * server VIP [ADDRESS]: the service of a real server in the lab. It has pages over HTTP and HTTPS, and an echo over UDP.
  * It answers health checks all the time, so it is in C: with Node.js they take a fifth of all processor time of the lab.
  *
- * It reads its mode from /run/mode for every request: `well`, `500`, `wrong` (another page), `slow` (4 s) or `hang` (never
+ * It reads its mode from /run/mode for every request: `well`, `500`, `wrong` (another page), `replica` (as Patroni),
+ * `slow` (4 s) or `hang` (never
  * answers). The mode changes the health page only if `+health` follows it. A number such as `404` is the status of the health
  * page alone. SIGHUP reloads the certificate. The service creates /run/serves when it listens, and after a reload.
  *
@@ -161,6 +162,7 @@ static void answer(int at)
     if (is_health(at) && status >= 100 && status < 500) respond(at, status, "the health page has moved\n");
     else if (is_spared) welcome(at);
     else if (status == 500) respond(at, 500, "the database is gone\n");
+    else if (strcmp(mode, "replica") == 0) respond(at, 503, "{\"state\": \"running\", \"role\": \"replica\"}\n");
     else if (strcmp(mode, "wrong") == 0) respond(at, 200, "It works!\n");
     else if (strcmp(mode, "hang") == 0) sockets[at].state = HANGS;
     else if (strcmp(mode, "slow") == 0) {

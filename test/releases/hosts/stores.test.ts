@@ -237,7 +237,7 @@ describe.each(listReleasesSince('0.13.0'))('an agent of %s', release => {
 
   test('knows a real server that has left the IPVS table', async () => {
     const { probes, deadline } = openHost(release, 'ipvs-director')
-    const [entry] = await trackIpvsEntries([], { now: deadline.today() }, probes)
+    const [entry] = (await trackIpvsEntries([], { now: deadline.today() }, probes)).entries
     expect(entry?.servers.map(({ address, port }) => formatEndpoint(address, port))).toEqual([
       undeclared.server,
     ])

@@ -8,6 +8,7 @@ import {
 import { readRedisRole, readRedisStatus } from '../../../lib/checks/parsers/handshake/redis.ts'
 import { readInfo, readRedisCondition } from '../../../lib/checks/parsers/handshake/redis-condition.ts'
 import { readSmtpGreeting } from '../../../lib/checks/parsers/handshake/smtp.ts'
+import { reportsOtherRole } from '../../../lib/checks/parsers/role.ts'
 import { databaseSchema, replicationSchema } from '../../../lib/cluster/wire/replication.ts'
 import { patroniAnswers, redisInfos, writeInfo } from '../../support/databases.ts'
 import { pgAnswers, redisAnswers } from '../../support/exchanges.ts'
@@ -37,6 +38,7 @@ export const exchange: Target = {
       readInfo(Buffer.from(input, 'latin1'), 1) ?? new Map(),
     )
     const member = readMember(input)
+    reportsOtherRole(input, '/primary')
     const all = [member, readMember(JSON.stringify(patroniAnswers.leader))].flatMap(each =>
       each ? { ...each, names: [] } : [],
     )

@@ -222,6 +222,7 @@ function readServer(
       checkSeconds: hasHealthCheck && readInterval(words),
       isCheckedElsewhere: (checkPort !== undefined && !address.endsWith(`:${checkPort}`)) || undefined,
       check: pool.check && isRepeatable ? { ...pool.check, port: checkPort } : undefined,
+      checkUsesTls: has('check-ssl') ?? (checkPort === undefined ? has('ssl') : undefined),
       triesOthers: pool.triesOthers || undefined,
       isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
       isRedis: pool.isRedis || undefined,

@@ -27,6 +27,7 @@ import type {
   RunningProxy,
 } from '../proxy/proxy.ts'
 import { explainUnloaded } from '../proxy/reload.ts'
+import { demandReportedRoles } from '../proxy/reported-roles.ts'
 import { failRoleless } from '../proxy/roles.ts'
 import { reportSource, type SourceReport } from '../source.ts'
 import { joinTraffic } from '../traffic/join.ts'
@@ -60,11 +61,9 @@ export async function observeHaproxy(
 ): Promise<ProxyObservation> {
   const complete = async (pools: readonly ConfiguredPool[]): Promise<ConfiguredPool[]> => {
     const connected = failRoleless(await connectToUnknown({ ...request, pools }, probes, deadline))
-    return askPatroni(
-      await testAsClient({ ...request, pools: connected }, probes, deadline),
-      probes,
-      deadline,
-    )
+    const tested = await testAsClient({ ...request, pools: connected }, probes, deadline)
+    const asked = await askPatroni(tested, probes, deadline)
+    return request.trustsRoleChecks ? asked : demandReportedRoles(asked, probes, deadline)
   }
   const { state: first, refusal, problem } = await readStatistics(request.config, probes, deadline)
   request.noteSource?.(reportStatistics(problem))

@@ -263,8 +263,8 @@ function groupWebsites(
   orphans: ReadonlySet<string>,
   { pools, empty }: Targets,
 ): Omit<HaproxyRouting, 'gaps'> {
-  const { acme = [], usual = [] } = Object.groupBy(choices, ({ path = '', backend = '' }) =>
-    isForAcme(path, backend) ? 'acme' : 'usual',
+  const { acme = [], usual = [] } = Object.groupBy(choices, ({ path = '' }) =>
+    isForAcme(path) ? 'acme' : 'usual',
   )
   // An empty backend is also the usual way to refuse unknown names, or a path.
   const isPool = ({ names, path, isCertain, backend = '' }: Choice): boolean =>

@@ -204,7 +204,7 @@ function readWebsite(
     const pool: ConfiguredPool | undefined = findPool(target)
     const path: string = location.at(-1) ?? ''
     byLocation.getOrInsert(location.join(' '), []).push(pool?.name ?? '')
-    if (isForAcme(path, pool?.name ?? '')) forAcme.push(pool?.name ?? 'ACME')
+    if (isForAcme(path)) forAcme.push(pool?.name ?? 'ACME')
     else if (pool === undefined) isUnknown = true
     else if (/^[^@]./.test(path) && isForeign(pool, domains)) foreign.push(pool.name)
     else {

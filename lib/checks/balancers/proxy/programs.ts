@@ -4,7 +4,7 @@
  */
 
 import type { Deadline } from '@lvs/plugin'
-import { clean, formatCount, shorten } from '@lvs/plugin/text'
+import { clean, formatCount, joinWords, shorten } from '@lvs/plugin/text'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { limits } from '#core/limits.ts'
 import { unique } from '#core/lists.ts'
@@ -33,6 +33,7 @@ import {
 import { formatReload } from './reload.ts'
 import { joinRoles } from './roles.ts'
 import type { FoundProxy } from './running.ts'
+import { markUsedPools } from './used-pools.ts'
 
 /** A TCP service that this director serves itself. */
 export interface LocallyServedPort {
@@ -57,16 +58,25 @@ export function listProxyProcesses(
   return proxies.flatMap(({ family, others }) => [family, ...others]).flatMap(({ members }) => members)
 }
 
+/** @param trustsRoleChecks a backend that fails a health check for a role need not report another one */
 export async function gatherPrograms(
   ports: readonly LocallyServedPort[],
   proxies: readonly FoundProxy[],
   probes: Probes,
   deadline: Deadline,
+  trustsRoleChecks: boolean = false,
 ): Promise<ProgramFacts[]> {
   const owned = Map.groupBy(ports, port => findOwner(port, proxies))
   const found = [...owned].map(async ([proxy, own]) => {
     if (proxy?.config.ok)
-      return gatherProxy(proxy, proxy.config.value, own, restrictProbes(probes, proxy.distrust), deadline)
+      return gatherProxy(
+        proxy,
+        proxy.config.value,
+        own,
+        trustsRoleChecks,
+        restrictProbes(probes, proxy.distrust),
+        deadline,
+      )
     const others: ProgramFacts[] = await gatherOthers(own, probes, deadline)
     return [...others, ...proxies.flatMap(proxy => describeUnreadableProxy(proxy, own, others, probes))]
   })
@@ -109,6 +119,7 @@ async function gatherProxy(
   proxy: FoundProxy,
   config: LocatedConfig,
   ports: readonly LocallyServedPort[],
+  trustsRoleChecks: boolean,
   probes: Probes,
   deadline: Deadline,
 ): Promise<ProgramFacts> {
@@ -138,6 +149,7 @@ async function gatherProxy(
     entrances: reached,
     pools: truncatePools(used, name, probes),
     isEdited: edit?.isOfConfig === true,
+    trustsRoleChecks,
   }
   const [{ pools: watched, full = new Map(), nearlyFull, findTraffic, ...rest }, change, rivals] =
     await Promise.all([
@@ -154,7 +166,13 @@ async function gatherProxy(
     const names: string[] = unique(reached.flatMap(listener => listener[key] ?? [])).filter(
       each => !leading.has(each),
     )
-    return names.length === 0 ? undefined : names.slice(0, maxPerWebsite)
+    if (names.length === 0) return undefined
+    const reason: string =
+      key === 'forAcme'
+        ? 'its server may only run during a renewal of certificates'
+        : 'it has a public name in another domain'
+    noteGap(`the pool ${joinWords(names, 2)}`, failure('missing', reason), probes)
+    return names.slice(0, maxPerWebsite)
   }
   const patterns: string[] = unique(reached.flatMap(({ namePatterns = [] }) => namePatterns))
   const listServices = (frontend: string): string[] =>
@@ -171,7 +189,9 @@ async function gatherProxy(
     websites: websites
       .slice(0, limits.websites)
       .map(website => ({ ...website, traffic: findTraffic?.(website) })),
-    pools: nameUniquely(joinRoles(pools)).map(markBackups).map(publishPool),
+    pools: nameUniquely(joinRoles(await markUsedPools(pools, services, probes)))
+      .map(markBackups)
+      .map(publishPool),
     hasUnknownPools:
       pools.length < used.length || isCut || reached.some(({ gaps }) => gaps.length > 0) || undefined,
     skippedPools: listSkipped('forAcme'),

@@ -212,6 +212,7 @@ export interface ConfiguredBackend extends Server {
     /** The health check uses another port than the clients, such as that of Patroni. */
     readonly isCheckedElsewhere?: true | undefined
     readonly check?: ProxyTestRequest | undefined
+    readonly checkUsesTls?: true | undefined
     /** The proxy tries another server if this one refuses a client. */
     readonly triesOthers?: true | undefined
     /** The proxy keeps trying this server after its errors. */
@@ -250,6 +251,8 @@ export interface ProxyObservationRequest {
   readonly pools: readonly ConfiguredPool[]
   /** True if the configuration files have changed since the proxy loaded them. */
   readonly isEdited: boolean
+  /** True if a backend that fails a health check for a role need not report another one. */
+  readonly trustsRoleChecks?: boolean
   /** The listeners of the services. */
   readonly entrances?: readonly ProxyListener[]
   readonly noteSource?: NoteSource | undefined
@@ -280,13 +283,9 @@ export interface ProxyObservation {
 /** The maximum age of a relevant log error. An older error says little about a request that fails now. */
 export const recentMs: number = 120_000
 
-/**
- * True if a route only serves ACME challenges. Its server only runs while a certificate is renewed.
- * The name of the pool alone proves nothing.
- */
-export function isForAcme(path: string, pool: string): boolean {
-  const isWellKnown: boolean = /^\^?\/\\?\.well-known/.test(path)
-  return isWellKnown && (path.includes('acme') || /acme|lets_?-?encrypt|certbot/i.test(pool))
+/** True if a route only serves the challenges of ACME (RFC 8555), so no client of the website needs it. */
+export function isForAcme(path: string): boolean {
+  return /^\^?\/\\?\.well-known\\?\/acme/.test(path)
 }
 
 /** Returns a host name such as `shop.example.com` or `*.example.com`, without its port. undefined for a pattern or an address. */

@@ -1,18 +1,21 @@
 import { posix } from 'node:path'
 import type { Deadline } from '@lvs/plugin'
+import { unique } from '#core/lists.ts'
+import type { FileFacts } from '#probe/files/file-facts.ts'
 import { failure, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { BackupComparison, BackupFact, Backups } from './facts.ts'
+import type { UsedFile } from './files.ts'
 
 /** The maximum size of a backup. A backup is as long as its file, apart from line ends. */
 const backupLimit = 128 * 1024 * 1024
 
 /**
- * Compares files with their backup: a file, or a directory with a backup of each of them.
- * @param files the main file first, each with its absolute path and its text in latin1
+ * Compares files with their backups. These are in a directory. If `backup` is that of the main file, the others are beside it.
+ * @param files the main file first
  */
 export async function compareWithBackup(
-  files: readonly { readonly identity: string; readonly text: string }[],
+  files: readonly UsedFile[],
   backup: string,
   probes: Probes,
   deadline: Deadline,
@@ -21,14 +24,35 @@ export async function compareWithBackup(
   if (!about.ok) return about
   const [main] = files
   if (main === undefined) return []
-  if (about.value.type !== 'directory')
-    return [await readBackup(main.identity, main.text, backup, probes, deadline)]
-  const directory = posix.dirname(main.identity)
+  const isDirectory: boolean = about.value.type === 'directory'
+  const directory: string = isDirectory ? backup : posix.dirname(backup)
   const facts: BackupFact[] = []
-  for (const { identity, text } of files) {
-    facts.push(await readBackup(identity, text, backupPathOf(identity, directory, backup), probes, deadline))
+  for (const file of files) {
+    const isNamed: boolean = file === main && !isDirectory
+    const places: string[] = isNamed ? [backup] : listBackupPaths(file, main, directory)
+    const found: BackupFact[] = []
+    for (const place of places) found.push(await readBackup(file, place, probes, deadline))
+    const best: BackupFact | undefined =
+      found.find(({ answer }) => answer.ok) ??
+      found.find(({ answer, isLink }) => isLink || (!answer.ok && answer.kind !== 'missing')) ??
+      found[0]
+    if (best === undefined) continue
+    const isItself: boolean = file === main && places.some(place => posix.resolve(place) === main.identity)
+    if (isItself) return failure('malformed', `--backup names ${main.identity} itself`)
+    // A script that was copied with its time is old, although its backup is not.
+    facts.push({ ...best, isExtra: file.text === undefined || (!isDirectory && !isNamed) || undefined })
   }
   return facts
+}
+
+/** Lists where a directory may have the backup of a file. A link and its target have different names. */
+function listBackupPaths(file: UsedFile, main: UsedFile, directory: string): string[] {
+  const named: string = posix.resolve(file.path ?? file.identity)
+  return unique([
+    backupPathOf(named, posix.dirname(posix.resolve(main.path ?? main.identity)), directory),
+    backupPathOf(file.identity, posix.dirname(main.identity), directory),
+    ...[named, file.identity, posix.basename(named)].map(path => posix.join(directory, path)),
+  ])
 }
 
 /**
@@ -42,21 +66,27 @@ export function backupPathOf(file: string, directory: string, backupDirectory: s
 }
 
 async function readBackup(
-  path: string,
-  text: string,
+  { identity: path, text }: UsedFile,
   backup: string,
   probes: Probes,
   deadline: Deadline,
 ): Promise<BackupFact> {
-  if (posix.resolve(backup) === path)
-    return { path, backup, answer: failure('malformed', `--backup names ${path} itself`) }
-  const about = await probes.describeFile(backup)
+  const [about, original] = await Promise.all([probes.describeFile(backup), probes.describeFile(path)])
   if (!about.ok) return { path, backup, answer: about }
+  if (original.ok && isSameFile(about.value, original.value))
+    return { path, backup, answer: failure('missing', `${backup} is ${path}`), isLink: true }
   const content = await probes.readFile(backup, backupLimit)
   if (!content.ok) return { path, backup, answer: content }
+  const used =
+    text === undefined ? await probes.readFile(path, backupLimit) : success(Buffer.from(text, 'latin1'))
+  if (!used.ok) return { path, backup, answer: used }
   const age = Math.round((deadline.today() - about.value.modified) / 1000)
-  const comparison = compareBackup(Buffer.from(text, 'latin1'), content.value)
-  return { path, backup, answer: success({ ...comparison, age }) }
+  return { path, backup, answer: success({ ...compareBackup(used.value, content.value), age }) }
+}
+
+/** True for a symbolic link, a hard link or a bind mount. A snapshot of a file system has the same inode on another device. */
+function isSameFile(one: FileFacts, other: FileFacts): boolean {
+  return one.device !== undefined && one.device === other.device && one.inode === other.inode
 }
 
 /** Compares bytes first, then text without line ends and byte order mark, which editors on Windows change. */

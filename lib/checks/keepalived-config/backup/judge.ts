@@ -25,7 +25,17 @@ function judgeFailure(backup: string, { kind, text, hint }: Failure): Finding {
   return report('backup-missing', `backup ${backup} does not exist`, { values, actions })
 }
 
-function judgeCopy({ path, backup, answer }: BackupFact): Finding {
+function judgeCopy({ path, backup, answer, isLink, isExtra }: BackupFact): Finding {
+  if (!answer.ok && answer.kind === 'missing' && (isLink || isExtra)) {
+    const reason: string = isLink ? 'leads to the same file' : 'does not exist'
+    const advice: string = isLink
+      ? 'Let the backup job copy the content instead of a link, as cp -L and rsync -L do'
+      : 'Add this file to the backup job, and give --backup the directory of all copies'
+    return report('backup-missing', `${path} has no backup: ${backup} ${reason}`, {
+      values: { backup },
+      actions: [fix(advice)],
+    })
+  }
   if (!answer.ok) return judgeFailure(backup, answer)
   const { verdict, line } = answer.value
   const subject = `backup ${backup}`
@@ -46,7 +56,7 @@ function judgeCopy({ path, backup, answer }: BackupFact): Finding {
 
 /** Judges the oldest backup. */
 function judgeAge(backups: readonly BackupFact[], expected: AgeRange | undefined): Finding[] {
-  const ages = backups.flatMap(({ answer }) => (answer.ok ? [answer.value.age] : []))
+  const ages = backups.flatMap(({ answer, isExtra }) => (answer.ok && !isExtra ? [answer.value.age] : []))
   if (ages.length === 0) return []
   const age = Math.max(...ages)
   const range = expected && toSeconds(expected)

@@ -7,7 +7,7 @@ const bothFiles = ['keepalived.conf', 'peer and backups'] as const
 export const backupRules = {
   'backup-missing': {
     ...minorRisk,
-    when: 'a file has no backup',
+    when: 'a file has no backup, or its backup is only a link to it',
     reads: bothFiles,
   },
   'backup-unreadable': {

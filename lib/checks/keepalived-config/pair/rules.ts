@@ -123,7 +123,7 @@ export const differenceRules = {
   ),
   'pair-setting': differing(
     'WARNING',
-    'scheduler, persistence, quorum, sorry server or a weight of a virtual server differs',
+    'scheduler, persistence, quorum, sorry server, a weight or a health check of a virtual server differs',
     otherServers,
   ),
   'pair-sync-daemon': differing(

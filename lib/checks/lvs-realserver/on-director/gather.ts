@@ -8,13 +8,13 @@ import { keyOfService } from '#core/service.ts'
 import { findAddressAssignments, type Interface, isLoopback } from '#parsers/host/interface.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import { runsScriptAsMaster } from '#parsers/keepalived/notify.ts'
-import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { locateConfig } from '#probe/host/keepalived-config.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
 import { gatherFirewall } from '#shared/firewall/gather.ts'
+import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import type { ForwardedService, LocalServerFacts, OwnVip, SocketFacts } from '../facts.ts'
 import { selectFirewall } from '../firewall/gather/gather.ts'
 import { findDirectorFacingLinks } from '../interfaces/director-links.ts'
@@ -69,7 +69,7 @@ export async function gatherOnDirector(
     asked.then(found => addAbsentVips(found, targets, findRole, probes)),
     gatherPath({ ...request, suspects }, probes, deadline),
     selectFirewall(firewall, targets, { facing, interfaces, directors: [] }, probes, deadline),
-    proxies.then(found => gatherPrograms(ports, found, probes, deadline)),
+    proxies.then(found => gatherPrograms(ports, found, probes, deadline, options['role-checks'])),
   ])
   return {
     from: 'the options',

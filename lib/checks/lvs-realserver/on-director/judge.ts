@@ -54,7 +54,11 @@ export function judgeOnDirector(facts: LocalServerFacts, options: RealServerOpti
   // A standby reports each problem under one rule, so --state would not find the original one.
   const isExcused = ({ rule }: Finding): boolean =>
     options.state.findLast(each => each.rule === rule)?.state === 'OK'
-  const circumstances = { held: new Set(held.map(({ key }) => key)), unused: new Set(options['unused-pool']) }
+  const circumstances = {
+    held: new Set(held.map(({ key }) => key)),
+    unused: new Set(options['unused-pool']),
+    isAlone: true,
+  } as const
   const problems = [
     ...judgeServices(held, facts, options).map(reportAsVipOwner),
     ...judgeServices(standing, asStandby, options)

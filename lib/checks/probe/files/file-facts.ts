@@ -25,6 +25,8 @@ export interface FileFacts {
   readonly entered?: number | undefined
   /** The inode. In /proc, it identifies a namespace: see `compareNetworkNamespace`. */
   readonly inode: number
+  /** The file system. Two paths with the same device and inode are one file. */
+  readonly device?: number
   /**
    * The first line in latin1, with its line end, at most 256 bytes.
    * Undefined if nobody may run the file, or if this user cannot read it.
@@ -68,6 +70,7 @@ export function describeFile(path: string): Outcome<FileFacts> {
       modified: about.mtimeMs,
       entered: root === '' ? lstatSync(absolute).ctimeMs : undefined,
       inode: about.ino,
+      device: about.dev,
       firstLine:
         type === 'file' && (about.mode & 0o111) !== 0
           ? readFirstLine(root === '' ? absolute : path)

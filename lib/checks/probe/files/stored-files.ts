@@ -99,6 +99,8 @@ export const storedFiles = {
     maxBytes: 16 * MB,
   },
   logLines: { name: 'states-of-keepalived-*', schema: logLines, readers: 'not root' },
+  /** The pools of a proxy that have had a backend or a client. */
+  usedPools: { name: 'own-pools-*', schema: ['string'], readers: 'owner' },
   traffic: { name: 'traffic-*', schema: traffic, readers: 'owner', maxBytes: 8 * MB },
   visitors: { name: 'visitors-*', schema: visitors, readers: 'owner', maxBytes: 8 * MB },
   ipvsEntries: {

@@ -1,11 +1,10 @@
 /** Compares two configurations by the VIPs and IPVS entries that they put into the kernel. */
 
 import { vipsOf } from '#core/address.ts'
-import { keepFirst } from '#parsers/keepalived/merge.ts
-lib/checks/parsers/keepalived/virtual-server/group.ts'
-import { listExpected } from '#ipvs-drift/compare/expected.ts'
 import { formatService, type ServiceId } from '#core/service.ts'
+import { listExpected } from '#ipvs-drift/compare/expected.ts'
 import { toModel, toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
+import { keepFirst } from '#parsers/keepalived/merge.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import { readProcTable } from '#probe/host/ipvs.ts'
 import { readLocalAddresses } from '#probe/host/local-addresses.ts'
@@ -46,7 +45,8 @@ export async function readEntries(pid: number, probes: Pick<Probes, 'readFile'>)
 
 function listEntries(model: Model): KernelEntries {
   const entries = new Map<string, ServiceId | undefined>(vipsOf(model.instances).map(vip => [vip, undefined]))
-  for (const { service, block, servers, sorry } of listExpected({ ...model, syncDaemon: undefined }).services) {
+  for (const { service, block, servers, sorry } of listExpected({ ...model, syncDaemon: undefined })
+    .services) {
     entries.set(addService(service, block), service)
     for (const { name, real } of sorry === undefined ? servers : [...servers, sorry])
       entries.set(putServer('-a', service, name, real), service)

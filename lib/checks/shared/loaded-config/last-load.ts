@@ -30,7 +30,10 @@ interface LastLoad {
   readonly refusedFor?: RefusedReload['reason']
 }
 
-export async function findNewest(files: readonly SourceFile[], probes: Probes): Promise<ChangedFile | undefined> {
+export async function findNewest(
+  files: readonly SourceFile[],
+  probes: Probes,
+): Promise<ChangedFile | undefined> {
   let newest: ChangedFile | undefined
   for (const path of new Set(files.filter(({ status }) => status === 'read').map(file => file.path))) {
     const about = await probes.describeFile(path)

@@ -22,7 +22,13 @@ import type { Probes } from '#probe/probes.ts'
 import { compareEntries, type EntryChanges, readEntries } from './entries.ts'
 import { findLoad, findNewest, type LogChoice } from './last-load.ts'
 import { type PendingEdit, reloadSeconds } from './pending-edit.ts'
-import { completeModel, isSameModel, openSavedConfig, removeSecrets, type SavedConfig } from './saved-model.ts'
+import {
+  completeModel,
+  isSameModel,
+  openSavedConfig,
+  removeSecrets,
+  type SavedConfig,
+} from './saved-model.ts'
 
 export interface LoadedModel {
   /** The model of the present files, unless an earlier run has saved the one that keepalived still works with. */
@@ -79,7 +85,8 @@ export async function findLoadedModel(
     return edit.isCertain || edit.seconds < reloadSeconds ? { model: present, edit } : accept()
   const model: Model = completeModel(saved, present)
   const changes: EntryChanges = compareEntries(model, present)
-  const isPending = edit.isCertain || looksPending(edit, changes, await readEntries(running.parent.pid, probes))
+  const isPending =
+    edit.isCertain || looksPending(edit, changes, await readEntries(running.parent.pid, probes))
   return isPending ? { model, edit: { ...edit, changes: changes.services } } : accept()
 }
 
@@ -87,7 +94,11 @@ export async function findLoadedModel(
  * Decides by the kernel whether an edit waits for its reload, if no log shows that.
  * A missing new entry proves nothing, so it only counts until the reload is due.
  */
-function looksPending({ seconds }: PendingEdit, { added, removed }: EntryChanges, kernel: Set<string>): boolean {
+function looksPending(
+  { seconds }: PendingEdit,
+  { added, removed }: EntryChanges,
+  kernel: Set<string>,
+): boolean {
   if (!added.isDisjointFrom(kernel)) return false
   return removed.size > 0 ? !removed.isDisjointFrom(kernel) : added.size > 0 && seconds < reloadSeconds
 }
@@ -103,7 +114,9 @@ export async function readLoadedModel(...call: Parameters<typeof readModel>): Pr
   const { model, edit } = await findLoadedModel(location.value, present.value, {}, probes, deadline)
   if (edit?.changes !== undefined) {
     const text = `keepalived has not loaded ${edit.path} since its last change`
-    const hint = [inspect('Check the change before you load it', `check_keepalived_config ${quoteWord(config)}`)]
+    const hint = [
+      inspect('Check the change before you load it', `check_keepalived_config ${quoteWord(config)}`),
+    ]
     noteGap('a change that keepalived has not loaded', failure('missing', text, hint), probes)
   }
   return success(model)

@@ -66,7 +66,9 @@ export function completeModel(saved: SavedModel, present: Model): Model {
 /** True if two models only differ in the files and lines of their settings. */
 export function isSameModel(one: SavedModel, other: SavedModel): boolean {
   const format = (model: SavedModel): string =>
-    JSON.stringify(model, (key: string, value: unknown) => (/mark$/i.test(key) && key !== 'fwmark' ? undefined : value))
+    JSON.stringify(model, (key: string, value: unknown) =>
+      /mark$/i.test(key) && key !== 'fwmark' ? undefined : value,
+    )
   return format(one) === format(other)
 }
 
@@ -74,7 +76,10 @@ function identify({ type, address, port, question }: Checker): string {
   return [type, address, port, checksumOfSecret(JSON.stringify(question ?? null))].join(' ')
 }
 
-function mapCheckers(blocks: readonly VirtualServer[], change: (checker: Checker) => Checker): VirtualServer[] {
+function mapCheckers(
+  blocks: readonly VirtualServer[],
+  change: (checker: Checker) => Checker,
+): VirtualServer[] {
   return blocks.map(block => ({
     ...block,
     realServers: block.realServers.map(real => ({ ...real, checkers: real.checkers.map(change) })),

@@ -68,12 +68,15 @@ interface EntryTrackingOptions {
   readonly learns?: boolean
 }
 
-/** Merges the entries of the table with the saved ones, and saves all for the next run. */
+/**
+ * Merges the entries of the table with the saved ones, and saves all for the next run.
+ * `path` is that of the stored file, at least if something has left the table.
+ */
 export async function trackIpvsEntries(
   entries: readonly TableService[],
   { now, select = all => all, learns = true }: EntryTrackingOptions,
   probes: Probes,
-): Promise<SavedIpvsEntry[]> {
+): Promise<{ readonly entries: SavedIpvsEntry[]; readonly path: string | undefined }> {
   const file: StoredFile<string> = openStored(storedFiles.ipvsEntries, '', probes)
   const earlier: SavedIpvsEntry[] = await loadEntries(file)
   const isFresh = ({ seen }: { readonly seen: number }): boolean => file.isFresh(seen, now)
@@ -100,8 +103,9 @@ export async function trackIpvsEntries(
     keyOf(one) < keyOf(other) ? -1 : 1,
   )
   const text: string = writeEntries(all)
-  if (text !== writeEntries(earlier)) await file.save(text)
-  return all
+  const hasLost: boolean = all.some(entry => [entry, ...entry.servers].some(({ seen }) => seen !== now))
+  if (hasLost || text !== writeEntries(earlier)) await file.save(text)
+  return { entries: all, path: file.path }
 }
 
 function keyOf({ service }: TableService): string {

@@ -315,7 +315,7 @@ async function describeOthers(
   const known = await trackIpvsEntries(entries, { now, select: selectUndeclared, learns: !mayBeOwn }, probes)
   const all: OtherServer[] = [
     ...declared.map(block => ({ ...block, origin: 'rules file' as const })),
-    ...known.map(entry => describeEntry(entry, now)),
+    ...known.entries.map(entry => describeEntry(entry, now)),
   ]
   return undefinedIfEmpty(all)
 }

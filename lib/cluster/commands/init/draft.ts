@@ -1,6 +1,6 @@
 /** Drafts the content of a new site file for `lvs-checks init`, from the descriptions of the directors and from test requests. */
 
-import { hasServer, type Pool, splitAddress, type Tree } from '@lvs/checks/balancers'
+import { hasServer, type Pool, showsUse, splitAddress, type Tree } from '@lvs/checks/balancers'
 import {
   addressesOf,
   familyOf,
@@ -12,7 +12,6 @@ import {
 import type { Probes } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
-import { showsUse } from '#balancers/pool-use.ts'
 import type { PortWithoutDefaultSite } from '#balancers/proxy/defaults.ts'
 import { listJumps } from '#collect/jump-host.ts'
 import { callAgent } from '#collect/transport.ts'

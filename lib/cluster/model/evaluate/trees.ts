@@ -5,13 +5,13 @@ import {
   listPoolNames,
   matchesName,
   type Pool,
+  showsUse,
   type Website,
   type WebsiteRoute,
 } from '@lvs/checks/balancers'
 import { judgeLeaders, judgePools, judgeUnpacking, type PoolContext } from '@lvs/checks/rules'
 import { group, statementsOf, worstFirst } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
-import { showsUse } from '#balancers/pool-use.ts'
 import { namesOf } from '#core/lists.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { PageRequest } from '#wire/layout.ts'

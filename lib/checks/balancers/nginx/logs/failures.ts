@@ -59,7 +59,7 @@ export function prepareEndings(
       logged.get(`${status} ${second}`) ?? logged.get(`${status} ${second - 1}`)
     const isOwn: boolean = upstream === ''
     // The server for ACME only runs while a certificate is renewed.
-    if (isForAcme(path, '')) return 'deliberate'
+    if (isForAcme(path)) return 'deliberate'
     if (!upstream) {
       if (paths.some(({ place }) => place.returns === status || (isOwn && place.mayReturn.includes(status))))
         return 'deliberate'

@@ -77,6 +77,7 @@ export async function repeatChecks(
   const toFact = (answer: RepeatedCheckResult): HealthFact => ({
     ...makeFact(answer, reached, owners),
     client: served.get(keyOfClient(answer.candidate)),
+    lacksOtherRole: (!options['role-checks'] && lacksOtherRole(answer)) || undefined,
   })
   const doubtful = answers.filter(contradictsTable)
   const seconds = Math.max(0, ...doubtful.map(reactionTime))
@@ -112,6 +113,13 @@ export async function repeatChecks(
     ...open.map(answer => ({ ...toFact(answer), ignoredFor: seconds, isOnce: true as const })),
   ]
   return { ...later, health }
+}
+
+/** True if only the path of the health check suggests that the server is a standby. */
+function lacksOtherRole({ candidate, verdict }: RepeatedCheckResult): boolean {
+  const isRejected: boolean =
+    verdict.result === 'failed' && verdict.status !== undefined && !verdict.reportsOtherRole
+  return candidate.asksRole === true && isRejected
 }
 
 /** Keeps the worst result of each real server, because keepalived removes it if any of its checks fails. */

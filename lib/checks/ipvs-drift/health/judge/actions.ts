@@ -1,7 +1,8 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, daemon, elsewhere, fix, type Hint, inspect, restoreOr, runAfter } from '#core/action.ts'
 import { putServer } from '#shared/ipvs-commands.ts'
-import { isFailed, type ServerInService, type ServerPair } from '../../compare/compare.ts'
+import { adviseRoleChecks } from '#shared/role-checks.ts'
+import { countUp, isFailed, type ServerInService, type ServerPair } from '../../compare/compare.ts'
 import type { ServerStatus } from '../../compare/differences.ts'
 import { hasOtherRole } from '../../facts.ts'
 import { placeOf } from '../../names.ts'
@@ -24,7 +25,8 @@ export function adviseDown(down: readonly ServerInService[], canRepair: boolean)
     const served = failures.find(({ pair }) => pair.health?.client !== undefined)
     // A dead primary matters more than the answer of its standby.
     const broken = failures.find(({ pair }) => pair.health === undefined || !hasOtherRole(pair.health))
-    const cause = adviseCause((service ?? served ?? broken ?? failed).pair)
+    const { drift, pair } = service ?? served ?? broken ?? failed
+    const cause = adviseCause(pair, countUp(drift) > 0)
     if (cause !== undefined) return cause
     const refused = missing.find(isRefusedWithSync)
     if (refused !== undefined) {
@@ -65,7 +67,7 @@ function enableServer({ drift, pair: { expected } }: ServerInService): string {
 }
 
 /** Returns the hint for a health check that was repeated and fails here, too. */
-function adviseCause(pair: ServerPair): Hint | undefined {
+function adviseCause(pair: ServerPair, isServed: boolean): Hint | undefined {
   const { expected, health } = pair
   if (health?.verdict.result !== 'failed') return undefined
   const { url, host, hint, kind, cause } = health.verdict
@@ -98,6 +100,7 @@ function adviseCause(pair: ServerPair): Hint | undefined {
   const seeAnswer: Action = url.endsWith('…')
     ? adviseInspection(pair)
     : inspect('See what it answers', `curl -gi${header} ${quoteWord(url)}`)
+  if (health.lacksOtherRole && isServed) return [seeAnswer, adviseRoleChecks('check_ipvs_drift')]
   return [
     seeAnswer,
     health.asksRole

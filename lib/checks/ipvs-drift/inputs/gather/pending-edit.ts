@@ -30,6 +30,8 @@ export function expectBeforeReload(
 }
 
 function mayBeEdited({ found, strays, pairs }: ServiceDrift): boolean {
-  const hasOtherMethod = pairs.some(({ differences }) => differences.some(({ rule }) => rule === 'forward-differs'))
+  const hasOtherMethod = pairs.some(({ differences }) =>
+    differences.some(({ rule }) => rule === 'forward-differs'),
+  )
   return found === undefined || strays.length > 0 || hasOtherMethod
 }

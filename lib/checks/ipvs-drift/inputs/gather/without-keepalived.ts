@@ -2,7 +2,6 @@
 
 import type { Deadline } from '@lvs/plugin'
 import { fix, orElse } from '#core/action.ts'
-import { isLoopbackAddress } from '#core/address.ts'
 import { formatService } from '#core/service.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import { toModel, toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
@@ -55,10 +54,8 @@ export async function expectTable(
   deadline: Deadline,
 ): Promise<ExpectedTableFacts> {
   const owned = new Set((await findOtherOwner(table.services, probes, deadline))?.services)
-  return expectEntries(
-    table.services.filter(({ service }) => !owned.has(formatService(service))),
-    table,
-  )
+  const present: TableService[] = table.services.filter(({ service }) => !owned.has(formatService(service)))
+  return table.saved ? expectEntries(present, table) : expectSeen(present, table, probes, deadline)
 }
 
 /** Expects the rules file that the boot loads, or else the table alone. A file that is not understood must not hide an outage. */
@@ -72,40 +69,48 @@ export async function expectWithoutKeepalived(
   const file: RulesFile | undefined = valueIfOk(rules)
   if (file?.isComplete && file.virtualServers.length > 0) return expectRules(file)
   const present: TableService[] = await selectUnowned(table.services, director, probes, deadline)
-  const now: number = deadline.today()
-  const known: SavedIpvsEntry[] = await trackIpvsEntries(present, { now }, probes)
-  const entries = table.services.length === 0 ? await selectLost(known, probes) : selectPresent(known, now)
-  const expected: ExpectedTableFacts = expectEntries(entries, table)
-  if (file?.problems.length) return expectRules(file, expected.virtualServers)
+  const expected: ExpectedTableFacts = await expectSeen(present, table, probes, deadline)
+  if (file?.problems.length)
+    return { ...expectRules(file, expected.virtualServers), history: expected.history }
   if (rules?.ok !== false) return expected
   const hint = [...(rules.hint ?? []).slice(0, 1), orElse(fix('Use --table-only'))]
   return { ...expected, faultyRules: { ...rules, hint } }
 }
 
-/**
- * Returns the entries that are in the table at this moment.
- * Somebody may remove a real server on purpose, so those that have left only count if no other one remains.
- */
-function selectPresent(known: readonly SavedIpvsEntry[], now: number): SavedIpvsEntry[] {
-  return known
-    .filter(({ seen }) => seen === now)
-    .map(entry => {
-      const present = entry.servers.filter(({ seen }) => seen === now)
-      return present.every(({ address }) => isLoopbackAddress(address))
-        ? entry
-        : { ...entry, servers: present }
-    })
+/** Expects these entries of the table, and the virtual servers and real servers that earlier runs have seen there. */
+async function expectSeen(
+  present: readonly TableService[],
+  table: TableFacts,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ExpectedTableFacts> {
+  const now: number = deadline.today()
+  const { entries, path } = await trackIpvsEntries(present, { now }, probes)
+  const inTable = new Set(table.services.map(({ service }) => formatService(service)))
+  const absent = entries.filter(
+    ({ service, servers }) => !inTable.has(formatService(service)) && servers.length > 0,
+  )
+  const lost: SavedIpvsEntry[] = absent.length === 0 ? [] : await selectLost(absent, present, probes)
+  const expected = expectEntries([...entries.filter(({ seen }) => seen === now), ...lost], table)
+  return { ...expected, history: path }
 }
 
 /**
- * Returns the used entries that an empty table has lost, if their VIPs are still on this host.
- * A standby of Pacemaker has neither the table nor the VIPs.
+ * Selects the absent entries that this host should still have. Pacemaker moves an entry together with its VIP.
+ * If no remaining entry has its VIP here either, the table does not depend on the VIPs.
  */
-async function selectLost(known: readonly SavedIpvsEntry[], probes: Probes): Promise<SavedIpvsEntry[]> {
-  const vipOf = ({ service }: SavedIpvsEntry): string => (service.kind === 'address' ? service.address : '')
-  const used: SavedIpvsEntry[] = known.filter(entry => entry.isUsed && vipOf(entry) !== '')
-  const held = new Set(await selectLocal(used.map(vipOf), probes))
-  return used.filter(entry => held.has(vipOf(entry)))
+async function selectLost(
+  absent: readonly SavedIpvsEntry[],
+  present: readonly TableService[],
+  probes: Probes,
+): Promise<SavedIpvsEntry[]> {
+  const vipsOf = ({ service }: TableService): string[] =>
+    service.kind === 'address' ? [service.address] : []
+  const held = new Set(await selectLocal([...absent, ...present].flatMap(vipsOf), probes))
+  const isHeld = (entry: TableService): boolean => vipsOf(entry).some(vip => held.has(vip))
+  const staysWithoutVip = ({ service }: TableService): boolean =>
+    present.length > 0 && (service.kind === 'fwmark' || !present.some(isHeld))
+  return absent.filter(entry => isHeld(entry) || staysWithoutVip(entry))
 }
 
 /** Adds the entries of the table for which a script of keepalived.conf runs ipvsadm. They are there on purpose. */

@@ -167,7 +167,7 @@ function describeOutage(drift: ServiceDrift, kind: OutageKind, hosts: FailedHost
   const down = findDown(drift)
   const reason = down.length === 0 ? undefined : say`: ${describeDown(down, hosts, drift.pairs.length)}`
   if (kind === 'virtual-server-missing')
-    return `${name} is missing from the IPVS table, expected with ${count(servers.length, 'real server')} (${placeOf(block.mark)})`
+    return `${name} is missing from the IPVS table, expected with ${count(servers.length, 'real server')} (${block.origin === 'table' ? 'as in an earlier run' : placeOf(block.mark)})`
   if (kind === 'no-real-server') return say`${name} has ${describeLack([drift])}${reason ?? ''}`
   if (kind === 'quorum-lost' || drift.sorry === undefined)
     return say`${name} has lost its quorum (total weight ${totalWeight(drift)}, expected at least ${block.quorum})${reason ?? ''}`

@@ -54,7 +54,7 @@ export function judgeEmpty(services: readonly ServiceDrift[], table: TableFacts,
   const only = services.length === 1 ? services[0]?.expected : undefined
   const expected =
     services[0]?.expected.block.origin === 'table'
-      ? `${listSome(nameServices(services))}, which clients have used`
+      ? `${listSome(nameServices(services))}, which an earlier run has seen`
       : only
         ? `${nameService(only.service)} (${placeOf(only.block.mark)})`
         : `${count(services.length, 'virtual server')} from ${config}`

@@ -15,6 +15,7 @@ import { stateOf } from '../../rules.ts'
 import { directors } from '../directors.ts'
 import { compareModels } from './compare.ts'
 import { type DifferenceRule, difference, type PeerDifference } from './difference.ts'
+import { compareHealthChecks } from './health-checks.ts'
 import {
   explainTrial,
   type Models,
@@ -63,7 +64,10 @@ function comparePair(
   probes: Probes,
 ): PeerDifference[] {
   const models = { own: own.read.model, peer: peer.read.model }
-  const differences = compareModels(models.own, models.peer)
+  const differences = [
+    ...compareModels(models.own, models.peer),
+    ...compareHealthChecks(models.own, models.peer),
+  ]
   const played = simulateSingleFailures(models)
   if (played === undefined) {
     const text = `the files have too many instances and trackers: the limit is about ${formatCount(maxWork)} combinations`

@@ -10,6 +10,8 @@ export interface PoolContext {
   /** The pools that the site file calls unused. `used` has those that earlier snapshots have shown in use. */
   readonly unused?: ReadonlySet<string>
   readonly used?: ReadonlySet<string>
+  /** Set for a single check, whose declarations are options. */
+  readonly isAlone?: true
   /**
    * True if the director with the clients has lost this pool too, or its agent does not respond.
    * Then the fault is not specific to the standby.

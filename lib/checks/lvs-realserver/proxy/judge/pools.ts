@@ -25,6 +25,7 @@ import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
+import { adviseRoleChecks } from '#shared/role-checks.ts'
 import { ifOthersAreBackups, report } from '../rules.ts'
 import { isHeld, type PoolContext } from './pool-context.ts'
 import {
@@ -103,7 +104,9 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Po
           adviseOnDefect(first, servers, pools),
           lacksCheck && balancer.addHealthCheck
             ? fix(`${balancer.addHealthCheck(joinWords(names, 3))} on all directors`)
-            : orElse(elsewhere(seeSteps)),
+            : first.defect?.kind === 'no other role'
+              ? adviseRoleChecks('check_lvs_realserver')
+              : orElse(elsewhere(seeSteps)),
         ],
       },
     )
@@ -220,7 +223,7 @@ function describeCause(server: Server, { needs }: Pool): string {
 
 /**
  * Classifies whether clients use a pool.
- * `isWhole` is true if it is the only pool of its port: without counters, such a pool is expected to have clients.
+ * `isWhole` is true if it is the only pool of its port: such a pool is expected to have clients.
  */
 function findUse(
   { name, hadServer, hadClient }: Pool,
@@ -229,7 +232,7 @@ function findUse(
 ): PoolUsage {
   if (unused?.has(name)) return hadClient ? 'disputed' : 'declared'
   if (hadServer || hadClient || used?.has(name)) return 'used'
-  return hadClient === false ? 'never used' : isWhole ? 'used' : 'unknown'
+  return isWhole ? 'used' : hadClient === false ? 'never used' : 'unknown'
 }
 
 function isUnproven(use: PoolUsage): boolean {
@@ -272,7 +275,7 @@ function reportLoss(loss: EmptyPoolGroup, tree: Tree, circumstances: PoolContext
       isHeld: hasClients,
       downtime,
     },
-    actions: advise(loss, dead, tree),
+    actions: advise(loss, dead, tree, circumstances),
   })
 }
 
@@ -315,7 +318,12 @@ const hintWithoutLeader: Action = elsewhere(
   ),
 )
 
-function advise({ pools, use }: EmptyPoolGroup, dead: Server | undefined, tree: Tree): Action[] {
+function advise(
+  { pools, use }: EmptyPoolGroup,
+  dead: Server | undefined,
+  tree: Tree,
+  { isAlone }: PoolContext,
+): Action[] {
   const [{ name, servers }] = pools
   const hasFollower: boolean = servers.some(({ whyUnused }) => whyUnused === 'other role')
   const otherwise: Action = hasFollower
@@ -331,7 +339,9 @@ function advise({ pools, use }: EmptyPoolGroup, dead: Server | undefined, tree: 
       )
     : otherwise
   const declare: Action = fix(
-    `If nobody uses it, write into the site file: unused-pools: [${JSON.stringify(name)}]`,
+    isAlone
+      ? `If nobody uses it, use --unused-pool ${quoteWord(name)}`
+      : `If nobody uses it, write into the site file: unused-pools: [${JSON.stringify(name)}]`,
   )
   if (isUnproven(use)) return [first, orElse(elsewhere(declare))]
   return first === askDatabase ? [first, hintWithoutLeader] : [first]

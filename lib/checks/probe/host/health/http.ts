@@ -5,6 +5,7 @@ import { formatSize, hidePath } from '@lvs/plugin/text'
 import { elsewhere, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { CheckerUrl, HealthCheckRequest } from '#parsers/keepalived/model.ts'
+import { reportsOtherRole } from '#parsers/role.ts'
 import { maxHeadBytes, PageDigest } from '../../http/page-digest.ts'
 import type { Target } from '../../net/target.ts'
 import type { Probes } from '../../probes.ts'
@@ -90,7 +91,12 @@ async function judgePage(
   const code = Number(status)
   if (status !== undefined && !page.status.some(([first, last]) => first <= code && code <= last)) {
     const answer: string = code < 100 ? `the invalid status ${code}` : `${code}`
-    return { ...wrongAnswer(`${path} answers ${answer}`, describeStatus(page.status)), status: code }
+    const body: string = reply.value.received.replace(/^.*?\r\n\r\n/s, '')
+    return {
+      ...wrongAnswer(`${path} answers ${answer}`, describeStatus(page.status)),
+      status: code,
+      reportsOtherRole: reportsOtherRole(body, page.path) || undefined,
+    }
   }
   // With TLS, keepalived takes each error as the end of the answer: ssl_read_thread() of check_ssl.c.
   if (isReset && tls === undefined) {

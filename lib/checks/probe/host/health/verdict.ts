@@ -40,6 +40,8 @@ export type HealthCheckResult =
       readonly hint?: Hint
       /** The HTTP status, if it is wrong. */
       readonly status?: number
+      /** The body shows that the server has another role than the path asks for. */
+      readonly reportsOtherRole?: true | undefined
       /** The digest of the page is wrong. */
       readonly isOtherPage?: true
       /** The error of the system, such as `EINVAL`. */

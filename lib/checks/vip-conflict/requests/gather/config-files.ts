@@ -5,11 +5,11 @@ import { addressesOf } from '#core/address.ts'
 import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import { readModel } from '#probe/host/config-model.ts'
-import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import { locateConfig } from '#probe/host/keepalived-config.ts'
 import { isOutsideNamespace } from '#probe/host/processes.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
+import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import type { ConflictFacts, InstanceFacts } from '../../facts.ts'
 import type { ConflictOptions } from '../../options.ts'
 import { mapVipsInParallel } from '../../plan.ts'
@@ -97,7 +97,13 @@ async function readOwn(
   if (!located.ok) return located
   const { other, running, source } = located.value
   if (other === undefined || !isUsual) {
-    const model = await readLoadedModel(source, located.value.configId, probes, deadline, located.value.programs)
+    const model = await readLoadedModel(
+      source,
+      located.value.configId,
+      probes,
+      deadline,
+      located.value.programs,
+    )
     // keepalived may be stopped for planned work.
     const isOwn =
       other === undefined &&

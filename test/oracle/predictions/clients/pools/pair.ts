@@ -90,8 +90,10 @@ function findBroken(design: PoolsDesign): string | undefined {
 
 function startServer({ writers }: PoolsDesign, { name, port }: Server): string {
   const pages = ['index.html', 'health', ...(writers?.[0] === name ? ['primary'] : [])]
+  const isReplica: boolean = writers?.slice(1).includes(name) === true
   return `mkdir /run/${name}; cd /run/${name}; echo page | tee ${pages.join(' ')} >/dev/null
-busybox httpd -f -p ${port} </dev/null >/dev/null 2>&1 & echo $! >pid`
+echo ${isReplica ? 'replica' : 'no such page'} >role; echo E404:role >../${name}.conf
+busybox httpd -c /run/${name}.conf -f -p ${port} </dev/null >/dev/null 2>&1 & echo $! >pid`
 }
 
 function startDirector(design: PoolsDesign, name: Name): string {

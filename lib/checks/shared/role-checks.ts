@@ -1,0 +1,19 @@
+/** The declaration for servers that fail a health check for a role, but do not report their own. */
+
+import { flag } from '@lvs/plugin'
+import { type Action, elsewhere, fix } from '#core/action.ts'
+
+export function roleChecksOption(server: string) {
+  return flag({
+    help: `A ${server} that fails a health check for a role, such as /primary, is a standby even if it does not report its own role.`,
+    since: '0.15.0',
+  })
+}
+
+export function adviseRoleChecks(check: 'check_ipvs_drift' | 'check_lvs_realserver'): Action {
+  return elsewhere(
+    fix(
+      `If it is a healthy standby, use --role-checks. In the site file, add to options: ${check}: { role-checks: true }`,
+    ),
+  )
+}
