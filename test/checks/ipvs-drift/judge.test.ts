@@ -18,6 +18,7 @@ import { ofSources, unclear } from './inputs.ts'
 import { load } from './load.ts'
 import { otherOwners } from './other-owners.ts'
 import { haSuspend, outages, services } from './outages.ts'
+import { pendingEdits } from './pending-edits.ts'
 import { recorded, recordedTwice } from './recorded.ts'
 import { keptEntries, removals } from './removals.ts'
 import { settings } from './settings.ts'
@@ -55,6 +56,7 @@ testScenarios(check, import.meta.dirname, {
   ...haSuspend,
   ...health,
   ...standbys,
+  ...pendingEdits,
   ...hashing,
   ...alike,
   ...unclear,

@@ -51,7 +51,11 @@ test.each([
 })
 
 /** Saves the files of a director, except `odd`, which gets another treatment. Returns the output about the backup. */
-async function checkBackup(odd: string, treat: (from: string, to: string) => void, backup: string): Promise<string> {
+async function checkBackup(
+  odd: string,
+  treat: (from: string, to: string) => void,
+  backup: string,
+): Promise<string> {
   using directory = makeDirectory()
   const { path } = directory
   const files: Record<string, string> = {
@@ -65,7 +69,14 @@ async function checkBackup(odd: string, treat: (from: string, to: string) => voi
     if (name === odd) treat(used, `${path}/backup/${name}`)
     else directory.write(`backup/${name}`, content)
   }
-  const argv = ['check_keepalived_config', '-f', `${path}/etc/keepalived.conf`, '--backup', `${path}/${backup}`, '-v']
+  const argv = [
+    'check_keepalived_config',
+    '-f',
+    `${path}/etc/keepalived.conf`,
+    '--backup',
+    `${path}/${backup}`,
+    '-v',
+  ]
   const { stdout } = await runCheck(argv, new AbortController().signal, { probes: realProbes, colour: false })
   return stdout.replaceAll(`${path}/`, '')
 }
@@ -81,5 +92,7 @@ test.each([
   ['hard', linkSync],
 ])('a %s link is no backup', async (_, link) => {
   for (const name of ['keepalived.conf', 'web.conf', 'check'])
-    expect(await checkBackup(name, link, 'backup')).toContain(`etc/${name} has no backup: backup/${name} leads to`)
+    expect(await checkBackup(name, link, 'backup')).toContain(
+      `etc/${name} has no backup: backup/${name} leads to`,
+    )
 })

@@ -222,7 +222,14 @@ function readServer(
       checkSeconds: hasHealthCheck && readInterval(words),
       isCheckedElsewhere: (checkPort !== undefined && !address.endsWith(`:${checkPort}`)) || undefined,
       check: pool.check && isRepeatable ? { ...pool.check, port: checkPort } : undefined,
-      checkUsesTls: has('check-ssl') ?? (checkPort === undefined ? has('ssl') : undefined),
+      roleCheck:
+        pool.check && pool.needs !== 'any' && !has('addr') && !has('track')
+          ? {
+              ...pool.check,
+              port: checkPort,
+              usesTls: has('check-ssl') ?? (checkPort ? undefined : has('ssl')),
+            }
+          : undefined,
       triesOthers: pool.triesOthers || undefined,
       isUntestable: pool.hasSource || (has('source') ?? has('namespace') ?? has('crt')),
       isRedis: pool.isRedis || undefined,

@@ -212,7 +212,8 @@ export interface ConfiguredBackend extends Server {
     /** The health check uses another port than the clients, such as that of Patroni. */
     readonly isCheckedElsewhere?: true | undefined
     readonly check?: ProxyTestRequest | undefined
-    readonly checkUsesTls?: true | undefined
+    /** The health check for a role. Unlike `check`, it may only go to its own port. */
+    readonly roleCheck?: (ProxyTestRequest & { readonly usesTls: true | undefined }) | undefined
     /** The proxy tries another server if this one refuses a client. */
     readonly triesOthers?: true | undefined
     /** The proxy keeps trying this server after its errors. */

@@ -54,11 +54,11 @@ async function askRole(
   probes: Probes,
   deadline: Deadline,
 ): Promise<boolean> {
-  const { check, checkUsesTls, isUntestable } = link
+  const { roleCheck: check, isUntestable } = link
   const { host, port: own } = splitAddress(address)
   const port: number = Number(check?.port ?? own)
   if (check === undefined || host === undefined || isUntestable || !(port > 0)) return false
-  const tls = checkUsesTls && { serverName: host, verify: false }
+  const tls = check.usesTls && { serverName: host, verify: false }
   const proxyProtocol = check.port === undefined ? link.proxyProtocol : undefined
   const target = { host, port, tls, proxyProtocol, isHttp: true } as const
   const headers = [['Host', check.host ?? formatEndpoint(host, port)]] as const

@@ -30,6 +30,8 @@ export async function compareWithBackup(
   for (const file of files) {
     const isNamed: boolean = file === main && !isDirectory
     const places: string[] = isNamed ? [backup] : listBackupPaths(file, main, directory)
+    const isItself: boolean = file === main && places.some(place => posix.resolve(place) === main.identity)
+    if (isItself) return failure('malformed', `--backup names ${main.identity} itself`)
     const found: BackupFact[] = []
     for (const place of places) found.push(await readBackup(file, place, probes, deadline))
     const best: BackupFact | undefined =
@@ -37,8 +39,6 @@ export async function compareWithBackup(
       found.find(({ answer, isLink }) => isLink || (!answer.ok && answer.kind !== 'missing')) ??
       found[0]
     if (best === undefined) continue
-    const isItself: boolean = file === main && places.some(place => posix.resolve(place) === main.identity)
-    if (isItself) return failure('malformed', `--backup names ${main.identity} itself`)
     // A script that was copied with its time is old, although its backup is not.
     facts.push({ ...best, isExtra: file.text === undefined || (!isDirectory && !isNamed) || undefined })
   }

@@ -37,6 +37,7 @@ const outside = [
   'keepalived-version',
   'leader-script',
   'unused-pool',
+  'role-checks',
 ]
 
 /**

@@ -84,6 +84,11 @@ export const peerMistakes: Scenarios = {
     }),
     state: 'OK',
   },
+  'another health check': warning(
+    change('TCP_CHECK {', 'HTTP_GET {\nurl {\npath /health?key=1\n}'),
+    'pair-setting',
+    'HTTP_GET /health on port 80',
+  ),
   'an instance on one director only': critical(change(vrrpInstance, ''), 'pair-instance', 'VI_1', '51'),
   'another virtual_router_id': critical(
     change('virtual_router_id 51', 'virtual_router_id 52'),
