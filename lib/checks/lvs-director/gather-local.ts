@@ -34,7 +34,8 @@ import type { LocalFacts } from './facts.ts'
 import { selectFirewall, usesIpv6 } from './firewall/gather/gather.ts'
 import { gatherSettings, gatherTable } from './ipvs/gather.ts'
 import type { LogFacts } from './log/facts.ts'
-import { describeLastRun, gatherLog, listSelfAddressed } from './log/gather.ts'
+import { describeLastRun, gatherLog, listSeenInstances, listSelfAddressed } from './log/gather.ts'
+import { withoutRepaired } from './log/repaired.ts'
 import { addTrackedFiles } from './log/tracked-files.ts'
 import { type DirectorOptions, directorDefaults } from './options.ts'
 import type { MtuRejections } from './path/facts.ts'
@@ -128,6 +129,9 @@ async function readLocal(
     interfaces: new Map(instances.map(instance => [instance.name, instance.interface])),
     vips: new Map(instances.map(({ name, vips }) => [name, vips[0]?.address])),
     schedulers: read?.model.virtualServers.map(({ scheduler }) => scheduler),
+    bindsChecks: read?.model.virtualServers.some(({ realServers }) =>
+      realServers.some(({ checkers }) => checkers.some(({ source }) => source !== undefined)),
+    ),
     config: judged ?? unavailableConfig,
   }
   const lastRun = describeLastRun({ now, uptime, keepalived }, instances)
@@ -140,7 +144,8 @@ async function readLocal(
     running && located.ok ? await findSecondKeepalived(located.value, running, probes, deadline) : undefined
   // If both manage the same VIPs, the lines of both explain what happens.
   const isBeside = rivals?.others.every(({ shared }) => !shared?.ok || shared.value.length === 0) === true
-  const owner = { running, manager, sharedSince: running?.contained || isBeside ? started : undefined }
+  const sharedSince = running?.contained || isBeside ? started : undefined
+  const owner = { running, manager, sharedSince, instances: listSeenInstances(instances, network) }
   // Until the user selects one of several keepaliveds, each log may be the wrong one.
   const isAmbiguous = !located.ok && running !== undefined && running.others.length > 0
   const modified = known?.newest?.modified
@@ -227,5 +232,6 @@ async function readLocal(
     losses: await findLosses(network.ok ? network.value.bonded : [], settings.conntrackMax, probes, deadline),
     reloaded,
   }
-  return addRunningFacts(facts, table === undefined ? found : undefined, probes, deadline)
+  const current: LocalFacts = withoutRepaired(facts, found, model)
+  return addRunningFacts(current, table === undefined ? found : undefined, probes, deadline)
 }

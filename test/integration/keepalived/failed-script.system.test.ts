@@ -75,4 +75,18 @@ need(...sceneNeeds)('the service that keepalived tracks fails', () => {
     await Promise.all([d1, d2].map(startSite))
     await both()
   })
+
+  test.concurrent('a standby stays in FAULT state after its log was emptied, until its script succeeds', async () => {
+    await using lan = await makeLan()
+    const { d1, d2 } = lan
+    await startSite(d1)
+    await startKeepalived(d1, configOf('MASTER', 150, ''))
+    await startKeepalived(d2, configOf('BACKUP', 100, ''))
+    await untilBound(true, [vips[4]], d1)
+    await see(d2, failing)
+    await d2.shell("sleep 2; : >/var/log/messages; logger -t cron 'after the rotation'")
+    expectVerdict(await ask(d2, 'check_lvs_director', often), failing)
+    await startSite(d2)
+    await see(d2, { state: 'OK' })
+  })
 })

@@ -215,7 +215,11 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
     using _ = vi.spyOn(process, 'getuid').mockReturnValue(Number(findName('states-of-').split('-').at(-1)))
     const journal = { lines: [], completeSince: until } as never
     const running = { parent: { pid, started: uptime }, arguments: {} } as never
-    const { lines } = await addDeletedLines(journal, running, started, deadline.today(), probes)
+    const { lines } = await addDeletedLines(
+      journal,
+      { running, started, now: deadline.today(), instances: [] },
+      probes,
+    )
     expect(lines.map(({ text }) => text)).toContain('VRRP_Script(chk_haproxy) succeeded')
   })
 

@@ -1,6 +1,7 @@
 import type { Deadline } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
 import { countCauses, describeCause } from '#advice/role-changes.ts'
-import { fix } from '#core/action.ts'
+import { daemon, fix } from '#core/action.ts'
 import { ownAddressesOf } from '#core/address.ts'
 import { findLogErrors } from '#parsers/log/errors.ts'
 import type { LogLine, LogReadResult, ServerChange } from '#parsers/log/event.ts'
@@ -16,11 +17,12 @@ import { noteGap } from '#probe/gaps.ts'
 import { isCrashOfOtherProgram, type LogOwner, readLogOf } from '#probe/host/keepalived-log.ts'
 import type { LastRun } from '#probe/host/log-request.ts'
 import { findLoggingFailure } from '#probe/host/log-silence.ts'
-import { addDeletedLines } from '#probe/host/saved-log-lines.ts'
+import { addDeletedLines, type SeenInstance } from '#probe/host/saved-log-lines.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ExpectedInstance, InterfaceFacts, LocalFacts } from '../facts.ts'
 import { type DirectorOptions, directorDefaults } from '../options.ts'
+import { locateVips, roleOf } from '../roles/vip-locations.ts'
 import type { FlappingServer, IdleTime, InstanceLog, LogFacts } from './facts.ts'
 
 const keptLogErrors = 50
@@ -40,7 +42,7 @@ export async function gatherLog(
   options: DirectorOptions,
   present: LogAnalysisContext,
   started: number | undefined,
-  owner: LogOwner,
+  owner: LogOwner & { readonly instances?: readonly SeenInstance[] },
   lastRun: LastRun | undefined,
   selectAdopted: (lines: readonly LogLine[]) => Promise<readonly LogLine[]>,
   probes: Probes,
@@ -49,22 +51,21 @@ export async function gatherLog(
   const from = present.now - (options.since ?? directorDefaults.since) * 1000
   const since = Math.min(from, (started ?? from) - 5_000)
   const { log: file } = options
-  const { running } = owner
+  const { running, instances = [] } = owner
   const request = { since, needed: from, kernel: true, file, lastRun }
   const reading = await readLogOf(owner, request, probes, deadline)
   if (!reading.ok) return reading
-  if (file !== undefined) noteLateFile(reading.value, Math.max(from, started ?? present.now), probes)
   const silence = await findLoggingFailure(reading.value, running, started, probes, deadline)
-  const { file: source, gap } = reading.value
-  const isWholeJournal = source === undefined && gap === undefined && silence === undefined
   const log =
-    isWholeJournal && lastRun?.isSearched && running !== undefined && started !== undefined
-      ? await addDeletedLines(reading.value, running, started, present.now, probes)
+    silence === undefined && running !== undefined && started !== undefined
+      ? await addDeletedLines(reading.value, { running, started, now: present.now, instances, file }, probes)
       : reading.value
+  if (file !== undefined) noteLateFile(log, Math.max(from, started ?? present.now), probes)
   const existing = log.lines.filter(({ text, time = from }) => time >= from && entryExists.test(text))
   const harmless = new Set(existing.length === 0 ? [] : await selectAdopted(existing))
   const begun = Math.min(started ?? since, log.started ?? Number.POSITIVE_INFINITY)
   const digested = summarizeDirectorLog(log, from, begun, present, harmless)
+  if (silence === undefined && lastRun?.isSearched && running) noteUnknownRoles(digested, instances, probes)
   const facts = running === undefined ? keepFatalErrors(digested, log.lines, from, present) : digested
   return success(silence === undefined ? facts : { ...forgetStates(facts), silence })
 }
@@ -78,6 +79,29 @@ function noteLateFile(log: LogReadResult, expected: number, probes: Probes): voi
   const text = `${log.from} has no line of keepalived, and covers only a part of --since`
   const hint = [fix('If keepalived writes to another log, name that with --log FILE')]
   noteGap('the earlier log', failure('missing', text, hint), probes)
+}
+
+/** Notes a gap for instances without their VIPs whose role the log has lost. Their trackers may keep them in FAULT state. */
+function noteUnknownRoles(log: LogFacts, instances: readonly SeenInstance[], probes: Probes): void {
+  const hasRole = (name: string): boolean => log.instances.some(each => each.instance === name && each.last)
+  const names: string[] = instances.flatMap(({ name, hasVip }) => (hasVip || hasRole(name) ? [] : name))
+  if (names.length === 0 || log.hasStart || log.reloads.length > 0) return
+  const text = `${log.from} no longer shows the role of ${joinWords(names, 3)}`
+  const hint = [fix('Make keepalived log the state of its trackers again', daemon.reload)]
+  noteGap('the FAULT state', failure('missing', text, hint), probes)
+}
+
+/** Lists the instances with VIPs, and whether this host has one of them. */
+export function listSeenInstances(
+  instances: readonly ExpectedInstance[],
+  network: LocalFacts['network'],
+): SeenInstance[] {
+  return instances.flatMap(instance => {
+    const { name, scripts = [], candidate } = instance
+    const role = network.ok ? roleOf(locateVips(instance, network.value.holdings)) : 'unknown'
+    const trackers: string[] = [...scripts, ...(candidate?.trackers ?? []).map(each => each.name)]
+    return role === 'unknown' ? [] : { name, hasVip: role !== 'BACKUP', trackers }
+  })
 }
 
 const fatal = ['gave-up', 'service-failed']

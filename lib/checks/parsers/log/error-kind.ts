@@ -13,6 +13,8 @@ export interface LogHintContext {
   readonly vip: string | undefined
   /** The kernel modules of all configured schedulers. */
   readonly modules: readonly string[]
+  /** A health check has its own source, such as bindto. */
+  readonly bindsChecks?: boolean
 }
 
 export type LogAction = Action | ((configured: LogHintContext) => Action)

@@ -125,7 +125,7 @@ export function findLogErrors(
  */
 function findHintContext(
   { subject }: LogErrorGroup,
-  { interfaces, vips, schedulers = [] }: LogAnalysisContext,
+  { interfaces, vips, schedulers = [], bindsChecks }: LogAnalysisContext,
 ): LogHintContext {
   const [instance = ''] = subject.split(' ')
   const [first, ...others] = new Set(interfaces?.values())
@@ -133,6 +133,7 @@ function findHintContext(
     device: quoteWord(interfaces?.get(instance) ?? (others.length === 0 ? first : undefined) ?? 'any'),
     vip: vips?.get(instance),
     modules: unique(schedulers).map(each => quoteWord(`ip_vs_${each}`)),
+    bindsChecks,
   }
 }
 
@@ -179,6 +180,11 @@ function cacheMatches(config: JudgedConfig | undefined): (line: LogLine) => LogE
 /** Whether the line is harmless, or a log error that the check reports. */
 export function isKnownLine(line: LogLine): boolean {
   return harmless.test(line.text) || findKind(line) !== undefined
+}
+
+/** True if the line reports a rejected advert. Since 2.3.3, keepalived logs that only once in each role. */
+export function isRejection(line: LogLine): boolean {
+  return findKind(line)?.kind.lasts === 'rejected'
 }
 
 /**

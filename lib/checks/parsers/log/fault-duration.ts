@@ -26,6 +26,8 @@ export interface LogAnalysisContext {
   /** The first VIP of each instance. */
   readonly vips?: ReadonlyMap<string, string | undefined>
   readonly schedulers?: readonly string[]
+  /** A health check has its own source, such as bindto. */
+  readonly bindsChecks?: boolean
   /** The parser's verdicts on keepalived.conf. Without them, each complaint about a line counts. */
   readonly config?: JudgedConfig
 }

@@ -13,8 +13,9 @@ export const kernelErrors: readonly LogErrorKind[] = [
     id: 'conntrack-full',
     state: 'critical',
     source,
-    patterns: [/nf_conntrack: (?:nf_conntrack: )?table full, dropping packet/, /ip_conntrack: table full/],
-    text: () => 'the connection tracking table is full, so the kernel drops packets',
+    patterns: [/(?:nf|ip)_conntrack: table full(?: in netns (\d{1,20}))?, dropping packet/],
+    text: namespace =>
+      `the connection tracking table${namespace ? ` of the network namespace ${namespace}` : ''} is full, so the kernel drops packets`,
     hint: [
       inspect('Check the limit', 'sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max'),
       fix('Increase it, or use notrack for VIPs with DR or TUN'),
@@ -42,7 +43,9 @@ export const kernelErrors: readonly LogErrorKind[] = [
     id: 'crashed',
     state: 'warning',
     source,
-    patterns: [/^(?:traps: )?keepalived\[(\d+)\]:? (segfault|general protection|trap \w{1,20})/],
+    patterns: [
+      /^(?:traps: )?keepalived\[(\d+)\]:? (segfault|general protection|unhandled \w{1,20}|trap \w{1,20})/,
+    ],
     text: (pid, how) => `process ${pid} of keepalived crashed: ${how}`,
     hint: showCrash,
     subject: () => '',
@@ -126,7 +129,11 @@ export const kernelErrors: readonly LogErrorKind[] = [
     state: 'warning',
     about: aboutInterface,
     source,
-    patterns: [/NETDEV WATCHDOG: (?:CPU: \d+: )?(\S{1,20}) .{0,60}transmit queue \d+ timed out/],
+    patterns: [
+      /(?:^| )([\w.@-]{1,20})(?: \(\w{1,20}\))?: NETDEV WATCHDOG: (?:CPU: \d+: )?transmit queue \d+ timed out/,
+      // Older kernels name the interface and its driver after the title.
+      /NETDEV WATCHDOG: ([\w.@-]{1,20}) .{0,60}transmit queue \d+ timed out/,
+    ],
     text: device => `the network card of ${device} hung and was reset`,
     hint: device => [inspect('Check its driver and firmware', `ethtool -i ${quoteWord(device)}; dmesg -T`)],
   },
@@ -136,9 +143,10 @@ export const kernelErrors: readonly LogErrorKind[] = [
     source,
     patterns: [
       /BUG: soft lockup - CPU#\d+ stuck for (\d+)s/,
-      /rcu\S{0,20}:? .{0,20}detected (?:expedited )?stalls/,
+      /rcu\S{0,20}:? .{0,20}detected (?:expedited )?stall/,
+      /Watchdog detected hard LOCKUP/,
       /clocksource: Long readout interval/,
-      /task \S{1,40} blocked for more than (\d+) seconds/,
+      /task .{1,40} blocked .{0,20}for more than (\d+) seconds/,
     ],
     text: seconds =>
       say`${thisHost} hung${seconds === undefined ? '' : ` for ${seconds} s`}, so adverts and health checks may have been late`,

@@ -1,7 +1,7 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { daemon, fix, inspect, runCommand } from '#core/action.ts'
 import type { LogErrorKind } from './error-kind.ts'
-import { newProcess } from './reloads.ts'
+import { newConfiguration, newProcess } from './reloads.ts'
 import { aboutInterface } from './subjects.ts'
 
 /** Maps the process names in keepalived's log to those in the output. */
@@ -15,6 +15,12 @@ const findKiller = {
   text: 'Find out who killed it (the kernel when memory ran out, rlimit_rttime or a person)',
 }
 
+const checkBinding = inspect('Check bindto and bind_if of the health checks', daemon.lint)
+const findRefusal = inspect(
+  'Check whether SELinux or AppArmor forbids its connections',
+  'ausearch -m avc -c keepalived; journalctl -k -g keepalived',
+)
+
 export const findMemoryUser = inspect('Find what uses the memory', 'ps -eo rss,pid,args --sort=-rss')
 export const findMemory = [
   findMemoryUser,
@@ -24,13 +30,22 @@ export const showCrash = [
   inspect('Show the crash. A later keepalived may have a fix for it', 'coredumpctl info keepalived'),
 ]
 
+/** The text before the name of an interface that has come up: from keepalived, IPv6, a driver and a bond. */
+const beforeRaisedLink: readonly string[] = [
+  String.raw`^Netlink reports (?=\S{1,40} up)`,
+  String.raw`^Kernel is reporting: interface (?=\S{1,40} UP)`,
+  String.raw`ADDRCONF\(NETDEV_CHANGE\): (?=\S{1,40}: link becomes ready)`,
+  String.raw`(?:^| )(?=[\w.@-]{1,20}(?: \(\w{1,20}\))?(?::|:? NIC(?: \w{1,20})?) [Ll]ink (?:is )?[Uu]p)`,
+  String.raw`\((?:slave|port) (?=\S{1,20}\): link status definitely up)`,
+  'link status definitely up for interface ',
+]
+
 /** The common part of the error `link-down`, which both keepalived and the kernel log. */
 export const linkDown = {
   id: 'link-down',
   state: 'warning',
   about: aboutInterface,
-  endedBy:
-    /(?:^Netlink reports (?=\S{1,40} up)|^Kernel is reporting: interface (?=\S{1,40} UP)|ADDRCONF\(NETDEV_CHANGE\): (?=\S{1,40}: link becomes ready))([\w.@-]{1,40})/,
+  endedBy: new RegExp(String.raw`(?:${beforeRaisedLink.join('|')})([\w.@-]{1,40})`),
   text: (device: string | undefined) => `interface ${device} went down`,
   hint: (device: string | undefined) => [
     inspect('Check the link', `ip -s link show ${quoteWord(device)}; ethtool ${quoteWord(device)}`),
@@ -145,6 +160,7 @@ export const processErrors: readonly LogErrorKind[] = [
   {
     id: 'netlink-overrun',
     state: 'warning',
+    endedBy: newConfiguration,
     patterns: [/^Netlink: Receive buffer overrun on (.{1,40}?) socket/],
     text: socket => `keepalived missed changes of interfaces or addresses: its ${socket} socket was full`,
     hint: [
@@ -186,8 +202,8 @@ export const processErrors: readonly LogErrorKind[] = [
     hint: bind =>
       bind !== undefined
         ? [
-            inspect('Check bindto and bind_if of the health checks', daemon.lint),
-            inspect('Check the routes to the real servers', 'ip route; ip -6 route'),
+            ({ bindsChecks }) => (bindsChecks ? checkBinding : findRefusal),
+            ({ bindsChecks }) => (bindsChecks ? findRefusal : inspect('Check the routing rules', 'ip rule')),
           ]
         : [
             inspect('Check the limit', 'grep files /proc/$(cat /run/keepalived.pid)/limits'),

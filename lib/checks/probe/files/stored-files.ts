@@ -51,6 +51,7 @@ const logLines: Shape = {
   run: 'string',
   until: 'number',
   'started?': 'number',
+  'holders?': ['string'],
   lines: [{ text: 'string', time: 'number' }],
 }
 const bucket: Shape = {

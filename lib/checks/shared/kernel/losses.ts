@@ -28,11 +28,12 @@ export async function findLosses(
   const max: number = limit?.ok ? limit.value : 0
   // A new limit begins a new count, so the alarm ends with its fix.
   const ofTable = `conntrack ${max}`
+  const ofLimit = 'conntrack limit'
   if (max === 0 && bonded.length === 0) return undefined
   const read = async (): Promise<Map<string, number>> => {
     const counters = new Map(bonded.map(link => [keyOf(link), link.failures]))
     const drops: number | undefined = max > 0 ? await countDrops(probes) : undefined
-    return drops === undefined ? counters : counters.set(ofTable, drops)
+    return drops === undefined ? counters : counters.set(ofTable, drops).set(ofLimit, max)
   }
   const rises = await findRises(read, probes, deadline)
   const dropped = rises.get(ofTable)
@@ -40,7 +41,8 @@ export async function findLosses(
   const links = bonded
     .map(link => ({ ...link, rise: rises.get(keyOf(link)) }))
     .filter(each => each.isDown || each.rise)
-  return conntrack === undefined && links.length === 0 ? undefined : { conntrack, links }
+  const raisedAgo: number | undefined = rises.get(ofLimit)?.ago
+  return (conntrack ?? links[0] ?? raisedAgo) === undefined ? undefined : { conntrack, links, raisedAgo }
 }
 
 /**

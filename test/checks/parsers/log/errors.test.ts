@@ -272,6 +272,22 @@ const singleLines: readonly (readonly [LogLine['source'], string, string, ...str
   ['kernel', 'IPVS: failed to register protocol', 'warning ipvs-error', 'failed to register'],
   ['kernel', 'keepalived[812]: segfault at 0 ip 000055 sp 00007f error 4', 'warning crashed', '812'],
   ['kernel', 'NETDEV WATCHDOG: eth0 (e1000): transmit queue 0 timed out', 'warning nic-stalled', 'eth0'],
+  [
+    'kernel',
+    'e1000e 0000:00:1f.6 eno1: NETDEV WATCHDOG: CPU: 3: transmit queue 0 timed out 5376 ms',
+    'warning nic-stalled',
+    'of eno1 hung',
+  ],
+  [
+    'kernel',
+    'nf_conntrack: nf_conntrack: table full in netns 4026532315, dropping packet',
+    'critical conntrack-full',
+    '4026532315',
+  ],
+  ['kernel', 'rcu: INFO: rcu_preempt self-detected stall on CPU', 'warning host-stalled'],
+  ['kernel', 'watchdog: Watchdog detected hard LOCKUP on cpu 2', 'warning host-stalled'],
+  ['kernel', 'INFO: task Web Content:7 blocked for more than 122 seconds.', 'warning host-stalled', '122 s'],
+  ['kernel', 'keepalived[812]: unhandled exception: DABT (lower EL)', 'warning crashed', '812'],
   ['kernel', 'watchdog: BUG: soft lockup - CPU#1 stuck for 23s! [swapper]', 'warning host-stalled', '23 s'],
 ]
 for (const [source, text, expected, ...names] of singleLines) {
@@ -317,6 +333,28 @@ describe('lines of the kernel', () => {
   test('a line of keepalived with the words of the kernel is not a trouble', () => {
     expect(findLogErrors([line('nf_conntrack: table full, dropping packet')])).toEqual([])
   })
+})
+
+test.each([
+  'e1000e 0000:00:1f.6 eth0: NIC Link is Up 1000 Mbps Full Duplex, Flow Control: None',
+  'igb 0000:01:00.0 eth0: igb: eth0 NIC Link is Up 1000 Mbps Full Duplex',
+  'bnx2 0000:03:00.0 eth0: NIC Copper Link is Up, 1000 Mbps full duplex',
+  'mlx5_core 0000:03:00.0 eth0: Link up',
+  'bond0: (slave eth0): link status definitely up, 1000 Mbps full duplex',
+])('%s ends the error of that link, and of no other', text => {
+  const lines = ['eth0: Link down', 'eth1: Link down', text].map(each => line(each, { source: 'kernel' }))
+  expect(findLogErrors(lines).map(({ subject }) => subject)).toEqual(['eth1'])
+})
+
+test.each([
+  [false, /SELinux or AppArmor.*routing rules/],
+  [true, /^Check bindto.*SELinux or AppArmor/],
+])('the hint for a failed bind only names bindto if the file has it: %s', (bindsChecks, expected) => {
+  const lines = [line('WEB socket bind failed. Rescheduling')]
+  const [error] = findLogErrors(lines, { now: lines[0]?.time ?? 0, bindsChecks })
+  const hint: string = `${error?.hint}`
+  expect(hint).toMatch(expected)
+  expect(hint.includes('bindto')).toBe(bindsChecks)
 })
 
 describe('lines of keepalived 1', () => {

@@ -29,7 +29,13 @@ function makeHost(cache: { text?: string; isForeign?: boolean } = {}) {
         cache.text === undefined ? failure('missing', '') : success({ ...cache, text: cache.text, time: 0 }),
     },
   }
-  return async (today: number, oldest: number, all: readonly LogLine[] = logged, pid = 30) => {
+  return async (
+    today: number,
+    oldest: number,
+    all: readonly LogLine[] = logged,
+    pid = 30,
+    hasVip = false,
+  ) => {
     const lines = all.filter(({ time = 0 }) => time >= oldest * day && time <= today * day)
     const journal: LogReadResult = {
       from: 'the journal',
@@ -40,24 +46,70 @@ function makeHost(cache: { text?: string; isForeign?: boolean } = {}) {
       started: lines[0]?.text === start ? day : undefined,
     }
     const running = { parent: { pid, started: 5 }, arguments: {} } as Keepalived
-    const whole = await addDeletedLines(journal, running, day, today * day, probes)
+    const instances = [
+      { name: 'VI_1', hasVip, trackers: ['chk'] },
+      { name: 'VI_2', hasVip: false, trackers: ['other'] },
+    ]
+    const whole = await addDeletedLines(
+      journal,
+      { running, started: day, now: today * day, instances },
+      probes,
+    )
     return whole.lines.map(({ text }) => text)
   }
 }
 
-test('a failure outlasts its line, as long as the checks see each line', async () => {
+test('a failure outlasts its line, also if the log has lost lines that no check has seen', async () => {
   const check = makeHost()
   await check(3, 0)
   expect(await check(5, 2)).toEqual([start, failed])
   expect(await check(7, 4)).toEqual([start, failed])
-  expect(await check(12, 8)).toEqual([])
+  expect(await check(12, 8)).toEqual([start, failed])
+})
+
+const at = (today: number, ...texts: string[]): LogLine[] =>
+  texts.map(text => line(text, { time: today * day }))
+
+test('a failure outlasts the truncation of a file, although the rotated one has the start', async () => {
+  const check = makeHost()
+  await check(3, 0, [...at(1, start), ...at(2, failed)])
+  expect(await check(4, 0, at(1, start))).toEqual([start, failed])
+})
+
+test('a VIP that has arrived while the log was lost ends the faults of its instance only', async () => {
+  const other = 'VRRP_Script(other) failed'
+  const all = at(1, start, failed, '(VI_1) Entering FAULT STATE', other)
+  const check = makeHost()
+  await check(3, 0, all)
+  expect(await check(5, 4, all, 30, true)).toEqual([start, other])
+})
+
+test('a VIP ends nothing if the checks have seen each line', async () => {
+  const all = at(1, start, '(VI_1) Entering BACKUP STATE')
+  const check = makeHost()
+  await check(3, 0, all)
+  expect(await check(5, 2, all, 30, true)).toEqual(all.map(({ text }) => text))
+})
+
+test('a reload that does not repeat a FAULT state ends it', async () => {
+  const all = [...at(1, start, '(VI_1) Entering FAULT STATE'), ...at(5, 'Reloading ...')]
+  const check = makeHost()
+  await check(3, 0, all)
+  expect(await check(6, 4, all)).toEqual([start, 'Reloading ...'])
+})
+
+test('a rejected advert outlasts its only line', async () => {
+  const all = at(1, start, '(VI_1) received an invalid passwd from 192.0.2.3!')
+  const check = makeHost()
+  await check(3, 0, all)
+  expect(await check(5, 4, all)).toEqual(all.map(({ text }) => text))
 })
 
 test('the end of a failure outlasts its line too, and repeated lines take no room', async () => {
   const later = [succeeded, failed, succeeded].map(text => line(text, { time: 4 * day }))
   const check = makeHost()
   await check(3, 0)
-  expect(await check(5, 2, [...logged, ...later])).toEqual([start, failed, succeeded, failed, succeeded])
+  expect(await check(5, 2, [...logged, ...later])).toEqual([start, succeeded, failed, succeeded])
   expect(await check(7, 5, [...logged, ...later])).toEqual([start, failed, succeeded])
 })
 

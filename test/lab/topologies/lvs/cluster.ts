@@ -103,7 +103,8 @@ export function awaitDirector(name: DirectorName, expected: Expected): Step {
 /** Clears the logs of the directors. Otherwise the checks would report old messages for 15 minutes. */
 export const clearLogs: Step = onEach(
   directors,
-  ': >/var/log/messages; [ ! -e /var/log/messages.0 ] || rm /var/log/messages.0',
+  `: >/var/log/messages
+  rm -f /var/log/messages.0 /var/cache/lvs-checks/*/states-of-keepalived-* /var/tmp/*/states-of-keepalived-*`,
 )
 
 /** A script that replaces a file at once, so that no reader finds an incomplete one. */
