@@ -23,6 +23,8 @@ export interface ObservedFacts {
 
   /** True if a program of this real server listens for one of its services. */
   readonly listens?: boolean
+  /** Own addresses and TCP ports on which nothing listens, although the service runs. Health checks may connect there. */
+  readonly closed?: readonly OwnEndpoint[]
   /** The VIPs that a real server needs. `bound` is absent if that is unknown. `elsewhere` counts those that are not on lo. */
   readonly vips?: { readonly needed: number; readonly bound?: number; readonly elsewhere: number }
   /** With NAT: true if the real server routes its responses to a VIP. */
@@ -92,4 +94,9 @@ export interface DirectResult {
   readonly port?: number
   readonly answers: boolean
   readonly seconds?: number
+}
+
+export interface OwnEndpoint {
+  readonly address: string
+  readonly port: number
 }

@@ -19,7 +19,7 @@ export type { InstanceLog, LogFacts } from '../lvs-director/log/facts.ts'
 export { withoutQueued } from '../lvs-director/path/gather/count-answers.ts'
 export { locateVips } from '../lvs-director/roles/vip-locations.ts'
 export { listExpected } from '../lvs-realserver/expected/gather.ts'
-export { portsOf, targetsOfModel } from '../lvs-realserver/expected/targets.ts'
+export { isTcpChecker, portsOf, targetsOfModel } from '../lvs-realserver/expected/targets.ts'
 export type {
   ForwardedService,
   LocalServerFacts as LocalRealServerFacts,
@@ -36,7 +36,7 @@ export { readOpenFiles } from '../lvs-realserver/path/gather/open-files.ts'
 export { findRedirectSigns } from '../lvs-realserver/redirect/gather/signs.ts'
 export { aboutTargets } from '../lvs-realserver/sentences.ts'
 export { socketEndpointOf } from '../lvs-realserver/service/listening.ts'
-export { listTunnelDevices } from '../lvs-realserver/tunnel/devices.ts'
+export { findAbsentVips, listTunnelDevices } from '../lvs-realserver/tunnel/devices.ts'
 export type { TunnelDevice, TunnelTraffic } from '../lvs-realserver/tunnel/unpacking.ts'
 export { readLocalRoutes } from '../lvs-realserver/vips/gather.ts'
 export { explainUnread, notAsked } from '../shared/firewall/facts.ts'

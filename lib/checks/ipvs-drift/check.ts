@@ -53,6 +53,7 @@ export const check: Check = defineCheck({
       validate: validateDrift,
       idle: driftIdle,
       isAboutItsHost: ({ table }) => table === undefined,
+      readsOnlyFiles: ({ table }) => table !== undefined,
       gather: async (...given) => (await import('./gather.ts')).gatherDrift(...given),
       listLabels: listDriftLabels,
       judge: judgeDrift,

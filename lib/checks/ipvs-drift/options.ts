@@ -29,6 +29,7 @@ import {
   keepalivedVersionOption,
   noKeepalivedOption,
   pidFile,
+  serviceOfOption,
 } from '#shared/config-options.ts'
 import { roleChecksOption } from '#shared/role-checks.ts'
 
@@ -193,6 +194,7 @@ export const driftOptions = {
       since: '0.13.0',
     }),
   }),
+  'service-of': serviceOfOption,
 } as const
 
 export type DriftOptions = Given<typeof driftOptions>

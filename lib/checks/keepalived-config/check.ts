@@ -45,6 +45,7 @@ export const check: Check = defineCheck({
       validate: validateConfig,
       idle: [familyIdle],
       isAboutItsHost: ({ copy }) => !copy,
+      readsOnlyFiles: ({ config }) => config !== undefined,
       gather: async (...given) => (await import('./gather.ts')).gatherConfig(...given),
       listLabels: listConfigLabels,
       judge: judgeConfig,

@@ -18,6 +18,7 @@ import {
   configId,
   configIdOption,
   keepalivedVersion,
+  serviceOfOption,
 } from '#shared/config-options.ts'
 
 const peerFile: OptionValueType<string> = { ...file, example: '/var/backups/lvs2/keepalived.conf' }
@@ -100,6 +101,7 @@ export const configOptions = {
       main: true,
     }),
   }),
+  'service-of': serviceOfOption,
 } as const
 
 export type ConfigGiven = Given<typeof configOptions>

@@ -24,6 +24,7 @@ import {
   leaderScriptOption,
   noKeepalivedOption,
   pidFile,
+  serviceOfOption,
 } from '#shared/config-options.ts'
 import { firewallOption } from '#shared/firewall/option.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
@@ -149,6 +150,7 @@ export const directorOptions = {
       since: '0.11.0',
     }),
   }),
+  'service-of': serviceOfOption,
 } as const
 
 export type DirectorOptions = Given<typeof directorOptions>
@@ -207,7 +209,9 @@ function validateRemote(options: DirectorOptions): string | undefined {
   const [local] =
     Object.entries<Option>(directorOptions).find(
       ([name, option]) =>
-        option.section !== fromMonitor && isGiven(option, options[name as keyof DirectorOptions]),
+        option.section !== fromMonitor &&
+        option !== serviceOfOption &&
+        isGiven(option, options[name as keyof DirectorOptions]),
     ) ?? []
   return local === undefined ? undefined : `use only one of -H and --${local}`
 }

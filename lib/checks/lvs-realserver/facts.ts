@@ -1,5 +1,6 @@
 import type { ProgramFacts } from '#balancers/program.ts'
 import type { AbsentVips } from '#balancers/proxy/absent-vips.ts'
+import type { OwnEndpoint } from '#core/observed.ts'
 import type { ServicePort } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import type { Backups } from '#keepalived-config/backup/facts.ts'
@@ -46,6 +47,8 @@ export interface ForwardedService {
   readonly tunnel?: Tunnel
   /** The TCP port of the health check, if it differs from that of the service. */
   readonly checkPort?: number
+  /** The TCP ports to which health checks connect on the own address of this host, as far as they are known. */
+  readonly healthPorts?: readonly number[]
   /** The firewall redirect of the service. Set only if this host would not serve the clients without it. */
   readonly redirect?: Redirect
 }
@@ -124,6 +127,8 @@ export interface LocalServerFacts {
     readonly 6?: Outcome<readonly LocalRoute[]>
   }
   readonly sockets?: Outcome<SocketFacts>
+  /** Where health checks may connect, but nothing listens. */
+  readonly closed?: readonly OwnEndpoint[]
   /** ARP settings of the interfaces to the directors, and of lo. */
   readonly arp?: Outcome<readonly ArpSettings[]>
   readonly arpFilter?: ArpFilter

@@ -25,7 +25,7 @@ import type { RealServerOptions } from './options.ts'
 import { gatherPath } from './path/gather/gather.ts'
 import { gatherRedirects } from './redirect/gather/gather.ts'
 import { addConnected } from './running/gather.ts'
-import { gatherSockets } from './service/gather.ts'
+import { findClosedEndpoints, gatherSockets } from './service/gather.ts'
 import { gatherTunnels } from './tunnel/gather.ts'
 import { readLocalRoutes } from './vips/gather.ts'
 import { listVips } from './vips/vip-state.ts'
@@ -116,6 +116,7 @@ async function gatherLocal(
     facing,
     routes,
     sockets,
+    closed: await findClosedEndpoints(targets, { ...host, sockets }, first, probes, deadline),
     losses,
     path,
     load,

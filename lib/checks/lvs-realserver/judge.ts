@@ -35,6 +35,7 @@ import { judgeOnDirector } from './on-director/judge.ts'
 import type { RealServerOptions } from './options.ts'
 import { judgeHalfOpen } from './path/judge/client-paths.ts'
 import { judgePath } from './path/judge/judge.ts'
+import { judgeHealthPorts } from './service/health-ports.ts'
 import {
   joinServices,
   judgeBacklog,
@@ -43,7 +44,7 @@ import {
   judgeUnreadableSockets,
 } from './service/judge.ts'
 import { findListening, type ServicePortState } from './service/listening.ts'
-import { adviseOnTunnels, judgeTunnels } from './tunnel/judge.ts'
+import { addTunnelFix, adviseOnTunnels, judgeTunnels } from './tunnel/judge.ts'
 import { judgeScript } from './vip-script/judge.ts'
 import { judgeMissingVips, judgeNetmasks } from './vips/judge.ts'
 import {
@@ -90,12 +91,14 @@ function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Findin
   const serving = [...route.serving, ...judgeBacklog(path?.rises)]
   const isOwnGateway = targets.every(target => isBalancedHere(target, facts))
   const gateway = isOwnGateway ? noGateway : judgeGateways(targets, gateways, facts)
+  const tunnels = judgeTunnels(targets, facts)
   const load = loadMetrics(facts, options)
   const problems = [
     ...judgeInterfaces(targets, vips, facts),
-    ...judgeMissingVips(possible.filter(isNeeded), ports, facts),
+    ...judgeMissingVips(possible.filter(isNeeded), ports, facts).map(each => addTunnelFix(each, tunnels)),
     ...route.arriving,
     ...closed.map(finding => clearImpactOnStandby(finding, awaited)),
+    ...judgeHealthPorts(reachable, facts),
     ...serving,
     // Without file descriptors the service cannot accept connections: that is one problem.
     ...(sockets === undefined || serving.length > 0 ? [] : judgeQueues(targets, sockets, path?.rises)),
@@ -104,7 +107,7 @@ function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Findin
     ...judgeUnreadableAddresses(facts),
     ...judgeUnreadableSockets(facts),
     ...judgeArp(vips, facts),
-    ...judgeTunnels(targets, facts),
+    ...tunnels,
     ...reportLimits(facts, expected.value),
     ...judgeNetmasks(vips, path?.ways),
     ...gateway.findings,
@@ -166,6 +169,7 @@ function summarize(judged: SummaryInput): Finding {
   const observed: ObservedFacts = {
     listens: services > 0 && sockets !== undefined ? open > 0 : undefined,
     vips: { needed: vips.length, bound: hasRoutes ? active : undefined, elsewhere: notOnLo },
+    closed: facts.closed,
     usesGatewayVip,
     defaultGateways: listDefaultGateways(facts),
     checked: listChecked(targets),

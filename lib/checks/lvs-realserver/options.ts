@@ -9,6 +9,7 @@ import {
   many,
   type OptionValueType,
   parseRange,
+  port,
   type Range,
   single,
   text,
@@ -20,7 +21,13 @@ import { parseEndpoint } from '#core/endpoint.ts'
 import type { Protocol, ServicePort } from '#core/service.ts'
 import { configOptions } from '#keepalived-config/options.ts'
 import { address, host, interfaceName } from '#runtime/address-kinds.ts'
-import { checkConfigId, checkFamily, checkOrder, configOptionsFor } from '#shared/config-options.ts'
+import {
+  checkConfigId,
+  checkFamily,
+  checkOrder,
+  configOptionsFor,
+  serviceOfOption,
+} from '#shared/config-options.ts'
 import { firewallOption } from '#shared/firewall/option.ts'
 import { roleChecksOption } from '#shared/role-checks.ts'
 import { path, statusTexts } from '#vip-service/option-types.ts'
@@ -95,6 +102,10 @@ const localOptions = {
     gateway: many(address, {
       help: 'NAT: the address of the active director to which answers must return, unless the directors use SNAT. Default: the VIPs of --config in the network of this host.',
       main: true,
+    }),
+    'health-port': many(port, {
+      help: 'With --vip: a TCP port to which the health checks of the directors connect, on the own address of this host.',
+      since: '0.15.0',
     }),
     interface: many(interfaceName, {
       help: 'An interface that leads to the directors. Default: the interfaces in the network of a VIP or of the real server.',
@@ -189,6 +200,7 @@ export const realServerOptions = {
     help: 'Number of ping packets. With 0 the check does not ping.',
     section: remote,
   }),
+  'service-of': serviceOfOption,
 } as const
 
 export type RealServerOptions = Given<typeof realServerOptions>
@@ -207,6 +219,11 @@ export const realServerIdle: readonly IneffectiveOptions<RealServerOptions>[] = 
     options: ['unused-pool', 'role-checks'],
     when: 'without --local-service',
     applies: options => options['local-service'].length === 0,
+  },
+  {
+    options: ['health-port'],
+    when: 'without --vip and -p, or with --config',
+    applies: ({ vip, port, config }) => vip.length === 0 || port.length === 0 || config !== undefined,
   },
   {
     options: ['interface'],

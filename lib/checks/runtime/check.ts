@@ -12,6 +12,8 @@ export interface Mode<T extends OptionTable, Facts> extends PluginMode<T, Facts,
   judge(facts: Facts, options: Given<T>): FindingOf
   /** A clause that says what the mode leaves out with -H, when it only probes that host from outside, and how to check that. */
   readonly hostCheckLimit?: string
+  /** True if this call names the files of the host that it checks, so that it may run on another one. */
+  readsOnlyFiles?(options: Given<T>): boolean
   /** True if this call mostly waits for the network. `lvs-checks serve` gives all other calls a thread of their own. */
   isLight?(options: Given<T>): boolean
   /** True if `lvs-checks serve` runs this call before the others that are waiting. */

@@ -63,6 +63,8 @@ export function supervise({
       let finding = withGaps(mode.judge(facts, values), gaps)
       if (configs.length > 0)
         finding = (await import('./config-notes.ts')).addConfigNotes(finding, configs, call)
+      if (values['service-of'] !== undefined)
+        finding = await (await import('./service-of.ts')).judgeService(finding, call, probes)
       return mode.store?.(finding, values, probes, deadline.today()) ?? finding
     },
     async conclude(examined: Examined): Promise<Examined> {

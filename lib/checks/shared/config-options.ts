@@ -42,6 +42,13 @@ export function keepalivedVersionOption(section: string): Single<string> {
   })
 }
 
+/** Defines `--service-of`. The runtime applies it to the result. */
+export const serviceOfOption: Single<string> = single(text('HOST', '192.0.2.2'), {
+  help: 'Set by our commands for Nagios and Icinga: the host of the service. The result is UNKNOWN if the check has not examined that host.',
+  section: 'Monitoring system',
+  since: '0.15.0',
+})
+
 const aboutId = 'The id that selects lines with @ID, as with keepalived -i.'
 const hostId = "this host's name up to the first dot"
 

@@ -2,7 +2,7 @@
 
 import { addressesOf, formatService, groupAlike, unique } from '@lvs/checks/core'
 import type { DriftFacts, RealServerFacts } from '@lvs/checks/facts'
-import { listTunnelDevices } from '@lvs/checks/facts'
+import { findAbsentVips, listTunnelDevices } from '@lvs/checks/facts'
 import { servicesOf } from '@lvs/checks/parsers'
 import { readFouPorts, valueIfOk } from '@lvs/checks/probe'
 import type { SentTunnel, TunnelEnds } from '#wire/tunnels.ts'
@@ -53,5 +53,5 @@ export async function describeTunnelEnds(
   const devices = listTunnelDevices(facts)
   if (devices.length > max.devices) return undefined
   const ports = await readFouPorts(probes, deadline)
-  return { devices, ports: valueIfOk(ports) }
+  return { devices, ports: valueIfOk(ports), absent: findAbsentVips(facts) }
 }

@@ -64,6 +64,7 @@ export const observedSchema = z.object({
   countsConnections: optionalBoolean,
   withOtherRole: optionalNames,
   listens: optionalBoolean,
+  closed: arrayOf(z.object({ address: name, port }), 100).optional(),
   vips: z.object({ needed: amount, bound: optionalAmount, elsewhere: amount }).optional(),
   usesGatewayVip: optionalBoolean,
   defaultGateways: optionalNames,

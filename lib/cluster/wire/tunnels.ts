@@ -47,5 +47,6 @@ export const tunnelEnds = z.object({
   devices: arrayOf(device, 100),
   /** undefined if they are unknown. */
   ports: arrayOf(z.object({ port, family, isGue: z.boolean(), local: optionalName }), 100).optional(),
+  absent: z.object({ vips: arrayOf(name, 2_000), isArpQuiet: z.boolean() }).optional(),
 })
 export type TunnelEnds = TypeOf<typeof tunnelEnds>

@@ -5,6 +5,11 @@ import {
   icingaValueVariable,
   icingaVariable,
 } from '../../../lib/cluster/commands/objects/write/command-names.ts'
+import {
+  aboutServiceOf,
+  hostOfService,
+  testMisplaced,
+} from '../../../lib/cluster/commands/objects/write/icinga2-commands.ts'
 import { modeWordsOf } from '../../../lib/cluster/site/options/call.ts'
 import { helpOf } from '../../../lib/plugin/options/help.ts'
 import type { Option } from '../../../lib/plugin/options/option.ts'
@@ -60,6 +65,12 @@ export function makeCommand(service: BasketService): BasketCommand {
 
 function makeArguments(service: BasketService, name: string, option: Option): [key: string, Argument][] {
   const [key, variable] = [`--${name}`, variableOf(service, name)]
+  if (name === 'service-of') {
+    const value = { type: 'Function', body: `return ${hostOfService}` } as const
+    return [
+      [key, { value, set_if: testMisplaced(), set_if_format: 'expression', description: aboutServiceOf }],
+    ]
+  }
   const isServiceOnly = service.serviceOnly?.includes(name) ?? false
   const macro = isServiceOnly ? `$service.vars.${variable}$` : `$${variable}$`
   const description = helpOf(option).replaceAll('$', '$$$$')

@@ -91,6 +91,15 @@ export const serviceScenarios: Scenarios = {
     state: 'OK',
     names: ['80'],
   },
+  'the health checks connect to the own address, where nothing listens': {
+    facts: scene('dr-well', expectOnly(vip), listenOn(vip), facts => {
+      facts.closed = [{ address: '10.99.0.21', port: 80 }]
+      for (const target of known(facts.expected).targets) target.healthPorts = [80]
+    }),
+    state: 'CRITICAL',
+    rules: ['health-port-closed'],
+    names: ['10.99.0.21:80'],
+  },
   'an IPv6 socket that may accept IPv4': {
     facts: scene('dr-well', listenOn('::')),
     state: 'OK',

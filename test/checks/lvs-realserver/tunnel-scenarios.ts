@@ -3,7 +3,7 @@ import type { FouPort } from '../../../lib/checks/parsers/host/fou-port.ts'
 import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
-import { type Edit, editInterface, filterWith, known, replace, scene } from './edit-facts.ts'
+import { type Edit, editInterface, filterWith, known, replace, scene, setArp } from './edit-facts.ts'
 
 const rip = '10.99.0.21'
 const gre: Tunnel = { type: 'gre' }
@@ -28,6 +28,12 @@ const withDevice =
     facts.rpFilter = { ...facts.rpFilter, [name]: success({ all: 0, own: rpFilter }) }
   }
 
+const neverSetUp: Edit = facts => {
+  facts.interfaces = success(known(facts.interfaces).filter(({ name }) => name !== 'tunl0'))
+  facts.routes = { 4: success([]) }
+  for (const setting of known(facts.arp)) setArp(setting.interface, [0, 0], [0, 0])(facts)
+}
+
 const gre0 = withDevice('gre0', 'gre')
 const onlyProtocol = (accepted: string): Edit =>
   filterWith([`-i eth0 ${accepted} -j ACCEPT`, '-i eth0 ! -p tcp -j DROP'])
@@ -40,6 +46,14 @@ export const tunnelScenarios: Scenarios = {
     rules: ['tunnel-down'],
     names: ['tunl0', '10.99.0.200'],
     hints: ['modprobe ipip && ip link set tunl0 up'],
+  },
+  'the tunnel was never set up': {
+    facts: scene('tun-well', sending(gue), withPorts(), neverSetUp),
+    state: 'CRITICAL',
+    rules: ['vip-not-bound', 'tunnel-down'],
+    hints: [
+      'sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2 && modprobe ipip && modprobe fou && ip fou add port 6080 gue && ip link set tunl0 up && ip address add 10.99.0.200/32 dev tunl0 && sysctl -w net.ipv4.conf.tunl0.rp_filter=2',
+    ],
   },
   'the tunnel interface is down': {
     facts: scene('tun-well', editInterface('tunl0', { flags: ['NOARP'] })),

@@ -274,6 +274,16 @@ virtual_server 192.0.2.30 80 {\nlb_kind NAT\nprotocol TCP\n${server('192.0.2.11'
     }
   })
 
+  test('critical: the service listens only on the VIP, but the health checks connect to the own address', async () => {
+    using _vip = bind(`${vip}/32`)
+    await using _listening = await listen(`tcp,${vip},80`, 'tcp,0.0.0.0,8080')
+    const ask = (...ports: string[]) =>
+      check('--vip', vip, '-p', '80', ...ports.map(each => `--health-port=${each}`))
+    expect(await ask()).toMatchObject({ state: 'OK' })
+    expect(await ask('8080')).toMatchObject({ state: 'OK' })
+    expectReport(await ask('80'), 'CRITICAL', ['health-port-closed'], '192.0.2.11:80')
+  })
+
   test('critical: the tunnel interface for TUN is missing', async () => {
     using _vip = bind(`${vip}/32`)
     await using _listening = await listen('tcp,0.0.0.0,80')

@@ -7,6 +7,7 @@ import {
   icingaCommandName,
   icingaVariables,
   nagiosCommandName,
+  nameHostCheck,
 } from '../../../lib/cluster/commands/objects/write/command-names.ts'
 import {
   icingaString,
@@ -165,9 +166,9 @@ need(
 )('nagios-cfg/nagios/commands.cfg', () => {
   test('every command works in a real Nagios', async () => {
     const commands = read('nagios/commands.cfg')
-    // remote-commands.slow.test.ts runs the others.
-    const named = commands.match(/(?<=command_name +)\w+$(?<!_by_nrpe|_by_ssh)/gm) ?? []
-    const names = cases.map(each => nagiosCommandName(checkOf(each), each.call.mode))
+    // remote-commands.slow.test.ts and service-of.system.test.ts run the others.
+    const named = commands.match(/(?<=command_name +)\w+$(?<!_by_nrpe|_by_ssh|_director|_realserver)/gm) ?? []
+    const names = cases.map(each => nameForNagios(each))
     expect(names.toSorted()).toEqual(named.toSorted())
     const services = cases.map(each => nagiosService(each))
     const files = { 'commands.cfg': commands, 'services.cfg': nagiosHost + services.join('') }
@@ -276,8 +277,13 @@ const nagiosHost = `define host {
     address                  127.0.0.1
 ${nagiosRest}`
 
+function nameForNagios(each: Case): string {
+  const name: string = nagiosCommandName(checkOf(each), each.call.mode)
+  return checkOf(each).modes[0].hostCheckLimit ? nameHostCheck(name) : name
+}
+
 function nagiosService(each: Case): string {
-  const name = nagiosCommandName(checkOf(each), each.call.mode)
+  const name = nameForNagios(each)
   const words = wordsOf(withoutAddress(each), checkOf(each)).filter(word => word !== `--${each.call.mode}`)
   return `define service {
     host_name                h

@@ -19,7 +19,7 @@ const withVerb: RegExp =
 
 /** These parts of a fix change nothing. The last one is a line for sudoers. */
 const readsOnly: RegExp =
-  /^(?:for |done$|echo (?!>)|nginx -t|haproxy -c|grep |openssl rand|systemctl cat|ipvsadm -L|\S+ ALL=)/
+  /^(?:for |while test |sleep |done$|echo (?!>)|nginx -t|haproxy -c|grep |openssl rand|systemctl cat|ipvsadm -L|\S+ ALL=)/
 
 export function listKinds(command: string): string[] {
   const parts: string[] = command.replace(/'[^']*'|"[^"]*"|\$\([^)]*\)/g, 'WORD').split(/; | && | \|\|? /)

@@ -50,3 +50,18 @@ test.each<[string, Partial<Console>, string]>([
   const { outcome } = await follow(recorded('tunnel-down'), { ...healed, ...stage }, {})
   expect(outcome).toBe(expected)
 })
+
+test('the client must be served before any later step runs', async () => {
+  const scripts: string[] = []
+  const console: Console = {
+    ...healed,
+    run: async (_, script) => {
+      scripts.push(script)
+      return ended
+    },
+    askClient: async () => (scripts.length < 2 ? 'timeout' : undefined),
+  }
+  const { note } = await follow(recorded('real-server-answers-arp'), console, {})
+  expect(note).toMatch(/^after the first step alone/)
+  expect(scripts).toHaveLength(1)
+})

@@ -44,6 +44,8 @@ export interface Reader<Work> {
   readonly byHand?: Work
   /** Matches the steps whose condition is false. */
   readonly skips?: RegExp
+  /** Why the clients also need the step that begins with "then". Only another host can be the reason. */
+  readonly needsSequel?: string
   /** The rules that `status` rightly reports after the fix. */
   readonly remains?: readonly string[]
 }
@@ -84,6 +86,8 @@ export interface Task extends Pick<NextStep, 'kind' | 'command'> {
   readonly line: string
   readonly hosts: readonly string[]
   readonly needsHand: boolean
+  /** It completes the fix before it: it loads an edit, announces a VIP, or keeps a setting for the next boot. */
+  readonly isSequel?: boolean
 }
 
 /** The steps of a cause without their alternatives, and without the advice for later. */
@@ -96,29 +100,31 @@ export function listTasks(steps: readonly NextStep[], names: Names): Task[] {
       hosts = findHosts(label, names) ?? findHosts(lead, names) ?? hosts
       // A back end has only its address.
       const needsHand = command === undefined || /, then\b|^On [\d.]+,/.test(lead)
-      return { kind, command: command && cleanCommand(command), line: `${label}: ${text}`, hosts, needsHand }
+      const isSequel: boolean = /^(then|to keep it)\b/.test(label) || /^(Then|When)\b|, then run\b/.test(lead)
+      const line: string = `${label}: ${text}`
+      return { kind, command: command && cleanCommand(command), line, hosts, needsHand, isSequel }
     })
 }
 
 /** The hosts that a step names. */
 export function findHosts(words: string, names: Names): readonly string[] | undefined {
+  if (/\bon routers and\b/.test(words)) return [names.monitor]
   if (/\bon (both|all|each) directors?\b/i.test(words)) return names.directors
   const hostName = `(?:${names.all.join('|')})\\b`
   const namedHosts = new RegExp(`\\bon (${hostName}(?:(?:, | and )${hostName})*)`, 'i')
   return namedHosts.exec(words)?.[1]?.split(/, | and /)
 }
 
-/** Follows the steps for all causes of a look that begin with a fix. Without such a cause, it tries the first step. */
+/** Follows only the first step of the first cause. If that is a fix, it must be enough for the clients. */
 export async function follow(
   snapshot: Snapshot,
   console: Console,
   reader: Reader<() => Promise<unknown>>,
 ): Promise<Followed> {
   const { byHand, skips } = reader
-  const ofCauses = explainAll(snapshot).map(({ steps }) =>
-    listTasks(steps, console.names).filter(({ line }) => !skips?.test(line)),
+  const [first, ...later] = listTasks(explainAll(snapshot)[0]?.steps ?? [], console.names).filter(
+    ({ line }) => !skips?.test(line),
   )
-  const first = ofCauses[0]?.[0]
   if (first === undefined) return { outcome: 'failed', note: 'status prints no step' }
   if (first.kind === 'look') {
     const [lacking] = console.lacks?.exec(first.command ?? '') ?? []
@@ -128,22 +134,30 @@ export async function follow(
     return { outcome: first.command === undefined ? 'in words' : 'next step', note: '' }
   }
   if (first.needsHand && byHand === undefined) return { outcome: 'in words', note: '' }
-  const tasks = ofCauses.flatMap(each => (each[0]?.kind === 'fix' ? each : [])).filter(isFix)
-  return runFixes(tasks, console, reader)
+  const sequels: Task[] = later.filter(each => isFix(each) && each.isSequel)
+  // An edit or a start in words shares its line with the command that keepalived needs afterwards.
+  const count: number = first.command === undefined || reader.needsSequel ? sequels.length + 1 : 1
+  return runFixes([first, ...sequels], console, reader, count)
 }
 
-/** Afterwards, and after each event of the console, a real client must be served and `status` must be quiet. */
+/**
+ * Afterwards, and after each event of the console, a real client must be served and `status` must be quiet.
+ * @param enough the number of tasks after which the client must be served already
+ */
 export async function runFixes(
   tasks: readonly Task[],
   console: Console,
   { byHand, remains = [] }: Reader<() => Promise<unknown>>,
+  enough: number = tasks.length,
 ): Promise<Followed> {
   const fail = (reason: string): Followed => ({
     outcome: 'failed',
     note: `${reason}\n${tasks.map(({ line }) => line).join('\n')}`,
   })
   const byHandAt = tasks.find(({ needsHand }) => needsHand)
-  for (const task of tasks) {
+  for (const [at, task] of tasks.entries()) {
+    const answer: string | undefined = at === enough ? await console.askClient() : undefined
+    if (answer !== undefined) return fail(`after the first step alone, a client gets: ${answer}`)
     // "When they have ended, run …"
     if (/: When\b/.test(task.line)) await sleep(5000)
     const isCommandFirst = /\brun this\b/i.test(task.line)

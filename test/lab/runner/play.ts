@@ -109,6 +109,11 @@ async function awaitStatus(stage: Stage, scenario: Scenario): Promise<Snapshots>
   }
 }
 
+/** True for a single fault that `status` must report. */
+export function hasFault({ expect }: Pick<Scenario, 'expect'>): boolean {
+  return !listChoices(expect.state).includes('OK') && !expect.second && !expect.prediction
+}
+
 /** The next scenario would find the changes of the fix. */
 function endsCluster({ console }: Stage, { isTrial }: Playing): boolean {
   return isTrial === true && console?.cleanUp === undefined
@@ -124,8 +129,8 @@ async function followAndRepair(
 ): Promise<Followed | undefined> {
   const { console } = stage
   const [look] = Object.values(looks)
-  const isFault: boolean = !listChoices(expect.state).includes('OK') && !expect.second && !expect.prediction
-  const isFollowed: boolean = playing.isTrial || (isFault && !playing.isQuick && knownMiss === undefined)
+  const isFollowed: boolean =
+    playing.isTrial || (hasFault({ expect }) && !playing.isQuick && knownMiss === undefined)
   if (console === undefined || look === undefined || !isFollowed) {
     await perform(hosts, repair)
     return undefined

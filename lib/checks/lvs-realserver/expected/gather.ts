@@ -31,7 +31,13 @@ export async function listExpected(
   deadline: Deadline,
 ): Promise<Outcome<RealServerExpectations>> {
   const { vip: vips, port: ports, method = 'DR', gateway, config } = options
-  const named: ServicesFromOptions = { vips, ports, method, family: chosenFamily(options) }
+  const named: ServicesFromOptions = {
+    vips,
+    ports,
+    method,
+    healthPorts: options['health-port'],
+    family: chosenFamily(options),
+  }
   if (config === undefined) {
     const targets = targetsOfOptions(named)
     const excess = targets.length > targetLimit

@@ -22,15 +22,24 @@ export interface ServicesFromOptions {
   readonly vips: readonly string[]
   readonly ports: readonly ServicePort[]
   readonly method: Method
+  readonly healthPorts?: readonly number[]
   /** If set, the other address family is skipped. */
   readonly family?: 4 | 6
 }
 
 /** Combines each VIP with each port. Behind NAT, a port is enough. */
-export function targetsOfOptions({ vips, ports, method }: ServicesFromOptions): ForwardedService[] {
+export function targetsOfOptions({
+  vips,
+  ports,
+  method,
+  healthPorts = [],
+}: ServicesFromOptions): ForwardedService[] {
   const addresses = vips.length === 0 ? [undefined] : vips
   const services = ports.length === 0 ? [undefined] : ports
-  return addresses.flatMap(vip => services.map(service => ({ method, vip, rip: undefined, service })))
+  const known = healthPorts.length > 0 && { healthPorts }
+  return addresses.flatMap(vip =>
+    services.map(service => ({ method, vip, rip: undefined, service, ...known })),
+  )
 }
 
 /**
@@ -50,7 +59,7 @@ export function targetsOfModel(
   let seen = 0
   const add = (target: ForwardedService) => {
     if (targets.size >= targetLimit) excess = true
-    else targets.set(JSON.stringify({ ...target, checkPort: undefined }), target)
+    else targets.set(JSON.stringify({ ...target, checkPort: undefined, healthPorts: undefined }), target)
   }
   for (const block of model.virtualServers) {
     const servers = serversHere(block, own)
@@ -69,6 +78,9 @@ export function targetsOfModel(
         if (isMark && vips.length === 0 && method !== 'NAT') marks.add(service.mark)
         if (!isMark && method === 'NAT' && block.protocol === 'TCP' && service.port > 0)
           vipPorts.getOrInsert(service.address, service.port)
+        const direct =
+          server.checkers?.filter(checker => isTcpChecker(checker) && checker.address === rip) ?? []
+        const healthPorts: number[] = unique(direct.flatMap(({ port }) => port || []))
         const places = vips.length === 0 && method === 'NAT' ? [undefined] : vips
         for (const port of portsOf(block, { method, ...server }, service, named.ports))
           for (const vip of places)
@@ -79,6 +91,7 @@ export function targetsOfModel(
               service: port,
               ...(server.tunnel && { tunnel: server.tunnel }),
               ...(!isMark && findCheckPort(server, port)),
+              ...(healthPorts.length > 0 && { healthPorts }),
             })
       }
     }
@@ -160,14 +173,16 @@ const protocolOfChecker: Readonly<Record<string, ServicePort['protocol']>> = {
   DNS_CHECK: 'UDP',
 }
 
+export function isTcpChecker({ type }: { readonly type: string }): boolean {
+  return protocolOfChecker[type] === 'TCP'
+}
+
 /** Returns the port of the health checks, if they all use one TCP port that differs from that of the service. */
 function findCheckPort(
   { checkers = [] }: Pick<ExpectedServer, 'checkers'>,
   service: ServicePort | undefined,
 ): Pick<ForwardedService, 'checkPort'> {
-  const [port, ...others] = new Set(
-    checkers.map(checker => (protocolOfChecker[checker.type] === 'TCP' ? checker.port : 0)),
-  )
+  const [port, ...others] = new Set(checkers.map(checker => (isTcpChecker(checker) ? checker.port : 0)))
   return !port || others.length > 0 || service === undefined || port === service.port
     ? {}
     : { checkPort: port }

@@ -1,8 +1,9 @@
 import type { Deadline } from '@lvs/plugin'
-import { isLoopbackAddress } from '#core/address.ts'
+import { familyOf, isLoopbackAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
-import { sumOf } from '#core/lists.ts'
+import { sumOf, uniqueBy } from '#core/lists.ts'
+import type { OwnEndpoint } from '#core/observed.ts'
 import type { ServicePort } from '#core/service.ts'
 import { type Socket, servesAddress } from '#parsers/host/socket.ts'
 import { noteGap } from '#probe/gaps.ts'
@@ -13,7 +14,15 @@ import { type Outcome, success } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
-import { type ForwardedService, type PortProbeResult, type SocketFacts, waitingSeconds } from '../facts.ts'
+import {
+  type ForwardedService,
+  interfacesOf,
+  type LocalServerFacts,
+  type PortProbeResult,
+  type SocketFacts,
+  waitingSeconds,
+} from '../facts.ts'
+import { listGlobalAddresses } from '../interfaces/director-links.ts'
 import { findListening, socketEndpointOf } from './listening.ts'
 
 /** Number of snapshots of the accept queues during `waitingSeconds`. */
@@ -68,6 +77,45 @@ async function findOwners(
     unused.size === 0 ? [] : findIdleUnits([...unused].slice(0, maxProbedPorts), probes, deadline),
   ])
   return { ...(programs.length > 0 && { programs }), ...(units.length > 0 && { units }) }
+}
+
+/**
+ * Finds the endpoints of health checks on which nothing listens, although their service does.
+ * If the health checks are unknown, it tests the port of the service: the monitoring host may know them.
+ */
+export async function findClosedEndpoints(
+  targets: readonly ForwardedService[],
+  { interfaces, facing, sockets: known }: Pick<LocalServerFacts, 'interfaces' | 'facing' | 'sockets'>,
+  all: Outcome<ListeningSockets>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OwnEndpoint[] | undefined> {
+  if (!known?.ok || !all.ok) return undefined
+  const listOwn = (vip: string): string[] =>
+    interfacesOf({ interfaces })
+      .flatMap(link => (facing[vip]?.includes(link.name) ? listGlobalAddresses(link) : []))
+      .filter(address => familyOf(address) === familyOf(vip) && facing[address] === undefined)
+  const byPort = Map.groupBy(all.value.sockets, ({ port }) => port)
+  const isServed = (address: string, port: number): boolean =>
+    !!byPort.get(port)?.some(socket => servesAddress(socket, { protocol: 'TCP', address, port }) !== 'no')
+  const suspects = findListening(targets, known.value).flatMap(({ isOpen, target, port: service }) => {
+    const {
+      rip,
+      vip,
+      redirect,
+      healthPorts = service.protocol === 'TCP' && !rip ? [service.port] : [],
+    } = target
+    // The rule may redirect the health checks too.
+    if (!isOpen || redirect !== undefined) return []
+    const hosts: string[] = rip !== undefined ? [rip] : vip === undefined ? [] : listOwn(vip)
+    const closed: number[] = healthPorts.filter(port => !hosts.some(host => isServed(host, port)))
+    return closed.flatMap(port => hosts.map(host => ({ host, port })))
+  })
+  // A rule may lead to a container without any socket of this host.
+  const asked = await tryPorts(suspects, maxProbedPorts, probes, deadline)
+  const closed = suspects.filter(({ host, port }) => asked[formatEndpoint(host, port)] === 'refuses')
+  const endpoints = uniqueBy(closed, ({ host, port }) => formatEndpoint(host, port))
+  return endpoints.length === 0 ? undefined : endpoints.map(({ host, port }) => ({ address: host, port }))
 }
 
 /** Connects once to each of the first `max` endpoints. */

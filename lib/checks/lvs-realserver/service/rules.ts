@@ -35,6 +35,13 @@ export const serviceRules = {
     when: 'the service listens on other addresses, but not on the VIP (NAT: not on the address of the real server)',
     reads,
   },
+  'health-port-closed': {
+    ...inferredOutage,
+    breaks: ['program'],
+    blames: ['listener'],
+    when: 'the service listens for clients, but nothing listens where the health checks of the directors connect',
+    reads,
+  },
   'sockets-unreadable': {
     ...unknownRuleDefaults,
     when: 'the check cannot read which ports are open',

@@ -2,10 +2,12 @@ import { addressesOf, familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { unique } from '#core/lists.ts'
 import { valueIfOk } from '#probe/outcome.ts'
+import { isArpQuiet } from '../arp/exposure.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import { aboutTargets } from '../sentences.ts'
-import type { TunnelDevice, TunnelTraffic } from './unpacking.ts'
+import { listVips, locateVip } from '../vips/vip-state.ts'
+import type { AbsentServerVips, TunnelDevice, TunnelTraffic } from './unpacking.ts'
 
 /** Groups the TUN services by tunnel type, real server address and address families. */
 export function groupByTunnel(targets: readonly ForwardedService[]): TunnelTraffic[] {
@@ -30,4 +32,12 @@ export function listTunnelDevices(facts: LocalServerFacts): TunnelDevice[] {
     const own: string[] = addressesOf(addresses)
     return { name, kind, flags, mtu, carries, limits, addresses: own, rpFilter }
   })
+}
+
+/** Lists the VIPs of TUN that this host neither has nor redirects. On a director, keepalived may manage them. */
+export function findAbsentVips(facts: LocalServerFacts): AbsentServerVips | undefined {
+  const targets = valueIfOk(facts.expected)?.targets.filter(({ method }) => method === 'TUN') ?? []
+  const absent = listVips(targets, facts).filter(vip => locateVip(vip).status === 'missing')
+  if (absent.length === 0 || facts.director !== undefined) return undefined
+  return { vips: addressesOf(absent), isArpQuiet: isArpQuiet(facts) }
 }

@@ -1,12 +1,12 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
-import { runCommand } from '#core/action.ts'
+import { mergeHints, runCommand } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { reconcileWithConnections } from '../running/judge.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
-import { groupByTunnel, listTunnelDevices } from './devices.ts'
+import { findAbsentVips, groupByTunnel, listTunnelDevices } from './devices.ts'
 import { report } from './rules.ts'
 import { judgeUnpacking, selectUsedTunnels, type TunnelDevice, type TunnelTraffic } from './unpacking.ts'
 
@@ -15,13 +15,28 @@ export function judgeTunnels(targets: readonly ForwardedService[], facts: LocalS
   const { interfaces, fouPorts } = facts
   if (!interfaces.ok) return []
   const devices: TunnelDevice[] = listTunnelDevices(facts)
+  const absent = findAbsentVips(facts)
   return groupByTunnel(targets).flatMap(sent => [
-    ...reconcileWithConnections(judgeUnpacking(sent, devices, valueIfOk(fouPorts)), facts),
+    ...reconcileWithConnections(judgeUnpacking(sent, devices, valueIfOk(fouPorts), absent), facts),
     ...selectUsedTunnels(sent, devices).flatMap(tunnel => [
       ...judgeUnreadable(tunnel, sent, facts),
       ...judgeMtu(tunnel, sent, facts),
     ]),
   ])
+}
+
+/** Gives the finding about missing VIPs the fix of their tunnels, which adds them. On lo, they would not help. */
+export function addTunnelFix(missing: Finding, ofTunnels: readonly Finding[]): Finding {
+  const { rule, state, about: { vips = [] } = {}, actions = [] } = missing
+  const addsVip = (finding: Finding, vip: string): boolean =>
+    finding.actions?.[0]?.command?.split(/[ /;]/).includes(vip) === true
+  const own: Finding[] = ofTunnels.filter(each => vips.some(vip => addsVip(each, vip)))
+  if (rule !== 'vip-not-bound' || state === 'UNKNOWN' || own.length === 0) return missing
+  const hasOthers: boolean = vips.some(vip => !own.some(each => addsVip(each, vip)))
+  return {
+    ...missing,
+    actions: mergeHints([...own.map(each => each.actions ?? []), ...(hasOthers ? [actions] : [])]),
+  }
 }
 
 function judgeUnreadable(

@@ -7,6 +7,8 @@ export const tunnelRules = {
     cases: { [ifClientsConnect]: 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
+    // Its fix adds the VIP too.
+    explains: ['vip-not-bound'],
     blames: ['link'],
     refutedBy: {
       of: 'vips',
@@ -21,6 +23,8 @@ export const tunnelRules = {
     cases: { [ifClientsConnect]: 'WARNING' },
     clients: 'some fail',
     breaks: ['tunnel'],
+    // Its fix adds the VIP too.
+    explains: ['vip-not-bound'],
     refutedBy: {
       of: 'vips',
       although: ({ port }) => `UDP port ${port} does not unpack GUE: the directors may not use this tunnel`,

@@ -4,11 +4,12 @@
  */
 
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { linkRaising, looseRpFilter } from '#advice/kernel.ts'
+import { linkRaising, looseRpFilter, quietArp } from '#advice/kernel.ts'
 import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting } from '#advice/persistent-fixes.ts'
-import { type Action, elsewhere, fix, runCommand } from '#core/action.ts'
+import { type Action, elsewhere, fix, type Hint, repeatFor, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
+import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import type { Finding } from '#findings.ts'
@@ -93,28 +94,94 @@ export function selectUsedTunnels(sent: TunnelTraffic, devices: readonly TunnelD
   return [withVip, forAll].find(({ length }) => length > 0) ?? receivers
 }
 
-/**
- * Reports why the host cannot decapsulate these packets. `ports` is undefined if the FOU ports are unknown.
- * Each fix only adds something: another service may use the tunnels and ports that the host has.
- */
+/** The VIPs that a real server lacks. */
+export interface AbsentServerVips {
+  readonly vips: readonly string[]
+  /** True if the host can get them without a change of its ARP settings. */
+  readonly isArpQuiet: boolean
+}
+
+/** Reports why the host cannot decapsulate these packets. `ports` is undefined if the FOU ports are unknown. */
 export function judgeUnpacking(
   sent: TunnelTraffic,
   devices: readonly TunnelDevice[],
   ports: readonly FouPort[] | undefined,
+  absent?: AbsentServerVips,
 ): Finding[] {
-  const filtered = selectUsedTunnels(sent, devices).map(tunnel => judgeRpFilter(tunnel, sent))
-  return [judgePort(sent, ports), judgeDevices(sent, devices), ...filtered].flatMap(finding => finding ?? [])
+  const port: number | undefined = sent.tunnel?.port
+  const lacksPort: boolean =
+    port !== undefined && selectReached(sent, ports)?.every(each => each.port !== port) === true
+  const setUp = (device: TunnelDevice | undefined): Action[] => [adviseSetup(sent, device, lacksPort, absent)]
+  const used: TunnelDevice[] = selectUsedTunnels(sent, devices)
+  const actions: Action[] = setUp(used[0] ?? selectFitting(sent, devices)[0])
+  const found: Finding[] = [
+    judgeDevices(sent, devices, actions),
+    judgePort(sent, ports, actions),
+    ...used.map(tunnel => judgeRpFilter(tunnel, sent, setUp(tunnel))),
+  ].flatMap(finding => finding ?? [])
+  // What one command repairs is one fault.
+  return groupAlike(found, ({ actions }) => actions?.[0]?.command ?? actions?.[0]?.text).map(
+    ([first]) => first,
+  )
+}
+
+/**
+ * Returns one command with all that a tunnel lacks. The ARP settings come before the VIP, or the host would answer for it.
+ * It only adds something: another service may use the tunnels and ports that the host has.
+ * @param device undefined if the interface is missing
+ */
+function adviseSetup(
+  sent: TunnelTraffic,
+  device: TunnelDevice | undefined,
+  lacksPort: boolean,
+  absent: AbsentServerVips | undefined,
+): Action {
+  const { tunnel, inner, outer, vips } = sent
+  const fallback: Fallback = findFallback(tunnel?.type ?? 'ipip', sent)
+  const { name } = device ?? fallback
+  const lacking: string[] = vips.filter(vip => absent?.vips.includes(vip))
+  const arp = inner === 4 && lacking.length > 0 && !absent?.isArpQuiet ? quietArp : []
+  // A new interface gets the default of rp_filter, which most distributions set.
+  const isFiltered: boolean = device === undefined ? inner === 4 && vips.length > 0 : isDropping(device, sent)
+  const rpFilter: SysctlSetting[] = isFiltered ? [looseRpFilter(name)] : []
+  const needsAddress: boolean = isFiltered && !(device !== undefined && hasIpv4Address(device))
+  const added: readonly string[] = lacking.length > 0 || !needsAddress ? lacking : vips.slice(0, 1)
+  // An interface that goes down loses its IPv6 addresses.
+  const add = (vip: string): string =>
+    inner === 4 ? `ip address add ${vip}/32 dev ${quoteWord(name)}` : `ip address add ${vip}/128 dev lo`
+  // A new ip6tnl0 only carries IPv6.
+  const carries = device === undefined && fallback.kind === 'ip6tnl' ? 6 : (device?.carries ?? inner)
+  const network: string[] = [
+    device === undefined && `modprobe ${fallback.module}`,
+    lacksPort && `modprobe fou && ip ${outer === 6 ? '-6 ' : ''}fou add port ${tunnel?.port} gue`,
+    carries !== inner && `ip -6 tunnel change ${quoteWord(name)} mode any`,
+    (device === undefined || !isUp(device)) && linkRaising(name),
+    added.length > 0 && repeatFor(added, add),
+  ].flatMap(step => step || [])
+  const set = (settings: readonly SysctlSetting[]): string[] =>
+    settings.length === 0 ? [] : [commandToSet(settings)]
+  const command: string = [...set(arp), ...network, ...set(rpFilter)].join(' && ')
+  const action: Action = keepSysctls(runCommand(command), [...arp, ...rpFilter])
+  return network.length === 0 ? action : keepNetwork(action)
 }
 
 function describeLoss({ vips }: TunnelTraffic, packets: string): Phrase {
   return say`${thisHost} drops all ${packets}${vips.length === 0 ? '' : ` for ${joinWords(vips)}`}`
 }
 
-function judgePort(sent: TunnelTraffic, ports: readonly FouPort[] | undefined): Finding | undefined {
-  const { tunnel, outer, rip, about } = sent
-  if (tunnel?.port === undefined || ports === undefined) return undefined
+function selectReached({ outer, rip }: TunnelTraffic, ports?: readonly FouPort[]): FouPort[] | undefined {
+  return ports?.filter(({ family, local = rip }) => family === outer && local === rip)
+}
+
+function judgePort(
+  sent: TunnelTraffic,
+  ports: readonly FouPort[] | undefined,
+  setup: Hint,
+): Finding | undefined {
+  const { tunnel, about } = sent
+  const reached = selectReached(sent, ports)
+  if (tunnel?.port === undefined || reached === undefined) return undefined
   const { port } = tunnel
-  const reached = ports.filter(({ family, local = rip }) => family === outer && local === rip)
   const own = reached.find(fouPort => fouPort.port === port)
   if (own?.isGue) return undefined
   const loss: Phrase = describeLoss(sent, 'packets')
@@ -131,38 +198,32 @@ function judgePort(sent: TunnelTraffic, ports: readonly FouPort[] | undefined): 
       ? 'no port for GUE is open'
       : `GUE is only open on ${plural(others.length, 'port', 'ports')} ${joinWords(others)}`
   const text = say`the directors send GUE to UDP port ${port}, but ${found}: ${loss}`
-  const command = `modprobe fou && ip ${outer === 6 ? '-6 ' : ''}fou add port ${port} gue`
-  const actions = [keepNetwork(runCommand(command))]
-  return report('gue-port-missing', text, { about, values: { port }, actions })
+  return report('gue-port-missing', text, { about, values: { port }, actions: setup })
 }
 
-function judgeDevices(sent: TunnelTraffic, devices: readonly TunnelDevice[]): Finding | undefined {
+function judgeDevices(
+  sent: TunnelTraffic,
+  devices: readonly TunnelDevice[],
+  setup: Hint,
+): Finding | undefined {
   const { tunnel, inner, about } = sent
   const fallback: Fallback = findFallback(tunnel?.type ?? 'ipip', sent)
   const fitting = selectFitting(sent, devices)
   const receivers = selectReceivers(sent, devices)
   const { name } = receivers[0] ?? fitting[0] ?? fallback
-  const reportDown = (text: Phrase, status: string, action: Action): Finding =>
-    report('tunnel-down', text, { about, values: { interface: name, status }, actions: [action] })
-  const run = (command: string): Action => keepNetwork(runCommand(command))
+  const reportDown = (text: Phrase, status: string, actions: Hint = setup): Finding =>
+    report('tunnel-down', text, { about, values: { interface: name, status }, actions })
   const loss: Phrase = describeLoss(sent, 'packets')
   if (receivers.length === 0) {
-    const start = linkRaising(name)
     const contrast: string =
       tunnel === undefined ? '' : `the directors send ${tunnel.type.toUpperCase()}, but `
-    const [down] = fitting
-    if (down !== undefined) {
-      const { command, settings = [] } = findRpFilterFix(down, sent) ?? {}
-      const both: Action = runCommand(command === undefined ? start : `${start} && ${command}`)
-      const text = say`${contrast}${name} is down: ${loss}`
-      return reportDown(text, 'down', keepNetwork(keepSysctls(both, settings)))
-    }
-    const text = say`${contrast}the ${fallback.kind} interface ${name} is missing: ${loss}`
-    return reportDown(text, 'missing', run(`modprobe ${fallback.module} && ${start}`))
+    return fitting.length > 0
+      ? reportDown(say`${contrast}${name} is down: ${loss}`, 'down')
+      : reportDown(say`${contrast}the ${fallback.kind} interface ${name} is missing: ${loss}`, 'missing')
   }
   if (receivers.every(({ carries = inner }) => carries !== inner)) {
     const text = say`the mode of ${name} does not allow IPv${inner}: ${describeLoss(sent, 'tunnel packets')}`
-    return reportDown(text, 'wrong mode', run(`ip -6 tunnel change ${quoteWord(name)} mode any`))
+    return reportDown(text, 'wrong mode')
   }
   const hasChecksum: boolean = tunnel?.checksum !== undefined
   if (
@@ -173,44 +234,33 @@ function judgeDevices(sent: TunnelTraffic, devices: readonly TunnelDevice[]): Fi
   const [given, needed] = hasChecksum ? ['with', 'without'] : ['without', 'with']
   const text = say`the directors send GRE ${given} a checksum, but ${name} only accepts it ${needed} one: ${loss}`
   const change = `On the directors, write ${hasChecksum ? 'nocsum' : 'csum'} after "type gre" for this real server`
-  return reportDown(text, 'wrong checksum', elsewhere(fix(change)))
+  return reportDown(text, 'wrong checksum', [elsewhere(fix(change))])
 }
 
-interface RpFilterFix {
-  readonly command: string
-  readonly settings: readonly SysctlSetting[]
-  readonly hasAddress: boolean
+function hasIpv4Address({ addresses }: TunnelDevice): boolean {
+  return addresses.some(address => familyOf(address) === 4)
 }
 
 /**
- * Returns the fix if rp_filter drops the decapsulated packets; undefined if they pass.
+ * True if rp_filter drops the decapsulated packets.
  * They have the client as their source, and the route to the client uses another interface, so rp_filter 1 drops them.
  * On an interface without an address, 2 does too (fib_validate_source() in the kernel's net/ipv4/fib_frontend.c).
  * IPv6 has no rp_filter.
  */
-function findRpFilterFix(
-  { name, addresses, rpFilter }: TunnelDevice,
-  { inner, vips }: TunnelTraffic,
-): RpFilterFix | undefined {
-  const value: number = rpFilter === undefined || inner === 6 ? 0 : effectiveSetting(rpFilter)
-  const hasAddress: boolean = addresses.some(address => familyOf(address) === 4)
-  if (value === 0 || (value !== 1 && hasAddress) || vips.length === 0) return undefined
-  const settings: SysctlSetting[] = [looseRpFilter(name)]
-  const add: string = hasAddress ? '' : `ip address add ${vips[0]}/32 dev ${quoteWord(name)} && `
-  return { command: add + commandToSet(settings), settings, hasAddress }
+function isDropping(device: TunnelDevice, { inner, vips }: TunnelTraffic): boolean {
+  const value: number = device.rpFilter === undefined || inner === 6 ? 0 : effectiveSetting(device.rpFilter)
+  return vips.length > 0 && (value === 1 || (value !== 0 && !hasIpv4Address(device)))
 }
 
-function judgeRpFilter(device: TunnelDevice, sent: TunnelTraffic): Finding | undefined {
+function judgeRpFilter(device: TunnelDevice, sent: TunnelTraffic, actions: Hint): Finding | undefined {
   const { name, rpFilter } = device
-  const found = findRpFilterFix(device, sent)
-  if (found === undefined || rpFilter === undefined) return undefined
+  if (!isDropping(device, sent) || rpFilter === undefined) return undefined
   const value: number = effectiveSetting(rpFilter)
-  const expected: string = found.hasAddress ? '0 or 2' : `0 (2 only works if ${name} has an address)`
+  const expected: string = hasIpv4Address(device) ? '0 or 2' : `0 (2 only works if ${name} has an address)`
   const text = `${name} drops packets for ${joinWords(sent.vips)}: rp_filter is ${value} (all ${rpFilter.all}, ${name} ${rpFilter.own}), expected ${expected}`
-  const action: Action = keepSysctls(runCommand(found.command), found.settings)
   return reportPath('rp-filter', text, {
     about: sent.about,
     values: { interface: name, rpFilter: value },
-    actions: [found.hasAddress ? action : keepNetwork(action)],
+    actions,
   })
 }

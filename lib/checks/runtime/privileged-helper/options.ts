@@ -22,6 +22,7 @@ const common: readonly string[] = [
   'config-id',
   'keepalived-version',
   'no-keepalived',
+  'service-of',
 ]
 const limits = (...kinds: readonly string[]): string[] =>
   kinds.flatMap(kind => [`${kind}warning`, `${kind}critical`])
@@ -62,6 +63,7 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
     'unused-pool',
     'role-checks',
     'port',
+    'health-port',
     'method',
     'gateway',
     'interface',

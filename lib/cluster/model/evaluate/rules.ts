@@ -14,6 +14,7 @@ import { judgeFlapping } from './flapping.ts'
 import { judgeUnstarted } from './floating-roles.ts'
 import { judgeFullServices } from './full-services.ts'
 import { judgeGateways } from './gateways.ts'
+import { judgeHealthPorts } from './health-ports.ts'
 import { interpretFinding } from './interpret.ts'
 import { judgeLeaderships } from './leaders.ts'
 import { judgeLostSources } from './lost-sources.ts'
@@ -36,6 +37,7 @@ export const rules: readonly ClusterRule[] = [
   judgeFlapping,
   judgeFullServices,
   judgeGateways,
+  judgeHealthPorts,
   judgeLeaderships,
   judgePacketLoss,
   judgeLostAdverts,

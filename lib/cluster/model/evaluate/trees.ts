@@ -38,8 +38,8 @@ export function judgeTrees(facts: Facts): Problem[] {
 }
 
 export function judgeTunnels(facts: Facts): Problem[] {
-  return [...indexTunnels(facts.snapshot, facts)].flatMap(([host, { sent, devices, ports }]) => {
-    const findings: Finding[] = sent.flatMap(traffic => judgeUnpacking(traffic, devices, ports))
+  return [...indexTunnels(facts.snapshot, facts)].flatMap(([host, { sent, devices, ports, absent }]) => {
+    const findings: Finding[] = sent.flatMap(traffic => judgeUnpacking(traffic, devices, ports, absent))
     return reportAs('check_lvs_realserver', host, findings, facts)
   })
 }
@@ -51,7 +51,7 @@ const maxProblems: number = 50
  * Converts findings to problems of the given check.
  * The cluster judges in place of this check, so the options of its call apply. They may turn advice into a problem.
  */
-function reportAs(check: string, host: string, findings: readonly Finding[], facts: Facts): Problem[] {
+export function reportAs(check: string, host: string, findings: readonly Finding[], facts: Facts): Problem[] {
   if (findings.length === 0) return []
   const given = facts.snapshot.reports.flatMap(report =>
     report.host === host && report.check === check ? (report.states ?? []) : [],

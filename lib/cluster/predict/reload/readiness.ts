@@ -117,11 +117,11 @@ function correctTunnel(
 ): SentProblem[] {
   const { method, tunnel, vips, address: rip, isLocal } = server
   if (method !== 'TUN' || isLocal || tunnelEnds === undefined) return problems
-  const { devices, ports } = tunnelEnds
+  const { devices, ports, absent } = tunnelEnds
   const sent = { tunnel, inner: familyOf(vips[0] ?? rip), outer: familyOf(rip), rip, vips, about: { vips } }
   return [
     ...problems.filter(problem => !dependsOnTunnelType(problem, devices)),
-    ...judgeUnpacking(sent, devices, ports).flatMap(finding => summarize(finding).problems),
+    ...judgeUnpacking(sent, devices, ports, absent).flatMap(finding => summarize(finding).problems),
   ]
 }
 

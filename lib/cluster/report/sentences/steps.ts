@@ -82,6 +82,7 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
     ...[...adviseOnStaleArp(fault, cluster), ...adviseOnStepDown(fault)].map(([host, action]) =>
       makeStep(`then on ${host}`, action, true),
     ),
+    ...adviseOnStaleNdp(fault),
     ...(steps.some(({ isRollout }) => isRollout) ? [] : adviseLoading(fault, cluster)),
     ...(open.length === 0 || isOneHost
       ? []
@@ -408,7 +409,6 @@ function adviseOnStaleArp(
     .flatMap(({ host, vips = [], values: { interface: device } }) =>
       device === undefined ? [] : [...vips].map(vip => ({ host, vip, device: `${device}` })),
     )
-    // No usual program sends an unsolicited neighbour advertisement.
     .filter(({ host, vip }) => familyOf(vip) === 4 && findVip(vip).holders.includes(host))
   return [...Map.groupBy(taken, ({ host }) => host)].map(([host, own]) => {
     const commands: string[] = [...Map.groupBy(own, ({ device }) => device)].map(([device, same]) =>
@@ -419,4 +419,15 @@ function adviseOnStaleArp(
     )
     return [host, fix('Correct the ARP caches of routers and clients', commands.join('; '))]
   })
+}
+
+/** Returns the same step for IPv6. No usual program sends an unsolicited neighbour advertisement. */
+function adviseOnStaleNdp({ cause: { place, breaks, about } }: Fault): NextStep[] {
+  const vips: string[] = about.vips?.filter(vip => familyOf(vip) === 6) ?? []
+  if (place !== 'real server' || !breaks?.includes('sole owner') || vips.length === 0) return []
+  const action = fix(
+    'Remove the old entry',
+    repeatFor(vips.map(quoteWord), vip => `ip neigh flush to ${vip}`),
+  )
+  return [makeStep('then on routers and clients', action, true)]
 }

@@ -111,11 +111,12 @@ export function servicesOfRealServer(
   )
   return [
     ...(isDirector ? [] : [checkAgent(host, groups)]),
-    ...callsOf(addresses, models, markVips).map(({ subject, vips, call }) => ({
+    ...callsOf(addresses, models, markVips).map(({ subject, vips, call, healthPorts }) => ({
       host,
       name: `Real server ${subject}`,
       groups: [...groups, ...vips.flatMap(vip => vipNames.get(vip) ?? [])],
       call,
+      ...(healthPorts.length > 0 && { healthPorts }),
       command: `lvs_realserver_${subject.replaceAll(' ', '_')}`,
     })),
   ]

@@ -13,6 +13,8 @@ interface RealServerCall {
   readonly subject: string
   readonly vips: readonly string[]
   readonly call: CheckCall
+  /** With DR and TUN: the TCP ports of its health checks. */
+  readonly healthPorts: readonly number[]
 }
 
 /** Returns a function that selects the virtual servers of a real server. A large cluster has thousands of both. */
@@ -55,6 +57,8 @@ export function callsOf(
       subject,
       vips,
       call: { check, options },
+      healthPorts:
+        method === 'NAT' || port.length === 0 ? [] : unique(own.flatMap(each => each.healthPorts ?? [])),
     })
     if (method !== 'NAT') return plan({ method, vip: vips, port })
     // With NAT, the VIPs are not on the real server.

@@ -41,5 +41,6 @@ export const scenario: LvsScenario = {
     // r3 does not listen on the port for NAT.
     mayAlarm: { 'by NAT': ['refused', 'broken-off'] },
   },
+  reader: { needsSequel: 'the client keeps the MAC address of the real server' },
   repair: [{ r3: `ip address del ${vips.web}/24 dev eth0` }],
 }

@@ -24,5 +24,6 @@ export const scenario: LvsScenario = {
     ],
     quiet: near.address,
   },
+  reader: { needsSequel: 'the client keeps the MAC address of the real server' },
   repair: [{ r2: `ip address del ${vips.web6}/128 dev eth0\nip address add ${vips.web6}/128 dev lo nodad` }],
 }

@@ -1,5 +1,5 @@
 import { clean, joinWords, quoteWord, shorten } from '@lvs/plugin/text'
-import { type Action, daemon, disruptiveStep, fix, runAfter, runCommand } from '#core/action.ts'
+import { type Action, daemon, disruptiveStep, fix } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import type { Finding } from '#findings.ts'
 import type { KeepalivedLaunch } from '#probe/host/second-keepalived.ts'
@@ -59,29 +59,20 @@ function describe({ pid, startedBy, command }: KeepalivedLaunch): string {
 }
 
 /**
- * Returns the hint that stops the extra keepaliveds.
- * When one ends, it removes the VIPs and virtual servers of the other, so that one needs a restart.
+ * Returns the command that stops the extra keepaliveds.
+ * When one ends, it removes the VIPs and virtual servers of the other, so that one needs a restart at once.
  */
 function hintToStop([kept, ...extra]: readonly KeepalivedLaunch[]): Action[] {
-  if (!isService(kept?.startedBy)) {
-    const pids = [kept, ...extra].map(launch => launch?.pid).join(' ')
-    return [
-      fix('Stop all of them', disruptiveStep(`kill ${pids}`, 'the director until another one takes over')),
-      runAfter('When they have ended,', daemon.start),
-    ]
-  }
-  const services = extra.flatMap(({ startedBy }) => (isService(startedBy) ? [startedBy] : []))
-  const pids = extra.flatMap(({ pid, startedBy }) => (isService(startedBy) ? [] : [pid]))
-  const stop = [
-    ...(services.length === 0 ? [] : [`systemctl stop ${services.map(quoteWord).join(' ')}`]),
+  const unit: string | undefined = isService(kept?.startedBy) ? kept.startedBy : undefined
+  const ending = unit === undefined && kept !== undefined ? [kept, ...extra] : extra
+  const services = ending.flatMap(({ startedBy }) => (isService(startedBy) ? quoteWord(startedBy) : []))
+  const pids = ending.flatMap(({ pid, startedBy }) => (isService(startedBy) ? [] : pid))
+  const stop: string[] = [
+    ...(services.length === 0 ? [] : [`systemctl stop ${services.join(' ')}`]),
     ...(pids.length === 0 ? [] : [`kill ${pids.join(' ')}`]),
+    ...pids.map(pid => `while test -e /proc/${pid}; do sleep 1; done`),
   ]
-  const service = quoteWord(kept?.startedBy.replace(/\.service$/, ''))
-  return [
-    runCommand(disruptiveStep(stop.join('; '), 'the director until the restart')),
-    fix(
-      'When it has ended, run',
-      disruptiveStep(`systemctl restart ${service}`, 'the director for a moment'),
-    ),
-  ]
+  const start =
+    unit === undefined ? daemon.start : `systemctl restart ${quoteWord(unit.replace(/\.service$/, ''))}`
+  return [fix('Leave one keepalived', [disruptiveStep(stop.join('; '), 'the director for a moment'), start])]
 }

@@ -33,7 +33,7 @@ export function renderClassicNagios(plan: Plan, site: Site, checks: Checks): str
   }
   const defineCommand = (call: CheckCall): string => {
     const check = checkOf(call, checks)
-    return renderCommand(check, modeOf(check, call.mode), () => nameCommand(call))
+    return renderCommand(check, modeOf(check, call.mode), () => nameCommand(call), true)
   }
   const useCommand = (call: CheckCall): string => renderCall(call, checks, [], nameCommand(call))
   const useNrpe = ({ command, port }: SharedService): string => {

@@ -56,7 +56,20 @@ export function reducePlan(plan: Plan): Plan {
     if (call.check !== 'check_lvs_realserver' || hasOneCall) return { ...service, command: call.check }
     return { ...service, command: `check_${command}${uneven.has(service) ? `_${host}` : ''}` }
   })
-  return { ...plan, hosts, services }
+  return { ...plan, hosts, services: services.map(addHealthPorts) }
+}
+
+/** The name of the NRPE command must not depend on this option: a sorry server has no health check. */
+function addHealthPorts(service: PlanService): PlanService {
+  const { call, healthPorts } = service
+  if (call === undefined || healthPorts === undefined || 'config' in call.options) return service
+  return {
+    ...service,
+    call: {
+      ...call,
+      options: { ...call.options, 'health-port': call.options['health-port'] ?? healthPorts.map(String) },
+    },
+  }
 }
 
 export function listHostGroups({ hosts, cluster }: Plan): HostGroup[] {

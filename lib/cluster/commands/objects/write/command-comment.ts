@@ -1,6 +1,7 @@
 import type { AnyMode, Check } from '@lvs/checks/runtime'
 
-const ownHost: string = 'It only reads the host that runs it: use NRPE or an agent for another host'
+const ownHost: string =
+  'It only reads the host that runs it: a service of another host needs NRPE or an agent'
 export const loadLimit: string = 'It only judges the load with -w or -c'
 
 /** What a command leaves out of the summary of its check, unless the service adds options. */

@@ -52,6 +52,11 @@ export function nagiosCommandName(check: CallableCheck, mode?: string): string {
   return check.name + suffixOf(check, mode)
 }
 
+/** Name of the Nagios command that only tests whether a host is up: `check_lvs_director_alive`. */
+export function nameHostCheck(command: string): string {
+  return `${command}_alive`
+}
+
 /**
  * Returns the name of a command beside generated objects. It has a prefix, because packages install the plain names, perhaps
  * of another version, and two commands with the same name would keep Nagios and Icinga 2 from starting.

@@ -16,10 +16,27 @@ import { catchUpLines } from './icinga2-zone.ts'
 import { addressOption } from './nagios-commands.ts'
 
 /** Options that make no sense for a monitoring system. */
-const unused = ['output', 'version', 'help', 'agent']
+const unused = ['output', 'version', 'help', 'agent', 'service-of']
 const serveTemplate = 'lvs_serve'
 /** The custom variable in which a numbered service names its main service. */
 export const mainServiceVariable: string = 'lvs_main_service'
+
+const [serviceHost, isMisplaced] = ['lvs_service_host', 'lvs_service_is_misplaced']
+export const aboutServiceOf: string =
+  'The host of a service that may run on another one. The check then is UNKNOWN.'
+export const hostOfService: string = 'macro("$address$") || macro("$address6$") || macro("$host.name$")'
+
+/**
+ * Returns the condition under which a service may not check its host. Only then the check gets --service-of, which an older
+ * agent would refuse.
+ * @param hostname the variable that turns the command into a host check. A service inherits it from its host.
+ */
+export function testMisplaced(hostname?: string): string {
+  const isElsewhere: string = '!macro("$service.command_endpoint$") && macro("$host.name$") != NodeName'
+  const inherits: string = `macro("$host.vars.${hostname}$") && !macro("$service.vars.${hostname}$")`
+  const test: string = hostname ? `(${inherits} || !macro("$${hostname}$") && ${isElsewhere})` : isElsewhere
+  return `bool(macro("$service.name$") && ${test})`
+}
 
 /**
  * Renders an Icinga 2 CheckCommand for each mode of each check.
@@ -74,12 +91,15 @@ function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => s
   const variableOf = (name: string): string => icingaVariable(check, mode.flag, name)
   // Only these checks use the address of their host. The others examine the machine that they run on.
   const address = check.name.startsWith('check_vip_') ? addressOption(mode.options) : undefined
+  const isGuarded: boolean = 'service-of' in mode.options
+  const guard: string[] = [`value = ${macro(serviceHost)}`, `set_if = ${macro(isMisplaced)}`]
   const forServe: string[] = [
     '',
     `  vars.ifw_api_command = ${icingaString(check.name)}`,
     '  vars.ifw_api_arguments = {',
     ...flags.map(flag => `    ${flag} = { set_if = true }`),
     ...options.flatMap(([name, option]) => renderApiArgument(name, option, variableOf(name))),
+    ...(isGuarded ? [`    "--service-of" = { ${guard.join('; ')} }`] : []),
     '  }',
   ]
   return [
@@ -93,7 +113,14 @@ function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => s
     '  timeout = 1m',
     '  arguments = {',
     ...options.flatMap(([name, option]) => renderArgument(name, option, variableOf(name))),
+    ...(isGuarded ? argument('--service-of', aboutServiceOf, ...guard) : []),
     '  }',
+    ...(isGuarded
+      ? [
+          `  vars.${serviceHost} = {{ ${hostOfService} }}`,
+          `  vars.${isMisplaced} = {{ ${testMisplaced(mode.hostCheckLimit && variableOf('hostname'))} }}`,
+        ]
+      : []),
     ...(nameOf === undefined ? [] : forServe),
     ...(address === undefined ? [] : ['', `  vars.${variableOf(address)} = "$check_address$"`]),
     '}',

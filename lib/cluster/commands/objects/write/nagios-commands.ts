@@ -2,7 +2,7 @@ import type { AnyMode, Check } from '@lvs/checks/runtime'
 import type { OptionTable } from '@lvs/plugin'
 import { type CheckCall, modeOf, modeWordsOf } from '#site/options/call.ts'
 import { describeCommand } from './command-comment.ts'
-import { nagiosCommandName } from './command-names.ts'
+import { nagiosCommandName, nameHostCheck } from './command-names.ts'
 
 /**
  * Renders a Nagios command for each mode of each check.
@@ -10,7 +10,11 @@ import { nagiosCommandName } from './command-names.ts'
  * @param nameOf changes the usual name of a command
  */
 export function renderNagiosCommands(checks: readonly Check[], nameOf = (name: string) => name): string {
-  return checks.flatMap(check => check.modes.map(mode => renderCommand(check, mode, nameOf))).join('\n')
+  const render = (check: Check, mode: AnyMode): string[] => [
+    ...(mode.hostCheckLimit ? [renderCommand(check, mode, name => nameOf(nameHostCheck(name)), true)] : []),
+    renderCommand(check, mode, nameOf),
+  ]
+  return checks.flatMap(check => check.modes.flatMap(mode => render(check, mode))).join('\n')
 }
 
 /** The commands that `isNeeded` selects by their usual names. */
@@ -40,17 +44,33 @@ export function splitAddress(
   return { address, rest: { ...call, options } }
 }
 
-export function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => string): string {
+/** Only a service has a value for the last macro. */
+const serviceOf: string = "--service-of '$HOSTADDRESS$,$HOSTSTATEID$,$SERVICESTATEID$'"
+
+/** @param isHostCheck its name says that it only tests whether the host is up, so a service may use it too */
+export function renderCommand(
+  check: Check,
+  mode: AnyMode,
+  nameOf: (name: string) => string,
+  isHostCheck = false,
+): string {
   const address = addressOption(mode.options)
+  const name: string = nameOf(nagiosCommandName(check, mode.flag))
+  const isGuarded: boolean = 'service-of' in mode.options && !isHostCheck
+  const comment: string[] =
+    isGuarded && mode.hostCheckLimit
+      ? [`The same as ${nameHostCheck(name)}, but only for hosts: a service with this command is never OK`]
+      : describeCommand(check, mode, address !== undefined)
   const words = [
     `$USER1$/${check.name}`,
     ...modeWordsOf(check, mode),
     ...(address === undefined ? [] : [`-${mode.options[address]?.short}`, "'$HOSTADDRESS$'"]),
+    ...(isGuarded ? [serviceOf] : []),
     '$ARG1$',
   ]
-  return `# ${describeCommand(check, mode, address !== undefined).join('\n# ')}
+  return `# ${comment.join('\n# ')}
 define command {
-    command_name    ${nameOf(nagiosCommandName(check, mode.flag))}
+    command_name    ${name}
     command_line    ${words.join(' ')}
 }
 `

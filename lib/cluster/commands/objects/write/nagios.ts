@@ -2,11 +2,11 @@ import { renderLine } from '@lvs/plugin/runner'
 import { noFurtherAlarm } from '#report/notifications/numbered.ts'
 import type { Site } from '#site/file/site.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
-import { type CheckCall, type Checks, checkOf, optionWordsOf } from '#site/options/call.ts'
+import { type CheckCall, type Checks, checkOf, modeOf, optionWordsOf } from '#site/options/call.ts'
 import { writeSharing } from '#site/options/sharing.ts'
 import { listAgentHosts } from '#site/plan/agent-system.ts'
 import type { Plan, PlanAlarmServices, PlanHost, PlanReminder, PlanService } from '#site/plan/plan.ts'
-import { nagiosCommandName, ownCommandName } from './command-names.ts'
+import { nagiosCommandName, nameHostCheck, ownCommandName } from './command-names.ts'
 import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
 import { listMailContacts } from './mail-contacts.ts'
 import { splitAddress } from './nagios-commands.ts'
@@ -323,7 +323,8 @@ export function renderCall(
 ): string {
   const check = checkOf(call, checks)
   const words = [...optionWordsOf(splitAddress(call, check).rest, check).map(nagiosArgument), ...macros]
-  const name = commandName ?? ownCommandName(nagiosCommandName(check, call.mode))
+  const usual: string = ownCommandName(nagiosCommandName(check, call.mode))
+  const name = commandName ?? (modeOf(check, call.mode).hostCheckLimit ? nameHostCheck(usual) : usual)
   return words.length === 0 ? name : `${name}!${words.join(' ')}`
 }
 

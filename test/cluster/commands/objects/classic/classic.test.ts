@@ -43,7 +43,7 @@ test('the files need no copy and no cluster check, even if the site file asks fo
     /check_lvs_cluster|check_lvs_failover|check_keepalived_config|lvs\d\.conf|notifications_enabled/,
   )
   for (const line of text.match(/(?:check_command|command_line|command\[).*/g) ?? [])
-    expect(line.length, line).toBeLessThan(120)
+    expect(line.length, line).toBeLessThan(130)
 })
 
 test('only real servers behind NAT have parents, and no VIP has a host check', async () => {
