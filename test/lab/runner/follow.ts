@@ -100,7 +100,7 @@ export function listTasks(steps: readonly NextStep[], names: Names): Task[] {
       hosts = findHosts(label, names) ?? findHosts(lead, names) ?? hosts
       // A back end has only its address.
       const needsHand = command === undefined || /, then\b|^On [\d.]+,/.test(lead)
-      const isSequel: boolean = /^(then|to keep it)\b/.test(label) || /^(Then|When)\b|, then run\b/.test(lead)
+      const isSequel: boolean = /^(then|to keep it)\b/.test(label) || /^Then\b|, then run\b/.test(lead)
       const line: string = `${label}: ${text}`
       return { kind, command: command && cleanCommand(command), line, hosts, needsHand, isSequel }
     })
@@ -158,8 +158,6 @@ export async function runFixes(
   for (const [at, task] of tasks.entries()) {
     const answer: string | undefined = at === enough ? await console.askClient() : undefined
     if (answer !== undefined) return fail(`after the first step alone, a client gets: ${answer}`)
-    // "When they have ended, run …"
-    if (/: When\b/.test(task.line)) await sleep(5000)
     const isCommandFirst = /\brun this\b/i.test(task.line)
     if (task === byHandAt && !isCommandFirst) await byHand?.()
     const error = await runTask(task, console)
