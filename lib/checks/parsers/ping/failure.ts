@@ -3,8 +3,8 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { elsewhere, fix, type Hint, inspect, orElse, runCommand } from '#core/action.ts'
 export interface PingFailure {
-  /** All kinds mean that this host could not send the pings. `unreachable`: it has no route. */
-  readonly kind: 'unresolved' | 'denied' | 'unreachable' | 'malformed'
+  /** All kinds mean that this host could not send the pings. `unreachable`: it has no route. `missing`: it needs another ping. */
+  readonly kind: 'unresolved' | 'denied' | 'unreachable' | 'malformed' | 'missing'
   /** What happened, without the subject. */
   readonly text: string
   /** The command that shows or fixes it. */
@@ -54,7 +54,7 @@ const patterns: readonly Pattern[] = [
   },
   {
     shape:
-      /Do you want to ping broadcast|(?:connect|sendto|sendmsg): (?:Operation not permitted|Permission denied)/,
+      /Do you want to ping broadcast|(?:connect|sendto|sendmsg|sending packet): (?:Operation not permitted|Permission denied)/,
     explain: (_, target) => ({
       kind: 'denied',
       text: 'this host does not send the packets (broadcast address, firewall or prohibit route)',
@@ -64,7 +64,7 @@ const patterns: readonly Pattern[] = [
   {
     // For a blackhole route the kernel reports "Invalid argument". "sendmsg: No route to host" only repeats an ICMP error.
     shape:
-      /(?:connect|sendto|sendmsg(?!: No route)): (Network is unreachable|No route to host|Network is down|Invalid argument)/,
+      /(?:connect|sendto|sendmsg(?!: No route)|sending packet): (Network is unreachable|No route to host|Network is down|Invalid argument)/,
     explain: ([, words = ''], target) => ({
       kind: 'unreachable',
       text: `this host has no route to the target (${words})`,
@@ -85,6 +85,12 @@ const patterns: readonly Pattern[] = [
 /** The meaning of the standard error, or undefined if it contains no known message. */
 export function explainPingError(stderr: string, target: string): PingFailure | undefined {
   const text = stderr.slice(0, readLimit)
+  // The ping of inetutils knows neither IPv6 nor -4, -I and -t.
+  if (
+    /invalid option|unsupported packet type/.test(text) ||
+    (target.includes(':') && /unknown host$/m.test(text))
+  )
+    return { kind: 'missing', text: 'the installed ping lacks IPv6 or an option', hint: [] }
   for (const { shape, explain } of patterns) {
     const found = shape.exec(text)
     if (found !== null) return explain(found, target)

@@ -1,7 +1,7 @@
 /**
  * Reads from the output of the system's ping what the npm package `ping` does not: the numbers of packets sent and
  * answered, duplicates, and the reports of routers. It understands iputils (ping/ping_common.c, ping/ping.c,
- * ping/ping6_common.c) and busybox (networking/ping.c). Pure, in linear time for any text.
+ * ping/ping6_common.c), busybox (networking/ping.c) and inetutils. Pure, in linear time for any text.
  */
 
 /** An ICMP message that a router or this host reports about the packets. */
@@ -40,14 +40,17 @@ const noticeLimit = 20
 
 const header = /^PING \S{0,255} ?\(([^\s()]{1,100})\)/
 const reply =
-  /^\d{1,6} bytes from \S{1,200}: (icmp_seq|icmp_req|seq)=(\d{1,6}) (?:ttl|hlim)=\d{1,3}(?: time=\d{1,9}(?:\.\d{1,6})? ms)?(?: \([A-Za-z !]{1,30}\)){0,4}$/
+  /^\d{1,6} bytes from \S{1,200}: (?:icmp_seq|icmp_req|seq)=(\d{1,6}) (?:ttl|hlim)=\d{1,3}(?: time=\d{1,9}(?:\.\d{1,6})? ms)?(?: \([A-Za-z !]{1,30}\)){0,4}$/
+/** The header of inetutils, which counts its packets from 0 as busybox does. iputils counts from 1. */
+const headerFromZero = /^PING \S{0,255} \(\S{1,100}\): \d{1,6} data bytes/
 const notice = /^From (\S{1,100}?):? icmp_(?:seq|req)=\d{1,6} (.{1,200})$/
+const noticeOfInetutils = /^\d{1,6} bytes from (\S{1,100}): ([A-Z].{1,200})$/
 const statistics = /^--- \S{0,255} ?ping statistics ---$/
 const summary = /^(\d{1,9}) packets transmitted, (\d{1,9}) (?:packets )?received,/
 const duplicateCount = /, \+?(\d{1,9}) duplicates,/
 const corruptCount = /, \+(\d{1,9}) corrupted,/
 const roundTrips =
-  /^(?:rtt|round-trip) min\/avg\/max(?:\/mdev)? = (?:\d{1,9}\.\d{1,3}\/){2,3}\d{1,9}\.\d{1,3} ms/
+  /^(?:rtt|round-trip) min\/avg\/max(?:\/mdev|\/stddev)? = (?:\d{1,9}\.\d{1,3}\/){2,3}\d{1,9}\.\d{1,3} ms/
 
 /**
  * Parses the standard output of ping. `packets` is how many it should send.
@@ -62,8 +65,9 @@ export function parsePingOutput(stdout: string, packets: number): PingOutput {
   let address: string | undefined
   let totals: RegExpExecArray | undefined
   let [duplicates, damaged] = [0, 0]
+  const first: number = headerFromZero.test(stdout) ? 0 : 1
   for (const line of splitLines(stdout)) {
-    const answer = readReply(line)
+    const answer = readReply(line, first)
     if (answer !== undefined) {
       if (answer.duplicate) duplicates++
       if (answer.damaged) damaged++
@@ -73,7 +77,7 @@ export function parsePingOutput(stdout: string, packets: number): PingOutput {
       continue
     }
     if (line.startsWith('wrong data byte #')) damaged++
-    const report = notice.exec(line)
+    const report = notice.exec(line) ?? noticeOfInetutils.exec(line)
     if (report !== null)
       note(/^(?:Redirect|Source Quench)/.test(report[2] ?? '') ? redirects : notices, report)
     address ??= header.exec(line)?.[1]
@@ -95,14 +99,13 @@ export function parsePingOutput(stdout: string, packets: number): PingOutput {
   }
 }
 
-/** Parses one reply. `place` counts from 0, as in busybox; iputils counts from 1. A reply with a wrong checksum is not valid. */
-function readReply(line: string) {
+/** Parses one reply. `first` is the number of the first packet, whose `place` is 0. A reply with a wrong checksum is not valid. */
+function readReply(line: string, first: number) {
   const found = reply.exec(line)
   if (found === null) return undefined
-  const [, word, number] = found
   const valid = !line.includes('(BAD CHECKSUM')
   return {
-    place: word === 'seq' ? Number(number) : Number(number) - 1,
+    place: Number(found[1]) - (line.includes(': seq=') ? 0 : first),
     duplicate: line.includes('(DUP!)'),
     damaged: !valid || line.includes('(truncated)'),
     valid,

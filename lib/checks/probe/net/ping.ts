@@ -2,7 +2,7 @@
 
 import { type Deadline, remaining } from '@lvs/plugin'
 import LinuxParser from 'ping/lib/parser/linux.js'
-import { fix } from '#core/action.ts'
+import { type Action, fix } from '#core/action.ts'
 import { sumOf } from '#core/lists.ts'
 import { formatForDistribution, install } from '#core/systems.ts'
 import { explainPingError } from '#parsers/ping/failure.ts'
@@ -72,6 +72,8 @@ export async function ping(
   }
   const { outcome, said, output } = run
   const trouble = output.received === 0 ? explainPingError(said.stderr, request.target) : undefined
+  if (trouble?.kind === 'missing')
+    return failure('missing', trouble.text, [adviseInstall('Install that of iputils')])
   if (trouble !== undefined) return failure(trouble.kind, trouble.text, trouble.hint)
   const spoke = output.lines.length > 0 || output.notices.length > 0
   const known = outcome.ok ? output.sent !== undefined : spoke
@@ -95,15 +97,15 @@ function isCutShort({ packets }: PingRequest, { sent = packets, redirects, notic
   return sent < packets && redirects.length > 0 && notices.length === 0
 }
 
+function adviseInstall(words: string): Action {
+  return fix(words, formatForDistribution(findFamily(), install('ping')))
+}
+
 /** Explains why ping has no result. */
 function explainSilence(outcome: CommandOutcome): Outcome<never> {
   if (!outcome.ok) {
     const { kind, text, hint } = outcome
-    return failure(
-      kind,
-      text,
-      kind === 'missing' ? [fix('Install it', formatForDistribution(findFamily(), install('ping')))] : hint,
-    )
+    return failure(kind, text, kind === 'missing' ? [adviseInstall('Install it')] : hint)
   }
   const { stdout, stderr, signal, exitCode } = outcome.value
   const words = stderr.trim() || stdout.trim()

@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { parsePingOutput } from '../../../../lib/checks/parsers/ping/output.ts'
-import { describeReply, lacksTimes, type PingReply } from '../../../../lib/checks/probe/net/ping.ts'
+import { describeReply, lacksTimes, type PingReply, ping } from '../../../../lib/checks/probe/net/ping.ts'
+import { success } from '../../../../lib/checks/probe/outcome.ts'
+import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
 import { loopback } from './ping-request.ts'
 
 function replyOf(scenario: string, packets: number): PingReply {
@@ -31,6 +33,32 @@ describe('round trip times', () => {
     const reply = replyOf(scenario, 5)
     expect(reply.times).toEqual([])
     expect(reply).not.toHaveProperty('rta')
+  })
+})
+
+describe('the ping of inetutils', () => {
+  const pingWith = (scenario: string, target: string) => {
+    const [stdout = '', stderr = ''] = ['stdout', 'stderr'].map(name =>
+      readFileSync(
+        new URL(`../../../fixtures/ping/inetutils-${scenario}/${name}.txt`, import.meta.url),
+        'utf8',
+      ),
+    )
+    using deadline = startDeadline(5, new AbortController().signal)
+    return ping({ ...loopback, packets: 1, target }, deadline, async () =>
+      success({ exitCode: 0, signal: undefined, stdout, stderr, cut: false }),
+    )
+  }
+  const lacksFeature = { kind: 'missing', hint: [{ command: expect.stringContaining('iputils') }] }
+
+  test.each([
+    ['one-packet', '192.0.2.1', { value: { sent: 1, received: 1, rta: expect.any(Number) } }],
+    ['host-unreachable-here', '192.0.2.9', { value: { received: 0, notices: [{ from: '192.0.2.1' }] } }],
+    ['no-route-here', '198.51.100.1', { kind: 'unreachable' }],
+    ['ipv6', '::1', lacksFeature],
+    ['source', '192.0.2.1', lacksFeature],
+  ])('%s', async (scenario, target, expected) => {
+    expect(await pingWith(scenario, target)).toMatchObject(expected)
   })
 })
 
