@@ -34,6 +34,7 @@ export { nameSettings, namesPort, readSettings } from '../probe/host/idle-units.
 export { installCommand } from '../probe/host/install-command.ts'
 export {
   matchRoute,
+  queryInterfaces,
   queryIp,
   readDefaultRoutes,
   readFouPorts,

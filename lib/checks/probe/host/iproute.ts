@@ -2,6 +2,7 @@ import type { Deadline } from '@lvs/plugin'
 import { inspect } from '#core/action.ts'
 import { type FouPort, parseFouPorts } from '#parsers/host/fou-port.ts'
 import type { Interface } from '#parsers/host/interface.ts'
+import { parseObjects } from '#parsers/host/json.ts'
 import { parseInterfaces } from '#parsers/host/parse-interfaces.ts'
 import {
   type DefaultRoute,
@@ -13,7 +14,7 @@ import {
 } from '#parsers/host/route.ts'
 import { redactToolMessage } from '#parsers/redaction/redact.ts'
 import { noteGap } from '../gaps.ts'
-import { failure, type Outcome, success } from '../outcome.ts'
+import { failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { adviseInstall } from './install-command.ts'
 import { readOutput } from './program-output.ts'
@@ -25,7 +26,37 @@ export async function readInterfaces(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<readonly Interface[]>> {
-  return queryIp(['-j', '-d', 'address', 'show'], parseInterfaces, probes, deadline)
+  return queryInterfaces(parseInterfaces, probes, deadline)
+}
+
+/** The kinds of interfaces whose details some code reads, as `ip address show type KIND` names them. */
+const detailedKinds: readonly string[] = [
+  ...['bond', 'bond_slave', 'bridge', 'dummy', 'ipvlan', 'macvlan', 'veth', 'vlan', 'vrf_slave'],
+  ...['gre', 'ip6gre', 'ip6tnl', 'ipip', 'sit', 'vti', 'vti6'],
+]
+
+/**
+ * Parses the output of `ip -j -d address show`.
+ * The details of one interface can break all of it: some versions of ip crash or print invalid JSON for VXLAN or ERSPAN.
+ * The function then lists the interfaces without details, and adds only those of `detailedKinds`.
+ */
+export async function queryInterfaces<T>(
+  parse: (stdout: string) => T | undefined,
+  probes: NeededProbes,
+  deadline: Deadline,
+): Promise<Outcome<T>> {
+  const detailed: string[] = ['-j', '-d', 'address', 'show']
+  const whole: Outcome<T> = await runIp(detailed, parse, probes, deadline)
+  if (whole.ok) return whole
+  const calls = [['-j', 'address', 'show'], ...detailedKinds.map(kind => [...detailed, 'type', kind])]
+  const parts =
+    whole.kind === 'malformed'
+      ? await Promise.all(calls.map(argv => runIp(argv, parseObjects, probes, deadline)))
+      : [whole]
+  const links = parts.flatMap(part => valueIfOk(part) ?? []).filter(({ ifname }) => ifname !== undefined)
+  const merged: string = JSON.stringify([...new Map(links.map(link => [link.ifindex, link])).values()])
+  const value: T | undefined = parts.every(({ ok }) => ok) ? parse(merged) : undefined
+  return value === undefined ? noteGap('the interfaces', whole, probes) : success(value)
 }
 
 /** The route to an address; `unreachable` without a route. */

@@ -6,6 +6,7 @@ import { type Fields, formats, objectsIn, parseObjects, textIn, textsIn } from '
 import {
   type Failure,
   failure,
+  queryInterfaces,
   queryIp,
   readKernelFileStart,
   readProgramOutput,
@@ -42,7 +43,7 @@ export async function gatherNetwork(
     const read = await queryIp(command.split(' '), parse, probes, deadline)
     return makeSection(name, 'route', read.ok ? read.value : read)
   }
-  const all = await queryIp(['-j', '-d', 'address', 'show'], parseObjects, probes, deadline)
+  const all = await queryInterfaces(parseObjects, probes, deadline)
   if (!all.ok) return [makeSection('network', 'link', all)]
   const links: Fields[] = all.value.filter(({ ifname }) => !transientInterface.test(textIn(ifname) ?? ''))
   const networks: string[] = listNetworks(links)
