@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, test } from 'vitest'
 import { distortionsOf } from './distortions.ts'
-import { mayAlarm, mayBeEmpty, mayBeIgnored } from './exceptions.ts'
+import { mayAlarm, mayBeAbsent, mayBeEmpty, mayBeIgnored } from './exceptions.ts'
 import { readRecordings } from './recording.ts'
 import { type Replayed, replay } from './replay.ts'
 import { situations } from './situations.ts'
@@ -61,7 +61,9 @@ describe.concurrent.each(all)('$title', { timeout: 180_000 }, situation => {
 
   test('has a complete recording: npm run record -- readers', async ({ expect }) => {
     const result = await replay(call, recording)
-    const unknown = result.unknown.filter(question => Object.keys(distortionsOf(question)).length > 0)
+    const unknown = result.unknown.filter(
+      question => Object.keys(distortionsOf(question)).length > 0 && !mayBeAbsent.test(question),
+    )
     expect(unknown.length, unknown.join('\n')).toBe(0)
     expect(evidence === undefined ? isSilent(result) : isAlarm(result), result.stdout).toBe(true)
   })

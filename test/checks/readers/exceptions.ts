@@ -2,6 +2,9 @@
 export const mayBeEmpty: RegExp =
   /tc (?:filter|class)|syn-recv|tcp_metrics|ss -Hlntp|xfrm policy|--daemon|if_inet6|ipv6_route|_tables_names|proc\/modules|\/children$|command keepalived|ipvsadm -Sn/
 
+/** Older kernels lack this setting, so a recording may lack it too. */
+export const mayBeAbsent: RegExp = /vs\/run_estimation$/
+
 /** The verdict on a healthy host loses nothing without these sources. */
 export const mayBeIgnored: readonly RegExp[] = [
   // /proc/net replaces them.
@@ -12,6 +15,8 @@ export const mayBeIgnored: readonly RegExp[] = [
   /keepalived\.service|default\/keepalived|\.pid$|\/children$|\/\d+\/(?:status|cmdline|cgroup)$|mountinfo$/,
   // The check then tries the usual rates of the kernel's clock.
   /osrelease|boot\/config/,
+  // It only selects the file for the perfdata.
+  mayBeAbsent,
 ]
 
 /** Nonsense from these sources is an alarm on a healthy host. */

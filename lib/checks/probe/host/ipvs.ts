@@ -87,8 +87,14 @@ export async function readStatistics(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Outcome<IpvsTrafficCounters>> {
+  if (pid === undefined && (await areCountersFrozen(probes))) return readLiveStatistics(pid, probes)
   const path = `${netDirectory(pid)}/ip_vs_stats`
   return parseTextFile(path, 65_536, parseStatistics, probes)
+}
+
+/** True if the kernel updates only its per-CPU counters (ip_vs_est.c), in the network namespace of the check. */
+async function areCountersFrozen(probes: Pick<Probes, 'readFile'>): Promise<boolean> {
+  return (await readTextOrEmpty('/proc/sys/net/ipv4/vs/run_estimation', 100, probes)) === '0\n'
 }
 
 /**
@@ -112,6 +118,8 @@ export async function readServiceCounters(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<ReadonlyMap<string, ServiceCounters>>> {
+  if (enter.length === 0 && (await areCountersFrozen(probes)))
+    return failure('missing', 'the kernel does not update them, because net.ipv4.vs.run_estimation is 0')
   const words: string[] = [...enter, 'ipvsadm', '-Ln', '--stats', '--exact']
   const output = await runIpvsadm(words, probes, deadline)
   if (!output.ok) return output
