@@ -32,13 +32,11 @@ export function describeSteps(
   // The name on the host contains the address, because one machine may be two hosts.
   const stem = `${prefixOf(site)}-checks-`
   const agents = new Set(plan.services.flatMap(({ host, command }) => (command === undefined ? [] : host)))
-  const configs: string = quoteWords(
-    unique(
-      plan.services.flatMap(({ call }) =>
-        call?.check === 'check_lvs_director' && !call.options['no-keepalived']
-          ? `${call.options.config ?? defaultConfigs[0]}`
-          : [],
-      ),
+  const configs: string[] = unique(
+    plan.services.flatMap(({ call }) =>
+      call?.check === 'check_lvs_director' && !call.options['no-keepalived']
+        ? `${call.options.config ?? defaultConfigs[0]}`
+        : [],
     ),
   )
   const hasIpv6: boolean = plan.hosts.some(({ kind, address }) => kind === 'VIP' && familyOf(address) === 6)
@@ -67,7 +65,7 @@ export function describeSteps(
     [
       `On each director, let the user ${user} read the journal, keepalived.conf and each file that it includes. They may contain passwords.`,
       `sudo usermod -aG systemd-journal ${user}`,
-      ...(configs === '' ? [] : [`sudo chgrp ${user} ${configs}`, `sudo chmod g=r ${configs}`]),
+      ...configs.map(config => grantConfig(config, user)),
       restart,
     ],
     ...(secrets === undefined ? [] : [describeSecretsStep(secrets, folder)]),
@@ -75,6 +73,12 @@ export function describeSteps(
   ]
   const lines = steps.map(([title, ...commands], at) => [`${at + 1}. ${title}`, ...commands].join('\n     '))
   return `\nNext steps, for directors and real servers with ${remote.title} (see --system):\n\n${lines.join('\n')}\n`
+}
+
+/** Returns the command that lets a user read a keepalived.conf. Only the usual directory certainly belongs to keepalived. */
+function grantConfig(config: string, user: string): string {
+  const files: string = config === defaultConfigs[0] ? "/etc/keepalived -name '*.conf'" : quoteWords([config])
+  return `sudo find ${files} -exec chgrp ${user} {} + -exec chmod g=rX {} +`
 }
 
 function describeSecretsStep({ path, groupName }: SecretsFile, folder: string): Step {

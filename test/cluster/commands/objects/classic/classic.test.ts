@@ -26,7 +26,7 @@ test.each([
     const { files, stdout } = await classic(format, handbook)
     expect(files).toEqual(readFiles(shipped, `{${directory},nrpe}/*`))
     const commands: string[] = stdout.match(/(?<=^ {5}).*/gm) ?? []
-    expect(commands).toHaveLength(format === 'naemon' ? 13 : 15)
+    expect(commands).toHaveLength(format === 'naemon' ? 12 : 14)
     expect(readFileSync(join(root, 'docs/classic.md'), 'utf8').split('\n')).toEqual(
       expect.arrayContaining(commands),
     )
@@ -117,7 +117,7 @@ test.each([
 test('--system sets the plugin directory, and the user and the directory in the steps', async () => {
   const { files, stdout } = await classic('nagios', [...pair, '--system', 'redhat'])
   expect(files['nrpe/192.0.2.2.cfg']).toContain('=/usr/lib64/nagios/plugins/check_lvs_director\n')
-  expect(stdout).toContain('sudo chgrp nrpe /etc/keepalived/keepalived.conf')
+  expect(stdout).toContain("sudo find /etc/keepalived -name '*.conf' -exec chgrp nrpe {} +")
   expect(stdout).toContain('sudo install -m 644 lvs-checks-*.cfg /etc/nrpe.d/')
   expect(stdout).toContain('sudo nagios4 -v')
 })
