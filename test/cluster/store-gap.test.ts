@@ -10,11 +10,13 @@ import { healthy } from './support.ts'
 
 const gap: Gap = { ...stateDirectoryGap, reason: 'the file system is read-only', actions: [] }
 
-test('a single check only shows it with -v', () => {
-  const render = (verbosity: number): string =>
-    renderText({ ...state('OK', 'it works'), unchecked: [gap] }, { service: 'LVS', verbosity, colour: false })
-  expect(render(0)).toBe('LVS OK - it works\n')
-  expect(render(1)).toContain(gap.reason)
+test('a single check names it in its first line', () => {
+  const text = renderText(
+    { ...state('OK', 'it works'), unchecked: [gap] },
+    { service: 'LVS', verbosity: 0, colour: false },
+  )
+  expect(text).toMatch(/^LVS OK - it works \(not checked: changes since earlier runs\)\n/)
+  expect(text).toContain(gap.reason)
 })
 
 test('the cluster shows it, but does not doubt the failover', () => {

@@ -1,15 +1,40 @@
-/**
- * Adds notes about the keepalived.conf from which a check has taken its VIPs and servers: what was dropped from it, and
- * whether the version of keepalived was assumed.
- */
+/** Reports what a check does not know about the keepalived.conf from which it takes its VIPs and servers. */
 
 import type { FindingOf } from '#core/finding.ts'
 import { dependsOnVersion, describeDropped } from '#parsers/keepalived/dropped.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
 import { assumedVersionNote, assumesVersion } from '#parsers/keepalived/version.ts'
+import { noteGap } from '#probe/gaps.ts'
 import { findRulesText } from '#probe/host/ipvs-rules.ts'
-import type { AnyMode, Check } from './check.ts'
+import { findDeletedInclude, findMissingInclude, findUncopiedDirectory } from '#probe/host/lost-includes.ts'
+import type { Failure } from '#probe/outcome.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { KeepalivedVersionSource } from '#probe/programs/keepalived-version.ts'
+import type { AnyMode, Call, Check } from './check.ts'
 
+/**
+ * Returns a failure if a part of keepalived.conf is missing. The check then treats the whole file as unreadable, because
+ * the rest would lead to false statements. `reader` is the keepalived that uses the file: a copy has none.
+ */
+export async function findLostPart(
+  files: ConfigFiles,
+  reader: KeepalivedVersionSource | undefined,
+  { check, values }: Call,
+  probes: Probes,
+): Promise<Failure | undefined> {
+  const isOwn: boolean = typeof reader !== 'string' && reader?.length !== 0
+  const lost: Failure | undefined = await (isOwn ? findDeletedInclude : findUncopiedDirectory)(files, probes)
+  if (check.name === 'check_keepalived_config') {
+    // This check tests its file for the next reload, so a deleted include must not block that reload.
+    if (lost === undefined || files.sources.main[0]?.path === values.peer) return lost
+    noteGap('missing includes', lost, probes)
+    return undefined
+  }
+  // check_ipvs_drift reports each mistake that may hide a virtual server, and still compares the others.
+  return lost ?? (check.name === 'check_ipvs_drift' ? undefined : findMissingInclude(files))
+}
+
+/** Adds notes: what was dropped from the file, and whether the version of keepalived was assumed. */
 export function addConfigNotes(
   finding: FindingOf,
   configs: readonly ConfigFiles[],

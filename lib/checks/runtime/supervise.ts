@@ -8,6 +8,7 @@ import {
 import { formatPhrase } from '@lvs/plugin/text'
 import type { FindingOf } from '#core/finding.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
+import { noteGap } from '#probe/gaps.ts'
 import { waitForClosing } from '#probe/net/closing.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Check } from './check.ts'
@@ -44,9 +45,17 @@ export function supervise({
     async configFiles(path, id, deadline, reader, ...rest) {
       const given = values['keepalived-version'] as string | undefined
       const files = await watched.configFiles(path, id, deadline, given ?? reader, ...rest)
-      if (files.ok && ('keepalived-version' in mode.options || path === values.config))
-        configs.push(files.value)
-      return files
+      if (!files.ok) return files
+      if ('keepalived-version' in mode.options || path === values.config) configs.push(files.value)
+      if (files.value.sources.includes.size === 0) return files
+      const { findLostPart } = await import('./config-notes.ts')
+      return (await findLostPart(files.value, reader, call, noting)) ?? files
+    },
+    // Most callers only use a ping to confirm a suspicion, and would drop its failure.
+    async ping(request, deadline) {
+      const reply = await watched.ping(request, deadline)
+      if (reply.ok || (reply.kind !== 'missing' && reply.kind !== 'denied')) return reply
+      return noteGap('the tests with ping', reply, noting)
     },
     noteGap: gap => void gaps.push(gap),
     noteDistrust: problem => {

@@ -1,5 +1,5 @@
 import { countMetric, type Gap, group, type Metric, state } from '@lvs/plugin'
-import { count, formatPhrase, type Phrase, plural, say, withVerb } from '@lvs/plugin/text'
+import { count, formatPhrase, mentionGaps, type Phrase, plural, say, withVerb } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -60,7 +60,12 @@ function judgeVipOwners(facts: ConflictFacts, options: ConflictOptions): Finding
   if (first !== undefined && findings.length === 1) return { ...first, metrics }
   const isFine = findings.every(finding => finding.state === 'OK')
   const subject = total === 1 ? `${(vips[0] ?? routed[0])?.vip}` : `${total} VIPs`
-  return group(isFine && asked.length === total ? describeVipOwners(asked) : subject, findings, { metrics })
+  const unasked: string = mentionGaps(
+    isFine && routed.length > 0 ? [`the owner of ${nameVips(routed.map(({ vip }) => vip))}`] : [],
+  )
+  return group(isFine && asked.length === total ? describeVipOwners(asked) : subject + unasked, findings, {
+    metrics,
+  })
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { type Action, formatHint } from '../result/action.ts'
 import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from '../result/finding.ts'
-import { type Gap, mentionGaps, stateDirectoryGap } from '../result/gap.ts'
+import { mentionGaps } from '../result/gap.ts'
 import { formatPerfdata, type Metric } from '../result/metric.ts'
 import { formatPhrase, formatPhraseBriefly, type Phrase } from '../result/phrase.ts'
 import { exitCodes, type State } from '../result/state.ts'
@@ -187,7 +187,7 @@ function renderSentence(finding: Finding): string {
     const excused = statements.find(statement => statement.restated === true) ?? finding
     const advice = statements.filter(statement => statement.advice === true).length
     const more = advice === 0 ? '' : ` (${count(advice, 'piece of advice', 'pieces of advice')})`
-    const gaps = shorten(clean(mentionGaps(listMainGaps(finding).map(({ subject }) => subject))), 200)
+    const gaps = shorten(clean(mentionGaps((finding.unchecked ?? []).map(({ subject }) => subject))), 200)
     return separateBrackets(shorten(describe(excused), sentenceLimit) + gaps + more)
   }
   const [worst, more] = findWorst(finding)
@@ -252,17 +252,8 @@ function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence 
   for (const child of worstFirst(finding.children)) yield* renderNode(child, depth, style, below)
 }
 
-/**
- * Returns the gaps without a failure to save state, which only -v shows.
- * Many healthy hosts run their checks on a read-only file system.
- */
-function listMainGaps({ unchecked = [] }: Finding): Gap[] {
-  return unchecked.filter(({ kind }) => kind !== stateDirectoryGap.kind)
-}
-
-function renderGaps(finding: Finding, style: Style): string[] {
-  const gaps: readonly Gap[] = style.verbosity > 0 ? (finding.unchecked ?? []) : listMainGaps(finding)
-  return gaps.flatMap(({ subject, reason, actions }) => [
+function renderGaps({ unchecked = [] }: Finding, style: Style): string[] {
+  return unchecked.flatMap(({ subject, reason, actions }) => [
     shorten(clean(`not checked: ${subject}: ${reason}`), lineLimit),
     ...actions.map(action => `${indent(1)}${renderHint(action, style)}`),
   ])

@@ -10,7 +10,7 @@ import { scripts } from './programs.ts'
 const compilers = { gcc: ['-O2', '-fPIC', '-fno-builtin'], cc: ['-O2', '-fPIC'], tcc: ['-nostdlib'] }
 
 /** Compiles a library for LD_PRELOAD, and returns its path. */
-export function compileShim(name: 'ptrace' | 'fork' | 'clock'): Promise<string> {
+export function compileShim(name: 'ptrace' | 'fork' | 'clock' | 'lose'): Promise<string> {
   return compile(name, '.so', ['-shared'])
 }
 

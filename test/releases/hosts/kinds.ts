@@ -26,6 +26,8 @@ const kinds: Readonly<Record<string, RegExp>> = {
   'counters of own services': /\/own-\d+$/,
   'counters of served ports': /\/served-\d+$/,
   'log of keepalived': /\/states-of-keepalived-/,
+  'loaded includes': /\/includes-of-/,
+  'VIPs of another subnet': /\/vips-on-link$/,
   'unit of keepalived': /\/keepalived-of-/,
   segments: /\/traffic-segments-/,
   'requests of HAProxy': /\/traffic-HAProxy-requests-/,

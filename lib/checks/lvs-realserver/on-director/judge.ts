@@ -83,7 +83,11 @@ export function judgeOnDirector(facts: LocalServerFacts, options: RealServerOpti
 function judgeUntestedServices(services: readonly OwnService[], facts: LocalServerFacts): Finding[] {
   const unseen = services.filter(({ socket }) => socket === 'unknown')
   const { ownVips = [], ownConfig, ownNamespace, interfaces } = facts
-  if (unseen.length === 0 || !interfaces.ok) return []
+  if (!interfaces.ok) return []
+  if (unseen.length === 0)
+    return ownConfig === undefined || ownConfig.kind === 'missing'
+      ? []
+      : [reportConfig('config-unreadable', ownConfig.text, { actions: ownConfig.hint })]
   const names = unseen.map(({ key }) => shortenKey(key))
   const subject = `${withVerb(names, 'was', 'were')} not tested`
   const about = aboutTargets(unseen.map(({ listening }) => listening.target))

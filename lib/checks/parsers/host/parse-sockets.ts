@@ -140,6 +140,13 @@ export function parseListeners(text: string): Listener[] {
 /** VRRP, and the authentication header that auth_type AH puts before it. */
 const vrrpProtocols: readonly number[] = [112, 51]
 
+/** Parses the inodes of the sockets for adverts in /proc/net/raw or raw6. */
+export function listVrrpSocketInodes(text: string): string[] {
+  return text
+    .split('\n')
+    .flatMap(line => (parseVrrpSockets(line).length > 0 && line.trim().split(/\s+/)[9]) || [])
+}
+
 /** Parses the local addresses of the sockets for adverts in /proc/net/raw or raw6. There, the port column has the protocol. */
 export function parseVrrpSockets(text: string): string[] {
   return text.split('\n').flatMap(line => {

@@ -1,3 +1,4 @@
+import type { Hint } from '#core/action.ts'
 import type { Diagnostic } from './diagnostic.ts'
 /** A path that an include or the command line names, and what the disk contains there. */
 export interface SourceFile {
@@ -5,6 +6,8 @@ export interface SourceFile {
   readonly path: string
   /** What is at the path. keepalived skips directories, files that are not regular, and executable files. */
   readonly status: 'read' | 'directory' | 'irregular' | 'executable' | 'unreadable'
+  /** How to give the user of the check access, if it lacks the permission. */
+  readonly grant?: Hint
   /**
    * Each character is one byte (latin1), because keepalived does not know encodings. Empty unless the status is `read`.
    */

@@ -2,7 +2,7 @@
 
 import type { Stats } from 'node:fs'
 import { hostname, userInfo } from 'node:os'
-import { dirname, resolve } from 'node:path'
+import { dirname, isAbsolute, resolve } from 'node:path'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
 import { fix, type Hint, inspect, orElse } from '#core/action.ts'
@@ -191,10 +191,12 @@ function findIncluded(reading: ConfigReadState, places: readonly IncludeRequest[
 }
 
 function readMain(reading: ConfigReadState, path: string): Outcome<readonly SourceFile[]> {
-  const directory = resolve('.')
   // An existing file may have pattern characters in its name.
   const about = statOf(resolve(path))
-  const paths = about instanceof Error && reading.root === '' ? search(reading, directory, path) : [path]
+  const paths =
+    about instanceof Error && reading.root === ''
+      ? search(reading, isAbsolute(path) ? '/' : resolve('.'), path)
+      : [path]
   if (paths.length === 0) return explain(path, about)
   const files: SourceFile[] = []
   for (const path of paths) {
@@ -226,7 +228,7 @@ function readIncluded(reading: ConfigReadState, { folder, pattern }: IncludeRequ
   reading.budget.closed?.clear()
   const paths = search(reading, reading.root + folder, pattern)
   const files = [...(reading.budget.closed ?? [])].map(
-    (path): SourceFile => ({ path, folder: dirname(path), identity: path, status: 'unreadable', text: '' }),
+    (path): SourceFile => ({ path, folder: dirname(path), identity: path, ...describeDenied(path, 'rx') }),
   )
   for (const path of paths) {
     if (++reading.included > includedFilesLimit) {
@@ -257,13 +259,15 @@ function readSource(reading: ConfigReadState, path: string, absolute: string): S
   return file
 }
 
-function readContent(
-  reading: ConfigReadState,
-  absolute: string,
-  about: Stats | Error,
-): Pick<SourceFile, 'status' | 'text'> {
+type FileContent = Pick<SourceFile, 'status' | 'text' | 'grant'>
+
+function describeDenied(path: string, permission?: 'rx'): FileContent {
+  return { status: 'unreadable', text: '', grant: explainDenied(path, permission).hint }
+}
+
+function readContent(reading: ConfigReadState, absolute: string, about: Stats | Error): FileContent {
   const withoutText = (status: SourceFile['status']) => ({ status, text: '' })
-  if (about instanceof Error) return withoutText(isDenied(about) ? 'unreadable' : 'irregular')
+  if (about instanceof Error) return isDenied(about) ? describeDenied(absolute) : withoutText('irregular')
   if (about.isDirectory()) return withoutText('directory')
   if (!about.isFile()) return withoutText('irregular')
   if ((about.mode & 0o111) !== 0) return withoutText('executable')
@@ -273,7 +277,7 @@ function readContent(
     return withoutText('unreadable')
   }
   const content = readFile(absolute, left)
-  if (!content.ok) return withoutText('unreadable')
+  if (!content.ok) return content.kind === 'denied' ? describeDenied(absolute) : withoutText('unreadable')
   reading.bytes += content.value.length
   return { status: 'read', text: content.value.toString('latin1') }
 }
@@ -313,14 +317,14 @@ function explain(path: string, about: Stats | Error): Failure {
 }
 
 /** Returns the failure for a keepalived.conf that this user may not read. Often only root may, because it contains passwords. */
-function explainDenied(given: string): Failure {
+function explainDenied(given: string, permission: 'r' | 'rx' = 'r'): Failure {
   const path = nameOnHost(given)
   const { root, inner } = splitRoot(path)
   if (root !== '') return explainContainer(root, inner)
   // A user who may not enter a directory cannot see anything in it.
   const directory = listParents(resolve(path)).find(parent => isDenied(statOf(`${parent}/.`)))
   const user = attempt(() => userInfo().username) ?? String(process.geteuid?.() ?? '')
-  const grant = grantAccess(user, 'r', path)
+  const grant = grantAccess(user, permission, path)
   const hint = [
     directory === undefined
       ? fix('Give this user access', grant)

@@ -33,7 +33,7 @@ export function adviseForFile([grant]: Hint): Hint {
 }
 
 /** Returns the command that lets a user read a file, or enter a directory with `x`. Debian does not install setfacl by default. */
-export function grantAccess(user: string, permission: 'r' | 'x', path: string): string {
+export function grantAccess(user: string, permission: 'r' | 'x' | 'rx', path: string): string {
   const word = quoteWord(path)
   if (existsSync('/usr/bin/setfacl')) return `setfacl -m u:${user}:${permission} ${word}`
   return `chgrp $(id -g ${user}) ${word} && chmod g+${permission} ${word}`

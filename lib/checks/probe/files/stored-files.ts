@@ -99,6 +99,14 @@ export const storedFiles = {
     readers: 'not root',
     maxBytes: 16 * MB,
   },
+  /** The included files of a keepalived.conf, when keepalived had these sockets. */
+  includes: {
+    name: 'includes-of-*',
+    schema: { sockets: 'string', paths: ['string'] },
+    readers: 'owner',
+    maxBytes: 4 * MB,
+  },
+  vipsOnLink: { name: 'vips-on-link', schema: ['string'], readers: 'owner' },
   logLines: { name: 'states-of-keepalived-*', schema: logLines, readers: 'not root' },
   /** The pools of a proxy that have had a backend or a client. */
   usedPools: { name: 'own-pools-*', schema: ['string'], readers: 'owner' },

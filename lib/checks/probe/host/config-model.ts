@@ -31,12 +31,13 @@ export async function readModel(
   return read.ok ? success(read.value.model) : read
 }
 
-/** Parses a configuration, and fails if it is too large to read completely. A part of it would lead to false statements. */
+/** Parses a configuration, and fails if it is too large or has an unreadable include. A part of it would lead to false statements. */
 export async function parseCompleteConfig(files: ConfigFiles): Promise<Outcome<ReadConfig>> {
   const { readConfigOf } = await import('#parsers/keepalived/read.ts')
   const read = readConfigOf(files)
   const excess = [...files.diagnostics, ...read.parsed.diagnostics].find(({ rule }) => rule === 'too-much')
-  if (excess === undefined) return success(read)
+  const denied = read.parsed.diagnostics.find(({ rule }) => rule === 'include-unreadable')
+  if (excess === undefined) return denied ? failure('denied', denied.text, denied.hint) : success(read)
   const { mark, text, hint } = excess
   return failure('malformed', mark === undefined ? text : `${mark.file}:${mark.line}: ${text}`, hint)
 }

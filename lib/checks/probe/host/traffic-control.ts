@@ -87,10 +87,13 @@ async function readDefaultClass(
   return classes.split('\n').find(line => line.startsWith(`class htb ${handle}${number} `)) ?? ''
 }
 
-/**
- * Runs `tc` and returns its output, or '' on failure. A missing tc is not a gap:
- * Red Hat has it in a separate package, and without it nobody has configured traffic control.
- */
+/** True if ip shows a qdisc that can delay or drop packets. Programs such as NetworkManager add one without tc. */
+async function hasShaper(probes: NeededProbes, deadline: Deadline): Promise<boolean> {
+  const links = await probes.command('ip', ['-j', 'link', 'show'], deadline)
+  return /"qdisc":"(?:netem|tbf|htb|blackhole)"/.test(valueIfOk(links)?.stdout ?? '')
+}
+
+/** Runs `tc` and returns its output, or '' on failure. Red Hat has tc in a separate package, so it is often missing. */
 async function runTc(
   argv: readonly string[],
   format: OutputFormat,
@@ -98,7 +101,7 @@ async function runTc(
   deadline: Deadline,
 ): Promise<string> {
   const answer = await probes.command('tc', argv, deadline)
-  if (!answer.ok && answer.kind === 'missing') return ''
+  if (!answer.ok && answer.kind === 'missing' && !(await hasShaper(probes, deadline))) return ''
   const output = validateProgramOutput(['tc', ...argv], answer, format, probes)
   return valueIfOk(output) ?? ''
 }

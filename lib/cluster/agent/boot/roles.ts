@@ -105,8 +105,6 @@ async function readKeepalived(
   if (!location.ok) return location
   const files = await readLocated(location.value, probes, deadline)
   if (!files.ok) return files
-  const denied = files.value.diagnostics.find(({ rule }) => rule === 'include-unreadable')
-  if (denied !== undefined) return failure('denied', denied.text, denied.hint)
   const read = await parseCompleteConfig(files.value)
   if (!read.ok) return read
   const lines: BootFileLine[] = filesOf(files.value.sources).flatMap(({ text, path }) =>

@@ -208,10 +208,6 @@ export async function readComplete(file: string, files: ConfigFiles): Promise<Ou
   if (!read.ok) return read
   const { model } = read.value
   const lint = [inspect('Check the file there', `check_keepalived_config ${quoteWord(file)}`)]
-  const denied = [...files.diagnostics, ...read.value.diagnostics].find(
-    ({ rule }) => rule === 'include-unreadable',
-  )
-  if (denied !== undefined) return failure('denied', denied.text, denied.hint ?? lint)
   if (model.instances.length + model.virtualServers.length > 0) return read
   return failure('malformed', `${file} contains neither an instance nor a virtual server`, lint)
 }

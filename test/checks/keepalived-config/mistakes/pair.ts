@@ -82,7 +82,8 @@ export const peerMistakes: Scenarios = {
         [peerPath]: success(including(second(peerConfig), peerPath)),
       },
     }),
-    state: 'OK',
+    state: 'UNKNOWN',
+    rules: ['peer-unreadable'],
   },
   'another health check': warning(
     change('TCP_CHECK {', 'HTTP_GET {\nurl {\npath /health?key=1\n}'),

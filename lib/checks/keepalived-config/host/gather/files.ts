@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import { quote, quoteWord, say } from '@lvs/plugin/text'
+import { formatPhrase, quote, quoteWord, say } from '@lvs/plugin/text'
 import { runInside } from '#advice/fit-hints.ts'
 import { fix, inspect, orElse } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -28,7 +28,12 @@ export async function lintFiles(
   probes: Probes,
   deadline: Deadline,
 ): Promise<HostDiagnostic[]> {
-  if (place === 'host') return lintWith(model, probes, deadline)
+  if (place === 'host') {
+    const found = await lintWith(model, probes, deadline)
+    const unseen: HostDiagnostic | undefined = found.find(isUnseen)
+    if (unseen) noteGap('scripts or their users', failure('denied', formatPhrase(unseen.text)), probes)
+    return found
+  }
   if (place === 'stopped container') {
     const hint = [fix('Start the container of keepalived')]
     if (model.scripts.length > 0) noteGap(containerGap, failure('missing', 'it is not running', hint), probes)
@@ -37,7 +42,7 @@ export async function lintFiles(
   // getent would answer for the host.
   const command = async () => failure('missing', 'the check runs no program in a container')
   const found = await lintWith(model, { ...withProcessRoot(place, probes), command }, deadline)
-  const seen = found.filter(({ rule }) => rule !== 'script-unseen' && rule !== 'script-user-unseen')
+  const seen = found.filter(diagnostic => !isUnseen(diagnostic))
   if (seen.length < found.length) {
     const hint = [
       fix('Run the check as root'),
@@ -54,6 +59,10 @@ export async function lintFiles(
       command: action.command && runInside(pid, action.command),
     })),
   }))
+}
+
+function isUnseen({ rule }: HostDiagnostic): boolean {
+  return rule === 'script-unseen' || rule === 'script-user-unseen'
 }
 
 /** Keeps the problems that exist both in the container and on the host. A file that no keepalived uses may be for either. */

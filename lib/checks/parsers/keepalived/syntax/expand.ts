@@ -356,7 +356,7 @@ function describeSkipped({ keyword, mark }: Include, file: SourceFile): Diagnost
         ...facts,
         hint: /^\/proc\/\d+\/root\//.test(file.identity)
           ? [fix('Mount it into the container from the host, or run the check as root')]
-          : [inspect('See who may read it', `ls -l ${quoteWord(file.identity)}`)],
+          : (file.grant ?? [inspect('See who may read it', `ls -l ${quoteWord(file.identity)}`)]),
       }
     default:
       return {

@@ -5,6 +5,8 @@
 
 import { remaining } from '@lvs/plugin'
 import { macsOf } from '#parsers/arp/round.ts'
+import { openStored } from '#probe/files/stored-file.ts'
+import { storedFiles } from '#probe/files/stored-files.ts'
 import { readRoute } from '#probe/host/iproute.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import { valueIfOk } from '#probe/outcome.ts'
@@ -33,20 +35,32 @@ export async function searchLinks(
   if (!planRound(outside.length, 1, spare).enough) return { routed: outside, onLink: [] }
   const once: RequestContext = { ...context, options: { ...options, count: 1 } }
   const routers = new Map<string, Promise<readonly string[]>>()
-  const found = await mapVipsInParallel(outside, vip => searchLink(vip, routers, once))
-  return {
-    routed: found.filter(each => 'held' in each),
-    onLink: found.filter(each => 'place' in each),
-  }
+  const stored = openStored<string[]>(storedFiles.vipsOnLink, '', context.probes)
+  const known = new Set(outside.length > 0 ? await stored.load() : [])
+  const found = await mapVipsInParallel(outside, vip => searchLink(vip, routers, known, once))
+  const onLink: LinkedVip[] = found.filter(each => 'place' in each)
+  const seen = known.union(new Set(onLink.map(({ vip }) => describeSetup(vip, context))))
+  if (seen.size > known.size) await stored.save([...seen].slice(-maxSaved))
+  return { routed: found.filter(each => 'held' in each), onLink }
+}
+
+const maxSaved = 2_000
+
+/** Describes how keepalived.conf sets up a VIP. After a change of that, earlier replies prove nothing. */
+function describeSetup(vip: string, { instances }: RequestContext): string {
+  const { devices, interface: main, vrid, unicast } = instanceOf(vip, instances) ?? {}
+  return `${vip} ${devices?.[vip] ?? main} ${vrid} ${unicast ? 'unicast' : 'multicast'}`
 }
 
 /**
  * Probes one VIP on its configured interface.
  * `routers` caches the MACs of routers by address and interface, because many VIPs share one.
+ * `known` has the VIPs for which a host on the link has replied in an earlier run. Their silence is a fault.
  */
 async function searchLink(
   routed: RoutedVip,
   routers: Map<string, Promise<readonly string[]>>,
+  known: ReadonlySet<string>,
   context: RequestContext,
 ): Promise<RoutedVip | LinkedVip> {
   const { vip, held } = routed
@@ -68,7 +82,8 @@ async function searchLink(
   if (!round.ok) return routed
   // In a cloud, or with proxy ARP, the router replies for each address behind it.
   const isAnswered: boolean = macsOf(round.value).some(mac => !ofRouter.includes(mac))
-  return isAnswered ? { vip, place } : { ...routed, askedOn: device }
+  const isLost: boolean = round.value.replies === 0 && known.has(describeSetup(vip, context))
+  return isAnswered || isLost ? { vip, place } : { ...routed, askedOn: device }
 }
 
 async function findMacs(
