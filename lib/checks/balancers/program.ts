@@ -65,8 +65,6 @@ export interface ProgramFacts extends OwnProgram, Tree {
   readonly nearlyFull?: readonly (ConnectionUsage & { readonly services: readonly string[] })[] | undefined
   readonly change?: FailedChange | undefined
   readonly rivals?: readonly DuplicateProxy[] | undefined
-  /** True if a notify script may start the program. */
-  readonly isScripted?: boolean
 }
 
 /** A second proxy that listens for these services too. */

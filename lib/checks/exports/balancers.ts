@@ -16,7 +16,6 @@ export {
   describeSkipped,
   maxCertificateFiles,
   type OwnProgram,
-  type ProgramFacts,
   withoutTree,
 } from '../balancers/program.ts'
 export { findEdit, maxNeeds } from '../balancers/proxy/change.ts'

@@ -114,7 +114,7 @@ export type {
   Script,
   Sourced,
 } from '../parsers/keepalived/model.ts'
-export { runsScriptAsMaster } from '../parsers/keepalived/notify.ts'
+export { findMasterScript } from '../parsers/keepalived/notify.ts'
 export { findOwnServers, isOwnServer } from '../parsers/keepalived/own-servers.ts'
 export type { ParsedSyntax } from '../parsers/keepalived/parse.ts'
 export type { KnownFiles, ReadConfig } from '../parsers/keepalived/read.ts'

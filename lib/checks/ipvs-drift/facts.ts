@@ -2,7 +2,6 @@ import type { RunningDaemon, Timeouts } from '#parsers/ipvs/limits.ts'
 import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
-import type { NotifyScript } from '#parsers/keepalived/election-settings.ts'
 import type { GlobalModel, Origin, SyncDaemon, VirtualServer } from '#parsers/keepalived/model.ts'
 import { isVaultStandby } from '#parsers/role.ts'
 import type { HealthCheckResult } from '#probe/host/health/verdict.ts'
@@ -11,6 +10,7 @@ import type { RulesFile } from '#probe/host/ipvs-rules.ts'
 import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
 import type { Failure, Outcome } from '#probe/outcome.ts'
 import type { PendingEdit } from '#shared/loaded-config/pending-edit.ts'
+import type { TakeoverEvidence } from '#shared/takeover/facts.ts'
 
 /** What check_ipvs_drift has read, as plain JSON without passwords and scripts. So the facts of an incident can become a test. */
 export interface DriftFacts {
@@ -24,7 +24,7 @@ export interface DriftFacts {
   /** Addresses of this host, if a virtual server has ha_suspend. */
   readonly addresses?: Outcome<readonly string[]>
   /** Set if the table is empty, but this host is a standby whose notify script may fill it. */
-  readonly standbyScript?: NotifyScript
+  readonly takeover?: TakeoverEvidence
   /** The health checks that this check has run itself. */
   readonly health?: readonly HealthFact[]
   /** Another program that manages the table. Only if the table has virtual servers that are not configured. */

@@ -1,8 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
-import { findScript } from '#parsers/keepalived/election-settings.ts'
 import { readFiles } from '#parsers/keepalived/read-config.ts'
-import { readInterfaces } from '#probe/host/iproute.ts'
 import { findOtherOwner, type OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
 import { findRulesText, type RulesText, readRules } from '#probe/host/ipvs-rules.ts'
 import {
@@ -26,7 +24,6 @@ import {
   noKeepalived,
 } from '#shared/other-servers/find.ts'
 import { findOtherKeepalived } from '#shared/other-servers/other-keepalived.ts'
-import { findStandbyScript } from '#shared/standby-script.ts'
 import { compare, isAsConfigured } from './compare/compare.ts'
 import type { DriftFacts, ExpectedTableFacts } from './facts.ts'
 import { markKeptFlows } from './health/gather/kept-flows.ts'
@@ -34,6 +31,7 @@ import { repeatChecks } from './health/gather/repeat-checks.ts'
 import { concealChecks, readExpected } from './inputs/gather/config.ts'
 import { expectBeforeReload } from './inputs/gather/pending-edit.ts'
 import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
+import { gatherTakeover } from './inputs/gather/takeover.ts'
 import { noteUnchecked } from './inputs/gather/unchecked.ts'
 import {
   expectRules,
@@ -162,12 +160,8 @@ async function readConfigAndTable(
   const loaded = others && hasOthers ? others : expectScripted(value, table.value, model)
   const expected = success(expectBeforeReload(loaded, table.value, edit))
   const facts: DriftFacts = nameSource({ config, manager, expected, table })
-  const isEmpty: boolean = table.value.services.length === 0 && !table.value.enter?.length
-  if (isEmpty && running !== undefined && findScript(instances) !== undefined) {
-    const interfaces = await readInterfaces(probes, deadline)
-    const standbyScript = interfaces.ok ? findStandbyScript(instances, interfaces.value) : undefined
-    if (standbyScript !== undefined) return { ...facts, standbyScript }
-  }
+  const takeover = running && (await gatherTakeover(facts, instances, running.parent, probes, deadline))
+  if (takeover !== undefined) return { ...facts, takeover }
   if (!value.virtualServers.some(({ haSuspend }) => haSuspend)) return facts
   const { pid } = table.value
   const addresses = await readLocalAddresses(netDirectory(pid), probes)

@@ -7,7 +7,7 @@ import { sumOf } from '#core/lists.ts'
 import type { ObservedFacts } from '#core/observed.ts'
 import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import { reportLeftToScript } from '#shared/standby-script.ts'
+import { mayBeSetUp, reportAwaited } from '#shared/takeover/judge.ts'
 import {
   compare,
   countUp,
@@ -77,12 +77,13 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   if (all.excess) errors.push(reportExcess(config, all.services.length))
   const { strays, details } = removeOwnedByOthers(all.strays, facts.otherOwner)
   const drift = select({ ...all, strays, services: attachHealth(all.services, facts.health) }, options)
-  const { standbyScript } = facts
+  const { takeover } = facts
   // Without virtual servers, keepalived does not load the module.
   const lacksModule: boolean = table.value.noModule === true && all.services.length > 0
-  if (standbyScript !== undefined && errors.length === 0 && !lacksModule) {
+  if (mayBeSetUp(takeover) && errors.length === 0 && !lacksModule) {
     const metrics = metricsOf({ ...drift, services: [] }, table.value, 0, options)
-    const empty: Finding = reportLeftToScript('the IPVS table is empty', standbyScript)
+    const fault = drift.services.length > 0 ? judgeEmpty(drift.services, table.value, config) : {}
+    const empty: Finding = reportAwaited('the IPVS table is empty', takeover, fault)
     return { ...(ofRules.length === 0 ? empty : group(config, [...ofRules, empty])), metrics }
   }
   const problems = judgeTable(drift, table.value, config, options, errors.length > 0)

@@ -1,6 +1,7 @@
 import { makeReporter } from '#core/finding.ts'
 import type { Rules } from '#core/rule.ts'
 import { helperRules } from '#runtime/privileged-helper/rules.ts'
+import { takeoverRules } from '#shared/takeover/rules.ts'
 import { differenceRules } from './differences/rules.ts'
 import { healthRules } from './health/rules.ts'
 import { inputRules } from './inputs/rules.ts'
@@ -14,6 +15,7 @@ export const driftRules = {
   ...healthRules,
   ...differenceRules,
   ...shareRules,
+  ...takeoverRules,
   ...loadRules,
   ...inputRules,
   ...helperRules,

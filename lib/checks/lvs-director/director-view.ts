@@ -7,7 +7,6 @@ import { unique } from '#core/lists.ts'
 import type { Impact } from '#core/rule.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Values } from '#core/values.ts'
-import { findScript, type NotifyScript } from '#parsers/keepalived/election-settings.ts'
 import type { LogError } from '#parsers/log/event.ts'
 import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import { valueIfOk } from '#probe/outcome.ts'
@@ -205,12 +204,6 @@ export function allowForChange<const Facts extends { readonly values?: Values; r
 export function holdsVips({ network, instances }: DirectorView, vip?: string): boolean {
   if (instances.length === 0 || network === undefined) return true
   return network.holdings.some(({ address, quiet }) => !quiet && (vip === undefined || vip === address))
-}
-
-/** The script that may set this director up when it becomes MASTER. undefined unless it is the standby of all instances. */
-export function findAwaitedScript({ keepalived, instances }: DirectorView): NotifyScript | undefined {
-  const isStandby: boolean = keepalived !== undefined && instances.every(({ role }) => role === 'BACKUP')
-  return isStandby ? findScript(instances.map(({ expected }) => expected)) : undefined
 }
 
 /**

@@ -7,6 +7,7 @@ import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
 import type { KeepalivedLaunch } from '#probe/host/second-keepalived.ts'
 import type { Outcome } from '#probe/outcome.ts'
 import type { KernelLosses } from '#shared/kernel/facts.ts'
+import type { TakeoverEvidence } from '#shared/takeover/facts.ts'
 import type { BalancedService, DirectorFirewallFacts } from './firewall/facts.ts'
 import type { RemoteDirectorFacts } from './from-outside/facts.ts'
 import type { IpvsFacts, SettingsFacts } from './ipvs/facts.ts'
@@ -80,6 +81,8 @@ export interface LocalFacts {
   readonly senders?: readonly SenderFacts[]
   /** When systemd last reloaded keepalived, in milliseconds since the epoch; null for never. */
   readonly reloaded?: Outcome<number | null>
+  /** Only on a standby with a notify script: the evidence for `table` and `firewall`. */
+  readonly takeover?: Readonly<Record<string, TakeoverEvidence>>
   readonly running?: RunningFacts
 }
 

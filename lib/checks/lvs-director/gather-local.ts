@@ -32,6 +32,7 @@ import { findNamespace, findTable } from './daemon/gather/namespace.ts'
 import { findSecondKeepalived } from './daemon/gather/second-keepalived.ts'
 import type { LocalFacts } from './facts.ts'
 import { selectFirewall, usesIpv6 } from './firewall/gather/gather.ts'
+import { gatherTakeover } from './gather-takeover.ts'
 import { gatherSettings, gatherTable } from './ipvs/gather.ts'
 import type { LogFacts } from './log/facts.ts'
 import { describeLastRun, gatherLog, listSeenInstances, listSelfAddressed } from './log/gather.ts'
@@ -232,6 +233,7 @@ async function readLocal(
     losses: await findLosses(network.ok ? network.value.bonded : [], settings.conntrackMax, probes, deadline),
     reloaded,
   }
-  const current: LocalFacts = withoutRepaired(facts, found, model)
+  const takeover = await gatherTakeover(facts, probes)
+  const current: LocalFacts = withoutRepaired({ ...facts, takeover }, found, model)
   return addRunningFacts(current, table === undefined ? found : undefined, probes, deadline)
 }

@@ -1,5 +1,6 @@
 import type { Rules } from '#core/rule.ts'
 import { helperRules } from '#runtime/privileged-helper/rules.ts'
+import { takeoverRules } from '#shared/takeover/rules.ts'
 import { daemonRules } from './daemon/rules.ts'
 import { filterRules } from './firewall/rules.ts'
 import { fromOutsideRules } from './from-outside/rules.ts'
@@ -16,6 +17,7 @@ const localRules = {
   ...filterRules,
   ...pathRules,
   ...logRules,
+  ...takeoverRules,
 } as const satisfies Rules
 
 export const directorRules = { ...localRules, ...fromOutsideRules, ...helperRules } as const satisfies Rules

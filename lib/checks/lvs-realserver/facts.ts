@@ -13,7 +13,6 @@ import type { LocalRoute } from '#parsers/host/local-route.ts'
 import type { DefaultRoute, TableRoute } from '#parsers/host/route.ts'
 import type { ScriptDefect } from '#parsers/host/script/script-flaw.ts'
 import type { Socket } from '#parsers/host/socket.ts'
-import type { NotifyScript } from '#parsers/keepalived/election-settings.ts'
 import type { Method } from '#parsers/keepalived/model.ts'
 import type { InactiveService } from '#probe/host/idle-units.ts'
 import type { ListeningProgram } from '#probe/host/listeners.ts'
@@ -22,6 +21,7 @@ import type { Failure, Outcome } from '#probe/outcome.ts'
 import type { ClientConnections } from '#shared/connected-clients.ts'
 import type { FirewallFacts, UnreadRules } from '#shared/firewall/facts.ts'
 import type { KernelLosses } from '#shared/kernel/facts.ts'
+import type { TakeoverEvidence } from '#shared/takeover/facts.ts'
 import type { TargetFacts } from '#vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '#vip-service/facts.ts'
 import type { ClientPathFacts } from './path/facts.ts'
@@ -106,8 +106,6 @@ export interface RealServerExpectations {
   readonly unshared?: readonly string[]
   /** The `unshared` VIPs whose real server is meant to be the director: it is on the loopback, or has notify_down. */
   readonly ofDirector?: readonly string[]
-  /** The file has no virtual server, but this host is a standby whose script may add some. */
-  readonly standbyScript?: NotifyScript
   /** Addresses of directors that use unicast adverts. */
   readonly directors?: readonly string[]
 }
@@ -164,6 +162,8 @@ export interface LocalServerFacts {
   readonly script?: ScriptFacts
   /** With --local-service: this host is a director, and serves these VIPs itself. */
   readonly ownVips?: readonly OwnVip[]
+  /** With --local-service: the evidence for each service that may only start when its VIP arrives, by its key. */
+  readonly takeover?: Readonly<Record<string, TakeoverEvidence>>
   /** With --local-service: the programs that serve them. */
   readonly programs?: readonly ProgramFacts[]
   /** With --local-service: why keepalived.conf is unreadable. */

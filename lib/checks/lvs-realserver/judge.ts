@@ -24,7 +24,7 @@ import {
 } from './also-director/judge.ts'
 import { listUnfilteredExposures } from './arp/exposure.ts'
 import { judgeArp } from './arp/judge.ts'
-import { reportLimits, reportNoEntry, reportStandby, reportUnreadable } from './expected/judge.ts'
+import { reportLimits, reportNoEntry, reportUnreadable } from './expected/judge.ts'
 import type { ForwardedService, LocalServerFacts, RealServerFacts } from './facts.ts'
 import { judgeFirewall } from './firewall/judge.ts'
 import { judgeRemote } from './from-outside/judge.ts'
@@ -67,8 +67,7 @@ export function judgeRealServer(facts: RealServerFacts, options: RealServerOptio
 function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Finding {
   const { expected, path } = facts
   if (!expected.ok) return reportUnreadable(expected, facts)
-  const { targets, gateways, standbyScript } = expected.value
-  if (targets.length === 0 && standbyScript !== undefined) return reportStandby(facts, standbyScript)
+  const { targets, gateways } = expected.value
   if (targets.length === 0) return reportLimits(facts, expected.value)[0] ?? reportNoEntry(facts)
   const sockets = valueIfOk(facts.sockets)
   const ports = sockets === undefined ? [] : findListening(targets, sockets)

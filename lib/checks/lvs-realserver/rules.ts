@@ -1,5 +1,6 @@
 import type { Rules } from '#core/rule.ts'
 import { helperRules } from '#runtime/privileged-helper/rules.ts'
+import { takeoverRules } from '#shared/takeover/rules.ts'
 import { alsoDirectorRules } from './also-director/rules.ts'
 import { arpRules } from './arp/rules.ts'
 import { expectedRules } from './expected/rules.ts'
@@ -28,6 +29,7 @@ const localRules = {
   ...gatewayRules,
   ...alsoDirectorRules,
   ...onDirectorRules,
+  ...takeoverRules,
   ...proxyRules,
   ...filterRules,
   ...loadRules,

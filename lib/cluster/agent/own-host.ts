@@ -3,13 +3,7 @@
  * model needs.
  */
 
-import {
-  findProxies,
-  limitSources,
-  type NoteSource,
-  type ProgramFacts,
-  type SourceReport,
-} from '@lvs/checks/balancers'
+import { findProxies, limitSources, type NoteSource, type SourceReport } from '@lvs/checks/balancers'
 import {
   addressesOf,
   elsewhere,
@@ -17,10 +11,7 @@ import {
   formatEndpoint,
   formatService,
   inspect,
-  keepalivedUnit,
   networkOf,
-  runCommand,
-  thisHost,
   unique,
   uniqueBy,
   vipsOf,
@@ -37,7 +28,6 @@ import {
 } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
 import {
-  findBootStartBlocker,
   type Outcome,
   type Probes,
   readHostName,
@@ -47,12 +37,10 @@ import {
   waitUntilIdle,
 } from '@lvs/checks/probe'
 import type { Link, TableRow } from '@lvs/checks/simulation'
-import { quoteWord, say, splitWords } from '@lvs/plugin/text'
+import { splitWords } from '@lvs/plugin/text'
 import { connectionList } from '#balancers/ipvs/counts.ts'
-import { joinLists, undefinedIfEmpty } from '#core/lists.ts'
+import { undefinedIfEmpty } from '#core/lists.ts'
 import { runInTurns } from '#probe/concurrency.ts'
-import { report } from '#rules/cluster.ts'
-import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { emptyLayout, listServices } from '#site/plan/layout.ts'
 import type { AdvertFilter, HostView, Instance } from '#wire/answer.ts'
@@ -77,6 +65,7 @@ import { watchSegments } from './segments.ts'
 import { gatherServedTraffic } from './served-traffic.ts'
 import { describeFailure, toOwnReport } from './summarize.ts'
 import { describeTunnelEnds, listTunnels } from './tunnels.ts'
+import { judgeUnits } from './units.ts'
 
 const noRoleFailure = describeFailure(
   'this host is neither a director nor a real server: it has no keepalived.conf, no VIP on lo, and no checks in NRPE',
@@ -125,7 +114,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   if (localCall !== undefined) checked.push(await runCheck(localCall, context))
   const services = listReadiness(checked)
   const programs = listRealServerFacts(checked).flatMap(({ local }) => local?.programs ?? [])
-  const units = await judgeUnits(listUnits(director, programs), context)
+  const units = await judgeUnits(director, checked, context)
   const served = listRealServerFacts(checked).flatMap(({ local }) =>
     local?.sockets === undefined ? [] : local,
   )
@@ -170,9 +159,8 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         programs:
           programs.length === 0
             ? undefined
-            : programs.map(
-                ({ full: _f, nearlyFull: _n, change: _c, rivals: _r, isScripted: _s, error, ...each }) =>
-                  options.agent ? { ...each, error } : each,
+            : programs.map(({ full: _f, nearlyFull: _n, change: _c, rivals: _r, error, ...each }) =>
+                options.agent ? { ...each, error } : each,
               ),
         served: options.agent
           ? await gatherServedTraffic(listRealServerFacts(checked), noteSource, context)
@@ -393,28 +381,4 @@ async function describeLinks({ expected, network }: LocalFacts, probes: Probes):
     })
   }
   return undefinedIfEmpty(links)
-}
-
-/** Returns the systemd units of keepalived, and of the programs that no notify script may start. */
-function listUnits(director: LocalFacts | undefined, programs: readonly ProgramFacts[]): string[] {
-  const { keepalived, manager = { unit: keepalivedUnit } } = director ?? {}
-  const own = keepalived?.ok && keepalived.value.running !== undefined ? manager.unit : undefined
-  return [own ?? [], ...programs.map(({ unit, isScripted }) => (isScripted ? [] : (unit ?? [])))].flat()
-}
-
-/** Reports the running units that are not enabled at boot. */
-async function judgeUnits(units: readonly string[], { probes, deadline }: Context): Promise<Finding[]> {
-  const found = unique(units).map(async (unit): Promise<Finding[]> => {
-    if ((await findBootStartBlocker(unit, true, probes, deadline)) !== 'disabled') return []
-    const text = say`${unit} runs on ${thisHost}, but is not enabled: systemd does not start it after a reboot`
-    const actions = [runCommand(`systemctl enable ${quoteWord(unit)}`)]
-    return [
-      report('not-enabled', text, {
-        variant: unit.replace(/\W/g, '-').slice(0, 60),
-        values: { unit },
-        actions,
-      }),
-    ]
-  })
-  return joinLists(found)
 }

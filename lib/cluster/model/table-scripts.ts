@@ -18,8 +18,8 @@ export function findTableScript(
 }
 
 /**
- * True if the problem concerns a standby whose notify script fills its table.
- * Its file rightly lacks the virtual servers of the MASTER.
+ * True if the problem concerns a standby with a notify script and no virtual server.
+ * check_ipvs_drift on that standby knows whether the script adds them.
  */
 export function isLeftToScript({ host, peer = host }: Problem, { findDirector }: ClusterParts): boolean {
   return [host, peer].some(name => findTableScript(findDirector(name)))

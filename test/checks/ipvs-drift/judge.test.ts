@@ -41,6 +41,7 @@ import {
 } from './situations.ts'
 import { sorryServers } from './sorry-servers.ts'
 import { standbys } from './standbys.ts'
+import { takeover } from './takeover.ts'
 import { withoutKeepalived } from './without-keepalived.ts'
 
 simulateClock()
@@ -57,6 +58,7 @@ testScenarios(check, import.meta.dirname, {
   ...health,
   ...standbys,
   ...pendingEdits,
+  ...takeover,
   ...hashing,
   ...alike,
   ...unclear,

@@ -3,6 +3,7 @@ import { type DirectorRule, directorRules } from '../../../lib/checks/lvs-direct
 import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { daemonProblems } from './daemon-problems.ts'
+import { backup, known } from './edits.ts'
 import { fromOutsideProblems } from './from-outside-problems.ts'
 import { ipvsProblems } from './ipvs-problems.ts'
 import { logProblems } from './log-problems.ts'
@@ -27,6 +28,15 @@ const problems: Readonly<Record<Exclude<DirectorRule, 'door-failed'>, Readonly<R
   ...pathProblems,
   ...filterProblems,
   ...fromOutsideProblems,
+  'takeover-unproven': {
+    'the table of a standby is empty': {
+      facts: backup(facts => {
+        Object.assign(known(facts.ipvs), { services: 0, destinations: 0 })
+        facts.takeover = { table: { by: 'notify_master /bin/mail', seen: 'never' } }
+      }),
+      names: ['/bin/mail'],
+    },
+  },
 }
 
 export const problemScenarios: Scenarios = Object.fromEntries(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runsScriptAsMaster } from '../../../lib/checks/parsers/keepalived/notify.ts'
+import { findMasterScript } from '../../../lib/checks/parsers/keepalived/notify.ts'
 import { modelOf } from '../../cluster/description/support.ts'
 
 const instance = (name: string, id: number, line = ''): string =>
@@ -28,5 +28,5 @@ test.each([
   ],
   ['any script, for an address that no instance has', instance('DB', 11, 'notify /bin/start'), true],
 ])('%s', (_, config, expected) => {
-  expect(runsScriptAsMaster('192.0.2.10', modelOf(config))).toBe(expected)
+  expect(findMasterScript('192.0.2.10', modelOf(config)) !== undefined).toBe(expected)
 })

@@ -1,5 +1,6 @@
 import type { OwnVip } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import type { TakeoverEvidence } from '../../../lib/checks/shared/takeover/facts.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { type Edit, expectOnly, filterWith, known, listenOn, replace, scene, vip } from './edit-facts.ts'
 
@@ -21,6 +22,8 @@ const onPort53: Edit = ({ expected, sockets }) => {
   for (const target of known(expected).targets) target.service = { protocol: 'TCP', port: 53 }
   for (const socket of known(sockets).sockets) socket.port = 53
 }
+const seen = (seen: TakeoverEvidence['seen'], port = 80, by = 'notify_master /bin/start') =>
+  replace({ takeover: { [`TCP ${vip}:${port}`]: { by, seen } } })
 const blocked = filterWith('-p tcp -m tcp --dport 80 -j DROP')
 /** rp_filter is strict, and the way back to a client leads through a router at another interface. */
 const strictWith = (rises: Record<string, number>) =>
@@ -123,9 +126,15 @@ export const onDirectorScenarios: Scenarios = {
     names: ['10.99.0.21', vip],
   },
   'a name server on a standby has a socket for each address': {
-    ...director('standby', listenOn('127.0.0.1', '10.99.0.21'), onPort53),
-    state: 'OK',
-    names: ['not tested', 'name server'],
+    ...director(
+      'standby',
+      listenOn('127.0.0.1', '10.99.0.21'),
+      onPort53,
+      seen('never', 53, 'the name server'),
+    ),
+    state: 'WARNING',
+    rules: ['takeover-unproven'],
+    names: ['name server'],
   },
   'only the local resolver listens on a standby': {
     ...director('standby', listenOn('127.0.0.53'), onPort53),
@@ -144,9 +153,21 @@ export const onDirectorScenarios: Scenarios = {
     names: ['--dport 80 -j DROP'],
   },
   'a notify script may start the service of a standby': {
-    ...director('standby with a script', listenOn(), blocked),
+    ...director('standby with a script', listenOn(), blocked, seen('never')),
+    state: 'WARNING',
+    rules: ['takeover-unproven'],
+    names: ['/bin/start'],
+    hints: ['--state takeover-unproven=ok'],
+  },
+  'a notify script has started the service at a failover': {
+    ...director('standby with a script', listenOn(), seen('at a failover')),
     state: 'OK',
-    names: ['not tested', 'notify script'],
+  },
+  'a service that has run on the standby must run despite the declaration': {
+    ...director('standby with a script', listenOn(), seen('on the standby')),
+    argv: [...argv, '--state', 'takeover-unproven=ok'],
+    state: 'WARNING',
+    rules: ['standby-unready'],
   },
   'the service of a director may be in the network namespace of keepalived': {
     ...director('other namespace', listenOn(), replace({ ownNamespace: 'lb' })),

@@ -302,7 +302,12 @@ export const scenarios: Scenarios<Pair> = {
   'notify-did-not-start-proxy': {
     title:
       'after a failover, notify_master could not start nginx on d2, because its certificate is missing there',
-    topology: proxyPair({ proxy: 'nginx', isStartedByNotify: true, instance: () => 'nopreempt' }),
+    topology: proxyPair({
+      proxy: 'nginx',
+      isStartedByNotify: true,
+      site: 'set-up-at-failover: true\n',
+      instance: () => 'nopreempt',
+    }),
     cause: async pair => {
       await pair.hosts.d2.shell(`rm ${certificateFile}`)
       await pair.stopKeepalived('d1')

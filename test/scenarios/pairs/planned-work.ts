@@ -69,10 +69,14 @@ export const scenarios: Scenarios<Pair> = {
     title:
       'notify_master starts HAProxy, so it does not run on the standby; the last failover was an hour ago',
     topology: proxyPair({ proxy: 'haproxy', isStartedByNotify: true }),
+    // Nothing is declared. The agents run before and after each failover, so they see the script start HAProxy.
     cause: async pair => {
+      const { stdout } = await pair.runStatus([])
+      if (!/WARNING/.test(stdout) || !stdout.includes('set-up-at-failover: true')) throw new Error(stdout)
       await pair.stopKeepalived('d1')
       await pair.untilHeldBy(['d2'])
       await pair.untilServed()
+      await pair.runStatus([])
       await pair.startKeepalived('d1')
       await pair.untilHeldBy(['d1'])
       await pair.untilServed()

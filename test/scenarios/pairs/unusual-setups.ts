@@ -66,6 +66,7 @@ export const scenarios: Scenarios<Pair> = {
       {
         proxy: 'nginx',
         isStartedByNotify: true,
+        site: 'set-up-at-failover: true\n',
         isUnprivileged: true,
         edit: (config, director) => `${config.replace(/^ +notify_.*\n/gm, '')}vrrp_instance VI_MAIL {
   state BACKUP
@@ -180,7 +181,7 @@ exec /etc/keepalived/assign-vip.sh`
   },
   'failback-meanwhile': {
     title: 'd1 takes the VIP back while status runs, and notify scripts move HAProxy',
-    topology: proxyPair({ proxy: 'haproxy', isStartedByNotify: true }),
+    topology: proxyPair({ proxy: 'haproxy', isStartedByNotify: true, site: 'set-up-at-failover: true\n' }),
     cause: async pair => {
       await pair.stopKeepalived('d1')
       await pair.untilHeldBy(['d2'])

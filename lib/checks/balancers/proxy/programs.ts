@@ -41,8 +41,6 @@ export interface LocallyServedPort {
   readonly key: string
   readonly vip: string
   readonly port: number
-  /** True if keepalived runs a script when the VIP of this service arrives. */
-  readonly isScripted: boolean
 }
 
 const maxUnits: number = 5
@@ -217,7 +215,6 @@ async function gatherProxy(
     }),
     reload: unit && formatReload(proxy),
     socket: config.statistics.find(({ isAdmin }) => isAdmin)?.address,
-    isScripted: ports.some(({ isScripted }) => isScripted),
   }
 }
 
@@ -305,9 +302,8 @@ async function gatherOthers(
     const lines = await readUnitLog(unit, false, probes, deadline)
     const now: number = deadline.today()
     const services: string[] = own.map(({ key }) => key)
-    const isScripted: boolean = own.some(port => port.isScripted)
     const error = findFrequentError(selectErrors(lines, now - recentMs), now)
-    return [{ name: unit, unit, services, websites: [], pools: [], error, isScripted }]
+    return [{ name: unit, unit, services, websites: [], pools: [], error }]
   })
   return (await Promise.all(found)).flat()
 }

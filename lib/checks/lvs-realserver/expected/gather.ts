@@ -13,7 +13,6 @@ import { noteGap } from '#probe/gaps.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
-import { findStandbyScript } from '#shared/standby-script.ts'
 import type { RealServerExpectations } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import {
@@ -56,8 +55,6 @@ export async function listExpected(
       : findMarkVips(model.value, interfaces.value, plain)
   const expected =
     marked === undefined ? plain : targetsOfModel(model.value, own, { ...named, vips: marked.vips })
-  if (model.value.virtualServers.length === 0)
-    return success({ ...expected, standbyScript: findStandbyScript(model.value.instances, interfaces.value) })
   if (marked !== undefined && marked.others.length > 0) {
     const text = `${config} does not show whether a firewall mark also stands for ${joinWords(marked.others)}`
     const hint = [fix('Name the VIPs and ports: --vip VIP -p PORT')]

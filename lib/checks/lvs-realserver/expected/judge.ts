@@ -1,9 +1,7 @@
-import { state } from '@lvs/plugin'
 import { formatCount, joinWords, plural, say, withVerb } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import type { NotifyScript } from '#parsers/keepalived/election-settings.ts'
 import type { Failure } from '#probe/outcome.ts'
 import { interfacesOf, type LocalServerFacts, type RealServerExpectations } from '../facts.ts'
 import { listGlobalAddresses } from '../interfaces/director-links.ts'
@@ -35,16 +33,6 @@ export function reportLimits(
     found.push(report('mark-without-vip', unnamed, { values: { marks: marks.join(' ') }, actions }))
   if (excess) found.push(report('too-many', tooMany, { values: { checked: targets.length }, actions }))
   return found
-}
-
-/** Returns an OK result for a standby whose file does not show which services it has as a real server. */
-export function reportStandby({ from }: LocalServerFacts, { keyword, program }: NotifyScript): Finding {
-  const text: string = `${from} has no virtual server on this standby, but ${keyword} ${program} may add some`
-  const actions = [fix('Name the service: --vip VIP -p PORT')]
-  const unchecked = [
-    { subject: 'the services of this real server', reason: 'the file does not name them', actions },
-  ]
-  return { ...state('OK', text), unchecked }
 }
 
 export function reportNoEntry(facts: LocalServerFacts): Finding {

@@ -6,8 +6,9 @@ import { familyOf } from '#core/address.ts'
 import { unique } from '#core/lists.ts'
 import { keyOfService } from '#core/service.ts'
 import { findAddressAssignments, type Interface, isLoopback } from '#parsers/host/interface.ts'
+import type { Process } from '#parsers/host/processes.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
-import { runsScriptAsMaster } from '#parsers/keepalived/notify.ts'
+import { findMasterScript } from '#parsers/keepalived/notify.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { locateConfig } from '#probe/host/keepalived-config.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
@@ -24,6 +25,7 @@ import type { RealServerOptions } from '../options.ts'
 import { gatherPath } from '../path/gather/gather.ts'
 import { gatherSockets } from '../service/gather.ts'
 import { findListening } from '../service/listening.ts'
+import { gatherTakeover } from './gather-takeover.ts'
 
 /**
  * Collects the facts for --local-service: services that a director serves itself.
@@ -35,7 +37,7 @@ export async function gatherOnDirector(
   deadline: Deadline,
 ): Promise<LocalServerFacts> {
   const usesIpv6: boolean = options['local-service'].some(({ vip }) => familyOf(vip) === 6)
-  const [interfaces, load, firewall, { model, isElsewhere, ...own }] = await Promise.all([
+  const [interfaces, load, firewall, { model, keepalived, isElsewhere, ...own }] = await Promise.all([
     readInterfaces(forFirstReading(probes), deadline),
     readLoad(probes),
     gatherFirewall(options.firewall, probes, deadline, usesIpv6),
@@ -51,7 +53,7 @@ export async function gatherOnDirector(
     if (isLocal(vip)) return 'holder'
     if (isElsewhere) return 'other namespace'
     if (!interfaces.ok || model === undefined) return 'unknown'
-    return runsScriptAsMaster(vip, model) ? 'standby with a script' : 'standby'
+    return findMasterScript(vip, model) === undefined ? 'standby' : 'standby with a script'
   }
   const facing = Object.fromEntries(
     vips.map(vip => [vip, options.interface.length > 0 ? options.interface : listLinks(vip, model, all)]),
@@ -60,8 +62,7 @@ export async function gatherOnDirector(
   const request = { targets, likely: [], gateways: [], interfaces: all, facing, isLocal, sockets: asked }
   const ports = options['local-service'].flatMap(({ vip, protocol, port }) => {
     const key: string = keyOfService(vip, { protocol, port })
-    const isScripted: boolean = model === undefined || runsScriptAsMaster(vip, model)
-    return protocol === 'TCP' && !isElsewhere ? { key, vip, port, isScripted } : []
+    return protocol === 'TCP' && !isElsewhere ? { key, vip, port } : []
   })
   const proxies = findProxies(probes, deadline)
   const suspects = proxies.then(found => listProxyProcesses(ports, found))
@@ -71,7 +72,7 @@ export async function gatherOnDirector(
     selectFirewall(firewall, targets, { facing, interfaces, directors: [] }, probes, deadline),
     proxies.then(found => gatherPrograms(ports, found, probes, deadline, options['role-checks'])),
   ])
-  return {
+  const facts: LocalServerFacts = {
     from: 'the options',
     expected: success({ targets, gateways: [], marks: [], excess: false }),
     ownVips: vips.map(address => ({ address, role: findRole(address) })),
@@ -85,6 +86,8 @@ export async function gatherOnDirector(
     ...filter,
     ...own,
   }
+  const takeover = model && (await gatherTakeover(facts, model, keepalived, deadline.today(), probes))
+  return { ...facts, takeover }
 }
 
 /**
@@ -112,7 +115,7 @@ async function readOwnConfig(
   probes: Probes,
   deadline: Deadline,
 ): Promise<
-  { readonly model?: Model; readonly isElsewhere: boolean } & Pick<
+  { readonly model?: Model; readonly keepalived?: Process; readonly isElsewhere: boolean } & Pick<
     LocalServerFacts,
     'ownConfig' | 'ownNamespace'
   >
@@ -124,7 +127,13 @@ async function readOwnConfig(
   const model = valueIfOk(read)
   const ownNamespace = namespace ?? model?.global.netNamespace
   const isElsewhere = running === undefined ? ownNamespace !== undefined : running.network === 'other'
-  return { model, isElsewhere, ownNamespace, ownConfig: read.ok ? undefined : read }
+  return {
+    model,
+    keepalived: running?.parent,
+    isElsewhere,
+    ownNamespace,
+    ownConfig: read.ok ? undefined : read,
+  }
 }
 
 /** Lists the interfaces on which packets for a VIP arrive or leave. That of a virtual MAC address may not exist on a standby. */

@@ -11,6 +11,7 @@ import type { Finding } from '#findings.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
 import { firewallIfRead } from '#shared/firewall/facts.ts'
 import { describeFirewall } from '#shared/firewall/sentences.ts'
+import { reportAwaited } from '#shared/takeover/judge.ts'
 import { report as reportConfig } from '../expected/rules.ts'
 import type { LocalServerFacts } from '../facts.ts'
 import { judgeFirewall } from '../firewall/judge.ts'
@@ -28,7 +29,13 @@ import {
   judgeUnreadableSockets,
 } from '../service/judge.ts'
 import { report as reportSockets } from '../service/rules.ts'
-import { isUntested, listOwnServices, type OwnService, type ServiceReadiness } from './readiness.ts'
+import {
+  isAwaited,
+  isUntested,
+  listOwnServices,
+  type OwnService,
+  type ServiceReadiness,
+} from './readiness.ts'
 import { report } from './rules.ts'
 
 /**
@@ -66,6 +73,7 @@ export function judgeOnDirector(facts: LocalServerFacts, options: RealServerOpti
       .map(reportAsStandby),
     ...(facts.programs ?? []).flatMap(program => judgeProgram(program, circumstances)),
     ...unknown.map(finding => ({ ...finding, values: { role: 'unknown' as const } })),
+    ...judgeAwaited(services.filter(isAwaited), facts),
     ...judgeUntestedServices(services, facts),
   ]
   const extras = { details: [describeFirewall(firewall), ...describeSkipped(facts.programs ?? [])] }
@@ -74,6 +82,23 @@ export function judgeOnDirector(facts: LocalServerFacts, options: RealServerOpti
   const unmatched = options['unused-pool'].filter(name => !pools?.includes(name))
   const verdict: Finding = problems.length === 0 ? state('OK', text, extras) : group(text, problems, extras)
   return { ...verdict, notes: describeUnmatched('unused-pool', unmatched, 'pool') }
+}
+
+/** Reports the services that do not listen on this standby, but may start when their VIP arrives. */
+function judgeAwaited(
+  services: readonly OwnService[],
+  { takeover = {}, sockets }: LocalServerFacts,
+): Finding[] {
+  const alike = Map.groupBy(services, ({ key }) => JSON.stringify(takeover[key])).values()
+  return [...alike].flatMap(same => {
+    const evidence = takeover[same[0]?.key ?? '']
+    if (evidence === undefined || !sockets?.ok) return []
+    const closed = same.map(({ listening }) => listening)
+    const about = aboutTargets(closed.map(({ target }) => target))
+    const actions = judgeClosedPorts(closed, sockets.value)[0]?.actions
+    const lack: string = `nothing listens at ${joinWords(same.map(({ key }) => shortenKey(key)))}`
+    return reportAwaited(lack, evidence, { about, actions })
+  })
 }
 
 /**
@@ -210,14 +235,14 @@ const socketStateTexts: Readonly<Record<ServiceReadiness['socket'], string>> = {
   forwarded: 'forwarded by the firewall',
   hidden: 'open',
   closed: 'closed',
-  'not started': 'not tested (a notify script may start the service)',
-  'name server': 'not tested (a name server may add the VIP when it arrives)',
+  'not started': 'not started',
+  'name server': 'not started',
   unknown: 'not tested',
 }
 
 function describeServices(services: readonly OwnService[]): string {
   const describe = ({ isHeld, socket }: ServiceReadiness): string =>
-    `${socketStateTexts[socket]}${isHeld || isUntested({ socket }) ? '' : ' on this standby'}`
+    `${socketStateTexts[socket]}${isHeld || socket === 'unknown' ? '' : ' on this standby'}`
   return [...Map.groupBy(services, describe)]
     .map(([text, same]) => `${joinWords(same.map(({ key }) => shortenKey(key)))} ${text}`)
     .join(', ')

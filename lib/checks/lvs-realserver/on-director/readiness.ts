@@ -42,9 +42,14 @@ export interface OwnService extends ServiceReadiness {
   readonly listening: ServicePortState
 }
 
+/** True if the service may start when its VIP arrives. */
+export function isAwaited({ socket }: Pick<ServiceReadiness, 'socket'>): boolean {
+  return socket === 'not started' || socket === 'name server'
+}
+
 /** True if the sockets of this standby do not show whether it could serve. */
 export function isUntested({ socket }: Pick<ServiceReadiness, 'socket'>): boolean {
-  return socket === 'not started' || socket === 'name server' || socket === 'unknown'
+  return isAwaited({ socket }) || socket === 'unknown'
 }
 
 /** Lists the services of --local-service with their states. Empty if the sockets are unreadable. */
@@ -57,7 +62,9 @@ export function listOwnServices(facts: LocalServerFacts): OwnService[] {
     const vip = ownVips.find(({ address }) => address === target.vip)
     if (vip === undefined) return []
     const key = keyOfService(vip.address, port)
-    return { key, isHeld: vip.role === 'holder', socket: findState(listening, vip, forwarded), listening }
+    const found: ServiceReadiness['socket'] = findState(listening, vip, forwarded)
+    const isLost: boolean = isAwaited({ socket: found }) && facts.takeover?.[key]?.seen === 'on the standby'
+    return { key, isHeld: vip.role === 'holder', socket: isLost ? 'closed' : found, listening }
   })
 }
 

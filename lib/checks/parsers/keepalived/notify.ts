@@ -1,10 +1,18 @@
+import { findScript } from './election-settings.ts'
 import type { Model, Script } from './model.ts'
+import { findProgram } from './vrrp/add-election-settings.ts'
 
 const ofBlock: readonly string[] = ['notify', 'notify_master']
 const ofAll: readonly string[] = ['notify_fifo_script', 'vrrp_notify_fifo_script']
 
-/** True if keepalived runs a script when this VIP arrives. For an address that no instance has, each instance counts. */
-export function runsScriptAsMaster(vip: string, { instances, syncGroups, scripts }: Model): boolean {
+/** Names the first script that keepalived runs when one of these instances becomes MASTER: `notify_master /bin/start`. */
+export function nameScript(instances: Parameters<typeof findScript>[0]): string | undefined {
+  const script = findScript(instances)
+  return script && `${script.keyword} ${script.program}`
+}
+
+/** Names the script that keepalived runs when this VIP arrives. For an address that no instance has, each instance counts. */
+export function findMasterScript(vip: string, { instances, syncGroups, scripts }: Model): string | undefined {
   const own = instances.filter(({ vips }) => vips.some(({ address }) => address === vip))
   const names = new Set((own.length > 0 ? own : instances).map(({ name }) => name))
   const groups = syncGroups.filter(({ members }) => members.some(({ value }) => names.has(value)))
@@ -17,7 +25,8 @@ export function runsScriptAsMaster(vip: string, { instances, syncGroups, scripts
     // A line in an included file may belong to any block.
     return block === undefined || concerned.has(block)
   }
-  return scripts.some(
+  const found: Script | undefined = scripts.find(
     script => ofAll.includes(script.keyword) || (ofBlock.includes(script.keyword) && isConcerned(script)),
   )
+  return found && `${found.keyword} ${findProgram(found) ?? 'script'}`
 }

@@ -54,6 +54,14 @@ const logLines: Shape = {
   'holders?': ['string'],
   lines: [{ text: 'string', time: 'number' }],
 }
+const takeover: Shape = [
+  {
+    last: /^(?:master|working standby|lacking standby)$/,
+    'proven?': 'number',
+    'demoted?': 'number',
+    'workedUnder?': 'string',
+  },
+]
 const bucket: Shape = {
   age: 'amount',
   seconds: 'amount',
@@ -110,6 +118,7 @@ export const storedFiles = {
   logLines: { name: 'states-of-keepalived-*', schema: logLines, readers: 'not root' },
   /** The pools of a proxy that have had a backend or a client. */
   usedPools: { name: 'own-pools-*', schema: ['string'], readers: 'owner' },
+  takeover: { name: 'takeover-*', schema: takeover, readers: 'monitoring' },
   traffic: { name: 'traffic-*', schema: traffic, readers: 'owner', maxBytes: 8 * MB },
   visitors: { name: 'visitors-*', schema: visitors, readers: 'owner', maxBytes: 8 * MB },
   ipvsEntries: {

@@ -9,6 +9,7 @@ import {
   networkOf,
   shortenKey,
 } from '@lvs/checks/core'
+import { findScript } from '@lvs/checks/parsers'
 import type { Probes } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
@@ -50,6 +51,8 @@ export interface SiteDraft {
   readonly withoutAgent?: readonly string[]
   readonly services: readonly FoundService[]
   readonly unusedPools: UnusedPools
+  /** True if a director has a notify script, which may set it up as MASTER. */
+  readonly hasNotifyScript?: boolean
   /** True if some section was cut at `maxEntries`. */
   readonly isCut: boolean
 }
@@ -126,6 +129,7 @@ export async function draftSite(
     unreachable,
     services,
     unusedPools,
+    hasNotifyScript: directors.some(({ model }) => findScript(model.instances) !== undefined),
     isCut: Math.max(vips.length, servers.length, balanced.length + local.length) > maxEntries,
   }
 }

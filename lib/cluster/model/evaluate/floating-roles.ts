@@ -1,7 +1,7 @@
 /** Reinterprets the problems of services on a floating address, for the role that each director really has. */
 
-import { fix, thisHost } from '@lvs/checks/core'
-import { reportService as report } from '@lvs/checks/rules'
+import { fix, orElse, thisHost } from '@lvs/checks/core'
+import { adviseDeclaration, reportService as report } from '@lvs/checks/rules'
 import { say } from '@lvs/plugin/text'
 import type { Finding, RuleId } from '#rules/findings.ts'
 import { findRule } from '#rules/rule-index.ts'
@@ -19,12 +19,23 @@ export function findFloatingRole(finding: Problem, { roles }: Facts): FloatingRo
 
 export function interpretForRole(
   finding: Problem,
-  { isHeld, isBound, hasScript }: FloatingRole,
+  { isHeld, isBound, script }: FloatingRole,
 ): Problem | undefined {
   const { rule, text, values } = finding
   const reason: RuleId = values.role === 'standby' ? (values.reason ?? rule) : rule
   // The cloud sends clients to another address of the director.
   if (!isBound && reason === 'service-not-on-vip') return undefined
+  // judgeUnstarted() reports that.
+  if (isHeld && rule === 'takeover-unproven') return undefined
+  if (!isHeld && script !== undefined && reason === 'service-down')
+    return {
+      ...withRule(finding, 'takeover-unproven'),
+      state: 'WARNING',
+      text: say`${values.symptom ?? text} on this standby, and no check has seen ${script} change that`,
+      clients: 'nothing yet',
+      values: {},
+      actions: [adviseDeclaration(script), ...finding.actions.slice(0, 1).map(orElse)],
+    }
   if (values.role === 'standby' && isHeld && values.symptom !== undefined) {
     const { state, clients = 'unknown' } = findRule(check, reason) ?? {}
     const isTotal: boolean = values.blocks !== undefined || reason === 'service-down'
@@ -37,7 +48,6 @@ export function interpretForRole(
     }
   }
   if (values.role !== 'holder' || isHeld) return finding
-  if (hasScript && rule === 'service-down') return undefined
   return {
     ...withRule(finding, 'standby-unready', reason),
     state: 'WARNING',

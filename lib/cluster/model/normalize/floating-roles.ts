@@ -15,8 +15,8 @@ export interface FloatingRole {
   readonly port: number | undefined
   readonly isHeld: boolean
   readonly isBound: boolean
-  /** True if the instance has a notify script, which may start the service only on the MASTER. */
-  readonly hasScript: boolean
+  /** The notify script of the instance, which may start the service only on the MASTER. */
+  readonly script: string | undefined
   /** True if the agent reports the service as not started, because it waits for that script. */
   readonly isUnstarted: boolean
 }
@@ -29,6 +29,7 @@ export function listFloatingRoles({ layout, views }: Snapshot): FloatingRole[] {
     return listFloatingStates(floating, views).flatMap(({ host, instance, isHeld }) => {
       if (isHeld === undefined) return []
       const sockets: readonly LocalService[] = views.find(view => view.host === host)?.services ?? []
+      const notify = instance.standing?.notify
       return services.map(({ key, port }) => ({
         host,
         key,
@@ -36,7 +37,7 @@ export function listFloatingRoles({ layout, views }: Snapshot): FloatingRole[] {
         port,
         isHeld,
         isBound: bound === 'all',
-        hasScript: instance.standing?.notify !== undefined,
+        script: notify && `${notify.keyword} ${notify.program}`,
         isUnstarted: sockets.some(socket => socket.key === key && socket.socket === 'not started'),
       }))
     })
@@ -47,9 +48,9 @@ export function applyRoles(view: HostView, roles: readonly FloatingRole[]): Host
   const apply = (seen: LocalService): LocalService => {
     const role = roles.find(({ host, key }) => host === view.host && key === seen.key)
     if (role === undefined) return seen
-    const { isHeld, hasScript } = role
+    const { isHeld, script } = role
     if (seen.socket !== 'closed' && seen.socket !== 'not started') return { ...seen, isHeld }
-    return { ...seen, isHeld, socket: hasScript && !isHeld ? 'not started' : 'closed' }
+    return { ...seen, isHeld, socket: script !== undefined && !isHeld ? 'not started' : 'closed' }
   }
   return { ...view, services: view.services?.map(apply) }
 }

@@ -222,6 +222,12 @@ export const siteSchema = z.strictObject({
     .describe(
       'Services, or VIPs with all their services, whose failover you have tested. Predictions then trust the steps that no check can see.',
     ),
+  'set-up-at-failover': z
+    .boolean()
+    .optional()
+    .describe(
+      'A notify script starts the services, fills the IPVS table or changes the firewall of a director when it becomes MASTER.',
+    ),
   'leader-scripts': z
     .array(text.regex(/^[^\s,]+$/, 'expected the name of a vrrp_script, such as chk_leader'))
     .max(100)

@@ -63,6 +63,11 @@ export function callOfDescription(given: SiteDirector, site: Site): string[] {
   return words.length === 0 ? [] : [check, ...words]
 }
 
+/** Returns the option with which a check of a director accepts a standby that a notify script sets up at a failover. */
+export function optionsOfTakeover(check: string, site: Site): CheckCall['options'] {
+  return site['set-up-at-failover'] ? disableRules(check, ['takeover-unproven'], site) : {}
+}
+
 /** Returns the option `state` that switches some rules off. The states of the site file stay. */
 export function disableRules(check: string, rules: readonly string[], site: Site): CheckCall['options'] {
   return {

@@ -4,7 +4,7 @@ import { type DescribedModel, defaultConfigs } from '@lvs/checks/parsers'
 import type { ConfiguredDirector } from '../file/directors.ts'
 import type { Site } from '../file/site.ts'
 import type { CheckCall } from '../options/call.ts'
-import { disableRules, optionsOfFile, optionsOfLeader } from './director-calls.ts'
+import { disableRules, optionsOfFile, optionsOfLeader, optionsOfTakeover } from './director-calls.ts'
 import type { RealServerHost } from './hosts.ts'
 import type { PlanService } from './plan.ts'
 import { callsOf } from './real-server-calls.ts'
@@ -43,14 +43,21 @@ export function servicesOfDirector(
 ): PlanService[] {
   return [
     checkAgent(director.name),
-    checkOnDirector(
-      director,
-      'Director',
-      'check_lvs_director',
-      site,
-      optionsOfLeader(director, site, isForRun),
-    ),
-    ...(hasVirtualServers ? [checkOnDirector(director, 'IPVS table', 'check_ipvs_drift', site)] : []),
+    checkOnDirector(director, 'Director', 'check_lvs_director', site, {
+      ...optionsOfTakeover('check_lvs_director', site),
+      ...optionsOfLeader(director, site, isForRun),
+    }),
+    ...(hasVirtualServers
+      ? [
+          checkOnDirector(
+            director,
+            'IPVS table',
+            'check_ipvs_drift',
+            site,
+            optionsOfTakeover('check_ipvs_drift', site),
+          ),
+        ]
+      : []),
     checkOnDirector(director, 'keepalived.conf', 'check_keepalived_config', site),
     checkOnDirector(director, 'VIP holders', 'check_vip_conflict', site),
   ]

@@ -17,7 +17,7 @@ import { toSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
 import { isSecretOption } from '../options/secret-options.ts'
-import { optionsOfFile } from './director-calls.ts'
+import { optionsOfFile, optionsOfTakeover } from './director-calls.ts'
 import { isDnsOrUdpCall, keyOfCall } from './dns-udp-calls.ts'
 import { withFirewall } from './firewall.ts'
 import { listBoundServices } from './listeners.ts'
@@ -133,6 +133,7 @@ function callLocalServices(
     'local-service': [keys.join(',')],
     ...optionsOfFile('check_lvs_director', director, site),
     ...(state !== undefined && { state }),
+    ...optionsOfTakeover(check, site),
     ...(firewall !== undefined && { firewall }),
   }
   return withFirewall({ check, options }, site)

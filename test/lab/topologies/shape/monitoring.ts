@@ -87,6 +87,7 @@ export async function setUpMonitoring(cluster: Cluster): Promise<string> {
   const written: string = await host(monitor).shell(
     `lvs-checks init ${listHosts(shape, 'director').join(' ')} --ssh --nrpe --cluster shop >&2
 cat ${siteFile}
+${shape.isSetUpAtFailover ? `grep -q '^# set-up-at' ${siteFile}; sed -i 's/^# set-up-at/set-up-at/' ${siteFile}` : ''}
 echo '${timeLimits}' >>${siteFile}
 mkdir -p /lab/agents
 lvs-checks objects nrpe --site ${siteFile} --ssh -o /lab/agents >&2`,
@@ -114,11 +115,21 @@ until grep -q ':1622 .* 0A ' /proc/net/tcp; do sleep 0.2; done`)
   return written
 }
 
+const declaration: string = ' --state takeover-unproven=ok'
+
+/** The edits of lvs.cfg for a cluster that a notify script sets up. */
+function declare({ isSetUpAtFailover, service }: Shape, line: string): string {
+  if (isSetUpAtFailover && /\/check_(?:lvs_director|ipvs_drift)$/.test(line)) return line + declaration
+  return service === undefined ? line : line.replace(/(?<=check_lvs_realserver )--config \S+/, service)
+}
+
 /** The words that name the cluster for `status` and `what-if`. */
 export function nameCluster(shape: Shape, way: Way): string {
   const directors: string[] = listHosts(shape, 'director')
   const kind: string = directors.every(name => shape.hosts[name]?.lacksKeepalived) ? ' --no-keepalived' : ''
-  return way === 'ssh' ? `${directors.join(' ')} --ssh${kind}` : ''
+  return way === 'ssh'
+    ? `${directors.join(' ')} --ssh${kind}${shape.isSetUpAtFailover ? declaration : ''}`
+    : ''
 }
 
 /** The text of the look that `status` saves. */
@@ -131,7 +142,7 @@ test -e /run/look.json`)
 
 export async function runCall(cluster: Cluster, by: string, user: User): Promise<Answer> {
   const [, host = '', call = ''] = /^(.+?): (.*)/.exec(by) ?? []
-  const line: string = fitLine(cluster.shape, host, commands[call] ?? call)
+  const line: string = fitLine(cluster.shape, host, declare(cluster.shape, commands[call] ?? call))
   const { stdout, stderr } = await runLine(cluster, host, user, `${line} -t 30 --output json -vvv`)
   if (!stdout.startsWith('{') || stderr !== '') throw new Error(`${host}: ${call}: ${stdout}${stderr}`)
   const { finding, facts }: { finding: PublishedFinding; facts: unknown } = JSON.parse(stdout)

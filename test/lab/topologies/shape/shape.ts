@@ -27,6 +27,10 @@ export interface Shape {
   readonly hosts: Readonly<Record<string, Member>>
   /** What clients ask for. */
   readonly urls: readonly string[]
+  /** A notify script sets the MASTER up. The monitoring then has the declaration that `init` and the alarms offer. */
+  readonly isSetUpAtFailover?: true
+  /** Replaces `--config` in the command check_lvs_realserver of lvs.cfg, if the file of a standby has no virtual server. */
+  readonly service?: string
   /** How many real servers answer one client: fewer than all with persistence. Default: all. */
   readonly answering?: number
   /** The calls on the monitoring host. */

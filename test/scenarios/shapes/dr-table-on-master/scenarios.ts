@@ -34,6 +34,8 @@ export const shape: Shape = {
   },
   urls: ['http://192.0.2.10:6443/'],
   answering: 1,
+  isSetUpAtFailover: true,
+  service: '--vip 192.0.2.10 -p 6443',
   fromOutside: [
     'check_vip_ping 192.0.2.10',
     'check_vip_service --tcp -H 192.0.2.10 -p 6443',

@@ -8,7 +8,6 @@ import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { PacketStop } from '#parsers/firewall/follow.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
-import type { NotifyScript } from '#parsers/keepalived/election-settings.ts'
 import { judgeLimits, reportUnreadable } from '#shared/firewall/judge.ts'
 import { type BlockedPackets, findBlockedPackets } from '#shared/firewall/packet-to-follow.ts'
 import {
@@ -19,7 +18,8 @@ import {
   valuesOfStop,
   variantOfStop,
 } from '#shared/firewall/sentences.ts'
-import { type DirectorView, findAwaitedScript, holdsVips } from '../../director-view.ts'
+import { mayBeSetUp, reportAwaited } from '#shared/takeover/judge.ts'
+import { type DirectorView, holdsVips } from '../../director-view.ts'
 import { listHosts } from '../../sentences.ts'
 import { type DirectorJourney, listJourneys, listSyncDaemonPackets } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'
@@ -130,8 +130,14 @@ function describeBlockade(
       clients: impact,
     })
   }
-  const script = stop.how === 'redirected' ? findAwaitedScript(view) : undefined
-  if (script !== undefined) return reportRedirect(services, script)
+  const evidence = view.facts.takeover?.firewall
+  // A standby that is also a real server accepts its share of the clients with such a rule.
+  if (stop.how === 'redirected' && mayBeSetUp(evidence)) {
+    const reason: string = `it redirects clients of ${services}, but ${evidence.by} may remove that rule`
+    const unchecked = [{ ...firewallGap('the firewall as MASTER'), reason, actions: [] }]
+    const lack: string = `the firewall redirects clients of ${services}`
+    return { ...reportAwaited(lack, evidence, { ...facts, about }), unchecked }
+  }
   const effect = isServing ? 'get no answer' : 'will get no answer after a failover'
   const text = say`the firewall ${describeStop(stop, shown, services, servers)}${describeRule(stop)}`
   const impact = stopsAll(clients, view) ? 'all fail' : 'some fail'
@@ -141,16 +147,6 @@ function describeBlockade(
     case: isServing ? undefined : 'on a standby',
     clients: isServing ? impact : 'nothing yet',
   })
-}
-
-/**
- * Reports a redirect on a standby as OK, with a gap.
- * A standby that is also a real server accepts its share of the clients with such a rule.
- */
-function reportRedirect(services: string, { keyword, program }: NotifyScript): Finding {
-  const reason: string = `it redirects clients of ${services}, but ${keyword} ${program} may remove that rule`
-  const unchecked = [{ ...firewallGap('the firewall as MASTER'), reason, actions: [] }]
-  return { ...state('OK', `the firewall of this standby redirects clients of ${services}`), unchecked }
 }
 
 function isActive(journeys: readonly DirectorJourney[], view: DirectorView): boolean {

@@ -5,9 +5,9 @@ import { keepModules } from '#advice/persistent-fixes.ts'
 import { daemon, fix, runCommand } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { reportLeftToScript } from '#shared/standby-script.ts'
+import { mayBeSetUp, reportAwaited } from '#shared/takeover/judge.ts'
 import { report as reportDaemon } from '../../daemon/rules.ts'
-import { allowForChange, type DirectorView, findAwaitedScript, ifServing } from '../../director-view.ts'
+import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
 import { countServers } from '../../sentences.ts'
 import { report } from '../rules.ts'
 
@@ -47,10 +47,10 @@ export function judgeTable(view: DirectorView): Finding[] {
     const values = { configured, option: '--vrrp' }
     return [report('table-empty', ...allowForChange(view, text, { ...outage, values, actions }))]
   }
-  const script = findAwaitedScript(view)
-  if (script !== undefined) return [reportLeftToScript('the IPVS table is empty', script)]
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
   const actions = [restoreTable]
+  const evidence = facts.takeover?.table
+  if (mayBeSetUp(evidence)) return [reportAwaited('the IPVS table is empty', evidence, { actions })]
   // keepalived has a checkers process only if it had virtual servers before the last change too.
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
   if (hasCheckers && (view.age ?? 60) >= 10) return [report('table-empty', text, { ...outage, actions })]
@@ -67,8 +67,8 @@ function judgeWithoutKeepalived(view: DirectorView, configured: number): Finding
     return reportDaemon('nothing-configured', 'the IPVS table is empty, and the boot loads no rules file', {
       actions: [checkTableOwner],
     })
-  const script = findAwaitedScript(view)
-  if (script !== undefined) return reportLeftToScript('the IPVS table is empty', script)
+  const evidence = view.facts.takeover?.table
+  if (mayBeSetUp(evidence)) return reportAwaited('the IPVS table is empty', evidence, { actions })
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
   return report('table-empty', text, {
     clients: ifServing(view, 'all fail'),

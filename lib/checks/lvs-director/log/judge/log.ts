@@ -17,12 +17,7 @@ import type { Tracker } from '#parsers/keepalived/election-settings.ts'
 import { aboutLogError } from '#parsers/log/errors.ts'
 import type { LogError, UnreadLogPart } from '#parsers/log/event.ts'
 import { findPriority } from '#simulation/vrrp/priority.ts'
-import {
-  aboutInstances,
-  type DirectorView,
-  findAwaitedScript,
-  type InstanceView,
-} from '../../director-view.ts'
+import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
 import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
 import type { InstanceLog, LogFacts, TrackedFile } from '../facts.ts'
@@ -79,7 +74,9 @@ const skippedFile: string = 'is not a regular non-executable file'
  */
 function skipsOnPurpose(view: DirectorView): boolean {
   const { includesNull, virtualServers = 0 } = view.expected ?? {}
-  return includesNull === true && (virtualServers > 0 || findAwaitedScript(view) !== undefined)
+  return (
+    includesNull === true && (virtualServers > 0 || view.instances.every(({ role }) => role === 'BACKUP'))
+  )
 }
 
 /** Merges the same log error of several instances. One cause, such as lost adverts, affects all instances in the same way. */

@@ -80,7 +80,7 @@ function findNotify(scripts: readonly Script[]): ElectionSettings['notify'] {
   return { keyword: script.keyword, program, starts: unit ?? service }
 }
 
-function findProgram({ words: [program = ''] }: Script): string | undefined {
+export function findProgram({ words: [program = ''] }: Script): string | undefined {
   return plainProgram.test(program) ? program : undefined
 }
 

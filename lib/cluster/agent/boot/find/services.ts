@@ -1,7 +1,7 @@
 /** Checks whether a boot starts keepalived and the programs behind the service ports. */
 
 import { keepalivedUnit } from '@lvs/checks/core'
-import { parseContainerName, parseStarter, runsScriptAsMaster } from '@lvs/checks/parsers'
+import { findMasterScript, parseContainerName, parseStarter } from '@lvs/checks/parsers'
 import {
   type KeepalivedManager,
   nameSettings,
@@ -106,7 +106,7 @@ export async function findServices(
   for (const { vip, protocol, port } of local)
     ports.set(`${protocol} ${port}`, {
       port,
-      mayWait: director !== undefined && runsScriptAsMaster(vip, director.model),
+      mayWait: director !== undefined && findMasterScript(vip, director.model) !== undefined,
     })
   for (const { service } of targets)
     if (service !== undefined)

@@ -1,0 +1,30 @@
+import type { Deadline } from '@lvs/plugin'
+import type { Process } from '#parsers/host/processes.ts'
+import type { VrrpInstance } from '#parsers/keepalived/model.ts'
+import { nameScript } from '#parsers/keepalived/notify.ts'
+import { readInterfaces } from '#probe/host/iproute.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { TakeoverEvidence } from '#shared/takeover/facts.ts'
+import { isStandbyOfAll, trackTakeover } from '#shared/takeover/gather.ts'
+import type { DriftFacts } from '../../facts.ts'
+
+/** Tracks whether a notify script fills the IPVS table. Returns the evidence if this director is a standby with an empty table. */
+export async function gatherTakeover(
+  { config, expected, table }: DriftFacts,
+  instances: readonly VrrpInstance[],
+  keepalived: Process,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<TakeoverEvidence | undefined> {
+  const by: string | undefined = nameScript(instances)
+  if (by === undefined || !expected.ok || !table.ok || table.value.enter?.length) return undefined
+  const interfaces = await readInterfaces(probes, deadline)
+  if (!interfaces.ok) return undefined
+  const isStandby: boolean = isStandbyOfAll(instances, interfaces.value)
+  const works: boolean = table.value.services.length > 0
+  // A script may remove the virtual servers from the file of a standby. Then its earlier table is not expected any more.
+  const under: Process | undefined = expected.value.virtualServers.length > 0 ? keepalived : undefined
+  const parts = [{ name: 'table', by, isStandby, works }]
+  const evidence = await trackTakeover(`drift ${config}`, parts, under, deadline.today(), probes)
+  return isStandby && !works ? evidence.table : undefined
+}

@@ -1,0 +1,25 @@
+import type { Process } from '#parsers/host/processes.ts'
+import type { Model } from '#parsers/keepalived/model.ts'
+import { findMasterScript } from '#parsers/keepalived/notify.ts'
+import type { Probes } from '#probe/probes.ts'
+import { type TakeoverPart, trackTakeover } from '#shared/takeover/gather.ts'
+import type { LocalServerFacts } from '../facts.ts'
+import { isAwaited, listOwnServices } from './readiness.ts'
+
+/** Tracks the services that may only start when their VIP arrives. A name server such as BIND needs no script for that. */
+export async function gatherTakeover(
+  facts: LocalServerFacts,
+  model: Model,
+  keepalived: Process | undefined,
+  now: number,
+  probes: Probes,
+): Promise<LocalServerFacts['takeover']> {
+  const parts = listOwnServices(facts).flatMap(({ key, isHeld, socket, listening }): TakeoverPart[] => {
+    const { target, port } = listening
+    const by: string | undefined =
+      findMasterScript(target.vip ?? '', model) ?? (port.port === 53 ? 'the name server' : undefined)
+    const works: boolean = socket !== 'closed' && !isAwaited({ socket })
+    return by === undefined || socket === 'unknown' ? [] : [{ name: key, by, isStandby: !isHeld, works }]
+  })
+  return parts.length === 0 ? undefined : trackTakeover('services', parts, keepalived, now, probes)
+}

@@ -1,0 +1,99 @@
+/**
+ * Learns from earlier runs whether a director sets a part up when it becomes MASTER.
+ * A notify script alone proves nothing: many only send an e-mail.
+ */
+
+import { checksum } from '#core/checksum.ts'
+import type { Interface } from '#parsers/host/interface.ts'
+import type { Process } from '#parsers/host/processes.ts'
+import type { VrrpInstance } from '#parsers/keepalived/model.ts'
+import { openStored } from '#probe/files/stored-file.ts'
+import { storedFiles } from '#probe/files/stored-files.ts'
+import type { Probes } from '#probe/probes.ts'
+import type { TakeoverEvidence } from './facts.ts'
+
+/** What this run sees of one part. */
+export interface TakeoverPart {
+  readonly name: string
+  readonly by: string
+  readonly isStandby: boolean
+  readonly works: boolean
+}
+
+interface SavedPart {
+  /** What the last run has seen. */
+  readonly last: 'master' | 'working standby' | 'lacking standby'
+  /** When a run first saw that a failover had set the part up, in milliseconds since the epoch. */
+  readonly proven?: number
+  /** When a run first saw this director as standby after it was MASTER. */
+  readonly demoted?: number
+  /** The keepalived process under which the part has worked on the standby. */
+  readonly workedUnder?: string
+}
+
+/** Milliseconds that a notify script gets to remove a part from a new standby. */
+const demotionMs: number = 60_000
+
+/**
+ * Saves what this run sees, and returns the evidence for each part by its name.
+ * @param scope tells apart the checks and the keepaliveds of one host
+ * @param keepalived its parent process; undefined if a working standby must not count as evidence
+ */
+export async function trackTakeover(
+  scope: string,
+  parts: readonly TakeoverPart[],
+  keepalived: Process | undefined,
+  now: number,
+  probes: Probes,
+): Promise<Record<string, TakeoverEvidence>> {
+  if (parts.length === 0) return {}
+  // Another script, or another list of parts, begins without evidence.
+  const key: number = checksum(JSON.stringify([scope, parts.map(({ name, by }) => [name, by])]))
+  const file = openStored<readonly SavedPart[]>(storedFiles.takeover, `${key}`, probes)
+  const earlier: readonly SavedPart[] = (await file.load()) ?? []
+  const process: string | undefined = keepalived && `${keepalived.pid} ${keepalived.started}`
+  const saved: SavedPart[] = parts.map((part, at) => advance(earlier[at], part, process, now))
+  if (JSON.stringify(saved) !== JSON.stringify(earlier)) await file.save(saved)
+  return Object.fromEntries(parts.map(({ name, by }, at) => [name, { by, seen: summarize(saved[at]) }]))
+}
+
+function advance(
+  earlier: SavedPart | undefined,
+  { isStandby, works }: TakeoverPart,
+  process: string | undefined,
+  now: number,
+): SavedPart {
+  const { last, proven, workedUnder } = earlier ?? {}
+  if (!isStandby) {
+    if (last !== 'lacking standby') return { last: 'master', proven }
+    // If the standby had lost the part, somebody has repaired it.
+    return { last: 'master', proven: works && workedUnder === undefined ? (proven ?? now) : undefined }
+  }
+  const demoted: number | undefined = last === 'master' ? now : earlier?.demoted
+  if (!works)
+    return { last: 'lacking standby', proven, workedUnder: workedUnder === process ? process : undefined }
+  const isSettled: boolean = demoted === undefined || Math.abs(now - demoted) >= demotionMs
+  return isSettled
+    ? { last: 'working standby', workedUnder: process }
+    : { last: 'working standby', proven, demoted }
+}
+
+function summarize({ proven, workedUnder }: Partial<SavedPart> = {}): TakeoverEvidence['seen'] {
+  if (workedUnder !== undefined) return 'on the standby'
+  return proven === undefined ? 'never' : 'at a failover'
+}
+
+/** True if this host has no VIP of these instances. A real server has them on another interface, which does not count. */
+export function isStandbyOfAll(
+  instances: readonly VrrpInstance[],
+  interfaces: readonly Interface[],
+): boolean {
+  const lacks = (vip: string, device: string | undefined): boolean =>
+    interfaces.some(
+      ({ name, addresses }) => name === device && addresses.every(address => address.address !== vip),
+    )
+  return instances.every(
+    ({ vips, interface: own }) =>
+      vips.length > 0 && vips.every(({ address, device = own?.value }) => lacks(address, device)),
+  )
+}

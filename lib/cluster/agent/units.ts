@@ -1,0 +1,53 @@
+/** Finds the systemd units of a director that run, but are not enabled at boot. */
+
+import { type Action, keepalivedUnit, orElse, runCommand, thisHost, uniqueBy } from '@lvs/checks/core'
+import type { LocalDirectorFacts } from '@lvs/checks/facts'
+import { findBootStartBlocker } from '@lvs/checks/probe'
+import { adviseDeclaration } from '@lvs/checks/rules'
+import { quoteWord, say } from '@lvs/plugin/text'
+import { joinLists } from '#core/lists.ts'
+import { report } from '#rules/cluster.ts'
+import type { Finding } from '#rules/findings.ts'
+import { type CheckRun, type Context, listRealServerFacts } from './run-check.ts'
+
+interface NeededUnit {
+  readonly unit: string
+  /** The notify script that may start the unit, although no run has seen that. */
+  readonly script?: string
+}
+
+export async function judgeUnits(
+  director: LocalDirectorFacts | undefined,
+  checked: readonly CheckRun[],
+  { probes, deadline }: Context,
+): Promise<Finding[]> {
+  const { keepalived, manager = { unit: keepalivedUnit } } = director ?? {}
+  const own = keepalived?.ok && keepalived.value.running !== undefined ? manager.unit : undefined
+  const units: NeededUnit[] = [...(own === undefined ? [] : [{ unit: own }]), ...listProgramUnits(checked)]
+  const found = uniqueBy(units, ({ unit }) => unit).map(async ({ unit, script }): Promise<Finding[]> => {
+    if ((await findBootStartBlocker(unit, true, probes, deadline)) !== 'disabled') return []
+    const text = say`${unit} runs on ${thisHost}, but is not enabled: systemd does not start it after a reboot`
+    const enable: Action = runCommand(`systemctl enable ${quoteWord(unit)}`)
+    const actions: Action[] = script === undefined ? [enable] : [adviseDeclaration(script), orElse(enable)]
+    const variant: string = unit.replace(/\W/g, '-').slice(0, 60)
+    return [report('not-enabled', text, { variant, values: { unit }, actions })]
+  })
+  return joinLists(found)
+}
+
+/** Lists the units of the local services, except those that start at a failover according to a run or the user. */
+function listProgramUnits(checked: readonly CheckRun[]): NeededUnit[] {
+  const isDeclared: boolean = checked.some(({ report }) =>
+    report.states?.some(({ rule, state }) => rule === 'takeover-unproven' && state === 'OK'),
+  )
+  return listRealServerFacts(checked).flatMap(({ local }) => {
+    // Without keepalived.conf, the scripts are unknown.
+    const { programs = [], takeover = {} } = local?.ownConfig === undefined ? (local ?? {}) : {}
+    return programs.flatMap(({ unit, services }): NeededUnit[] => {
+      const [evidence] = services.flatMap(key => takeover[key] ?? [])
+      if (unit === undefined) return []
+      if (!evidence?.by.includes('notify') || evidence.seen === 'on the standby') return [{ unit }]
+      return isDeclared || evidence.seen === 'at a failover' ? [] : [{ unit, script: evidence.by }]
+    })
+  })
+}
