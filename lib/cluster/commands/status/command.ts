@@ -13,6 +13,8 @@ import { codeOf, quote } from '@lvs/plugin/text'
 import { makeResult, parseCommand, reportUnknown } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { ignoreExpiring } from '#model/certificates.ts'
+import { tables } from '#rules/findings.ts'
+import { findRule } from '#rules/rule-index.ts'
 import {
   type ClusterOptions,
   defaultClusterOptions,
@@ -128,6 +130,8 @@ async function findSnapshots(
 }
 
 function validatePast(values: StatusOptions): string | undefined {
+  const stranger = values.state.find(({ rule }) => Object.keys(tables).every(check => !findRule(check, rule)))
+  if (stranger !== undefined) return `--state: unknown rule ${quote(stranger.rule)}`
   if (values['html-details'] && values.html === undefined) return '--html-details requires --html'
   if (values.at !== undefined && values.every !== undefined) return 'use only one of --at and --every'
   const conflict = (['at', 'from', 'every', 'history'] as const).find(name => values[name])
@@ -136,7 +140,18 @@ function validatePast(values: StatusOptions): string | undefined {
   if (!values.history) return undefined
   if (values.output === 'prometheus') return '--history has no metrics: use --output text or json'
   const other = (
-    ['at', 'from', 'every', 'html', 'save', 'call', 'planned', 'preference', 'leader-script'] as const
+    [
+      'at',
+      'from',
+      'every',
+      'html',
+      'save',
+      'call',
+      'planned',
+      'preference',
+      'leader-script',
+      'state',
+    ] as const
   ).find(name => [values[name] ?? []].flat().length > 0)
   return other && `use only one of --history and --${other}`
 }

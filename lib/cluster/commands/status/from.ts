@@ -94,9 +94,9 @@ export function mentionMoment(
 
 function addOptions(
   snapshot: Snapshot,
-  { planned, preference, 'leader-script': scripts }: ClusterOptions,
+  { planned, preference, 'leader-script': scripts, state }: ClusterOptions,
 ): Snapshot {
-  if (planned.length + preference.length + scripts.length === 0) return snapshot
+  if (planned.length + preference.length + scripts.length + state.length === 0) return snapshot
   const found = findPlannedHosts(
     { planned: [], downtimes: [...(snapshot.planned ?? []), ...planned] },
     snapshot,
@@ -106,6 +106,7 @@ function addOptions(
     ...snapshot,
     ...found,
     leaderScripts,
+    states: [...(snapshot.states ?? []), ...state],
     preferences: [...(snapshot.preferences ?? []), ...preference],
   }
 }

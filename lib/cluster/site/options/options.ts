@@ -285,6 +285,7 @@ export const statusOptions = {
   planned: clusterOptions.planned,
   preference: clusterOptions.preference,
   'leader-script': clusterOptions['leader-script'],
+  state: { ...commonOptions.state, section: 'Alarms', since: '0.15.0' },
   certificates: single(choice('ignore'), {
     help: 'A certificate that is about to expire is not a fault. The generated timer uses this option: Prometheus has an alert for it.',
     section: 'Alarms',
