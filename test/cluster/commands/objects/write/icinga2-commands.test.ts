@@ -59,7 +59,8 @@ describe.each(variants)('$title', ({ check, mode, table, choice }) => {
     for (const { key, lines } of command?.arguments ?? []) {
       const variable = /\$(\w+)\$(?=")/.exec(lines)?.[1] ?? ''
       expect(lines, key).toMatch(/^ {6}description = "\S.*"$/m)
-      if (lines.includes('macro(')) continue
+      // The command computes --service-of itself.
+      if (lines.includes('macro(') || key === '--service-of') continue
       expect(`--${examples.get(variable)}`, variable).toBe(key.replace(/=$/, ''))
     }
   })

@@ -20,7 +20,7 @@ describe('Nagios commands', async () => {
   for (const [, name = '', line = ''] of commands) {
     test(`${name} accepts every option of its check`, () => {
       const check = checks.find(each => line.startsWith(`$USER1$/${each.name} `))
-      const flag = /--(\w+)/.exec(line)?.[1]
+      const flag = /--(\w+) /.exec(line)?.[1]
       const mode = check?.modes.find(each => flag !== undefined && each.flag === flag) ?? check?.modes[0]
       const table = {
         ...commonOptions,
@@ -29,7 +29,7 @@ describe('Nagios commands', async () => {
       }
       const given = addressOption(mode?.options ?? {})
       const options = Object.entries({ ...commonOptions, ...mode?.options }).flatMap(([option, about]) => {
-        if (option === given && about.type !== 'many') return []
+        if ((option === given && about.type !== 'many') || line.includes(`--${option} '`)) return []
         return [
           [option, about.type === 'flag' || about.type === 'count' ? true : about.kind.example] as const,
         ]
