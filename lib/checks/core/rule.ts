@@ -1,4 +1,5 @@
 import type { Rule as PluginRule } from '@lvs/plugin'
+import type { Action } from './action.ts'
 import type { ClusterComponent } from './part.ts'
 import type { SourceId } from './permissions.ts'
 import type { SettingKind } from './setting.ts'
@@ -107,6 +108,8 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly variants?: Readonly<Record<string, CausalLinks>>
   /** Why it matters although keepalived itself does not report it, as a sentence for the docs. */
   readonly silence?: string
+  /** The kinds of gaps that may hide its cause, each with the step that reads the source. The alarm names such a gap. */
+  readonly hiddenCauses?: Readonly<Record<string, Action>>
   /** What the check must read for it (docs/reference/permissions.md). */
   readonly reads?: readonly SourceId[]
 }

@@ -33,7 +33,7 @@ export {
   socketStates,
 } from '../lvs-realserver/on-director/readiness.ts'
 export { readOpenFiles } from '../lvs-realserver/path/gather/open-files.ts'
-export { findRedirectSigns } from '../lvs-realserver/redirect/gather/signs.ts'
+export { mayHaveNatRules } from '../lvs-realserver/redirect/gather/refute.ts'
 export { aboutTargets } from '../lvs-realserver/sentences.ts'
 export { socketEndpointOf } from '../lvs-realserver/service/listening.ts'
 export { findAbsentVips, listTunnelDevices } from '../lvs-realserver/tunnel/devices.ts'

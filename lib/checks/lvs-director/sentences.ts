@@ -1,8 +1,8 @@
 /** Formats names, sentences and `ip addr` commands for the findings of check_lvs_director. */
 
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { type Command, daemon, disruptiveStep, joinCommands, repeatFor } from '#core/action.ts'
-import { addressesOf, familyOf, hostPrefixLength } from '#core/address.ts'
+import { type Command, disruptiveStep, joinCommands, repeatFor } from '#core/action.ts'
+import { addressesOf, hostPrefixLength } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
@@ -52,19 +52,6 @@ export function removalCommand(held: readonly HeldVip[]): Command {
     device === undefined ? `ip addr flush to ${vip}` : `ip addr del ${vip} dev ${quoteWord(device)}`,
   )
   return disruptiveStep(command, `${plural(held.length, 'the VIP', 'the VIPs')} on this host`)
-}
-
-/**
- * Returns the command that adds VIPs as keepalived does.
- * With another lifetime, this host would use an IPv6 VIP for its own connections.
- * @param usual the interface of the instance
- */
-export function additionCommand(vips: readonly ExpectedVip[], usual: string | undefined): Command {
-  if (vips.some(({ device = usual }) => device === undefined)) return daemon.restart
-  return repeatForVips(vips, ({ address, device = usual }, vip) => {
-    const lifetime = familyOf(address) === 6 ? ' nodad preferred_lft 0' : ''
-    return `ip addr add ${vip} dev ${quoteWord(device)}${lifetime}`
-  })
 }
 
 export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'>>(

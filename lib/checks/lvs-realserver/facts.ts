@@ -55,7 +55,7 @@ export interface ForwardedService {
 
 /** Where a firewall rule sends the clients of a service. */
 export interface Redirect {
-  /** The chain of the rule: `iptables -t nat PREROUTING`. undefined if the check has only seen signs of a rule. */
+  /** The chain of the rule: `iptables -t nat PREROUTING`. undefined for a rule of --assume-rule. */
   readonly chain?: string
   /** undefined: any address of this host. */
   readonly address?: string
@@ -65,15 +65,21 @@ export interface Redirect {
   readonly isElsewhere?: true
 }
 
-/**
- * Signs of an unknown redirect: a VIP or a port seems to be missing, but rules that the check has not read may redirect the
- * clients.
- */
+/** A VIP or a port is missing, but rules that the check has not read or understood may redirect the clients. */
 export interface RedirectDoubt {
   /** The number of packets for addresses that this host lacks, which it has just dropped. */
   readonly dropped?: number
+  /** Missing VIPs that no earlier run has seen on this host. */
+  readonly vips?: readonly string[]
   /** Closed ports, each with an open one to which a rule may lead. */
   readonly otherPorts: Readonly<Record<number, number>>
+}
+
+/** VIPs that keepalived adds to this host and removes from it. */
+export interface ManagedVips {
+  readonly vips: readonly string[]
+  /** False if the check cannot see the processes or keepalived.conf. */
+  readonly isCertain: boolean
 }
 
 export interface ArpFilter {
@@ -130,8 +136,8 @@ export interface LocalServerFacts {
   /** ARP settings of the interfaces to the directors, and of lo. */
   readonly arp?: Outcome<readonly ArpSettings[]>
   readonly arpFilter?: ArpFilter
-  /** An interface to the directors has a VIP, and keepalived may run on this host. */
-  readonly mayBeDirector?: true
+  /** Collected only for VIPs that are not where a real server has them. */
+  readonly managed?: ManagedVips
   readonly redirectDoubt?: RedirectDoubt
   /** rp_filter of the tunnel interfaces. */
   readonly rpFilter?: Readonly<Record<string, Outcome<InterfaceSetting>>>
@@ -150,7 +156,7 @@ export interface LocalServerFacts {
   readonly firewall: FirewallFacts
   /** Addresses of directors, as far as this host knows them: their health checks must pass. */
   readonly directors?: readonly string[]
-  /** The hosts that have recently used each address of this host, if they are few. */
+  /** The hosts that have recently used each address of this host, or a sample of them. */
   readonly clients?: Readonly<Record<string, readonly string[]>>
   /** The result of a test connection to each endpoint to which the firewall redirects clients, such as `192.0.2.30:8080`. */
   readonly redirects?: Readonly<Record<string, PortProbeResult>>

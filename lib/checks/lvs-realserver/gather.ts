@@ -3,32 +3,35 @@ import { parseAddress } from '#core/address.ts'
 import { unique } from '#core/lists.ts'
 import { listBonded } from '#parsers/host/interface.ts'
 import { localRouteOf } from '#parsers/host/local-route.ts'
+import type { Socket } from '#parsers/host/socket.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { readSockets } from '#probe/host/sockets.ts'
-import { success } from '#probe/outcome.ts'
+import { success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading, shareCommands } from '#probe/share.ts'
+import { firewallIfRead } from '#shared/firewall/facts.ts'
 import { gatherFirewall } from '#shared/firewall/gather.ts'
 import { readConntrack } from '#shared/kernel/gather.ts'
 import { findLosses } from '#shared/kernel/losses.ts'
 import { gatherOwnTable } from './also-director/gather/gather.ts'
 import { isArpQuiet } from './arp/exposure.ts'
-import { gatherArpFilter, mayBeDirector, readArpSettings } from './arp/gather.ts'
+import { gatherArpFilter, readArpSettings } from './arp/gather.ts'
 import { listExpected } from './expected/gather.ts'
-import type { LocalServerFacts, RealServerFacts } from './facts.ts'
+import type { ForwardedService, LocalServerFacts, RealServerFacts } from './facts.ts'
 import { selectFirewall } from './firewall/gather/gather.ts'
 import { gatherGateways } from './gateway/gather.ts'
-import { findDirectorFacingLinks } from './interfaces/director-links.ts'
+import { findDirectorFacingLinks, isVipOwner } from './interfaces/director-links.ts'
 import { trimInterfaces } from './interfaces/gather.ts'
 import { readLoad } from './load/gather.ts'
 import type { RealServerOptions } from './options.ts'
 import { gatherPath } from './path/gather/gather.ts'
-import { gatherRedirects } from './redirect/gather/gather.ts'
+import { gatherRedirects, hasSocket } from './redirect/gather/gather.ts'
 import { addConnected } from './running/gather.ts'
 import { findClosedEndpoints, gatherSockets } from './service/gather.ts'
 import { gatherTunnels } from './tunnel/gather.ts'
-import { readLocalRoutes } from './vips/gather.ts'
-import { listVips } from './vips/vip-state.ts'
+import { addOtherTables, readLocalRoutes } from './vips/gather.ts'
+import { nameEntries, updateSeenBefore } from './vips/seen-before.ts'
+import { belongsHere, isInUse, isReceived, listVips } from './vips/vip-state.ts'
 
 /** True for the commands whose output is shared, because both the firewall part and the path part of the check need it. */
 export function isSharedCommand(line: string): boolean {
@@ -85,17 +88,34 @@ async function gatherLocal(
       options.interface.length > 0 ? options.interface : findDirectorFacingLinks(vip, ripsOf(vip), all),
     ]),
   )
-  const [routes, arp] = await Promise.all([
+  const [inTable, arp] = await Promise.all([
     readLocalRoutes(vips, probes, deadline),
     readArpSettings(vips, facing, all, probes),
   ])
+  const listAbsent = (routes: LocalServerFacts['routes']) =>
+    listAbsentVips(named, { interfaces, routes, firewall })
+  const { routes, routed } = await addOtherTables(listAbsent(inTable), inTable, probes, deadline)
   const isLocal = (vip: string) => {
     const local = routes[parseAddress(vip)?.family ?? 4]
     return local?.ok === true && localRouteOf(vip, local.value) !== undefined
   }
   const host = { interfaces, facing, routes, arp, firewall }
   const first = await readSockets(forFirstReading(probes), deadline)
-  const { targets, doubt } = await gatherRedirects(named, host, first, probes, deadline)
+  const open = valueIfOk(first)?.sockets
+  const seen = await updateSeenBefore(listWorking(named, host, open), host, probes)
+  const { targets, doubt } = await gatherRedirects(
+    {
+      ...host,
+      targets: named,
+      absent: listAbsent(routes),
+      routed,
+      sockets: open,
+      assumed: options['assume-rule'],
+      seen,
+    },
+    probes,
+    deadline,
+  )
   const asked = gatherSockets(targets, isLocal, probes, deadline, first)
   const request = { targets, likely, gateways, interfaces: all, facing, isLocal, sockets: asked }
   const mayBeUnlisted: boolean = options.config !== undefined && !isArpQuiet(host)
@@ -106,9 +126,20 @@ async function gatherLocal(
     gatherTunnels(targets, all, probes, deadline),
     gatherGateways(expected.value, all, probes, deadline),
     gatherOwnTable({ vips, ofDirector, interfaces: all, mayBeUnlisted }, probes, deadline),
-    selectFirewall(firewall, targets, { facing, interfaces, directors }, probes, deadline),
+    selectFirewall(firewall, targets, { facing, interfaces, directors, sockets: open }, probes, deadline),
   ])
-  const arpFilter = await gatherArpFilter(listVips(targets, host), { ...host, director }, probes, deadline)
+  const states = listVips(targets, host)
+  const arpFilter = await gatherArpFilter(states, { ...host, director }, seen, probes, deadline)
+  const misplaced = states.filter(vip => belongsHere(vip) && (!isReceived(vip) || isVipOwner(vip.holdings)))
+  const managed =
+    misplaced.length === 0
+      ? undefined
+      : await (await import('./vips/managed.ts')).findManagedVips(
+          misplaced,
+          { interfaces, director },
+          probes,
+          deadline,
+        )
   return {
     from,
     expected: success({ ...expected.value, targets }),
@@ -123,11 +154,39 @@ async function gatherLocal(
     ...filter,
     arp,
     arpFilter,
-    ...(director === undefined &&
-      (await mayBeDirector(listVips(targets, host), host, probes)) && { mayBeDirector: true }),
+    managed,
     redirectDoubt: doubt,
     ...tunnels,
     ...gateway,
     director,
   }
+}
+
+type HostFacts = Pick<LocalServerFacts, 'interfaces' | 'routes' | 'firewall'>
+
+/** Lists the VIPs that this host needs, but lacks. Without the local routes, only the rules can show that one is redirected. */
+export function listAbsentVips(targets: readonly ForwardedService[], host: HostFacts): string[] {
+  const hasRules: boolean = firewallIfRead(host.firewall) !== undefined
+  return listVips(targets, host)
+    .filter(belongsHere)
+    .flatMap(({ address, route, holdings }) =>
+      (route === 'missing' || (route === 'unknown' && hasRules)) && holdings.length === 0 ? address : [],
+    )
+}
+
+/** Lists what works without firewall rules, as entries for `updateSeenBefore`. */
+function listWorking(
+  targets: readonly ForwardedService[],
+  host: HostFacts & Pick<LocalServerFacts, 'arp' | 'facing'>,
+  sockets: readonly Socket[] = [],
+): string[] {
+  const isQuiet: boolean = host.arp?.ok === true && isArpQuiet(host)
+  // A director has its VIPs only as MASTER.
+  const held = listVips(targets, host).filter(vip => isInUse(vip) && !isVipOwner(vip.holdings))
+  return [
+    ...held
+      .map(({ address }) => nameEntries({ vip: address }))
+      .flatMap(({ address, arp }) => (isQuiet ? [address, arp] : address)),
+    ...targets.flatMap(target => (hasSocket(target, sockets) ? nameEntries(target).socket : [])),
+  ]
 }

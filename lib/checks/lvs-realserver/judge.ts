@@ -13,7 +13,6 @@ import { type CheckedVip, maxChecked, type ObservedFacts } from '#core/observed.
 import { listPorts, namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { isFullyRead } from '#shared/firewall/facts.ts'
 import { describeFirewall } from '#shared/firewall/sentences.ts'
 import { judgeLosses } from '#shared/kernel/judge.ts'
 import {
@@ -26,7 +25,7 @@ import { listUnfilteredExposures } from './arp/exposure.ts'
 import { judgeArp } from './arp/judge.ts'
 import { reportLimits, reportNoEntry, reportUnreadable } from './expected/judge.ts'
 import type { ForwardedService, LocalServerFacts, RealServerFacts } from './facts.ts'
-import { judgeFirewall } from './firewall/judge.ts'
+import { describeDiversions, judgeFirewall } from './firewall/judge.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { type GatewayVerdict, judgeGateways } from './gateway/judge.ts'
 import { isLoopbackDown, judgeInterfaces, judgeUnreadableAddresses } from './interfaces/judge.ts'
@@ -46,7 +45,7 @@ import {
 import { findListening, type ServicePortState } from './service/listening.ts'
 import { addTunnelFix, adviseOnTunnels, judgeTunnels } from './tunnel/judge.ts'
 import { judgeScript } from './vip-script/judge.ts'
-import { judgeMissingVips, judgeNetmasks } from './vips/judge.ts'
+import { judgeMissingVips, judgeNetmasks, leaveVipsToKeepalived } from './vips/judge.ts'
 import {
   belongsHere,
   describeLocation,
@@ -105,7 +104,7 @@ function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Findin
     ...judgeLosses(facts.losses, route.arriving),
     ...judgeUnreadableAddresses(facts),
     ...judgeUnreadableSockets(facts),
-    ...judgeArp(vips, facts),
+    ...judgeArp(vips, facts, options),
     ...tunnels,
     ...reportLimits(facts, expected.value),
     ...judgeNetmasks(vips, path?.ways),
@@ -114,7 +113,7 @@ function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Findin
     ...judgeFirewall(targets, facts, options),
     ...judgeLoad(facts, load),
   ]
-  if (problems.length === 0 && isFullyRead(facts.firewall)) problems.push(...judgeHalfOpen(path?.ways))
+  if (problems.length === 0) problems.push(...judgeHalfOpen(path?.ways))
   const script = judgeScript(facts.script, options)
   problems.push(...script.filter(({ state }) => state !== 'OK'))
   return summarize({
@@ -124,9 +123,12 @@ function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Findin
     ports,
     load,
     usesGatewayVip: gateway.usesVip,
-    notes: { words: gateway.words, details: [...adviseOnTunnels(targets), ...gateway.details] },
+    notes: {
+      words: [...describeDiversions(targets, facts), ...gateway.words],
+      details: [...adviseOnTunnels(targets), ...gateway.details],
+    },
     passed: script.filter(({ state }) => state === 'OK'),
-    problems: joinServices(problems),
+    problems: joinServices(problems.map(problem => leaveVipsToKeepalived(problem, facts))),
   })
 }
 

@@ -62,6 +62,23 @@ const vipWithPort: OptionValueType<ServicePort & { readonly vip: string }> = {
   },
 }
 
+/** A firewall rule that the user declares. Without ports, a redirect keeps the port. */
+export type AssumedRule =
+  | { readonly kind: 'arp' }
+  | { readonly kind: 'redirect'; readonly from?: number; readonly to?: number }
+
+const assumedRule: OptionValueType<AssumedRule> = {
+  placeholder: 'RULE',
+  expected: 'redirect, redirect:PORT:PORT such as redirect:80:8080, or arp',
+  example: 'redirect',
+  parse: text => {
+    if (text === 'arp' || text === 'redirect') return { kind: text }
+    const ports: string[] = /^redirect:(\d+):(\d+)$/.exec(text)?.slice(1) ?? []
+    const [from, to] = ports.map(port => servicePort.parse(port)?.port)
+    return from === undefined || to === undefined ? undefined : { kind: 'redirect', from, to }
+  },
+}
+
 /** Ranges for the averages over 1, 5 and 15 minutes. */
 type LoadRanges = readonly [Range, Range, Range]
 
@@ -119,6 +136,10 @@ const localOptions = {
       since: '0.12.0',
     }),
     'role-checks': roleChecksOption('backend of HAProxy'),
+    'assume-rule': many(assumedRule, {
+      help: 'A firewall rule that the check cannot read or follow. redirect: it replaces the VIP on lo. redirect:80:8080: it also changes the port. arp: it replaces the ARP settings.',
+      since: '0.15.0',
+    }),
   }),
   firewall: firewallOption(here),
   ...inSection(script, {
@@ -224,6 +245,11 @@ export const realServerIdle: readonly IneffectiveOptions<RealServerOptions>[] = 
     options: ['health-port'],
     when: 'without --vip and -p, or with --config',
     applies: ({ vip, port, config }) => vip.length === 0 || port.length === 0 || config !== undefined,
+  },
+  {
+    options: ['assume-rule'],
+    when: 'with --local-service',
+    applies: options => options['local-service'].length > 0,
   },
   {
     options: ['interface'],

@@ -1,11 +1,12 @@
 /** Helpers for the findings of check_lvs_realserver: texts, commands, and the affected VIPs and services. */
 
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
+import { type Action, fix } from '#core/action.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
 import { unique } from '#core/lists.ts'
 import type { Impact } from '#core/rule.ts'
-import { keyOfService } from '#core/service.ts'
-import type { ForwardedService } from './facts.ts'
+import { keyOfService, type ServicePort } from '#core/service.ts'
+import type { ForwardedService, LocalServerFacts } from './facts.ts'
 
 /** `VIP 192.0.2.10`, `VIPs 192.0.2.10 and 192.0.2.11`. */
 export function nameVips(vips: readonly string[]): string {
@@ -45,4 +46,32 @@ function ifComplete(names: readonly (string | undefined)[]): string[] | undefine
  */
 export function impactOf(checksPass: boolean | undefined): Impact {
   return checksPass === false ? 'nothing yet' : 'some fail'
+}
+
+/** Returns the step for a healthy host whose firewall rules the check does not know. `rules` are values of --assume-rule. */
+export function adviseToAssume(
+  condition: string,
+  rules: readonly string[],
+  { firewall }: Pick<LocalServerFacts, 'firewall'>,
+): Action {
+  const option: string = rules.map(rule => `--assume-rule ${rule}`).join(' ')
+  const key = `options: { check_lvs_realserver: { assume-rule: [${rules.map(rule => `"${rule}"`).join(', ')}] } }`
+  const read: string = firewall === 'not asked' ? '--firewall to read the rules, or ' : ''
+  return fix(`If ${condition}, use ${read}${option} (site file: ${key})`)
+}
+
+/** Returns the step that declares the redirects of these ports. `otherPorts` has those that lead to another port. */
+export function adviseToAssumeRedirect(
+  ports: readonly ServicePort[],
+  facts: Pick<LocalServerFacts, 'firewall' | 'redirectDoubt'>,
+): Action {
+  const rules: string[] = ports.map(({ port }) => {
+    const other: number | undefined = facts.redirectDoubt?.otherPorts[port]
+    return other === undefined ? 'redirect' : `redirect:${port}:${other}`
+  })
+  return adviseToAssume(
+    'a rule redirects the clients',
+    rules.length === 0 ? ['redirect'] : unique(rules),
+    facts,
+  )
 }

@@ -13,6 +13,7 @@ import { waitForClosing } from '#probe/net/closing.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Check } from './check.ts'
 import { watchComputing } from './cpu-watchdog.ts'
+import { nameHiddenCauses } from './hidden-causes.ts'
 
 /** The result of one of our checks before it is rendered. */
 export interface Examined extends PluginExamined {
@@ -69,7 +70,7 @@ export function supervise({
     },
     async judge(facts) {
       await watch?.resume()
-      let finding = withGaps(mode.judge(facts, values), gaps)
+      let finding = withGaps(nameHiddenCauses(mode.judge(facts, values), gaps, call.check.rules), gaps)
       if (configs.length > 0)
         finding = (await import('./config-notes.ts')).addConfigNotes(finding, configs, call)
       if (values['service-of'] !== undefined)

@@ -4,7 +4,7 @@
  */
 
 import { isLoopbackAddress, listPorts, orderBy } from '@lvs/checks/core'
-import { findRedirectSigns, maxChecked } from '@lvs/checks/facts'
+import { maxChecked, mayHaveNatRules } from '@lvs/checks/facts'
 import { parseLocalRoutes } from '@lvs/checks/parsers'
 import { queryIp, readInterfaces, readSockets } from '@lvs/checks/probe'
 import { runInTurns } from '#probe/concurrency.ts'
@@ -63,7 +63,7 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
  * Returns undefined if a firewall rule may redirect clients.
  */
 async function listAccepted({ probes, deadline }: Context): Promise<HostView['accepted']> {
-  if ((await findRedirectSigns(undefined, probes, deadline)) !== undefined) return undefined
+  if ((await mayHaveNatRules(undefined, probes, deadline)) !== undefined) return undefined
   const read = ([4, 6] as const).map(family => {
     const words: string[] = [`-${family}`, '-j', 'route', 'show', 'table', 'all', 'type', 'local']
     return queryIp(words, text => parseLocalRoutes(text, family), probes, deadline)

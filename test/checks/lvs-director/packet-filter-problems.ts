@@ -230,6 +230,12 @@ export const filterProblems = {
       hints: ['iptables -I FORWARD -s 198.51.100.31 -p tcp -j ACCEPT'],
     },
   },
+  'firewall-allowlist': {
+    'only the clients of an ipset': {
+      facts: filtered({}, 'filter -A INPUT -p tcp -m tcp --dport 80 -m set ! --match-set good src -j DROP'),
+      names: [`${vip}:80`, '--match-set good'],
+    },
+  },
   'firewall-limit': {
     'two connections of each client': {
       facts: filtered(

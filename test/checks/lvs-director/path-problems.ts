@@ -351,7 +351,7 @@ export const pathProblems = {
       facts: master(withAnswers([server({ witnessed: 0 })])),
       state: 'WARNING',
       names: ['192.0.2.10:80'],
-      hints: ['check_lvs_director --firewall'],
+      hints: ['check_lvs_realserver --firewall'],
     },
     'the firewall drops all but the first packet': {
       facts: master(facts => {

@@ -33,7 +33,7 @@ import { withPath } from './path-problems.ts'
 import type { Problem } from './problems.ts'
 
 const missing = ['VI_1', '1 of', vip6]
-const addition = `ip addr add ${vip6}/128 dev eth0 nodad preferred_lft 0`
+const restart = 'systemctl restart keepalived'
 const removal = `ip addr del ${vip}/24 dev eth0`
 const interfaceDown = [withProblems({ id: 'link-down', subject: 'eth0' }), withInterface('down')]
 
@@ -97,12 +97,12 @@ export const rolesProblems: Record<keyof typeof rolesRules, Record<string, Probl
     'the log does not tell the role': {
       facts: master(withoutVips(vip6)),
       names: missing,
-      hints: [addition, removal],
+      hints: [restart],
     },
     'of a MASTER': {
       facts: master(withoutVips(vip6), loggedRole('MASTER', 600)),
       names: missing,
-      hints: [addition],
+      hints: [restart],
     },
     'a changed configuration may have added it': {
       facts: master(withoutVips(vip6), runningFor(day), changedConfig(120)),
@@ -131,7 +131,7 @@ export const rolesProblems: Record<keyof typeof rolesRules, Record<string, Probl
     'all VIPs': {
       facts: backup(loggedRole('MASTER', 300)),
       names: ['VI_1', 'MASTER', '5 min', vip, vip6],
-      hints: [`ip addr add ${vip}`, addition],
+      hints: [restart],
     },
   },
   'vip-missing': {
@@ -168,6 +168,10 @@ export const rolesProblems: Record<keyof typeof rolesRules, Record<string, Probl
       facts: master(withoutVips(vip6), loggedRole('BACKUP', 600)),
       names: ['10 min', vip],
       hints: [removal],
+    },
+    'one VIP, as keepalived would add it': {
+      facts: master(withoutVips(vip), loggedRole('BACKUP', 600)),
+      hints: [restart],
     },
   },
   'vip-duplicate': {

@@ -82,10 +82,14 @@ export const arpScenarios: Scenarios = {
     hints: [`ip address del ${vip}/24 dev eth0 && ip address replace ${vip}/32 dev lo`],
   },
   'the VIP is on the interface of a host that runs keepalived': {
-    facts: scene('dr-well', addAddress('eth0', vip, { prefix: 24 }), replace({ mayBeDirector: true })),
+    facts: scene(
+      'dr-well',
+      addAddress('eth0', vip, { prefix: 24 }),
+      replace({ managed: { vips: [vip], isCertain: false } }),
+    ),
     state: 'CRITICAL',
     rules: ['arp-answers'],
-    hints: ['If keepalived has put the VIP there, keep it'],
+    hints: ['change no address'],
   },
   'the IPv6 VIP is on the interface itself': {
     facts: scene('dr-ipv6-on-eth0'),
@@ -121,7 +125,20 @@ export const arpScenarios: Scenarios = {
   },
   'the kernel has rules for ARP that this user may not read': {
     facts: scene('dr-arp-off', addAddress('eth0', vip), unreadRules('likely')),
+    state: 'UNKNOWN',
+    rules: ['arp-answers'],
+    hints: ['--assume-rule arp'],
+  },
+  'the user has declared rules for ARP that the check may not read': {
+    facts: scene('dr-arp-off', addAddress('eth0', vip), unreadRules('likely')),
+    argv: ['--vip', vip, '--assume-rule', 'arp'],
     state: 'OK',
+  },
+  'the user has declared rules for ARP, but the check has read that there are none': {
+    facts: scene('dr-arp-off', arptables()),
+    argv: ['--vip', vip, '--assume-rule', 'arp'],
+    state: 'CRITICAL',
+    rules: ['arp-answers'],
   },
   'the VIP is on the interface, and the kernel may have rules for ARP': {
     facts: scene('dr-arp-off', addAddress('eth0', vip), unreadRules('possible')),

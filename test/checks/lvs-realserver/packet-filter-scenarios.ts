@@ -1,6 +1,6 @@
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
-import { filterWith, replace, scene, vip } from './edit-facts.ts'
+import { expectOnly, filterWith, replace, scene, vip } from './edit-facts.ts'
 
 const noFilter = failure('denied', 'cannot run nft: permission denied, even with sudo -n')
 
@@ -81,6 +81,36 @@ export const packetFilterScenarios: Scenarios = {
       replace({ redirects: { '198.51.100.2:80': 'answers' } }),
     ),
     state: 'OK',
+    names: ['the firewall sends port 80', '198.51.100.2:80'],
+  },
+  'the firewall lets in only clients with a low source port': {
+    facts: scene(
+      'dr-well',
+      filterWith(['-p tcp -m tcp --sport 53 -j ACCEPT', '-p tcp -m tcp --dport 80 -j DROP']),
+    ),
+    state: 'CRITICAL',
+    rules: ['firewall-refuses'],
+  },
+  'the firewall lets in only the clients of an ipset': {
+    facts: scene(
+      'dr-well',
+      filterWith(['-m set --match-set good src -j ACCEPT', '-p tcp -m tcp --dport 80 -j DROP']),
+    ),
+    state: 'WARNING',
+    rules: ['firewall-allowlist'],
+    names: ['--match-set good'],
+    hints: ['--state firewall-allowlist=ok'],
+  },
+  'the firewall lets in only one network, and none of many recent clients is in it': {
+    facts: scene(
+      'dr-well',
+      expectOnly(vip),
+      filterWith('! -s 10.99.0.0/24 -p tcp -m tcp --dport 80 -j DROP'),
+      replace({ clients: { [vip]: Array.from({ length: 30 }, (_, at) => `203.0.113.${at}`) } }),
+    ),
+    state: 'CRITICAL',
+    rules: ['firewall-refuses'],
+    names: ['all recent clients'],
   },
   'a rule drops all ICMPv6': {
     facts: scene('dr-well', filterWith('-p ipv6-icmp -j DROP', 'INPUT', 'filter', 6)),

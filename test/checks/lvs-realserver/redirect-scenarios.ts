@@ -70,24 +70,32 @@ export const redirectScenarios: Scenarios = {
     rules: ['drained'],
     hints: ['Restore its REDIRECT rule if it had one'],
   },
-  'the kernel has a REDIRECT that this user may not read': {
+  'the user has declared a REDIRECT that the check may not read': {
     facts: withoutVip(editTarget({ redirect: {} })),
     state: 'OK',
-    names: ['probably redirected'],
+    names: ['according to --assume-rule'],
   },
   'the VIP is missing, and the kernel may have a REDIRECT': {
-    facts: withoutVip(replace({ redirectDoubt: { otherPorts: {} } }), setArp('eth0', [0, 0], [0, 0])),
+    facts: withoutVip(
+      replace({ redirectDoubt: { vips: [vip], otherPorts: {} } }),
+      setArp('eth0', [0, 0], [0, 0]),
+    ),
     state: 'UNKNOWN',
     rules: ['vip-not-bound'],
     names: ['unless'],
-    hints: ['--firewall'],
+    hints: ['--firewall', '--assume-rule redirect ', `ip address add ${vip}/32 dev lo`],
   },
-  'the kernel may have a REDIRECT, but the ARP settings are those for a VIP on lo': {
-    facts: withoutVip(replace({ redirectDoubt: { otherPorts: {} } })),
+  'the VIP and its port are missing, and an unread rule may lead to 8080': {
+    facts: withoutVip(listenAt(8080), replace({ redirectDoubt: { vips: [vip], otherPorts: { 80: 8080 } } })),
+    state: 'UNKNOWN',
+    rules: ['vip-not-bound'],
+    hints: ['--assume-rule redirect:80:8080'],
+  },
+  'the VIP is missing from a standby whose keepalived manages it': {
+    facts: withoutVip(replace({ managed: { vips: [vip], isCertain: true } })),
     state: 'CRITICAL',
     rules: ['vip-not-bound'],
-    names: ['unless'],
-    hints: [`ip address add ${vip}/32 dev lo`],
+    hints: [`Leave ${vip} to keepalived`],
   },
   'the kernel may have a REDIRECT, but it drops the packets': {
     facts: withoutVip(replace({ redirectDoubt: { dropped: 7, otherPorts: {} } })),

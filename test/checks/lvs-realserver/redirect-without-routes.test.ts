@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { LocalServerFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
+import { listAbsentVips } from '../../../lib/checks/lvs-realserver/gather.ts'
 import { gatherRedirects } from '../../../lib/checks/lvs-realserver/redirect/gather/gather.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
@@ -20,9 +21,16 @@ test('a REDIRECT rule serves a VIP that no interface has, even if the local rout
   const targets = local.expected.ok ? local.expected.value.targets : []
   const unknown = failure('timeout', 'no answer')
   const found = await gatherRedirects(
-    targets.map(({ redirect: _, ...target }) => target),
-    { ...local, firewall, routes: { 4: unknown } },
-    unknown,
+    {
+      ...local,
+      firewall,
+      targets: targets.map(({ redirect: _, ...target }) => target),
+      absent: listAbsentVips(targets, { ...local, firewall, routes: { 4: unknown } }),
+      routed: [],
+      sockets: undefined,
+      assumed: [],
+      seen: new Set(),
+    },
     new Proxy({} as Probes, { get: () => async () => unknown }),
     startDeadline(5, new AbortController().signal),
   )

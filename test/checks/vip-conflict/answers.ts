@@ -263,7 +263,7 @@ export const answerScenarios: Scenarios = {
     state: 'CRITICAL',
     rules: ['duplicate-on-holder'],
     names: ['2001:db8::10', 'eth0', 'lvs1'],
-    hints: ['ip -6 address del 2001:db8::10 dev eth0'],
+    hints: ['systemctl restart keepalived'],
   },
 
   'two VIPs, each with its own director': {

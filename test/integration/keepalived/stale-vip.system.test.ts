@@ -68,7 +68,7 @@ need(...sceneNeeds)('VIPs on the wrong host', () => {
       state: 'CRITICAL',
       rule: 'vip-partly-bound',
       names: ['VI_1', vips[4]],
-      hint: `ip addr add ${vips[4]}/32 dev eth0`,
+      hint: 'systemctl restart keepalived',
     })
     expectProblem(verdict, 'vip-partly-bound', 'VI_2', vips[6])
   })

@@ -42,6 +42,7 @@ export const filterRules = {
   'firewall-refuses': { ...firewallRules['firewall-refuses'], ...blocking },
   firewall: { ...firewallRules.firewall, ...blocking },
   'firewall-limit': { ...firewallRules['firewall-limit'], breaks: ['arrival'] },
+  'firewall-allowlist': { ...firewallRules['firewall-allowlist'], breaks: ['arrival'] },
   'firewall-drops-fin': {
     ...minorRisk,
     blames: ['filter'],

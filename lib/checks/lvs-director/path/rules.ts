@@ -1,9 +1,11 @@
 import { makeReporter } from '#core/finding.ts'
+import { mayBeFirewall } from '#core/firewall-gap.ts'
 import { ifClientsConnect, inferredOutage, lintAdvice, majorRisk, minorRisk, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
+const hiddenCauses = mayBeFirewall('check_lvs_director --firewall')
 const vipSettings = ['ip address', 'keepalived.conf', 'sysctls'] as const
 
 // The names of cases that a judge selects.
@@ -41,6 +43,7 @@ export const pathRules = {
     clients: 'some fail',
     shows: 'answers',
     values: declareValues<{ connections: number; direct?: string; onlyFirstPacket?: boolean }>(),
+    hiddenCauses,
     when: 'clients get no answer from a real server although others answer, from a dead one that stays in use, or from a whole virtual server',
     silence: 'Health checks go to the address of the real server, not to the VIP.',
     reads: ['ip_vs connections', 'ip_vs table', 'keepalived.conf', 'sysctls', 'ip neighbour', 'connections'],
@@ -148,6 +151,7 @@ export const pathRules = {
     basis: 'observed',
     clients: 'slow',
     shows: 'way',
+    hiddenCauses,
     when: 'some pings to a real server get lost, others arrive: a bad cable or port, or too much traffic',
     reads: ['ip_vs table', 'ip neighbour', 'ping'],
   },
@@ -172,6 +176,7 @@ export const pathRules = {
     basis: 'observed',
     clients: 'slow',
     shows: 'way',
+    hiddenCauses,
     when: 'all pings to a real server in a network of this host need 150 ms or more',
     reads: ['ip_vs table', 'routes', 'ping'],
   },
@@ -182,6 +187,7 @@ export const pathRules = {
     clients: 'some fail',
     shows: 'way',
     explains: ['large-packets-rejected'],
+    hiddenCauses,
     when: 'a real server answers small pings, but none of 1500 bytes: an MTU on the path is too small',
     reads: ['ip_vs table', 'routes', 'ping', 'link speed'],
   },

@@ -11,7 +11,7 @@ import type { ArpFilter } from '../facts.ts'
 
 /**
  * Reads the firewall rules for ARP, which can replace the settings.
- * If this user may not read them, the kernel modules show whether there are any.
+ * If this user may not read them, the kernel modules show whether there can be any.
  */
 export async function gatherArpRules(
   firewall: FirewallFacts,

@@ -6,6 +6,7 @@ import { readSetting } from '#probe/host/sysctl.ts'
 import { success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { LocalServerFacts } from '../facts.ts'
+import { nameEntries } from '../vips/seen-before.ts'
 import type { ExpectedServerVip } from '../vips/vip-state.ts'
 import { type ArpFacts, isHarmless, listExposures } from './exposure.ts'
 
@@ -13,24 +14,18 @@ import { type ArpFacts, isHarmless, listExposures } from './exposure.ts'
 export async function gatherArpFilter(
   vips: readonly ExpectedServerVip[],
   facts: ArpFacts & Pick<LocalServerFacts, 'firewall'>,
+  seen: ReadonlySet<string>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<LocalServerFacts['arpFilter']> {
   const isExposed = (vip: ExpectedServerVip): boolean =>
     familyOf(vip.address) === 4 && listExposures(vip, facts).some(exposure => !isHarmless(vip, exposure))
-  if (!vips.some(isExposed)) return undefined
-  return (await import('./gather-rules.ts')).gatherArpRules(facts.firewall, probes, deadline)
-}
-
-/** True if a VIP is where a MASTER has it, unless keepalived is known not to run. A director with a proxy has no IPVS table. */
-export async function mayBeDirector(
-  vips: readonly ExpectedServerVip[],
-  facts: ArpFacts,
-  probes: Probes,
-): Promise<boolean> {
-  if (!vips.some(vip => listExposures(vip, facts).some(({ prefix }) => prefix !== undefined))) return false
-  const found = await (await import('#probe/host/keepalived.ts')).findKeepalived({}, probes)
-  return !found.ok || (found.value.running !== undefined && found.value.running.network !== 'other')
+  const exposed = vips.filter(isExposed)
+  if (exposed.length === 0) return undefined
+  const filter = await (await import('./gather-rules.ts')).gatherArpRules(facts.firewall, probes, deadline)
+  // A host that has had the settings does not rely on rules.
+  const hadSettings: boolean = exposed.some(({ address }) => seen.has(nameEntries({ vip: address }).arp))
+  return hadSettings && filter.unread !== undefined ? { ...filter, unread: 'possible' } : filter
 }
 
 /** Reads arp_ignore and arp_announce of the interfaces to the directors and of lo. IPv6 has no such settings. */

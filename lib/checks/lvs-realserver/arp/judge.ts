@@ -6,7 +6,7 @@ import {
   type SysctlSetting,
   setSysctls,
 } from '#advice/persistent-fixes.ts'
-import { type Action, elsewhere, fix, inspect, joinCommands, runCommand } from '#core/action.ts'
+import { type Action, fix, joinCommands, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { unique } from '#core/lists.ts'
@@ -19,10 +19,10 @@ import {
 } from '#parsers/host/arp-settings.ts'
 import { isLoopback } from '#parsers/host/interface.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { hintToRead } from '#shared/firewall/facts.ts'
 import { interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { listGlobalAddresses } from '../interfaces/director-links.ts'
-import { nameVips } from '../sentences.ts'
+import type { RealServerOptions } from '../options.ts'
+import { adviseToAssume, nameVips } from '../sentences.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { moveToLoopback } from '../vips/judge.ts'
 import { aboutVips, type ExpectedServerVip } from '../vips/vip-state.ts'
@@ -33,11 +33,16 @@ import { ifArpRulesUnknown, report } from './rules.ts'
  * Reports interfaces that answer ARP or NDP for a VIP, which only the director may do, and interfaces that answer no ARP at
  * all.
  */
-export function judgeArp(vips: readonly ExpectedServerVip[], facts: LocalServerFacts): Finding[] {
+export function judgeArp(
+  vips: readonly ExpectedServerVip[],
+  facts: LocalServerFacts,
+  options: Pick<RealServerOptions, 'assume-rule'>,
+): Finding[] {
   const settings = valueIfOk(facts.arp) ?? []
+  const isAssumed: boolean =
+    facts.arpFilter?.unread !== undefined && options['assume-rule'].some(({ kind }) => kind === 'arp')
   const found = vips
-    // If unread rules probably exist, the result names them as not checked instead.
-    .filter(({ address }) => familyOf(address) === 6 || facts.arpFilter?.unread !== 'likely')
+    .filter(({ address }) => familyOf(address) === 6 || !isAssumed)
     .flatMap(vip => listUnfilteredExposures(vip, facts).map(exposure => ({ vip, exposure })))
     .filter(({ vip, exposure }) => !isHarmless(vip, exposure))
   const silent = settings.filter(
@@ -60,15 +65,6 @@ function needsArp(name: string, vips: readonly ExpectedServerVip[], facts: Local
   return link === undefined || (!isLoopback(link) && listGlobalAddresses(link).some(isOwn))
 }
 
-const askNetwork: Action = elsewhere(
-  inspect('Or ask on a director who answers', 'check_vip_conflict --config /etc/keepalived/keepalived.conf'),
-)
-
-const checkRole: Action = inspect(
-  'If keepalived has put the VIP there, keep it, and use --local-service. Otherwise move it to lo. To find out, run',
-  'check_lvs_director',
-)
-
 function reportAnswers(
   found: readonly ExpectedServerVip[],
   exposure: ArpExposure,
@@ -88,38 +84,32 @@ function reportAnswers(
   const about = aboutVips(found)
   const values = { interface: name, answers, announces }
   // Red Hat's manual puts the VIP there, and leaves the settings alone.
-  if (isMisplaced && isUnread && !isArpQuiet(facts)) {
-    const text = `${name} ${does} unless arptables prevents it: the check has not read its rules`
-    const actions = [hintToRead(facts.firewall), askNetwork]
-    return report('arp-answers', text, {
-      case: ifArpRulesUnknown,
-      about,
-      values,
-      actions,
-    })
-  }
+  const isUnknown =
+    isUnread &&
+    facts.managed === undefined &&
+    (facts.arpFilter?.unread === 'likely' || (isMisplaced && !isArpQuiet(facts)))
   // A router may send the VIP to an address of the directors. Then nobody sends ARP requests for the VIP itself.
   const effect = isNear ? 'so clients may bypass the director' : 'which matters if a router asks for it'
   const text = `${name} ${does}${isUnread ? ' unless arptables prevents it' : ''}, ${effect}`
-  const common = { about, case: isNear ? undefined : ('if the VIP is from another network' as const) }
-  const reading = isUnread ? [hintToRead(facts.firewall)] : []
+  const usual = isNear ? undefined : ('if the VIP is from another network' as const)
+  const common = { about, case: isUnknown ? ifArpRulesUnknown : usual } as const
+  const advise = (repair: (lead?: string) => Action): Action[] => {
+    const declare: Action[] = isUnread ? [adviseToAssume('rules keep ARP quiet', ['arp'], facts)] : []
+    return isUnknown ? [...declare, repair('If this host has no such rules, run')] : [repair(), ...declare]
+  }
   if (isMisplaced || setting === undefined) {
     const where = `the ${plural(vips.length, 'VIP is', 'VIPs are')} on ${name}, expected on lo`
-    if (facts.mayBeDirector)
-      return report('arp-answers', `${text}: ${where}`, {
-        ...common,
-        values,
-        actions: [checkRole, ...reading],
-      })
     const moves = vips.map(vip => moveToLoopback(vip, prefix ?? hostPrefixLength(vip), name))
     // lo alone does not keep ARP quiet.
     const changes = setting === undefined ? [] : listChanges(setting, true, true)
     const command = joinCommands([...(changes.length === 0 ? [] : [commandToSet(changes)]), ...moves])
-    const move =
+    const lost =
       facts.arpFilter?.rules.length === 0 && changes.length > 0
-        ? fix('Restore the rules of arptables if this host had any. Otherwise run', command)
-        : runCommand(command)
-    const actions = [keepNetwork(keepSysctls(move, changes)), ...reading]
+        ? 'Restore the rules of arptables if this host had any. Otherwise run'
+        : undefined
+    const actions = advise((lead = lost) =>
+      keepNetwork(keepSysctls(lead === undefined ? runCommand(command) : fix(lead, command), changes)),
+    )
     return report('arp-answers', `${text}: ${where}`, { ...common, values, actions })
   }
   const reasons = [
@@ -134,7 +124,7 @@ function reportAnswers(
       arpIgnore: effectiveSetting(setting.ignore),
       arpAnnounce: effectiveSetting(setting.announce),
     },
-    actions: [setSysctls(listChanges(setting, answers, announces)), ...reading],
+    actions: advise(() => setSysctls(listChanges(setting, answers, announces))),
   })
 }
 

@@ -5,6 +5,7 @@ import { thisHost } from '#core/phrase.ts'
 import { namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
+import { firewallIfRead } from '#shared/firewall/facts.ts'
 import { judgeLimits, reportUnreadable } from '#shared/firewall/judge.ts'
 import { type BlockedPackets, findBlockedPackets } from '#shared/firewall/packet-to-follow.ts'
 import { describeRule, hintToPass, nameRule, ruleOfStop, variantOfStop } from '#shared/firewall/sentences.ts'
@@ -36,6 +37,18 @@ export function judgeFirewall(
   const { ruleset, gap } = firewall.value
   const unread = gap !== undefined && options.firewall ? [reportUnreadable(gap, options)] : []
   return [...reconcileWithConnections(judgeRules(ruleset, targets, facts), facts), ...unread]
+}
+
+/** Returns the words of an OK result for rules that give the clients to another program, such as a container. */
+export function describeDiversions(targets: readonly ForwardedService[], facts: FilterFacts): string[] {
+  const ruleset: Ruleset = firewallIfRead(facts.firewall)?.ruleset ?? []
+  if (!ruleset.some(({ base }) => base?.isNat)) return []
+  const requests = listJourneys(targets, facts).filter(({ kind }) => kind === 'request')
+  return findBlockedPackets(ruleset, requests, blockadeKeyOf).flatMap(({ stop, journeys }) =>
+    stop.how === 'redirected' && stop.to !== 'this host'
+      ? `the firewall sends ${namePlace(journeys)} to ${stop.to}`
+      : [],
+  )
 }
 
 function judgeRules(ruleset: Ruleset, targets: readonly ForwardedService[], facts: FilterFacts): Finding[] {

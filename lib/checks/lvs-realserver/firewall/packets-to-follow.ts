@@ -7,6 +7,7 @@ import { contains, readAddressRange } from '#parsers/firewall/address-range.ts'
 import type { PacketStop } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Interface } from '#parsers/host/interface.ts'
+import { fewClients } from '#shared/firewall/facts.ts'
 import type { PacketToTrace } from '#shared/firewall/packet-to-follow.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts, servedAddress } from '../facts.ts'
 import { hasAddress, isTunnel } from '../interfaces/director-links.ts'
@@ -28,6 +29,7 @@ export function listJourneys(
   const { facing, directors = [], clients = {} } = facts
   const all = interfacesOf(facts)
   const tunnels = all.filter(isTunnel).map(({ name }) => name)
+  const byVip = Map.groupBy(targets, ({ vip }) => vip)
   return targets.flatMap(target => {
     const { method, rip, vip = '', service, redirect } = target
     const address = servedAddress(target)
@@ -57,8 +59,10 @@ export function listJourneys(
       ...(redirect && ({ ...final, isRedirected: true, mark: undefined } as const)),
     }
     const hooks = redirect === undefined ? into.hooks : (['input'] as const)
+    const mayHaveOthers: boolean = method === 'NAT' || !isTcp || (byVip.get(target.vip)?.length ?? 0) > 1
+    const recent = { clients: known, isSample: (clients[address ?? '']?.length ?? 0) > fewClients }
     const journeys: ServerJourney[] = [
-      { ...into, hooks, clients: known, mayHaveOthers: true, packet: { ...request, ...opening } },
+      { ...into, hooks, ...recent, mayHaveOthers, packet: { ...request, ...opening } },
     ]
     if (isTcp)
       journeys.push({ ...into, hooks, packet: { ...request, states: ['established'], flags: ['ack'] } })
@@ -66,7 +70,7 @@ export function listJourneys(
     const flags = isTcp ? ['syn', 'ack'] : undefined
     journeys.push({
       kind: 'answer',
-      clients: known,
+      clients: recent.isSample ? undefined : known,
       target,
       hooks: redirect === undefined ? ['output', 'postrouting'] : ['output'],
       packet: { ...answer, states: ['established'], flags },
@@ -166,13 +170,14 @@ export function followOwnConnection(host: string, port: number): PacketToTrace[]
   ])
 }
 
-/** Parses where a rule sends clients: `192.0.2.30:8080`, `port 3128`. undefined if the check cannot connect to it. */
+/** Parses where a rule sends clients: `192.0.2.30:8080`, `port 3128`. undefined if that is unknown. */
 export function parseRedirectEndpoint(
   to: string | undefined,
   { target, packet }: ServerJourney,
 ): { readonly name: string; readonly host: string; readonly port: number } | undefined {
   const [, host = target.rip ?? packet.address, port = packet.port] =
     /^(?:port |\[?([\d.]{1,15}|[\da-f:]+(?=\]|$))?\]?:?)(\d+)?$/.exec(to ?? '') ?? []
-  if (host === undefined || port === undefined || target.service?.protocol !== 'TCP') return undefined
-  return { name: formatEndpoint(host, Number(port)), host, port: Number(port) }
+  if (host === undefined || port === undefined) return undefined
+  const suffix: string = packet.protocol === 'tcp' ? '' : `/${packet.protocol}`
+  return { name: formatEndpoint(host, Number(port)) + suffix, host, port: Number(port) }
 }

@@ -19,6 +19,7 @@ export const filterRules = {
   'firewall-refuses': { ...firewallRules['firewall-refuses'], ...blocking },
   firewall: { ...firewallRules.firewall, ...blocking },
   'firewall-limit': { ...firewallRules['firewall-limit'], ...onRealServer },
+  'firewall-allowlist': { ...firewallRules['firewall-allowlist'], breaks: ['program'] },
   'firewall-unreadable': firewallRules['firewall-unreadable'],
 } as const satisfies Rules
 

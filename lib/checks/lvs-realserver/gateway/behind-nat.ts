@@ -1,6 +1,7 @@
 import { familyOf, parseAddress } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Interface } from '#parsers/host/interface.ts'
+import type { DefaultRoute } from '#parsers/host/route.ts'
 import type { ForwardedService } from '../facts.ts'
 
 /** Returns the NAT services of one address family. A service without a known address counts as IPv4. */
@@ -28,4 +29,15 @@ export function listUsableGateways(
     gateway =>
       familyOf(gateway) === family && (rips.size === 0 || /^fe[89ab]/.test(gateway) || isNear(gateway)),
   )
+}
+
+/** Returns the next hop of the preferred default route. Of several, it is one that misses the gateways: it gets a part of the answers. */
+export function selectNextHop(
+  routes: readonly DefaultRoute[],
+  gateways: readonly string[],
+): DefaultRoute | undefined {
+  const hops: DefaultRoute[] = routes.filter(
+    ({ metric, isMultipath }) => isMultipath && routes[0]?.isMultipath && metric === routes[0].metric,
+  )
+  return hops.find(({ gateway = '' }) => !gateways.includes(gateway)) ?? routes[0]
 }

@@ -14,7 +14,7 @@ import { singlePing } from '#probe/net/single-ping.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ForwardedService, LocalServerFacts, RealServerExpectations, ReturnPath } from '../facts.ts'
 import { hasAddress, isInNetwork } from '../interfaces/director-links.ts'
-import { listBehindNat, listUsableGateways } from './behind-nat.ts'
+import { listBehindNat, listUsableGateways, selectNextHop } from './behind-nat.ts'
 
 /** Seconds for a connection to a VIP. The kernel repeats a lost SYN after one second. */
 const connectSeconds = { usual: 1.3, overloaded: 4 }
@@ -32,8 +32,8 @@ export async function gatherGateways(
     if (served.length === 0) return {}
     const routes = await readDefaultRoutes(family, probes, deadline)
     if (!routes.ok) return { routes }
-    const [route] = routes.value
     const gateways: string[] = listUsableGateways(expected.gateways, served, family, interfaces)
+    const route = selectNextHop(routes.value, gateways)
     if (route !== undefined && (gateways.length === 0 || gateways.includes(route.gateway ?? '')))
       return { routes }
     const router = route?.gateway

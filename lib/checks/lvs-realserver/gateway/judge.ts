@@ -12,7 +12,7 @@ import { type ForwardedService, interfacesOf, type LocalServerFacts, type Return
 import type { ClientPath } from '../path/facts.ts'
 import { aboutTargets } from '../sentences.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
-import { listBehindNat, listUsableGateways } from './behind-nat.ts'
+import { listBehindNat, listUsableGateways, selectNextHop } from './behind-nat.ts'
 import { report } from './rules.ts'
 
 /** The verdict on the return path: problems, or text for the first line, or a detail for -v. */
@@ -54,7 +54,11 @@ export function judgeGateways(
     const paths = (facts.path?.ways ?? []).filter(
       path => path.isBehindNat && familyOf(path.served) === family,
     )
-    return judgeFamily({ family, served, expected, ways: paths }, routes.value[0], facts.waysBack?.[family])
+    return judgeFamily(
+      { family, served, expected, ways: paths },
+      selectNextHop(routes.value, expected),
+      facts.waysBack?.[family],
+    )
   })
   return {
     findings: [
@@ -98,7 +102,9 @@ function judgeFamily(
     const advice = 'use --gateway ADDRESS to check whether that is the director'
     return {
       words: [`IPv${family} return path not checked`],
-      details: [`the IPv${family} default route leads to ${route.gateway ?? route.device}: ${advice}`],
+      details: [
+        `the IPv${family} default route leads to ${route.gateway ?? route.device ?? 'nowhere'}: ${advice}`,
+      ],
     }
   }
   if (waiting.length > 0 && back.director === undefined)
@@ -205,7 +211,7 @@ function reportRoute(subject: NatServices, route: DefaultRoute | undefined, isSe
   const found =
     route === undefined
       ? say`${thisHost} has no IPv${family} default route`
-      : `the default route leads to ${gateway ?? device ?? 'nowhere'}${through}`
+      : `${route.isMultipath ? 'a next hop of ' : ''}the default route leads to ${gateway ?? device ?? 'nowhere'}${through}`
   const effect = route === undefined ? ': its answers do not reach clients' : bypassed
   const text = say`${found}, expected ${director}${isSeen ? effect : ', unless it uses SNAT'}`
   const lead = 'If the directors do not use SNAT or MASQUERADE'

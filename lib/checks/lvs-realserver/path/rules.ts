@@ -1,4 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
+import { mayBeFirewall } from '#core/firewall-gap.ts'
 import { ifClientsConnect, inferredOutage, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
@@ -61,6 +62,7 @@ export const pathRules = {
     breaks: ['host'],
     traits: ['way back'],
     blames: ['route'],
+    hiddenCauses: mayBeFirewall(),
     when: 'DR, TUN: answers do not reach clients, because a route, a rule or a gateway leads nowhere',
     reads: ['routes', 'ip route get', 'ip neighbour', 'clients', 'counters'],
   },

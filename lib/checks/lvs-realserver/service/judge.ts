@@ -14,10 +14,9 @@ import type { Finding, RuleId } from '#findings.ts'
 import { isWildcard, type Socket } from '#parsers/host/socket.ts'
 import type { InactiveService } from '#probe/host/idle-units.ts'
 import type { ListeningProgram } from '#probe/host/listeners.ts'
-import { hintToRead } from '#shared/firewall/facts.ts'
 import { type ForwardedService, type LocalServerFacts, type SocketFacts, waitingSeconds } from '../facts.ts'
 import type { ClientPathFacts } from '../path/facts.ts'
-import { aboutTargets, impactOf } from '../sentences.ts'
+import { aboutTargets, adviseToAssumeRedirect, impactOf } from '../sentences.ts'
 import { ifRedirectUnknown } from '../vips/rules.ts'
 import { type ServicePortState, socketEndpointOf } from './listening.ts'
 import { report } from './rules.ts'
@@ -50,7 +49,10 @@ export function judgeClosedPorts(
     const others = own.map(({ port }) => unread?.redirectDoubt?.otherPorts[port])
     if (unread !== undefined && openOn.length === 0 && others.every(other => other !== undefined)) {
       const text = `nothing listens on ${names}${place && ` of ${place}`}: clients are refused unless the firewall sends them to another port, such as ${others[0]}`
-      const actions = [hintToRead(unread.firewall), fix('If this host has no such rule, start the service')]
+      const actions = [
+        adviseToAssumeRedirect(own, unread),
+        fix('If this host has no such rule, start the service'),
+      ]
       return report('service-down', text, {
         ...facts,
         case: ifRedirectUnknown,

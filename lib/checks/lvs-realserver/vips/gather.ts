@@ -1,7 +1,8 @@
 import type { Deadline } from '@lvs/plugin'
-import { parseAddress } from '#core/address.ts'
+import { familyOf, hostPrefixLength, parseAddress } from '#core/address.ts'
 import { unique } from '#core/lists.ts'
 import { type LocalRoute, localRouteOf, parseLocalRoutes } from '#parsers/host/local-route.ts'
+import { parseRouteGet } from '#parsers/host/route.ts'
 import { queryIp } from '#probe/host/iproute.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -25,4 +26,38 @@ export async function readLocalRoutes(
   }
   const [four, six] = await Promise.all([read(4), read(6)])
   return { 4: four, 6: six }
+}
+
+/** Maximum number of VIPs for which the check asks the kernel about another routing table. */
+const maxAskedVips: number = 20
+
+/**
+ * Looks for VIPs that no interface has in the other routing tables, and adds the routes that the kernel uses.
+ * `routed` has the VIPs whose route only works for marked packets or transparent sockets, as with TPROXY.
+ */
+export async function addOtherTables(
+  absent: readonly string[],
+  known: LocalServerFacts['routes'],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<{ readonly routes: LocalServerFacts['routes']; readonly routed: readonly string[] }> {
+  const routes = { ...known }
+  const routed: string[] = []
+  for (const [family, vips] of Map.groupBy(absent, familyOf)) {
+    const argv = [`-${family}`, '-j', 'route', 'show', 'table', 'all', 'type', 'local']
+    const all = await queryIp(argv, text => parseLocalRoutes(text, family), probes, deadline)
+    const covered = vips.flatMap(vip => {
+      const route = all.ok ? localRouteOf(vip, all.value) : undefined
+      return route === undefined ? [] : { vip, route }
+    })
+    for (const { vip, route } of covered.slice(0, maxAskedVips)) {
+      // With `from`, the kernel also tests that it may send answers from the VIP.
+      const used = await queryIp(['-j', 'route', 'get', vip, 'from', vip], parseRouteGet, probes, deadline)
+      const others = routes[family]
+      if (!used.ok || used.value.type !== 'local' || !others?.ok) routed.push(vip)
+      else
+        routes[family] = success([...others.value, { ...route, address: vip, prefix: hostPrefixLength(vip) }])
+    }
+  }
+  return { routes, routed }
 }

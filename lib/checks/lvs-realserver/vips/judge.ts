@@ -1,8 +1,8 @@
-import { count, plural, quoteWord, say } from '@lvs/plugin/text'
+import { count, joinWords, plural, quoteWord, say } from '@lvs/plugin/text'
 import { forecast } from '#advice/forecast.ts'
 import { linkRaising, quietArp } from '#advice/kernel.ts'
 import { commandToSet, keepNetwork, keepSysctls, keepVips } from '#advice/persistent-fixes.ts'
-import { fix, joinCommands, repeatFor, runCommand } from '#core/action.ts'
+import { fix, inspect, joinCommands, repeatFor, runCommand } from '#core/action.ts'
 import { addressesOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
@@ -11,12 +11,17 @@ import { namePorts } from '#core/service.ts'
 import { isInSubnet, networkOf } from '#core/subnet.ts'
 import type { Finding } from '#findings.ts'
 import { isLoopback, isRunning } from '#parsers/host/interface.ts'
-import { hintToRead } from '#shared/firewall/facts.ts'
 import { isArpQuiet } from '../arp/exposure.ts'
 import type { LocalServerFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import type { ClientPath } from '../path/facts.ts'
-import { aboutTargets, commandToReaddAddress, impactOf, nameVips } from '../sentences.ts'
+import {
+  aboutTargets,
+  adviseToAssumeRedirect,
+  commandToReaddAddress,
+  impactOf,
+  nameVips,
+} from '../sentences.ts'
 import type { ServicePortState } from '../service/listening.ts'
 import { ifRedirectUnknown, report } from './rules.ts'
 import {
@@ -48,7 +53,9 @@ export function judgeMissingVips(
     const closed = active.length === 0 ? own.map(({ port }) => port) : []
     const checksPass = active.length === 0 ? undefined : active.some(state => state.checksPass)
     const isPartly = vip.targets.some(({ redirect }) => redirect !== undefined)
-    return { location: locateVip(vip), closed, checksPass, isPartly }
+    const { vips: doubted = [], otherPorts = {} } = facts.redirectDoubt ?? {}
+    const isDoubted = doubted.includes(vip.address) && closed.every(({ port }) => port in otherPorts)
+    return { location: locateVip(vip), closed, checksPass, isPartly, isDoubted }
   }
   return groupAlike(missing, vip => JSON.stringify(describe(vip))).map(same =>
     reportAbsence(same, describe(same[0]), selectPorts(same, ports), facts),
@@ -62,6 +69,8 @@ interface MissingVipState {
   readonly checksPass: boolean | undefined
   /** The firewall redirects some services of the VIP. */
   readonly isPartly: boolean
+  /** A rule that the check does not know may lead to an open port. */
+  readonly isDoubted: boolean
 }
 
 function selectPorts(
@@ -74,7 +83,7 @@ function selectPorts(
 
 function reportAbsence(
   vips: readonly ExpectedServerVip[],
-  { location, closed, checksPass, isPartly }: MissingVipState,
+  { location, closed, checksPass, isPartly, isDoubted }: MissingVipState,
   ports: readonly ServicePortState[],
   facts: LocalServerFacts,
 ): Finding {
@@ -88,6 +97,18 @@ function reportAbsence(
   const restore = (text: string) => keepVips(keepSysctls(fix(text, command), settings))
   const byRule =
     location.status === 'missing' ? [fix('If this host took the VIP with REDIRECT, restore that rule')] : []
+  const lost = { about, clients: impactOf(checksPass), values: { ...values, checksPass } }
+  if (isDoubted) {
+    const text = say`${where}: clients get no answer unless the firewall redirects them`
+    const declare = adviseToAssumeRedirect(
+      ports.map(({ port }) => port),
+      facts,
+    )
+    const byAddress = restore('If this host has no rule for that, run')
+    // Only a host that expects its VIPs on lo needs the ARP settings.
+    const actions = settings.length === 0 ? [byAddress, declare] : [declare, byAddress]
+    return report('vip-not-bound', text, { ...lost, case: ifRedirectUnknown, actions })
+  }
   if (closed.length > 0 && !isPartly) {
     const text = say`${placeholder('host', 'this real server')} seems to be taken out of service: nothing listens on ${namePorts(closed)}, and ${where}`
     const planned = fix('If this is planned, schedule a downtime or use --state drained=ok')
@@ -97,21 +118,7 @@ function reportAbsence(
     const actions = [restore(`${lead} restore the VIP, then start the service`), planned]
     return report('drained', text, { about, values, actions })
   }
-  const lost = { about, clients: impactOf(checksPass), values: { ...values, checksPass } }
   const doubt = location.status === 'missing' ? facts.redirectDoubt : undefined
-  if (doubt !== undefined && doubt.dropped === undefined) {
-    const text = say`${where}: clients get no answer unless the firewall redirects them`
-    const byAddress = restore('If this host has no such rule, run')
-    // Only a host that expects its VIPs on lo needs the ARP settings.
-    if (settings.length === 0)
-      return report('vip-not-bound', text, { ...lost, actions: [byAddress, hintToRead(facts.firewall)] })
-    const actions = [hintToRead(facts.firewall), byAddress]
-    return report('vip-not-bound', text, {
-      ...lost,
-      case: ifRedirectUnknown,
-      actions,
-    })
-  }
   const unruled =
     isPartly && ports.length > 0 ? `, and no rule redirects ${namePorts(ports.map(({ port }) => port))}` : ''
   const seen = doubt?.dropped ? `, which has just dropped ${count(doubt.dropped, 'packet')}` : ''
@@ -195,4 +202,23 @@ export function judgeNetmasks(
       })
     })
   })
+}
+
+/**
+ * Replaces the steps of a finding if they would add, delete or move a VIP that keepalived manages on this host.
+ * The MASTER would lose its VIP, or the standby would get a second one.
+ */
+export function leaveVipsToKeepalived(finding: Finding, { managed }: LocalServerFacts): Finding {
+  const commands = finding.actions?.flatMap(({ command = '' }) =>
+    command.includes('ip address ') ? command : [],
+  )
+  const words = new Set(commands?.flatMap(command => command.split(/[ /]/)))
+  const touched = managed?.vips.filter(vip => words.has(vip)) ?? []
+  if (touched.length === 0) return finding
+  const vips: string = joinWords(touched)
+  const lead: string = managed?.isCertain
+    ? `Leave ${vips} to keepalived on this host`
+    : `If keepalived on this host manages ${vips}, change no address. Otherwise a VIP belongs on lo`
+  const text = `${lead}. Use --local-service for a service of a director itself, and check the director with`
+  return { ...finding, actions: [inspect(text, 'check_lvs_director')] }
 }

@@ -2,7 +2,7 @@ import { makeReporter } from '#core/finding.ts'
 import { inferredOutage, type Rules } from '#core/rule.ts'
 
 /** The name of a case that a judge selects. */
-export const ifRedirectUnknown = 'if the check cannot read firewall rules that may redirect the packets'
+export const ifRedirectUnknown = 'if firewall rules that the check does not know may redirect the packets'
 
 export const vipRules = {
   'vip-not-bound': {

@@ -97,9 +97,7 @@ export function describeLocation({ status, interfaces, network, chain }: VipStat
   if (status === 'unknown') return `on ${names || 'no interface'}, but the local routes are unknown`
   if (status === 'missing') return say`missing from ${thisHost}`
   if (status === 'redirected')
-    return chain === undefined
-      ? 'on no interface, but probably redirected by a rule'
-      : `redirected by ${chain}`
+    return chain === undefined ? 'redirected according to --assume-rule' : `redirected by ${chain}`
   if (status === 'in use')
     return network === undefined ? `on ${names}` : `covered by the local route ${network}`
   const reason = {

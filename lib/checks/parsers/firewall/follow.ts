@@ -54,3 +54,13 @@ export function followMark(
   const isCertain = mark !== undefined && !hasGivenUp && passed.every(path => path.packet.mark === mark)
   return isCertain && path?.marker !== undefined ? { ...path.marker, mark } : undefined
 }
+
+/** Like `follow`, for the packet of a client whose address no rule names. */
+export function followUnlisted(
+  ruleset: Ruleset,
+  hooks: readonly Hook[],
+  packet: Packet,
+): PacketStop | undefined {
+  if (packet.source !== undefined) return undefined
+  return follow(ruleset, hooks, { ...packet, source: packet.family === 4 ? '0.0.0.0/0' : '::/0' })
+}

@@ -1,8 +1,9 @@
 /** Evaluates the conditions of a firewall rule for a sample packet, with the result yes, no or maybe. */
 
+import { sumOf } from '#core/lists.ts'
 import { type AddressRange, contains, isWhole, readAddressRange } from './address-range.ts'
 import type { Packet } from './packet.ts'
-import type { Condition, Hook, TextField } from './ruleset.ts'
+import type { Condition, Hook, TextField, ValueRange } from './ruleset.ts'
 
 /** Whether a condition matches a packet. A field that is unknown may have any value. */
 export type Match = 'yes' | 'no' | 'maybe'
@@ -48,6 +49,7 @@ export function toTracedPacket(packet: Packet, hooks: readonly Hook[] = []): Tra
     bytes,
     connections,
     isUnlucky,
+    isUnlisted: packet.isUnlisted,
     isUnpacked,
     isRedirected,
     length,
@@ -82,7 +84,8 @@ function matchValues(condition: Condition, packet: TracedPacket, assume: Assume 
     case 'length':
     case 'source port': {
       const value = packet[condition.on === 'source port' ? 'sourcePort' : condition.on]
-      if (value === undefined) return 'maybe'
+      if (value === undefined)
+        return condition.on === 'length' ? 'maybe' : matchClientPort(condition.ranges, packet)
       return answer(condition.ranges.some(([from, to]) => from <= value && value <= to))
     }
     case 'hops':
@@ -112,11 +115,34 @@ function matchValues(condition: Condition, packet: TracedPacket, assume: Assume 
     case 'limit':
       return packet.rate !== undefined && condition.perSecond <= packet.rate ? 'no' : 'maybe'
     case 'listed':
+      return packet.isUnlisted ? 'no' : 'maybe'
     case 'unknown':
       return 'maybe'
     default:
       return matchText(condition, packet)
   }
+}
+
+/** The ephemeral ports from which Linux connects. Most of those of other systems are among them. */
+export const clientPorts: ValueRange = [32_768, 60_999]
+
+/** Matches the unknown port of a usual client. With UDP, the clients of NTP, SIP or IKE may use the port of the service. */
+function matchClientPort(ranges: readonly ValueRange[], { protocol, port, sourcePort }: TracedPacket): Match {
+  const own: number | undefined = port ?? sourcePort
+  if (own === undefined) return 'maybe'
+  const usual: Match = matchMost(ranges, clientPorts)
+  if (protocol === 'tcp' || own === 53) return usual
+  return usual === answer(ranges.some(([from, to]) => from <= own && own <= to)) ? usual : 'maybe'
+}
+
+/**
+ * Returns `yes` if the ranges cover nearly all of a range, and `no` if they cover nearly none.
+ * Up to `few` values make no difference.
+ */
+export function matchMost(ranges: readonly ValueRange[], [from, to]: ValueRange, few = 100): Match {
+  const count = sumOf(ranges, ([low, high]) => Math.max(0, Math.min(high, to) - Math.max(low, from) + 1))
+  if (count <= few) return 'no'
+  return count > to - from - few ? 'yes' : 'maybe'
 }
 
 function answer(matches: boolean): Match {

@@ -40,6 +40,8 @@ export interface Packet {
   readonly connections?: { readonly own: number; readonly all: number }
   /** Rules that match by chance match this one. */
   readonly isUnlucky?: true
+  /** The sender is in no list that the check does not read, such as an ipset. */
+  readonly isUnlisted?: true
   /** The packet has come out of a tunnel, but the response does not use one. */
   readonly isUnpacked?: boolean
   /** A rule of NAT has changed its destination. */

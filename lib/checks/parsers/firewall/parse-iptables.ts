@@ -189,9 +189,10 @@ function readMatches(words: readonly string[]): Condition[] {
     if (name === '-m' && (!modules.test(module) || (module === 'addrtype' && words.some(isAboutLink)))) {
       const next = words.indexOf('-m', at + 1)
       const options = words.slice(at + 2, next < 0 ? undefined : next)
-      conditions.push(
-        (options.includes('!') ? undefined : moduleReaders.get(module)?.(options, words)) ?? unknown,
-      )
+      const isNotListed = module === 'set' && options[0] === '!'
+      const own = isNotListed ? options.slice(1) : options
+      const read = (own.includes('!') ? undefined : moduleReaders.get(module)?.(own, words)) ?? unknown
+      conditions.push(isNotListed ? { ...read, not: true } : read)
       at += options.length + 1
       continue
     }

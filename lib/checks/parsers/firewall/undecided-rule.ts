@@ -3,10 +3,9 @@
  * not checked.
  */
 
-import { sumOf } from '#core/lists.ts'
 import { contains, readAddressRange } from './address-range.ts'
-import { follow } from './follow.ts'
-import { type Assume, type Match, matchAll, type TracedPacket } from './match.ts'
+import { follow, followUnlisted } from './follow.ts'
+import { type Assume, clientPorts, matchAll, matchMost, type TracedPacket } from './match.ts'
 import type { Packet } from './packet.ts'
 import {
   type Chain,
@@ -15,7 +14,6 @@ import {
   listAllowedSources,
   type Rule,
   type Ruleset,
-  type ValueRange,
 } from './ruleset.ts'
 import { type Assumptions, meetsRules, type PacketPath, PacketWalk, type walkLimits } from './walk.ts'
 
@@ -42,9 +40,9 @@ export function findUndecidedRule(
   if (ordinary.ends.length === 0) return undefined
   const doubtful = ordinary.ends.findLast(({ way: path }) => path.doubt !== undefined)
   const last = ordinary.ends.at(-1)?.stop
-  // The check only tests the target of a redirect that `follow` is certain of.
-  if (last?.how === 'redirected' && ordinary.passed.length === 0 && !follow(ruleset, hooks, packet))
-    return last
+  // The check only tests the target of a redirect that is certain.
+  const isRedirected: boolean = last?.how === 'redirected' && ordinary.passed.length === 0
+  if (isRedirected && !follow(ruleset, hooks, packet) && !followUnlisted(ruleset, hooks, packet)) return last
   if (listPassing(ordinary).length > 0) return doubtful && blame(doubtful.way, doubtful.stop)
   const paths = listClients(ruleset, packet).flatMap(client =>
     listPassing(new PacketWalk(ruleset, hooks, client, anyClientAssumptions)),
@@ -100,9 +98,6 @@ function listPassing({ passed, ends }: PacketWalk): PacketPath[] {
   return [...passed, ...ends.flatMap(({ way: path, stop }) => (stop.how === 'dropped' ? [] : path))]
 }
 
-/** The ephemeral ports from which Linux connects. Most of those of other systems are among them. */
-const clientPorts: ValueRange = [32_768, 60_999]
-
 /**
  * Decides open conditions as they would be for an ordinary client.
  * `judgeLimits` reports the limits that are too low for such clients.
@@ -136,16 +131,6 @@ const assumeUsualClient: Assume = (condition, packet) => {
 
 function isClientPort({ on }: Condition, { port, sourcePort }: TracedPacket): boolean {
   return (on === 'port' ? sourcePort : port) !== undefined
-}
-
-/**
- * Returns `yes` if the ranges cover nearly all of a range, and `no` if they cover nearly none.
- * Up to `few` values make no difference.
- */
-function matchMost(ranges: readonly ValueRange[], [from, to]: ValueRange, few = 100): Match {
-  const count = sumOf(ranges, ([low, high]) => Math.max(0, Math.min(high, to) - Math.max(low, from) + 1))
-  if (count <= few) return 'no'
-  return count > to - from - few ? 'yes' : 'maybe'
 }
 
 /** The fields that differ from packet to packet. The check understands each rule about them. */

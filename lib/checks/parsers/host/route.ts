@@ -1,4 +1,4 @@
-import { addressIn, numberIn, objectsIn, parseObjects, readEach, textIn } from './json.ts'
+import { addressIn, type Fields, numberIn, objectsIn, parseObjects, readEach, textIn } from './json.ts'
 
 /** The route of the kernel to an address, as `ip -j route get ADDRESS` shows it. Plain JSON. */
 export interface Route {
@@ -14,10 +14,11 @@ export interface Route {
 export function parseRouteGet(text: string): Route | undefined {
   const [fields] = parseObjects(text) ?? []
   if (fields?.dst === undefined) return undefined
+  const [hop] = listHops(fields)
   return {
     type: textIn(fields.type) ?? 'unicast',
-    device: textIn(fields.dev),
-    gateway: addressIn(fields.gateway),
+    device: textIn(hop?.dev),
+    gateway: addressIn(hop?.gateway),
     source: addressIn(fields.prefsrc),
   }
 }
@@ -49,19 +50,31 @@ export interface DefaultRoute {
   readonly gateway: string | undefined
   readonly device: string | undefined
   readonly metric: number
+  /** It is one of several next hops of its route. */
+  readonly isMultipath?: true
 }
 
-/** Parses the output of `ip -j route show default`, with the preferred route first; undefined for any other text. */
+/** Returns the fields of each next hop of a route. A multipath route has them in `nexthops`. */
+function listHops(route: Fields): readonly Fields[] {
+  const hops = objectsIn(route.nexthops)
+  return hops.length === 0 ? [route] : hops
+}
+
+/**
+ * Parses the output of `ip -j route show default`, with one entry for each next hop and the preferred route first.
+ * undefined for any other text.
+ */
 export function parseDefaultRoutes(text: string): readonly DefaultRoute[] | undefined {
-  const routes = readEach(text, fields => (fields.dst === undefined ? undefined : fields))?.filter(
-    ({ dst }) => dst === 'default',
-  )
-  return routes
-    ?.map(fields => ({
-      gateway: addressIn(fields.gateway),
-      device: textIn(fields.dev),
-      metric: numberIn(fields.metric) ?? 0,
-    }))
+  return readEach(text, fields => (fields.dst === undefined ? undefined : fields))
+    ?.filter(({ dst }) => dst === 'default')
+    .flatMap(route =>
+      listHops(route).map(hop => ({
+        gateway: addressIn(hop.gateway),
+        device: textIn(hop.dev),
+        metric: numberIn(route.metric) ?? 0,
+        ...(hop !== route && { isMultipath: true as const }),
+      })),
+    )
     .toSorted((one, other) => one.metric - other.metric)
 }
 
@@ -75,11 +88,12 @@ export interface TableRoute {
 
 /** Parses the output of `ip -j route show table all`; undefined for any other text. */
 export function parseTableRoutes(text: string): readonly TableRoute[] | undefined {
-  return readEach(text, ({ dst, gateway, table }) => {
-    const destination = textIn(dst)
+  return readEach(text, route => {
+    const destination = textIn(route.dst)
     if (destination === undefined) return undefined
-    return { destination, gateway: addressIn(gateway), table: textIn(table) ?? 'main' }
-  })
+    const table = textIn(route.table) ?? 'main'
+    return listHops(route).map(({ gateway }) => ({ destination, gateway: addressIn(gateway), table }))
+  })?.flat()
 }
 
 /** The tables that the rules of `ip -j rule show` look up; undefined for any other text. */

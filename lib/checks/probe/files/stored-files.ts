@@ -115,6 +115,8 @@ export const storedFiles = {
     maxBytes: 4 * MB,
   },
   vipsOnLink: { name: 'vips-on-link', schema: ['string'], readers: 'owner' },
+  /** The VIPs, sockets and ARP settings that a real server has had. */
+  realServer: { name: 'real-server-*', schema: ['string'], readers: 'monitoring' },
   logLines: { name: 'states-of-keepalived-*', schema: logLines, readers: 'not root' },
   /** The pools of a proxy that have had a backend or a client. */
   usedPools: { name: 'own-pools-*', schema: ['string'], readers: 'owner' },

@@ -62,6 +62,7 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
     'local-service',
     'unused-pool',
     'role-checks',
+    'assume-rule',
     'port',
     'health-port',
     'method',

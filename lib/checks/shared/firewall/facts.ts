@@ -10,6 +10,9 @@ export type FirewallFacts = Outcome<FirewallSnapshot> | 'not asked'
  */
 export type UnreadRules = 'likely' | 'possible'
 
+/** The maximum number of clients whose packets are traced one by one. With more, the clients are not just a few proxies. */
+export const fewClients = 10
+
 /** Returns the firewall rules, or undefined if the check has not read them. */
 export function firewallIfRead(firewall: FirewallFacts | undefined): FirewallSnapshot | undefined {
   return firewall === 'not asked' ? undefined : valueIfOk(firewall)
@@ -27,9 +30,4 @@ export const notAsked: Failure = failure('denied', 'only root may read the firew
 export function explainUnread(firewall: FirewallFacts): Failure {
   const problem = firewall === 'not asked' ? undefined : firewall.ok ? firewall.value.gap : firewall
   return problem ?? notAsked
-}
-
-/** Returns the hint on how to let the check read the firewall. It is the first step if an unread rule may decide the result. */
-export function hintToRead(firewall: FirewallFacts): Action {
-  return explainUnread(firewall).hint?.[0] ?? useFirewall
 }

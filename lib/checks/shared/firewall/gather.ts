@@ -11,9 +11,6 @@ import type { Probes } from '#probe/probes.ts'
 import { type FirewallFacts, notAsked } from './facts.ts'
 import { isTooLong, listPackets, type PacketToTrace } from './packet-to-follow.ts'
 
-/** The maximum number of clients whose packets are traced one by one. With more, the clients are not just a few proxies. */
-export const fewClients = 10
-
 /**
  * True if the check should try to read the firewall; otherwise it records a gap.
  * Without the permission, sudo would log a complaint at every run.

@@ -1,5 +1,6 @@
 import type { CommonValues } from '@lvs/plugin/runner'
 import { formatAction } from '@lvs/plugin/text'
+import { type Action, fix, inspect } from '#core/action.ts'
 import { makeReporter } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import { follow } from '#parsers/firewall/follow.ts'
@@ -13,9 +14,16 @@ import { hintToPass, hintToRaise, nameChain, nameRule } from './sentences.ts'
 
 const report = makeReporter(firewallRules)
 
+const allowlistSteps: readonly Action[] = [
+  inspect('Check whether the list has the clients', 'ipset list'),
+  fix(
+    'If it has them, use --state firewall-allowlist=ok (site file: state: [firewall-allowlist=ok] in the options of this check)',
+  ),
+]
+
 /** A behaviour of ordinary clients that a firewall limit may block. */
 interface ClientBehaviour {
-  readonly limit: 'rate' | 'connections' | 'bytes' | 'chance' | 'length'
+  readonly limit: 'rate' | 'connections' | 'bytes' | 'chance' | 'length' | 'list'
   readonly isMetBy: (condition: Condition) => boolean
   readonly concerns: (packet: Packet) => boolean
   readonly change: Partial<Packet>
@@ -77,6 +85,14 @@ const clientBehaviours: readonly ClientBehaviour[] = [
     change: { length: 1500 },
     describe: (services, { rule }) => `drops large packets for ${services} (${rule})`,
   },
+  {
+    limit: 'list',
+    isMetBy: ({ on }) => on === 'listed',
+    concerns: isFirst,
+    change: { isUnlisted: true },
+    describe: (services, { rule }) =>
+      `opens ${services} only to a list of clients that the check cannot read (${rule})`,
+  },
 ]
 
 /**
@@ -103,13 +119,19 @@ export function judgeLimits<J extends PacketToTrace>(
         // A limit may also accept packets: then a later rule drops the rest.
         const limit =
           limits.find(({ rule }) => rule === stop.rule) ??
-          limits.find(({ rule }) => matchAll(rule.conditions, toTracedPacket(packet)) !== 'no')
+          limits.find(
+            ({ rule }) =>
+              rule.actions.every(action => action.do !== 'drop') &&
+              matchAll(rule.conditions, toTracedPacket(packet)) !== 'no',
+          )
         if (limit === undefined || stop.how !== 'dropped') return []
         const cause = { ...stop, ...limit, isMissing: false }
         const limited = stopped.map(({ journey }) => journey)
         const services = nameServices(limited)
         const text = `the firewall ${describe(services, { chain: nameChain(cause), rule: nameRule(cause) })}`
         const { about, clients = kind === 'bytes' ? 'slow' : undefined } = factsOf(limited)
+        if (kind === 'list')
+          return report('firewall-allowlist', text, { about, clients, actions: allowlistSteps })
         return report('firewall-limit', text, {
           about,
           clients,

@@ -2,8 +2,8 @@
 
 import { limits } from '#core/limits.ts'
 import { countReachable } from '#parsers/firewall/chain-index.ts'
-import { exceedsLimit, follow, type PacketStop } from '#parsers/firewall/follow.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
+import { exceedsLimit, follow, followUnlisted, type PacketStop } from '#parsers/firewall/follow.ts'
+import { meetsNat, type Packet } from '#parsers/firewall/packet.ts'
 import type { Hook, Ruleset } from '#parsers/firewall/ruleset.ts'
 
 /** A packet to trace, and the netfilter hooks that it must pass. */
@@ -13,7 +13,9 @@ export interface PacketToTrace {
   /** Clients that have recently sent or received such packets. */
   readonly clients?: readonly string[]
   /** True if these clients have used the address, but perhaps another port. */
-  readonly mayHaveOthers?: true
+  readonly mayHaveOthers?: boolean
+  /** True if there are more clients than these. */
+  readonly isSample?: boolean
 }
 
 /** A rule or policy that stops packets, and all packets that it stops. */
@@ -34,7 +36,10 @@ export function findBlockedPackets<J extends PacketToTrace>(
   const found = new Map<string, { readonly stop: PacketStop; readonly journeys: [J, ...J[]] }>()
   const blocked = new Set<string>()
   for (const journey of journeys) {
-    const stop = follow(ruleset, journey.hooks, journey.packet) ?? followClients(ruleset, journey)
+    const stop =
+      follow(ruleset, journey.hooks, journey.packet) ??
+      followClients(ruleset, journey) ??
+      followDiverted(ruleset, journey)
     if (stop === undefined) continue
     const subject = subjectOf(journey)
     if (blocked.has(subject)) continue
@@ -57,20 +62,31 @@ export function isTooLong(ruleset: Ruleset, journeys: readonly PacketToTrace[]):
 }
 
 /**
- * Returns the rule that drops the packet for all recent clients. A ban of some clients is intended.
+ * Returns the rule that stops the packet for all recent clients. A ban of some clients is intended.
  * A ban of all who have used the service is not: they may be behind one proxy.
  */
 function followClients(ruleset: Ruleset, journey: PacketToTrace): PacketStop | undefined {
-  const { hooks, packet, clients = [], mayHaveOthers } = journey
+  const { hooks, packet, clients = [], mayHaveOthers, isSample } = journey
   let stop: PacketStop | undefined
   const field = clientFieldOf(packet)
   for (const client of clients) {
     stop = follow(ruleset, hooks, { ...packet, [field]: client })
     // A port may be open only to clients that have not connected recently.
     const isBan = stop?.rule?.conditions.some(({ on, not }) => on === 'source' && not !== true)
-    if (stop?.how !== 'dropped' || (mayHaveOthers && !isBan)) return undefined
+    if (stop === undefined || stop.how === 'masked' || (isBan ? isSample : mayHaveOthers)) return undefined
   }
   return stop && { ...stop, clients }
+}
+
+/** Returns the rule that redirects all clients except those of some addresses, unless only those have come recently. */
+function followDiverted(
+  ruleset: Ruleset,
+  { hooks, packet, clients = [] }: PacketToTrace,
+): PacketStop | undefined {
+  const stop = meetsNat(packet) ? followUnlisted(ruleset, hooks, packet) : undefined
+  if (stop?.how !== 'redirected') return undefined
+  const isMet = (source: string): boolean => follow(ruleset, hooks, { ...packet, source }) !== undefined
+  return clients.length === 0 || clients.some(isMet) ? stop : undefined
 }
 
 /**

@@ -52,6 +52,14 @@ export const firewallRules = {
     when: 'the firewall drops a part of what ordinary clients send: because of a low limit, the size of packets, or by chance',
     reads,
   },
+  'firewall-allowlist': {
+    state: 'WARNING',
+    basis: 'inferred',
+    clients: 'unknown',
+    blames: ['filter'],
+    when: 'the firewall drops all clients except those in an ipset or in a list of recent, which the check cannot read',
+    reads,
+  },
   'firewall-unreadable': {
     ...unknownRuleDefaults,
     when: 'with --firewall: the check cannot read the rules of the firewall',

@@ -28,7 +28,7 @@ export interface Scene {
   readonly skipped?: Readonly<Record<string, readonly string[]>>
 }
 
-/** They end the call, or stand for other options. The runtime applies the deadline and the version of keepalived. No world has a database or a proxy. All have tests of their own. */
+/** They end the call, or stand for other options. The runtime applies the deadline and the version of keepalived. No world has a database, a proxy or an unread firewall rule. All have tests of their own. */
 const outside = [
   'help',
   'version',
@@ -38,6 +38,7 @@ const outside = [
   'leader-script',
   'unused-pool',
   'role-checks',
+  'assume-rule',
 ]
 
 /**

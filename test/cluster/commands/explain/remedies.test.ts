@@ -83,7 +83,7 @@ describe('a command that confirms an alarm', () => {
     /^ipvsadm -(L|S)/,
     /^tc (-s )?(qdisc|filter) show/,
     /^ip xfrm policy list$/,
-    /^nft list ruleset$/,
+    /^(nft list ruleset|ipset list)$/,
     /^iptables (-t (mangle|nat) )?-S/,
     /^arping -c 3 -I/,
     /^systemctl (status|show|cat|is-enabled|is-active|list-timers|--failed)/,

@@ -41,8 +41,10 @@ export function listWatches(shape: Shape): string[] {
   return [...listAgentWatches(shape), ...shape.fromOutside.map(call => `${findMonitor(shape)}: ${call}`)]
 }
 
-/** The edit of lvs.cfg for a director without keepalived. */
-function fitLine({ hosts }: Shape, host: string, line: string): string {
+/** The edits of lvs.cfg for real servers with rules, and for a director without keepalived. */
+function fitLine({ hosts, assumedRule }: Shape, host: string, line: string): string {
+  if (assumedRule !== undefined && /check_lvs_realserver --config/.test(line))
+    return `${line} --assume-rule ${assumedRule}`
   return hosts[host]?.lacksKeepalived ? `${line.replace(/ --config \S+/, '')} --no-keepalived` : line
 }
 

@@ -35,6 +35,8 @@ export interface Shape {
   readonly answering?: number
   /** The calls on the monitoring host. */
   readonly fromOutside: readonly string[]
+  /** The value of --assume-rule in lvs.cfg. An ordinary user cannot read the rules of the real servers. */
+  readonly assumedRule?: string
   /** Programs of this machine that the hosts use. */
   readonly needs?: readonly NeedName[]
 }

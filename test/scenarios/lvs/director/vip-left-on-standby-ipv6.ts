@@ -26,7 +26,7 @@ export const scenario: LvsScenario = {
         state: 'CRITICAL',
         names: ['VI_WEB6', 'BACKUP', '2001:db8::10'],
         within: 3,
-        advice: 'ip addr del 2001:db8::10/128 dev eth0',
+        advice: 'systemctl restart keepalived',
       },
       {
         by: 'conflict',
@@ -47,5 +47,5 @@ export const scenario: LvsScenario = {
     quiet: near.director,
     mayAlarm: servicesMayFail,
   },
-  repair: [{ d2: 'ip addr del 2001:db8::10/128 dev eth0' }],
+  repair: [{ d2: 'ip addr flush to 2001:db8::10/128' }],
 }

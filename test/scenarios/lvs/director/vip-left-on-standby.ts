@@ -23,7 +23,7 @@ export const scenario: LvsScenario = {
         state: 'CRITICAL',
         names: ['VI_WEB', 'BACKUP', '192.0.2.10'],
         within: 3,
-        advice: 'ip addr del 192.0.2.10/24 dev eth0',
+        advice: 'systemctl restart keepalived',
       },
       {
         by: 'conflict',
@@ -36,5 +36,5 @@ export const scenario: LvsScenario = {
     quiet: near.director,
     mayAlarm: servicesMayFail,
   },
-  repair: [{ d2: 'ip addr del 192.0.2.10/24 dev eth0' }],
+  repair: [{ d2: 'ip addr flush to 192.0.2.10/32' }],
 }

@@ -28,7 +28,7 @@ export const scenario: LvsScenario = {
         state: 'CRITICAL',
         names: ['VI_WEB', '1 of', '192.0.2.11'],
         within: 4,
-        advice: add,
+        advice: 'systemctl restart keepalived',
       },
       {
         by: 'conflict of the VIP',
@@ -56,6 +56,5 @@ export const scenario: LvsScenario = {
     ],
     quiet: near.director,
   },
-  reader: { skips: /If it is BACKUP/ },
   repair: [...restore('d1'), { d1: `ip -o address show | grep -qF ' 192.0.2.11/' || ${add}` }],
 }

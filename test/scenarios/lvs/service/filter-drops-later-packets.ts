@@ -23,7 +23,8 @@ export const scenario: LvsScenario = {
       },
     ],
     quiet: near.service,
-    mayAlarm: servicesMayFail,
+    // The real server sees that no client confirms its answers.
+    mayAlarm: { ...servicesMayFail, 'real server r1': ['no-route-back'] },
   },
   repair: { d1: `iptables -D ${rule}` },
 }

@@ -46,6 +46,7 @@ busybox nc -ll -p 25 -e /usr/local/sbin/take_mail >/dev/null 2>&1 &`,
   },
   urls: ['http://192.0.2.10:3306/'],
   isSetUpAtFailover: true,
+  assumedRule: 'redirect',
   fromOutside: [
     'check_vip_ping 192.0.2.10',
     'check_vip_service --tcp -H 192.0.2.10 -p 3306',

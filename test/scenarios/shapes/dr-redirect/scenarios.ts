@@ -14,6 +14,7 @@ export const shape: Shape = {
     monitor: monitor('192.0.2.100'),
   },
   urls: ['http://192.0.2.10/'],
+  assumedRule: 'redirect',
   fromOutside: [
     'check_vip_ping 192.0.2.10',
     'check_vip_service -I 192.0.2.10',

@@ -3,7 +3,7 @@
 import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { showSnat } from '#advice/kernel.ts'
 import { setSysctls } from '#advice/persistent-fixes.ts'
-import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
+import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
@@ -12,7 +12,6 @@ import { sumOf, unique } from '#core/lists.ts'
 import { hostAt, thisDirector, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { isFullyRead } from '#shared/firewall/facts.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { LocalFacts } from '../../facts.ts'
 import { listHosts, nameRealServers } from '../../sentences.ts'
@@ -56,9 +55,9 @@ export function judgeAnswers({ facts }: DirectorView): Finding[] {
     judgeReturnPath(facts),
     ...groupAlike(dead, ({ address }) => address).map(reportDeadServer),
     reportServers(lost),
-    reportVirtualServers(stopped, facts),
+    reportVirtualServers(stopped),
     reportOneWay(oneWay),
-    reportVirtualServers(unheard, facts),
+    reportVirtualServers(unheard),
   ].flatMap(finding => finding ?? [])
 }
 
@@ -210,11 +209,8 @@ function reportDeadServer(uses: NonEmpty<DeadServer>): Finding {
   })
 }
 
-/** The hint to examine the firewall. It is the most frequent cause, but only root may read it. */
-const findRule = inspect('Run as root', 'check_lvs_director --firewall')
-const findStateRule = [
-  findRule,
-  orElse(inspect('Look for rules with NEW or INVALID', 'iptables-save; nft list ruleset')),
+const findStateRule: Action[] = [
+  inspect('Look for rules with NEW or INVALID', 'iptables-save; nft list ruleset'),
 ]
 
 function nameVirtuals(silent: readonly VirtualAnswers[]): string {
@@ -264,10 +260,7 @@ function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
   })
 }
 
-function reportVirtualServers(
-  silent: readonly VirtualAnswers[],
-  { packetFilter }: LocalFacts,
-): Finding | undefined {
+function reportVirtualServers(silent: readonly VirtualAnswers[]): Finding | undefined {
   if (silent.length === 0) return undefined
   const names = nameVirtuals(silent)
   const number = countUnanswered(silent)
@@ -290,16 +283,12 @@ function reportVirtualServers(
     ? ` any more (${count(number, 'connection')})`
     : `: ${count(number, 'connection')} stay half-open`
   const text = `${describeSilence(silent)}${extent}`
-  const isKnown = isFullyRead(packetFilter?.firewall ?? 'not asked')
   return report('clients-unanswered', text, {
     ...facts,
     case: isOne ? ifOneClient : undefined,
     clients: isOne ? 'some fail' : 'all fail',
     values: { connections: number },
-    actions: [
-      ...(isKnown ? [] : [findRule]),
-      elsewhere(inspect('Run on a real server', realServerCommand(silent))),
-    ],
+    actions: [elsewhere(inspect('Run on a real server', realServerCommand(silent)))],
   })
 }
 

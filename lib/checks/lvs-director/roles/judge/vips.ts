@@ -2,13 +2,12 @@ import { state } from '@lvs/plugin'
 import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { keepVips } from '#advice/persistent-fixes.ts'
 import { type Action, daemon, elsewhere, fix, inspect, orElse, runCommand } from '#core/action.ts'
-import { addressesOf } from '#core/address.ts'
+import { addressesOf, hostPrefixLength } from '#core/address.ts'
 import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { allowForChange, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import {
-  additionCommand,
   describeLastRole,
   describeLocation,
   nameAddresses,
@@ -17,7 +16,7 @@ import {
 } from '../../sentences.ts'
 import type { MissingVip, OwnVips } from '../facts.ts'
 import { report } from '../rules.ts'
-import { heldVipsOf } from '../vip-locations.ts'
+import { heldVipsOf, type VipLocation } from '../vip-locations.ts'
 
 const findRemover = inspect(
   'Find out what removed it',
@@ -48,29 +47,23 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
   const { expected, locations, role, lastRole } = instance
   const held = heldVipsOf(locations)
   const missing = locations.flatMap(({ vip, holding }) => (holding === undefined ? [vip] : []))
-  const add = additionCommand(missing, expected.interface)
   const details = locations.map(describeLocation)
   const instances = [expected.name]
   const logged = lastRole && { role: lastRole.role, seconds: Math.round(lastRole.seconds) }
   if (lastRole !== undefined && lastRole.role !== 'MASTER') {
     if (held.length === 0) return []
     const text = say`${describeLastRole(expected.name, lastRole)}, but ${thisHost} still answers for ${nameAddresses(held)}`
-    const actions = [runCommand(removalCommand(held))]
+    // keepalived removes its own VIPs when it starts, but not a copy on another interface or with another prefix length.
+    const copies = heldVipsOf(locations.filter(location => isCopy(location, expected.interface)))
+    const actions = [runCommand(copies.length > 0 ? removalCommand(copies) : daemon.restart)]
     const about = { instances, vips: addressesOf(held) }
     return [report('vip-bound-on-backup', text, { about, values: logged, actions, details })]
   }
   const about = { instances, vips: addressesOf(missing) }
-  const restore = [runCommand(add), findRemover]
+  const actions = [runCommand(daemon.restart), findRemover]
   if (role === 'partly') {
     const text = `${expected.name} has only ${held.length} of its ${locations.length} VIPs: ${withVerb(about.vips)} missing`
     const values = { held: held.length, configured: locations.length }
-    const actions =
-      lastRole === undefined
-        ? [
-            fix('If this director is MASTER (journalctl -u keepalived -g STATE), run', add),
-            fix('If it is BACKUP, run', removalCommand(held)),
-          ]
-        : restore
     // If this director is BACKUP, the MASTER has the missing VIPs.
     const clients = lastRole === undefined ? 'unknown' : undefined
     const facts = { about, clients, values, actions, details } as const
@@ -78,9 +71,16 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
   }
   if (role === 'BACKUP' && lastRole !== undefined && instance.downInterfaces.length === 0) {
     const text = say`${describeLastRole(expected.name, lastRole)}, but ${withVerb(about.vips)} missing from ${thisHost}`
-    return [report('vip-missing-on-master', text, { about, values: logged, actions: restore })]
+    return [report('vip-missing-on-master', text, { about, values: logged, actions })]
   }
   return []
+}
+
+function isCopy({ vip, holding }: VipLocation, usual: string | undefined): boolean {
+  const device: string | undefined = vip.device ?? usual
+  const isElsewhere: boolean = device !== undefined && (holding?.interface ?? device) !== device
+  const prefix: number = vip.prefix ?? hostPrefixLength(vip.address)
+  return isElsewhere || (holding?.prefix ?? prefix) !== prefix
 }
 
 /** Reports IPv6 VIPs that the kernel has disabled because another host uses them (dadfailed). */

@@ -1,12 +1,19 @@
 import type { Deadline } from '@lvs/plugin'
 import { addressesOf } from '#core/address.ts'
 import { unique } from '#core/lists.ts'
+import type { Socket } from '#parsers/host/socket.ts'
 import { readClients } from '#probe/host/clients.ts'
 import { success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { FirewallFacts } from '#shared/firewall/facts.ts'
-import { fewClients, trimFirewall } from '#shared/firewall/gather.ts'
-import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../../facts.ts'
+import { type FirewallFacts, fewClients } from '#shared/firewall/facts.ts'
+import { trimFirewall } from '#shared/firewall/gather.ts'
+import {
+  type ForwardedService,
+  interfacesOf,
+  type LocalServerFacts,
+  type PortProbeResult,
+} from '../../facts.ts'
+import { hasAddress } from '../../interfaces/director-links.ts'
 import { tryPorts } from '../../service/gather.ts'
 
 /** Maximum number of redirects to test. A few are enough to show what is wrong. */
@@ -19,7 +26,9 @@ const maxTestedRedirects = 5
 export async function selectFirewall(
   read: FirewallFacts,
   targets: readonly ForwardedService[],
-  about: Required<Pick<LocalServerFacts, 'facing' | 'interfaces' | 'directors'>>,
+  about: Required<Pick<LocalServerFacts, 'facing' | 'interfaces' | 'directors'>> & {
+    readonly sockets?: readonly Socket[]
+  },
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<LocalServerFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
@@ -33,7 +42,7 @@ export async function selectFirewall(
   const { ruleset } = read.value
   const banned = await findBannedDirectors(ruleset, targets, about.facing, all, probes, deadline)
   const directors = unique([...about.directors, ...banned])
-  const clients = await findFewClients(probes, deadline)
+  const clients = await findClients(probes, deadline)
   const journeys = listJourneys(targets, { ...about, directors, clients })
   const trimmed = await trimFirewall(read.value, journeys, probes)
   const firewall = success(trimmed)
@@ -43,6 +52,7 @@ export async function selectFirewall(
       ? own.map(journey => ({
           place: parseRedirectEndpoint(stop.to, journey),
           rest: followRedirect(stop, journey),
+          protocol: journey.target.service?.protocol,
         }))
       : [],
   )
@@ -51,7 +61,9 @@ export async function selectFirewall(
   const { noteAnyLoss } = await import('#shared/firewall/undecidable-rules.ts')
   noteAnyLoss(ruleset, redirected.flatMap(({ rest }) => rest ?? []).slice(0, maxTestedRedirects), probes)
   const byName = new Map(
-    redirected.flatMap(({ place, rest }) => (place ? [[place.name, { ...place, rest }]] : [])),
+    redirected.flatMap(({ place, rest, protocol }) =>
+      place && protocol === 'TCP' ? [[place.name, { ...place, rest }]] : [],
+    ),
   )
   const places = [...byName.values()]
     .slice(0, maxTestedRedirects)
@@ -59,18 +71,27 @@ export async function selectFirewall(
       ({ host, port, rest }) =>
         !rest || noteAnyLoss(ruleset, followOwnConnection(host, port), probes) === undefined,
     )
-  return {
-    firewall,
-    directors,
-    clients,
-    redirects: await tryPorts(places, maxTestedRedirects, probes, deadline),
+  const redirects: Record<string, PortProbeResult> = await tryPorts(
+    places,
+    maxTestedRedirects,
+    probes,
+    deadline,
+  )
+  // Without TCP, only a socket of this host shows whether the port is open.
+  for (const { place, protocol } of redirected) {
+    if (!place || protocol === 'TCP' || !about.sockets || !all.some(link => hasAddress(link, place.host)))
+      continue
+    const isOpen = about.sockets.some(socket => socket.protocol === protocol && socket.port === place.port)
+    redirects[place.name] = isOpen ? 'answers' : 'refuses'
   }
+  return { firewall, directors, clients, redirects }
 }
 
-async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalServerFacts['clients']> {
+/** Returns the recent clients of each address of this host, or a sample of them. */
+async function findClients(probes: Probes, deadline: Deadline): Promise<LocalServerFacts['clients']> {
   const others = (await readClients(probes, deadline)).filter(({ address, served }) => address !== served)
-  const known = [...Map.groupBy(others, ({ served }) => served)].map(
-    ([served, own]) => [served, unique(addressesOf(own))] as const,
+  const known = [...Map.groupBy(others, ({ served }) => served)]
+  return Object.fromEntries(
+    known.map(([served, own]) => [served, unique(addressesOf(own)).slice(0, 3 * fewClients)]),
   )
-  return Object.fromEntries(known.filter(([, clients]) => clients.length <= fewClients))
 }

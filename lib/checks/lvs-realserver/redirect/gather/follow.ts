@@ -1,7 +1,13 @@
 /** Traces the request of a client through the firewall rules of a real server, to find out whether and where they redirect it. */
 
 import { familyOf, isLoopbackAddress, parseAddress } from '#core/address.ts'
-import { findTranslation, follow, followMark, type PacketStop } from '#parsers/firewall/follow.ts'
+import {
+  findTranslation,
+  follow,
+  followMark,
+  followUnlisted,
+  type PacketStop,
+} from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { findUndecidedRule } from '#parsers/firewall/undecided-rule.ts'
@@ -21,7 +27,7 @@ type Links = Pick<LocalServerFacts, 'interfaces' | 'facing'>
 
 /**
  * Returns where the rules send the clients of a service.
- * `unclear`: they may redirect them, and the result names the rule as not checked.
+ * `unclear`: they may redirect them. That is no evidence, and the result names the rule as not checked.
  * `path` says whether this host has the address, and whether another routing table makes it local.
  */
 export function findRedirect(
@@ -32,11 +38,13 @@ export function findRedirect(
   probes: GapRecorder,
 ): Redirect | 'unclear' | undefined {
   const packet = describeRequest(target, path.isLocal, host)
-  const certain = follow(ruleset, ['prerouting'], packet)
+  const certain = follow(ruleset, ['prerouting'], packet) ?? followUnlisted(ruleset, ['prerouting'], packet)
   if (certain?.how === 'redirected') return readDestination(certain, packet, host)
   const possible = findTranslation(ruleset, ['prerouting'], packet)
   // Without a port, the check cannot expect more than some rule for the VIP.
-  if (possible?.how === 'redirected' && target.service === undefined) return { chain: nameChain(possible) }
+  const isForAll = possible?.rule?.conditions.every(({ on, not }) => on !== 'source' || not === true)
+  if (possible?.how === 'redirected' && target.service === undefined && isForAll)
+    return { chain: nameChain(possible) }
   // TPROXY, or a mark, may lead to a table in which the VIP is local.
   const marker = path.hasPolicyRoute
     ? (followMark(ruleset, ['prerouting'], packet) ?? findUndecidedRule(ruleset, ['prerouting'], packet))

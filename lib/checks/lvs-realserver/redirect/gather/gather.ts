@@ -2,10 +2,8 @@ import type { Deadline } from '@lvs/plugin'
 import { isLoopbackAddress } from '#core/address.ts'
 import { type Socket, servesAddress } from '#parsers/host/socket.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { type Outcome, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { explainUnread, firewallIfRead, isFullyRead } from '#shared/firewall/facts.ts'
-import { isArpQuiet } from '../../arp/exposure.ts'
 import {
   type ForwardedService,
   type LocalServerFacts,
@@ -13,16 +11,21 @@ import {
   type RedirectDoubt,
   servedAddress,
 } from '../../facts.ts'
-import { listVips } from '../../vips/vip-state.ts'
-import {
-  countDropped,
-  findPolicyRoutes,
-  findRedirectSigns,
-  isForwarding,
-  selectLocallyRoutedVips,
-} from './signs.ts'
+import type { AssumedRule } from '../../options.ts'
+import { nameEntries } from '../../vips/seen-before.ts'
+import { countDropped, mayHaveNatRules } from './refute.ts'
 
-type HostFacts = Pick<LocalServerFacts, 'interfaces' | 'facing' | 'routes' | 'arp' | 'firewall'>
+export interface RedirectRequest extends Pick<LocalServerFacts, 'interfaces' | 'facing' | 'firewall'> {
+  readonly targets: readonly ForwardedService[]
+  /** The VIPs that this host lacks. */
+  readonly absent: readonly string[]
+  /** The absent VIPs that another routing table may make local, as for TPROXY. */
+  readonly routed: readonly string[]
+  readonly sockets: readonly Socket[] | undefined
+  readonly assumed: readonly AssumedRule[]
+  /** What earlier runs have seen on this host, as `nameEntries` writes it. */
+  readonly seen: ReadonlySet<string>
+}
 
 interface Redirects {
   /** The same targets, each with its redirect if it needs one. */
@@ -32,90 +35,87 @@ interface Redirects {
 
 /**
  * Finds firewall redirects for services whose VIP or socket is missing: with a redirect, a real server needs neither.
- * A host that has both needs no probe here.
+ * Only a rule that the check has read counts, or one that the user has declared. A host that has both needs no probe here.
  */
 export async function gatherRedirects(
-  targets: readonly ForwardedService[],
-  host: HostFacts,
-  open: Outcome<{ readonly sockets: readonly Socket[] }>,
+  request: RedirectRequest,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Redirects> {
-  const sockets = valueIfOk(open)?.sockets
-  // Without the local routes, only the rules can show that a VIP is redirected.
-  const hasRules: boolean = firewallIfRead(host.firewall) !== undefined
-  const absent = new Set(
-    listVips(targets, host).flatMap(({ address, route, holdings }) =>
-      (route === 'missing' || (route === 'unknown' && hasRules)) && holdings.length === 0 ? address : [],
-    ),
-  )
-  const lacksVip = ({ method, vip = '' }: ForwardedService): boolean => method !== 'NAT' && absent.has(vip)
+  const { targets, sockets, firewall, routed, seen } = request
   const unserved = targets.filter(
-    target => lacksVip(target) || (sockets !== undefined && !hasSocket(target, sockets)),
+    target => lacksVip(target, request) || (sockets !== undefined && !hasSocket(target, sockets)),
   )
   if (unserved.length === 0) return { targets }
-  const routed = await findPolicyRoutes([...absent], probes, deadline)
-  const read = await followRules(unserved, lacksVip, routed, host, probes)
-  const found = new Map(
-    read.flatMap(({ target, redirect }) => (redirect === 'unclear' ? [] : [[target, redirect] as const])),
-  )
-  for (const vip of await selectLocallyRoutedVips(routed, probes, deadline))
-    for (const target of unserved) if (target.vip === vip && !found.has(target)) found.set(target, {})
+  const read = await followRules(unserved, request, probes)
+  const found = new Map<ForwardedService, Redirect>()
+  for (const [target, redirect] of read) if (redirect !== 'unclear') found.set(target, redirect)
   const rest = unserved
-    .filter(service => !found.has(service))
-    .map(target => ({ target, ...guessSocket(target, sockets ?? [], targets) }))
-  const isUnread = rest.length > 0 && !isFullyRead(host.firewall)
+    .filter(target => !found.has(target))
+    .map(target => {
+      const port = findAssumedPort(target, request)
+      return { target, port, ...guessSocket(target, port, sockets ?? [], targets) }
+    })
+  const isUnread = rest.length > 0 && !isFullyRead(firewall)
   const usual = rest.find(({ isUsual }) => isUsual)?.socket
-  const signs = !isUnread
-    ? undefined
-    : routed.length > 0
-      ? 'likely'
-      : await findRedirectSigns(usual, probes, deadline)
-  if (signs !== undefined) noteGap('rules that redirect clients', explainUnread(host.firewall), probes)
-  const isUnclear = (target: ForwardedService): boolean => read.some(each => each.target === target)
-  const doubted = rest.filter(({ target }) => signs !== undefined || isUnclear(target))
-  const isAnyAbsent = doubted.some(({ target }) => lacksVip(target))
+  const unread = isUnread && (routed.length > 0 ? 'likely' : await mayHaveNatRules(usual, probes, deadline))
+  const open = rest.filter(({ target }) => unread || read.has(target))
+  const isAnyAbsent = open.some(({ target }) => lacksVip(target, request))
   const dropped = isAnyAbsent ? await countDropped(probes, deadline) : undefined
-  // A host with the ARP settings expects its VIPs on lo. One that forwards would not count the packets that it loses.
-  const mayLackVip = isAnyAbsent && !isArpQuiet(host) && !(await isForwarding(probes))
+  const vips: string[] = []
   const otherPorts: Record<number, number> = {}
-  for (const { target, socket, isUsual } of doubted) {
-    const isLikely = signs === 'likely' || isUnclear(target)
-    const isOtherPort = socket !== undefined && socket.port !== target.service?.port
-    const isTrusted = lacksVip(target)
-      ? dropped === undefined && (isLikely || mayLackVip)
-      : isLikely && isUsual && isOtherPort
-    if (isTrusted) found.set(target, { port: isUsual ? socket?.port : target.checkPort })
-    if (isOtherPort && (isUsual || isLikely)) otherPorts[target.service?.port ?? 0] = socket.port
+  for (const { target, port, socket, isUsual } of open) {
+    const isAbsent = lacksVip(target, request)
+    if (isAbsent && dropped !== undefined) continue
+    if (port !== undefined) found.set(target, port === 'same' ? {} : { port })
+    else if (!seen.has(nameEntries(target)[isAbsent ? 'address' : 'socket'])) {
+      if (isAbsent) vips.push(target.vip ?? '')
+      const isOtherPort = socket !== undefined && socket.port !== target.service?.port
+      if (isOtherPort && (isUsual || unread === 'likely' || read.has(target)))
+        otherPorts[target.service?.port ?? 0] = socket.port
+    }
   }
+  const isDoubted = vips.length > 0 || Object.keys(otherPorts).length > 0
+  if (unread && (isDoubted || open.some(({ target }) => found.has(target))))
+    noteGap('rules that redirect clients', explainUnread(firewall), probes)
   return {
     targets: targets.map(target => (found.has(target) ? { ...target, redirect: found.get(target) } : target)),
-    doubt: doubted.length === 0 ? undefined : { dropped, otherPorts },
+    doubt: isDoubted || dropped !== undefined ? { dropped, vips, otherPorts } : undefined,
   }
 }
 
-/**
- * Traces each target through the firewall rules, if they were read.
- * `routed` has the VIPs that another routing table makes local.
- */
-async function followRules(
-  targets: readonly ForwardedService[],
-  lacksVip: (target: ForwardedService) => boolean,
-  routed: readonly string[],
-  host: HostFacts,
-  probes: Probes,
-): Promise<{ readonly target: ForwardedService; readonly redirect: Redirect | 'unclear' }[]> {
-  const reading = firewallIfRead(host.firewall)
-  if (reading === undefined) return []
-  const { findRedirect } = await import('./follow.ts')
-  return targets.flatMap(target => {
-    const path = { isLocal: !lacksVip(target), hasPolicyRoute: routed.includes(target.vip ?? '') }
-    const redirect = findRedirect(target, path, reading.ruleset, host, probes)
-    return redirect === undefined ? [] : { target, redirect }
-  })
+function lacksVip({ method, vip = '' }: ForwardedService, { absent }: RedirectRequest): boolean {
+  return method !== 'NAT' && absent.includes(vip)
 }
 
-function hasSocket(target: ForwardedService, sockets: readonly Socket[]): boolean {
+/** Returns the port to which a rule of --assume-rule leads the clients of a service; undefined without such a rule. */
+function findAssumedPort(target: ForwardedService, request: RedirectRequest): number | 'same' | undefined {
+  const redirects = request.assumed.filter(rule => rule.kind === 'redirect')
+  const own = redirects.find(({ from }) => from !== undefined && from === target.service?.port)
+  if (own !== undefined) return own.to
+  return lacksVip(target, request) && redirects.some(({ from }) => from === undefined) ? 'same' : undefined
+}
+
+/** Traces each target through the firewall rules, if they were read. */
+async function followRules(
+  targets: readonly ForwardedService[],
+  request: RedirectRequest,
+  probes: Probes,
+): Promise<Map<ForwardedService, Redirect | 'unclear'>> {
+  const reading = firewallIfRead(request.firewall)
+  if (reading === undefined) return new Map()
+  const { findRedirect } = await import('./follow.ts')
+  return new Map(
+    targets.flatMap(target => {
+      const hasPolicyRoute: boolean = request.routed.includes(target.vip ?? '')
+      const path = { isLocal: !lacksVip(target, request), hasPolicyRoute }
+      const redirect = findRedirect(target, path, reading.ruleset, request, probes)
+      return redirect === undefined ? [] : [[target, redirect]]
+    }),
+  )
+}
+
+export function hasSocket(target: ForwardedService, sockets: readonly Socket[]): boolean {
   const { service } = target
   const address = servedAddress(target)
   if (service === undefined) return true
@@ -128,18 +128,21 @@ function hasSocket(target: ForwardedService, sockets: readonly Socket[]): boolea
 const systemPorts: readonly number[] = [22, 68, 111, 123, 161, 5665, 5666, 6556, 9100, 10050]
 
 /**
- * Guesses the socket to which an unread rule may lead.
+ * Guesses the socket to which an unread rule may lead, for the hint.
  * `isUsual` is true if it has the port of the service, that of its health check, or one such as 8080 for 80.
  */
 function guessSocket(
   { service, checkPort }: ForwardedService,
+  assumed: number | 'same' | undefined,
   sockets: readonly Socket[],
   targets: readonly ForwardedService[],
 ): { readonly socket?: Socket; readonly isUsual: boolean } {
   const open = sockets.filter(
     socket => socket.protocol === service?.protocol && !isLoopbackAddress(socket.address),
   )
-  const named = open.find(({ port }) => port === service?.port) ?? open.find(({ port }) => port === checkPort)
+  const [named] = [assumed, service?.port, checkPort].flatMap(each =>
+    open.filter(({ port }) => port === each),
+  )
   // A health check on another port shows where the service is, even if it has stopped.
   if (named !== undefined || checkPort !== undefined) return { socket: named, isUsual: named !== undefined }
   const free = open.filter(

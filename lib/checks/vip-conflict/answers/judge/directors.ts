@@ -1,5 +1,5 @@
-import { clean, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { elsewhere, fix, inspect, orElse } from '#core/action.ts'
+import { clean, type Phrase, plural, say } from '@lvs/plugin/text'
+import { daemon, elsewhere, fix, inspect, orElse, runAfter } from '#core/action.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { isAnsweredTwice } from '#parsers/arp/round.ts'
@@ -135,15 +135,14 @@ function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, name
 }
 
 /** Reports that duplicate address detection of IPv6 has failed. The kernel keeps the address, but does not use it. */
-function explainDadFailed({ place, facts, names, vips }: ProbedVip): Finding {
+function explainDadFailed({ place, facts, names }: ProbedVip): Finding {
   const { interface: device } = place
   const text = say`${showThisHost(facts)} does not use ${names} on ${device}: the kernel found a duplicate on another host`
-  const removals = vips.map(vip => `ip -6 address del ${vip} dev ${quoteWord(device)}`)
   return report('duplicate-on-holder', text, {
     values: { interface: device, dadFailed: true },
     actions: [
       inspect('Find the MAC of the other host', 'dmesg'),
-      fix('Then run', `${removals.join('; ')}; systemctl reload keepalived`),
+      runAfter('Remove the VIP from that host, then', daemon.restart),
     ],
   })
 }

@@ -1,15 +1,8 @@
-/** Finds indirect signs of firewall rules that redirect clients, for a user who may not read the rules. */
+/** Finds evidence that no unread firewall rule redirects the clients of a service. */
 
 import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
-import { familyOf } from '#core/address.ts'
-import { localRouteOf, parseLocalRoutes } from '#parsers/host/local-route.ts'
 import { isWildcard, type Socket } from '#parsers/host/socket.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { queryIp, readRoute } from '#probe/host/iproute.ts'
 import { readModules } from '#probe/host/modules.ts'
-import { readSysctl } from '#probe/host/sysctl.ts'
-import { failure } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { UnreadRules } from '#shared/firewall/facts.ts'
@@ -17,10 +10,10 @@ import { readConntrack } from '#shared/kernel/gather.ts'
 import { compareCounters, readCounters } from '../../path/gather/counters.ts'
 
 /**
- * Estimates from the kernel modules and connection tracking whether redirect rules exist; undefined if this host has none.
+ * Says whether this host can have a rule that redirects; undefined if it has none. It never shows that a rule serves a VIP.
  * Containers share the modules, but each has its own tracked connections. `socket` is that of the service.
  */
-export async function findRedirectSigns(
+export async function mayHaveNatRules(
   socket: Socket | undefined,
   probes: Probes,
   deadline: Deadline,
@@ -48,41 +41,6 @@ async function tracksConnections(
   await probes.tcp({ target: { host, port: socket.port } }, withinSeconds(1, deadline))
   const second = (await readConntrack(probes))?.count
   return second?.ok === true && second.value > 0
-}
-
-/** Returns those of the VIPs that are local in another routing table, as for TPROXY. */
-export async function findPolicyRoutes(
-  vips: readonly string[],
-  probes: Probes,
-  deadline: Deadline,
-): Promise<string[]> {
-  const found = [...Map.groupBy(vips, familyOf)].map(async ([family, own]) => {
-    const argv = [`-${family}`, '-j', 'route', 'show', 'table', 'all', 'type', 'local']
-    const routes = await queryIp(argv, text => parseLocalRoutes(text, family), probes, deadline)
-    return routes.ok ? own.filter(vip => localRouteOf(vip, routes.value) !== undefined) : []
-  })
-  return (await Promise.all(found)).flat()
-}
-
-/**
- * Returns the VIPs for which the kernel chooses a local route of another table without any mark.
- * The check does not follow their packets.
- */
-export async function selectLocallyRoutedVips(
-  vips: readonly string[],
-  probes: Probes,
-  deadline: Deadline,
-): Promise<string[]> {
-  const routes = await Promise.all(vips.slice(0, 20).map(vip => readRoute(vip, probes, deadline)))
-  const local = vips.filter((_, at) => routes[at]?.ok === true && routes[at].value.type === 'local')
-  const text = `a route outside the table local accepts ${joinWords(local)}`
-  if (local.length > 0) noteGap('ARP and the answers for a local route', failure('malformed', text), probes)
-  return local
-}
-
-export async function isForwarding(probes: Probes): Promise<boolean> {
-  const value = await readSysctl(['net', 'ipv4', 'ip_forward'], probes)
-  return !value.ok || value.value !== 0
 }
 
 const counters: readonly string[] = ['InAddrErrors', 'Ip6InAddrErrors', 'PassiveOpens']

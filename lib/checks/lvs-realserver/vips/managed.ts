@@ -1,0 +1,43 @@
+import type { Deadline } from '@lvs/plugin'
+import { addressesOf, ownAddressesOf, vipsOf } from '#core/address.ts'
+import { readModel } from '#probe/host/config-model.ts'
+import { findKeepalived } from '#probe/host/keepalived.ts'
+import { locateConfig } from '#probe/host/keepalived-config.ts'
+import type { Probes } from '#probe/probes.ts'
+import { targetsOfModel } from '../expected/targets.ts'
+import { interfacesOf, type LocalServerFacts, type ManagedVips } from '../facts.ts'
+import { isVipOwner } from '../interfaces/director-links.ts'
+import type { ExpectedServerVip } from './vip-state.ts'
+
+/**
+ * Finds those of the VIPs that a keepalived on this host adds and removes.
+ * A standby that is also a real server of a VIP needs it on lo, and keepalived does not manage that address.
+ */
+export async function findManagedVips(
+  vips: readonly ExpectedServerVip[],
+  host: Pick<LocalServerFacts, 'interfaces' | 'director'>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ManagedVips | undefined> {
+  const found = await findKeepalived({}, probes)
+  if (found.ok && (found.value.running === undefined || found.value.running.network === 'other'))
+    return undefined
+  const location = await locateConfig({}, probes)
+  const model = location.ok
+    ? await readModel(location.value.source, location.value.configId, probes, deadline)
+    : location
+  // With hidepid, only the file shows whether this host is a director.
+  if (!found.ok && !model.ok && model.kind === 'missing') return undefined
+  const own = new Set(ownAddressesOf(interfacesOf(host)))
+  const named = { vips: addressesOf(vips), ports: [], method: 'DR', family: undefined } as const
+  const served =
+    model.ok && model.value.virtualServers.length > 0
+      ? targetsOfModel(model.value, own, named).targets.flatMap(({ vip, rip }) => (rip && vip) ?? [])
+      : (host.director?.vips ?? [])
+  const managed = vips.filter(
+    ({ address, holdings, targets }) =>
+      (!model.ok || vipsOf(model.value.instances).includes(address)) &&
+      (isVipOwner(holdings) || !(served.includes(address) || targets.some(({ rip }) => rip !== undefined))),
+  )
+  return managed.length === 0 ? undefined : { vips: addressesOf(managed), isCertain: found.ok && model.ok }
+}

@@ -1,0 +1,38 @@
+/** Saves what has worked on this host without firewall rules. If that is gone, no unread rule can explain it. */
+
+import { openStored } from '#probe/files/stored-file.ts'
+import { storedFiles } from '#probe/files/stored-files.ts'
+import type { Probes } from '#probe/probes.ts'
+import { isFullyRead } from '#shared/firewall/facts.ts'
+import type { ForwardedService, LocalServerFacts } from '../facts.ts'
+
+/** The oldest entries are dropped. */
+const maxEntries: number = 5_000
+
+/** Returns the entries that say: this host has the VIP, a socket for the service, and the ARP settings. */
+export function nameEntries({ vip, service }: Pick<ForwardedService, 'vip'> & Partial<ForwardedService>): {
+  readonly address: string
+  readonly socket: string
+  readonly arp: string
+} {
+  return {
+    address: `address ${vip}`,
+    socket: `socket ${vip} ${service?.protocol} ${service?.port}`,
+    arp: `arp ${vip}`,
+  }
+}
+
+/** Saves the entries of this run, and returns them with those of earlier runs. A check that reads the rules needs none. */
+export async function updateSeenBefore(
+  entries: readonly string[],
+  { firewall }: Pick<LocalServerFacts, 'firewall'>,
+  probes: Probes,
+): Promise<ReadonlySet<string>> {
+  const namespace = isFullyRead(firewall) ? undefined : await probes.describeFile('/proc/self/ns/net')
+  if (!namespace?.ok) return new Set()
+  const file = openStored<readonly string[]>(storedFiles.realServer, `${namespace.value.inode}`, probes)
+  const earlier: readonly string[] = (await file.load()) ?? []
+  const all = new Set([...earlier, ...entries])
+  if (all.size > earlier.length) await file.save([...all].slice(-maxEntries))
+  return all
+}
