@@ -55,7 +55,7 @@ import { judgeRefusals } from './outages/judge/refused-clients.ts'
 import { judgeEmpty, judgeForeign } from './outages/judge/whole-table.ts'
 import { driftRules } from './rules.ts'
 import { judgeShares } from './shares/judge.ts'
-import { enterNamespace } from './undo.ts'
+import { dropUselessReload, enterNamespace } from './undo.ts'
 import { fitToOrigin } from './without-keepalived.ts'
 
 export function judgeDrift(facts: DriftFacts, options: DriftOptions): Finding {
@@ -96,8 +96,9 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const findings = [
     ...problems
       .map(problem => fitToOrigin(problem, byName, rules, ofRules.length > 0, expected.value.history))
-      .map(finding => blameOwner(finding, facts.otherOwner, configured)),
-    ...globals,
+      .map(finding => blameOwner(finding, facts.otherOwner, configured))
+      .concat(globals)
+      .map(finding => dropUselessReload(finding, expected.value.edit)),
     ...judgeEdit(expected.value, config, options),
     ...errors,
     ...ofRules,

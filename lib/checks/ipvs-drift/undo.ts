@@ -7,6 +7,7 @@ import {
   disruptiveStep,
   fix,
   type Hint,
+  intent,
   listCutOff,
   runAfter,
   type Steps,
@@ -15,6 +16,7 @@ import {
 import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { putServer, removeServer } from '#shared/ipvs-commands.ts'
+import type { PendingEdit } from '#shared/loaded-config/pending-edit.ts'
 import {
   countPairs,
   hasQuorum,
@@ -86,7 +88,18 @@ export function adviseReloadOrUndo(commands: Steps): Hint {
 export function undo(commands: Steps): Action {
   const cutsOff: string[] = listCutOff([daemon.restart, ...commands])
   const all = commands.length > commandLimit ? { ...daemon.restart, cutsOff } : commands
-  return fix('If somebody used ipvsadm, undo it', all)
+  return fix(ifByHand, all)
+}
+
+const ifByHand: string = 'If somebody used ipvsadm, undo it'
+
+/** Removes the reload before an undo if the table was compared with what keepalived has loaded. A reload then repairs nothing. */
+export function dropUselessReload(finding: Finding, edit: PendingEdit | undefined): Finding {
+  const [reload, second, ...others] = finding.actions ?? []
+  const { text, steps = [] } = second?.[intent] ?? {}
+  const isKnown: boolean = edit === undefined || edit.changes !== undefined
+  if (!isKnown || text !== ifByHand || reload?.command !== daemon.reload.usual) return finding
+  return { ...finding, actions: [fix('Restore the table', steps), ...others] }
 }
 
 /** Returns the hint for a difference between keepalived.conf and the table of this host. */

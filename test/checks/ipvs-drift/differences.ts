@@ -34,7 +34,7 @@ export const differences: Scenarios = {
     state: 'WARNING',
     rules: ['real-server-stray'],
     names: [vip, '192.0.2.13:80', 'weight 4', 'keepalived.conf:1'],
-    hints: ['systemctl reload keepalived', `ipvsadm -d -t ${vip} -r 192.0.2.13:80`],
+    hints: [`ipvsadm -d -t ${vip} -r 192.0.2.13:80`],
   },
   'a real server is not configured, or hidden by an error': {
     ...onDirector(web + refused, kernel(`-t ${vip} -s rr`, first, second, '192.0.2.13:80')),

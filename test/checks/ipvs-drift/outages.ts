@@ -197,7 +197,7 @@ export const services: Scenarios = {
     state: 'CRITICAL',
     rules: ['virtual-server-missing'],
     names: ['192.0.2.10:443 TCP', 'keepalived.conf:14', '1 real server'],
-    hints: ['systemctl reload keepalived', 'systemctl restart keepalived'],
+    hints: ['systemctl restart keepalived'],
   },
   'a virtual server is missing from a saved table': {
     ...withTable(web + secure, webUp),
@@ -233,7 +233,7 @@ export const services: Scenarios = {
     state: 'WARNING',
     rules: ['virtual-server-stray'],
     names: ['198.51.100.1:443 TCP', '1 real server', '/etc/keepalived/keepalived.conf'],
-    hints: ['systemctl reload keepalived', 'ipvsadm -D -t 198.51.100.1:443'],
+    hints: ['ipvsadm -D -t 198.51.100.1:443'],
   },
   'a firewall mark is not configured': {
     ...onDirector(web, webUp + kernel('-f 7 -s wlc')),

@@ -52,10 +52,7 @@ export const removals: Scenarios = {
     ...withProc(webInProc + server('0D', 450)),
     state: 'WARNING',
     rules: ['real-server-stray'],
-    hints: [
-      '192.0.2.13:80 with 450 connections: systemctl reload',
-      '192.0.2.13:80 with 450 connections): ipvsadm -d',
-    ],
+    hints: ['192.0.2.13:80 with 450 connections): ipvsadm -d'],
   },
   'the only real server with a weight is configured without one': {
     ...onDirector(

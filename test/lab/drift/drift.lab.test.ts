@@ -75,7 +75,7 @@ async function play(
   expect(readTable(await director.shell(`${command}\n${showTable}`)), story).not.toEqual(table)
   const { exitCode, stdout } = await director.root.check('check_ipvs_drift', ['-t', '60', '--output', 'json'])
   const finding = findRule(JSON.parse(stdout).finding, change.rule)
-  const undo = finding?.actions?.find(({ text }) => text.includes('undo it'))?.command
+  const undo = finding?.actions?.find(({ text }) => /undo it|^Restore the table/.test(text))?.command
   expect([1, 2], `${story}\n${stdout}`).toContain(exitCode)
   // Only keepalived knows which real servers of a lost virtual server are healthy.
   const start = change.rule === 'virtual-server-missing' ? /^systemctl restart/ : /^ipvsadm /
