@@ -21,6 +21,8 @@ export interface ConflictFacts {
   readonly hosts: readonly HostFacts[]
   /** --config is the file of this host, so it is a director. */
   readonly isDirector?: true
+  /** The keepalived of this director does not run. */
+  readonly isStopped?: true | undefined
   /** The MACs of this host. */
   readonly ownMacs: readonly string[]
   /** Other addresses of the MACs that responded, according to this host's neighbour table. */

@@ -98,7 +98,7 @@ export async function gatherConflict(
   const hosts = await identifyHosts(known, asked, context)
   return {
     ...hosts,
-    ...(isOwn && { isDirector: true }),
+    ...(isOwn && { isDirector: true, isStopped: files.value.isStopped }),
     vips: asked,
     ...(routed.length > 0 && { routed }),
     withoutVrrp,

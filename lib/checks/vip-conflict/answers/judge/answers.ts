@@ -86,9 +86,12 @@ function judgeRealServers({ vip, place, owners, facts, options, names }: ProbedV
   const [server] = servers
   if (server === undefined) return []
   // A director may be a real server too. With multicast adverts, keepalived.conf does not show that.
+  // A keepalived that runs here would take the VIP if no other director had it.
   const isNamed = options.realserver.some(({ name }) => name === server.name)
   if (owners.length === 1 && !isNamed && !knowsDirectors(facts, place.interface))
-    return facts.isDirector ? [] : [explainUnknown(server, names, 'it is also a director, whose MAC is')]
+    return facts.isDirector && !facts.isStopped
+      ? []
+      : [explainUnknown(server, names, 'it is also a director, whose MAC is')]
   const isNotified = facts.hosts.some(({ role }) => role === 'director')
   const both = isNotified ? [] : [fix(`If this host is also a director, use --director NAME=${server.mac}`)]
   return [

@@ -19,6 +19,7 @@ interface ClusterFiles {
   readonly model?: Model
   /** --config is the file of this host's own keepalived, not a copy. */
   readonly isOwn: boolean
+  readonly isStopped?: true | undefined
   /** The model is that of the IPVS table, which may be empty. */
   readonly isOfTable?: true | undefined
   /** The network namespace of its keepalived on this host, unless the check runs there. */
@@ -51,6 +52,7 @@ export async function readConfigFiles(
   return success({
     model: own?.value.model,
     isOwn: own?.value.isOwn === true,
+    isStopped: own?.value.isStopped,
     isOfTable: own?.value.isOfTable,
     namespace: own?.value.namespace,
     peer: valueIfOk(other),
@@ -63,6 +65,7 @@ export async function readConfigFiles(
 interface OwnModel {
   readonly model: Model
   readonly isOfTable?: true
+  readonly isStopped?: true | undefined
   readonly isOwn: boolean
   readonly namespace?: string
 }
@@ -111,7 +114,12 @@ async function readOwn(
     if (!model.ok) return model
     const name = located.value.namespace ?? model.value.global.netNamespace
     const isApart = name !== undefined && (await isOutsideNamespace(name, probes))
-    return success({ model: model.value, isOwn, namespace: isApart ? name : undefined })
+    return success({
+      model: model.value,
+      isOwn,
+      isStopped: running ? undefined : true,
+      namespace: isApart ? name : undefined,
+    })
   }
   return failure('missing', `keepalived uses ${quote(other)}, but --config names ${quote(config)}`, [
     fix('If lvs-checks objects has written this command, run it again, and install its new files'),
