@@ -14,6 +14,7 @@ import { hideInChecker } from '#parsers/keepalived/without-secrets.ts'
 import type { ConfiguredService } from '../file/directors.ts'
 import type { SiteOptions, SiteService } from '../file/site.ts'
 import { type CheckCall, dropSwitchedOff } from '../options/call.ts'
+import { isSecretOption } from '../options/secret-options.ts'
 import { makeDnsOrUdpCall, needsTcp } from './dns-udp-calls.ts'
 
 /** The HTTP statuses to keep accepting if `expect` is set, which replaces the rule that each status below 400 is valid. */
@@ -134,23 +135,27 @@ export function callOverTcp(
   }
 }
 
+function hasLogin(own: SiteOptions): boolean {
+  const logins = ['authorization', 'auth-file', 'auth-env', 'bearer-file', 'bearer-env', 'client-cert']
+  return logins.some(name => own[name]) || isSecretOption(['header', own.header ?? false])
+}
+
 /**
  * Returns the options for /readyz of a Kubernetes API server.
  * It may refuse all anonymous requests, so without credentials its 401 is not a fault.
  */
 function askForReadiness(own: SiteOptions): CheckCall['options'] {
-  const hasLogin: boolean = ['bearer-file', 'bearer-env', 'client-cert'].some(name => name in own)
-  return { url: '/readyz', ...(!hasLogin && { expect: '200,401' }) }
+  return { url: '/readyz', ...(!hasLogin(own) && { expect: '200,401' }) }
 }
 
 /**
  * Returns the option `expect` if the health check accepts an error status for the same page, which is then not an error.
- * Neither is the refusal of a request that lacks the secret of the health check.
+ * Neither is the refusal of a request that lacks the secret of the health check, unless the site file gives it a login.
  */
 function acceptErrors(block: ConfiguredService['block'], own: SiteOptions): CheckCall['options'] {
   const errors: readonly number[] = unique([
     ...(findPageCheck(block)?.acceptedErrors ?? []),
-    ...(lacksSecret(block, own) ? refusals : []),
+    ...(lacksSecret(block, own) && !hasLogin(own) ? refusals : []),
   ])
   if (errors.length === 0 || own.url !== undefined || own.onredirect !== undefined) return {}
   return { expect: [...errors, ...usualStatuses].join() }

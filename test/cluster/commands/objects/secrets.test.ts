@@ -55,6 +55,7 @@ test.each([
   ['/health/k7f3a9c2e41b8d6', '{ options: { url: /up } }', { url: '/up' }],
   ['/health?key=sesame', '{ check: http }', { url: '/health', expect: refusals }],
   ['/health?key=sesame', '{ options: { query-file: /q } }', { url: '/health', 'query-file': '/q' }],
+  ['/health?key=sesame', '{ options: { auth-file: /login } }', { url: '/health', 'auth-file': '/login' }],
   ['/HealthCheck', '{}', { url: '/HealthCheck' }],
 ])('with the health page %s and the service %s, the VIP gets a request', (path, service, options) => {
   expect(requestOf(configWith('HTTP_GET', path), service)).toEqual(options)
