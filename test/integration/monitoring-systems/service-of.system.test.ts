@@ -12,7 +12,7 @@ const read = (file: string): string =>
 
 const [ok, unknown] = [0, 3]
 const config: string = '/etc/keepalived/keepalived.conf'
-/** The monitoring host has a correct file. The other host only answers ping. */
+/** The monitoring host has a correct file. The other host only answers ping, and on the port of ssh. */
 const writeConfig: string = `cat >${config} <<'E'\n${master}\nE`
 
 const settings = `max_check_attempts 1
@@ -34,6 +34,7 @@ need(
   test('no service is OK for a host that it has not checked, but the host stays UP', async () => {
     await using lan = await makeLan()
     await lan.m.shell(writeConfig)
+    await lan.d1.shell('busybox httpd -p 22')
     const services: readonly (readonly [host: string, command: string, state: number])[] = [
       ['lvs1', 'check_lvs_director', unknown],
       ['web1', 'check_lvs_realserver!-n 1', unknown],
@@ -82,6 +83,7 @@ need(
   test('a service without an agent is not OK for another host', async () => {
     await using lan = await makeLan()
     await lan.m.shell(writeConfig)
+    await lan.d1.shell('busybox httpd -p 22')
     const services: readonly (readonly [host: string, command: string, more: string, state: number])[] = [
       ['lvs1', 'lvs_keepalived_config', '', unknown],
       ['lvs1', 'lvs_director', '', unknown],

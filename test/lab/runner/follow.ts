@@ -44,7 +44,7 @@ export interface Reader<Work> {
   readonly byHand?: Work
   /** Matches the steps whose condition is false. */
   readonly skips?: RegExp
-  /** Why the clients also need the step that begins with "then". Only another host can be the reason. */
+  /** Why no single command on that host can bring the clients back, so that they need the later steps too. */
   readonly needsSequel?: string
   /** The rules that `status` rightly reports after the fix. */
   readonly remains?: readonly string[]
@@ -134,7 +134,7 @@ export async function follow(
     return { outcome: first.command === undefined ? 'in words' : 'next step', note: '' }
   }
   if (first.needsHand && byHand === undefined) return { outcome: 'in words', note: '' }
-  const sequels: Task[] = later.filter(each => isFix(each) && each.isSequel)
+  const sequels: Task[] = later.filter(each => isFix(each) && (each.isSequel || reader.needsSequel))
   // An edit or a start in words shares its line with the command that keepalived needs afterwards.
   const count: number = first.command === undefined || reader.needsSequel ? sequels.length + 1 : 1
   return runFixes([first, ...sequels], console, reader, count)

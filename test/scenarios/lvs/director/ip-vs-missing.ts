@@ -49,7 +49,7 @@ export const scenario: LvsScenario = {
     ],
     quiet: near.director,
   },
-  reader: { byHand: 'repair' },
+  reader: { byHand: 'repair', needsSequel: 'the file of the module is missing' },
   repair: [
     { lab: `mv /tmp/ip_vs.ko ${file}` },
     ...directors.map(on => ({
