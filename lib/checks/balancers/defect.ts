@@ -70,7 +70,7 @@ export function describeDefect({ kind, code, detail }: Defect): string {
     'wrong answer': `the health check gets a wrong answer${inBrackets}`,
     'agent check': 'its agent check reports that',
     'no role': 'it fails the health checks for both roles',
-    'no other role': 'it fails the health check for a role, and reports no other one',
+    'no other role': 'it reports no other role, but its role check fails',
     'no database': 'Patroni reports that PostgreSQL is not running',
     recovering: 'its health check has failed, but passes again',
     'check fails': `its health check fails${inBrackets}`,

@@ -35,7 +35,7 @@ export function judgeEdit({ edit }: ExpectedTableFacts, config: string, options:
   if (edit === undefined || !names?.length) return []
   const { path, seconds, isCertain } = edit
   const verb: string = isCertain ? 'has not loaded' : 'may not have loaded'
-  const text = `${path} was changed ${describeAge(seconds)} ago, but keepalived ${verb} it since: the table differs in ${listSome(names)}`
+  const text = `keepalived ${verb} a change of ${listSome(names)} that ${path} got ${describeAge(seconds)} ago`
   const values = { file: path, seconds: Math.round(seconds) }
   return [report('config-not-loaded', text, { values, actions: adviseLoad(config) })]
 }

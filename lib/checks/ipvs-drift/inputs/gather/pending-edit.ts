@@ -6,8 +6,8 @@ import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
 
 /**
  * Returns what the table should contain while an edit waits for its reload.
- * If no earlier run has seen the loaded configuration, the table replaces each block that would look like an outage only
- * because of the edit. Its entries still need a usable real server.
+ * If no earlier run has seen the loaded configuration, the table replaces each block that the edit may have
+ * changed. Its entries still need a usable real server.
  */
 export function expectBeforeReload(
   expected: ExpectedTableFacts,
@@ -29,9 +29,10 @@ export function expectBeforeReload(
   return { ...expected, virtualServers, edit: { ...edit, changes: changes } }
 }
 
-function mayBeEdited({ found, strays, pairs }: ServiceDrift): boolean {
-  const hasOtherMethod = pairs.some(({ differences }) =>
-    differences.some(({ rule }) => rule === 'forward-differs'),
+/** True if the table has other settings or entries. A real server that is only missing, or has weight 0, may have failed. */
+function mayBeEdited({ found, strays, pairs, differences }: ServiceDrift): boolean {
+  const hasOtherServer: boolean = pairs.some(pair =>
+    pair.differences.some(({ expected }) => expected !== undefined),
   )
-  return found === undefined || strays.length > 0 || hasOtherMethod
+  return found === undefined || strays.length + differences.length > 0 || hasOtherServer
 }
