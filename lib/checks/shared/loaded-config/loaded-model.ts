@@ -50,7 +50,7 @@ export async function findLoadedModel(
   if (location.running === undefined || location.other !== undefined) return { model: present }
   // The caller reports the sources that its own verdict needs.
   const probes: Probes = { ...given, noteGap: undefined }
-  const file = openSavedConfig(location, present, probes)
+  const file = await openSavedConfig(location, present, probes)
   const current: SavedConfig = removeSecrets(present)
   const stored: SavedConfig | undefined = await file.load()
   const saved = stored?.version === current.version ? stored.model : undefined

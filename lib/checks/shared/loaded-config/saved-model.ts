@@ -3,9 +3,11 @@
 import { resolve } from 'node:path'
 import { checksum, checksumOfSecret } from '#core/checksum.ts'
 import type { Checker, Model, VirtualServer, VrrpInstance } from '#parsers/keepalived/model.ts'
-import { openStored, type StateFileProbes, type StoredFile } from '#probe/files/stored-file.ts'
+import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
 import { storedFiles } from '#probe/files/stored-files.ts'
 import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
+import { readHostName } from '#probe/host/text-file.ts'
+import type { Probes } from '#probe/probes.ts'
 import { version } from '#version.ts'
 
 /** The parts of a configuration that are saved. Its scripts are not, because their arguments may be secret. */
@@ -18,13 +20,15 @@ export interface SavedConfig {
 }
 
 /** Opens the stored file. A check works without it, so its failures are no gaps. */
-export function openSavedConfig(
+export async function openSavedConfig(
   { path, configId }: ConfigLocation,
   { global }: Model,
-  { store }: StateFileProbes,
-): StoredFile<SavedConfig> {
-  const key: number = checksum(JSON.stringify([resolve(path), configId, global.version]))
-  return openStored<SavedConfig>(storedFiles.loadedConfig, `${key}`, { store })
+  probes: Probes,
+): Promise<StoredFile<SavedConfig>> {
+  // Containers may share a state directory.
+  const host: string = await readHostName(probes)
+  const key: number = checksum(JSON.stringify([host, resolve(path), configId, global.version]))
+  return openStored<SavedConfig>(storedFiles.loadedConfig, `${key}`, { store: probes.store })
 }
 
 /** Removes the passwords, and replaces the request of each health check by a weak checksum. */

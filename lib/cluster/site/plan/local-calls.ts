@@ -128,13 +128,14 @@ function callLocalServices(
 ): CheckCall {
   const check = 'check_lvs_realserver'
   // The other options of this check are for real servers.
-  const { state, firewall } = dropSwitchedOff(site.options[check])
+  const { state, firewall, 'role-checks': roleChecks } = dropSwitchedOff(site.options[check])
   const options: CheckCall['options'] = {
     'local-service': [keys.join(',')],
     ...optionsOfFile('check_lvs_director', director, site),
     ...(state !== undefined && { state }),
     ...optionsOfTakeover(check, site),
     ...(firewall !== undefined && { firewall }),
+    ...(roleChecks !== undefined && { 'role-checks': roleChecks }),
   }
   return withFirewall({ check, options }, site)
 }
