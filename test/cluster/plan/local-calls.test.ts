@@ -120,3 +120,8 @@ test('Kubernetes is asked for /readyz, and may only refuse a stranger', () => {
   expect(options('')).toMatchObject({ ssl: true, url: '/readyz', expect: '200,401' })
   expect(options('bearer-file: /token')).not.toHaveProperty('expect')
 })
+
+test('the directors get role-checks of the site file', () => {
+  const { render } = planFor('{}', undefined, 'options: { check_lvs_realserver: { role-checks: true } }')
+  expect(render('nrpe')).toMatch(/--local-service .*--role-checks/)
+})

@@ -40,10 +40,7 @@ export const scenarios: Scenarios<Monitored> = {
       state: 'CRITICAL',
       rule: 'service-down',
       on: 'web2',
-      alarms: [
-        { by: 'web2: check_lvs_realserver', state: 'CRITICAL', rule: 'service-down' },
-        { by: 'lvs1: check_ipvs_drift', state: 'WARNING', rule: 'real-server-missing' },
-      ],
+      alarms: [{ by: 'web2: check_lvs_realserver', state: 'CRITICAL', rule: 'service-down' }],
     },
     reader: { byHand: { web2: start } },
   },
