@@ -34,11 +34,10 @@ export async function listExpected(
     vips,
     ports,
     method,
-    healthPorts: options['health-port'],
     family: chosenFamily(options),
   }
   if (config === undefined) {
-    const targets = targetsOfOptions(named)
+    const targets = targetsOfOptions({ ...named, healthPorts: options['health-port'] })
     const excess = targets.length > targetLimit
     return success({ targets: targets.slice(0, targetLimit), gateways: gateway, marks: [], excess })
   }

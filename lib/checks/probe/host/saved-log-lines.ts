@@ -9,8 +9,10 @@ import type { LogLine, LogReadResult } from '#parsers/log/event.ts'
 import { reloadOf } from '#parsers/log/reloads.ts'
 import { stateLine } from '#parsers/log/state-lines.ts'
 import { findTransitions } from '#parsers/log/transitions.ts'
-import { openStored, type StateFileProbes } from '../files/stored-file.ts'
+import { openStored, type StateFileProbes, type StoredFile } from '../files/stored-file.ts'
 import { storedFiles } from '../files/stored-files.ts'
+import { valueIfOk } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
 import type { Keepalived } from './keepalived-process.ts'
 
 /** The content of the state file. */
@@ -55,12 +57,15 @@ const slack = 2_000
 export async function addDeletedLines(
   log: LogReadResult,
   keepalived: KeepalivedRun,
-  probes: StateFileProbes,
+  probes: StateFileProbes & Pick<Probes, 'describeFile'>,
 ): Promise<LogReadResult> {
   const { running, now, instances } = keepalived
-  const file = openStored<SavedLogLines>(storedFiles.logLines, makeKey(keepalived), probes)
+  const open = (namespace?: number | string): StoredFile<SavedLogLines> =>
+    openStored(storedFiles.logLines, makeKey(keepalived, namespace), probes)
+  const file = open(valueIfOk(await probes.describeFile('/proc/self/ns/net'))?.inode)
   const run = `${running.parent.pid} ${running.parent.started}`
-  const loaded = await file.load()
+  // Before 0.15.0, the name had no namespace.
+  const loaded = (await file.load()) ?? (await open().load())
   const stored = loaded?.run === run ? loaded : undefined
   const whole = stored === undefined ? log : restoreLines(log, stored, keepalived)
   const since: number = Math.min(
@@ -87,9 +92,17 @@ export async function addDeletedLines(
 /**
  * Returns the key of the state file.
  * Each user has a file: root does not trust that of the agent, and would replace it with a shorter one.
+ * Each network namespace has one too: their keepaliveds may share the state directory.
  */
-function makeKey({ running, file }: KeepalivedRun): string {
-  const parts = [process.getuid?.(), running.arguments.config, running.namespace, running.instance, file]
+function makeKey({ running, file }: KeepalivedRun, namespace: number | string | undefined): string {
+  const parts = [
+    process.getuid?.(),
+    namespace,
+    running.arguments.config,
+    running.namespace,
+    running.instance,
+    file,
+  ]
   return encodeURIComponent(parts.filter(each => each !== undefined).join(' ')).slice(0, 200)
 }
 

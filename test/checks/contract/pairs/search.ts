@@ -28,7 +28,7 @@ export interface Scene {
   readonly skipped?: Readonly<Record<string, readonly string[]>>
 }
 
-/** They end the call, or stand for other options. The runtime applies the deadline and the version of keepalived. No world has a database, a proxy or an unread firewall rule. All have tests of their own. */
+/** They end the call, or stand for other options. The runtime applies the deadline and the version of keepalived. No world has a database, a proxy, an unread firewall rule, a health check or a monitoring system. All have tests of their own. */
 const outside = [
   'help',
   'version',
@@ -39,6 +39,8 @@ const outside = [
   'unused-pool',
   'role-checks',
   'assume-rule',
+  'health-port',
+  'service-of',
 ]
 
 /**

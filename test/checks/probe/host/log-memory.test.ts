@@ -19,6 +19,7 @@ const logged: readonly LogLine[] = [start, 'Sending gratuitous ARP', failed].map
 /** A host whose keepalived was started on day 1. */
 function makeHost(cache: { text?: string; isForeign?: boolean } = {}) {
   const probes = {
+    describeFile: async () => failure('missing', ''),
     store: {
       ...makeStateDirectory(),
       write: async (_: string, text: string) => {
