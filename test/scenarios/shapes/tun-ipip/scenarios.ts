@@ -1,4 +1,6 @@
 import type { Scenarios } from '../../../lab/runner/scenario.ts'
+import { onEach } from '../../../lab/runner/work.ts'
+import { startService, stopService } from '../../../lab/topologies/lvs/cluster.ts'
 import {
   director,
   type Member,
@@ -41,6 +43,8 @@ export const shape: Shape = {
   ],
 }
 
+const servers: readonly string[] = ['web1', 'web2']
+
 export const scenarios: Scenarios<Monitored> = {
   healthy: staysHealthy(shape),
   failover: failsOver(shape),
@@ -55,5 +59,35 @@ export const scenarios: Scenarios<Monitored> = {
       on: 'web1',
       alarms: [{ by: 'web1: check_lvs_realserver', state: 'CRITICAL', rule: 'rp-filter' }],
     },
+  },
+  'never-set-up': {
+    title: 'web2 has started without the script for its tunnel, and with a strict rp_filter',
+    topology: inGuest(shape),
+    cause: {
+      web2: `ip address flush dev tunl0; ip link set tunl0 down; cd /proc/sys/net/ipv4/conf
+        for each in all tunl0; do echo 0 >$each/arp_ignore; echo 0 >$each/arp_announce; echo 1 >$each/rp_filter; done`,
+    },
+    clients: 'fail',
+    expect: {
+      state: 'CRITICAL',
+      rule: 'tunnel-down',
+      on: 'web2',
+      alarms: [
+        {
+          by: 'web2: check_lvs_realserver',
+          state: 'CRITICAL',
+          rule: 'tunnel-down',
+          below: ['vip-not-bound'],
+        },
+      ],
+    },
+  },
+  'only-on-vip': {
+    title: 'Both web servers listen only on the VIP, so all health checks fail',
+    topology: inGuest(shape),
+    cause: onEach(servers, `${stopService}${startService('192.0.2.10')}`),
+    clients: 'fail',
+    expect: { state: 'CRITICAL', rule: 'health-port-closed', on: servers },
+    reader: { byHand: onEach(servers, `${stopService}. /run/start-service`) },
   },
 }
