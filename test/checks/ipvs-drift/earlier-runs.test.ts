@@ -3,12 +3,12 @@
 import { describe, expect, test } from 'vitest'
 import { check } from '../../../lib/checks/ipvs-drift/check.ts'
 import type { StoredText } from '../../../lib/checks/probe/files/state-directory.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
+import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { readLoadedModel } from '../../../lib/checks/shared/loaded-config/loaded-model.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { makeHost, readOptions } from '../../support/drift.ts'
-import { deafProbes } from '../../support/probes.ts'
+import { deafProbes, probesThatAnswer } from '../../support/probes.ts'
 import { judge } from '../../support/scenario.ts'
 import { simulateClock } from '../../support/simulated-clock.ts'
 import { problemsOf } from '../../support/verdict.ts'
@@ -16,6 +16,7 @@ import { real, titles, virtual } from './situations.ts'
 
 simulateClock()
 
+const { readFileEnd, hasReader, environment } = probesThatAnswer(failure('missing', 'no such file'))
 const [mode] = check.modes
 const started: number = 1e12
 const entry = (port: string, ...hosts: string[]): string =>
@@ -63,7 +64,7 @@ function makeDirector(...argv: string[]) {
     }
     const { probes } = makeHost({ config, files, modified: started + edited * 1000 })
     return [
-      { ...probes, store },
+      { ...probes, readFileEnd, hasReader, environment, store },
       { ...makeManualDeadline(), seconds: 1, today: () => now },
     ] as const
   }
