@@ -28,6 +28,8 @@ export interface CausalLinks {
   readonly breaks?: readonly ClusterComponent[]
   /** Problems and predictions that this problem explains although no dependency shows that, each as `RULE` or `RULE:VARIANT`. */
   readonly explains?: readonly string[]
+  /** The kinds of gaps that may hide its cause, each with the step that reads the source. The alarm names such a gap. */
+  readonly hiddenCauses?: Readonly<Record<string, Action>>
 }
 
 /** A property that the problems of several rules share. The cluster model tests for these, not for lists of rule ids. */
@@ -108,8 +110,6 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly variants?: Readonly<Record<string, CausalLinks>>
   /** Why it matters although keepalived itself does not report it, as a sentence for the docs. */
   readonly silence?: string
-  /** The kinds of gaps that may hide its cause, each with the step that reads the source. The alarm names such a gap. */
-  readonly hiddenCauses?: Readonly<Record<string, Action>>
   /** What the check must read for it (docs/reference/permissions.md). */
   readonly reads?: readonly SourceId[]
 }

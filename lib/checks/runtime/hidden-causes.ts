@@ -12,8 +12,8 @@ export function nameHiddenCauses(finding: FindingOf, gaps: readonly Gap[], rules
   if (finding.state === 'OK') return finding
   if (finding.kind === 'group')
     return { ...finding, children: finding.children.map(child => nameHiddenCauses(child, gaps, rules)) }
-  const { rule = '', actions = [] } = finding
-  const { hiddenCauses = {} } = rules[rule] ?? {}
+  const { rule = '', variant = '', actions = [] } = finding
+  const { hiddenCauses = {} } = rules[rule]?.variants?.[variant] ?? rules[rule] ?? {}
   const gap: Gap | undefined = gaps.find(({ kind = '' }) => hiddenCauses[kind] !== undefined)
   const read: Action | undefined =
     gap?.actions.find(({ kind }) => kind === 'look') ?? hiddenCauses[gap?.kind ?? '']

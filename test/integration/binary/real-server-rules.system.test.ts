@@ -61,7 +61,7 @@ need(
     // It sends to the MAC address of the real server, as a director does.
     await neighbour.shell(`ip route add ${vip} via 192.0.2.21`)
     const script =
-      "require('net').createServer(each => each.on('error', () => {}).end()).listen(8080, '0.0.0.0', () => console.log())"
+      "require('dgram').createSocket('udp4').bind(5300); require('net').createServer(each => each.on('error', () => {}).end()).listen(8080, '0.0.0.0', () => console.log())"
     service = spawnOn(real, [process.execPath, '-e', script], { stdio: ['ignore', 'pipe', 'inherit'] })
     if (service.stdout !== null) await once(service.stdout, 'data')
   })
@@ -76,7 +76,7 @@ need(
     await network[Symbol.asyncDispose]()
   })
 
-  async function check(port: number, user?: 'nobody', ...more: string[]): Promise<string> {
+  async function check(port: number | string, user?: 'nobody', ...more: string[]): Promise<string> {
     const argv = ['--vip', vip, '-p', String(port), '-w', '99', '-c', '99', ...more]
     const inside = [...real.enter, 'env', `LVS_CHECKS_CACHE=${store}`]
     return (await runBinary('check_lvs_realserver', argv, { inside, user })).stdout
@@ -124,6 +124,14 @@ need(
       expect(await check(8080)).toMatch(/CRITICAL - the firewall sends port 8080 .*:8000, which refuses/)
     },
   )
+
+  test('a rule that sends UDP to a closed port is a fault, and an OK names an open one', async () => {
+    const rule = `${nat.replace('tcp', 'udp')} --dport 5300 -j REDIRECT --to-ports`
+    await real.shell(`${reset}; ${onLo}; ${rule} 5301`)
+    expect(await check('5300/udp')).toMatch(/CRITICAL - the firewall sends .*:5301\/udp, which refuses/)
+    await real.shell(`${reset}; ${onLo}; ${rule} 5300`)
+    expect(await check('5300/udp')).toMatch(/OK - .* the firewall sends .* to port 5300/)
+  })
 
   test('each next hop of the default route must be a director', async () => {
     const route = 'default nexthop via 192.0.2.1 nexthop via 192.0.2.2'

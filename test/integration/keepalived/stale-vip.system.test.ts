@@ -52,6 +52,16 @@ need(...sceneNeeds)('VIPs on the wrong host', () => {
     })
   })
 
+  test.concurrent('check_lvs_realserver leaves the VIP of a director to keepalived', async () => {
+    await using lan = await makeLan()
+    await startPair(lan)
+    for (const director of [lan.d1, lan.d2]) {
+      const { stdout } = await director.check('check_lvs_realserver', ['--vip', vips[4]])
+      expect(stdout).toContain(`Leave ${vips[4]} to keepalived`)
+      expect(stdout).not.toContain('ip address')
+    }
+  })
+
   test.concurrent('one of two VIPs is removed by hand, and keepalived does not track it', async () => {
     await using lan = await makeLan()
     const { d1 } = lan

@@ -62,7 +62,7 @@ export const pathRules = {
     breaks: ['host'],
     traits: ['way back'],
     blames: ['route'],
-    hiddenCauses: mayBeFirewall(),
+    variants: { unconfirmed: { breaks: ['host'], hiddenCauses: mayBeFirewall() } },
     when: 'DR, TUN: answers do not reach clients, because a route, a rule or a gateway leads nowhere',
     reads: ['routes', 'ip route get', 'ip neighbour', 'clients', 'counters'],
   },

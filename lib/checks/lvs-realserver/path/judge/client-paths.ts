@@ -65,6 +65,7 @@ export function judgeHalfOpen(paths: readonly ClientPath[] = []): Finding[] {
   return [
     report('no-route-back', text, {
       case: ifLostLater,
+      variant: 'unconfirmed',
       values: { address: path.served },
       actions,
     }),
