@@ -14,6 +14,6 @@ need('lab', 'binaries')('with net.ipv4.vs.run_estimation=0', () => {
     await hosts.m.shell(`for _ in 1 2 3; do busybox wget -qO- http://${vips.web}/; done; sleep 3`)
     expect(await hosts.d1.shell('sed -n 3p /proc/net/ip_vs_stats')).toMatch(/^ +0 +0 /)
     const { stdout } = await hosts.d1.check('check_lvs_director', ['--no-log', '-t', '100'])
-    expect(stdout).toMatch(/connections=3c/)
+    expect(stdout).toMatch(/conns=3c/)
   })
 })

@@ -78,7 +78,10 @@ cp /config/keepalived.conf /etc/keepalived; exec keepalived -nl`,
     expect(lint.stdout).toContain('OK - the file /etc/keepalived/keepalived.conf is correct')
     expect(closed).toMatchObject({ exitCode: 3, stdout: expect.stringContaining(`--config ${mounted}`) })
     expect(byPidFile.stdout).toContain('OK - VI_10 MASTER, keepalived is running in a container')
-    expect(partly.stdout).toContain('OK - VI_10 MASTER')
+    expect(partly).toMatchObject({
+      exitCode: 3,
+      stdout: expect.stringContaining('Mount it into the container'),
+    })
     expect((await host.check('check_keepalived_config', [mounted])).stdout).not.toContain('does not exist')
 
     const lintDraft = async (program: string) => {

@@ -170,7 +170,8 @@ export const faultsWithIpvs: Readonly<Record<string, Fault>> = {
   'check_ipvs_drift: a real server has left a table without a file': {
     on: 'd1',
     call: 'check_ipvs_drift --no-keepalived',
-    prepare: `${endKeepalived('KILL').replace('vrrp.pid', 'vrrp.pid /run/checkers.pid')}
+    prepare: `${endKeepalived('TERM')}
+ipvsadm -C; ipvsadm -A ${mail} -s rr; ipvsadm -a ${mail} -r 192.0.2.21:8025 -g
 ipvsadm -a ${mail} -r 192.0.2.100:8025 -g`,
     cause: { d1: `ipvsadm -d ${mail} -r 192.0.2.100:8025` },
   },
@@ -185,6 +186,6 @@ ipvsadm -a ${mail} -r 192.0.2.100:8025 -g`,
   },
   'check_lvs_director: the sync daemon is stopped': {
     ...director,
-    cause: { d1: 'ipvsadm --stop-daemon master' },
+    cause: { d1: 'sleep 12; ipvsadm --stop-daemon master' },
   },
 }

@@ -90,6 +90,7 @@ busybox httpd -p 80 -h /run/www; busybox httpd -p 8025 -h /run/www`)
 ${Object.values(vips)
   .map(vip => waitFor(`ip address | grep -qF ${vip}/`))
   .join('\n')}`)
+  if (hasIpvs) await d1.shell(waitFor('[ $(ipvsadm -Ln | grep -c Route) = 2 ]'))
 }
 
 /** A script that gives the user nobody our rules for sudo, only on its host. */

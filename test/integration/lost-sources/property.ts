@@ -83,7 +83,7 @@ export async function listViolations(
   const ofNode: Set<string> = listFound(await run([program, '--version']))
   // Later runs have other numbers for their own process and for their temporary files.
   const sources: string[] = [...listFound(before).difference(ofNode)].filter(
-    path => only.test(path) && !/^\/proc\/self\/fd\b|^\/run\/state\/.*\/\./.test(path),
+    path => only.test(path) && !/^\/$|^\/proc\/self\/fd\b|^\/run\/state\/.*\/\./.test(path),
   )
   const losses = sources.flatMap(path => (['forbidden', 'missing'] as const).map(how => ({ path, how })))
   const violations: string[] = []

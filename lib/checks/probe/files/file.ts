@@ -34,9 +34,13 @@ export function readFileStart(path: string, bytes: number): Outcome<Buffer> {
   return withFile(path, descriptor => success(readUpTo(descriptor, bytes, bytes)))
 }
 
-/** The files that each kernel has. If one is missing, a sandbox hides it: that does not show that a feature is absent. */
-const ofEachKernel: RegExp =
-  /^\/proc\/(?:(?:self\/)?net\/(?:dev|route|fib_triestat|snmp|netstat|tcp|udp|raw)|sys\/net\/ipv4\/(?:ip_\w+|conf\/all\/\w+))$/
+/** The files in /proc that each kernel has. If one is missing, a sandbox hides it: that does not show that a feature is absent. */
+const ofEachKernel: readonly RegExp[] = [
+  /^\/proc\/(?:uptime|(?:self\/)?net\/(?:dev|route|fib_trie|fib_triestat|snmp|netstat|tcp|udp|raw))$/,
+  /^\/proc\/sys\/net\/ipv4\/(?:ip_\w+|conf\/all\/\w+)$/,
+  // The checks only read these on a host with IPVS.
+  /^\/proc\/sys\/net\/ipv4\/vs\/drop_\w+$/,
+]
 
 /** Opens a regular file, without blocking: a FIFO or a device cannot hang the check. */
 export function withFile<T>(
@@ -54,7 +58,8 @@ export function withFile<T>(
     return refuseUnsafeLink(path, descriptor, about) ?? read(descriptor, about)
   } catch (error) {
     const failed = explainSystemError(`cannot read ${quote(path)}`, error, () => hintFor(path))
-    if (failed.kind === 'missing' && ofEachKernel.test(path)) return { ...failed, kind: 'malformed' }
+    if (failed.kind === 'missing' && ofEachKernel.some(each => each.test(path)))
+      return { ...failed, kind: 'malformed' }
     return path.startsWith('~/')
       ? { ...failed, hint: [fix('Write the full path: no shell has replaced the ~')] }
       : failed

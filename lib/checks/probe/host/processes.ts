@@ -9,6 +9,7 @@ import {
   parseUptime,
 } from '#parsers/host/processes.ts'
 import { advisePermissions } from '../files/grant-access.ts'
+import { type GapRecorder, noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readShared } from '../share.ts'
@@ -108,8 +109,9 @@ export async function isSameFile(
 }
 
 /** Seconds since the start of the host. The start times of processes use the same clock. */
-export async function readUptime(probes: NeededProbes): Promise<Outcome<number>> {
-  return parseTextFile('/proc/uptime', 1_000, parseUptime, probes)
+export async function readUptime(probes: NeededProbes & GapRecorder): Promise<Outcome<number>> {
+  const uptime = await parseTextFile('/proc/uptime', 1_000, parseUptime, probes)
+  return uptime.ok || uptime.kind === 'missing' ? uptime : noteGap('the age of processes', uptime, probes)
 }
 
 /**
