@@ -39,8 +39,8 @@ need('icinga2')('a service of the user on a generated host of Icinga 2', () => {
     const run = (service?: string) =>
       Promise.all(Object.keys(own).map(async host => (await icinga.force(host, service)).output.trim()))
     expect(await run('mine')).toEqual([
-      'check_lvs_director',
-      'check_lvs_realserver',
+      'check_lvs_director --service-of 192.0.2.1',
+      'check_lvs_realserver --service-of 192.0.2.21',
       'check_vip_service --tcp --hostname 192.0.2.10',
     ])
     expect(await run()).toEqual([
