@@ -72,9 +72,10 @@ export async function findLoadedModel(
   const modified: number = Math.max(newest.modified, savedAt)
   const manager = findManager(location, present.global, running)
   const load = await findLoad({ ...newest, modified }, keepalived, manager, options, probes, deadline)
-  if (load.loaded === 'yes') return accept()
-
   const now: number = deadline.today()
+  // No load is later than a time in the future, so the file would seem to wait for ever.
+  if (load.loaded === 'yes' || modified > now + tolerance) return accept()
+
   const edit: PendingEdit = {
     path: newest.path,
     seconds: (now - modified) / 1000,
