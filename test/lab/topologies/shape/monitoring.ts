@@ -45,6 +45,10 @@ export function listWatches(shape: Shape): string[] {
 function fitLine({ hosts, assumedRule }: Shape, host: string, line: string): string {
   if (assumedRule !== undefined && /check_lvs_realserver --config/.test(line))
     return `${line} --assume-rule ${assumedRule}`
+  // `objects nrpe` writes the options of the site file into such a call.
+  const isServer: boolean = hosts[host]?.roles.includes('real server') === true
+  if (assumedRule !== undefined && isServer && /--agent -t \d+(?: --since \S+)?$/.test(line))
+    return `${line} --call 'check_lvs_realserver --config ${configFile} --assume-rule ${assumedRule}'`
   return hosts[host]?.lacksKeepalived ? `${line.replace(/ --config \S+/, '')} --no-keepalived` : line
 }
 
