@@ -21,6 +21,9 @@ const isOfConfig = (path: string): boolean => /^\/(?:etc\/keepalived|run\/(?:cop
 const isEdit = ({ path, how }: Loss): boolean =>
   how === 'missing' && /^\/run\/(?:copy|peer)\/conf\.d\/./.test(path)
 
+/** True if the loss looks like the first run, which cannot know what has left the IPVS table. */
+const isFirstRun = ({ path, how }: Loss): boolean => how === 'missing' && path.endsWith('/ipvs-entries')
+
 /** Each run gets its own copy of the state directory, as the run before the fault has left it. */
 const withCopiedState = `state=$(mktemp -d); cp -a ${stateDirectory}/. $state
 case $LOSE in ${stateDirectory}*) LOSE=$state\${LOSE#${stateDirectory}};; esac
@@ -87,7 +90,7 @@ export async function listViolations(
   )
   const losses = sources.flatMap(path => (['forbidden', 'missing'] as const).map(how => ({ path, how })))
   const violations: string[] = []
-  for (const loss of losses.filter(each => !isEdit(each))) {
+  for (const loss of losses.filter(each => !isEdit(each) && !isFirstRun(each))) {
     const after: Run = await run(words, loss)
     const violation: string | undefined = findViolation(before, after, loss)
     if (violation) violations.push(`${loss.path} is ${loss.how}, and ${violation}: ${firstLine(after)}`)
