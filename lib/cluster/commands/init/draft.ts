@@ -9,7 +9,6 @@ import {
   networkOf,
   shortenKey,
 } from '@lvs/checks/core'
-import { findScript } from '@lvs/checks/parsers'
 import type { Probes } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
@@ -30,6 +29,7 @@ import { readTree } from '#wire/older-trees.ts'
 import { readAnswer } from '#wire/read-answer.ts'
 import { findOwnAddresses } from './directors.ts'
 import type { FoundService, SiteEntry } from './entry.ts'
+import { listOffers } from './offers.ts'
 import { findHostNames, nameRealServers } from './real-servers.ts'
 import { findServices } from './services.ts'
 
@@ -51,8 +51,8 @@ export interface SiteDraft {
   readonly withoutAgent?: readonly string[]
   readonly services: readonly FoundService[]
   readonly unusedPools: UnusedPools
-  /** True if a director has a notify script, which may set it up as MASTER. */
-  readonly hasNotifyScript?: boolean
+  /** Comment lines with the declarations that the cluster may need. */
+  readonly offers?: readonly string[]
   /** True if some section was cut at `maxEntries`. */
   readonly isCut: boolean
 }
@@ -129,7 +129,7 @@ export async function draftSite(
     unreachable,
     services,
     unusedPools,
-    hasNotifyScript: directors.some(({ model }) => findScript(model.instances) !== undefined),
+    offers: listOffers(directors, pools),
     isCut: Math.max(vips.length, servers.length, balanced.length + local.length) > maxEntries,
   }
 }

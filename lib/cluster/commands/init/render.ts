@@ -15,11 +15,6 @@ const aboutUnused: string =
   'An unused pool has no backend, and shows no client. It causes no alarm: remove it from unused-pools if it should work.'
 const aboutDoubtful: string = 'If no client needs a pool whose backends are down, list it under unused-pools'
 
-const offerTakeover: readonly string[] = [
-  '# Activate the next line if a notify script starts the services, fills the IPVS table or changes the firewall of a new MASTER.',
-  '# set-up-at-failover: true',
-]
-
 const agentMark: string = ' # no agent yet: lvs-checks setup --real-servers removes this line'
 
 export function renderSite(draft: SiteDraft): string {
@@ -39,7 +34,7 @@ export function renderSite(draft: SiteDraft): string {
       : []),
     ...renderSection('services', services),
     ...renderUnusedPools(draft),
-    ...(draft.hasNotifyScript ? offerTakeover : []),
+    ...(draft.offers ?? []),
   ].join('\n')}\n`
 }
 
