@@ -126,9 +126,9 @@ test('a site file needs no --site', async () => {
 test.each([
   [
     'transport: ssh\nssh: { ports: { lvs1: 2222 } }',
-    [/--on=?.? ?'?127\.0\.0\.2:2222/, /check_lvs_director!.*2222/],
+    [/--on=?.? ?'?127\.0\.0\.2:2222/, /check_lvs_director_alive!.*2222/],
   ],
-  ['share: false\nnrpe: { ports: { lvs1: 5667 } }', [/lvs_nrpe!5667!/, /check_lvs_director!.*5667/]],
+  ['share: false\nnrpe: { ports: { lvs1: 5667 } }', [/lvs_nrpe!5667!/, /check_lvs_director_alive!.*5667/]],
 ])('generated calls use the port of %j', async (settings, expected) => {
   const checks = await Promise.all(Object.values(registry).map(load => load()))
   const path = folder.write(

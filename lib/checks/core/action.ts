@@ -15,6 +15,8 @@ export interface Action extends PluginAction {
   readonly isRollout?: true
   /** Set if the action makes an earlier fix survive a reboot. It is not urgent. */
   readonly isLasting?: true
+  /** The addresses that its command adds, deletes or moves. */
+  readonly [changedAddresses]?: readonly string[]
   /** The steps that make this fix survive a reboot. addLastingSteps() lists them after all other actions. */
   readonly [lasting]?: Hint
   /**
@@ -26,6 +28,8 @@ export interface Action extends PluginAction {
 
 /** The key of an action's steps. It is a symbol, so that no JSON contains it. */
 export const intent: unique symbol = Symbol('intent')
+
+export const changedAddresses: unique symbol = Symbol('changedAddresses')
 
 const lasting: unique symbol = Symbol('lasting')
 
@@ -124,6 +128,10 @@ export function runCommand(command: Command, text = 'Run'): Action {
  */
 export function restoreOr(lost: string, otherwise: string): Action {
   return fix(`Restore ${lost} if it was lost. Otherwise ${otherwise}`)
+}
+
+export function changing(addresses: readonly string[], action: Action): Action {
+  return { ...action, [changedAddresses]: addresses }
 }
 
 export function orElse(action: Action): Action {

@@ -35,7 +35,7 @@ import { belongsHere, isInUse, isReceived, listVips } from './vips/vip-state.ts'
 
 /** True for the commands whose output is shared, because both the firewall part and the path part of the check need it. */
 export function isSharedCommand(line: string): boolean {
-  return ['tc qdisc show', 'ss -Hton state syn-recv', 'ip tcp_metrics show'].includes(line)
+  return ['tc qdisc show', 'ip -j link show', 'ss -Hton state syn-recv', 'ip tcp_metrics show'].includes(line)
 }
 
 export async function gatherRealServer(

@@ -53,11 +53,11 @@ export function supervise({
       return (await findLostPart(files.value, reader, call, noting)) ?? files
     },
     // Most callers only use a ping to confirm a suspicion, and would drop its failure.
-    async ping(request, deadline) {
-      const reply = await watched.ping(request, deadline)
-      if (reply.ok || (reply.kind !== 'missing' && reply.kind !== 'denied')) return reply
-      return noteGap('the tests with ping', reply, noting)
-    },
+    ping: (request, deadline) =>
+      watched.ping(request, deadline).then(reply => {
+        if (reply.ok || (reply.kind !== 'missing' && reply.kind !== 'denied')) return reply
+        return noteGap('the tests with ping', reply, noting)
+      }),
     noteGap: gap => void gaps.push(gap),
     noteDistrust: problem => {
       whyNoHelper ??= problem

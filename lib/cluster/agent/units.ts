@@ -1,9 +1,10 @@
 /** Finds the systemd units of a director that run, but are not enabled at boot. */
 
+import { isDeepStrictEqual } from 'node:util'
 import { type Action, keepalivedUnit, orElse, runCommand, thisHost, uniqueBy } from '@lvs/checks/core'
 import type { LocalDirectorFacts } from '@lvs/checks/facts'
 import { findBootStartBlocker } from '@lvs/checks/probe'
-import { adviseDeclaration } from '@lvs/checks/rules'
+import { adviseDeclaration, takeoverDeclaration } from '@lvs/checks/rules'
 import { quoteWord, say } from '@lvs/plugin/text'
 import { joinLists } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
@@ -38,7 +39,7 @@ export async function judgeUnits(
 /** Lists the units of the local services, except those that start at a failover according to a run or the user. */
 function listProgramUnits(checked: readonly CheckRun[]): NeededUnit[] {
   const isDeclared: boolean = checked.some(({ report }) =>
-    report.states?.some(({ rule, state }) => rule === 'takeover-unproven' && state === 'OK'),
+    report.states?.some(given => isDeepStrictEqual(given, takeoverDeclaration)),
   )
   return listRealServerFacts(checked).flatMap(({ local }) => {
     // Without keepalived.conf, the scripts are unknown.

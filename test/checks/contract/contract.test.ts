@@ -64,11 +64,13 @@ const shared = [
   'bond-link-lost',
   'cannot-ask',
   'cluster-unreadable',
+  'config-not-loaded',
   'config-unreadable',
   'conntrack-drops',
   'conntrack-full',
   'door-failed',
   'firewall',
+  'firewall-allowlist',
   'firewall-limit',
   'firewall-refuses',
   'firewall-unreadable',
@@ -77,6 +79,7 @@ const shared = [
   'nothing-configured',
   'slow-link',
   'table-unreadable',
+  'takeover-unproven',
 ]
 
 test('a rule id has the same meaning in every check', () => {

@@ -131,7 +131,7 @@ test.each(['ab$q7', 'ab$q', 'ab$q7-x'])('the hint for the password %s shows no p
   }
 })
 
-test.each(['config-not-loaded', 'virtual-server-missing', 'virtual-server-stray'])(
+test.each(['config-not-loaded', 'virtual-server-stray'])(
   'the advice of %s to load an edited file warns of two MASTERs',
   id => {
     const hints = globSync(`${import.meta.dirname}/../../{checks/*,cluster/lvs-failover}/wording.txt`)

@@ -271,7 +271,7 @@ describe('in another network namespace', () => {
     expect(facts.syncDaemons).toEqual({ ok: true, value: [] })
     expect(facts.settings).toEqual({ elsewhere: true })
     expect(asked).not.toContain(ip)
-    expect(asked.filter(each => /^\/proc\/sys\/(?!.*run_estimation)/.test(each))).toEqual([])
+    expect(asked.filter(each => /^\/proc\/sys\/(?!.*(?:run_estimation|hostname))/.test(each))).toEqual([])
   })
   test('keepalived has no process in its net_namespace_ipvs', async () => {
     const apart = {

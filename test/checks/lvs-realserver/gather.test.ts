@@ -27,7 +27,7 @@ test('shared commands run once, and all others each time', async () => {
     await probes.command('netstat', [], deadline)
   }
   deadline.stop()
-  expect(started).toEqual(['tc', 'ss', 'ip', 'netstat', 'netstat'])
+  expect(started).toEqual(['tc', 'ip', 'ss', 'ip', 'netstat', 'netstat'])
 })
 
 test('without the addresses of this host, an unreadable file is not the reason', async () => {

@@ -11,7 +11,7 @@ const recordings = readRecordings('vm')
 
 /** The recordings lack these sources, so the results must hold without them. Remove both patterns with the next recording. */
 const notRecorded =
-  /^readFile \/proc\/(?:self\/status|net\/snmp6?|sys\/net\/ipv4\/(?:conf\/[\w.]+\/accept_local|vs\/run_estimation))$/
+  /^readFile \/proc\/(?:self\/status|uptime|net\/snmp6?|sys\/kernel\/hostname|sys\/net\/ipv4\/(?:conf\/[\w.]+\/accept_local|vs\/run_estimation))$/
 /** Without /proc/self/status, check_ipvs_drift does not know that it is root. */
 const withoutRoot = /not checked: the options of the sync daemon/g
 

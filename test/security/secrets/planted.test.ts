@@ -155,7 +155,8 @@ test('in the log of keepalived, and in the output of its test', async () => {
     ]
   }
   const line: string = "(Line 5) Unknown keyword 'priorty'"
-  expect((await play(line)).filter(text => text.includes("keyword 'priorty'"))).toHaveLength(2)
+  // Both outputs, and the saved lines of the log.
+  expect((await play(line)).filter(text => text.includes("keyword 'priorty'"))).toHaveLength(3)
   await search(keepalivedLines, 3, play)
 })
 

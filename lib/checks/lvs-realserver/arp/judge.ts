@@ -6,7 +6,7 @@ import {
   type SysctlSetting,
   setSysctls,
 } from '#advice/persistent-fixes.ts'
-import { type Action, fix, joinCommands, runCommand } from '#core/action.ts'
+import { type Action, changing, fix, joinCommands, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { unique } from '#core/lists.ts'
@@ -108,7 +108,9 @@ function reportAnswers(
         ? 'Restore the rules of arptables if this host had any. Otherwise run'
         : undefined
     const actions = advise((lead = lost) =>
-      keepNetwork(keepSysctls(lead === undefined ? runCommand(command) : fix(lead, command), changes)),
+      keepNetwork(
+        keepSysctls(changing(vips, lead === undefined ? runCommand(command) : fix(lead, command)), changes),
+      ),
     )
     return report('arp-answers', `${text}: ${where}`, { ...common, values, actions })
   }

@@ -1,7 +1,7 @@
 import { joinWords, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
-import { fix, repeatFor, runCommand } from '#core/action.ts'
+import { changing, fix, repeatFor, runCommand } from '#core/action.ts'
 import { hostPrefixLength } from '#core/address.ts'
 import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -57,7 +57,7 @@ function judgeLoopback(vips: readonly ExpectedServerVip[], facts: LocalServerFac
     report('link-down', text, {
       clients: lost.length > 0 ? 'some fail' : undefined,
       values: { interface: 'lo', status: 'down', lostVips: lost.length },
-      actions: [keepNetwork(runCommand(`ip link set lo up${add && `; ${add}`}`))],
+      actions: [keepNetwork(changing(lost, runCommand(`ip link set lo up${add && `; ${add}`}`)))],
     }),
   ]
 }
@@ -79,7 +79,7 @@ function judgeOwnAddresses(targets: readonly ForwardedService[], facts: LocalSer
         values: { interface: name },
         actions: [
           fix('Remove the address from the other host, such as a cloned machine'),
-          fix('Then run', commandToReaddAddress(address, prefix, name)),
+          changing([address], fix('Then run', commandToReaddAddress(address, prefix, name))),
         ],
       })
     }),

@@ -1,6 +1,6 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
-import { mergeHints, runCommand } from '#core/action.ts'
+import { changedAddresses, mergeHints, runCommand } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
@@ -29,7 +29,7 @@ export function judgeTunnels(targets: readonly ForwardedService[], facts: LocalS
 export function addTunnelFix(missing: Finding, ofTunnels: readonly Finding[]): Finding {
   const { rule, state, about: { vips = [] } = {}, actions = [] } = missing
   const addsVip = (finding: Finding, vip: string): boolean =>
-    finding.actions?.[0]?.command?.split(/[ /;]/).includes(vip) === true
+    finding.actions?.[0]?.[changedAddresses]?.includes(vip) === true
   const own: Finding[] = ofTunnels.filter(each => vips.some(vip => addsVip(each, vip)))
   if (rule !== 'vip-not-bound' || state === 'UNKNOWN' || own.length === 0) return missing
   const hasOthers: boolean = vips.some(vip => !own.some(each => addsVip(each, vip)))

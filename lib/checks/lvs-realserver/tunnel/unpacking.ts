@@ -6,7 +6,7 @@
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { linkRaising, looseRpFilter, quietArp } from '#advice/kernel.ts'
 import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting } from '#advice/persistent-fixes.ts'
-import { type Action, elsewhere, fix, type Hint, repeatFor, runCommand } from '#core/action.ts'
+import { type Action, changing, elsewhere, fix, type Hint, repeatFor, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -161,7 +161,7 @@ function adviseSetup(
   const set = (settings: readonly SysctlSetting[]): string[] =>
     settings.length === 0 ? [] : [commandToSet(settings)]
   const command: string = [...set(arp), ...network, ...set(rpFilter)].join(' && ')
-  const action: Action = keepSysctls(runCommand(command), [...arp, ...rpFilter])
+  const action: Action = keepSysctls(changing(added, runCommand(command)), [...arp, ...rpFilter])
   return network.length === 0 ? action : keepNetwork(action)
 }
 

@@ -2,7 +2,15 @@ import { count, joinWords, plural, quoteWord, say } from '@lvs/plugin/text'
 import { forecast } from '#advice/forecast.ts'
 import { linkRaising, quietArp } from '#advice/kernel.ts'
 import { commandToSet, keepNetwork, keepSysctls, keepVips } from '#advice/persistent-fixes.ts'
-import { fix, inspect, joinCommands, repeatFor, runCommand } from '#core/action.ts'
+import {
+  changedAddresses,
+  changing,
+  fix,
+  inspect,
+  joinCommands,
+  repeatFor,
+  runCommand,
+} from '#core/action.ts'
 import { addressesOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
@@ -94,7 +102,7 @@ function reportAbsence(
   const settings =
     !isArpQuiet(facts) && addresses.some(address => hostPrefixLength(address) === 32) ? quietArp : []
   const command = [...(settings.length === 0 ? [] : [commandToSet(settings)]), activateVips(vips)].join('; ')
-  const restore = (text: string) => keepVips(keepSysctls(fix(text, command), settings))
+  const restore = (text: string) => keepVips(keepSysctls(changing(addresses, fix(text, command)), settings))
   const byRule =
     location.status === 'missing' ? [fix('If this host took the VIP with REDIRECT, restore that rule')] : []
   const lost = { about, clients: impactOf(checksPass), values: { ...values, checksPass } }
@@ -198,7 +206,7 @@ export function judgeNetmasks(
       return report('vip-netmask', text, {
         ...(lost && { case: 'if answers to clients in that network get lost', clients: 'some fail' }),
         values: { vip, prefix, interface: name, client: lost?.client },
-        actions: [keepNetwork(runCommand(command))],
+        actions: [keepNetwork(changing([vip], runCommand(command)))],
       })
     })
   })
@@ -209,11 +217,8 @@ export function judgeNetmasks(
  * The MASTER would lose its VIP, or the standby would get a second one.
  */
 export function leaveVipsToKeepalived(finding: Finding, { managed }: LocalServerFacts): Finding {
-  const commands = finding.actions?.flatMap(({ command = '' }) =>
-    command.includes('ip address ') ? command : [],
-  )
-  const words = new Set(commands?.flatMap(command => command.split(/[ /]/)))
-  const touched = managed?.vips.filter(vip => words.has(vip)) ?? []
+  const changed = new Set(finding.actions?.flatMap(action => action[changedAddresses] ?? []))
+  const touched = managed?.vips.filter(vip => changed.has(vip)) ?? []
   if (touched.length === 0) return finding
   const vips: string = joinWords(touched)
   const lead: string = managed?.isCertain

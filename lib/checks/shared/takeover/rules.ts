@@ -7,3 +7,6 @@ export const takeoverRules = {
     reads: ['keepalived.conf', 'ip address'],
   },
 } as const satisfies Rules
+
+/** The value of --state with which the user declares that a failover sets the director up. */
+export const takeoverDeclaration = { rule: 'takeover-unproven', state: 'OK' } as const

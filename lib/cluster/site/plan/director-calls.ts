@@ -2,6 +2,7 @@
 
 import type { directorOptions } from '@lvs/checks/options'
 import { defaultConfigs } from '@lvs/checks/parsers'
+import { takeoverDeclaration } from '@lvs/checks/rules'
 import type { ConfiguredDirector } from '../file/directors.ts'
 import type { Site, SiteDirector } from '../file/site.ts'
 import { type CheckCall, dropSwitchedOff, valuesOf } from '../options/call.ts'
@@ -65,7 +66,7 @@ export function callOfDescription(given: SiteDirector, site: Site): string[] {
 
 /** Returns the option with which a check of a director accepts a standby that a notify script sets up at a failover. */
 export function optionsOfTakeover(check: string, site: Site): CheckCall['options'] {
-  return site['set-up-at-failover'] ? disableRules(check, ['takeover-unproven'], site) : {}
+  return site['set-up-at-failover'] ? disableRules(check, [takeoverDeclaration.rule], site) : {}
 }
 
 /** Returns the option `state` that switches some rules off. The states of the site file stay. */

@@ -29,7 +29,8 @@ function hostWith(
   const probes = {
     thisHost: onDebian,
     command: (program: string, argv: readonly string[]) => {
-      asked.push([program, ...argv].join(' '))
+      // ip only stands in for a missing tc.
+      if (program !== 'ip') asked.push([program, ...argv].join(' '))
       const answer = answers[[program, ...argv].join(' ')] ?? answers[program]
       return Promise.resolve(answer ?? failure('missing', `${program} is not installed`))
     },

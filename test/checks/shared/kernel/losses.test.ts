@@ -84,7 +84,6 @@ describe('drops of connection tracking', () => {
     ['in the first run', peak.slice(1)],
     ['if they are only high', [0, 1].map(minute => ({ minute, drop: 90_000 }))],
     ['after 15 minutes', later(17)],
-    ['after the limit was raised', later(2, { limit: 8192 })],
     ['if a reboot has reset them', later(5, { drop: 0, early: 0, boot: 3 })],
     ['if they are from another boot', [{ minute: 0 }, { minute: 5, drop: 50, boot: 3 }]],
     ['if the earlier run is old', [{ minute: 0 }, { minute: 600, drop: 50 }]],
@@ -93,6 +92,10 @@ describe('drops of connection tracking', () => {
     ['if packets have raced for an entry', [{ minute: 0 }, { minute: 1, drop: 52, clashes: 50 }]],
   ])('do not count %s', async (_, runs) => {
     expect(await play(runs)).toBeUndefined()
+  })
+
+  test('do not count after the limit was raised', async () => {
+    expect(await play(later(2, { limit: 8192 }))).toEqual({ conntrack: undefined, links: [], raisedAgo: 0 })
   })
 
   test.each(['', '{}', '[1]', '[["conntrack 4096",0,[["x"]]]]', '[["conntrack 4096","a",[]]]'])(

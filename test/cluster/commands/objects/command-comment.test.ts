@@ -11,7 +11,8 @@ function commentOf(name: string): string {
 test.each(['check_lvs_director', 'check_lvs_realserver'])(
   '%s only asks its host from outside, and its comment promises no more',
   name => {
-    expect(commentOf(name)).toMatch(new RegExp(`Host check only: .* run ${name} `))
+    expect(commentOf(`${name}_alive`)).toMatch(new RegExp(`Host check only: .* run ${name} `))
+    expect(commentOf(name)).toContain('a service with this command is never OK')
     expect(commentOf(name)).not.toContain(checks.find(each => each.name === name)?.summary)
   },
 )
