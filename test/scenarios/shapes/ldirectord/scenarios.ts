@@ -40,7 +40,10 @@ export const scenarios: Scenarios<Monitored> = {
       state: 'CRITICAL',
       rule: 'service-down',
       on: 'web2',
-      alarms: [{ by: 'web2: check_lvs_realserver', state: 'CRITICAL', rule: 'service-down' }],
+      alarms: [
+        { by: 'web2: check_lvs_realserver', state: 'CRITICAL', rule: 'service-down' },
+        { by: 'lvs1: check_ipvs_drift', state: 'WARNING', rule: 'real-server-missing' },
+      ],
     },
     reader: { byHand: { web2: start } },
   },
