@@ -22,12 +22,14 @@ export async function gatherTakeover(facts: LocalFacts, probes: Probes): Promise
     instance => roleOf(locateVips(instance, network.value.holdings)) === 'BACKUP',
   )
   const parts: TakeoverPart[] = []
-  if (ipvs?.ok) parts.push({ name: 'table', by, isStandby, works: ipvs.value.services > 0 })
+  if (ipvs?.ok)
+    parts.push({ name: 'table', by, isStandby, works: ipvs.value.services > 0, keepalived: running.parent })
   const ruleset = packetFilter && firewallIfRead(packetFilter.firewall)?.ruleset
   if (packetFilter && ruleset) {
     const blocked = findBlockedPackets(ruleset, listJourneys(packetFilter, instances), ({ service }) =>
       JSON.stringify(service),
     )
+    // A standby that is also a real server may lose its redirect. The repair must not count as a new fault.
     parts.push({
       name: 'firewall',
       by,
@@ -35,6 +37,6 @@ export async function gatherTakeover(facts: LocalFacts, probes: Probes): Promise
       works: blocked.every(({ stop }) => stop.how !== 'redirected'),
     })
   }
-  const evidence = await trackTakeover(`director ${facts.config}`, parts, running.parent, now, probes)
+  const evidence = await trackTakeover(`director ${facts.config}`, parts, now, probes)
   return isStandby ? evidence : undefined
 }

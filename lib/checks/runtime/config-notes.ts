@@ -22,7 +22,9 @@ export async function findLostPart(
   { check, values }: Call,
   probes: Probes,
 ): Promise<Failure | undefined> {
-  const isOwn: boolean = typeof reader !== 'string' && reader?.length !== 0
+  // check_lvs_director reads no copy, although a stopped container shows it no keepalived.
+  const isOwn: boolean =
+    check.name === 'check_lvs_director' || (typeof reader !== 'string' && reader?.length !== 0)
   const lost: Failure | undefined = await (isOwn ? findDeletedInclude : findUncopiedDirectory)(files, probes)
   if (check.name === 'check_keepalived_config') {
     // This check tests its file for the next reload, so a deleted include must not block that reload.

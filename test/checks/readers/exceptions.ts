@@ -13,6 +13,8 @@ export const mayBeIgnored: readonly RegExp[] = [
   /proc\/modules|_tables_names/,
   // They help to find keepalived and its file. The check has other ways.
   /keepalived\.service|default\/keepalived|\.pid$|\/children$|\/\d+\/(?:status|cmdline|cgroup)$|mountinfo$/,
+  // It only tells the stored files of several hosts apart.
+  /kernel\/hostname/,
   // The check then tries the usual rates of the kernel's clock.
   /osrelease|boot\/config/,
   // It only selects the file for the perfdata.

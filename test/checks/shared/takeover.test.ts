@@ -20,8 +20,9 @@ async function play(steps: string, files = new Map<string, string>()): Promise<s
     else if (step === 'soon') now -= 55_000
     else {
       now += 60_000
-      const part = { name: 'table', by, isStandby: step[0] === 'S', works: step[1] === '+' }
-      seen = (await trackTakeover('', [part], { pid, started: 0 } as Process, now, probes)).table?.seen
+      const keepalived = { pid, started: 0 } as Process
+      const part = { name: 'table', by, isStandby: step[0] === 'S', works: step[1] === '+', keepalived }
+      seen = (await trackTakeover('', [part], now, probes)).table?.seen
     }
   }
   return seen
@@ -72,7 +73,7 @@ test.each([
   if (call === undefined) throw new Error(`${shape} lacks the call`)
   expect((await judgeAgain(call)).text).toMatch(/^[A-Z ]+ OK/)
   expect((await judgeAgain({ ...call, words: [check] })).text).toMatch(
-    /^[A-Z ]+ WARNING.*\n.*--state takeover-unproven=ok/,
+    /^[A-Z ]+ WARNING.*--state takeover-unproven=ok/s,
   )
 })
 

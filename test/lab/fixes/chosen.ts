@@ -65,6 +65,7 @@ export const unreached: readonly Unreached[] = [
       'ipvsadm -A',
       'ipvsadm --set',
       'ipvsadm --stop-daemon',
+      'mkdir',
       'rm',
       'systemctl unmask',
     ],

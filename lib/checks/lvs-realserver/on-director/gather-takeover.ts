@@ -19,7 +19,9 @@ export async function gatherTakeover(
     const by: string | undefined =
       findMasterScript(target.vip ?? '', model) ?? (port.port === 53 ? 'the name server' : undefined)
     const works: boolean = socket !== 'closed' && !isAwaited({ socket })
-    return by === undefined || socket === 'unknown' ? [] : [{ name: key, by, isStandby: !isHeld, works }]
+    return by === undefined || socket === 'unknown'
+      ? []
+      : [{ name: key, by, isStandby: !isHeld, works, keepalived }]
   })
-  return parts.length === 0 ? undefined : trackTakeover('services', parts, keepalived, now, probes)
+  return parts.length === 0 ? undefined : trackTakeover('services', parts, now, probes)
 }

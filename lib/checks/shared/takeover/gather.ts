@@ -18,6 +18,8 @@ export interface TakeoverPart {
   readonly by: string
   readonly isStandby: boolean
   readonly works: boolean
+  /** The parent process of keepalived. Without it, a part that works on the standby is not expected to stay. */
+  readonly keepalived?: Process
 }
 
 interface SavedPart {
@@ -37,12 +39,10 @@ const demotionMs: number = 60_000
 /**
  * Saves what this run sees, and returns the evidence for each part by its name.
  * @param scope tells apart the checks and the keepaliveds of one host
- * @param keepalived its parent process; undefined if a working standby must not count as evidence
  */
 export async function trackTakeover(
   scope: string,
   parts: readonly TakeoverPart[],
-  keepalived: Process | undefined,
   now: number,
   probes: Probes,
 ): Promise<Record<string, TakeoverEvidence>> {
@@ -51,19 +51,18 @@ export async function trackTakeover(
   const key: number = checksum(JSON.stringify([scope, parts.map(({ name, by }) => [name, by])]))
   const file = openStored<readonly SavedPart[]>(storedFiles.takeover, `${key}`, probes)
   const earlier: readonly SavedPart[] = (await file.load()) ?? []
-  const process: string | undefined = keepalived && `${keepalived.pid} ${keepalived.started}`
-  const saved: SavedPart[] = parts.map((part, at) => advance(earlier[at], part, process, now))
+  const saved: SavedPart[] = parts.map((part, at) => advance(earlier[at], part, now))
   if (JSON.stringify(saved) !== JSON.stringify(earlier)) await file.save(saved)
   return Object.fromEntries(parts.map(({ name, by }, at) => [name, { by, seen: summarize(saved[at]) }]))
 }
 
 function advance(
   earlier: SavedPart | undefined,
-  { isStandby, works }: TakeoverPart,
-  process: string | undefined,
+  { isStandby, works, keepalived }: TakeoverPart,
   now: number,
 ): SavedPart {
   const { last, proven, workedUnder } = earlier ?? {}
+  const process: string | undefined = keepalived && `${keepalived.pid} ${keepalived.started}`
   if (!isStandby) {
     if (last !== 'lacking standby') return { last: 'master', proven }
     // If the standby had lost the part, somebody has repaired it.

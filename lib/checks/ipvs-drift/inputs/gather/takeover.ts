@@ -24,7 +24,7 @@ export async function gatherTakeover(
   const works: boolean = table.value.services.length > 0
   // A script may remove the virtual servers from the file of a standby. Then its earlier table is not expected any more.
   const under: Process | undefined = expected.value.virtualServers.length > 0 ? keepalived : undefined
-  const parts = [{ name: 'table', by, isStandby, works }]
-  const evidence = await trackTakeover(`drift ${config}`, parts, under, deadline.today(), probes)
+  const parts = [{ name: 'table', by, isStandby, works, keepalived: under }]
+  const evidence = await trackTakeover(`drift ${config}`, parts, deadline.today(), probes)
   return isStandby && !works ? evidence.table : undefined
 }

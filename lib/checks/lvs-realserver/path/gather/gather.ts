@@ -212,10 +212,15 @@ async function findMissingIpv6(
 ): Promise<Ipv6Facts | undefined> {
   const vips = unique([...missing, ...likely])
   if (vips.length === 0) return undefined
+  const hasIpv6 = (name: string): boolean =>
+    interfaces.some(link => link.name === name && link.addresses.some(({ family }) => family === 6))
   const settings = await Promise.all(
     ['lo', ...links.map(({ name }) => name)].map(async name => {
       const setting = await readDisableIpv6(name, probes)
-      return [name, setting.ok ? setting.value : setting.kind === 'missing' ? undefined : 0] as const
+      return [
+        name,
+        setting.ok ? setting.value : setting.kind === 'missing' && !hasIpv6(name) ? undefined : 0,
+      ] as const
     }),
   )
   const off = settings.filter(([, value]) => value !== 0)
