@@ -43,7 +43,7 @@ export interface ForwardedService {
   readonly rip: string | undefined
   /** The port that must be open here; undefined if neither file nor options name one. */
   readonly service: ServicePort | undefined
-  /** The tunnel type with TUN, unless it is IPIP. Options do not name it, so without `rip` it is unknown. */
+  /** The tunnel type with TUN. Default: IPIP, or unknown without `rip`. */
   readonly tunnel?: Tunnel
   /** The TCP port of the health check, if it differs from that of the service. */
   readonly checkPort?: number

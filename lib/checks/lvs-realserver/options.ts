@@ -19,6 +19,7 @@ import { canAlert, families, isGiven, whyRangeNeverTriggers } from '@lvs/plugin/
 import { parseAddress } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import type { Protocol, ServicePort } from '#core/service.ts'
+import type { Tunnel } from '#core/tunnel.ts'
 import { configOptions } from '#keepalived-config/options.ts'
 import { address, host, interfaceName } from '#runtime/address-kinds.ts'
 import {
@@ -59,6 +60,18 @@ const vipWithPort: OptionValueType<ServicePort & { readonly vip: string }> = {
     return vip === undefined || !port
       ? undefined
       : { vip, port, protocol: text.endsWith('/udp') ? 'UDP' : 'TCP' }
+  },
+}
+
+const tunnelType: OptionValueType<Tunnel> = {
+  placeholder: 'TYPE',
+  expected: 'ipip, gre, gre:csum, or gue with its port such as gue:6080',
+  example: 'gre',
+  parse: text => {
+    if (text === 'ipip' || text === 'gre') return { type: text }
+    if (text === 'gre:csum') return { type: 'gre', checksum: 'csum' }
+    const port: number | undefined = servicePort.parse(/^gue:(\d+)$/.exec(text)?.[1] ?? '')?.port
+    return port === undefined ? undefined : { type: 'gue', port }
   },
 }
 
@@ -115,6 +128,10 @@ const localOptions = {
     method: single(choice('DR', 'NAT', 'TUN'), {
       help: 'How the directors forward to the VIPs of --vip. Default: DR. With --config, the file contains the method.',
       main: true,
+    }),
+    tunnel: many(tunnelType, {
+      help: 'With --method TUN: the tunnel that the directors use: ipip, gre, gre:csum or gue:PORT. Default: any type.',
+      since: '0.15.0',
     }),
     gateway: many(address, {
       help: 'NAT: the address of the active director to which answers must return, unless the directors use SNAT. Default: the VIPs of --config in the network of this host.',
@@ -303,6 +320,7 @@ function validateLocal(options: RealServerOptions): string | undefined {
   if (id !== undefined) return id
   if (method !== undefined && config !== undefined && vip.length === 0)
     return '--method requires --vip VIP: with --config, the file contains the method'
+  if (options.tunnel.length > 0 && method !== 'TUN') return '--tunnel requires --method TUN'
   if (gateway.length > 0 && !isNat && config === undefined)
     return '--gateway requires --method NAT: with DR and TUN, answers do not return through the director'
   return (

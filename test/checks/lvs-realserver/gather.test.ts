@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { listExpected } from '../../../lib/checks/lvs-realserver/expected/gather.ts'
 import { isSharedCommand } from '../../../lib/checks/lvs-realserver/gather.ts'
 import { realServerOptions } from '../../../lib/checks/lvs-realserver/options.ts'
+import { gatherTunnels } from '../../../lib/checks/lvs-realserver/tunnel/gather.ts'
 import { readClients } from '../../../lib/checks/probe/host/clients.ts'
 import { readShapers, readTcFilters } from '../../../lib/checks/probe/host/traffic-control.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
@@ -36,4 +37,22 @@ test('without the addresses of this host, an unreadable file is not the reason',
   const deadline = startDeadline(5, new AbortController().signal)
   expect(await listExpected(options, noIp, realProbes, deadline)).toBe(noIp)
   deadline.stop()
+})
+
+test.each([
+  [['NOARP'], ['the peers of the tunnels']],
+  [['NOARP', 'UP'], []],
+])('beside a tunnel for one peer, tunl0 with the flags %j leaves the gaps %j', async (flags, expected) => {
+  const link = { index: 9, kind: 'ipip', mtu: 1480, operstate: 'UNKNOWN', mac: undefined, addresses: [] }
+  const links = [
+    { ...link, name: 'tunl0', flags },
+    { ...link, name: 'vpn0', flags: ['UP'], limits: { remote: '203.0.113.1' } },
+  ]
+  const gaps: string[] = []
+  const probes: Probes = { ...realProbes, noteGap: ({ subject }) => void gaps.push(subject) }
+  const target = { method: 'TUN', vip: '192.0.2.10', rip: undefined, service: undefined } as const
+  const deadline = startDeadline(5, new AbortController().signal)
+  await gatherTunnels([target], links, probes, deadline)
+  deadline.stop()
+  expect(gaps).toEqual(expected)
 })

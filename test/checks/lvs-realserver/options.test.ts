@@ -64,6 +64,14 @@ describe('options that contradict each other', () => {
       ['--method', '--vip'],
     ],
     [
+      ['--vip', vip, '--tunnel', 'gre'],
+      ['--tunnel', '--method TUN'],
+    ],
+    [
+      ['--vip', vip, '--method', 'TUN', '--tunnel', 'gue'],
+      ['--tunnel', 'gue:6080'],
+    ],
+    [
       ['--vip', vip, '--gateway', '192.0.2.1'],
       ['--gateway', '--method NAT'],
     ],

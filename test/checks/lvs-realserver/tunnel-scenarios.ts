@@ -55,6 +55,11 @@ export const tunnelScenarios: Scenarios = {
       'sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2 && modprobe ipip && modprobe fou && ip fou add port 6080 gue && ip link set tunl0 up && ip address add 10.99.0.200/32 dev tunl0 && sysctl -w net.ipv4.conf.tunl0.rp_filter=2',
     ],
   },
+  'a new tunnel gets a VIP that the host has, but ARP is not quiet': {
+    facts: scene('tun-no-interface', setArp('eth0', [0, 0], [0, 0])),
+    state: 'CRITICAL',
+    rules: ['arp-answers', 'tunnel-down'],
+  },
   'the tunnel interface is down': {
     facts: scene('tun-well', editInterface('tunl0', { flags: ['NOARP'] })),
     state: 'CRITICAL',

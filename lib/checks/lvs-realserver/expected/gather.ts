@@ -34,6 +34,7 @@ export async function listExpected(
     vips,
     ports,
     method,
+    tunnels: options.tunnel,
     family: chosenFamily(options),
   }
   if (config === undefined) {

@@ -3,6 +3,7 @@
 import { familyOf, isLoopbackAddress, parseAddress, vipsOf } from '#core/address.ts'
 import { unique } from '#core/lists.ts'
 import type { ServiceId, ServicePort } from '#core/service.ts'
+import type { Tunnel } from '#core/tunnel.ts'
 import type {
   DescribedModel,
   DescribedRealServer,
@@ -22,6 +23,7 @@ export interface ServicesFromOptions {
   readonly vips: readonly string[]
   readonly ports: readonly ServicePort[]
   readonly method: Method
+  readonly tunnels?: readonly Tunnel[]
   readonly healthPorts?: readonly number[]
   /** If set, the other address family is skipped. */
   readonly family?: 4 | 6
@@ -32,14 +34,18 @@ export function targetsOfOptions({
   vips,
   ports,
   method,
+  tunnels = [],
   healthPorts = [],
 }: ServicesFromOptions): ForwardedService[] {
   const addresses = vips.length === 0 ? [undefined] : vips
   const services = ports.length === 0 ? [undefined] : ports
   const known = healthPorts.length > 0 && { healthPorts }
-  return addresses.flatMap(vip =>
+  const targets: ForwardedService[] = addresses.flatMap(vip =>
     services.map(service => ({ method, vip, rip: undefined, service, ...known })),
   )
+  return tunnels.length === 0
+    ? targets
+    : tunnels.flatMap(tunnel => targets.map(each => ({ ...each, tunnel })))
 }
 
 /**

@@ -14,7 +14,7 @@ export function groupByTunnel(targets: readonly ForwardedService[]): TunnelTraff
   const all = targets.flatMap(target => {
     const { method, vip, rip } = target
     if (method !== 'TUN' || vip === undefined) return []
-    const tunnel = rip === undefined ? undefined : (target.tunnel ?? ({ type: 'ipip' } as const))
+    const tunnel = target.tunnel ?? (rip === undefined ? undefined : ({ type: 'ipip' } as const))
     return { target, vip, way: { tunnel, rip, inner: familyOf(vip), outer: familyOf(rip ?? vip) } }
   })
   return groupAlike(all, ({ way: path }) => JSON.stringify(path)).map(same => ({
@@ -38,6 +38,7 @@ export function listTunnelDevices(facts: LocalServerFacts): TunnelDevice[] {
 export function findAbsentVips(facts: LocalServerFacts): AbsentServerVips | undefined {
   const targets = valueIfOk(facts.expected)?.targets.filter(({ method }) => method === 'TUN') ?? []
   const absent = listVips(targets, facts).filter(vip => locateVip(vip).status === 'missing')
-  if (absent.length === 0 || facts.director !== undefined) return undefined
-  return { vips: addressesOf(absent), isArpQuiet: isArpQuiet(facts) }
+  const vips: string[] = facts.director === undefined ? addressesOf(absent) : []
+  // A new tunnel gets a VIP in any case, so its fix must know the ARP settings.
+  return vips.length === 0 && isArpQuiet(facts) ? undefined : { vips, isArpQuiet: isArpQuiet(facts) }
 }

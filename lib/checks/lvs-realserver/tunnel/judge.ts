@@ -74,8 +74,8 @@ export function adviseOnTunnels(targets: readonly ForwardedService[]): string[] 
   const tunnelled = targets.filter(({ method }) => method === 'TUN')
   if (tunnelled.length === 0) return []
   return [
-    ...(tunnelled.some(({ rip }) => rip === undefined)
-      ? ['the type of the tunnel was not checked: use --config, or lvs-checks status on the monitoring host']
+    ...(tunnelled.some(({ rip, tunnel }) => (rip ?? tunnel) === undefined)
+      ? ['the type of the tunnel was not checked: use --tunnel or --config']
       : []),
     'TUN adds a header to each packet from clients. To avoid fragments, announce a smaller segment size: add advmss 1440 to the default route',
   ]

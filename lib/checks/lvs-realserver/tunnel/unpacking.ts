@@ -140,12 +140,12 @@ function adviseSetup(
   const fallback: Fallback = findFallback(tunnel?.type ?? 'ipip', sent)
   const { name } = device ?? fallback
   const lacking: string[] = vips.filter(vip => absent?.vips.includes(vip))
-  const arp = inner === 4 && lacking.length > 0 && !absent?.isArpQuiet ? quietArp : []
   // A new interface gets the default of rp_filter, which most distributions set.
   const isFiltered: boolean = device === undefined ? inner === 4 && vips.length > 0 : isDropping(device, sent)
   const rpFilter: SysctlSetting[] = isFiltered ? [looseRpFilter(name)] : []
   const needsAddress: boolean = isFiltered && !(device !== undefined && hasIpv4Address(device))
   const added: readonly string[] = lacking.length > 0 || !needsAddress ? lacking : vips.slice(0, 1)
+  const arp = inner === 4 && added.length > 0 && absent?.isArpQuiet === false ? quietArp : []
   // An interface that goes down loses its IPv6 addresses.
   const add = (vip: string): string =>
     inner === 4 ? `ip address add ${vip}/32 dev ${quoteWord(name)}` : `ip address add ${vip}/128 dev lo`

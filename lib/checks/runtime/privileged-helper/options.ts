@@ -66,6 +66,7 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
     'port',
     'health-port',
     'method',
+    'tunnel',
     'gateway',
     'interface',
     'firewall',

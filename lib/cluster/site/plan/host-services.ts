@@ -118,12 +118,12 @@ export function servicesOfRealServer(
   )
   return [
     ...(isDirector ? [] : [checkAgent(host, groups)]),
-    ...callsOf(addresses, models, markVips).map(({ subject, vips, call, healthPorts }) => ({
+    ...callsOf(addresses, models, markVips).map(({ subject, vips, call, expectations }) => ({
       host,
       name: `Real server ${subject}`,
       groups: [...groups, ...vips.flatMap(vip => vipNames.get(vip) ?? [])],
       call,
-      ...(healthPorts.length > 0 && { healthPorts }),
+      expectations,
       command: `lvs_realserver_${subject.replaceAll(' ', '_')}`,
     })),
   ]

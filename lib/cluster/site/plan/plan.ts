@@ -122,8 +122,8 @@ export interface PlanService {
   readonly call?: CheckCall
   /** The NRPE command, if the agent runs the check. Otherwise the monitoring host runs it. */
   readonly command?: string
-  /** Of a real server: the ports of its health checks. Only --classic adds them to the call: the cluster tool compares them itself. */
-  readonly healthPorts?: readonly number[]
+  /** Of a real server: options that only --classic adds to the call. The cluster tool compares these values itself. */
+  readonly expectations?: CheckCall['options']
   /** The other director of a comparison. */
   readonly peer?: string
   /** Failed checks before an alarm. Default: that of the site file. */

@@ -13,8 +13,8 @@ interface RealServerCall {
   readonly subject: string
   readonly vips: readonly string[]
   readonly call: CheckCall
-  /** With DR and TUN: the TCP ports of its health checks. */
-  readonly healthPorts: readonly number[]
+  /** What the directors expect beyond the call: the ports of the health checks, and the types of the tunnels. */
+  readonly expectations: CheckCall['options']
 }
 
 /** Returns a function that selects the virtual servers of a real server. A large cluster has thousands of both. */
@@ -53,12 +53,14 @@ export function callsOf(
     const method = own[0]?.method ?? 'DR'
     const port = unique(own.flatMap(({ service }) => (service === undefined ? [] : formatPort(service))))
     const vips = unique(own.flatMap(({ vip }) => vip ?? []))
+    const healthPorts =
+      method === 'NAT' || port.length === 0 ? [] : own.flatMap(each => each.healthPorts ?? [])
+    const tunnels = method === 'TUN' ? own.map(formatTunnel) : []
     const plan = (options: CheckCall['options']): RealServerCall => ({
       subject,
       vips,
       call: { check, options },
-      healthPorts:
-        method === 'NAT' || port.length === 0 ? [] : unique(own.flatMap(each => each.healthPorts ?? [])),
+      expectations: { tunnel: unique(tunnels), 'health-port': unique(healthPorts).map(String) },
     })
     if (method !== 'NAT') return plan({ method, vip: vips, port })
     // With NAT, the VIPs are not on the real server.
@@ -82,6 +84,12 @@ function gatewaysOf(rips: readonly string[], models: readonly DescribedModel[]):
   const vips = models.flatMap(({ instances }) => instances.flatMap(instance => instance.vips))
   const near = vips.filter(vip => rips.some(rip => isInSubnet(rip, vip.address, findPrefix(vip))))
   return unique(addressesOf(near))
+}
+
+function formatTunnel({ tunnel }: ForwardedService): string {
+  const { type = 'ipip', port, checksum } = tunnel ?? {}
+  if (type === 'gue') return `gue:${port}`
+  return type === 'gre' && checksum !== undefined ? 'gre:csum' : type
 }
 
 function formatPort({ protocol, port }: NonNullable<ForwardedService['service']>): string {

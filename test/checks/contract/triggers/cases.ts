@@ -227,7 +227,7 @@ export const casesByMode: Readonly<Record<string, readonly [call: string, CasesB
 export const otherOptions: readonly string[] =
   `timeout extra-opts help output config config-id site cluster ssh-option check-nrpe about previous memory handover alarm
   certificates generated shared max-hosts call with since on nrpe keepalived-version peer peer-id backup table pid-file
-  loaded-within log hostname port vip method gateway health-port service-of interface assume-rule local-service vip-script url vhost packets director
+  loaded-within log hostname port vip method tunnel gateway health-port service-of interface assume-rule local-service vip-script url vhost packets director
   realserver neighbour count listen arping ndisc6 number interval bytes ttl source target-interval IP-address
   proxy-protocol connections query-file post content-type header useragent authorization auth-file auth-env bearer-file
   bearer-env proxy-authorization max-body onredirect max-redirs ssl ca-cert client-cert private-key server-name

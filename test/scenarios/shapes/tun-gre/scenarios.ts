@@ -55,7 +55,15 @@ export const scenarios: Scenarios<Monitored> = {
       state: 'CRITICAL',
       rule: 'tunnel-down',
       on: 'web1',
-      alarms: [{ by: 'web1: check_lvs_realserver', state: 'CRITICAL', rule: 'tunnel-down' }],
+      alarms: [
+        { by: 'web1: check_lvs_realserver', state: 'CRITICAL', rule: 'tunnel-down' },
+        // The call of the classic way
+        {
+          by: 'web1: check_lvs_realserver --method TUN --vip 192.0.2.10 -p 80 --tunnel gre',
+          state: 'CRITICAL',
+          rule: 'tunnel-down',
+        },
+      ],
     },
   },
 }

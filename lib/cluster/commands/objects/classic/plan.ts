@@ -56,20 +56,15 @@ export function reducePlan(plan: Plan): Plan {
     if (call.check !== 'check_lvs_realserver' || hasOneCall) return { ...service, command: call.check }
     return { ...service, command: `check_${command}${uneven.has(service) ? `_${host}` : ''}` }
   })
-  return { ...plan, hosts, services: services.map(addHealthPorts) }
+  return { ...plan, hosts, services: services.map(addExpectations) }
 }
 
-/** The name of the NRPE command must not depend on this option: a sorry server has no health check. */
-function addHealthPorts(service: PlanService): PlanService {
-  const { call, healthPorts } = service
-  if (call === undefined || healthPorts === undefined || 'config' in call.options) return service
-  return {
-    ...service,
-    call: {
-      ...call,
-      options: { ...call.options, 'health-port': call.options['health-port'] ?? healthPorts.map(String) },
-    },
-  }
+/** The name of the NRPE command must not depend on these options: a sorry server has no health check. */
+function addExpectations(service: PlanService): PlanService {
+  const { call, expectations } = service
+  if (call === undefined || 'config' in call.options) return service
+  // The options of the site file win, and keep their place.
+  return { ...service, call: { ...call, options: { ...call.options, ...expectations, ...call.options } } }
 }
 
 export function listHostGroups({ hosts, cluster }: Plan): HostGroup[] {

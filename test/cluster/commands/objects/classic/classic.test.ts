@@ -56,6 +56,17 @@ test('only real servers behind NAT have parents, and no VIP has a host check', a
   expect(namesWith(/-alive/)).toEqual(new Set(['director', 'real']))
 })
 
+test.each([
+  ['tun-ipip', '--tunnel ipip'],
+  ['tun-gre', '--tunnel gre'],
+  ['tun-gue', '--tunnel gue:6080'],
+])('the real servers of %s expect the tunnel of the directors', async (shape, option) => {
+  const { files } = await classic('nrpe', copiesOf(shape))
+  const ofServers = Object.entries(files).filter(([path]) => path.includes('-rs-'))
+  expect(ofServers).toHaveLength(2)
+  for (const [, text] of ofServers) expect(text).toContain(option)
+})
+
 test('a real server with two VIPs, or of a named cluster, has a command for each VIP', async () => {
   const listCommands = async (...words: string[]) => {
     const { files } = await classic('nrpe', words)
