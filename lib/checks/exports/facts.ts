@@ -42,6 +42,7 @@ export { readLocalRoutes } from '../lvs-realserver/vips/gather.ts'
 export { explainUnread, notAsked } from '../shared/firewall/facts.ts'
 export type { PacketToTrace } from '../shared/firewall/packet-to-follow.ts'
 export { findLoad, findNewest } from '../shared/loaded-config/last-load.ts'
+export { findLoadedModel } from '../shared/loaded-config/loaded-model.ts'
 export {
   type DirectorSetup,
   findOtherServers,

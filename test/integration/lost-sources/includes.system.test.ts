@@ -53,8 +53,12 @@ need(...sceneNeeds)('a part of keepalived.conf is lost', () => {
     await using hosts = await makeHosts(namespaces, plan)
     const { d1, m } = hosts
     await startCluster(hosts, false)
+    const describe = async () => (await d1.check('check_lvs_cluster', ['--agent', '--describe'])).stdout
     expect((await ask(d1, director)).exitCode).toBe(0)
+    expect(await describe()).toContain('"loaded":"yes"')
     await d1.shell(`rm ${matched}`)
+    // With "yes", status would compare the other director with the rest of the files.
+    expect(await describe()).toContain('"loaded":"no"')
     expect(await ask(d1, conflict)).toMatchObject(unknownFor(matched))
     expect(await ask(d1, 'check_keepalived_config')).toMatchObject({
       exitCode: 0,

@@ -3,6 +3,7 @@
 import { dirname } from 'node:path'
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { fix, inspect, orElse } from '#core/action.ts'
+import { checksum } from '#core/checksum.ts'
 import { unique } from '#core/lists.ts'
 import { listVrrpSocketInodes } from '#parsers/host/parse-sockets.ts'
 import { readConfigOf } from '#parsers/keepalived/read.ts'
@@ -13,7 +14,7 @@ import { openStored } from '../files/stored-file.ts'
 import { storedFiles } from '../files/stored-files.ts'
 import { type Failure, failure } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { readTextOrEmpty } from './text-file.ts'
+import { readHostName, readTextOrEmpty } from './text-file.ts'
 
 /** Returns a failure for an include that names a file which does not exist. */
 export function findMissingInclude(files: ConfigFiles): Failure | undefined {
@@ -72,8 +73,9 @@ export async function findDeletedInclude(
   )
   const sockets: string = tables.flatMap(listVrrpSocketInodes).toSorted().join(' ')
   if (sockets === '') return undefined
-  const key: string = encodeURIComponent(sources.main[0]?.identity ?? '').slice(-200)
-  const stored = openStored<LoadedFiles>(storedFiles.includes, key, probes)
+  // Containers may share a state directory.
+  const key: number = checksum(JSON.stringify([await readHostName(probes), sources.main[0]?.identity]))
+  const stored = openStored<LoadedFiles>(storedFiles.includes, `${key}`, probes)
   const loaded: LoadedFiles | undefined = await stored.load()
   const paths: string[] = unique(listFiles(sources).map(({ path }) => path)).slice(sources.main.length)
   if (loaded?.sockets !== sockets) {

@@ -22,7 +22,7 @@ interface ChangedFile {
   readonly modified: number
 }
 
-interface LastLoad {
+export interface LastLoad {
   readonly loaded: 'yes' | 'no' | 'unknown' | 'stopped'
   /** Seconds since keepalived has loaded its earlier files. */
   readonly loadedAgo?: number

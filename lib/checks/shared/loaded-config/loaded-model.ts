@@ -20,7 +20,7 @@ import {
 import { failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { compareEntries, type EntryChanges, readEntries } from './entries.ts'
-import { findLoad, findNewest, type LogChoice } from './last-load.ts'
+import { findLoad, findNewest, type LastLoad, type LogChoice } from './last-load.ts'
 import { type PendingEdit, reloadSeconds } from './pending-edit.ts'
 import {
   completeModel,
@@ -34,6 +34,8 @@ export interface LoadedModel {
   /** The model of the present files, unless an earlier run has saved the one that keepalived still works with. */
   readonly model: Model
   readonly edit?: PendingEdit
+  /** Set with an earlier model. It also knows of a change that leaves no new time on any file. */
+  readonly load?: LastLoad
 }
 
 /** Milliseconds by which the time of a load may be too late: a time in the log is exact to a second. */
@@ -88,7 +90,7 @@ export async function findLoadedModel(
   const changes: EntryChanges = compareEntries(model, present)
   const isPending =
     edit.isCertain || looksPending(edit, changes, await readEntries(running.parent.pid, probes))
-  return isPending ? { model, edit: { ...edit, changes: changes.services } } : accept()
+  return isPending ? { model, edit: { ...edit, changes: changes.services }, load } : accept()
 }
 
 /**

@@ -9,6 +9,7 @@ import {
   compare,
   type DirectorSetup,
   findLoad,
+  findLoadedModel,
   findNewest,
   findOtherServers,
   kernelTable,
@@ -155,7 +156,9 @@ async function readKeepalived(
   const manager = findManager(location, model.global, own)
   const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
   const newest = await findNewest(filesOf(files.value.sources), probes)
-  const load = await findLoad(newest, keepalived, manager, options, probes, deadline)
+  const load =
+    (await findLoadedModel(location, model, options, probes, deadline)).load ??
+    (await findLoad(newest, keepalived, manager, options, probes, deadline))
   return success({
     file,
     configId: location.configId,
