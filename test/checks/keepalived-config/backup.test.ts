@@ -1,4 +1,4 @@
-import { linkSync, mkdirSync, symlinkSync } from 'node:fs'
+import { copyFileSync, linkSync, mkdirSync, symlinkSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import {
   backupPathOf,
@@ -85,6 +85,13 @@ test.each(['backup', 'backup/keepalived.conf'])('--backup %s covers includes and
   expect((await checkBackup('', () => {}, backup)).match(/is identical to/g)).toHaveLength(3)
   for (const name of ['web.conf', 'check'])
     expect(await checkBackup(name, () => {}, backup)).toContain(`backup/${name} does not exist`)
+})
+
+test('a script is not its own backup', async () => {
+  const copy = (used: string) => copyFileSync(used, `${used}.bak`)
+  expect(await checkBackup('keepalived.conf', copy, 'etc/keepalived.conf.bak')).toMatch(
+    /etc\/check has no backup: \S+ does not exist/,
+  )
 })
 
 test.each([

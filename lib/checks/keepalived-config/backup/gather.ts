@@ -33,7 +33,10 @@ export async function compareWithBackup(
     const isItself: boolean = file === main && places.some(place => posix.resolve(place) === main.identity)
     if (isItself) return failure('malformed', `--backup names ${main.identity} itself`)
     const found: BackupFact[] = []
-    for (const place of places) found.push(await readBackup(file, place, probes, deadline))
+    // Beside a backup in the directory of keepalived.conf, the usual place of a script's backup is the script itself.
+    const own: string[] = [file.identity, posix.resolve(file.path ?? file.identity)]
+    const others: string[] = isNamed ? places : places.filter(place => !own.includes(posix.resolve(place)))
+    for (const place of others) found.push(await readBackup(file, place, probes, deadline))
     const best: BackupFact | undefined =
       found.find(({ answer }) => answer.ok) ??
       found.find(({ answer, isLink }) => isLink || (!answer.ok && answer.kind !== 'missing')) ??
