@@ -12,6 +12,7 @@ export const check: Check = defineCheck({
   summary: "The kernel's IPVS table matches keepalived.conf, and all real servers are up",
   reads: ['keepalived.conf', 'ip_vs table'],
   rules: driftRules,
+  config: { reportsIncludes: true },
   modes: [
     defineMode({
       options: driftOptions,

@@ -12,6 +12,7 @@ export const check: Check = defineCheck({
   summary: 'Mistakes in keepalived.conf, also those that keepalived does not report',
   reads: ['keepalived.conf', 'processes'],
   rules,
+  config: { isSubject: true },
   modes: [
     defineMode({
       options: configOptions,

@@ -29,6 +29,15 @@ export interface Check extends PluginCheck {
   readonly rules: Rules
   /** The data sources of those rules that do not name their own. */
   readonly reads?: readonly SourceId[]
+  /** How the check uses keepalived.conf. Without this, it only takes values from the file, which may be a copy. */
+  readonly config?: {
+    /** The file always belongs to this host, even if a stopped container shows no keepalived. */
+    readonly isNeverCopy?: true
+    /** The check reports a missing include itself. */
+    readonly reportsIncludes?: true
+    /** The check reports each mistake of the file, as a test for the next reload. */
+    readonly isSubject?: true
+  }
   readonly modes: readonly [AnyMode, ...AnyMode[]]
 }
 

@@ -22,18 +22,16 @@ export async function findLostPart(
   { check, values }: Call,
   probes: Probes,
 ): Promise<Failure | undefined> {
-  // check_lvs_director reads no copy, although a stopped container shows it no keepalived.
-  const isOwn: boolean =
-    check.name === 'check_lvs_director' || (typeof reader !== 'string' && reader?.length !== 0)
+  const { isNeverCopy = false, reportsIncludes, isSubject } = check.config ?? {}
+  const isOwn: boolean = isNeverCopy || (typeof reader !== 'string' && reader?.length !== 0)
   const lost: Failure | undefined = await (isOwn ? findDeletedInclude : findUncopiedDirectory)(files, probes)
-  if (check.name === 'check_keepalived_config') {
-    // This check tests its file for the next reload, so a deleted include must not block that reload.
+  if (isSubject) {
+    // A deleted include must not block the next reload.
     if (lost === undefined || files.sources.main[0]?.path === values.peer) return lost
     noteGap('missing includes', lost, probes)
     return undefined
   }
-  // check_ipvs_drift reports each mistake that may hide a virtual server, and still compares the others.
-  return lost ?? (check.name === 'check_ipvs_drift' ? undefined : findMissingInclude(files))
+  return lost ?? (reportsIncludes ? undefined : findMissingInclude(files))
 }
 
 /** Adds notes: what was dropped from the file, and whether the version of keepalived was assumed. */
@@ -42,8 +40,8 @@ export function addConfigNotes(
   configs: readonly ConfigFiles[],
   { check, mode }: { readonly check: Check; readonly mode: AnyMode },
 ): FindingOf {
-  // This check reports each mistake itself, and each of its rules may depend on the version.
-  const judgesFile: boolean = check.name === 'check_keepalived_config'
+  // Such a check reports each mistake itself, and each of its rules may depend on the version.
+  const judgesFile: boolean = check.config?.isSubject === true
   const notes = new Set(finding.notes)
   for (const files of configs.filter(config => findRulesText(config) === undefined)) {
     const dropped: string | undefined = judgesFile ? undefined : describeDropped(files)
