@@ -143,7 +143,7 @@ async function readConfigAndTable(
     return { config, expected, table: await readTableFile(options.table, probes) }
   }
   const { model, edit } = await findLoadedModel(located.value, parsed.read.model, options, probes, deadline)
-  const value = readExpected(files.value, { ...parsed, read: { ...parsed.read, model } })
+  const value = readExpected(files.value, parsed, model)
   // The located process may belong to another file, and a hint must never end that one.
   const outcome = await findKeepalivedOf(located.value, options['pid-file'], value.global, probes)
   const running = valueIfOk(outcome)?.running
@@ -188,7 +188,8 @@ async function readWithoutKeepalived(
   if (rules !== undefined) {
     const file = await readRules(rules, table.value.services, probes, deadline)
     const others = file.isComplete ? undefined : await expectTable(table.value, probes, deadline)
-    return nameSource({ config, expected: success(expectRules(file, others?.virtualServers)), table })
+    const expected = success({ ...expectRules(file, others?.virtualServers), history: others?.history })
+    return nameSource({ config, expected, table })
   }
   const expected =
     options['table-only'] || table.value.saved

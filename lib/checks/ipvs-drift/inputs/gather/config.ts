@@ -2,7 +2,7 @@ import { unique } from '#core/lists.ts'
 import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import { conceal } from '#parsers/keepalived/file/conceal.ts'
-import type { VirtualServer } from '#parsers/keepalived/model.ts'
+import type { Model, VirtualServer } from '#parsers/keepalived/model.ts'
 import { type Config, linesOf } from '#parsers/keepalived/read-config.ts'
 import { syncDaemonOf } from '#parsers/keepalived/services.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
@@ -12,10 +12,15 @@ import type { ExpectedTableFacts } from '../../facts.ts'
 /**
  * Returns what keepalived should put into the table, from its parsed files. concealChecks() removes what users should not
  * send to others.
+ * @param model the one that keepalived has loaded. The mistakes are always those of the present files
  */
-export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Config): ExpectedTableFacts {
+export function readExpected(
+  configFiles: ConfigFiles,
+  { read, diagnostics }: Config,
+  model: Model = read.model,
+): ExpectedTableFacts {
   const { sources, configId } = configFiles
-  const { nftablesIpvsStart, netNamespace, ipvsNamespace, instance } = read.model.global
+  const { nftablesIpvsStart, netNamespace, ipvsNamespace, instance } = model.global
   const lines = linesOf([{ files: configFiles, read }], diagnostics)
   const files = [...sources.main, ...[...sources.includes.values()].flat()]
   const tls = read.parsed.trees.checker.statements.find(({ keyword }) => keyword === 'SSL')
@@ -24,9 +29,9 @@ export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Co
     conditional: read.parsed.conditions.size > 0,
     files: unique(files.filter(({ status }) => status === 'read').map(({ path }) => path)),
     global: { nftablesIpvsStart, netNamespace, ipvsNamespace, instance },
-    timeouts: read.model.global.timeouts,
-    syncDaemon: syncDaemonOf(read.model),
-    virtualServers: read.model.virtualServers,
+    timeouts: model.global.timeouts,
+    syncDaemon: syncDaemonOf(model),
+    virtualServers: model.virtualServers,
     ...(tls?.block?.statements.some(({ keyword }) => keyword === 'certificate') && {
       hasClientCertificate: true,
     }),
