@@ -105,8 +105,6 @@ export interface ExpectedFacts {
   readonly delays?: GlobalModel['delays']
   readonly netNamespace: string | undefined
   readonly ipvsNamespace: string | undefined
-  /** True if keepalived runs scripts when a role changes. */
-  readonly notifies?: boolean
   /** An included file is a link to /dev/null. */
   readonly includesNull?: true
   /** Number of virtual_server blocks that keepalived accepts. */

@@ -1,4 +1,4 @@
-/** Tracks whether a notify script fills the IPVS table of this director, and removes the redirects of its firewall. */
+/** Tracks whether a notify script fills the IPVS table of this director, sets its firewall marks, and removes its redirects. */
 
 import { nameScript } from '#parsers/keepalived/notify.ts'
 import { valueIfOk } from '#probe/outcome.ts'
@@ -14,16 +14,19 @@ import { countServers } from './sentences.ts'
 export async function gatherTakeover(facts: LocalFacts, probes: Probes): Promise<LocalFacts['takeover']> {
   const { expected, network, ipvs, packetFilter, now } = facts
   const running = valueIfOk(facts.keepalived)?.running
-  if (!expected.ok || !network.ok || running === undefined || countServers(expected.value) === 0) return
-  const { instances } = expected.value
+  if (!expected.ok || !network.ok || running === undefined) return
+  const { instances, includesNull } = expected.value
+  const hasServers: boolean = countServers(expected.value) > 0
+  if (!hasServers && !includesNull) return
   const by: string | undefined = nameScript(instances)
   if (by === undefined) return
   const isStandby: boolean = instances.every(
     instance => roleOf(locateVips(instance, network.value.holdings)) === 'BACKUP',
   )
+  const lasting = { by, isStandby, keepalived: running.parent }
   const parts: TakeoverPart[] = []
-  if (ipvs?.ok)
-    parts.push({ name: 'table', by, isStandby, works: ipvs.value.services > 0, keepalived: running.parent })
+  if (!hasServers) parts.push({ ...lasting, name: 'table', works: false })
+  else if (ipvs?.ok) parts.push({ ...lasting, name: 'table', works: ipvs.value.services > 0 })
   const ruleset = packetFilter && firewallIfRead(packetFilter.firewall)?.ruleset
   if (packetFilter && ruleset) {
     const blocked = findBlockedPackets(ruleset, listJourneys(packetFilter, instances), ({ service }) =>
@@ -36,6 +39,8 @@ export async function gatherTakeover(facts: LocalFacts, probes: Probes): Promise
       isStandby,
       works: blocked.every(({ stop }) => stop.how !== 'redirected'),
     })
+    const { marks = [] } = packetFilter
+    if (marks.length > 0) parts.push({ ...lasting, name: 'marks', works: marks.every(({ isSet }) => isSet) })
   }
   const evidence = await trackTakeover(`director ${facts.config}`, parts, now, probes)
   return isStandby ? evidence : undefined

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Action, keepalivedUnit, orElse, runCommand, thisHost, uniqueBy } from '@lvs/checks/core'
 import type { LocalDirectorFacts } from '@lvs/checks/facts'
 import { findBootStartBlocker } from '@lvs/checks/probe'
-import { adviseDeclaration, takeoverDeclaration } from '@lvs/checks/rules'
+import { adviseDeclaration, byNameServer, mayBeSetUp, takeoverDeclaration } from '@lvs/checks/rules'
 import { quoteWord, say } from '@lvs/plugin/text'
 import { joinLists } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
@@ -47,7 +47,7 @@ function listProgramUnits(checked: readonly CheckRun[]): NeededUnit[] {
     return programs.flatMap(({ unit, services }): NeededUnit[] => {
       const [evidence] = services.flatMap(key => takeover[key] ?? [])
       if (unit === undefined) return []
-      if (!evidence?.by.includes('notify') || evidence.seen === 'on the standby') return [{ unit }]
+      if (!mayBeSetUp(evidence) || evidence.by === byNameServer) return [{ unit }]
       return isDeclared || evidence.seen === 'at a failover' ? [] : [{ unit, script: evidence.by }]
     })
   })

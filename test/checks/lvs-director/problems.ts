@@ -4,6 +4,7 @@ import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { daemonProblems } from './daemon-problems.ts'
 import { backup, known } from './edits.ts'
+import { filtered } from './filters.ts'
 import { fromOutsideProblems } from './from-outside-problems.ts'
 import { ipvsProblems } from './ipvs-problems.ts'
 import { logProblems } from './log-problems.ts'
@@ -35,6 +36,21 @@ const problems: Readonly<Record<Exclude<DirectorRule, 'door-failed'>, Readonly<R
         facts.takeover = { table: { by: 'notify_master /bin/mail', seen: 'never' } }
       }),
       names: ['/bin/mail'],
+    },
+    'a standby sets no mark': {
+      facts: backup(facts => {
+        const marks = [{ family: 4, mark: 1, isSet: false, checked: 80 }] as const
+        Object.assign(facts, { packetFilter: filtered({ marks }).local?.packetFilter })
+        facts.takeover = { marks: { by: 'notify_master /bin/mail', seen: 'never' } }
+      }),
+      names: ['mark 1', '/bin/mail'],
+    },
+    'a standby includes /dev/null': {
+      facts: backup(facts => {
+        Object.assign(known(facts.expected), { virtualServers: 0, includesNull: true })
+        facts.takeover = { table: { by: 'notify_master /bin/mail', seen: 'never' } }
+      }),
+      names: ['no virtual server', '/bin/mail'],
     },
   },
 }

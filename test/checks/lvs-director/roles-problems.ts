@@ -133,6 +133,10 @@ export const rolesProblems: Record<keyof typeof rolesRules, Record<string, Probl
       names: ['VI_1', 'MASTER', '5 min', vip, vip6],
       hints: [restart],
     },
+    'a restart would load an edit': {
+      facts: backup(runningFor(3 * day), changedConfig(60), loggedRole('MASTER', 300)),
+      hints: ['check_keepalived_config', restart],
+    },
   },
   'vip-missing': {
     'a router brings its packets': {

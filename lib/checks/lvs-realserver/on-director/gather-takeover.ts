@@ -2,6 +2,7 @@ import type { Process } from '#parsers/host/processes.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import { findMasterScript } from '#parsers/keepalived/notify.ts'
 import type { Probes } from '#probe/probes.ts'
+import { byNameServer } from '#shared/takeover/facts.ts'
 import { type TakeoverPart, trackTakeover } from '#shared/takeover/gather.ts'
 import type { LocalServerFacts } from '../facts.ts'
 import { isAwaited, listOwnServices } from './readiness.ts'
@@ -17,7 +18,7 @@ export async function gatherTakeover(
   const parts = listOwnServices(facts).flatMap(({ key, isHeld, socket, listening }): TakeoverPart[] => {
     const { target, port } = listening
     const by: string | undefined =
-      findMasterScript(target.vip ?? '', model) ?? (port.port === 53 ? 'the name server' : undefined)
+      findMasterScript(target.vip ?? '', model) ?? (port.port === 53 ? byNameServer : undefined)
     const works: boolean = socket !== 'closed' && !isAwaited({ socket })
     return by === undefined || socket === 'unknown'
       ? []

@@ -8,3 +8,6 @@ export interface TakeoverEvidence {
    */
   readonly seen: 'at a failover' | 'on the standby' | 'never'
 }
+
+/** The value of `by` for a name server, which binds a new address without any script. */
+export const byNameServer: string = 'the name server'

@@ -58,7 +58,6 @@ export async function readExpected(
     idleSeconds: model.global.timeouts?.tcp,
     syncDaemon: syncDaemonOf(model),
     delays,
-    notifies: model.scripts.some(({ keyword }) => keyword.includes('notify')),
     ...(files.some(isEmptied) && { includesNull: true }),
     netNamespace,
     ipvsNamespace,

@@ -12,6 +12,7 @@ import type { Finding } from '#findings.ts'
 import { followMark } from '#parsers/firewall/follow.ts'
 import { type Ruleset, removalOf } from '#parsers/firewall/ruleset.ts'
 import { isFullyRead } from '#shared/firewall/facts.ts'
+import { mayBeSetUp, reportAwaited } from '#shared/takeover/judge.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
 import type { BalancedService, DirectorFirewallFacts, MarkFacts } from '../facts.ts'
 import type { DirectorJourney } from '../packets-to-follow.ts'
@@ -21,6 +22,8 @@ import { aboutService } from '../services.ts'
 interface WrongMark {
   readonly rule: 'mark-missing' | 'firewall-refuses'
   readonly text: Phrase
+  /** Set if a notify script may add the rule: what the firewall lacks. */
+  readonly lack?: string
   readonly about: ProblemSubjects
   readonly values: Values
   readonly actions: readonly Action[]
@@ -37,22 +40,22 @@ export function judgeMarks(
   filter: DirectorFirewallFacts,
 ): Finding[] {
   const isServing = holdsVips(view)
-  // A script may set the marks when this director becomes MASTER.
-  if (!isServing && view.expected?.notifies !== false) return []
+  if (!isServing && view.expected === undefined) return []
+  const evidence = view.facts.takeover?.marks
   // The rule that sets the mark may be among those that the check has not read.
   const isWhole = isFullyRead(filter.firewall)
   return [
     ...(isWhole ? findMissing(filter, vipsOf(view.expected?.instances ?? [])) : []),
     ...findTooWideMark(ruleset, journeys, filter),
-  ].map(({ rule, text, ...facts }) =>
-    isServing
-      ? report(rule, text, facts)
-      : report(rule, say`${text}; clients will notice it after a failover`, {
-          ...facts,
-          case: 'on a standby',
-          clients: 'nothing yet',
-        }),
-  )
+  ].map(({ rule, text, lack, ...facts }) => {
+    if (isServing) return report(rule, text, facts)
+    if (lack !== undefined && mayBeSetUp(evidence)) return reportAwaited(lack, evidence, facts)
+    return report(rule, say`${text}; clients will notice it after a failover`, {
+      ...facts,
+      case: 'on a standby',
+      clients: 'nothing yet',
+    })
+  })
 }
 
 /** Finds the marks that no rule sets correctly. Some rule must set the mark of a virtual server before the packets reach IPVS. */
@@ -91,8 +94,9 @@ function findMissing(
   if (missing.length === 0) return [...replaced, ...misplaced]
   const names = missing.map(({ mark, family }) => `fwmark ${mark}${family === 6 ? ' (IPv6)' : ''}`)
   const numbers = unique(missing.map(({ mark }) => String(mark)))
-  const text = `no rule of the firewall sets ${plural(numbers.length, 'mark', 'marks')} ${joinWords(numbers)}: virtual ${plural(names.length, 'server', 'servers')} ${withVerb(names, 'gets', 'get')} no packets`
-  return [describe(missing, text, {}, hintToMark(...missing)), ...replaced, ...misplaced]
+  const lack = `no rule of the firewall sets ${plural(numbers.length, 'mark', 'marks')} ${joinWords(numbers)}`
+  const text = `${lack}: virtual ${plural(names.length, 'server', 'servers')} ${withVerb(names, 'gets', 'get')} no packets`
+  return [{ ...describe(missing, text, {}, hintToMark(...missing)), lack }, ...replaced, ...misplaced]
 }
 
 /**

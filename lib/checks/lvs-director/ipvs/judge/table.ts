@@ -15,6 +15,10 @@ export function judgeTable(view: DirectorView): Finding[] {
   const { facts, expected, keepalived, absent } = view
   const { ipvs } = facts
   const configured: number = countServers(expected)
+  const evidence = facts.takeover?.table
+  // The standby includes /dev/null in place of its virtual servers.
+  if (configured === 0 && mayBeSetUp(evidence))
+    return [reportAwaited('keepalived.conf has no virtual server', evidence, {})]
   if (ipvs === undefined || (configured === 0 && !facts.needsNoKeepalived)) return []
   if (!ipvs.ok) {
     const text = `the IPVS table is unknown: ${ipvs.text}`
@@ -49,7 +53,6 @@ export function judgeTable(view: DirectorView): Finding[] {
   }
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
   const actions = [restoreTable]
-  const evidence = facts.takeover?.table
   if (mayBeSetUp(evidence)) return [reportAwaited('the IPVS table is empty', evidence, { actions })]
   // keepalived has a checkers process only if it had virtual servers before the last change too.
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true

@@ -16,6 +16,7 @@ import type { Finding } from '#findings.ts'
 import type { Tracker } from '#parsers/keepalived/election-settings.ts'
 import { aboutLogError } from '#parsers/log/errors.ts'
 import type { LogError, UnreadLogPart } from '#parsers/log/event.ts'
+import { mayBeSetUp } from '#shared/takeover/judge.ts'
 import { findPriority } from '#simulation/vrrp/priority.ts'
 import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
 import { limitsOf } from '../../options.ts'
@@ -70,13 +71,11 @@ const skippedFile: string = 'is not a regular non-executable file'
 
 /**
  * True if keepalived's complaint about an include of /dev/null is harmless.
- * It is only a fault if it leaves a MASTER without virtual servers.
+ * If it leaves a standby without virtual servers, a notify script may change the link: `judgeTable` reports that.
  */
 function skipsOnPurpose(view: DirectorView): boolean {
   const { includesNull, virtualServers = 0 } = view.expected ?? {}
-  return (
-    includesNull === true && (virtualServers > 0 || view.instances.every(({ role }) => role === 'BACKUP'))
-  )
+  return includesNull === true && (virtualServers > 0 || mayBeSetUp(view.facts.takeover?.table))
 }
 
 /** Merges the same log error of several instances. One cause, such as lost adverts, affects all instances in the same way. */

@@ -1,7 +1,17 @@
 import { state } from '@lvs/plugin'
 import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { keepVips } from '#advice/persistent-fixes.ts'
-import { type Action, daemon, elsewhere, fix, inspect, orElse, runCommand } from '#core/action.ts'
+import {
+  type Action,
+  daemon,
+  elsewhere,
+  fix,
+  type Hint,
+  inspect,
+  orElse,
+  runAfter,
+  runCommand,
+} from '#core/action.ts'
 import { addressesOf, hostPrefixLength } from '#core/address.ts'
 import { unique } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -55,12 +65,12 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
     const text = say`${describeLastRole(expected.name, lastRole)}, but ${thisHost} still answers for ${nameAddresses(held)}`
     // keepalived removes its own VIPs when it starts, but not a copy on another interface or with another prefix length.
     const copies = heldVipsOf(locations.filter(location => isCopy(location, expected.interface)))
-    const actions = [runCommand(copies.length > 0 ? removalCommand(copies) : daemon.restart)]
+    const actions = copies.length > 0 ? [runCommand(removalCommand(copies))] : adviseRestart(view)
     const about = { instances, vips: addressesOf(held) }
     return [report('vip-bound-on-backup', text, { about, values: logged, actions, details })]
   }
   const about = { instances, vips: addressesOf(missing) }
-  const actions = [runCommand(daemon.restart), findRemover]
+  const actions = [...adviseRestart(view), findRemover].slice(0, 2)
   if (role === 'partly') {
     const text = `${expected.name} has only ${held.length} of its ${locations.length} VIPs: ${withVerb(about.vips)} missing`
     const values = { held: held.length, configured: locations.length }
@@ -74,6 +84,15 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
     return [report('vip-missing-on-master', text, { about, values: logged, actions })]
   }
   return []
+}
+
+/** A restart also loads a waiting edit, which may be unfinished. */
+function adviseRestart({ loaded }: DirectorView): Hint {
+  if (loaded !== 'no' && loaded !== 'soon') return [runCommand(daemon.restart)]
+  return [
+    inspect('Check the change of keepalived.conf that a restart would load', daemon.lint),
+    runAfter('Then', daemon.restart),
+  ]
 }
 
 function isCopy({ vip, holding }: VipLocation, usual: string | undefined): boolean {
