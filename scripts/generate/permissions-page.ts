@@ -21,6 +21,7 @@ export function renderPermissionsPage(): string {
     '```',
     '',
     'If an included file is unreadable or missing, no check that reads keepalived.conf is OK. The output names the file and the command that helps.',
+    'A deleted file that has matched a pattern only shows on a director where an earlier run has seen it. check_keepalived_config then says "not checked", and does not block the reload.',
     '',
     'To see what one call lacks, put `sudo lvs-checks permissions` in front of it. This prints the commands that grant it, and changes nothing. It does not test the rules of SELinux.',
     '',

@@ -20,7 +20,7 @@ export function listOffers(
     options.push(`check_lvs_realserver: { role-checks: true } # ${aboutRoles}`)
   else if (servers.some(({ method }) => method !== 'NAT'))
     options.push(
-      'check_lvs_realserver: { assume-rule: [redirect] } # or arp: if the agent cannot read a rule that replaces the VIP on lo, or the ARP settings',
+      'check_lvs_realserver: { assume-rule: [redirect] } # or redirect:80:8080, or arp: if the agent cannot read a rule that replaces the VIP on lo, or the ARP settings',
     )
   const lines: string[] = options.length === 0 ? [] : ['options:', ...options.map(option => `  ${option}`)]
   if (directors.some(({ model }) => findScript(model.instances)))
