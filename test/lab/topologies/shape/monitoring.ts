@@ -41,14 +41,16 @@ export function listWatches(shape: Shape): string[] {
   return [...listAgentWatches(shape), ...shape.fromOutside.map(call => `${findMonitor(shape)}: ${call}`)]
 }
 
-/** The edits of lvs.cfg for real servers with rules, and for a director without keepalived. */
-function fitLine({ hosts, assumedRule }: Shape, host: string, line: string): string {
+/** The edits of lvs.cfg for real servers with rules, for a standby that a script sets up, and for a director without keepalived. */
+function fitLine({ hosts, assumedRule, isSetUpAtFailover }: Shape, host: string, line: string): string {
   if (assumedRule !== undefined && /check_lvs_realserver --config/.test(line))
     return `${line} --assume-rule ${assumedRule}`
   // `objects nrpe` writes the options of the site file into such a call.
   const isServer: boolean = hosts[host]?.roles.includes('real server') === true
-  if (assumedRule !== undefined && isServer && /--agent -t \d+(?: --since \S+)?$/.test(line))
+  const isOfAgent: boolean = /--agent -t \d+(?: --since \S+)?$/.test(line)
+  if (assumedRule !== undefined && isServer && isOfAgent)
     return `${line} --call 'check_lvs_realserver --config ${configFile} --assume-rule ${assumedRule}'`
+  if (isSetUpAtFailover && isOfAgent) return `${line} --call 'check_lvs_director${declaration}'`
   return hosts[host]?.lacksKeepalived ? `${line.replace(/ --config \S+/, '')} --no-keepalived` : line
 }
 
