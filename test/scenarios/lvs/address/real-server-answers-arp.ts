@@ -35,5 +35,6 @@ export const scenario: LvsScenario = {
     // r2 does not listen on the port for NAT.
     mayAlarm: { 'by NAT': ['refused', 'broken-off'] },
   },
+  reader: { needsSequel: 'the client keeps the MAC address of the real server' },
   repair: [{ r2: 'sysctl -qw net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2' }],
 }
