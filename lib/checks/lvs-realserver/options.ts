@@ -300,7 +300,7 @@ function validateRemote(options: RealServerOptions): string | undefined {
 }
 
 function validateLocal(options: RealServerOptions): string | undefined {
-  const { vip, port, config, method, gateway, warning, critical } = options
+  const { vip, port, config, method, tunnel, gateway, warning, critical } = options
   const remoteOnly = findGiven(options, { url: true, ...pageOptions })
   if (remoteOnly !== undefined) return `--${remoteOnly} requires -H HOST`
   if (options['backup-age'] !== undefined && options.backup === undefined)
@@ -308,7 +308,16 @@ function validateLocal(options: RealServerOptions): string | undefined {
   if (options.backup !== undefined && options['vip-script'] === undefined)
     return '--backup requires --vip-script FILE'
   if (options['local-service'].length > 0) {
-    const other = findGiven(options, { vip, port, method, gateway, warning, critical, 'vip-script': true })
+    const other = findGiven(options, {
+      vip,
+      port,
+      method,
+      tunnel,
+      gateway,
+      warning,
+      critical,
+      'vip-script': true,
+    })
     return other === undefined ? undefined : `use only one of --local-service and --${other}`
   }
   const isNat = method === 'NAT'
@@ -320,7 +329,7 @@ function validateLocal(options: RealServerOptions): string | undefined {
   if (id !== undefined) return id
   if (method !== undefined && config !== undefined && vip.length === 0)
     return '--method requires --vip VIP: with --config, the file contains the method'
-  if (options.tunnel.length > 0 && method !== 'TUN') return '--tunnel requires --method TUN'
+  if (tunnel.length > 0 && method !== 'TUN') return '--tunnel requires --method TUN'
   if (gateway.length > 0 && !isNat && config === undefined)
     return '--gateway requires --method NAT: with DR and TUN, answers do not return through the director'
   return (

@@ -6,7 +6,7 @@ import { good } from '../../vip-ping/replies.ts'
 import { now, type World } from './observe.ts'
 import type { Scene } from './search.ts'
 import { server } from './service-scenes.ts'
-import { configOf, recordedHost, worldOf } from './worlds.ts'
+import { configOf, listKeepalivedPids, recordedHost, worldOf } from './worlds.ts'
 
 const bytes = (text: string) => success(Buffer.from(text))
 const changed = (secondsAgo: number) =>
@@ -52,9 +52,12 @@ export function withProblems(events: number, connections: number): World {
     offset: 0,
     modified: now,
   })
+  const [parent, child] = listKeepalivedPids('a healthy director')
   const texts = {
     'readFile /proc/uptime': bytes('9000.00 1.00\n'),
-    'readFile /proc/46/stat': bytes(`46 (keepalived) S 45 ${'0 '.repeat(17)}700000 ${'0 '.repeat(30)}\n`),
+    [`readFile /proc/${child}/stat`]: bytes(
+      `${child} (keepalived) S ${parent} ${'0 '.repeat(17)}700000 ${'0 '.repeat(30)}\n`,
+    ),
     'describeFile /etc/keepalived/keepalived.conf': changed(600),
     'readFileEnd /var/log/keepalived.log': end,
     'readFileEnd /var/log/vrrp.log': end,

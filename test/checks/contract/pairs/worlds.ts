@@ -11,6 +11,18 @@ export const nothing: Probes = probesThatAnswer(missing)
 
 const recordings = readRecordings()
 
+/** The pids of keepalived in a recording: the parent first. */
+export function listKeepalivedPids(title: string): number[] {
+  return Object.entries(recordings.get(title) ?? {})
+    .filter(([question]) => /^readFile \/proc\/\d+\/stat$/.test(question))
+    .flatMap(
+      ([, answers]) =>
+        /^(\d+) \(keepalived\)/.exec(`${Object(decode(answers.at(-1) ?? '')).value}`)?.[1] ?? [],
+    )
+    .map(Number)
+    .toSorted((one, other) => one - other)
+}
+
 /** Records each question without its deadline. Equal questions get the same answer, which is made only once. */
 export function worldOf(probes: Probes): World {
   const answers = new Map<string, unknown>()
