@@ -39,3 +39,19 @@ test.each([
   const calls = await findOwnCalls({ checks: {}, probes: host.probes, deadline: makeManualDeadline() })
   expect(calls.some(([check]) => check === 'check_lvs_realserver')).toBe(isChecked)
 })
+
+test('the calls inside the command of the agent are not commands of their own', async () => {
+  using host = makeFileHost({
+    files: {
+      '/etc/nagios/nrpe.cfg': `command[lvs_director]=/plugins/check_lvs_director --no-log
+command[lvs_status]=/plugins/check_lvs_cluster --agent --call check_lvs_director --call check_ipvs_drift
+`,
+    },
+  })
+  const context = {
+    checks: { check_lvs_director: true },
+    probes: host.probes,
+    deadline: makeManualDeadline(),
+  }
+  expect(await findOwnCalls(context)).toEqual([['check_lvs_director', '--no-log']])
+})

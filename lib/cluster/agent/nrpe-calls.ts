@@ -60,9 +60,10 @@ export function listCommandCalls(commands: NrpeConfig['commands'], checks: reado
 
 /** Like `listCommandCalls`, without commands that take arguments, and without `--agent`, which only repeats the others. */
 export function listCalls(commands: NrpeConfig['commands'], checks: readonly string[]): string[][] {
-  return listCommandCalls(commands, checks).filter(
-    words => !words.join().includes('$ARG') && !words.includes('--agent'),
+  const own = Object.entries(commands).filter(
+    ([, line]) => !line.includes('$ARG') && !splitWords(line).includes('--agent'),
   )
+  return listCommandCalls(Object.fromEntries(own), checks)
 }
 
 /** Returns the values of --call in a command of the agent, or undefined if NRPE lacks the command. */
