@@ -135,8 +135,9 @@ for (const { version, system, needs, file, copies } of variants)
       await master.create('service', 'copy', { ...service, vars: { lvs_ipvs_drift_table: '/of/service' } })
       expect(await master.deploy()).toBeUndefined()
       const results = await master.checkAll()
-      expect(results['lvs1!kernel']?.argv).toEqual([])
-      expect(results['lvs1!copy']?.argv).toEqual(['--table', '/of/service'])
+      // Neither service runs on the agent.
+      expect(results['lvs1!kernel']?.argv).toEqual(['--service-of', 'lvs1'])
+      expect(results['lvs1!copy']?.argv).toEqual(['--service-of', 'lvs1', '--table', '/of/service'])
     })
 
     test('the form of a real server requires its VIP and its port', { timeout }, async () => {

@@ -186,6 +186,6 @@ ipvsadm -a ${mail} -r 192.0.2.100:8025 -g`,
   },
   'check_lvs_director: the sync daemon is stopped': {
     ...director,
-    cause: { d1: 'sleep 12; ipvsadm --stop-daemon master' },
+    cause: { d1: 'ipvsadm --stop-daemon master' },
   },
 }

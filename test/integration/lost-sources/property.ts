@@ -1,5 +1,6 @@
 /** The property: a check that loses one of its sources never reports a better state without naming the loss. */
 import { readFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
 import { plugins } from '../../lab/machine/guest.ts'
@@ -74,11 +75,14 @@ export async function listViolations(
     })
 
   await startCluster(hosts, isInGuest)
+  // In its first ten seconds, keepalived may still lack a process or its table.
+  const started: Promise<void> = sleep(11_000)
   await host.run(['sh', '-c', 'base64 -d >/var/log/lose.so'], {
     stdin: readFileSync(await compileShim('lose'), 'base64'),
   })
   await host.shell(`install -d -o nobody ${stateDirectory}\n${prepare}`)
   await host.run(words, { user: 'nobody', env: { LVS_CHECKS_CACHE: stateDirectory } })
+  await started
   for (const [name, script] of Object.entries(cause)) await hosts[name as HostName].shell(script)
 
   const before: Run = await run(words)
