@@ -128,6 +128,20 @@ describe('an edit that waits for its reload', () => {
     })
   })
 
+  test.each([
+    [160, 'eth0'],
+    [500, 'eht0'],
+  ])('of which the kernel shows nothing counts as waiting until it is due: %i s', async (at, value) => {
+    const onLink = (name: string): string =>
+      `vrrp_instance WEB {\ninterface ${name}\nvirtual_router_id 51\nvirtual_ipaddress {\n192.0.2.10\n}\n}\n${loaded}`
+    const director = makeDirector()
+    await director.run({ config: onLink('eth0'), table: web })
+    const prepared = director.prepare({ at, edited: 100, config: onLink('eht0'), table: web })
+    expect(await readLoadedModel('/etc/keepalived/keepalived.conf', undefined, ...prepared)).toMatchObject({
+      value: { instances: [{ interface: { value } }] },
+    })
+  })
+
   test('needs no secret in the state directory', async () => {
     const director = makeDirector()
     const checks = [

@@ -95,7 +95,7 @@ export async function findLoadedModel(
 
 /**
  * Decides by the kernel whether an edit waits for its reload, if no log shows that.
- * A missing new entry proves nothing, so it only counts until the reload is due.
+ * A missing new entry proves nothing, and many edits change no entry. These only count as waiting until the reload is due.
  */
 function looksPending(
   { seconds }: PendingEdit,
@@ -103,7 +103,7 @@ function looksPending(
   kernel: Set<string>,
 ): boolean {
   if (!added.isDisjointFrom(kernel)) return false
-  return removed.size > 0 ? !removed.isDisjointFrom(kernel) : added.size > 0 && seconds < reloadSeconds
+  return removed.size > 0 ? !removed.isDisjointFrom(kernel) : seconds < reloadSeconds
 }
 
 /** Like readModel(), but if the keepalived of this host runs with this file, returns the model that it has loaded. */

@@ -2,7 +2,7 @@ import { edit, restore } from '../../../lab/topologies/lvs/edits.ts'
 import { type LvsScenario, lvs } from '../../../lab/topologies/lvs/topology.ts'
 import { near } from '../../../lab/topologies/lvs/watches.ts'
 
-/** Until the file is loaded, keepalived continues with the old configuration. */
+/** Until the file is loaded, keepalived continues with the old configuration, and check_lvs_director judges that one. */
 export const scenario: LvsScenario = {
   title: 'the interface of an instance is misspelled, but the file is not loaded yet',
   topology: lvs(),
@@ -20,13 +20,6 @@ export const scenario: LvsScenario = {
         names: ['eht0', 'VI_WEB'],
         advice: 'eth0',
         within: 3,
-      },
-      {
-        by: 'director d1',
-        rule: 'interface-down',
-        state: 'WARNING',
-        names: ['eht0', 'VI_WEB', '/etc/keepalived/keepalived.conf'],
-        within: 5,
       },
     ],
     quiet: near.configuration,
