@@ -6,7 +6,11 @@ import { near } from '../../../lab/topologies/lvs/watches.ts'
 export const scenario: LvsScenario = {
   title: 'the interface of an instance is misspelled, but the file is not loaded yet',
   topology: lvs(),
-  cause: [edit('d1', '/^vrrp_instance VI_WEB {/,/^}/s/interface eth0$/interface eht0/')],
+  cause: [
+    // Only an earlier run shows what keepalived has loaded.
+    async ({ hosts }) => void (await hosts.d1.agent.check('check_lvs_director', ['--no-ping'])),
+    edit('d1', '/^vrrp_instance VI_WEB {/,/^}/s/interface eth0$/interface eht0/'),
+  ],
   clients: 'are served',
   expect: {
     state: 'CRITICAL',
