@@ -73,3 +73,6 @@ export function runOn(
 ): Pick<OperationStep, 'on' | 'commands' | 'inLab'> {
   return { on, commands, inLab: on.map(host => ({ [host]: commands.join('\n') })) }
 }
+
+/** The file of the standby director waits for its reload. */
+export const isNotLoaded = { by: 'drift d2', state: 'WARNING', rule: 'config-not-loaded' } as const

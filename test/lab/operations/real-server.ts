@@ -11,7 +11,7 @@ import {
   untilSilent,
   without,
 } from './changes.ts'
-import { isOk, type Operation, runOn } from './operation.ts'
+import { isNotLoaded, isOk, type Operation, runOn } from './operation.ts'
 
 const onLo = (verb: 'add' | 'del') => outerVips.map(vip => `ip address ${verb} ${prefixed(vip)} dev lo`)
 const ofReplaced = rips.join('|')
@@ -52,7 +52,7 @@ export const addRealServer: Operation = {
 }`,
       commands: ['check_keepalived_config', 'keepalived -t'],
       inLab: [edit('d2', complete)],
-      expects: [isOk('config d2'), { by: 'drift d2', state: 'WARNING', rule: 'real-server-missing' }],
+      expects: [isOk('config d2'), isNotLoaded],
     },
     {
       on: ['d2'],
@@ -106,7 +106,7 @@ export const removeRealServer: Operation = {
 }`,
       commands: ['check_keepalived_config', 'keepalived -t'],
       inLab: [edit('d2', drained)],
-      expects: [isOk('config d2'), { by: 'drift d2', state: 'WARNING', rule: 'weight-differs' }],
+      expects: [isOk('config d2'), isNotLoaded],
     },
     {
       on: ['d2'],

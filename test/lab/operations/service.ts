@@ -12,7 +12,7 @@ import {
   withService,
 } from './changes.ts'
 import { offer, withdraw } from './clients.ts'
-import { isOk, type Operation, runOn } from './operation.ts'
+import { isNotLoaded, isOk, type Operation, runOn } from './operation.ts'
 
 const url = `http://${newVip}/`
 const ofService = ` ${newVip}:80 `
@@ -48,7 +48,7 @@ ${vipLines}}
 ${serviceLines.trimEnd()}`,
       commands: ['check_keepalived_config', 'keepalived -t'],
       inLab: [edit('d2', withService)],
-      expects: [isOk('config d2'), { by: 'drift d2', state: 'CRITICAL', rule: 'virtual-server-missing' }],
+      expects: [isOk('config d2'), isNotLoaded],
     },
     {
       on: ['d2'],
@@ -98,7 +98,7 @@ export const removeService: Operation = {
       guide: 'Remove the virtual server and the VIP from keepalived.conf, and load the files.',
       commands: ['check_keepalived_config', 'keepalived -t'],
       inLab: [edit('d2', complete)],
-      expects: [isOk('config d2'), { by: 'drift d2', state: 'WARNING', rule: 'virtual-server-stray' }],
+      expects: [isOk('config d2'), isNotLoaded],
     },
     {
       on: ['d2'],
