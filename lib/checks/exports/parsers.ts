@@ -90,6 +90,7 @@ export {
   path,
   port,
   tooManyServices,
+  tunnel,
   word,
 } from '../parsers/keepalived/configuration.ts'
 export {

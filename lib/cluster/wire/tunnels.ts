@@ -3,7 +3,7 @@
  * A real server without keepalived.conf does not know which type the directors send.
  */
 
-import type { TypeOf } from '@lvs/checks/parsers'
+import { type TypeOf, tunnel } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { amount, arrayOf, flag, name, names, optionalName, port } from './fields.ts'
 
@@ -11,11 +11,7 @@ const family = z.literal([4, 6])
 
 /** What a director sends to some real servers. */
 export const sentTunnel = z.object({
-  tunnel: z.object({
-    type: z.enum(['ipip', 'gue', 'gre']),
-    port: port.optional(),
-    checksum: z.enum(['csum', 'remcsum']).optional(),
-  }),
+  tunnel,
   inner: family,
   /** Empty for a firewall mark. */
   vips: names,

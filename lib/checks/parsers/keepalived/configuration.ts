@@ -195,7 +195,13 @@ const target = z.discriminatedUnion('kind', [
   }),
 ])
 
-const server = z.object({ family, address, port: port.optional(), method, mark })
+export const tunnel = z.object({
+  type: z.enum(['ipip', 'gue', 'gre']),
+  port: port.optional(),
+  checksum: z.enum(['csum', 'remcsum']).optional(),
+})
+
+const server = z.object({ family, address, port: port.optional(), method, tunnel: tunnel.optional(), mark })
 const publicQuestion = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('dns'), type: z.string().regex(/^[A-Z\d]{1,10}$/), name: word }),
   z.object({
