@@ -190,7 +190,7 @@ test('a possible cause follows the harm that it may explain', () => {
     state: 'WARNING',
     about: { vips: ['192.0.2.10'] },
   })
-  const snapshot = withPorts({ 8080: 'slow' }, withReports(recorded('no-real-server'), typo))
+  const snapshot = withPorts({ 8080: 'slow' }, withReports(recorded('ip-forward-off'), typo))
   expect(ask(snapshot, '--about', 'redundancy').line).toMatch(
     /^Clients wait too long for 192.0.2.10:8080. Probably the cause/,
   )

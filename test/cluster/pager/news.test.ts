@@ -280,9 +280,11 @@ describe('redundancy', () => {
     ['another real server', 'real-server-inhibited', 'real-server-of-mark-fails'],
   ])('%s is news', (_, first, second) => {
     const monitor = new Monitor('redundancy')
-    monitor.settle(recorded(first))
+    // With its occurrences, a snapshot is too young for a lost real server to notify.
+    const before: Snapshot = { ...recorded(first), sightings: undefined }
+    monitor.settle(before)
     const more = recorded(second).reports.filter(({ state }) => state !== 'OK')
-    expect(monitor.settle(withReports(recorded(first), ...more))).toEqual(starting('PROBLEM 2 WARNING'))
+    expect(monitor.settle(withReports(before, ...more))).toEqual(starting('PROBLEM 2 WARNING'))
   })
 
   test('an outage sends nothing here, even if its check has an older fault', () => {
