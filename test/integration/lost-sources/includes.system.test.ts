@@ -55,10 +55,14 @@ need(...sceneNeeds)('a part of keepalived.conf is lost', () => {
     await startCluster(hosts, false)
     const describe = async () => (await d1.check('check_lvs_cluster', ['--agent', '--describe'])).stdout
     expect((await ask(d1, director)).exitCode).toBe(0)
+    // The start of keepalived must be clearly before the run that saves its configuration.
+    await d1.shell('sleep 3')
     expect(await describe()).toContain('"loaded":"yes"')
-    await d1.shell(`rm ${matched}`)
-    // With "yes", status would compare the other director with the rest of the files.
+    // A file that mv has put there keeps its old time. With "yes", status would compare it with the other director.
+    await d1.shell(`sed -i s/150/140/ ${matched}; touch -d yesterday ${matched}`)
     expect(await describe()).toContain('"loaded":"no"')
+    await d1.shell(`rm ${matched}`)
+    expect(await describe()).toContain(`${matched}' is missing`)
     expect(await ask(d1, conflict)).toMatchObject(unknownFor(matched))
     expect(await ask(d1, 'check_keepalived_config')).toMatchObject({
       exitCode: 0,
