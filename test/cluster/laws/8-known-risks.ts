@@ -88,14 +88,17 @@ function listUnsafe({ views, problems }: Output): Map<string, string> {
 
 function* demandKnown(kind: string, output: Output, unsafe: Map<string, string>): Generator<Trial> {
   if (unsafe.size === 0) return
-  const { views, redundancy, status } = output
+  const { views, redundancy, status, snapshot } = output
   const shown: unknown[] = views.metrics.flatMap(({ name, labels }) =>
     name === 'lvs_cluster_weakness_info' ? labels.rule : [],
   )
   const alarms: string[] = [...(readMemory(redundancy.memory ?? '')?.seen.keys() ?? [])]
   // Only work on a director that takes part in the failover may delay the alarm.
+  // The alarm about a mistake in a waiting edit takes the place of the sentence that says so.
+  const hasFaultyEdit: boolean =
+    redundancy.state !== 'OK' && snapshot.sources?.some(({ description }) => description?.edited) === true
   const isWaiting: boolean =
-    !kind.includes('third director') && /no alarm yet: if /i.test(readMail(redundancy))
+    !kind.includes('third director') && (hasFaultyEdit || /no alarm yet: if /i.test(readMail(redundancy)))
   for (const [name, rule] of unsafe)
     yield {
       kind,

@@ -114,7 +114,8 @@ need(
     await hideLoad(lan.d1)
     const around = [
       'template Service "generic-service" {\n max_check_attempts = 1\n}',
-      ...Object.entries(hosts).map(
+      // A check refuses the service of a host with another address.
+      ...Object.entries({ ...hosts, web1: hosts.lvs1 }).map(
         ([name, address]) => `object Host "${name}" {\n check_command = "dummy"\n address = "${address}"\n}`,
       ),
     ].join('\n')
