@@ -162,6 +162,12 @@ export const siteSchema = z.strictObject({
     .regex(clusterName, `expected ${aboutClusterName}`)
     .default('lvs')
     .describe('Name of the cluster. Its files, groups and templates are named after it.'),
+  mode: z
+    .enum(['classic', 'cluster'])
+    .optional()
+    .describe(
+      'What is generated: the six checks, or the services of the cluster tool. Default: classic with --classic, otherwise cluster.',
+    ),
   directors: z
     .array(director.refine(each => each.name ?? each.address ?? each.config, 'expected a name or an address'))
     .max(16)
