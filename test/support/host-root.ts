@@ -38,10 +38,10 @@ const installedOn: Readonly<Record<System, readonly string[]>> = {
   'debian-13': [...common, 'linux-sysctl-defaults'],
 }
 
-/** The hosts can install these packages of docs/guide.md without a network. nagios4 brings the program for mail. */
+/** The hosts can install these packages of the manual without a network. nagios4 brings the program for mail. */
 function listDownloads(system: System): string[] {
   const forMonitoring: string[] = system === 'debian-11' ? [] : ['nagios4', 'icinga2', 'nagios-nrpe-plugin']
-  return [...forMonitoring, 'nagios-nrpe-server']
+  return [...forMonitoring, 'nagios-nrpe-server', 'acl']
 }
 
 /**
