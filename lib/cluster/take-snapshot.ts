@@ -17,7 +17,7 @@ import { hasTakenOver } from './wire/handover.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
 /** The options that change what a run queries or finds. Services with other values get a snapshot of their own. */
-const snapshotKeyOptions = ['config', 'config-id', 'cluster', ...collectionOptions] as const
+const snapshotKeyOptions = ['config', 'config-id', 'skip-copy', 'cluster', ...collectionOptions] as const
 
 export async function takeSnapshot(given: ClusterOptions, context: Context): Promise<Snapshot> {
   const options: ClusterOptions = await expandWords(given, context.probes)

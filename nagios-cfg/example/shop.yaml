@@ -14,8 +14,8 @@ system: debian
 # Without this line, the services share one call for each host, and cause less load.
 share: false
 
-# Here each check notifies. With the next line, one fault sends only one mail.
-# alarms: cluster
+# The cluster tool: one fault sends one notification. The other value is classic.
+mode: cluster
 
 # The directors report their own keepalived.conf, so the monitoring host needs no copy.
 directors:

@@ -2,6 +2,7 @@ import { resolve } from 'node:path'
 import { openStored, type Probes } from '@lvs/checks/probe'
 import { quoteWords } from '@lvs/plugin/text'
 import { clusterFiles } from '#probe/stored-files.ts'
+import { nameCluster } from '#site/options/command-line.ts'
 import { compareGenerated } from '#site/options/generated-option.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
@@ -34,7 +35,7 @@ export async function checkGenerated(
     nameInCache(options, layout.name, generated.format),
     probes,
   ).load()
-  const named = options.site === undefined ? options.config : ['--site', resolve(options.site)]
+  const named = nameCluster({ ...options, site: options.site && resolve(options.site) })
   const command = last?.startsWith('lvs-checks objects ')
     ? last
     : `lvs-checks objects ${generated.format} ${quoteWords(named)} -o DIR`

@@ -279,12 +279,7 @@ export const siteSchema = z.strictObject({
     })
     .optional()
     .describe('Who is notified. Default: the group admins in Nagios, icingaadmins in Icinga 2.'),
-  alarms: z
-    .enum(['checks', 'cluster'])
-    .default('checks')
-    .describe(
-      'What notifies: each check and the service Clients, or only Clients and Redundancy, which name the cause. The others stay visible.',
-    ),
+  alarms: z.enum(['checks', 'cluster']).optional().describe('Obsolete: write mode instead.'),
   notify: z
     .strictObject({
       clients: question.optional().describe('For the service Clients: do clients get their service?'),

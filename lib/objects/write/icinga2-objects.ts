@@ -16,8 +16,9 @@ export function renderIcingaContacts(site: Site): string[] {
 
 /** The templates PREFIX-host and PREFIX-service. */
 export function renderIcingaTemplates(
-  { check, contacts, templates, alarms }: Site,
+  { check, contacts, templates }: Site,
   prefix: string,
+  notifies = true,
 ): string[] {
   const template = (type: 'Host' | 'Service', own: readonly string[]) =>
     object(
@@ -30,7 +31,7 @@ export function renderIcingaTemplates(
         assign('max_check_attempts', check.attempts),
         // No notification is sent while an object is flapping, not even for a lasting outage.
         'enable_flapping = false',
-        ...(alarms === 'cluster' ? ['enable_notifications = false'] : []),
+        ...(notifies ? [] : ['enable_notifications = false']),
         // The notification rules that Debian installs read this variable.
         'vars.notification["mail"] = {',
         `  users = ${literal(contacts?.users ?? [])}`,

@@ -61,8 +61,9 @@ export function renderNagiosContacts(site: Site): string[] {
 
 /** The templates PREFIX-host and PREFIX-service. */
 export function renderNagiosTemplates(
-  { check, contacts, period, templates, alarms }: Site,
+  { check, contacts, period, templates }: Site,
   prefix: string,
+  notifies = true,
 ): string[] {
   const template = (type: 'host' | 'service', notificationOptions: string) =>
     define(type, {
@@ -81,7 +82,7 @@ export function renderNagiosTemplates(
       contacts: contacts?.users.map(nagiosText).join(','),
       contact_groups: (contacts?.groups ?? ['admins']).map(nagiosText).join(','),
       notification_options: notificationOptions,
-      notifications_enabled: alarms === 'cluster' ? 0 : undefined,
+      notifications_enabled: notifies ? undefined : 0,
     })
   // No notification for unreachable hosts: their parents have an alarm of their own.
   return [template('host', 'd,r,f,s'), template('service', 'w,u,c,r,f,s')]

@@ -159,7 +159,7 @@ function listSettings(site: Site, monitoring: readonly string[]): SiteDraft['set
   })
   return {
     cluster,
-    alarms: 'cluster',
+    mode: 'cluster',
     ...(transport === 'ssh' ? { transport } : { monitoring }),
     ...Object.fromEntries(sections),
   }

@@ -43,6 +43,7 @@ import { validateClassicOptions, writeClassicCommand } from './classic/options.t
 import { planClassic, type Regeneration } from './classic/plan.ts'
 import { toClassicCluster } from './classic/site.ts'
 import { describeSteps } from './classic/steps.ts'
+import { listClusterOptions } from './cluster-options.ts'
 import { describePlan, inspectFiles, publishFiles } from './describe.ts'
 import type { GeneratedFile } from './files.ts'
 import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
@@ -129,7 +130,11 @@ async function makeMetricsFiles(
   const isRules = format === 'prometheus'
   if (isRules && named.length === 0) throw refuseWithoutDirector()
   const files = isRules
-    ? renderPrometheusFiles(site, listClusterOptions(options, named), options['textfile-folder'])
+    ? renderPrometheusFiles(
+        site,
+        listClusterOptions(options, nameDirectors(named)),
+        options['textfile-folder'],
+      )
     : renderGrafanaFiles(site)
   if (out === undefined) {
     const stderr = isRules
@@ -189,13 +194,13 @@ async function makeObjects(
     format: system ?? 'nagios',
     writeCommand: directors => writeClassicCommand(written, options, directors, sources),
   }
+  const naming: CheckCall['options'] = listClusterOptions(options, nameDirectors(sources, earlier.hosts))
   const { plan, secrets, files } = await (classic
     ? render(planClassic({ site, sources }, regeneration, checks, earlier.hosts), plan =>
         renderClassicFiles(format, plan, site, checks),
       )
-    : render(
-        planObjects(format, { site, sources }, listClusterOptions(options, sources), checks, earlier.hosts),
-        plan => renderFiles(format, plan, site, checks, earlier.needsCommand),
+    : render(planObjects(format, { site, sources }, naming, checks, earlier.hosts), plan =>
+        renderFiles(format, plan, site, checks, earlier.needsCommand),
       ))
   const input = { copies, errors: errors.map(({ message }) => message) }
   await refuseIncomplete({ format, plan, files }, input, earlier, program.probes, deadline)
@@ -232,7 +237,7 @@ async function makeObjects(
     nameInCache(options, site.cluster, system),
     program.probes,
   )
-  await file.save(writeCommand(system, options, sources))
+  await file.save(writeCommand(system, options, naming))
   const note: string = file.failure ? `note: alarms cannot show this command: ${file.failure.text}\n` : ''
   return append(result, advice + note)
 }
@@ -249,35 +254,13 @@ function append(result: Result, text: string): Result {
   return { ...result, stdout: result.stdout + text }
 }
 
-/** Returns the options with which check_lvs_cluster finds the same cluster, from any working directory. */
-function listClusterOptions(
-  options: ObjectsOptions,
-  sources: readonly DirectorSource[],
-): CheckCall['options'] {
-  const { site, cluster, config, 'config-id': ids, ssh, 'ssh-option': path, 'check-nrpe': program } = options
-  const directors = config.map((word, at) => {
-    const { given, copy } = sources[at] ?? {}
-    return copy === undefined
-      ? word
-      : `${given?.name === undefined ? '' : `${given.name}=`}${resolve(copy.path)}`
-  })
-  return {
-    ...(site === undefined ? {} : { site: resolve(site) }),
-    ...(cluster === undefined ? {} : { cluster }),
-    ...(config.length === 0 ? {} : { config: directors }),
-    ...(ids.length === 0 ? {} : { 'config-id': ids }),
-    ...(options['no-keepalived'] && { 'no-keepalived': true }),
-    ...(ssh ? { ssh } : {}),
-    ...(path.length === 0 ? {} : { 'ssh-option': path }),
-    ...(program === undefined ? {} : { 'check-nrpe': program.includes('/') ? resolve(program) : program }),
-  }
-}
-
 /** Returns the command line of this run, which a service prints when the objects must be generated again. */
-function writeCommand(format: Format, options: ObjectsOptions, sources: readonly DirectorSource[]): string {
-  const { out = '', main } = options
+function writeCommand(format: Format, options: ObjectsOptions, naming: CheckCall['options']): string {
+  const { out = '', main, monitoring, system } = options
   const all = {
-    ...listClusterOptions(options, sources),
+    ...naming,
+    monitoring,
+    ...(system && { system }),
     out: resolve(out),
     ...(main && { main: resolve(main) }),
   }
@@ -326,7 +309,7 @@ function listExamples(family: DistributionFamily | undefined): Record<string, st
     'lvs-checks objects nagios --classic lvs1.conf lvs2.conf --monitoring 192.0.2.100 -o lvs':
       'Write the six checks and their NRPE files to lvs/, and print the remaining steps.',
     'lvs-checks objects nagios lvs1.conf lvs2.conf':
-      'Print all objects, with the cluster checks. These keep reading both copies.',
+      'Print all objects, with the cluster checks. These ask the directors.',
     'lvs-checks objects icinga2 --site shop.yaml -o /etc/icinga2/conf.d':
       'Verify them together with your configuration, then write them.',
     [`lvs-checks objects nagios --site shop.yaml -o ${folder} --check`]:

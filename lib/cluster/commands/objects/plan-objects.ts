@@ -3,6 +3,7 @@ import type { Site } from '@lvs/objects/site'
 import type { DirectorSource } from '#site/file/directors.ts'
 import { monitoringSystems, writeGenerated } from '#site/options/generated-option.ts'
 import type { ClusterPlan, ClusterService } from '#site/plan/cluster-plan.ts'
+import { keepFormerContacts } from '#site/plan/former-contacts.ts'
 import { makeClusterPlan } from '#site/plan/make-cluster-plan.ts'
 import { describeCluster } from '#site/plan/plan-layout.ts'
 import type { Format } from './files.ts'
@@ -21,7 +22,7 @@ export function planObjects(
   checks: Checks,
   earlierHosts?: ReadonlySet<string>,
 ): ClusterPlan {
-  const plan: ClusterPlan = makeClusterPlan(sources, site, files, earlierHosts)
+  const plan: ClusterPlan = keepFormerContacts(makeClusterPlan(sources, site, files, earlierHosts), site)
   validatePlan(plan, site, checks)
   const system = monitoringSystems.find(system => system === format)
   return system === undefined

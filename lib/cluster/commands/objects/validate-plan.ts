@@ -20,11 +20,7 @@ type CalledPlan = Plan & Pick<ClusterPlan, 'whole' | 'failover'>
  * Parses the options of every call as its check would, so that a mistake in the site file is found here.
  * @throws UserError that names the host, the service and the option
  */
-export function validatePlan(
-  plan: CalledPlan,
-  { options, systems, ssh, nrpe, alarms, notify }: Site,
-  checks: Checks,
-): void {
+export function validatePlan(plan: CalledPlan, { options, systems, ssh, nrpe }: Site, checks: Checks): void {
   const [mismatch] = plan.mismatches
   if (mismatch !== undefined) throw mismatch.refusal
   const agents: readonly string[] = listAgentHosts(plan)
@@ -37,8 +33,6 @@ export function validatePlan(
     if (stranger !== undefined)
       throw new UserError(`${setting}: unknown host ${quote(stranger)}, ${advise(stranger, agents)}`)
   }
-  if (notify.redundancy !== undefined && alarms !== 'cluster')
-    throw new UserError('notify: redundancy has no effect without alarms: cluster')
   const unknown = Object.keys(options).find(name => !checks.has(name))
   if (unknown !== undefined)
     throw new UserError(`options: unknown check ${unknown}, ${advise(unknown, [...checks.keys()])}`)

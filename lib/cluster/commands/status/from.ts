@@ -17,6 +17,7 @@ const liveOnlyOptions = [
   'site',
   'config',
   'config-id',
+  'skip-copy',
   'no-keepalived',
   'ssh',
   'ssh-option',

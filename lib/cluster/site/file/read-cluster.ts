@@ -26,6 +26,7 @@ import {
   locateCopy,
   siteEnding,
 } from '../options/positional-arguments.ts'
+import { skipCopies } from '../options/skip-copy.ts'
 import { type DirectorSource, undescribed } from './directors.ts'
 import { readCopy } from './read-copy.ts'
 import { readSiteForChecks } from './read-site.ts'
@@ -102,7 +103,7 @@ export async function suggestSiteFile(name: string, probes: Probes): Promise<Hin
 
 async function listDirectors(
   { directors }: Site,
-  { config, 'config-id': ids }: DirectorsOptions,
+  { config, 'config-id': ids, 'skip-copy': skipped }: DirectorsOptions,
   probes: Probes,
 ): Promise<readonly TypedDirector[]> {
   const words: TypedDirector[] = await Promise.all(config.map(word => readWord(word, probes)))
@@ -111,10 +112,8 @@ async function listDirectors(
       `the site file names the directors already: remove ${joinWords(config.map(each => quote(each)))} from the command line`,
     )
   if (ids.length > config.length) throw new UserError('--config-id is given more often than --config')
-  return (
-    directors?.map(director => ({ director })) ??
-    words.map((word, at) => ({ ...word, director: { ...word.director, 'config-id': ids[at] } }))
-  )
+  if (directors !== undefined) return skipCopies(directors, skipped).map(director => ({ director }))
+  return words.map((word, at) => ({ ...word, director: { ...word.director, 'config-id': ids[at] } }))
 }
 
 /**

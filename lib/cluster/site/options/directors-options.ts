@@ -12,6 +12,10 @@ import {
   withDefault,
 } from '@lvs/plugin'
 import { commonOptions } from '@lvs/plugin/runner'
+import { skippedCopy } from './skip-copy.ts'
+
+/** The end of the help of each option that users need not write themselves. */
+export const usedByServices = 'The generated services use this option.'
 
 /** The options that name the directors of a cluster, and the transport to their agents. */
 export const directorsOptions = {
@@ -29,6 +33,10 @@ export const directorsOptions = {
     site: single(file, {
       help: 'YAML file with names, addresses, URLs and thresholds. Run lvs-checks docs site-file for an example. --site itself can be omitted before NAME.yaml.',
       main: true,
+    }),
+    'skip-copy': many(skippedCopy, {
+      help: `Ask this director instead of reading its config in the site file. ${usedByServices}`,
+      since: '0.15.0',
     }),
     cluster: single(text('NAME', 'shop'), {
       help: 'Name of the cluster. Default: that in the site file, or lvs. Alone, it chooses a site file in /etc/lvs-checks for status and what-if.',
@@ -59,7 +67,7 @@ export const directorsOptions = {
 
 export type DirectorsOptions = OptionValues<typeof directorsOptions>
 export type NamingOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh'> &
-  Partial<Pick<DirectorsOptions, 'no-keepalived'>>
+  Partial<Pick<DirectorsOptions, 'no-keepalived' | 'skip-copy'>>
 
 /** Returns an error if --ssh-option is given without ssh. Besides --ssh, a site file or `ssh://HOST` may choose ssh. */
 export function validateSshOptions(options: DirectorsOptions): string | undefined {
@@ -67,9 +75,6 @@ export function validateSshOptions(options: DirectorsOptions): string | undefine
   const mayUseSsh: boolean = ssh || site !== undefined || config.some(word => /^ssh:\/\/|\.ya?ml$/.test(word))
   return settings.length > 0 && !mayUseSsh ? '--ssh-option requires --ssh' : undefined
 }
-
-/** The end of the help of each option that users need not write themselves. */
-export const usedByServices = 'The generated services use this option.'
 
 /** -4 and -6, for the commands that query hosts. */
 export const familyOptions = { 'use-ipv4': commonOptions['use-ipv4'], 'use-ipv6': commonOptions['use-ipv6'] }

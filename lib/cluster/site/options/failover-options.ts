@@ -1,7 +1,7 @@
 import type { Given, IneffectiveOptions } from '@lvs/plugin'
 import { idleOnMetrics } from '@lvs/plugin/runner'
 import { directorsOptions, validateSshOptions } from './directors-options.ts'
-import { clusterOptions, namesCluster, transportIdle } from './options.ts'
+import { clusterOptions, namesCluster, skippingIdle, transportIdle } from './options.ts'
 
 export const failoverOptions = {
   ...directorsOptions,
@@ -22,6 +22,7 @@ export type FailoverOptions = Given<typeof failoverOptions>
 
 export const failoverIdle: readonly IneffectiveOptions<FailoverOptions>[] = [
   transportIdle,
+  skippingIdle,
   idleOnMetrics('cluster'),
 ]
 

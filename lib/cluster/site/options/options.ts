@@ -28,6 +28,7 @@ import {
   validateSshOptions,
 } from './directors-options.ts'
 import { type GeneratedFingerprint, readGenerated } from './generated-option.ts'
+import { siteEnding } from './positional-arguments.ts'
 import { sharedOption } from './sharing.ts'
 import { moment } from './time-option.ts'
 
@@ -187,6 +188,13 @@ export const transportIdle: IneffectiveOptions<DirectorsOptions> = {
   applies: ({ ssh }) => ssh,
 }
 
+/** Declares --skip-copy as without effect without a site file. */
+export const skippingIdle: IneffectiveOptions<DirectorsOptions> = {
+  options: ['skip-copy'],
+  when: 'without a site file',
+  applies: ({ site, config }) => site === undefined && !config.some(word => siteEnding.test(word)),
+}
+
 export function isBrief({ verbose, output }: ClusterOptions): boolean {
   return verbose === 0 && output !== 'json'
 }
@@ -197,12 +205,13 @@ export const clusterIdle: readonly IneffectiveOptions<ClusterOptions>[] = [
       ...families,
       ...(['config', 'config-id', 'site', 'cluster', 'ssh', 'ssh-option', 'check-nrpe'] as const),
       ...(['planned', 'preference', 'generated', 'shared', 'max-hosts', 'call', 'since'] as const),
-      ...(['leader-script', 'certificates', 'no-keepalived', 'handover'] as const),
+      ...(['leader-script', 'certificates', 'no-keepalived', 'handover', 'skip-copy'] as const),
     ],
     when: 'with --alarm, which checks nothing',
     applies: ({ alarm }) => alarm !== undefined,
   },
   transportIdle,
+  skippingIdle,
   idleOnMetrics('cluster'),
   {
     options: [...families, 'config-id', 'cluster', 'check-nrpe', 'preference', 'shared', 'max-hosts'],

@@ -12,8 +12,6 @@ export interface ClusterPlan extends Plan {
   readonly questions: readonly PlanAlarmServices[]
   /** The service on that host that compares the directors with each other, and with the generated files. */
   readonly configuration?: ClusterService
-  /** The service on that host that tests the standbys, unless the service Redundancy notifies about them. */
-  readonly standby?: ClusterService
   /** The service on that host that simulates every single failure. */
   readonly failover?: ClusterService
   /** The service on that host that reminds of the certificates that are about to expire. */
@@ -30,12 +28,16 @@ export interface ClusterHost extends PlanHost {
 export interface ClusterService extends PlanService {
   /** How the service shares a snapshot. Without it, the service takes its own. */
   readonly shared?: Sharing
+  /** Set for a single check that notifies by itself. */
+  readonly notifies?: true
 }
 
 /** The services for one value of `check_lvs_cluster --about`. */
 export interface PlanAlarmServices extends Pick<SiteNotifySettings, 'contacts' | 'period'> {
   /** The main one, then those with a number. */
   readonly services: readonly ClusterService[]
+  /** True if the contacts of the cluster are notified beside `contacts`, and also outside of `period`. */
+  readonly isAdded?: boolean
 }
 
 /** A service that repeats its notification. */

@@ -24,7 +24,7 @@ import {
 import type { Site } from '@lvs/objects/site'
 import { toSiteKey } from '@lvs/objects/site'
 import type { DirectorSource } from '../file/directors.ts'
-import type { ClusterHost, ClusterPlan, ClusterService, DirectRequest } from './cluster-plan.ts'
+import type { ClusterHost, ClusterPlan, DirectRequest } from './cluster-plan.ts'
 import { listBoundServices } from './listeners.ts'
 
 /**
@@ -64,21 +64,6 @@ export function addLocalCalls(
     const requests = own.flatMap(({ call, vip }) => (call ? planRequest(call, vip, host.address) : []))
     return { ...host, local: { keys, call: callLocalServices(keys, director, site), requests } }
   })
-}
-
-/**
- * Plans the service Standby, because no single check notifies about a standby.
- * With `alarms: cluster`, the service Redundancy does that instead.
- */
-export function planStandby(
-  whole: ClusterService,
-  hosts: readonly ClusterHost[],
-  site: Site,
-): ClusterService | undefined {
-  if (site.alarms === 'cluster' || hosts.filter(({ local }) => local !== undefined).length < 2)
-    return undefined
-  const call: CheckCall = { check: 'check_lvs_cluster', options: { ...whole.call?.options, standby: true } }
-  return { ...whole, name: 'Standby', call }
 }
 
 /** Reduces a plan to the part that shows whether the standbys could serve. */

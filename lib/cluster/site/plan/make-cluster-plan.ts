@@ -22,7 +22,7 @@ import type {
   PlanReminder,
 } from './cluster-plan.ts'
 import { addDirectRequests } from './direct-requests.ts'
-import { addLocalCalls, planStandby } from './local-calls.ts'
+import { addLocalCalls } from './local-calls.ts'
 
 /**
  * Decides what the cluster tool monitors. The other parameters are those of makePlan().
@@ -52,7 +52,6 @@ export function makeClusterPlan(
     hosts,
     services,
     whole,
-    standby: whole && planStandby(whole, hosts, site),
     failover: whole && failover && completeService({ ...failover, host: whole.host }, site),
     ...planAlarms(whole, services, site),
     notes: [...plan.notes, ...describeSkippedOptions(site)],
@@ -84,13 +83,9 @@ function planAlarms(
   }
 }
 
-/**
- * Plans the services that notify about the whole cluster.
- * Those about clients always do, because the single checks depend on hosts and acknowledgements that may hide an outage.
- */
+/** Plans the services Clients and Redundancy, which notify instead of the single checks. */
 function planQuestions(whole: PlanService, options: CheckCall['options'], site: Site): PlanAlarmServices[] {
-  const asked = site.alarms === 'cluster' ? (['clients', 'redundancy'] as const) : (['clients'] as const)
-  return asked.map(about => {
+  return (['clients', 'redundancy'] as const).map(about => {
     const { contacts, period, check: pace } = site.notify[about] ?? {}
     const check = { ...site.check, ...pace }
     const make = (name: string, own: CheckCall['options']) => ({

@@ -43,7 +43,6 @@ export function toClassicCluster(
       'real-servers': servers,
       system,
       transport: 'nrpe',
-      alarms: 'checks',
       firewall: false,
     },
     sources: sources.map((source, at) => {

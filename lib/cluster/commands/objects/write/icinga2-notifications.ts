@@ -56,13 +56,15 @@ export function renderDowntimes(plan: ClusterPlan, command: 'lvs_cluster' | 'lvs
  * The rule that Debian installs uses the same ones for all services of a host.
  */
 export function hasOwnNotifications({ questions }: ClusterPlan): boolean {
-  return questions.some(({ contacts, period }) => contacts !== undefined || period !== undefined)
+  return questions.some(({ contacts, period, isAdded }) => !isAdded && (contacts ?? period) !== undefined)
 }
 
 /** Notifications for the services of each question, if the site file gives one its own contacts or hours. */
 export function renderNotifications(plan: ClusterPlan, site: Site): string[] {
-  if (!hasOwnNotifications(plan)) return []
-  const { questions, certificates } = plan
+  const isOwn: boolean = hasOwnNotifications(plan)
+  // Otherwise the rules of the site notify the contacts of the cluster.
+  const questions = plan.questions.filter(({ contacts }) => isOwn || contacts !== undefined)
+  const certificates = isOwn ? plan.certificates : undefined
   const render = (
     { host, name }: ClusterService,
     { contacts = site.contacts, period }: PlanAlarmServices | PlanReminder,

@@ -42,7 +42,7 @@ export function renderIcinga2(plan: ClusterPlan, site: Site, checks: Checks): st
   const callOf = chooseCalls(plan, site, checks)
   return [
     ...(site.icinga2 === undefined ? renderIcingaContacts(site) : []),
-    ...renderIcingaTemplates(site, `lvs-${site.cluster}`),
+    ...renderIcingaTemplates(site, `lvs-${site.cluster}`, false),
     ...plan.groups.map(({ kind, name, alias }) =>
       object(kind === 'hosts' ? 'HostGroup' : 'ServiceGroup', name, [assign('display_name', alias)]),
     ),
@@ -95,7 +95,6 @@ function renderClusterServices(
     host,
     ...render(whole, ['enable_notifications = false', ...downtimes]),
     ...render(plan.configuration, []),
-    ...render(plan.standby, downtimes),
     ...render(plan.failover, renderDowntimes(plan, 'lvs_failover')),
     ...context,
     ...render(certificates, ['enable_notifications = true', ...withoutRule]),
@@ -152,6 +151,7 @@ function renderService(
     ...(interval === undefined ? [] : [`check_interval = ${interval}s`]),
     ...(retry === undefined ? [] : [`retry_interval = ${retry}s`]),
     ...(attempts === undefined ? [] : [assign('max_check_attempts', attempts)]),
+    ...(service.notifies ? ['enable_notifications = true'] : []),
     ...renderIcingaNotes(service),
     ...more,
   ])

@@ -37,7 +37,7 @@ export function renderNagios(plan: ClusterPlan, site: Site, checks: Checks): str
   const prefix = `lvs-${site.cluster}`
   return [
     ...renderNagiosContacts(site),
-    ...renderNagiosTemplates(site, prefix),
+    ...renderNagiosTemplates(site, prefix, false),
     ...plan.groups.map(({ kind, name, alias }) => {
       const type = kind === 'hosts' ? 'hostgroup' : 'servicegroup'
       return define(type, { [`${type}_name`]: name, alias: nagiosText(alias) })
@@ -104,7 +104,6 @@ function renderClusterServices(
     ...render(service, { notifications_enabled: 0 }, [downtimes]),
     // A director that does not respond has an alarm of its own.
     ...render(plan.configuration, { notification_options: 'w,c,r' }, []),
-    ...render(plan.standby, {}, [downtimes]),
     ...render(plan.failover, { notification_options: 'w,r' }, [downtimes]),
     ...plan.questions.flatMap(question => renderQuestion(question, downtimes, site, checks)),
     ...(plan.certificates === undefined ? [] : [renderReminder(plan.certificates, site, checks)]),
@@ -175,10 +174,16 @@ function renderQuestion(
   ]
 }
 
-function listNotifying({ contacts, period }: PlanAlarmServices | PlanReminder, site: Site): Directives {
-  // An empty list would inherit that of the template.
-  const list = (names: readonly string[] | undefined) => names && (names.map(nagiosText).join(',') || 'null')
-  const hours = period && nagiosText(period)
+function listNotifying(
+  { contacts, period, isAdded }: Omit<PlanAlarmServices, 'services'>,
+  site: Site,
+): Directives {
+  const list = (names: readonly string[] | undefined): string | undefined => {
+    const text: string | undefined = names?.map(nagiosText).join(',')
+    // An empty list inherits that of the template, and + adds to it.
+    return isAdded ? text && `+${text}` : text === '' ? 'null' : text
+  }
+  const hours = isAdded ? undefined : period && nagiosText(period)
   return {
     notifications_enabled: 1,
     retain_status_information: 1,
@@ -235,6 +240,7 @@ function renderService(
     check_interval: interval && minutes(interval),
     retry_interval: retry && minutes(retry),
     max_check_attempts: service.attempts,
+    notifications_enabled: service.notifies && 1,
     ...more,
     ...listNotes(service),
   })

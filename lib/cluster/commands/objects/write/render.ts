@@ -125,7 +125,7 @@ type CheckPace = Site['check']
  * The service `Clients` always takes a new one, so nothing delays its alarms. `Cluster` does too if it runs more often.
  */
 export function shareSnapshot(plan: ClusterPlan, { check, share, transport }: Site): ClusterPlan {
-  const { whole, questions, services, configuration, standby, failover, certificates } = plan
+  const { whole, questions, services, configuration, failover, certificates } = plan
   const paceOf = ({ interval, retry, attempts }: ClusterService): CheckPace => ({
     interval: interval ?? check.interval,
     retry: retry ?? check.retry,
@@ -152,7 +152,6 @@ export function shareSnapshot(plan: ClusterPlan, { check, share, transport }: Si
     ...plan,
     whole: period < paceOf(clients).interval ? lead(whole) : follow(whole),
     configuration: configuration && follow(configuration),
-    standby: standby && follow(standby),
     failover: failover && follow(failover),
     certificates: certificates && { ...certificates, ...follow(certificates) },
     services: services.map(service => (asksAgent(service) ? follow(service) : service)),

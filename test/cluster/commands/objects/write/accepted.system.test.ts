@@ -9,7 +9,7 @@ import { vips } from '../../../../lab/topologies/lvs/network.ts'
 import { need } from '../../../../support/need.ts'
 import { checks, pair, siteOf } from '../../../../support/plan.ts'
 
-/** The directors serve one port themselves, which adds the service Standby. TLS adds Certificates. */
+/** The directors serve one port themselves. TLS adds Certificates. */
 const yaml = `cluster: shop
 contacts: { groups: [admins] }
 services: { "192.0.2.10:6443": { check: https }, fwmark 1: { address: ${vips.mark} }, fwmark 2 IPv6: { address: "${vips.mark6}" } }`
@@ -28,7 +28,6 @@ need('nagios4')('the objects of the lab for Nagios', () => {
     const { isGood, complaints, run } = await verifyNagios({ files: { ...filesOf('nagios'), ...installed } })
     expect({ isGood, complaints }, run.stdout).toEqual({ isGood: true, complaints: [] })
     expect(run.stdout).toContain('Total Warnings: 0')
-    expect(plan.standby).toBeDefined()
   })
 })
 
