@@ -39,8 +39,16 @@ const usualAnswers: Answers = [
   [/\(yes\/no\S*\)\? $/, 'no'],
 ]
 
-/** The administrator types these lines on a terminal, and answers its questions. */
-export async function typeAsAdmin(host: BootedHost, lines: string, answers: Answers = []): Promise<Typed> {
+/**
+ * The administrator types these lines on a terminal, and answers its questions.
+ * @param show gets each part of the screen as soon as it appears
+ */
+export async function typeAsAdmin(
+  host: BootedHost,
+  lines: string,
+  answers: Answers = [],
+  show?: (part: string) => void,
+): Promise<Typed> {
   const onTerminal = `script -qec ${quoteWord(`bash -ec ${quoteWord(lines)}`)} /dev/null`
   const [program = '', ...words] = [...host.enter, 'runuser', '-l', 'admin', '-c', onTerminal]
   const child = spawn(program, words, { env: { PATH: usualPath, TERM: 'dumb' }, timeout: 900_000 })
@@ -48,6 +56,7 @@ export async function typeAsAdmin(host: BootedHost, lines: string, answers: Answ
   for (const each of [child.stdout, child.stderr])
     each.setEncoding('utf8').on('data', (part: string) => {
       screen += part
+      show?.(part)
       const [, answer] =
         [...answers, ...usualAnswers].find(([question]) => question.test(screen.slice(answered))) ?? []
       if (answer === undefined) return

@@ -1,0 +1,68 @@
+/** The configuration of the directors: three levels of files, which only root may read. */
+import { type Name, plan, vip } from './plan.ts'
+
+export interface Pool {
+  readonly port: number
+  readonly servers: readonly Name[]
+  readonly sorry?: Name
+}
+
+export const firstPools: readonly Pool[] = [{ port: 80, servers: ['app1', 'app2', 'app3'] }]
+
+const folder: string = '/etc/keepalived'
+
+/** A script for a director. It writes into files that exist, so they keep their permissions. */
+export function writeConfiguration(director: string, pools: readonly Pool[]): string {
+  const files: [path: string, text: string][] = [
+    ['keepalived.conf', renderMain(director)],
+    ['conf.d/vrrp.conf', renderInstance(director)],
+    ...pools.flatMap((pool): [string, string][] => [
+      [`conf.d/shop-${pool.port}.conf`, renderVirtualServer(pool)],
+      [`pools/shop-${pool.port}.inc`, pool.servers.map(name => renderRealServer(name, pool.port)).join('')],
+    ]),
+  ]
+  const commands: string[] = files.map(([path, text]) => `cat >${folder}/${path} <<'END'\n${text}END`)
+  return ['umask 077', `mkdir -p ${folder}/conf.d ${folder}/pools`, ...commands].join('\n')
+}
+
+const renderMain = (director: string): string => `global_defs {
+    router_id SHOP_${director === 'lb-a' ? 'PRIMARY' : 'SECONDARY'}
+}
+include ${folder}/conf.d/*.conf
+`
+
+/** With the long interval, a busy machine causes no failover. */
+const renderInstance = (director: string): string => `vrrp_instance SHOP {
+    state BACKUP
+    interface eth0
+    virtual_router_id 80
+    priority ${director === 'lb-a' ? 120 : 90}
+    advert_int 2
+    virtual_ipaddress {
+        ${vip}
+    }
+}
+`
+
+const renderVirtualServer = ({ port, sorry }: Pool): string => `virtual_server ${vip} ${port} {
+    delay_loop 3
+    lb_algo wlc
+    lb_kind DR
+    protocol TCP
+${sorry === undefined ? '' : `    sorry_server ${plan[sorry]} ${port}\n`}    include ${folder}/pools/shop-${port}.inc
+}
+`
+
+const renderRealServer = (name: Name, port: number): string => `real_server ${plan[name]} ${port} {
+    weight 1
+    HTTP_GET {
+        url {
+            path /health
+            status_code 200
+        }
+        connect_timeout 10
+        retry 2
+        delay_before_retry 1
+    }
+}
+`
