@@ -3,24 +3,33 @@ import { columns, type Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
 import { makeResult, reportUnknown } from '#core/command.ts'
 
+const sixChecks: readonly string[] = [
+  'check_lvs_director',
+  'check_lvs_realserver',
+  'check_vip_ping',
+  'check_vip_service',
+  'check_ipvs_drift',
+  'check_vip_conflict',
+]
+
 /** What each call of the program does. */
 const commands = {
-  status: 'shows what is wrong with this host or the cluster',
-  'what-if': 'predicts a failure, a stop, a reboot or a reload',
-  diff: 'shows how hosts differ, and what has changed',
-  'setup HOST ...': 'sets up the monitoring of a cluster',
-  'init HOST ...': 'asks the directors, and writes the site file',
   'CHECK --help': 'shows the options of a check',
   'CHECK ...': 'runs a check',
   'explain RULE': 'explains an alarm, and how to fix its cause',
-  'objects FORMAT': 'writes the monitoring configuration of a cluster',
-  permissions: 'shows what the agent cannot read, and how to fix it',
-  door: 'gives the agent a read-only privileged helper',
-  'try-script': 'runs a tracked script once, as keepalived does',
-  'ssh-setup': 'sets up a key for ssh that can only run the agent',
-  serve: 'runs all checks in one resident process',
-  'install DIR': 'makes a link for each check in DIR',
   'docs PAGE': 'prints a page of the manual',
+  'setup HOST ...': 'sets up the monitoring, and follows each change',
+  'objects FORMAT': 'only writes the monitoring configuration',
+  permissions: 'shows what the agent cannot read, and how to fix it',
+  'install DIR': 'makes a link for each check in DIR',
+  'try-script': 'runs a tracked script once, as keepalived does',
+  serve: 'runs all checks in one resident process',
+  status: 'shows what is wrong with this host or the cluster',
+  'what-if': 'predicts a failure, a stop, a reboot or a reload',
+  diff: 'shows how hosts differ, and what has changed',
+  'init HOST ...': 'asks the directors, and writes the site file',
+  door: 'gives the agent a read-only privileged helper',
+  'ssh-setup': 'sets up a key for ssh that can only run the agent',
 }
 
 /** Describes `lvs-checks` itself: its checks and how to call them. Exits with 3, because nothing was checked. */
@@ -34,9 +43,17 @@ export function describeProgram(word: string | undefined, checks: readonly Check
   const lines = [
     `lvs-checks ${version} - Nagios and Icinga checks for Linux Virtual Server clusters`,
     '',
-    ...checks.flatMap(check => columns(`  ${check.name}`, check.summary, 28)),
+    'The six checks. To set them up, see: lvs-checks docs classic',
+    ...listChecks(sixChecks.flatMap(name => checks.filter(check => check.name === name))),
+    '',
+    'Further checks',
+    ...listChecks(checks.filter(check => !sixChecks.includes(check.name))),
     '',
     ...Object.entries(commands).map(([call, about]) => `  lvs-checks ${call.padEnd(14)} ${about}`),
   ]
   return makeResult('UNKNOWN', `${lines.join('\n')}\n`)
+}
+
+function listChecks(checks: readonly Check[]): string[] {
+  return checks.flatMap(check => columns(`  ${check.name}`, check.summary, 28))
 }
