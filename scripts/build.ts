@@ -5,7 +5,7 @@ import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'nod
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
 import { findProgram } from '../lib/checks/probe/programs/command.ts'
-import { packPages, pagesAsset, readPages } from '../lib/cluster/commands/explain/pages.ts'
+import { manualAsset, packManual, readManual } from '../lib/cluster/commands/docs/manual.ts'
 import { registry } from '../lib/cluster/registry.ts'
 import { bundleScripts, bundleSeaMain, root } from './build/bundle.ts'
 import { type Caches, makeCaches } from './build/code-caches.ts'
@@ -88,8 +88,8 @@ async function build(options: Options): Promise<void> {
     const warning: string | undefined = describeProblems(caches)
     if (options.release && warning !== undefined) throw new BuildProblem(warning)
     warn(warning)
-    writeFileSync(join(work, pagesAsset), packPages(readPages()))
-    await pack(options, names, [...scripts, ...caches.assets, pagesAsset], prepared, work)
+    writeFileSync(join(work, manualAsset), packManual(readManual()))
+    await pack(options, names, [...scripts, ...caches.assets, manualAsset], prepared, work)
     await publish(dist, work, names, options.separate)
     writeStamp(dist, { key, warning }, names, options.separate)
   } finally {

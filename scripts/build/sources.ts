@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto'
 import { globSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { manualPatterns } from '../../lib/cluster/commands/docs/manual.ts'
 
 /** The files that the binary is made of, and the scripts that make it. The lock file stands for Node and all libraries. */
 const patterns: readonly string[] = [
   '{lib,plugins,scripts/build}/**',
-  'docs/rules/*.md',
+  ...manualPatterns.map(pattern => `docs/${pattern}`),
   'scripts/build.ts',
   'package.json',
   'package-lock.json',

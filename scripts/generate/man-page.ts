@@ -165,7 +165,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ),
     ...tagged(
       `${bold('docs')} ${italic('[PAGE]')}`,
-      'Prints a page of the manual. Without arguments, it lists the pages and shows their directory.',
+      'Prints a page of the manual. Without arguments, it lists the pages.',
     ),
     '.SS Checks',
     ...checks.flatMap(check => tagged(`${bold(check.name)}(1)`, `${check.summary}.`)),

@@ -1,19 +1,13 @@
-import { mkdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
 import { showDocs } from '../../lib/cluster/commands/docs/docs.ts'
+import { readManual } from '../../lib/cluster/commands/docs/manual.ts'
 import { listPages } from '../../scripts/package/content.ts'
 import { anchorsOf } from '../support/markdown.ts'
-import { makeDirectory } from '../support/temporary.ts'
 
 /** The manual as a package installs it. */
-const installed = makeDirectory()
-afterAll(() => installed[Symbol.dispose]())
 const pages = new Map(listPages().map(([path, item]) => [path, 'text' in item ? String(item.text) : '']))
-for (const [path, text] of pages) {
-  mkdirSync(dirname(join(installed.path, path)), { recursive: true })
-  installed.write(path, text)
-}
 
 const readList = (name: string): string[] =>
   readFileSync(join(import.meta.dirname, `../fixtures/docs/released-${name}.txt`), 'utf8')
@@ -37,8 +31,13 @@ test('the packages have no other pages for developers', () => {
   ])
 })
 
+test('the binary contains the same pages as the packages', () => {
+  const installed: string[] = [...pages.keys()].filter(path => /^docs\/.*(?<!\.png)$/.test(path))
+  expect([...readManual().keys()].map(path => `docs/${path}`)).toEqual(installed)
+})
+
 test('lvs-checks docs prints each page that a release has named or listed', () => {
-  const show = (name: string) => showDocs([name], [join(installed.path, 'docs')])
+  const show = (name: string) => showDocs([name])
   expect(readList('pages').filter(name => show(name).exitCode !== 0)).toEqual([])
   // A section with another title would print its whole page.
   const isWholePage = (name: string): boolean => !show(name).stdout.startsWith('## ')

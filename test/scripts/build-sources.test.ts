@@ -12,7 +12,8 @@ test.each([
   ['package.json', true],
   ['package-lock.json', true],
   ['docs/rules/new.md', true],
-  ['docs/guide.md', false],
+  ['docs/guide.md', true],
+  ['docs/dev/testing.md', false],
   ['test/new.test.ts', false],
 ])('a change of %s needs a new build: %s', (name, isSource) => {
   using project = makeDirectory()

@@ -1,6 +1,5 @@
 /** Reads all help at once: that of each command and check, and the pages that are made from their options. */
 
-import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { diffHelp } from '../../lib/cluster/commands/diff/options.ts'
 import { showDocs } from '../../lib/cluster/commands/docs/docs.ts'
@@ -25,7 +24,6 @@ import { renderShellFiles, type ShellFiles } from '../../scripts/package/shell-f
 import { checks, variants } from '../support/contract.ts'
 import { files } from './example-files.ts'
 
-const manual: string = join(import.meta.dirname, '../../docs')
 const ofVerbs: Readonly<Record<string, string>> = {
   help: describeProgram(undefined, checks).stdout,
   status: statusHelp(),
@@ -42,7 +40,7 @@ const ofVerbs: Readonly<Record<string, string>> = {
   'ssh-command': sshCommandHelp(),
   serve: serveHelp(),
   install: installLinks(['--help'], []).stdout,
-  docs: showDocs(['--help'], [manual]).stdout,
+  docs: showDocs(['--help']).stdout,
 }
 const ofChecks = checks.map(check => {
   const options = check.modes.flatMap(mode => Object.values(mode.options))
@@ -134,7 +132,7 @@ test.each([...helps, ...pages])('%s names only commands, options and pages that 
   })
   expect(unknown).toEqual([])
   const missing = find(text, /(?<=lvs-checks docs )[a-z][\w/-]*/g).filter(
-    page => showDocs([page], [manual]).exitCode !== 0,
+    page => showDocs([page]).exitCode !== 0,
   )
   expect(missing).toEqual([])
 })

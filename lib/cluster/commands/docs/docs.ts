@@ -1,23 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
 import type { Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
 import { makeResult, reportUnknown } from '#core/command.ts'
-
-/**
- * Returns the directories that may contain the manual, one for each way of installing.
- * The nearest one belongs to this version of the program.
- */
-function listManualDirectories(program: string): string[] {
-  return [
-    // The unpacked archive.
-    join(dirname(program), 'docs'),
-    // npm, and a checkout.
-    join(dirname(program), '../docs'),
-    // The .deb and the .rpm.
-    '/usr/share/doc/nagios-plugins-lvs/docs',
-  ]
-}
+import { type Manual, readManual } from './manual.ts'
 
 /** Names that earlier versions and our hints use, and the page or the section that answers them. */
 const topics: ReadonlyMap<string, string> = new Map([
@@ -48,40 +32,27 @@ const topics: ReadonlyMap<string, string> = new Map([
   ['unlisted', 'figures#Results'],
 ])
 
-/** `lvs-checks docs [PAGE]`: prints a page of the installed manual, or lists the pages. */
-export function showDocs(
-  words: readonly string[],
-  directories = listManualDirectories(process.execPath),
-): Result {
+/** `lvs-checks docs [PAGE]`: prints a page of the manual, or lists the pages. */
+export function showDocs(words: readonly string[], manual: Manual = readManual()): Result {
   const [word, ...rest] = words
   if (rest.length > 0) return reportUnknown('docs accepts one page: lvs-checks docs PAGE')
-  const directory = directories.find(directory => existsSync(join(directory, 'site.schema.json')))
-  if (directory === undefined)
-    return reportUnknown(`the manual is not installed, expected in ${directories.join(' or ')}`)
-  const files = readdirSync(directory, { recursive: true, encoding: 'utf8' })
-    .filter(file => /\.(?:md|json|txt)$/.test(file))
-    .sort()
-  if (word === undefined) return makeResult('OK', renderList(directory, files))
-  if (word === '--help' || word === '-h') return makeResult('UNKNOWN', renderList(directory, files))
+  if (word === undefined) return makeResult('OK', renderList(manual))
+  if (word === '--help' || word === '-h') return makeResult('UNKNOWN', renderList(manual))
   // A link in a page works too: `site-file.md#red-hat`.
   const name: string = nameOf(word.replace(/#.*/, '').replace(/^docs\//, ''))
   const [page, title] = (topics.get(name) ?? name).split('#')
-  const file = files.find(file => nameOf(file) === page)
-  if (file === undefined)
+  const [, text] = [...manual].find(([path]) => nameOf(path) === page) ?? []
+  if (text === undefined)
     return reportUnknown(`unknown page ${quote(word)}, list the pages with: lvs-checks docs`)
-  const text: string = readFileSync(join(directory, file), 'utf8')
   const section = text.split(/^(?=## )/m).find(part => part.startsWith(`## ${title}\n`))
   return makeResult('OK', section ?? text)
 }
 
-function renderList(directory: string, files: readonly string[]): string {
-  const pages: string[] = files
-    .filter(file => /^(?!architecture)(?:reference\/)?[^/]+\.md$/.test(file))
-    .map(file => {
-      const [, title] = /^# (.*)/m.exec(readFileSync(join(directory, file), 'utf8')) ?? []
-      return `  ${nameOf(file).padEnd(19)}${title}\n`
-    })
-  return `The manual is in ${directory}. To print a page: lvs-checks docs PAGE\nBegin with: lvs-checks docs README\n\n${pages.join('')}`
+function renderList(manual: Manual): string {
+  const pages: string[] = [...manual]
+    .filter(([path]) => /^(?!architecture)(?:reference\/)?[^/]+\.md$/.test(path))
+    .map(([path, text]) => `  ${nameOf(path).padEnd(19)}${/^# (.*)/m.exec(text)?.[1]}\n`)
+  return `To print a page: lvs-checks docs PAGE\nBegin with: lvs-checks docs classic\n\n${pages.join('')}`
 }
 
 function nameOf(file: string): string {
