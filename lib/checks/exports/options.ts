@@ -1,7 +1,7 @@
 /** `@lvs/checks/options` has the option tables of the checks. */
 
 export { driftOptions, isSelected, serviceFilter } from '../ipvs-drift/options.ts'
-export { maxHealthChecks, poolsCommand } from '../ipvs-drift/pools/options.ts'
+export { maxHealthChecks, poolsCommand, poolThresholds } from '../ipvs-drift/pools/options.ts'
 export { configOptions } from '../keepalived-config/options.ts'
 export { type DirectorOptions, directorOptions } from '../lvs-director/options.ts'
 export { realServerOptions } from '../lvs-realserver/options.ts'

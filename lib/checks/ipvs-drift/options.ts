@@ -58,7 +58,7 @@ export const serviceFilter: OptionValueType<ServiceFilter> = {
  * The option type for a range of real server counts.
  * It refuses a plain number: as a range, `2` means "at most 2", which would stay OK while the real servers fail.
  */
-function serverCount(example: string): OptionValueType<Range> {
+export function serverCount(example: string): OptionValueType<Range> {
   const isNumber = (text: string): boolean => parseDecimal(text) !== undefined
   return {
     ...range('', example),
@@ -76,7 +76,7 @@ function serverCount(example: string): OptionValueType<Range> {
  * It refuses a threshold without a lower limit, such as `75`, which would stay OK while they fail.
  * `0` is valid: it alarms if any of them is down.
  */
-function serverShare(example: string): OptionValueType<Range> {
+export function serverShare(example: string): OptionValueType<Range> {
   return {
     ...percentRange(example),
     expected: 'a lower threshold in percent',

@@ -19,6 +19,7 @@ import {
 } from './directors.ts'
 import { findWhyUnasked, isDnsOrUdpCall, protocolOf, refuseOtherProtocol } from './dns-udp-calls.ts'
 import { withFirewall } from './firewall.ts'
+import { addHostOptions } from './host-options.ts'
 import {
   agentServices,
   allowStandby,
@@ -41,6 +42,7 @@ import { findMismatches, findOverridden } from './mismatches.ts'
 import { findOffer } from './offer.ts'
 import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
 import { indexModels } from './real-server-calls.ts'
+import { dropGone, listUnusedOfHosts } from './unused-entries.ts'
 import { callService, endpointOf, lacksSecret } from './virtual-services.ts'
 
 /**
@@ -59,7 +61,9 @@ export function makePlan(
   refuseOtherProtocol(written)
   const directors = nameDirectors(sources, earlier)
   const balanced = listVirtualServices(directors)
-  const site: Site = joinMarkEntries(written, balanced)
+  const joined: Site = joinMarkEntries(written, balanced)
+  const isClassic: boolean = written.mode === 'classic'
+  const site: Site = isClassic ? dropGone(joined, directors, balanced) : joined
   const { local = [], lost = [] } = listUnbalanced(directors, balanced, site)
   const configured = [...balanced, ...local]
   const virtualServices = [...configured, ...lost]
@@ -161,7 +165,12 @@ export function makePlan(
       unchecked.filter(isUdp).map(service => [service.key, findWhyUnasked(service)]),
     ),
     mismatches,
-    notes: [...(site.notes ?? []), ...findOverridden(services, site)],
+    notes: [
+      ...(site.notes ?? []),
+      ...findOverridden(services, site),
+      // The six checks add services first.
+      ...(isClassic || isForRun ? [] : listUnusedOfHosts(hosts, complete, site)),
+    ],
   }
 }
 
@@ -185,7 +194,11 @@ export function completeService({ call, ...service }: PlanService, site: Site): 
   return {
     ...service,
     groups,
-    call: service.command === undefined ? complete : withFirewall(complete, site),
+    call: addHostOptions(
+      service.command === undefined ? complete : withFirewall(complete, site),
+      service.host,
+      site,
+    ),
     attempts: service.command === undefined ? undefined : attempts + 1,
     notes: `What an alarm means, and how to fix it: lvs-checks explain ${call.check}`,
     notesUrl: url === undefined ? undefined : `${url}#${call.check}`,

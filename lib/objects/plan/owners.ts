@@ -1,7 +1,7 @@
 /** Plans the services that own the faults of single pools and real servers. All of them share one answer of each director. */
 
 import { findMax, formatEndpoint, formatService, parseAddress, unique, uniqueBy } from '@lvs/checks/core'
-import { maxHealthChecks } from '@lvs/checks/options'
+import { maxHealthChecks, poolThresholds } from '@lvs/checks/options'
 import {
   asksForActiveVault,
   type DescribedChecker,
@@ -13,7 +13,7 @@ import {
 import { nrpePort } from '@lvs/checks/probe'
 import { hideInChecker } from '#config/public-checker.ts'
 import { toSiteKey } from '#site/service-key.ts'
-import type { Site } from '#site/site.ts'
+import type { Site, SiteOptions } from '#site/site.ts'
 import { findOwnPort } from '#site/ssh-login.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
 import { type ConfiguredService, type NamedDirector, objectName } from './directors.ts'
@@ -36,12 +36,44 @@ export function planPools(plan: Plan, balanced: readonly ConfiguredService[], si
   const vips = new Map(
     plan.hosts.flatMap(({ kind, address, name }) => (kind === 'VIP' ? [[address, name]] : [])),
   )
+  const thresholds = new Map(
+    balanced.flatMap(({ key, pool = key }) => {
+      const own: SiteOptions | undefined = site.services[key]?.pool
+      return own === undefined ? [] : [[pool, completeThresholds(own, site)]]
+    }),
+  )
   return uniqueBy(balanced, ({ pool }) => pool).map(({ key, service, block, pool = key }) => {
     const isOfVip = service.kind === 'address' && pool === key && vips.has(service.address)
     const host: string = (isOfVip && vips.get(service.address)) || nameClusterHost(plan.hosts, site)
     const name: string = isOfVip ? `${service.protocol} ${service.port}` : pool.replace(/^FWM/, 'fwmark')
-    return planRemote(host, objectName(`Pool ${name}`), { pool }, block.realServers, plan, site)
+    return planRemote(
+      host,
+      objectName(`Pool ${name}`),
+      { ...thresholds.get(pool), pool },
+      block.realServers,
+      plan,
+      site,
+    )
   })
+}
+
+/** Adds the general thresholds to those of one pool, because its service then ignores those of the directors. */
+function completeThresholds(own: SiteOptions, { options }: Site): CheckCall['options'] {
+  const general = Object.entries(options.check_ipvs_drift ?? {}).filter(([name]) =>
+    poolThresholds.some(each => each === name),
+  )
+  const all: CheckCall['options'] = dropSwitchedOff({ ...Object.fromEntries(general), ...own })
+  return { ...warnBelowHalf(all), ...all }
+}
+
+/** Returns the default threshold of a pool, unless the options have one for WARNING. */
+export function warnBelowHalf({
+  warning,
+  critical,
+  'up-warning': number,
+}: CheckCall['options']): CheckCall['options'] {
+  if ((warning ?? number) !== undefined) return {}
+  return { warning: critical !== undefined && Number.parseFloat(`${critical}`) > 50 ? critical : '50:' }
 }
 
 /** Plans one service for each real server, because a stopped program fails in several virtual servers at once. */

@@ -1,15 +1,17 @@
 /** Adds to the plan what the six checks need to notify by themselves, with one owner for each fault. */
 
-import { groupAlike } from '@lvs/checks/core'
+import { addressesOf, groupAlike, hasNamed } from '@lvs/checks/core'
 import { isSelected, poolsCommand, serviceFilter } from '@lvs/checks/options'
 import { maxPools } from '@lvs/checks/parsers'
 import { emptySite, type Site } from '#site/site.ts'
 import { type CheckCall, dropSwitchedOff, valuesOf } from './call.ts'
 import { type ConfiguredService, listOwnVips, type NamedDirector } from './directors.ts'
+import { addHostOptions, findHostOptions } from './host-options.ts'
 import { addWebsites, listUnmonitored } from './leftovers.ts'
 import { completeService, nameClusterHost } from './make-plan.ts'
-import { healthService, planHealthChecks, planPools } from './owners.ts'
-import type { Plan, PlanService } from './plan.ts'
+import { healthService, planHealthChecks, planPools, warnBelowHalf } from './owners.ts'
+import type { Plan, PlanHost, PlanService } from './plan.ts'
+import { describeUnused, listUnusedOfHosts } from './unused-entries.ts'
 
 export interface SixChecksPlan extends Plan {
   /** The host for the services that belong to no director, real server or VIP. It is always up. */
@@ -20,7 +22,7 @@ export interface SixChecksPlan extends Plan {
 
 /** @throws UserError */
 export function planSixChecks(base: Plan, site: Site): SixChecksPlan {
-  const plan: Plan = { ...base, services: addWebsites(nameCommands(base), site) }
+  const plan: Plan = { ...base, services: addWebsites(base.services.map(nameCommand), site) }
   const balanced: ConfiguredService[] = plan.balanced.filter(service => isWatched(service, site))
   const pools: PlanService[] = planPools(plan, balanced, site)
   const hasPools: boolean = pools.length <= maxPools
@@ -34,9 +36,10 @@ export function planSixChecks(base: Plan, site: Site): SixChecksPlan {
     const added =
       call.check === 'check_lvs_realserver' && !call.options.config
         ? expectations
-        : chooseOptions(call, plan, hasPools, site)
+        : chooseOptions(call, host, plan, hasPools, site)
     // The options of the site file win, and keep their place.
-    const own = { ...service, call: { ...call, options: { ...call.options, ...added, ...call.options } } }
+    const options = { ...call.options, ...added, ...call.options }
+    const own = { ...service, call: addHostOptions({ ...call, options }, host, site) }
     const owner: PlanService | undefined =
       call.check === 'check_lvs_realserver' ? health.get(host) : undefined
     if (owner === undefined) return own
@@ -48,14 +51,21 @@ export function planSixChecks(base: Plan, site: Site): SixChecksPlan {
     }
   })
   const tooMany = `the cluster has more than ${maxPools} pools, so IPVS table reports them together, and its perfdata has their sums`
+  const all = [...services, ...health.values(), ...(hasPools ? pools : []), ...checkSingleCopy(plan, site)]
+  const balancing = new Set(plan.balanced.flatMap(({ block }) => addressesOf(block.realServers)))
+  const unknownServers: string[] = Object.entries(site['real-servers']).flatMap(([name, addresses]) =>
+    hasNamed(plan.hosts, name) ? [] : `${name} (${addresses.join(', ')})`,
+  )
   return {
     ...plan,
-    hosts: plan.hosts.map(host => ({ ...host, groups: [] })),
+    hosts: plan.hosts.map(host => ({ ...host, alias: describeHost(host, balancing), groups: [] })),
     clusterHost: nameClusterHost(plan.hosts, site),
-    services: [...services, ...health.values(), ...(hasPools ? pools : []), ...checkSingleCopy(plan, site)],
-    commands: plan.services.flatMap(service => planPoolsCommand(service)),
+    services: all,
+    commands: [...plan.services.flatMap(planPoolsCommand), ...planShortNames(services, site)],
     notes: [
       ...plan.notes,
+      ...describeUnused({ 'real-servers': unknownServers }),
+      ...listUnusedOfHosts(plan.hosts, all, site),
       ...(hasPools ? [] : [tooMany]),
       ...listUnmonitored(plan, [...health.values()], site),
     ],
@@ -69,27 +79,50 @@ function isWatched({ service }: ConfiguredService, site: Site): boolean {
   return isSelected(service, { 'virtual-server': read('virtual-server'), ignore: read('ignore') })
 }
 
-/** Names each command of NRPE after its check, as far as that is unique. */
-function nameCommands({ services, cluster }: Plan): PlanService[] {
-  const ofServers = services.filter(({ call }) => call?.check === 'check_lvs_realserver')
-  const isAlike = (all: readonly PlanService[]): boolean =>
-    new Set(all.map(({ call }) => JSON.stringify(call))).size === 1
-  // NRPE silently keeps the last command of a name. A host may have several VIPs or addresses, or belong to a second cluster.
-  const hasOneCall: boolean = cluster === emptySite.cluster && isAlike(ofServers)
-  const uneven = new Set(
-    groupAlike(ofServers, ({ command }) => command).flatMap(all => (isAlike(all) ? [] : all)),
-  )
-  return services.map((service): PlanService => {
-    const { host, call, command } = service
-    if (call === undefined || command === undefined) return service
-    if (call.check !== 'check_lvs_realserver' || hasOneCall) return { ...service, command: call.check }
-    return { ...service, command: `check_${command}${uneven.has(service) ? `_${host}` : ''}` }
-  })
+/**
+ * Names a command of NRPE after its check. That of a real server also has its VIP and its host, because NRPE silently keeps
+ * the last command of a name, and two hosts may be one machine.
+ */
+function nameCommand(service: PlanService): PlanService {
+  const { host, call, command } = service
+  if (call === undefined || command === undefined) return service
+  return {
+    ...service,
+    command: call.check === 'check_lvs_realserver' ? `check_${command}_${host}` : call.check,
+  }
+}
+
+/**
+ * Plans shorter names for the commands of the real servers: without the host, and for its first command also without the VIP.
+ * Users type them, and installed objects may call them.
+ */
+function planShortNames(services: readonly PlanService[], { cluster }: Site): PlanService[] {
+  const check = 'check_lvs_realserver'
+  const ofServers: PlanService[] = services.filter(({ call }) => call?.check === check)
+  // A host may belong to a second cluster.
+  const first: PlanService[] =
+    cluster === emptySite.cluster ? groupAlike(ofServers, ({ host }) => host).map(([one]) => one) : []
+  return [
+    ...ofServers.map(each => ({ ...each, command: each.command?.slice(0, -each.host.length - 1) })),
+    ...first.map(each => ({ ...each, command: check })),
+  ]
+}
+
+/** Begins the alias of a host with the name that the user has chosen, because the subject of an e-mail shows the alias. */
+function describeHost(
+  { kind, name, alias, address, addresses }: PlanHost,
+  balancing: ReadonlySet<string>,
+): string {
+  if (kind === 'director') return alias
+  const isSorry: boolean = kind === 'real server' && !addresses.some(each => balancing.has(each))
+  const role: string = isSorry ? alias.replace('real', 'sorry') : alias
+  return name.endsWith(`-${address}`) ? role : `${name} - ${role}`
 }
 
 /** Returns the options that a check of a director gets, unless the site file sets them. */
 function chooseOptions(
   { check, options }: CheckCall,
+  host: string,
   { directors }: Plan,
   hasPools: boolean,
   site: Site,
@@ -98,9 +131,10 @@ function chooseOptions(
   if (check === 'check_vip_conflict') return chooseConflictOptions(directors, site)
   if (check !== 'check_ipvs_drift') return {}
   // The counters would move the labels of these options, or need root with them.
-  const hasOwnLabels: boolean = Object.keys(site.options[check] ?? {}).some(name =>
-    /^(?:per-|counters|ignore|virtual-server)|-(?:warning|critical)$/.test(name),
-  )
+  const hasOwnLabels: boolean = Object.keys({
+    ...site.options[check],
+    ...findHostOptions(host, check, site),
+  }).some(name => /^(?:per-|counters|ignore|virtual-server)|-(?:warning|critical)$/.test(name))
   return {
     ...(hasPools ? { 'only-differences': true } : warnBelowHalf(options)),
     ...(!hasOwnLabels && { counters: true }),
@@ -118,15 +152,6 @@ function chooseConflictOptions(directors: readonly NamedDirector[], { nrpe }: Si
     ...(directors.length > 1 && { director: named.map(({ name, address }) => `${name}=${address}`) }),
     ...(seconds > 10 && { timeout: `${seconds}` }),
   }
-}
-
-function warnBelowHalf({
-  warning,
-  critical,
-  'up-warning': number,
-}: CheckCall['options']): CheckCall['options'] {
-  if ((warning ?? number) !== undefined) return {}
-  return { warning: critical !== undefined && Number.parseFloat(`${critical}`) > 50 ? critical : '50:' }
 }
 
 /** Derives the command that answers for all pools and real servers from the service IPVS table. */

@@ -1,12 +1,15 @@
 import { dirname } from 'node:path'
-import { fix, type Hint, inspect, keysOf, orderBy } from '@lvs/checks/core'
+import { fix, type Hint, inspect, orderBy } from '@lvs/checks/core'
 import { formatAction, hideTokens } from '@lvs/plugin/text'
 import {
   type Document,
   type ErrorCode,
+  isMap,
   isScalar,
+  isSeq,
   Lexer,
   LineCounter,
+  type Pair,
   Parser,
   parseDocument,
   visit,
@@ -123,7 +126,7 @@ function readShape(): SiteSchemaNode {
 
 function toValue(document: Document, refuse: (mistake: PlacedMistake) => UserError): unknown {
   keepSpelling(document)
-  const at: number | undefined = findRepeatedKey(document)
+  const at: number | undefined = joinRepeatedKeys(document)
   const hint = [fix('Write this name once, with the lines of both below it')]
   if (at !== undefined) throw refuse({ at, problem: 'invalid YAML: Map keys must be unique', hint })
   try {
@@ -223,18 +226,36 @@ function refuseExcess(yaml: string, file: string): void {
   }
 }
 
-function findRepeatedKey(document: Document): number | undefined {
+/**
+ * Joins the entries of a section that is written twice, so that printed lines can be appended to any site file.
+ * @returns the offset of the first key that has two different values
+ */
+function joinRepeatedKeys(document: Document): number | undefined {
   let place: number | undefined
   visit(document, {
-    Map(_, { items }) {
-      const seen = new Set<unknown>()
-      for (const { value, range } of keysOf(items).filter(isScalar)) {
-        if (seen.has(value)) place ??= range?.[0]
-        seen.add(value)
-      }
+    Map(_, map) {
+      const seen = new Map<unknown, Pair>()
+      map.items = map.items.filter(pair => {
+        if (!isScalar(pair.key)) return true
+        const first: Pair = seen.getOrInsert(pair.key.value, pair)
+        if (first !== pair && !joinValues(first, pair, map === document.contents))
+          place ??= pair.key.range?.[0]
+        return first === pair
+      })
     },
   })
   return place
+}
+
+/** Adds the value of the second pair to the first. Returns false if they contradict each other. */
+function joinValues(first: Pair, { value }: Pair, isSection: boolean): boolean {
+  const old: unknown = first.value
+  if (isScalar(old) && old.value === null) first.value = value
+  // The aliases of an anchor must not get further entries.
+  else if (isMap(old) && isMap(value) && !old.anchor) old.items = old.items.concat(value.items)
+  else if (isSeq(old) && isSeq(value) && !old.anchor && isSection) old.items = old.items.concat(value.items)
+  else return isScalar(old) && isScalar(value) && `${typedText(old.value)}` === `${typedText(value.value)}`
+  return true
 }
 
 function adviseSyntax(code: ErrorCode, line: string): Hint | undefined {

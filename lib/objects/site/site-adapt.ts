@@ -146,10 +146,11 @@ const receivers = new Map<unknown, OptionTarget>([
  * @throws UserError
  */
 function adaptOption(value: unknown, path: Path, context: SiteContext): unknown {
-  const [section, check] = path
+  const [section] = path
+  const check = path.at(-2) === 'pool' ? 'check_ipvs_drift' : path.at(-2)
   const other: OptionTable | undefined = context.otherChecks?.get(check)
   const ofCheck = other === undefined ? receivers.get(check) : { tables: [other], isLocal: true }
-  const receiver = section === 'options' ? ofCheck : section === 'services' ? service : hostCheck
+  const receiver = section === 'host-check' ? hostCheck : check === 'options' ? service : ofCheck
   const name = String(path.at(-1))
   const tables: readonly OptionTable[] = [...(receiver?.tables ?? []), commonOptions]
   const option: Option | undefined = tables.find(table => Object.hasOwn(table, name))?.[name]

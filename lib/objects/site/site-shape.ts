@@ -91,6 +91,7 @@ const skippableSettings: readonly (readonly string[])[] = [
   ...['cluster', 'real-servers.*', 'vips.*.name', 'directors.*.copy', 'system', 'systems'],
   ...[
     'existing-hosts',
+    'existing-services',
     'templates',
     'contacts',
     'alarms',

@@ -86,6 +86,11 @@ const service = z.strictObject({
       'Send the request to the real servers too. Default of the cluster tool: only with DR or TUN, if the health checks use the same port. With false, the monitoring host neither repeats their health checks nor reads their certificates. Without a virtual server: check each director directly, which is the default.',
     ),
   options: options.optional(),
+  pool: options
+    .optional()
+    .describe(
+      'For the six checks: the thresholds of its service Pool, as options of check_ipvs_drift --remote, such as warning: "75:".',
+    ),
   traffic: traffic.optional(),
 })
 
@@ -252,6 +257,10 @@ export const siteSchema = z.strictObject({
     .record(z.string(), options)
     .default({})
     .describe('Options for every service with a check, by its name, for example check_vip_ping.'),
+  hosts: z
+    .record(name, z.strictObject({ options: z.record(z.string(), options).default({}) }))
+    .default({})
+    .describe('Settings of single hosts, by their names. Their options override the general ones.'),
   'host-check': options
     .default({})
     .describe('Options for the host checks of directors and real servers, for example timeout.'),
@@ -265,6 +274,10 @@ export const siteSchema = z.strictObject({
     .array(name)
     .default([])
     .describe('Hosts that your configuration defines already: they only get services.'),
+  'existing-services': z
+    .record(name, z.array(reference))
+    .default({})
+    .describe('For the six checks: services that your configuration defines already, by their hosts.'),
   templates: z
     .strictObject({ host: z.array(reference).default([]), service: z.array(reference).default([]) })
     .default({ host: [], service: [] })

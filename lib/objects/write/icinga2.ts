@@ -18,7 +18,9 @@ import {
 import { assign, literal, object, variable } from './icinga2-syntax.ts'
 import {
   aboutVipHost,
+  hasService,
   listHostGroups,
+  omitExisting,
   prefixOf,
   type SharedService,
   shareServices,
@@ -67,22 +69,21 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
     ).replace(' {', ' to Service {')
   const [isAgent, isOwner] = ['NRPE', healthService].map(name => `service.name == "${name}"`)
   const directors = new Set(namesOf(plan.directors))
-  const listOwned = (isDirector: boolean): string =>
+  const hasChain = (host: string): boolean => !directors.has(host) && !hasService(host, 'NRPE', site)
+  const listOwned = (isChained: boolean): string =>
     literal(
-      unique(
-        plan.services.flatMap(({ host, owner }) => (owner && directors.has(host) === isDirector ? host : [])),
-      ),
+      unique(plan.services.flatMap(({ host, owner }) => (owner && hasChain(host) === isChained ? host : []))),
     )
-  const hasOwner = `host.name in ${listOwned(false)}`
-  // On a director, the chain would let a failed real server silence all services.
-  const isOwned = `match("Real server *", service.name) && host.name in ${listOwned(true)}`
+  const hasOwner = `host.name in ${listOwned(true)}`
+  // On a director, the chain would let a failed real server silence all services. A service NRPE of the user gets no parent.
+  const isOwned = `match("Real server *", service.name) && host.name in ${listOwned(false)}`
   const agentIsUp: string[] = [
     'parent_service_name = "NRPE"',
     'states = [ OK, Warning ]',
     'disable_checks = true',
   ]
   return [
-    '// Hosts. If Icinga has a host of the same name, delete its definition here. Your notification rules must then cover it.\n',
+    '// Hosts. If Icinga has one of them already, list it under existing-hosts in the site file.\n',
     ...renderIcingaHosts(servers, prefix, checks),
     object('CheckCommand', `${prefix}-vip-up`, ['import "dummy"', assign('vars.dummy_text', aboutVipHost)]),
     ...[...vips, toClusterHost(plan)].map(host => renderIcingaHost(host, prefix, `${prefix}-vip-up`)),
@@ -93,7 +94,7 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
       ]),
     ),
     '// Services\n',
-    ...shareServices(plan, site, checks).map(renderService),
+    ...shareServices(omitExisting(plan, site), site, checks).map(renderService),
     `// In Icinga 2.13, one available parent is enough. So the dependencies are a chain: host, ${healthService}, NRPE, the others.\n`,
     // After the return of a real server, its directors need a moment. A hard state would notify at once.
     renderDependency('host', `(${isOwner} || ${isAgent} && !(${hasOwner}))`, [
@@ -132,5 +133,35 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
       'template',
     ),
     ...renderIcingaContacts(site),
+    ...renderNotification(plan, site),
   ].join('\n')
+}
+
+/**
+ * Renders the notifications of the services on existing hosts. The default rules of Icinga only notify the contacts of
+ * the host, so this rule adds those of the site file that the host lacks.
+ */
+function renderNotification({ hosts }: SixChecksPlan, site: Site): string[] {
+  const existing: string[] = namesOf(hosts.filter(({ exists }) => exists))
+  if (existing.length === 0) return []
+  const prefix: string = prefixOf(site)
+  const template: string = icingaString(site.notify.template)
+  const [users, groups] = ['users', 'groups'].map(
+    kind => `service.vars.notification.mail.${kind} - host.vars.notification.mail.${kind}`,
+  )
+  const conditions: string[] = [
+    `"${prefix}-service" in service.templates`,
+    `host.name in ${literal(existing)}`,
+    // Without contacts in the site file, the rules of the user decide, unless the default rules would notify nobody.
+    site.contacts === undefined
+      ? `!host.vars.notification.mail && get_template(Notification, ${template})`
+      : `len(${users}) + len(${groups}) > 0`,
+  ]
+  const lines: string[] = [
+    `import ${template}`,
+    `users = ${users}`,
+    `user_groups = ${groups}`,
+    `assign where ${conditions.join(' && ')}`,
+  ]
+  return [object('Notification', `${prefix}-mail`, lines, 'apply').replace(' {', ' to Service {')]
 }

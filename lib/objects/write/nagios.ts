@@ -19,6 +19,7 @@ import {
 import {
   aboutVipHost,
   listHostGroups,
+  omitExisting,
   prefixOf,
   type SharedService,
   shareServices,
@@ -33,7 +34,16 @@ export function renderClassicNagios(plan: SixChecksPlan, site: Site, checks: Che
   const prefix: string = prefixOf(site)
   const { port, timeout } = site.nrpe
   const hosts = plan.hosts.filter(({ exists }) => !exists)
-  const services: SharedService[] = shareServices(plan, site, checks)
+  const services: SharedService[] = shareServices(omitExisting(plan, site), site, checks)
+  // Services with the same name share their dependencies, whatever their commands are.
+  const byNrpe: SharedService[] = shareServices(
+    {
+      ...plan,
+      services: plan.services.flatMap(each => (each.command ? { ...each, command: each.name } : [])),
+    },
+    site,
+    checks,
+  )
   const nameCommand = (call: CheckCall): string => {
     const check = checkOf(call, checks)
     const name: string = nagiosCommandName(check, call.mode).replace(/^check_(?:lvs_)?/, '')
@@ -65,13 +75,12 @@ export function renderClassicNagios(plan: SixChecksPlan, site: Site, checks: Che
       ...listNotes(service),
     })
   }
-  const byNrpe: SharedService[] = services.filter(({ command }) => command !== undefined)
   const calls: CheckCall[] = [
     ...hosts.flatMap(host => (host.kind === 'VIP' ? [] : host.call)),
     ...services.flatMap(({ call, command }) => (command === undefined && call) || []),
   ]
   return [
-    '# Hosts. If Nagios has a host of the same name, delete its definition here.\n',
+    '# Hosts. If Nagios has one of them already, list it under existing-hosts in the site file.\n',
     ...hosts.map(host =>
       renderNagiosHost(host, prefix, host.kind === 'VIP' ? `${prefix}-vip-up` : useCommand(host.call)),
     ),
@@ -86,7 +95,7 @@ export function renderClassicNagios(plan: SixChecksPlan, site: Site, checks: Che
       renderDependency('NRPE', alike, selectHosts(alike[0])),
     ),
     ...groupAlike(
-      services.filter(({ owner }) => owner !== undefined),
+      byNrpe.filter(({ owner }) => owner !== undefined),
       ({ hosts }) => hosts.join(),
     ).map(alike =>
       define('servicedependency', {

@@ -65,6 +65,15 @@ export function shareServices(plan: Plan, site: Site, checks: Checks): SharedSer
   })
 }
 
+/** Returns the plan without the services that the configuration of the user defines already. */
+export function omitExisting(plan: Plan, site: Site): Plan {
+  return { ...plan, services: plan.services.filter(({ host, name }) => !hasService(host, name, site)) }
+}
+
+export function hasService(host: string, name: string, { 'existing-services': existing }: Site): boolean {
+  return Object.hasOwn(existing, host) && existing[host]?.includes(name) === true
+}
+
 /** The output of the host check of a VIP or the cluster. Such a host is always up, because a host that is down silences its services. */
 export const aboutVipHost = 'No host check: the services show its state'
 

@@ -6,7 +6,7 @@ export const loadRules = {
     state: 'range',
     basis: 'risk',
     breaks: [],
-    when: 'the number of real servers that are up is outside --up-warning or --up-critical, for a virtual server. With --remote: their share is outside -w or -c of the director',
+    when: 'the number of real servers that are up is outside --up-warning or --up-critical, for a virtual server. With --remote: their share is outside -w or -c',
   },
   'connection-count': {
     state: 'range',

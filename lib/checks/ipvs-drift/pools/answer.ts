@@ -19,6 +19,7 @@ const counts: Shape = {
   virtualServers: 'amount',
   configured: 'amount',
   up: 'amount',
+  'share?': 'amount',
   active: 'amount',
   inactive: 'amount',
 }

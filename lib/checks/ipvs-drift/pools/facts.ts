@@ -17,6 +17,8 @@ export interface PoolState {
   readonly virtualServers: number
   readonly configured: number
   readonly up: number
+  /** The percentage of real servers that are up, drained or standbys. undefined without real servers. */
+  readonly share?: number
   /** Connections. */
   readonly active: number
   readonly inactive: number

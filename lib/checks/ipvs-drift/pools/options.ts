@@ -16,6 +16,8 @@ import { parseEndpoint } from '#core/endpoint.ts'
 import type { Checker, HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import { address, endpoint } from '#runtime/address-kinds.ts'
 import { familyIdle } from '#runtime/families.ts'
+import { checkOrder } from '#shared/config-options.ts'
+import { serverCount, serverShare } from '../options.ts'
 
 /** The command of NRPE that runs `check_ipvs_drift --agent`. */
 export const poolsCommand: string = 'lvs_pools'
@@ -110,7 +112,18 @@ export const remoteOptions = {
     }),
     'nrpe-port': withDefault(port, '5666', { help: 'The port of NRPE on the real server.' }),
   }),
+  ...inSection('Thresholds', {
+    warning: single(serverShare('75:'), {
+      short: 'w',
+      help: 'WARNING if the percentage of real servers that are up is outside this range. Any of these options replaces all thresholds of the directors.',
+    }),
+    critical: single(serverShare('50:'), { short: 'c', help: 'CRITICAL if it is outside this range.' }),
+    'up-warning': single(serverCount('3:'), { help: 'WARNING if their number is outside this range.' }),
+    'up-critical': single(serverCount('2:'), { help: 'CRITICAL if their number is outside this range.' }),
+  }),
 } as const
+
+export const poolThresholds = ['warning', 'critical', 'up-warning', 'up-critical'] as const
 
 export type RemoteOptions = Given<typeof remoteOptions>
 
@@ -119,16 +132,16 @@ export const remoteIdle: readonly IneffectiveOptions<RemoteOptions>[] = [
   { options: ['nrpe-port'], when: 'without --nrpe', applies: ({ nrpe }) => nrpe.length === 0 },
 ]
 
-export function validateRemote({
-  director,
-  pool,
-  realserver,
-  nrpe,
-  'health-check': checks,
-}: RemoteOptions): string | undefined {
+export function validateRemote(options: RemoteOptions): string | undefined {
+  const { director, pool, realserver, nrpe, 'health-check': checks } = options
   if (director.length === 0) return '--remote requires --director HOST'
   if ((pool === undefined) === (realserver.length === 0)) return 'use either --pool or --realserver'
   if (pool !== undefined && checks.length + nrpe.length > 0)
     return '--health-check and --nrpe require --realserver'
-  return checks.length > maxHealthChecks ? `the limit is ${maxHealthChecks} health checks` : undefined
+  if (pool === undefined && poolThresholds.some(name => options[name])) return 'thresholds require --pool'
+  if (checks.length > maxHealthChecks) return `the limit is ${maxHealthChecks} health checks`
+  return (
+    checkOrder(options.warning, options.critical) ??
+    checkOrder(options['up-warning'], options['up-critical'], 'up')
+  )
 }

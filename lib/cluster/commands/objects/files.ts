@@ -35,6 +35,4 @@ export interface GeneratedFile {
   readonly group?: number
   /** True for a file that is the same for every cluster: any run may write it, and none removes it. */
   readonly isShared?: boolean
-  /** True for a file that the user maintains by hand after it was generated. */
-  readonly isEditable?: boolean
 }

@@ -204,7 +204,7 @@ async function makeObjects(
       ))
   const input = { copies, errors: errors.map(({ message }) => message) }
   await refuseIncomplete({ format, plan, files }, input, earlier, program.probes, deadline)
-  const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
+  const publication = { folder: out ?? '', cluster: site.cluster, format, files, main, isExport: classic }
   const remarks = renderNotes([
     ...notes,
     ...plan.notes,

@@ -56,8 +56,8 @@ export function describePools(facts: DriftFacts, options: DriftOptions): string 
     .map(
       ([name, drifts]): PoolState =>
         drifts.some(isSuspended)
-          ? { ...countPool(name, drifts), isSuspended: true }
-          : { ...countPool(name, drifts), problem: describe(judgePool(drifts, options)) },
+          ? { ...countPool(name, drifts, options), isSuspended: true }
+          : { ...countPool(name, drifts, options), problem: describe(judgePool(drifts, options)) },
     )
   const hosts: FailedHosts = findFailedHosts(services)
   const checked = new Set(
@@ -90,13 +90,15 @@ function groupPools(services: readonly ServiceDrift[]): Map<string, ServiceDrift
   return pools
 }
 
-function countPool(name: string, drifts: readonly ServiceDrift[]): PoolState {
+function countPool(name: string, drifts: readonly ServiceDrift[], options: DriftOptions): PoolState {
+  const shares: number[] = drifts.flatMap(drift => measureHealthyShare(drift, options).value ?? [])
   const found = drifts.flatMap(drift => drift.found?.servers ?? [])
   return {
     name,
     virtualServers: drifts.length,
     configured: sumOf(drifts, countServers) / drifts.length,
     up: Math.floor(sumOf(drifts, countUp) / drifts.length),
+    share: shares.toSorted((one, other) => one - other)[0],
     active: sumOf(found, ({ active = 0 }) => active),
     inactive: sumOf(found, ({ inactive = 0 }) => inactive),
   }

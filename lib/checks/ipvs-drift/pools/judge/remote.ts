@@ -1,6 +1,6 @@
 /** Judges one pool or one real server from the monitoring host, for `--remote`. */
 
-import { countMetric, type Metric, state, worstFirst } from '@lvs/plugin'
+import { countMetric, judgeMetric, type Metric, state, worst, worstFirst } from '@lvs/plugin'
 import { count, formatPhrase, joinWords, withVerb } from '@lvs/plugin/text'
 import { fix, inspect } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -9,7 +9,7 @@ import type { Finding } from '#findings.ts'
 import { type DriftRule, driftRules, report } from '../../rules.ts'
 import { type FailedRequest, listAnswers, listFaults, listReported, type NamedPools } from '../evidence.ts'
 import type { PoolState, RemoteFacts } from '../facts.ts'
-import type { RemoteOptions } from '../options.ts'
+import { poolThresholds, type RemoteOptions } from '../options.ts'
 import { ifNoDirectorAnswers } from '../rules.ts'
 
 /** The rules of check_lvs_realserver that explain a failed health check. */
@@ -27,8 +27,12 @@ export function listRemoteLabels({ pool }: RemoteOptions): string[] {
     : ['real_servers', 'real_servers_up', 'active_connections', 'inactive_connections']
 }
 
-export function judgeRemote(facts: RemoteFacts, { pool, realserver }: RemoteOptions): Finding {
-  const answers: NamedPools[] = listAnswers(facts)
+export function judgeRemote(facts: RemoteFacts, options: RemoteOptions): Finding {
+  const { pool, realserver } = options
+  const answers: NamedPools[] = listAnswers(facts).map(answer => ({
+    ...answer,
+    pools: answer.pools.map(each => applyThresholds(each, options)),
+  }))
   const having: NamedPools[] = answers.filter(({ pools, servers }) => pools.length + servers.length > 0)
   const subject: string = pool ?? joinWords(realserver)
   const [reported] = worstFirst(listProblems(having))
@@ -39,9 +43,9 @@ export function judgeRemote(facts: RemoteFacts, { pool, realserver }: RemoteOpti
     })
   if (pool === undefined) return judgeServer(subject, facts, having, reported)
   const states: PoolState[] = having.flatMap(({ pools }) => pools).filter(({ isSuspended }) => !isSuspended)
-  const [worst] = states.toSorted((one, other) => one.up - other.up)
-  if (worst === undefined) return reportUnknown(subject, facts)
-  const { up, configured, virtualServers } = worst
+  const [smallest] = states.toSorted((one, other) => one.up - other.up)
+  if (smallest === undefined) return reportUnknown(subject, facts)
+  const { up, configured, virtualServers } = smallest
   // The sync daemon copies the connections to the standby, so a sum would count them twice.
   const [active = 0, inactive = 0] = (['active', 'inactive'] as const).map(kind =>
     Math.max(...states.map(each => each[kind])),
@@ -55,6 +59,21 @@ export function judgeRemote(facts: RemoteFacts, { pool, realserver }: RemoteOpti
     countMetric('inactive_connections', inactive),
   ]
   return { ...(reported ?? state('OK', text)), metrics }
+}
+
+/** Replaces the thresholds of a director with those of this call, if it has any. An outage stays. */
+function applyThresholds(pool: PoolState, options: RemoteOptions): PoolState {
+  const { name, up, configured, share, problem, isSuspended } = pool
+  const isOutage: boolean = problem !== undefined && problem.rule !== 'servers-up'
+  if (isOutage || isSuspended || !poolThresholds.some(each => options[each])) return pool
+  const state = worst([
+    judgeMetric({ label: '', value: share, unit: '%', warning: options.warning, critical: options.critical }),
+    judgeMetric({ ...countMetric('', up), warning: options['up-warning'], critical: options['up-critical'] }),
+  ])
+  if (state !== 'WARNING' && state !== 'CRITICAL') return { ...pool, problem: undefined }
+  const text = `${name} has only ${up} of ${count(configured, 'real server')} up`
+  const actions = [inspect('Show which have failed', 'check_ipvs_drift')]
+  return { ...pool, problem: { rule: 'servers-up', text, actions, ...problem, state } }
 }
 
 /** Lists what the directors report. The same sentence of several directors is one finding. */

@@ -1,4 +1,4 @@
-/** `lvs-checks objects --classic`: the six checks as ordinary services, in files that the user installs and maintains. */
+/** `lvs-checks objects --classic`: the six checks as ordinary services, and the commands of NRPE. */
 
 import type { Checks, SixChecksPlan } from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
@@ -38,5 +38,5 @@ export function renderClassicFiles(
     checks,
   ))
     files.push({ path: `nrpe/${host}.cfg`, text, format: 'nrpe' })
-  return files.map(file => ({ ...file, isEditable: true }))
+  return files
 }

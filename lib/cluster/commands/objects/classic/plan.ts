@@ -47,7 +47,10 @@ export function planClassic(
   earlierHosts?: ReadonlySet<string>,
 ): SixChecksPlan {
   const base: Plan = makePlan(sources, site, earlierHosts)
-  validatePlan(base, site, checks)
+  // planSixChecks() has notes about the hosts that are gone.
+  const mismatches = base.mismatches.filter(({ isAboutNames }) => !isAboutNames)
+  const withoutHosts: Site = { ...site, systems: {}, nrpe: { ...site.nrpe, ports: {} }, ssh: emptySite.ssh }
+  validatePlan({ ...base, mismatches }, withoutHosts, checks)
   const plan: SixChecksPlan = planSixChecks(base, site)
   validateCalls(plan, checks)
   const describing = plan.directors.map(({ name: host, given }): PlanService => {

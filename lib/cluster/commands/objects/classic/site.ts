@@ -39,6 +39,7 @@ export function toClassicCluster(
   return {
     site: {
       ...site,
+      mode: 'classic',
       vips,
       'real-servers': servers,
       system,

@@ -6,7 +6,7 @@ import { fix, unique } from '@lvs/checks/core'
 import { readFile } from '@lvs/checks/probe'
 import { quotePath, UserError } from '@lvs/objects/site'
 import { type Format, formats, type GeneratedFile, secretsExtension } from '../files.ts'
-import { ownerOf, readHeader, withHeader } from './header.ts'
+import { isMadeFor, ownerOf, readHeader, withHeader } from './header.ts'
 import { inDirectoryOf } from './in-directory.ts'
 import type { Publication, PublishSettings } from './publication.ts'
 
@@ -33,6 +33,8 @@ export interface DirectoryComparison {
   readonly changes: readonly FileChange[]
   /** The files that are up to date, relative to the directory. */
   readonly unchanged: readonly string[]
+  /** The files that stay because they were changed by hand, relative to the directory. */
+  readonly kept: readonly string[]
   /** Files of an earlier run that this one does not make. */
   readonly removals: readonly OutputDestination[]
   /** Generated files that were made for another path: somebody keeps them as copies, or a run for a subdirectory has made them. */
@@ -52,11 +54,13 @@ export function compareOutputDirectory(
 ): DirectoryComparison {
   const changes: FileChange[] = []
   const unchanged: string[] = []
+  const kept: string[] = []
   const refused: UserError[] = []
   for (const file of publication.files) {
     try {
       const change = compare(file, publication, settings, join(directory, file.path))
       if (change === undefined) unchanged.push(file.path)
+      else if (change === 'kept') kept.push(file.path)
       else changes.push(change)
     } catch (error) {
       if (!(error instanceof UserError)) throw error
@@ -64,7 +68,7 @@ export function compareOutputDirectory(
     }
   }
   const { renamed, ...others } = findObsolete(publication, directory)
-  return { changes, unchanged, refused: [...refused, ...renamed], ...others }
+  return { changes, unchanged, kept, refused: [...refused, ...renamed], ...others }
 }
 
 function compare(
@@ -72,7 +76,7 @@ function compare(
   publication: Publication,
   settings: PublishSettings,
   path: string,
-): FileChange | undefined {
+): FileChange | 'kept' | undefined {
   const text = withHeader(file, publication)
   const { group } = file
   const stats = statFile(path)
@@ -85,12 +89,25 @@ function compare(
   const content = readFile(path, sizeLimit)
   if (!content.ok) throw new UserError(content.text, content.hint)
   const old = content.value.toString()
+  if (settings.keepsEdits && !settings.replace && isEdited(toUnixText(old), file, publication)) return 'kept'
   refuseForeign(toUnixText(old), file, publication, settings, path)
   const oldMode = Number(stats.mode) & 0o7777
   const mode = file.mode ?? oldMode
   const owner = { uid: Number(stats.uid), gid: Number(stats.gid) }
   if (old === text && mode === oldMode && (group ?? owner.gid) === owner.gid) return undefined
   return { path, stamp, text, mode, owner, group }
+}
+
+/** True if replacing a file of this cluster would lose an edit. The edit may have removed or moved the header. */
+function isEdited(old: string, file: GeneratedFile, { cluster }: Publication): boolean {
+  const header = readHeader(old)
+  if (header === undefined) return true
+  return !header.isIntact && (header.cluster ?? cluster) === cluster && !hasText(old, file)
+}
+
+/** True if a file has the new text below its header, as it does when the site file has got its edits. */
+function hasText(old: string, { text }: GeneratedFile): boolean {
+  return old.replace(/^.*\n.*\n/, '') === text
 }
 
 /**
@@ -116,15 +133,11 @@ function refuseForeign(
     throw refuseRenamed(name, header.cluster, cluster)
   if (was !== is)
     throw new UserError(`${name} was made for ${was}, not for ${is}`, [fix('Use another directory')])
-  if (replace || (header.isIntact && header.path === path)) return
+  if (replace || (header.isIntact ? isMadeFor(header, path) : hasText(old, file))) return
   if (header.isIntact)
     throw new UserError(`${name} is a copy of ${header.path}`, [fix('Replace it: use --replace')])
   throw new UserError(`${name} was changed by hand`, [
-    fix(
-      header.isEditable
-        ? 'Use another directory and compare the files, or use --replace'
-        : 'Copy your changes to the site file, then use --replace',
-    ),
+    fix('Copy your changes to the site file, then use --replace'),
   ])
 }
 
@@ -172,7 +185,7 @@ function findObsolete(
         renamed.push(refuseRenamed(quotePath(path), header.cluster, cluster))
       continue
     }
-    if (header.path !== relative(directory, path)) copies.push(path)
+    if (!isMadeFor(header, relative(directory, path))) copies.push(path)
     else if (header.isIntact) (header.cluster === undefined ? shared : removals).push({ path, stamp })
     else if (header.cluster !== undefined)
       remarks.push(`${quotePath(path)} is obsolete, but was changed by hand: remove it yourself`)

@@ -101,10 +101,10 @@ function findNeededCommands(
   const { definition, use, printed } = syntax[format]
   const find = (pattern: RegExp, where: readonly string[]): Set<string | undefined> =>
     new Set(where.flatMap(text => [...text.matchAll(pattern)].map(([, name]) => name)))
-  // No run replaces a file that the user maintains.
+  // The cluster tool does not replace the commands of the six checks.
   const isGenerated = (text: string): boolean => {
     const header = readHeader(text)
-    return header === undefined ? printed.test(text) : !header.isEditable
+    return header === undefined ? printed.test(text) : !header.path.endsWith('lvs-plain-commands.conf')
   }
   const { generated = [], others = [] } = Object.groupBy(texts, text =>
     isGenerated(text) ? 'generated' : 'others',

@@ -11,6 +11,8 @@ export interface Publication {
   readonly files: readonly GeneratedFile[]
   /** The main configuration file of the monitoring system. Default: the first that exists of the usual ones. */
   readonly main?: string
+  /** True if the user installs the files elsewhere, so that nothing can verify them here. */
+  readonly isExport?: boolean
   /** Also removes the files that all clusters share, unless another cluster has files in the directory. */
   readonly removesShared?: boolean
 }
@@ -18,6 +20,8 @@ export interface Publication {
 export interface PublishSettings {
   /** Replace files of this cluster that were changed by hand. */
   readonly replace?: boolean
+  /** Keep the files that were changed by hand, and write the others. `replace` wins. */
+  readonly keepsEdits?: boolean
   /** Refuse files that cannot be verified. */
   readonly verify?: boolean
   /** The program that verifies, by name or absolute path. */
@@ -42,6 +46,8 @@ export interface PublishReport {
   readonly written: readonly string[]
   readonly unchanged: readonly string[]
   readonly removed: readonly string[]
+  /** With `keepsEdits`: the files that were changed by hand. A refusal lists them too, because they may be its cause. */
+  readonly kept: readonly string[]
   readonly refused: readonly UserError[]
   readonly remarks: readonly string[]
   readonly verification: Verification

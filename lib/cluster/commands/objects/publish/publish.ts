@@ -65,7 +65,9 @@ export async function publish(
       const found = compareOutputDirectory(publication, settings, directory)
       if (found.refused.length > 0 || found.changes.length + found.removals.length === 0)
         return reportOf(found, directory)
-      return await replace({ publication, settings, survey: found, folder: directory, deadline })
+      return await replace({ publication, settings, survey: found, folder: directory, deadline }).catch(
+        error => ({ ...refuse(error, publication), kept: found.kept }),
+      )
     } finally {
       removeScratch(directory)
       unlock()
@@ -108,13 +110,10 @@ function blameCopies(error: unknown, { copies }: DirectoryComparison): never {
   throw new UserError(error.message, hint, error.details)
 }
 
-/**
- * Lets the monitoring system verify the new files, and loads only the module for that system.
- * Editable files are skipped: the user installs and verifies them.
- */
+/** Lets the monitoring system verify the new files, and loads only the module for that system. */
 async function verify(candidate: StagedPublication): Promise<Verification> {
-  const { files, format } = candidate.publication
-  if (files.some(({ isEditable }) => isEditable)) return { kind: 'unasked' }
+  const { isExport, format } = candidate.publication
+  if (isExport) return { kind: 'unasked' }
   switch (format) {
     case 'nagios':
       return (await import('./verify-nagios.ts')).verifyNagios(candidate)
@@ -142,18 +141,34 @@ function findDirectory(directory: string): string {
 }
 
 function reportOf(
-  { changes, unchanged, removals, refused, remarks }: DirectoryComparison,
+  { changes, unchanged, kept, removals, refused, remarks }: DirectoryComparison,
   directory: string,
   verification: Verification = { kind: 'unasked' },
 ): PublishReport {
-  if (refused.length > 0) return refusedReport(refused, remarks)
+  if (refused.length > 0) return { ...refusedReport(refused), kept, remarks }
   const namesOf = (places: DirectoryComparison['removals']) =>
     places.map(({ path }) => relative(directory, path))
-  return { written: namesOf(changes), unchanged, removed: namesOf(removals), refused, remarks, verification }
+  return {
+    written: namesOf(changes),
+    unchanged,
+    kept,
+    removed: namesOf(removals),
+    refused,
+    remarks,
+    verification,
+  }
 }
 
-function refusedReport(refused: readonly UserError[], remarks: readonly string[] = []): PublishReport {
-  return { written: [], unchanged: [], removed: [], refused, remarks, verification: { kind: 'unasked' } }
+function refusedReport(refused: readonly UserError[]): PublishReport {
+  return {
+    written: [],
+    unchanged: [],
+    removed: [],
+    kept: [],
+    refused,
+    remarks: [],
+    verification: { kind: 'unasked' },
+  }
 }
 
 /** Turns a refusal or a failed system call into a report. Any other error is a bug and is rethrown. */

@@ -1,0 +1,256 @@
+/** Compares a generated file that the user has edited with the new one: what it lacks, and which keys replace its edits. */
+
+import { basename } from 'node:path'
+import { unique } from '@lvs/checks/core'
+import { type CheckCall, type Checks, isSecretOption, keyOfCall, valuesOf } from '@lvs/objects/plan'
+import { toSiteKey } from '@lvs/objects/site'
+import { clean, quoteWords } from '@lvs/plugin/text'
+import type { Format, GeneratedFile } from '../files.ts'
+import { wasMadeFrom } from '../publish/header.ts'
+import {
+  type Definition,
+  listStrings,
+  readIcingaDefinitions,
+  readNagiosDefinitions,
+  readNrpeDefinitions,
+} from './definitions.ts'
+import { renderEntry } from './site-file.ts'
+
+/** A path in the site file, and its value. */
+type Setting = readonly [path: readonly string[], value: unknown]
+
+interface Difference {
+  readonly text?: string
+  readonly unmonitored?: string
+  readonly setting?: Setting
+}
+
+interface Comparison {
+  /** The definitions of the edited file and of the new one, by their labels. */
+  readonly old: ReadonlyMap<string, Definition>
+  readonly wanted: ReadonlyMap<string, Definition>
+  /** True if each difference is an edit. Otherwise it may be a change of the cluster. */
+  readonly isCurrent: boolean
+}
+
+/** The options that name what is checked. keepalived.conf decides their values. */
+const subjects: readonly string[] = [
+  'vip',
+  'port',
+  'health-check',
+  'realserver',
+  'certificate-server',
+  'certificate-name',
+]
+/** The other options that follow the cluster. */
+const derived: RegExp =
+  /^(?:method|gateway|tunnel|health-port|director|config|nrpe|generated|regenerate|call)$/
+const ownCommand: RegExp = /^(?:check_(?:lvs|ipvs|vip|keepalived)_|lvs_)/
+const maxLines: number = 20
+
+/**
+ * @param edited the whole text of the file that is kept
+ * @param format that of the publication
+ * @returns what stays unmonitored, and lines to print. Those of the site file come last, and are not indented
+ */
+export function describeEdits(
+  edited: string,
+  file: GeneratedFile,
+  format: Format,
+  checks: Checks,
+): { unmonitored: string[]; lines: string[] } {
+  const read = (text: string) =>
+    new Map(readDefinitions(text, file, format, checks).map(each => [labelOf(each), each]))
+  const content: string = edited.replace(/^\ufeff|\r/g, '')
+  const files: Comparison = {
+    old: read(content),
+    wanted: read(file.text),
+    isCurrent: wasMadeFrom(content, file.text),
+  }
+  const differences: Difference[] = [
+    ...[...files.wanted].flatMap(([label, wanted]) => {
+      const old: Definition | undefined = files.old.get(label)
+      return old === undefined ? describeMissing(wanted, files) : compare(old, wanted, files)
+    }),
+    ...[...files.old].flatMap(([label, old]) => (files.wanted.has(label) ? [] : describeSurplus(old))),
+    ...listBrokenCalls(files),
+  ]
+  const texts: string[] = unique(differences.flatMap(({ text }) => text ?? []))
+  const settings: string[] = renderSettings(differences.flatMap(({ setting }) => (setting ? [setting] : [])))
+  const lines: string[] = [
+    `${clean(file.path)} was changed by hand, and is kept.${texts.length > 0 ? ' It differs from the new file:' : ''}`,
+    ...texts.slice(0, maxLines).map(text => `  ${clean(text)}`),
+    ...(texts.length > maxLines ? [`  … and ${texts.length - maxLines} more`] : []),
+    ...(settings.length === 0
+      ? []
+      : ['Add these lines to the site file. They replace the edits:', '', ...settings, '']),
+  ]
+  return {
+    unmonitored: unique(differences.flatMap(({ unmonitored }) => unmonitored ?? [])).map(clean),
+    lines,
+  }
+}
+
+/** Groups and dependencies are skipped, because they follow from the hosts and services. */
+function readDefinitions(text: string, file: GeneratedFile, format: Format, checks: Checks): Definition[] {
+  if ((file.format ?? format) === 'nrpe')
+    return readNrpeDefinitions(text, basename(file.path, '.cfg'), checks)
+  const all: Definition[] = (format === 'icinga2' ? readIcingaDefinitions : readNagiosDefinitions)(
+    text,
+    checks,
+  )
+  return all.filter(({ type }) => !/hostgroup|dependency/.test(type))
+}
+
+function labelOf({ type, name, host }: Definition): string {
+  return `the ${type} ${name}${host === undefined ? '' : ` on ${host}`}`
+}
+
+function describeMissing(wanted: Definition, { old, isCurrent }: Comparison): Difference[] {
+  const { type, name, host } = wanted
+  const text = `${labelOf(wanted)} is missing`
+  const hasServices: boolean = old.values().some(each => each.host === (host ?? name))
+  if (type === 'host') return [{ text, setting: hasServices ? [['existing-hosts'], [name]] : undefined }]
+  if (host === undefined) return [{ text }]
+  if (type === 'command') {
+    // The short names of a command have no service.
+    const isCalled: boolean = wanted.call?.check !== 'check_lvs_realserver' || name.endsWith(`_${host}`)
+    return isCalled ? [{ text, unmonitored: `the services that call ${name} on ${host}` }] : []
+  }
+  const setting: Setting = [['existing-services', host], [name]]
+  // The monitoring system refuses the dependencies on NRPE unless the user has such a service.
+  if (name === 'NRPE' && hasServices) return [{ text, setting }]
+  return [{ text, unmonitored: `${name} on ${host}`, setting: isCurrent ? setting : undefined }]
+}
+
+function describeSurplus(old: Definition): Difference[] {
+  return [{ text: `${labelOf(old)} is only in this file. If it is yours, move it to a file of your own` }]
+}
+
+/** Lists the services of the edited file whose commands the new files for NRPE do not have. */
+function listBrokenCalls({ old, wanted }: Comparison): Difference[] {
+  const byHost = Map.groupBy(wanted.values(), ({ host }) => host)
+  return [...old.values()].flatMap(({ name, host, command = '' }) => {
+    const exists: boolean = (byHost.get(host) ?? []).some(each =>
+      `${each.command}_`.startsWith(`${command}_`),
+    )
+    if (exists || !ownCommand.test(command)) return []
+    return { unmonitored: `${name} on ${host}, whose NRPE command ${command} is gone` }
+  })
+}
+
+function compare(old: Definition, wanted: Definition, files: Comparison): Difference[] {
+  const label: string = labelOf(wanted)
+  if (wanted.type === 'command' && wanted.call && !old.call) return [{ text: `${label} runs something else` }]
+  const directives: Difference[] = Object.keys({ ...old.values, ...wanted.values }).flatMap(name => {
+    const value: string | undefined = old.values[name]
+    if (value === wanted.values[name]) return []
+    const setting = wanted.type === 'template' ? toSetting(name, value ?? '') : undefined
+    // A command line or a custom variable may contain a password.
+    const shown: string = /^(?:_|vars\.|check_command|command_line)/.test(name)
+      ? 'differs'
+      : `is ${value ?? 'missing'}`
+    return {
+      text: `${label}: ${name} ${shown}${setting ? '' : ' (the site file has no key for this)'}`,
+      setting,
+    }
+  })
+  return [
+    ...directives,
+    ...(old.call && wanted.call ? compareOptions(old.call, wanted.call, wanted, files) : []),
+  ]
+}
+
+function compareOptions(
+  old: CheckCall,
+  call: CheckCall,
+  wanted: Definition,
+  files: Comparison,
+): Difference[] {
+  const label: string = labelOf(wanted)
+  return Object.keys({ ...old.options, ...call.options }).flatMap((name): Difference[] => {
+    const [had, needed] = [valuesOf(old.options[name]), valuesOf(call.options[name])]
+    if (`${had}` === `${needed}`) return []
+    const value = old.options[name] ?? false
+    const isSecret: boolean = isSecretOption([name, value])
+    const write = (values: readonly string[]): string =>
+      quoteWords(values.flatMap(each => (each === 'true' || isSecret ? `--${name}` : [`--${name}`, each])))
+    const lacking: string[] = needed.filter(each => !had.includes(each))
+    const isSubject: boolean = subjects.includes(name)
+    const mayBeEdit: boolean = files.isCurrent || (value !== false && !isSubject && !derived.test(name))
+    if (!mayBeEdit && !isSubject && derived.test(name))
+      return [{ text: `${label}: --${name} is out of date` }]
+    // Only a flag can be switched off.
+    const hasKey: boolean = mayBeEdit && (value !== false || call.options[name] === true)
+    const path = hasKey && !isSecret ? locateOptions(wanted, call, files) : undefined
+    return [
+      {
+        text: value === false ? `${label} lacks ${write(needed)}` : `${label} has ${write(had)}`,
+        unmonitored:
+          isSubject && lacking.length > 0
+            ? `${write(lacking)} of ${call.check} on ${wanted.host}`
+            : undefined,
+        setting: path && [[...path, name], value],
+      },
+    ]
+  })
+}
+
+/** Returns the path of the options of a service or a command in the site file, if that has one. */
+function locateOptions(
+  { host = '' }: Definition,
+  call: CheckCall,
+  { wanted }: Comparison,
+): string[] | undefined {
+  const { check, options } = call
+  if (options.pool !== undefined) return ['services', toSiteKey(`${options.pool}`), 'pool']
+  if (call.mode === 'remote' || check === 'check_lvs_cluster') return undefined
+  const { address, address6 } = wanted.get(labelOf({ type: 'host', name: host, values: {} }))?.values ?? {}
+  const vip: string | undefined = (address ?? address6)?.replaceAll('"', '')
+  if (check === 'check_vip_service' && vip) return ['services', toSiteKey(keyOfCall(vip, call)), 'options']
+  return ['hosts', host, 'options', check]
+}
+
+/** Converts a directive of a template. Nagios counts in minutes, and Icinga 2 writes a unit. */
+function toSetting(directive: string, text: string): Setting | undefined {
+  const names: string[] = /^["[]/.test(text) ? listStrings(text) : (text.match(/[^\s,+][^,]*/g) ?? [])
+  switch (directive) {
+    case 'contacts':
+    case 'users':
+      return [['contacts', 'users'], names]
+    case 'contact_groups':
+    case 'groups':
+      return [['contacts', 'groups'], names]
+    case 'check_interval':
+    case 'retry_interval': {
+      const time: string = /^[\d.]+$/.test(text) ? `${Math.round(Number(text) * 60)}s` : text
+      return text ? [['check', directive === 'check_interval' ? 'interval' : 'retry'], time] : undefined
+    }
+    case 'max_check_attempts':
+      return text ? [['check', 'attempts'], Number(text)] : undefined
+    case 'check_period':
+    case 'notification_period':
+      return names[0] ? [['period'], names[0]] : undefined
+    default:
+      return undefined
+  }
+}
+
+/** Writes settings as YAML, with one line for each entry of a section. Lists with the same path are joined. */
+function renderSettings(settings: readonly Setting[]): string[] {
+  const tree: Record<string, unknown> = Object.create(null)
+  for (const [path, value] of settings) {
+    let parent = tree
+    for (const key of path.slice(0, -1)) {
+      parent[key] ??= Object.create(null)
+      parent = parent[key] as typeof tree
+    }
+    const key: string = path.at(-1) ?? ''
+    parent[key] = Array.isArray(value) ? unique([parent[key] ?? [], value].flat()) : value
+  }
+  return Object.entries(tree).flatMap(([key, value]) =>
+    key === 'hosts' || key === 'services'
+      ? [`${key}:`, ...Object.entries(Object(value)).map(entry => `  ${renderEntry(...entry)}`)]
+      : renderEntry(key, value),
+  )
+}

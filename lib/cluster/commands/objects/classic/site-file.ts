@@ -1,0 +1,147 @@
+/** Writes the first site file of the six checks: the names, examples, and the questions that only the user can answer. */
+
+import { keysOf } from '@lvs/checks/core'
+import { type Advice, flow, type PlanHost, type SixChecksPlan } from '@lvs/objects/plan'
+import type { Site } from '@lvs/objects/site'
+
+/** The maximum number of examples that name hosts, in each section. */
+const maxExamples: number = 20
+
+const head: string = `# The settings of this cluster. Edit this file, and run the command again: it never overwrites this file.
+# To use an example, remove its #. All keys: lvs-checks docs site-file
+`
+
+/** @param more further keys, which win over those of the site */
+export function renderClassicSite(
+  site: Site,
+  plan: SixChecksPlan,
+  more: Record<string, unknown> = {},
+): string {
+  const { cluster, mode, directors, monitoring, contacts, ...others }: Record<string, unknown> = {
+    cluster: site.cluster,
+    mode: 'classic',
+    directors: plan.directors.map(({ name, address, given: { config: _, ...given } }) =>
+      // The name and the address come first, and win.
+      Object.assign({ name, address }, given, { name, address }),
+    ),
+    monitoring: site.monitoring,
+    contacts:
+      site.contacts && Object.fromEntries(Object.entries(site.contacts).filter(([, all]) => hasItems(all))),
+    'existing-hosts': site['existing-hosts'],
+    'existing-services': site['existing-services'],
+    'real-servers': site['real-servers'],
+    vips: site.vips,
+    services: site.services,
+    hosts: site.hosts,
+    ...more,
+  }
+  const { 'real-servers': servers, vips, services, hosts, ...settings } = others
+  const { 'existing-hosts': existingHosts, 'existing-services': existingServices, ...rest } = settings
+  const [first = ''] = plan.directors.map(({ name }) => name)
+  const joined: string = plan.advice
+    .flatMap(({ section, lines }) => (section === 'real-servers' ? lines : []))
+    .join()
+  const listUnnamed = (kind: PlanHost['kind']): PlanHost[] =>
+    plan.hosts
+      .filter(host => host.kind === kind && host.name.endsWith(`-${host.address}`))
+      .filter(({ addresses }) => !addresses.some(each => joined.split(/[\s,"[\]]/).includes(each)))
+      .slice(0, maxExamples)
+  return [
+    head + renderKeys({ cluster, mode, monitoring, ...rest }),
+    `# The name of each director in the monitoring system, and the address at which that reaches it.
+directors:\n${[directors]
+      .flat()
+      .map(each => `  - ${flow(each)}\n`)
+      .join('')}`,
+    renderSetting(
+      'Who is notified: contacts and groups that you have, or e-mail addresses.',
+      'contacts',
+      contacts,
+      {
+        mail: ['you@example.com'],
+      },
+    ) +
+      renderSetting(
+        'Hosts that your monitoring system has already. They only get services.',
+        'existing-hosts',
+        existingHosts,
+        [first],
+      ) +
+      renderSetting('Services that it has already.', 'existing-services', existingServices, {
+        [first]: ['NRPE'],
+      }),
+    renderSection('The names of the real servers and sorry servers.', 'real-servers', servers, [
+      ...listUnnamed('real server').map(({ name, addresses }) => `#${renderEntry(name, addresses)}`),
+      ...listQuestions(plan, 'real-servers'),
+    ]),
+    renderSection(
+      'The names of the VIPs.',
+      'vips',
+      vips,
+      listUnnamed('VIP')
+        .filter(({ address }) => !Object.hasOwn(Object(vips), address))
+        .map(({ name, address }) => `#${renderEntry(address, { name })}`),
+    ),
+    renderSection('Settings of single virtual servers.', 'services', services, [
+      ...listPoolExample(plan),
+      ...listQuestions(plan, 'services'),
+    ]),
+    renderSection('Options of the checks on single hosts.', 'hosts', hosts, listHostExample(plan)),
+  ].join('\n')
+}
+
+function hasItems(value: unknown): boolean {
+  return typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : value !== undefined
+}
+
+/** Writes `key: value` as one line of YAML. */
+export function renderEntry(key: string, value: unknown): string {
+  return flow({ [key]: value }).slice(2, -2)
+}
+
+function renderKeys(values: object): string {
+  return Object.entries(values)
+    .flatMap(([key, value]) => (hasItems(value) ? `${renderEntry(key, value)}\n` : []))
+    .join('')
+}
+
+/** Writes a key in one line. Without a value, the line is an example. */
+function renderSetting(comment: string, key: string, value: unknown, example: unknown): string {
+  return `# ${comment}\n${renderKeys({ [key]: value }) || `#${renderEntry(key, example)}\n`}`
+}
+
+/** Writes a key with a line for each entry. The key itself is never a comment, so each example works alone. */
+function renderSection(comment: string, key: string, entries: unknown, comments: readonly string[]): string {
+  const lines: string[] = Object.entries(entries ?? {}).map(([name, value]) => renderEntry(name, value))
+  return `# ${comment}\n${key}:\n${[...lines, ...comments].map(line => `  ${line}\n`).join('')}`
+}
+
+function listQuestions({ advice }: SixChecksPlan, section: Advice['section']): string[] {
+  const own: Advice[] = advice.filter(each => each.section === section)
+  return [...Map.groupBy(own, ({ why }) => why)].flatMap(([why, alike]) => [
+    `# ${why}.`,
+    ...alike.flatMap(({ lines }) => lines).map(line => `#${line}`),
+  ])
+}
+
+/** Prefers a pool without a question, so that both lines can be used without repeating a key. */
+function listPoolExample({ balanced, advice }: SixChecksPlan): string[] {
+  const asked: string[] = advice.flatMap(({ lines }) => lines)
+  const keys: string[] = keysOf(balanced)
+  const key = keys.find(each => !asked.some(line => line.includes(each))) ?? keys[0]
+  if (key === undefined) return []
+  return [
+    '# WARNING if less than 75 % of the real servers of this pool are up, and CRITICAL below 50 %.',
+    `#${renderEntry(key, { pool: { warning: '75:', critical: '50:' } })}`,
+  ]
+}
+
+function listHostExample({ services }: SixChecksPlan): string[] {
+  const check = 'check_lvs_realserver'
+  const host: string | undefined = services.find(({ call }) => call?.check === check)?.host
+  if (host === undefined) return []
+  return [
+    '# WARNING if the load of this real server is above 2 for each core, and CRITICAL above 4.',
+    `#${renderEntry(host, { options: { [check]: { warning: '2', critical: '4' } } })}`,
+  ]
+}

@@ -1,0 +1,17 @@
+/** Applies the key `hosts` of the site file. */
+
+import { unique } from '@lvs/checks/core'
+import type { Site, SiteOptions } from '#site/site.ts'
+import { type CheckCall, dropSwitchedOff, valuesOf } from './call.ts'
+
+export function findHostOptions(host: string, check: string, { hosts }: Site): SiteOptions | undefined {
+  return Object.hasOwn(hosts, host) ? hosts[host]?.options[check] : undefined
+}
+
+/** Lets the options of a host override those of a call. Its values of `state` are added. */
+export function addHostOptions(call: CheckCall, host: string, site: Site): CheckCall {
+  const own: SiteOptions | undefined = findHostOptions(host, call.check, site)
+  if (own === undefined) return call
+  const state = own.state && { state: unique([call.options.state, own.state].flatMap(valuesOf)) }
+  return { ...call, options: dropSwitchedOff({ ...call.options, ...own, ...state }) }
+}
