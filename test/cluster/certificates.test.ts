@@ -145,7 +145,7 @@ test('in the metrics, a certificate ends with its issuer', () => {
 
 describe('the generated objects', () => {
   const tls = 'services: { "192.0.2.10:443": { check: https } }\n'
-  const own = `${tls}alarms: cluster\nnotify: { redundancy: { contacts: { groups: [web] }, period: workhours } }`
+  const own = `${tls}notify: { redundancy: { contacts: { groups: [web] }, period: workhours } }`
   function find(format: 'nagios' | 'icinga2', yaml: string, pattern: RegExp): string[] {
     const plan = makeClusterPlan(pair, siteOf(yaml), { site: '/etc/shop.yaml' })
     const [, objects] = renderFiles(format, plan, siteOf(yaml), checks)
@@ -175,6 +175,6 @@ describe('the generated objects', () => {
 
   test('without TLS, nothing changes', () => {
     const plain = 'services: { "192.0.2.10:443": { check: tcp }, "192.0.2.11:443": { check: tcp } }'
-    expect(find('nagios', `alarms: cluster\n${plain}`, /certificates/i)).toEqual([])
+    expect(find('nagios', plain, /certificates/i)).toEqual([])
   })
 })

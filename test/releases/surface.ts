@@ -118,7 +118,7 @@ async function describeGeneratedNames(): Promise<string[]> {
   const lines: string[] = []
   for (const format of Object.keys(formats) as Format[]) {
     const notify = { template: 'mail-service-notification', redundancy: { period: 'workhours' } }
-    const files = await generate(format, 'shop', { needsCommand: () => true }, { alarms: 'cluster', notify })
+    const files = await generate(format, 'shop', { needsCommand: () => true }, { notify })
     const names = listNames(format, files)
     // The packaged commands have the same variables.
     lines.push(...names.flatMap(name => (name.startsWith('variable ') ? [] : `generated ${format} ${name}`)))

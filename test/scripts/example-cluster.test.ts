@@ -30,7 +30,9 @@ test.each(Object.entries({ ...objects, nrpe: 'example/nrpe/lvs1.cfg' }))(
       program,
     )
     const withoutHeader: string = generated(path).split('\n').slice(2).join('\n')
-    expect(stdout.replaceAll(folder.path, '/etc/lvs-checks')).toContain(withoutHeader)
+    // The example has no copies to skip.
+    const text: string = stdout.replace(/ --skip-copy \S+|^ +vars\.\w+_skip_copy = .*\n/gm, '')
+    expect(text.replaceAll(folder.path, '/etc/lvs-checks')).toContain(withoutHeader)
   },
 )
 

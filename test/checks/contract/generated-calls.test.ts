@@ -8,7 +8,7 @@ import { checks, pair, planOf } from '../../support/plan.ts'
 test.each(['transport: nrpe', 'transport: ssh'])(
   'each option of a generated call has its effect: %s',
   site => {
-    const plan = watchConfiguration(planOf(pair, `alarms: cluster\n${site}`), 'nagios:0a1b')
+    const plan = watchConfiguration(planOf(pair, site), 'nagios:0a1b')
     const all = [...plan.hosts, ...plan.services, plan.whole, plan.failover, plan.configuration]
     const calls = [...all, ...plan.questions.map(({ services }) => services[0])].flatMap(
       each => each?.call ?? [],

@@ -299,11 +299,7 @@ describe('a site file with copies', () => {
 
 describe('a change on the directors', () => {
   test.each(['nagios', 'icinga2'])('is reported until the files for %s are generated again', async format => {
-    const monitor = new Monitor(
-      `alarms: cluster\n${names}`,
-      first + web('192.0.2.21'),
-      second + web('192.0.2.21'),
-    )
+    const monitor = new Monitor(names, first + web('192.0.2.21'), second + web('192.0.2.21'))
     const generate = async () => {
       const values = (await monitor.objects(format)).match(new RegExp(`${format}:[\\da-z]{4,}`, 'g')) ?? []
       // Cluster, Configuration and Redundancy.
@@ -331,6 +327,33 @@ describe('a change on the directors', () => {
     expect(await monitor.compare(...old)).toContain(
       'WARNING - the generated files monitor 2 hosts or services that the cluster no longer has',
     )
+  })
+
+  test('needs no copy of the site file, and neither does the command that is printed', async () => {
+    const monitor = new Monitor('directors: [{ config: a.conf }, { config: b.conf }]')
+    const copy = (text: string, at: number) =>
+      `global_defs {\nrouter_id d${at}\n}\n${text.replace('{\n', `{\nunicast_src_ip 192.0.2.${at}\n`)}${web('192.0.2.21')}`
+    const copies = { '/etc/a.conf': copy(first, 1), '/etc/b.conf': copy(second, 2) }
+    const site = monitor.files
+    monitor.files = { ...site, ...copies }
+    const objects: string = await monitor.objects('nagios', '--offline')
+    const skipped = ['--skip-copy', 'a.conf=d1=192.0.2.1', '--skip-copy', 'b.conf=d2=192.0.2.2']
+    for (const call of objects.match(/lvs-check_lvs_(?:cluster|failover)!.*/g) ?? [''])
+      expect(call).toContain(skipped.join(' '))
+    const words = [...skipped, '--generated', /nagios:\w+/.exec(objects)?.[0] ?? '']
+    monitor.load(first + web('192.0.2.22'), second + web('192.0.2.22'))
+    expect(await monitor.compare()).toContain('the copy /etc/a.conf differs from d1')
+    const stale: string = await monitor.compare(...words)
+    expect(stale).toMatch(/^[^\n]*WARNING - the generated files do not monitor real server 192.0.2.22:80/)
+    expect(stale).toContain(`lvs-checks objects nagios --site /etc/shop.yaml ${skipped.join(' ')} -o DIR`)
+    monitor.files = site
+    expect(await monitor.compare(...words)).toBe(stale)
+    const again: string = await monitor.objects('nagios', ...skipped)
+    expect(again).toMatch(/host_name +d2\n[^}]*address +192.0.2.2\n/)
+    expect(again).toContain(skipped.join(' '))
+    // The user has replaced the copies in the site file since.
+    monitor.files['/etc/shop.yaml'] = `cluster: shop\n${names}`
+    expect(await monitor.compare(...words)).toBe(stale)
   })
 
   test('does not end the checks of what the site file names', async () => {

@@ -80,14 +80,6 @@ test('only the directors that may get the VIP are asked, and none if IPVS may ta
   expect(planFor('{ ask-real-servers: false }').request).toBeUndefined()
 })
 
-test.each(['nagios', 'icinga2'] as const)(
-  '%s: the service Standby notifies, unless Redundancy does',
-  format => {
-    expect(planFor('{}').render(format)).toMatch(/Standby[^}]*standby[^}]*downtimes/)
-    expect(planFor('{}', undefined, 'alarms: cluster').render(format)).not.toContain('Standby')
-  },
-)
-
 test('--standby asks neither real servers nor virtual servers', () => {
   const config = instance(vip) + balancing(`${vip} 25`)
   const { hosts, services } = narrowToStandbys(planFor('{ check: tcp }', [config, config]).plan)

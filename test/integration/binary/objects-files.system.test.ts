@@ -78,6 +78,18 @@ describe('lvs-checks objects', () => {
       expect(stderr).toContain('Only the directors request the health page')
     },
   )
+  test.each(['nagios', 'icinga2', 'prometheus'])(
+    '%s: the services name the directors, not the copies',
+    async format => {
+      using made = makePair()
+      const { stdout } = await objects(
+        format,
+        ...made.pair.map((word, at) => (at ? word : word.replace(/.*=/, ''))),
+      )
+      expect(stdout).not.toContain(made.folder.path)
+      expect(stdout).toMatch(/(?:--config |_config = \[ ")d1\b.*192\.0\.2\.3/)
+    },
+  )
   test('does not touch the files of others', async () => {
     using made = makePair()
     writeFileSync(join(made.out, 'lvs-lvs.cfg'), 'mine\n')

@@ -52,7 +52,6 @@ ${forward(3306, 3306, late(1_200))}${forward(7306, 3306, late(200))}${forward(70
 
 /** As users have written it for earlier versions. */
 const site = `cluster: shop
-alarms: cluster
 transport: ssh
 ssh: { user: root }
 directors:

@@ -212,7 +212,7 @@ need('nagios4')('templates of the user', () => {
     const config: string = vrrpConfig({ state: 'MASTER', priority: 150, addresses: ['192.0.2.10'] })
     const director = { name: 'lvs1', address: '192.0.2.2', config: '/lvs1.conf' }
     const site = siteOf(
-      `cluster: shop\nalarms: cluster\ntemplates: { host: [own], service: [own] }\ndirectors: [${JSON.stringify(director)}]`,
+      `cluster: shop\ntemplates: { host: [own], service: [own] }\ndirectors: [${JSON.stringify(director)}]`,
     )
     const plan = makeClusterPlan([sourceOf(config, director)], site, { site: '/shop.yaml' })
     const own = `define host {\n name own\n register 0\n parents switch\n}

@@ -35,7 +35,7 @@ function render(
       address: hosts.d1[4],
       vip: vips[4],
       more: virtualServer,
-      yaml: `alarms: cluster
+      yaml: `mode: cluster
 check: ${check(1_000)}
 vips: { "${vips[6]}": { ping: false } }
 notify: { template: mail, redundancy: { period: morning, contacts: { users: [on-call] }, check: ${check(8)} } }`,

@@ -80,8 +80,7 @@ export async function makeScene(more = ''): Promise<Scene> {
     for (const each of directors) folder.write(each.config, config(each.name))
     const siteFile = folder.write('shop.yaml', `${yaml}directors: ${JSON.stringify(directors)}\n`)
     const sources = directors.map(each => sourceOf(config(each.name), each))
-    // The service of the whole cluster costs as much as all others, so only its own test has it.
-    const plan = makeClusterPlan(sources, site, site.alarms === 'cluster' ? { site: siteFile } : undefined)
+    const plan = makeClusterPlan(sources, site, { site: siteFile })
     const commands = new Map(
       renderFiles('nrpe', plan, site, checks).map(({ path, text }) => [path.replace(/\.cfg$/, ''), text]),
     )

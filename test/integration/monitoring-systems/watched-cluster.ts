@@ -75,23 +75,9 @@ export function testCluster(
     'binaries',
     'reachable',
   )(`a generated cluster in ${daemon}`, () => {
-    test('is OK, and sends one alarm for each agent or director that fails', async () => {
-      await using scene = await makeScene(pace(6, 3))
-      await using monitor = await start(scene)
-      await untilStates(monitor, scene, {})
-      expect(monitor.alarms()).toEqual([])
-
-      // The agent of r1 does not answer: this is one alarm, not one for each of its checks.
-      await scene.agents.r1[Symbol.asyncDispose]()
-      await waitForAlarms(monitor, ['r1!NRPE'])
-      // Both directors are down, so the VIPs are unreachable. The VIPs must not send additional alarms.
-      for (const name of ['d1', 'd2'] as const) await scene.lan[name].shell('ip link set eth0 down')
-      await waitForAlarms(monitor, ['d1!', 'd2!', 'r1!NRPE'])
-    }, 300_000)
-
-    test('shows a fault in the right services, but with alarms: cluster only those of the whole cluster notify', async () => {
+    test('shows a fault in the right services, but only those of the whole cluster notify', async () => {
       // The fault exists from the start. Frequent checks would only slow down the service of the whole cluster.
-      await using scene = await makeScene(`${pace(15, 2)}alarms: cluster\nnotify: { grace: 0 }\n`)
+      await using scene = await makeScene(`${pace(15, 2)}notify: { grace: 0 }\n`)
       await stopServing(scene.lan.r1)
       await using monitor = await start(scene)
       await untilStates(monitor, scene, { ...whileStopped, 'shop-cluster!Cluster': 2 })

@@ -24,7 +24,7 @@ export const slowSeconds = 2.8
 export const quickArping = { file: '/run/arping', text: '#!/bin/sh\nexec arping "$@" -c 1\n' } as const
 
 const site = `cluster: shop
-alarms: cluster
+mode: cluster
 monitoring: [${monitoringAddresses}]
 directors:
   - { name: lvs1, address: ${hosts.d1[4]} }

@@ -25,7 +25,7 @@ import { changedSetting, type KeptService, locateStored, siteFile, stages } from
 const site = `cluster: shop
 transport: ssh
 ssh: { user: root }
-alarms: cluster
+mode: cluster
 directors:
   - { name: lvs1, address: ${hosts.d1[4]} }
   - { name: lvs2, address: ${hosts.d2[4]} }

@@ -229,7 +229,7 @@ export const casesByMode: Readonly<Record<string, readonly [call: string, CasesB
 
 /** The options with a value that is neither a threshold nor a pattern: they name a target or a file, or shape a request. */
 export const otherOptions: readonly string[] =
-  `timeout extra-opts help output config config-id site cluster ssh-option check-nrpe about previous memory handover alarm
+  `timeout extra-opts help output config config-id skip-copy site cluster ssh-option check-nrpe about previous memory handover alarm
   certificates generated shared max-hosts call with since on nrpe keepalived-version peer peer-id backup table pid-file
   loaded-within log hostname port vip method tunnel gateway health-port service-of interface assume-rule local-service vip-script url vhost packets director
   realserver neighbour count listen arping ndisc6 number interval bytes ttl source target-interval IP-address

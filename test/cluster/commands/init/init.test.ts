@@ -66,7 +66,7 @@ describe('lvs-checks init', () => {
     const site = read(join(folder, 'shop.yaml'))
     expect(site).toMatchObject({
       cluster: 'shop',
-      alarms: 'cluster',
+      mode: 'cluster',
       transport: 'ssh',
       ssh: { user: 'admin', options: ['Port=2222'] },
       monitoring: [],

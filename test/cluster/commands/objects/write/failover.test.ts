@@ -36,7 +36,7 @@ test.each([
   ['nagios', /notifications_enabled +0/, /notifications_enabled/],
   ['icinga2', /enable_notifications = false/, /enable_notifications/],
 ] as const)('in %s, it does not notify beside Redundancy', (format, off, setting) => {
-  const { objects, service } = render(format, 'alarms: cluster')
+  const { objects, service } = render(format, '')
   expect(objects.split(/\n\n/).find(each => each.includes('lvs-lvs-service'))).toMatch(off)
   expect(service).not.toMatch(setting)
 })

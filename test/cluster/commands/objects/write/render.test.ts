@@ -76,26 +76,20 @@ test('without virtual servers, no file for an agent names IPVS', () => {
     for (const file of renderFiles(format, plan, siteOf(), checks)) expect(file.text).not.toMatch(/ipvs/i)
 })
 
-test.each([
-  ['notify: { clients: { contacts: {} } }', /expected a user or a group/],
-  ['notify: { redundancy: { period: workhours } }', /no effect without alarms: cluster/],
-])('%s is refused', (yaml, problem) => {
-  expect(() => validatePlan(planOf(pair, yaml), siteOf(yaml), checks)).toThrow(problem)
+test('empty contacts of Clients are refused', () => {
+  expect(() => siteOf('notify: { clients: { contacts: {} } }')).toThrow(/expected a user or a group/)
 })
 
-test.each(['checks', 'cluster'])(
-  'with alarms: %s, no template of the user turns flap detection on',
-  alarms => {
-    const yaml = `alarms: ${alarms}\ntemplates: { host: [generic-host], service: [generic-service] }`
-    expect(
-      filesOf('nagios', yaml)
-        .get('lvs-lvs.cfg')
-        ?.match(/flap_detection_enabled +0/g),
-    ).toHaveLength(2)
-    expect(
-      filesOf('icinga2', yaml)
-        .get('lvs-lvs.conf')
-        ?.match(/"generic-\w+"[^}]*enable_flapping = false/g),
-    ).toHaveLength(2)
-  },
-)
+test('no template of the user turns flap detection on', () => {
+  const yaml = 'templates: { host: [generic-host], service: [generic-service] }'
+  expect(
+    filesOf('nagios', yaml)
+      .get('lvs-lvs.cfg')
+      ?.match(/flap_detection_enabled +0/g),
+  ).toHaveLength(2)
+  expect(
+    filesOf('icinga2', yaml)
+      .get('lvs-lvs.conf')
+      ?.match(/"generic-\w+"[^}]*enable_flapping = false/g),
+  ).toHaveLength(2)
+})

@@ -9,7 +9,7 @@ import { checks, pair, siteOf } from '../../../../support/plan.ts'
 import { deafProbes } from '../../../../support/probes.ts'
 
 function share(yaml: string) {
-  const site = siteOf(`alarms: cluster\n${yaml}`)
+  const site = siteOf(yaml)
   const plan = shareSnapshot(makeClusterPlan(pair, site, { site: '/etc/lvs-checks/shop.yaml' }), site)
   const [clients, redundancy] = plan.questions.map(({ services }) => services[0])
   return { plan, clients, redundancy }
@@ -71,7 +71,7 @@ test('with share: false, each service keeps its own snapshot and its pace', () =
 test.each(['clients', 'redundancy'])(
   'in Nagios, a numbered service of %s only starts the check if it may have news',
   async about => {
-    const site = siteOf('alarms: cluster')
+    const site = siteOf()
     const plan = makeClusterPlan(pair, site, { site: '/etc/lvs-checks/shop.yaml' })
     const text = renderFiles('nagios', plan, site, checks)[1]?.text ?? ''
     const [, line = ''] = new RegExp(`lvs-lvs-${about}-news\\n +command_line +(.*)`).exec(text) ?? []

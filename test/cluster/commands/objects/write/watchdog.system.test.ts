@@ -9,7 +9,7 @@ import { need } from '../../../../support/need.ts'
 import { checks, pair, siteOf } from '../../../../support/plan.ts'
 import { until } from '../../../../support/until.ts'
 
-const site = siteOf('{ cluster: shop, alarms: cluster, contacts: { groups: [admins] } }')
+const site = siteOf('{ cluster: shop, contacts: { groups: [admins] } }')
 const plan = makeClusterPlan(pair, site, { site: '/etc/lvs-checks/shop.yaml' })
 const files = Object.fromEntries(
   renderFiles('nagios', plan, site, checks).map(({ path, text }) => [path, text]),
