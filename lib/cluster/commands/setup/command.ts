@@ -10,13 +10,14 @@ import { readDirectors } from './directors.ts'
 import { thisMachine } from './machines.ts'
 import { renderCallAs } from './monitoring.ts'
 import { type SetupOptions, setupHelp, setupOptions } from './options.ts'
-import { planSetup, type SetupPlan } from './plan.ts'
+import { planSetup } from './plan.ts'
 import { planNewKey } from './replace-key.ts'
-import { type SetupProgram, SetupSession, type SetupStep } from './session.ts'
+import { type SetupPlan, type SetupProgram, SetupSession, type SetupStep } from './session.ts'
 import { findSiteFile, refuseOtherDirectors, type SiteFile } from './site.ts'
 import { openTerminal, type Terminal } from './terminal.ts'
 import { planSetupUndo } from './undo.ts'
-import { verifyAgents } from './verify/verify-agents.ts'
+import { answerInternalCall, internalFlag } from './internal-calls.ts'
+import { planClassicSetup } from './classic/plan.ts'
 
 type ExitCode = Result['exitCode']
 
@@ -31,8 +32,7 @@ export async function runSetup(
 ): Promise<Result> {
   if (words.length === 0 || containsFlag(setupOptions, words, 'help'))
     return makeResult('UNKNOWN', setupHelp())
-  if (words[0] === '--prove' && words[1]?.startsWith('{'))
-    return makeResult('OK', JSON.stringify(await verifyAgents(JSON.parse(words[1]), program.probes, signal)))
+  if (words[0] === internalFlag) return makeResult('OK', await answerInternalCall(program.probes, signal))
   const terminal: Terminal = openTerminal()
   try {
     const parsed = parseCommand(setupOptions, words, 'director')
@@ -47,29 +47,39 @@ export async function runSetup(
   }
 }
 
-/** Prints the plan, asks for confirmation, runs the steps and prints the result. Throws `UserError` only before the first change. */
+/** Prints the plan, asks for confirmation, runs the steps and prints the result. Throws `UserError` if there is no plan. */
 async function planAndRunSetup(session: SetupSession, options: SetupOptions): Promise<ExitCode> {
   const { terminal } = session
   const work: string = nameSetupOperation(options)
   const directors = await readDirectors(session, options.director)
   const site: SiteFile = await findSiteFile(options.cluster, directors, session.program.probes)
   refuseOtherDirectors(site, directors)
-  const plan: SetupPlan = await choosePlanner(options)(session, options, site, directors)
-  terminal.print(`The plan to ${plan.title}:`)
-  for (const [at, { title, details = [] }] of plan.steps.entries()) {
-    terminal.print(`${`${at + 1}.`.padStart(4)} ${title}`)
-    for (const line of details) terminal.print(`     ${line}`)
+  let plan: SetupPlan = await choosePlanner(options, site)(session, options, site, directors)
+  printPlan(terminal, `The plan to ${plan.title}:`, plan)
+  if (site.site !== undefined && !options.undo) terminal.print(`Your settings in ${site.path} stay as they are.`)
+  if (options['dry-run']) {
+    printRemarks(session, [])
+    return exitCodes.OK
   }
-  if (site.site !== undefined && !options.undo)
-    terminal.print(`Your settings in ${site.path} stay as they are.`)
-  if (options['dry-run']) return exitCodes.OK
-  if (!options.yes) await confirm(terminal)
+  if (!options.yes) await confirm(terminal, 'nothing has changed')
   await plan.begin()
   terminal.print('')
+  if (plan.planRest !== undefined) {
+    const { hosts: agreed = [], planRest } = plan
+    const [failure] = (await runSteps(session, plan)).failures
+    if (failure !== undefined) throw failure
+    plan = await planRest()
+    terminal.print('')
+    printPlan(terminal, 'The rest of the plan:', plan)
+    if (!options.yes && plan.hosts?.some(host => !agreed.includes(host)))
+      await confirm(terminal, 'only the package is installed')
+    await plan.begin()
+    terminal.print('')
+  }
   const { failures, done } = await runSteps(session, plan)
   terminal.print('')
   if (failures.length > 0) {
-    for (const line of session.notes) terminal.print(`Note: ${line}`)
+    printRemarks(session, [])
     for (const failure of failures) printFailure(terminal, failure)
     for (const step of plan.steps) if (step.left && !done.has(step)) terminal.print(`Left: ${step.left}`)
     terminal.print(
@@ -82,20 +92,45 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
       ? `The ${work} is complete.`
       : `The ${work} was complete already, so nothing has changed.`,
   )
-  for (const line of [...session.notes, ...(await plan.listAdvice())]) terminal.print(`Note: ${line}`)
-  return plan.statusUser === undefined ? exitCodes.OK : showStatus(session, site, plan.statusUser)
+  printRemarks(session, plan.listAdvice())
+  if (plan.statusUser !== undefined) return showStatus(session, site, plan.statusUser)
+  return session.warnings.length > 0 ? exitCodes.WARNING : exitCodes.OK
 }
 
-function choosePlanner(options: SetupOptions): typeof planSetup {
+/** Throws `UserError` for options that do not fit the mode. */
+function choosePlanner(options: SetupOptions, { site }: SiteFile): typeof planSetup {
+  if (options.classic && options['no-classic']) throw new UserError('--classic and --no-classic exclude each other')
   if (options.undo) return planSetupUndo
+  const isClassic: boolean = options.classic || (site?.mode === 'classic' && !options['no-classic'])
+  if (options['replace-key'] && isClassic) throw new UserError('the six checks use NRPE, and have no key to replace')
+  if (options.replace && !isClassic) throw new UserError('--replace requires --classic. For a new key, use --replace-key')
+  if (isClassic) return planClassicSetup
   return options['replace-key'] ? planNewKey : planSetup
 }
 
-async function confirm(terminal: Terminal): Promise<void> {
+function printPlan(terminal: Terminal, heading: string, { steps, outlook = [] }: SetupPlan): void {
+  terminal.print(heading)
+  for (const [at, { title, details = [] }] of steps.entries()) {
+    terminal.print(`${`${at + 1}.`.padStart(4)} ${title}`)
+    for (const line of details) terminal.print(`     ${line}`)
+  }
+  for (const line of outlook) terminal.print(line)
+}
+
+function printRemarks({ terminal, notes, warnings }: SetupSession, advice: readonly string[]): void {
+  for (const line of [...notes, ...advice].flatMap(note => `Note: ${note}`.split('\n'))) terminal.print(line)
+  for (const [sentence, ...details] of warnings) {
+    terminal.print(`LVS SETUP WARNING - ${sentence}`)
+    for (const line of details) terminal.print(`  ${line}`)
+  }
+}
+
+/** @param state what is true of the hosts if the administrator does not agree */
+async function confirm(terminal: Terminal, state: string): Promise<void> {
   const answer: string | undefined = await terminal.ask('Continue? [y/N]')
   if (/^y(?:es)?$/i.test(answer?.trim() ?? '')) return
   throw new UserError(
-    'nothing has changed, because you have not agreed',
+    `${state}, because you have not agreed`,
     answer === undefined ? [fix('Without a terminal, use --yes')] : undefined,
   )
 }

@@ -12,6 +12,9 @@ import { readVariable } from '../objects/publish/nagios-main.ts'
 import { usualIcingaMain } from '../objects/publish/verify-icinga2.ts'
 import { selfCommand } from '../serve/self.ts'
 import { runAsAdmin, thisMachine } from './machines.ts'
+import type { SetupOptions } from './options.ts'
+import { locateRecords, type SetupRecord } from './record.ts'
+import type { SiteFile } from './site.ts'
 
 /** Nagios or Icinga 2 on this host. */
 export interface MonitoringInstallation {
@@ -71,7 +74,7 @@ export async function findMonitoring(
  * Throws `UserError` if nagios.cfg does not include the directory of the objects.
  * The nagios.cfg of Red Hat includes no directory.
  */
-export function refuseUnreadDirectory({ format, main, folder }: MonitoringInstallation): void {
+function refuseUnreadDirectory({ format, main, folder }: MonitoringInstallation): void {
   const text: string = format === 'nagios' ? readText(main) : ''
   if (text === '') return
   const included = [...text.matchAll(/^\s*cfg_dir\s*=(.*)$/gm)].map(([, path = '']) =>
@@ -142,4 +145,47 @@ export function adviseLog(unit: string): Action {
 /** Returns the shell command with which root runs this program as the user of the monitoring system. */
 export function renderCallAs(user: string, ...words: readonly string[]): string {
   return quoteWords(['runuser', '-u', user, '--', ...selfCommand, ...words])
+}
+
+/**
+ * Chooses the monitoring system and the directory of the objects.
+ * A later run uses those of the first one, because others would get a second copy of the objects.
+ */
+export async function chooseMonitoring(
+  { monitoring, out }: SetupOptions,
+  { cluster }: SiteFile,
+  earlier: SetupRecord | undefined,
+): Promise<MonitoringInstallation> {
+  const isLoaded: boolean = existsSync(locateRecords(cluster).reload)
+  const keepsDirectory: boolean = (monitoring ?? earlier?.format) === earlier?.format
+  const found = await findMonitoring(
+    monitoring ?? earlier?.format,
+    out ?? (keepsDirectory ? earlier?.folder : undefined),
+  )
+  if (isLoaded && earlier !== undefined && earlier.folder !== found.folder)
+    throw new UserError(`the objects of ${cluster} are in ${earlier.folder}`, [
+      fix('To move them, use --undo first'),
+    ])
+  refuseUnreadDirectory(found)
+  return found
+}
+
+export function adviseMonitoring(
+  { title, unit, startsAtBoot }: MonitoringInstallation,
+  file: SiteFile,
+  { mail }: SetupOptions,
+): string[] {
+  const ignored: string[] =
+    file.site === undefined ? [] : mail.filter(each => !file.site?.contacts?.mail?.includes(each))
+  return [
+    ...(startsAtBoot
+      ? []
+      : [`${title} does not start at boot. To change that: sudo systemctl enable ${unit}`]),
+    ...(findProgram('mail') === undefined
+      ? [`${title} sends its e-mails with the program mail. Install it.`]
+      : []),
+    ...ignored.map(
+      each => `${each} gets no e-mail, because the site file stays as it is. Add it to contacts.mail there.`,
+    ),
+  ]
 }

@@ -17,8 +17,7 @@ export function planObjects(
   monitoring: MonitoringInstallation,
   { cluster, path, site }: SiteFile,
 ): SetupStep {
-  const { format, title, folder, unit, isRunning } = monitoring
-  const stamp: string = locateRecords(cluster).reload
+  const { format, title, folder, isRunning } = monitoring
   const files: string[] = [cluster, 'commands'].map(name => locateFile(monitoring, name))
   return {
     title: `Write the objects to ${folder}. If they are new and valid, ${isRunning ? 'reload' : 'start'} ${title}`,
@@ -30,6 +29,20 @@ export function planObjects(
     ],
     async run() {
       await session.runCommand(['objects', format, '--site', path, '-o', folder, '--verify'])
+      await reloadIfChanged(session, monitoring, cluster, files)
+    },
+  }
+}
+
+/** Reloads the monitoring system if one of these files is newer than its last reload, and makes sure that it runs. */
+export async function reloadIfChanged(
+  session: SetupSession,
+  monitoring: MonitoringInstallation,
+  cluster: string,
+  files: readonly string[],
+): Promise<void> {
+  const { unit } = monitoring
+  const stamp: string = locateRecords(cluster).reload
       // An earlier run may have ended between the files and the reload.
       await session.runHere(
         `if [ ! -e ${stamp} ] || [ -n "$(find ${quoteWords(files)} -newer ${stamp})" ]; then
@@ -40,8 +53,6 @@ fi
 systemctl -q is-active ${unit} || run systemctl start ${unit}`,
         adviseReload(monitoring),
       )
-    },
-  }
 }
 
 function hasSecrets(site: Site | undefined): boolean {
@@ -68,7 +79,7 @@ export function planObjectsUndo(
   const removal: SetupStep = {
     title: `Remove the objects from ${folder}`,
     mayFail: true,
-    left: `the objects in ${locateFile(start, cluster)}. Their checks send alarms for each host without an agent.`,
+    left: `the objects in ${start.classicAgents ? folder : locateFile(start, cluster)}. Their checks send alarms for each host without an agent.`,
     async run() {
       await session.runHere(`[ ! -e ${icingaListener} ] || run rm ${icingaListener}`)
       if ((await session.runHere(`ls -d ${quoteWord(folder)} 2>/dev/null || true`)) !== '')

@@ -39,6 +39,11 @@ export const setupOptions = {
     cluster: single(name, {
       help: 'Name of the cluster. Default: that of the site file with these directors, or lvs.',
     }),
+    classic: flag({
+      help: 'Set up the six checks with NRPE, also on the real servers. Later runs keep this choice.',
+      since: '0.15.0',
+    }),
+    'no-classic': flag({ help: 'Change from the six checks to the cluster tool.', since: '0.15.0' }),
     'real-servers': flag({
       help: 'Also log in to the real servers of IPVS, and set up their agents. The plan lists each one.',
     }),
@@ -63,6 +68,10 @@ export const setupOptions = {
         help: 'Write the objects to this directory. Default: its conf.d.',
       },
     ),
+    replace: flag({
+      help: 'With --classic: replace generated files that were changed by hand.',
+      since: '0.15.0',
+    }),
     'no-serve': flag({ help: 'Do not switch lvs-checks serve on.' }),
   }),
   ...inSection('Common', {
@@ -81,13 +90,14 @@ export function setupHelp(): string {
     'setup',
     'Set up the monitoring of a cluster\n\nRun it under your own name. It uses your ssh, and sudo on all hosts.',
     {
-      'lvs-checks setup lvs1 lvs2 --cluster shop --mail you@example.com':
-        'Show the plan, and ask. Then set up the agents, and Nagios or Icinga 2.',
+      'lvs-checks setup lvs1 lvs2 --classic --package FILE':
+        'Show the plan, and ask. Then set up the six checks in Nagios or Icinga 2. Repeat it after each change.',
+      'lvs-checks setup lvs1 lvs2 --cluster shop --mail you@example.com': 'The same for the cluster tool.',
       'lvs-checks setup lvs1 lvs2 --real-servers --package FILE':
         'Include the real servers of IPVS, and install this package where needed.',
       'lvs-checks setup lvs1 lvs2 --replace-key': 'Replace the key. The checks keep working meanwhile.',
       'lvs-checks setup lvs1 lvs2 --undo': 'Remove what the setup has made.',
     },
-    [...renderSections(setupOptions, ''), '', 'Every step: lvs-checks docs setup'],
+    [...renderSections(setupOptions, ''), '', 'The six checks: lvs-checks docs classic', 'Every step:     lvs-checks docs setup'],
   )
 }

@@ -1,7 +1,8 @@
 /** Chooses the .deb or .rpm of this project for a host and installs it, for `lvs-checks setup --package`. */
 
-import { readFileSync } from 'node:fs'
-import { basename } from 'node:path'
+import { hash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
+import { basename, resolve } from 'node:path'
 import { fix, systems } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
 import { quotePath, refuseAfter, setupUser, UserError } from '@lvs/objects/site'
@@ -10,7 +11,8 @@ import { hostScriptPrelude } from '../ssh/host-start.ts'
 import { grantFunctions } from '../ssh/host-steps.ts'
 import { runAsAdmin } from './machines.ts'
 import type { Machine } from './root-shell.ts'
-import type { SetupSession } from './session.ts'
+import type { SetupRecord } from './record.ts'
+import type { SetupSession, SetupStep } from './session.ts'
 
 /** The facts about a host that can be read without sudo. */
 export interface InstallationFacts {
@@ -28,6 +30,9 @@ export interface PackageFile {
   readonly format: InstallationFacts['format']
   readonly content: Buffer
 }
+
+/** Where the manual puts the binary on a host without the package. There it would hide that of the package. */
+const bareBinary: string = '/usr/local/bin/lvs-checks'
 
 /** The first bytes of each format. */
 const signatures = { deb: '!<arch>\ndebian-binary', rpm: '\xed\xab\xee\xdb' } as const
@@ -126,6 +131,11 @@ ${grantFunctions}
     fi
   fi
   rm -r "$folder"
+  # The links to an older binary must keep working, so the undo keeps the package.
+  if [ -f ${bareBinary} ] && [ ! -L ${bareBinary} ]; then
+    sed -i '/^package nagios-plugins-lvs$/d' $record/changes
+    run ln -sf /usr/bin/lvs-checks ${bareBinary}
+  fi
 } </dev/null`
   await session
     .runScript(machine, script, [fix('Correct that on this host, or install the package there yourself')])
@@ -143,4 +153,32 @@ export function explainUnsigned(host: string, path: string, lines: readonly stri
     [fix('Sign the package with your key, or install it from your own signed repository')],
     reasons,
   )
+}
+
+export function planInstall(session: SetupSession, machine: Machine, file: PackageFile | undefined): SetupStep[] {
+  if (file === undefined) return []
+  return [
+    {
+      title: `Install ${basename(file.path)} on ${machine.name}`,
+      details: [
+        `That includes the packages that it needs or recommends. On Debian, these may be libatomic1, ${systems.debian.packages.arping} and ndisc6.`,
+        `An older binary in ${bareBinary} becomes a link to that of the package.`,
+      ],
+      run: () => installPackage(session, machine, file),
+    },
+  ]
+}
+
+type RecordedPackage = NonNullable<SetupRecord['packages']>[number]
+
+export function toRecordedPackage({ path, content }: PackageFile): RecordedPackage {
+  return { path: resolve(path), version, sha256: hash('sha256', content) }
+}
+
+/** Reads the packages that an earlier run of this version has used, unless somebody has replaced the files since. */
+export function recallPackages(record: SetupRecord | undefined): PackageFile[] {
+  return (record?.packages ?? []).flatMap(each => {
+    const file = each.version === version && existsSync(each.path) ? readPackage(each.path) : undefined
+    return file !== undefined && toRecordedPackage(file).sha256 === each.sha256 ? file : []
+  })
 }

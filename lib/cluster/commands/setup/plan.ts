@@ -6,6 +6,10 @@ import { fix, systems } from '@lvs/checks/core'
 import { findProgram } from '@lvs/checks/probe'
 import { locateHostKeys, siteDirectory, UserError } from '@lvs/objects/site'
 import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { agentServices } from '@lvs/objects/plan'
+import { planLeavingClassic } from './change-mode.ts'
+import { planRemovals } from './classic/hosts.ts'
+import { AgentRecord } from './classic/record.ts'
 import { undefinedIfEmpty } from '#core/lists.ts'
 import { readSite } from '#site/file/read-site.ts'
 import type { SiteDraft } from '../init/draft.ts'
@@ -16,7 +20,7 @@ import { type AgentSettings, type AgentTarget, findAgentTargets, prepareKey, set
 import { findDirector, type NamedDirector } from './directors.ts'
 import { SshKeyInstaller } from './keys.ts'
 import type { AdminLogin } from './machines.ts'
-import { findMonitoring, type MonitoringInstallation, refuseUnreadDirectory } from './monitoring.ts'
+import { adviseMonitoring, chooseMonitoring, type MonitoringInstallation } from './monitoring.ts'
 import { findExistingHosts, hasObjects, planObjects } from './objects.ts'
 import type { SetupOptions } from './options.ts'
 import {
@@ -24,47 +28,41 @@ import {
   type InstallationFacts,
   installPackage,
   type PackageFile,
+  planInstall,
   readFacts,
   readPackage,
 } from './package.ts'
 import { listServers, queryRealServerAddresses, readAddresses, type SetupServer } from './real-servers.ts'
-import { locateRecords, readSetupRecord, recordDirectory, type SetupRecord, sharedRecords } from './record.ts'
+import { locateRecords, readSetupRecord, recordDirectory, renderRecordSaving, type SetupRecord } from './record.ts'
 import type { Machine } from './root-shell.ts'
-import { planServe } from './serve.ts'
-import type { SetupSession, SetupStep } from './session.ts'
+import { planServe, renderServeDecision } from './serve.ts'
+import type { SetupPlan, SetupSession, SetupStep } from './session.ts'
 import {
   enableAgentInSite,
   makeOptionsWithoutSite,
   matchDirectors,
   refuseUnsupportedSite,
   type SiteFile,
+  writeNewSite,
 } from './site.ts'
-import { findCommonJump, findSshRoute, writeSshSection } from './ssh-settings.ts'
+import { addTarget, findCommonJump, writeSshSection } from './ssh-settings.ts'
 import { planVerification } from './verify/step.ts'
-import type { AgentToVerify } from './verify/verify-agents.ts'
-
-export interface SetupPlan {
-  readonly title: string
-  readonly steps: readonly SetupStep[]
-  /** Asks for the passwords, before the first change. */
-  begin(): Promise<void>
-  /** The user as whom `status` runs at the end. */
-  readonly statusUser?: string
-  /** Lists what the administrator still has to do. The list is complete only after the steps. */
-  listAdvice(): string[]
-}
+import type { ServiceToVerify } from './verify/verify-services.ts'
 
 /** Builds the plan of a setup. It logs in to the directors, but changes nothing. Throws `UserError` if the setup is impossible. */
 export async function planSetup(
   session: SetupSession,
   options: SetupOptions,
-  site: SiteFile,
+  given: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<SetupPlan> {
-  refuseUnsupportedSite(site)
   const files: PackageFile[] = options.package.map(readPackage)
-  const earlier: SetupRecord | undefined = readSetupRecord(site.cluster)
-  const monitoring: MonitoringInstallation = await chooseMonitoring(options, site, earlier)
+  const earlier: SetupRecord | undefined = readSetupRecord(given.cluster)
+  const monitoring: MonitoringInstallation = await chooseMonitoring(options, given, earlier)
+  const { file: site, steps: modeChange } = await planLeavingClassic(session, given, directors, monitoring)
+  refuseUnsupportedSite(site)
+  const classic = new AgentRecord(session, site.cluster)
+  const hasServers: boolean = options['real-servers'] || classic.agents.some(({ isDirector }) => !isDirector)
   const opensHelper: boolean = !options['no-door'] && earlier?.opensDoor !== false
   const machines: Machine[] = directors.map(({ machine }) => machine)
   const facts: InstallationFacts[] = []
@@ -79,7 +77,7 @@ export async function planSetup(
     installs.length === 0
       ? queryRealServerAddresses(session, site, directors)
       : readAddresses(facts, directors)
-  const servers = options['real-servers'] ? await listServers(session, await findAddresses(), directors) : []
+  const servers = hasServers ? await listServers(session, await findAddresses(), directors) : []
   const agents = new AgentPlanner(session, directors, {
     site,
     owner: monitoring.user,
@@ -92,12 +90,13 @@ export async function planSetup(
       ...installs,
       ...(site.site === undefined
         ? [await planSite(session, site, directors, monitoring, options.mail)]
-        : []),
+        : modeChange),
       ...directors.map(director => agents.planDirector(director)),
       ...servers.map(server => agents.planServer(server, files)),
       planObjects(session, monitoring, site),
       ...serve,
-      planVerification(session, monitoring, site, () => agents.listReady()),
+      planVerification(session, monitoring, site, 'agent', () => agents.listReady()),
+      ...(await planRemovals(session, classic, classic.agents, directors)),
     ],
     async begin() {
       const hadObjects: boolean = await hasObjects(session, monitoring, site.cluster)
@@ -106,11 +105,10 @@ export async function planSetup(
         site.site === undefined ? [] : [...matchDirectors(site.site, directors).keys()]
       const hadAgents: boolean = addresses.some(address => existsSync(locateHostKeys(address)))
       const { format, folder } = monitoring
-      const start: SetupRecord = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor: opensHelper }
-      const isSettled: boolean = options['no-serve'] || (serve.length === 0 && monitoring.canUseServe)
-      await session.runHere(`mkdir -p ${recordDirectory}; rm -f ${locateRecords(site.cluster).undone}
-write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Object.keys(start).sort()))} 2>/dev/null
-${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
+      const start: SetupRecord = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor: opensHelper, classicAgents: undefinedIfEmpty([...classic.agents]) }
+      await session.runHere(`${renderRecordSaving(site.cluster, start)}
+rm -f ${locateRecords(site.cluster).undone}
+${renderServeDecision(options['no-serve'], serve, monitoring)}`)
     },
     statusUser: monitoring.user,
     listAdvice: () => [
@@ -119,42 +117,6 @@ ${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
       ...adviseMonitoring(monitoring, site, options),
     ],
   }
-}
-
-/**
- * Chooses the monitoring system and the directory of the objects.
- * A later run uses those of the first one, because others would get a second copy of the objects.
- */
-async function chooseMonitoring(
-  { monitoring, out }: SetupOptions,
-  { cluster }: SiteFile,
-  earlier: SetupRecord | undefined,
-): Promise<MonitoringInstallation> {
-  const isLoaded: boolean = existsSync(locateRecords(cluster).reload)
-  const keepsDirectory: boolean = (monitoring ?? earlier?.format) === earlier?.format
-  const found = await findMonitoring(
-    monitoring ?? earlier?.format,
-    out ?? (keepsDirectory ? earlier?.folder : undefined),
-  )
-  if (isLoaded && earlier !== undefined && earlier.folder !== found.folder)
-    throw new UserError(`the objects of ${cluster} are in ${earlier.folder}`, [
-      fix('To move them, use --undo first'),
-    ])
-  refuseUnreadDirectory(found)
-  return found
-}
-
-function planInstall(session: SetupSession, machine: Machine, file: PackageFile | undefined): SetupStep[] {
-  if (file === undefined) return []
-  return [
-    {
-      title: `Install ${basename(file.path)} on ${machine.name}`,
-      details: [
-        `That includes the packages that it needs or recommends. On Debian, these may be libatomic1, ${systems.debian.packages.arping} and ndisc6.`,
-      ],
-      run: () => installPackage(session, machine, file),
-    },
-  ]
 }
 
 /** Plans the steps that set up the agents. The first step queries the directors for what each host needs. */
@@ -227,13 +189,14 @@ class AgentPlanner {
   }
 
   /** The hosts that this run or an earlier one has set up. */
-  listReady(): AgentToVerify[] {
+  listReady(): ServiceToVerify[] {
     return (this.#needed ?? [])
       .filter(({ address }) => existsSync(locateHostKeys(address)))
       .map(target => ({
-        name: target.name,
+        host: target.name,
+        service: agentServices.ssh,
         address: target.address,
-        mayLackService: !this.#visited.has(target),
+        mayBeMissing: !this.#visited.has(target),
       }))
   }
 
@@ -250,37 +213,18 @@ class AgentPlanner {
   }
 }
 
-function adviseMonitoring(
-  { title, unit, startsAtBoot }: MonitoringInstallation,
-  file: SiteFile,
-  { mail }: SetupOptions,
-): string[] {
-  const ignored: string[] =
-    file.site === undefined ? [] : mail.filter(each => !file.site?.contacts?.mail?.includes(each))
-  return [
-    ...(startsAtBoot
-      ? []
-      : [`${title} does not start at boot. To change that: sudo systemctl enable ${unit}`]),
-    ...(findProgram('mail') === undefined
-      ? [`${title} sends its e-mails with the program mail. Install it.`]
-      : []),
-    ...ignored.map(
-      each => `${each} gets no e-mail, because the site file stays as it is. Add it to contacts.mail there.`,
-    ),
-  ]
-}
-
 /**
  * Plans the step that writes a new site file.
  * It marks all real servers as without an agent, so the monitoring is correct however far the setup gets.
  */
 async function planSite(
   session: SetupSession,
-  { path, cluster }: SiteFile,
+  file: SiteFile,
   directors: readonly NamedDirector[],
   monitoring: MonitoringInstallation,
   mail: readonly string[],
 ): Promise<SetupStep> {
+  const { path, cluster } = file
   const jump: string | undefined = await findCommonJump(
     directors.map(({ login }) => login),
     session.readSshConfig,
@@ -316,16 +260,12 @@ async function planSite(
       const text: string = renderSite({
         ...found,
         directors: await Promise.all(
-          found.directors.map(director => addTarget(session, director, logins.get(director.name))),
+          found.directors.map(director => addTarget(director, logins.get(director.name), session.readSshConfig)),
         ),
         withoutAgent: servers,
         settings: Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),
       })
-      readSite(text, path)
-      await session.runHere(`mkdir -p ${siteDirectory}
-write ${locateRecords(cluster).site} ${quoteWord(text.trimEnd())} 2>/dev/null
-step=${quoteWord(`make sure that ${path} is new`)}; [ ! -e ${quoteWord(path)} ]
-write ${quoteWord(path)} ${quoteWord(text.trimEnd())}`)
+      await writeNewSite(session, file, text)
       session.report(...describeDraft(found))
     },
   }
@@ -349,19 +289,4 @@ async function listLogins(
     if (login !== undefined) logins.set(key, login)
   }
   return logins
-}
-
-/**
- * Sets the address of a director to the HostName from the ssh configuration, if that differs.
- * Its name may be in DNS although HostName leads ssh elsewhere.
- */
-async function addTarget(
-  session: SetupSession,
-  director: SiteDraft['directors'][number],
-  login: AdminLogin | undefined,
-): Promise<SiteDraft['directors'][number]> {
-  const target: string | undefined = login && (await findSshRoute(login, session.readSshConfig)).target
-  return target === undefined || target.toLowerCase() === login?.host.toLowerCase()
-    ? director
-    : { ...director, address: target }
 }

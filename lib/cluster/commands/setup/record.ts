@@ -4,6 +4,7 @@
  */
 
 import { quotePath, UserError } from '@lvs/objects/site'
+import { quoteWord } from '@lvs/plugin/text'
 import * as z from 'zod'
 import { monitoringSystems } from '#site/options/generated-option.ts'
 import { listDirectory, readText } from '../objects/publish/compare-directory.ts'
@@ -50,6 +51,20 @@ export function hasOtherCluster(cluster: string): boolean {
   )
 }
 
+const agentSchema = z.object({
+  name: z.string(),
+  /** The first one is for the login. */
+  addresses: z.array(z.string()),
+  isDirector: z.boolean(),
+  /** The port of NRPE, if it is not the usual one. */
+  port: z.number().optional(),
+  /** False until a run has finished its work on this host. */
+  isReady: z.boolean(),
+})
+
+/** A host on which `setup --classic` has begun to work. */
+export type RecordedAgent = z.output<typeof agentSchema>
+
 const startSchema = z.object({
   format: z.enum(monitoringSystems),
   folder: z.string(),
@@ -59,6 +74,10 @@ const startSchema = z.object({
   hadObjects: z.boolean(),
   /** True if agents existed before the first setup, made by hand. */
   hadAgents: z.boolean(),
+  /** The hosts with the six checks. */
+  classicAgents: z.array(agentSchema).optional(),
+  /** The files of --package, which a later run with --classic uses for a new host. */
+  packages: z.array(z.object({ path: z.string(), version: z.string(), sha256: z.string() })).optional(),
 })
 
 export type SetupRecord = z.output<typeof startSchema>
@@ -72,4 +91,11 @@ export function readSetupRecord(cluster: string): SetupRecord | undefined {
   } catch {
     throw new UserError(`${quotePath(path)} is damaged: remove it, and run the setup again`)
   }
+}
+
+/** Returns the shell lines that save the record of a cluster. */
+export function renderRecordSaving(cluster: string, record: SetupRecord): string {
+  const sorted = Object.entries(record).toSorted(([one], [other]) => (one < other ? -1 : 1))
+  return `mkdir -p ${recordDirectory}
+write ${locateRecords(cluster).start} ${quoteWord(JSON.stringify(Object.fromEntries(sorted)))} 2>/dev/null`
 }

@@ -123,3 +123,12 @@ rm -f ${Object.values(sharedRecords).join(' ')}`
     },
   ]
 }
+
+/** Returns the shell line that keeps later runs from enabling serve, if the user has decided that or it is enabled already. */
+export function renderServeDecision(
+  isRefused: boolean,
+  steps: readonly SetupStep[],
+  { canUseServe }: MonitoringInstallation,
+): string {
+  return isRefused || (steps.length === 0 && canUseServe) ? `: >>${sharedRecords.serveSettled}` : ''
+}

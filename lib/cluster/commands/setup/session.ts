@@ -33,6 +33,23 @@ export interface SetupStep {
   run(): Promise<void>
 }
 
+export interface SetupPlan {
+  readonly title: string
+  readonly steps: readonly SetupStep[]
+  /** Plans the rest, which is only known after these steps. */
+  planRest?(): Promise<SetupPlan>
+  /** Lines that describe the rest. */
+  readonly outlook?: readonly string[]
+  /** The hosts that the plan names. If its rest has no others, the administrator is not asked again. */
+  readonly hosts?: readonly string[]
+  /** Asks for the passwords, before the first change. */
+  begin(): Promise<void>
+  /** The user as whom `status` runs at the end. */
+  readonly statusUser?: string
+  /** Lists what the administrator still has to do. The list is complete only after the steps. */
+  listAdvice(): string[]
+}
+
 const fileLimit: number = 4_000_000
 const querySeconds: number = 120
 /** The start of each script that runs on this host. Those for other hosts begin with `hostScriptPrelude`. */
@@ -49,6 +66,10 @@ export class SetupSession implements Disposable {
   readonly signal: AbortSignal
   /** Notes that are printed at the end of the output. */
   readonly notes: string[] = []
+  /** What makes the setup end with WARNING: each is a sentence, and the lines below it. */
+  readonly warnings: (readonly [string, ...string[]])[] = []
+  /** The texts of files that a later step writes. Until then, the setup reads these instead. */
+  readonly plannedFiles = new Map<string, string>()
   hasChanged: boolean = false
   readonly #passwords: Passwords
 
@@ -69,6 +90,8 @@ export class SetupSession implements Disposable {
    */
   #addSudo(probes: Probes): Probes {
     const readFile: Probes['readFile'] = async (path, ...limits) => {
+      const planned: string | undefined = this.plannedFiles.get(path)
+      if (planned !== undefined) return success(Buffer.from(planned))
       const outcome = await probes.readFile(path, ...limits)
       if (outcome.ok || outcome.kind !== 'denied' || !path.startsWith(`${siteDirectory}/`)) return outcome
       const { exitCode, stdout } = await this.runAsRoot(thisMachine, { line: `cat ${quoteWord(path)}` })

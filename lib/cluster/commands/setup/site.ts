@@ -5,7 +5,7 @@ import type { Probes } from '@lvs/checks/probe'
 import { emptySite, type Site, type SiteDirector, siteDirectory, UserError } from '@lvs/objects/site'
 import { quoteWord } from '@lvs/plugin/text'
 import { readSiteFile } from '#site/file/read-cluster.ts'
-import { refuseSkipped } from '#site/file/read-site.ts'
+import { readSite, refuseSkipped } from '#site/file/read-site.ts'
 import { defaultClusterOptions } from '#site/options/options.ts'
 import { siteEnding } from '#site/options/positional-arguments.ts'
 import { removeAgentMarks } from '../init/render.ts'
@@ -96,7 +96,8 @@ export function refuseOtherDirectors({ path, site }: SiteFile, directors: readon
 }
 
 /** Throws `UserError` if this cluster needs a manual setup, for example because it uses NRPE or satellites of Icinga 2. */
-export function refuseUnsupportedSite({ path, site }: SiteFile): void {
+export function refuseUnsupportedSite(file: SiteFile): void {
+  const { path, site } = file
   if (site === undefined) return
   const byHand = fix('Use the steps by hand', 'lvs-checks docs setup')
   refuseOwnKey(refuseSkipped(site))
@@ -105,7 +106,11 @@ export function refuseUnsupportedSite({ path, site }: SiteFile): void {
       fix('Write transport: ssh there'),
       orElse(byHand),
     ])
-  if (site.icinga2 !== undefined)
+  refuseSatellites(file)
+}
+
+export function refuseSatellites({ path, site }: SiteFile): void {
+  if (site?.icinga2 !== undefined)
     throw new UserError(`${path} has satellites of Icinga 2`, [
       fix('Use the steps for satellites', 'lvs-checks docs site-file'),
     ])
@@ -117,10 +122,16 @@ export function makeOptionsWithoutSite(cluster: string, directors: readonly Name
   return { ...defaultClusterOptions(), cluster, config, ssh: true }
 }
 
-/**
- * Removes a real server from `unreachable-hosts` in the site file, so that the monitoring queries its agent.
- * The file keeps its owner and its mode.
- */
+/** Writes the first site file of a cluster, and a copy for the undo. */
+export async function writeNewSite(session: SetupSession, { path, cluster }: SiteFile, text: string): Promise<void> {
+      readSite(text, path)
+      await session.runHere(`mkdir -p ${siteDirectory}
+write ${locateRecords(cluster).site} ${quoteWord(text.trimEnd())} 2>/dev/null
+step=${quoteWord(`make sure that ${path} is new`)}; [ ! -e ${quoteWord(path)} ]
+write ${quoteWord(path)} ${quoteWord(text.trimEnd())}`)
+}
+
+/** Removes a real server from `unreachable-hosts` in the site file, so that the monitoring queries its agent. */
 export async function enableAgentInSite(
   session: SetupSession,
   { path }: SiteFile,
@@ -128,8 +139,13 @@ export async function enableAgentInSite(
 ): Promise<void> {
   const before: string = await session.readText(path)
   const text: string = removeAgentMarks(before, [name])
-  if (text === before) return
-  await session.runHere(`step=${quoteWord(`remove ${name} from unreachable-hosts in ${path}`)}; echo "+ $step" >&2
+  if (text !== before) await rewriteSite(session, path, text, `remove ${name} from unreachable-hosts in ${path}`)
+}
+
+/** Replaces the text of a site file. The file keeps its owner and its mode. */
+export async function rewriteSite(session: SetupSession, path: string, text: string, step: string): Promise<void> {
+  session.plannedFiles.delete(path)
+  await session.runHere(`step=${quoteWord(step)}; echo "+ $step" >&2
 file=$(realpath ${quoteWord(path)}); cp -p "$file" "$file.new"
 printf %s ${quoteWord(text)} >"$file.new"; mv "$file.new" "$file"`)
 }

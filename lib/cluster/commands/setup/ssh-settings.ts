@@ -69,3 +69,18 @@ export async function writeSshSection(
   }
   return Object.keys(section).length === 0 ? undefined : section
 }
+
+/**
+ * Sets the address of a director to the HostName from the ssh configuration, if that differs.
+ * Its name may be in DNS although HostName leads ssh elsewhere.
+ */
+export async function addTarget<Director extends { readonly address?: string }>(
+  director: Director,
+  login: AdminLogin | undefined,
+  read: SshConfigReader,
+): Promise<Director> {
+  const target: string | undefined = login && (await findSshRoute(login, read)).target
+  return target === undefined || target.toLowerCase() === login?.host.toLowerCase()
+    ? director
+    : { ...director, address: target }
+}

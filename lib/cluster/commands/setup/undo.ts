@@ -12,7 +12,8 @@ import { findDirector, type NamedDirector } from './directors.ts'
 import { findMonitoring } from './monitoring.ts'
 import { planObjectsUndo } from './objects.ts'
 import type { SetupOptions } from './options.ts'
-import type { SetupPlan } from './plan.ts'
+import { planRemovals } from './classic/hosts.ts'
+import { AgentRecord } from './classic/record.ts'
 import { listServers, type SetupServer } from './real-servers.ts'
 import {
   hasOtherCluster,
@@ -23,7 +24,7 @@ import {
   sharedRecords,
 } from './record.ts'
 import { planServeUndo } from './serve.ts'
-import type { SetupSession, SetupStep } from './session.ts'
+import type { SetupPlan, SetupSession, SetupStep } from './session.ts'
 import { matchDirectors, planSiteUndo, type SiteFile } from './site.ts'
 
 /**
@@ -52,10 +53,14 @@ export async function planSetupUndo(
     ...(keepsAgents ? ['the agents'] : []),
   ]
   const advice = `The undo has kept ${joinWords(kept)}, because of a setup by hand. To remove them, see: lvs-checks docs setup`
+  const classic = new AgentRecord(session, cluster)
+  const usesSsh: boolean =
+    start.classicAgents === undefined || (await readHostList(file.path, session.program.probes)) !== undefined
   const steps: SetupStep[] = [
     ...(start.hadObjects ? [] : planObjectsUndo(session, start, monitoring, cluster)),
     ...planServeUndo(session, cluster),
-    ...(keepsAgents ? [] : await planAgentsUndo(session, options, file, directors)),
+    ...(await planRemovals(session, classic, classic.agents, directors)),
+    ...(keepsAgents || !usesSsh ? [] : await planAgentsUndo(session, options['real-servers'], file, directors)),
   ]
   return {
     title: `undo the setup of ${cluster}`,
@@ -69,9 +74,9 @@ export async function planSetupUndo(
  * Plans the steps that remove the agents and then the key.
  * Throws `UserError` if a real server has an agent and --real-servers is not given.
  */
-async function planAgentsUndo(
+export async function planAgentsUndo(
   session: SetupSession,
-  options: SetupOptions,
+  hasServers: boolean,
   { path, site, cluster }: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<SetupStep[]> {
@@ -94,7 +99,7 @@ async function planAgentsUndo(
     directors,
   )
   const titles: string[] = others.map(({ title }) => title)
-  if (others.length > 0 && !options['real-servers'])
+  if (others.length > 0 && !hasServers)
     throw new UserError(`${withVerb(titles, 'has', 'have')} an agent too`, [
       fix('Use --real-servers, so that the undo may log in there'),
     ])

@@ -1,25 +1,28 @@
-/** The last step of the setup: the monitoring system itself checks each agent. */
+/** The last step of the setup: the monitoring system itself runs the checks. */
 
 import type { Hint } from '@lvs/checks/core'
 import { emptySite, UserError } from '@lvs/objects/site'
-import { joinWords } from '@lvs/plugin/text'
+import { count, joinWords, quoteWord } from '@lvs/plugin/text'
 import { adviseLog, icingaListener, type MonitoringInstallation, renderCallAs } from '../monitoring.ts'
 import { renderVerification } from '../objects.ts'
 import { giveUpServe, renderServeWait } from '../serve.ts'
 import type { SetupSession, SetupStep } from '../session.ts'
 import type { SiteFile } from '../site.ts'
-import type { AgentToVerify, VerificationRequest, VerificationResult } from './verify-agents.ts'
+import type { ServiceToVerify, VerificationRequest, VerificationResult } from './verify-services.ts'
+import { internalFlag, readAnswer } from '../internal-calls.ts'
+import { unique } from '@lvs/checks/core'
 
 /** The default Livestatus socket of Icinga 2. */
 const socket: string = '/run/icinga2/cmd/livestatus'
-/** The time to wait beyond the check interval: for a reload, the check and the status file. */
-const spareSeconds: number = 120
+const maxListed: number = 20
 
+/** @param subject what the title calls each of these services */
 export function planVerification(
   session: SetupSession,
   monitoring: MonitoringInstallation,
   { path, site }: SiteFile,
-  listAgents: () => readonly AgentToVerify[],
+  subject: 'agent' | 'service',
+  listServices: () => readonly ServiceToVerify[],
 ): SetupStep {
   const { format, title, unit, main } = monitoring
   const hint: Hint = [adviseLog(unit)]
@@ -28,17 +31,17 @@ export function planVerification(
       format,
       source: format === 'nagios' ? main : socket,
       site: path,
-      agents: listAgents(),
-      seconds: (site ?? emptySite).check.interval + spareSeconds,
+      services: listServices(),
+      interval: (site ?? emptySite).check.interval,
     }
-    return JSON.parse(await session.runHere(renderProof(monitoring, order), hint))
+    return readAnswer(await session.runHere(renderProof(monitoring, order), hint))
   }
   const aboutIcinga: string[] = [
     `Unless Livestatus is on, ${icingaListener} switches it on for this step.`,
     'That takes two reloads, and opens no port.',
   ]
   return {
-    title: `Let ${title} check each agent, and wait for its results`,
+    title: `Let ${title} check each ${subject}, and wait for its results`,
     details: format === 'icinga2' ? aboutIcinga : [],
     async run() {
       let proof: VerificationResult = await ask()
@@ -46,9 +49,20 @@ export function planVerification(
         await giveUpServe(session, proof.unserved)
         proof = await ask()
       }
-      if (proof.failures.length > 0)
-        throw new UserError(`${title} does not get a result from each agent`, hint, proof.failures)
-      session.report(`${title} has got a result from ${joinWords(proof.hosts)}.`)
+      const { failures, results } = proof
+      if (failures.length > 0)
+        throw new UserError(
+          `${title} does not get a result from each ${subject}`,
+          hint,
+          failures.slice(0, maxListed),
+        )
+      const hosts: string[] = unique(results.map(({ host }) => host))
+      session.report(`${title} has got a result from ${joinWords(hosts, maxListed)}.`)
+      if (subject === 'agent') return
+      const problems = results.filter(({ state }) => state !== 0)
+      session.report(`OK: ${results.length - problems.length} of ${count(results.length, 'service')}.`)
+      for (const { host, service, output } of problems.slice(0, maxListed))
+        session.warnings.push([`${service} on ${host}: ${output}`])
     },
   }
 }
@@ -59,7 +73,7 @@ function renderProof(monitoring: MonitoringInstallation, order: VerificationRequ
 ${format === 'icinga2' ? renderListener(monitoring) : ''}
 ${renderServeWait(user)} >&2
 step='read the results of ${title}'
-${renderCallAs(user, 'setup', '--prove', JSON.stringify(order))}`
+printf %s ${quoteWord(JSON.stringify({ name: 'prove', request: order }))} | ${renderCallAs(user, 'setup', internalFlag)}`
 }
 
 /**

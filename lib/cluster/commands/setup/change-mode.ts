@@ -1,0 +1,94 @@
+/** Changes the site file when a cluster moves between the six checks and the cluster tool. */
+
+import type { Site } from '@lvs/objects/site'
+import { parseDocument } from 'yaml'
+import { undefinedIfEmpty } from '#core/lists.ts'
+import { readSite } from '#site/file/read-site.ts'
+import { removeAgentMarks } from '../init/render.ts'
+import { AgentRecord } from './classic/record.ts'
+import type { NamedDirector } from './directors.ts'
+import { callAsRoot } from './internal-calls.ts'
+import type { MonitoringInstallation } from './monitoring.ts'
+import { findCommonLogin } from './real-servers.ts'
+import { findDirector } from './directors.ts'
+import type { SetupSession, SetupStep } from './session.ts'
+import { rewriteSite, type SiteFile } from './site.ts'
+import { findCommonJump, writeSshSection } from './ssh-settings.ts'
+
+/** A value of the site file, with its place. An undefined one stays as it is. */
+type SiteEdit = readonly [path: readonly string[], value: unknown]
+
+interface ModeChange {
+  /** The site file as it will be. */
+  readonly file: SiteFile
+  readonly steps: SetupStep[]
+}
+
+/** Plans the step that records the mode in an existing site file. The comments of the file stay. */
+export async function planModeChange(
+  session: SetupSession,
+  file: SiteFile,
+  mode: NonNullable<Site['mode']>,
+  more: readonly SiteEdit[] = [],
+): Promise<ModeChange> {
+  const { path, site } = file
+  if (site === undefined || site.mode === mode) return { file, steps: [] }
+  const document = parseDocument(removeAgentMarks(await session.readText(path)))
+  const transport: string = mode === 'cluster' ? 'ssh' : 'nrpe'
+  const edits: SiteEdit[] = [[['mode'], mode], [['transport'], transport], ...more]
+  const changes: SiteEdit[] = edits.filter(([, value]) => value !== undefined)
+  for (const [place, value] of changes) document.setIn(place, document.createNode(value, { flow: true }))
+  const text: string = document.toString({ lineWidth: 0 })
+  session.plannedFiles.set(path, text)
+  const step: SetupStep = {
+    title: `Set these keys in ${path}: ${changes.map(([place]) => place.join('.')).join(', ')}`,
+    run: () => rewriteSite(session, path, text, `write mode: ${mode} to ${path}`),
+  }
+  return { file: { ...file, site: readSite(text, path) }, steps: [step] }
+}
+
+/** Plans the change of the site file for `--no-classic`. Any other site file stays. */
+export async function planLeavingClassic(
+  session: SetupSession,
+  file: SiteFile,
+  directors: readonly NamedDirector[],
+  monitoring: MonitoringInstallation,
+): Promise<ModeChange> {
+  const { site } = file
+  if (site?.mode !== 'classic') return { file, steps: [] }
+  const edits: SiteEdit[] = await listClusterEdits(session, { ...file, site }, directors, monitoring)
+  return planModeChange(session, file, 'cluster', edits)
+}
+
+/** Lists what the cluster tool needs in a site file of the six checks: the logins, and the names that later runs have found. */
+async function listClusterEdits(
+  session: SetupSession,
+  { site, cluster }: SiteFile & { readonly site: Site },
+  directors: readonly NamedDirector[],
+  monitoring: MonitoringInstallation,
+): Promise<SiteEdit[]> {
+  const { agents } = new AgentRecord(session, cluster)
+  const { hosts } = await callAsRoot(session, 'list', { monitoring, cluster })
+  const named: string[] = Object.values(site['real-servers']).flat()
+  const added = agents.filter(each => !each.isDirector && !each.addresses.some(one => named.includes(one)))
+  const existing: string[] = agents.flatMap(({ name }) =>
+    !site['existing-hosts'].includes(name) && hosts.some(host => host.name === name && !host.isOurs) ? name : [],
+  )
+  const logins = new Map(
+    agents.map(({ name, addresses }) => [
+      name,
+      findDirector(directors, ...addresses)?.login ?? { ...findCommonLogin(directors), host: addresses[0] ?? name },
+    ]),
+  )
+  const read = session.readSshConfig
+  const jump: string | undefined = await findCommonJump(
+    directors.map(({ login }) => login),
+    read,
+  )
+  const ssh = Object.entries((await writeSshSection(logins, jump, read)) ?? {})
+  return [
+    ...added.map(({ name, addresses }): SiteEdit => [['real-servers', name], addresses]),
+    [['existing-hosts'], undefinedIfEmpty(existing) && [...site['existing-hosts'], ...existing]],
+    ...ssh.map(([key, value]): SiteEdit => [['ssh', key], value]),
+  ]
+}

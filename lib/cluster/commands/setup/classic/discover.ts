@@ -1,0 +1,194 @@
+/** Finds the hosts of a cluster for `setup --classic`, and gives them the names that the monitoring system has for them. */
+
+import { addressesOf, orderBy, parseAddress, unique } from '@lvs/checks/core'
+import { listRealServers, listVips, listVirtualServices, nameDirectors } from '@lvs/objects/plan'
+import { emptySite, type Site, type SiteDirector, UserError } from '@lvs/objects/site'
+import type { Context } from '#agent/run-check.ts'
+import { listOrigins } from '#collect/origins.ts'
+import { Survey } from '#collect/survey.ts'
+import { describeOrigins } from '#report/sentences/gaps.ts'
+import { type DirectorSource, undescribed } from '#site/file/directors.ts'
+import { defaultClusterOptions } from '#site/options/options.ts'
+import { findOwnAddresses, identifyDirectors } from '../../init/directors.ts'
+import { findHostNames, nameRealServers } from '../../init/real-servers.ts'
+import { findDirector, type NamedDirector } from '../directors.ts'
+import { listServers, type SetupServer } from '../real-servers.ts'
+import type { RecordedAgent } from '../record.ts'
+import type { SetupSession } from '../session.ts'
+import type { SiteFile } from '../site.ts'
+import { addTarget } from '../ssh-settings.ts'
+import type { DefinedHost, DefinedObjects } from './defined-objects.ts'
+
+/** A director or real server that gets the checks. */
+export interface ClassicHost
+  extends Pick<SetupServer, 'title' | 'machine'>,
+    Pick<RecordedAgent, 'name' | 'addresses' | 'isDirector'> {}
+
+export interface Discovery {
+  /** The site file, with the names and the existing hosts that it lacks. */
+  readonly site: Site
+  readonly sources: readonly DirectorSource[]
+  readonly hosts: readonly ClassicHost[]
+  /** Why a director has not sent its configuration, by its name. */
+  readonly failures: ReadonlyMap<string, UserError>
+  readonly notes: readonly string[]
+}
+
+export interface DiscoveryInput {
+  readonly file: SiteFile
+  readonly directors: readonly NamedDirector[]
+  /** The directors that cannot be asked, with the reasons. */
+  readonly refused: ReadonlyMap<NamedDirector, UserError>
+  readonly defined: DefinedObjects
+  readonly recorded: readonly RecordedAgent[]
+}
+
+/** Returns the entry of the record for the host with one of these addresses. */
+export function findRecorded<Host extends Pick<RecordedAgent, 'addresses'>>(
+  hosts: readonly Host[],
+  addresses: readonly string[],
+): Host | undefined {
+  return hosts.find(host => host.addresses.some(address => addresses.includes(address)))
+}
+
+/** Asks the directors for their configuration. Throws `UserError` if none of them sends it. */
+export function discoverCluster(session: SetupSession, input: DiscoveryInput): Promise<Discovery> {
+  const { file, directors, refused, defined, recorded } = input
+  const written: Site = file.site ?? { ...emptySite, cluster: file.cluster }
+  const given: readonly SiteDirector[] =
+    written.directors ?? directors.map(({ login }) => ({ name: login.host }))
+  const logins: NamedDirector[] = given.flatMap(each => findDirector(directors, each.name, each.address) ?? [])
+  const findMachine = (address: string) => {
+    const director = logins[given.findIndex(each => (each.address ?? each.name) === address)]
+    return director === undefined || refused.has(director) ? undefined : director.machine
+  }
+  return session.ask(findMachine, async context => {
+    const site: Site = { ...written, directors: [...given], transport: 'ssh' }
+    const survey = new Survey({ ...context, site, options: defaultClusterOptions() }, 'at once')
+    const found = await (await survey.start(given.map(({ config: _, ...each }) => undescribed(each)))).finish()
+    const errors = found.sources.map(({ silence }, at) => {
+      const director = logins[at] as NamedDirector
+      const problem = `${director.machine.name} does not report its configuration: ${silence?.text}`
+      return refused.get(director) ?? (silence && new UserError(problem, silence.hint))
+    })
+    const model: DirectorSource | undefined = found.sources.find(({ description }) => description)
+    if (model?.description === undefined) throw errors[0]
+    const known: DefinedHost[] = sortByUse(defined)
+    const identified = await identifyDirectors(found, context)
+    const sources = await Promise.all(
+      found.sources.map(async (source, at): Promise<DirectorSource> => {
+        const { login, aliases } = logins[at] as NamedDirector
+        const { name = login.host, address = name, addresses = [] } = identified[at] ?? {}
+        const first: SiteDirector = {
+          name: findHost(known, [name, ...aliases, ...addresses])?.name ?? name,
+          address: (await addTarget({ address }, login, session.readSshConfig)).address,
+          ...(source.description?.withoutKeepalived === 'no trace' && { keepalived: false }),
+        }
+        const own = { ...source, given: written.directors === undefined ? first : source.given }
+        if (source.description !== undefined) return own
+        return borrowModel(own, model, findRecorded(recorded, aliases))
+      }),
+    )
+    const named = nameDirectors(sources)
+    const { servers, ...names } = await nameHosts(session, written, named, known, directors, context)
+    const hosts: ClassicHost[] = [
+      ...named.map(({ name, addresses }, at) => {
+        const { machine, aliases } = logins[at] as NamedDirector
+        const all: string[] = unique([...aliases, ...addresses])
+        return { name, title: machine.name, machine, addresses: all, isDirector: true }
+      }),
+      ...servers,
+    ]
+    const used = new Set([...named, ...servers, ...Object.values(names.vips)].map(({ name }) => name))
+    const existing: DefinedHost[] = known.filter(
+      ({ name, isOurs }) => !isOurs && (used.has(name) || Object.hasOwn(names['real-servers'], name)),
+    )
+    const targets = [...addressesOf(named), ...[...servers, ...existing].flatMap(each => each.addresses[0] ?? [])]
+    return {
+      site: {
+        ...written,
+        ...names,
+        directors: sources.map(source => source.given),
+        'existing-hosts': unique([...written['existing-hosts'], ...existing.map(({ name }) => name)]),
+        monitoring: unique([...written.monitoring, ...(await findOwnAddresses(targets, context.deadline))]),
+      },
+      sources,
+      hosts,
+      failures: new Map(named.flatMap(({ name }, at) => (errors[at] ? [[name, errors[at]]] : []))),
+      notes: errors.some(Boolean) ? [] : describeOrigins(listOrigins(named)),
+    }
+  })
+}
+
+/** Gives a director that does not answer the configuration of another one, so that it keeps its services. */
+function borrowModel(
+  { given }: DirectorSource,
+  { model, description }: DirectorSource,
+  recorded: RecordedAgent | undefined,
+): DirectorSource {
+  const addresses: string[] = recorded?.addresses.filter(each => parseAddress(each)) ?? []
+  return { given, model, description: description && { ...description, addresses } }
+}
+
+/** Puts the hosts first that have our services, because a host must keep its name. */
+function sortByUse({ hosts, services }: DefinedObjects): DefinedHost[] {
+  const used = new Set(services.flatMap(({ host, isOurs }) => (isOurs ? host : [])))
+  return hosts.toSorted(orderBy(({ name, isOurs }) => !isOurs && !used.has(name)))
+}
+
+/** Returns the first host of the monitoring system that has one of these names or addresses. */
+function findHost(known: readonly DefinedHost[], words: readonly string[]): DefinedHost | undefined {
+  const wanted = new Set(words.map(word => word.toLowerCase()))
+  return known.find(({ name, addresses }) =>
+    [name, ...addresses].some(each => wanted.has(parseAddress(each)?.text ?? each.toLowerCase())),
+  )
+}
+
+/** Names the real servers and VIPs that the site file does not name: as the monitoring system does, or else as DNS does. */
+async function nameHosts(
+  session: SetupSession,
+  site: Site,
+  directors: ReturnType<typeof nameDirectors>,
+  known: readonly DefinedHost[],
+  logins: readonly NamedDirector[],
+  context: Context,
+): Promise<Pick<Site, 'real-servers' | 'vips'> & { readonly servers: ClassicHost[] }> {
+  const balanced = listVirtualServices(directors)
+  const earlier = new Set(known.flatMap(({ name, isOurs }) => (isOurs ? name : [])))
+  const listOthers = (of: Site) =>
+    listRealServers(directors, balanced, of, earlier).filter(({ isDirector }) => !isDirector)
+  const all = listOthers(site)
+  const hostNames = await findHostNames(
+    all.flatMap(({ addresses }) => addresses),
+    context,
+  )
+  const byDns = nameRealServers(all, hostNames, new Map(directors.map(each => [each.name, each.addresses])))
+  const named = new Map(Object.entries(site['real-servers']))
+  for (const { name: usual, addresses } of all.filter(({ name }) => !named.has(name))) {
+    const ofDns: string = byDns.find(({ value }) => value?.includes(addresses[0] ?? ''))?.key ?? usual
+    const words: string[] = [ofDns, ...addresses, ...addresses.flatMap(each => hostNames.get(each) ?? [])]
+    const name: string = findHost(known, words)?.name ?? ofDns
+    named.set(name, [...(named.get(name) ?? []), ...addresses])
+  }
+  const vips = { ...site.vips }
+  for (const address of listVips(directors, balanced, site)) {
+    const key: string = Object.keys(vips).find(each => parseAddress(each)?.text === address) ?? address
+    const host: DefinedHost | undefined = findHost(known, [address])
+    const isUsable = host !== undefined && host.name !== `${site.cluster}-vip-${address}`
+    if (isUsable && !Object.values(vips).some(({ name }) => name === host.name))
+      vips[key] = { name: host.name, ...vips[key] }
+  }
+  const names = { 'real-servers': Object.fromEntries(named), vips }
+  const reachable = listOthers({ ...site, ...names }).filter(({ isUnreachable }) => !isUnreachable)
+  const listed: SetupServer[] = await listServers(
+    session,
+    reachable.flatMap(({ addresses }) => addresses[0] ?? []),
+    logins,
+  )
+  const servers: ClassicHost[] = listed.flatMap(({ address, title, machine }) =>
+    reachable
+      .filter(({ addresses }) => addresses[0] === address)
+      .map(({ name, addresses }) => ({ name, addresses: [...addresses], title, machine, isDirector: false })),
+  )
+  return { ...names, servers }
+}

@@ -1,0 +1,152 @@
+/** The steps of `setup --classic` on the directors and real servers. */
+
+import { toUserError, type UserError } from '@lvs/objects/site'
+import { quoteWord } from '@lvs/plugin/text'
+import { withHeader } from '../../objects/publish/header.ts'
+import type { NamedDirector } from '../directors.ts'
+import { choosePackage, installPackage, type PackageFile, readFacts } from '../package.ts'
+import { listServers } from '../real-servers.ts'
+import { locateRecords, type RecordedAgent } from '../record.ts'
+import type { SetupSession, SetupStep } from '../session.ts'
+import { type AgentState, agentChanges, setUpClassicAgent, surveyAgent, undoClassicAgent } from './agent.ts'
+import type { ClassicCluster } from './cluster.ts'
+import { type ClassicHost, findRecorded } from './discover.ts'
+import { isEdited, listChangedLines, reportKept } from './file-changes.ts'
+import type { AgentRecord } from './record.ts'
+import { findDirector } from '../directors.ts'
+
+interface HostSettings {
+  readonly files: readonly PackageFile[]
+  readonly replace: boolean
+  readonly record: AgentRecord
+}
+
+/** What a host needs. */
+interface HostSurvey {
+  readonly state: AgentState
+  readonly packageFile: PackageFile | undefined
+  /** The new text of its NRPE file; undefined if that stays. */
+  readonly text: string | undefined
+}
+
+export class HostPlanner {
+  readonly #session: SetupSession
+  readonly #cluster: ClassicCluster
+  readonly #settings: HostSettings
+  #hasExplained: boolean = false
+
+  constructor(session: SetupSession, cluster: ClassicCluster, settings: HostSettings) {
+    this.#session = session
+    this.#cluster = cluster
+    this.#settings = settings
+  }
+
+  /**
+   * Plans the step for a host, or none if it needs no change.
+   * The setup only logs in to a new real server after the administrator has seen it in the plan.
+   */
+  async plan(host: ClassicHost): Promise<SetupStep[]> {
+    const { name, title, addresses, isDirector } = host
+    const recorded: RecordedAgent | undefined = findRecorded(this.#settings.record.agents, addresses)
+    this.#cluster.agents.set(name, { port: recorded?.port })
+    if (!isDirector && recorded === undefined) {
+      const details: readonly string[] = this.#hasExplained ? [] : agentChanges
+      this.#hasExplained = true
+      return [this.#makeStep(host, `Log in to ${title}, and set up the checks`, details)]
+    }
+    try {
+      const failure: UserError | undefined = this.#cluster.discovery.failures.get(name)
+      if (failure !== undefined) throw failure
+      const survey: HostSurvey = await this.#survey(host)
+      const { state, packageFile, text } = survey
+      const details: string[] = [
+        ...(packageFile === undefined ? [] : [`Install ${packageFile.path}.`]),
+        ...state.changes,
+        ...(text === undefined ? [] : [`Write ${state.path}${state.installed === undefined ? '.' : ':'}`]),
+        ...(text && state.installed ? listChangedLines(state.installed, text).map(line => `  ${line}`) : []),
+      ]
+      if (details.length === 0 && recorded?.isReady) return []
+      return [this.#makeStep(host, `${recorded?.isReady ? 'Update' : 'Set up'} the checks on ${title}`, details, survey)]
+    } catch (error) {
+      const failure: UserError = toUserError(error)
+      this.#giveUp(host)
+      return [{ title: `Skip ${title}: ${failure.message}`, mayFail: true, run: () => Promise.reject(failure) }]
+    }
+  }
+
+  #makeStep(host: ClassicHost, title: string, details: readonly string[], known?: HostSurvey): SetupStep {
+    const run = async (): Promise<void> => {
+      const { name, addresses, isDirector, machine } = host
+      const { record } = this.#settings
+      const { state, packageFile, text } = known ?? (await this.#survey(host))
+      const entry = { name, addresses, isDirector, port: state.port }
+      await record.save({ ...entry, isReady: findRecorded(record.agents, addresses)?.isReady ?? false })
+      if (packageFile !== undefined) await installPackage(this.#session, machine, packageFile)
+      await setUpClassicAgent(this.#session, machine, this.#cluster.discovery.site.cluster, text)
+      await record.save({ ...entry, isReady: true })
+    }
+    return {
+      title,
+      details,
+      mayFail: true,
+      run: () =>
+        run().catch(error => {
+          this.#giveUp(host)
+          throw error
+        }),
+    }
+  }
+
+  async #survey({ name, title, machine }: ClassicHost): Promise<HostSurvey> {
+    const [session, cluster] = [this.#session, this.#cluster]
+    const packageFile = choosePackage(machine.name, await readFacts(machine), this.#settings.files)
+    const state: AgentState = await surveyAgent(session, machine, cluster.discovery.site.cluster)
+    cluster.agents.set(name, state)
+    const { agentFiles, publication } = await cluster.generate()
+    const file = agentFiles.get(name) ?? { path: `nrpe/${name}.cfg`, text: '', format: 'nrpe' }
+    const text: string = withHeader(file, publication)
+    if (this.#settings.replace || !isEdited(state.installed))
+      return { state, packageFile, text: text === state.installed ? undefined : text }
+    reportKept(session, `${state.path} on ${title}`, state.installed, file, 'nrpe', cluster.checks)
+    return { state, packageFile, text: undefined }
+  }
+
+  /** A host that has worked before keeps its services, because they report why it does not answer. */
+  #giveUp({ name, title, addresses, isDirector }: ClassicHost): void {
+    if (findRecorded(this.#settings.record.agents, addresses)?.isReady) return
+    this.#cluster.withoutAgent.add(name)
+    this.#session.notes.push(
+      isDirector
+        ? `Nothing monitors ${title} until this command has set it up.`
+        : `Only the directors check ${title} until this command has set it up. If this host cannot reach it, list ${name} under unreachable-hosts in the site file.`,
+    )
+  }
+}
+
+/** Plans the steps that remove the checks from these hosts. */
+export async function planRemovals(
+  session: SetupSession,
+  record: AgentRecord,
+  agents: readonly RecordedAgent[],
+  directors: readonly NamedDirector[],
+): Promise<SetupStep[]> {
+  const steps: SetupStep[] = []
+  for (const agent of agents) {
+    const [address = ''] = agent.addresses
+    const director: NamedDirector | undefined = findDirector(directors, ...agent.addresses)
+    const [{ machine }] = (director ? [director] : await listServers(session, [address], directors)) as [
+      Pick<NamedDirector, 'machine'>,
+    ]
+    const forget = `echo ${quoteWord(address)} | sudo tee -a ${locateRecords(record.cluster).undone}`
+    steps.push({
+      title: `Remove the checks from ${machine.name}, with the permissions and packages that the setup has added there`,
+      mayFail: true,
+      left: `the checks on ${machine.name}. If that host is gone for good, run: ${forget}`,
+      async run() {
+        await undoClassicAgent(session, machine, record.cluster)
+        await record.forget(agent)
+      },
+    })
+  }
+  return steps
+}

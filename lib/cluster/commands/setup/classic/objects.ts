@@ -1,0 +1,128 @@
+/** The steps of `setup --classic` on the monitoring host: check_nrpe and the objects. */
+
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { fix, systems } from '@lvs/checks/core'
+import { findFamily } from '@lvs/checks/probe'
+import { agentServices, type PlanService } from '@lvs/objects/plan'
+import { UserError } from '@lvs/objects/site'
+import { joinWords } from '@lvs/plugin/text'
+import { type GeneratedFile, secretsExtension } from '../../objects/files.ts'
+import { readHeader, withHeader } from '../../objects/publish/header.ts'
+import { callAsRoot } from '../internal-calls.ts'
+import { reloadIfChanged } from '../objects.ts'
+import type { SetupSession, SetupStep } from '../session.ts'
+import type { ServiceToVerify } from '../verify/verify-services.ts'
+import type { ClassicCluster, Generated } from './cluster.ts'
+import { isEdited, limitLines, listChangedLines, reportKept } from './file-changes.ts'
+
+type ServiceName = Pick<PlanService, 'host' | 'name'>
+
+/** Plans the installation of check_nrpe on this host, if it is missing. */
+export function planNrpePlugin(session: SetupSession): SetupStep[] {
+  const { plugins, installer, file, packages } = systems[findFamily() ?? 'debian']
+  if (existsSync(`${plugins}/check_nrpe`)) return []
+  const script = `run env DEBIAN_FRONTEND=noninteractive ${installer} ${file.install} ${packages.check_nrpe}`
+  return [
+    {
+      title: `Install ${packages.check_nrpe} on this host. The undo keeps it, because your own services may use it by then`,
+      run: async () => void (await session.runHere(script, [fix('Install this package yourself')])),
+    },
+  ]
+}
+
+/** Plans the step that writes the objects, and knows afterwards which services the monitoring system must have. */
+export class ObjectsPlanner {
+  services: ServiceToVerify[] = []
+  /** True if an edited file stays. It may still have services of hosts that are gone. */
+  keepsEdits: boolean = false
+  readonly #session: SetupSession
+  readonly #cluster: ClassicCluster
+  readonly #replace: boolean
+
+  constructor(session: SetupSession, cluster: ClassicCluster, replace: boolean) {
+    this.#session = session
+    this.#cluster = cluster
+    this.#replace = replace
+  }
+
+  plan(generated: Generated): SetupStep {
+    const { title, folder, isRunning } = this.#cluster.monitoring
+    const details: string[] = this.#describeChanges(generated)
+    return {
+      title:
+        details.length === 0
+          ? `Make sure that ${title} runs with the objects in ${folder}, which are up to date`
+          : `Write the objects to ${folder}. If they are valid, ${isRunning ? 'reload' : 'start'} ${title}`,
+      details,
+      run: () => this.#write(),
+    }
+  }
+
+  #findInstalled({ path }: GeneratedFile): string | undefined {
+    return this.#cluster.defined.files.find(file => file.path === path)?.text
+  }
+
+  #describeChanges({ plan, publication }: Generated): string[] {
+    const { files, services } = this.#cluster.defined
+    const planned = new Set(publication.files.map(({ path }) => path))
+    const obsolete = files.filter(({ path, text }) => !planned.has(path) && readHeader(text)?.cluster)
+    const names = new Set([
+      ...plan.services.map(({ host }) => host),
+      ...files.flatMap(({ text }) => text.split(/[\s",]+/)),
+    ])
+    const before = files.length === 0 ? [] : services.filter(each => each.isOurs && names.has(each.host))
+    const serviceLines: string[] = [
+      ...describeServices('Add to', plan.services, [...before, ...services.filter(each => !each.isOurs)]),
+      ...describeServices('Remove from', before, plan.services),
+    ]
+    const fileLines: string[] = publication.files.flatMap(file => {
+      const installed: string | undefined = this.#findInstalled(file)
+      if (installed === withHeader(file, publication)) return []
+      if (installed === undefined) return `Add the file ${file.path}.`
+      if (isEdited(installed) && !this.#replace) return `Keep ${file.path}, because it was changed by hand.`
+      if (serviceLines.length > 0 || file.isShared || file.path.endsWith(secretsExtension))
+        return `Change ${file.path}.`
+      return [`Change ${file.path}:`, ...listChangedLines(installed, file.text).map(line => `  ${line}`)]
+    })
+    if (fileLines.length === 0) return []
+    return [...fileLines, ...obsolete.map(({ path }) => `Remove the file ${path}.`), ...serviceLines]
+  }
+
+  async #write(): Promise<void> {
+    const [session, cluster] = [this.#session, this.#cluster]
+    const { monitoring, discovery, withoutAgent, checks } = cluster
+    if (discovery.hosts.every(({ name, isDirector }) => !isDirector || withoutAgent.has(name)))
+      throw new UserError('no director has the checks, so the objects stay as they are')
+    const { plan, site, publication, existing } = await cluster.generate()
+    const settings = { verify: true, replace: this.#replace, keepsEdits: true }
+    const { written, removed, kept, remarks } = await callAsRoot(session, 'publish', { publication, settings })
+    const locate = (path: string): string => join(monitoring.folder, path)
+    session.hasChanged ||= written.length + removed.length > 0
+    session.report(
+      ...written.map(path => `+ write ${locate(path)}`),
+      ...removed.map(path => `+ rm ${locate(path)}`),
+      ...remarks,
+    )
+    for (const file of publication.files.filter(({ path }) => kept.includes(path)))
+      reportKept(session, locate(file.path), this.#findInstalled(file) ?? '', file, monitoring.format, checks)
+    for (const { host, name } of existing.filter(({ name }) => name !== agentServices.nrpe))
+      session.notes.push(`${host} has a service ${name} already, so it gets none of that name from the setup.`)
+    this.keepsEdits = kept.length > 0
+    this.services = plan.services
+      .filter(({ host, name }) => !site['existing-services']?.[host]?.includes(name))
+      .map(({ host, name }) => ({ host, service: name, mayBeMissing: this.keepsEdits }))
+    const paths: string[] = publication.files.map(({ path }) => locate(path))
+    await reloadIfChanged(session, monitoring, site.cluster, paths)
+  }
+}
+
+/** Names, for each host, the services that the other list lacks. */
+function describeServices(verb: string, services: readonly ServiceName[], others: readonly ServiceName[]): string[] {
+  const known = new Set(others.map(({ host, name }) => `${host};${name}`))
+  const byHost = Map.groupBy(
+    services.filter(({ host, name }) => !known.has(`${host};${name}`)),
+    ({ host }) => host,
+  )
+  return limitLines([...byHost].map(([host, own]) => `${verb} ${host}: ${joinWords(own.map(({ name }) => name), 10)}.`))
+}
