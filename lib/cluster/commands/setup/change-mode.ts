@@ -7,10 +7,10 @@ import { readSite } from '#site/file/read-site.ts'
 import { removeAgentMarks } from '../init/render.ts'
 import { AgentRecord } from './classic/record.ts'
 import type { NamedDirector } from './directors.ts'
+import { findDirector } from './directors.ts'
 import { callAsRoot } from './internal-calls.ts'
 import type { MonitoringInstallation } from './monitoring.ts'
 import { findCommonLogin } from './real-servers.ts'
-import { findDirector } from './directors.ts'
 import type { SetupSession, SetupStep } from './session.ts'
 import { rewriteSite, type SiteFile } from './site.ts'
 import { findCommonJump, writeSshSection } from './ssh-settings.ts'
@@ -72,12 +72,17 @@ async function listClusterEdits(
   const named: string[] = Object.values(site['real-servers']).flat()
   const added = agents.filter(each => !each.isDirector && !each.addresses.some(one => named.includes(one)))
   const existing: string[] = agents.flatMap(({ name }) =>
-    !site['existing-hosts'].includes(name) && hosts.some(host => host.name === name && !host.isOurs) ? name : [],
+    !site['existing-hosts'].includes(name) && hosts.some(host => host.name === name && !host.isOurs)
+      ? name
+      : [],
   )
   const logins = new Map(
     agents.map(({ name, addresses }) => [
       name,
-      findDirector(directors, ...addresses)?.login ?? { ...findCommonLogin(directors), host: addresses[0] ?? name },
+      findDirector(directors, ...addresses)?.login ?? {
+        ...findCommonLogin(directors),
+        host: addresses[0] ?? name,
+      },
     ]),
   )
   const read = session.readSshConfig

@@ -6,7 +6,9 @@ import { containsFlag, type Result } from '@lvs/plugin/runner'
 import { count, formatAction } from '@lvs/plugin/text'
 import { makeResult, parseCommand } from '#core/command.ts'
 import { nameSetupOperation } from '../ssh/setup.ts'
+import { planClassicSetup } from './classic/plan.ts'
 import { readDirectors } from './directors.ts'
+import { answerInternalCall, internalFlag } from './internal-calls.ts'
 import { thisMachine } from './machines.ts'
 import { renderCallAs } from './monitoring.ts'
 import { type SetupOptions, setupHelp, setupOptions } from './options.ts'
@@ -16,8 +18,6 @@ import { type SetupPlan, type SetupProgram, SetupSession, type SetupStep } from 
 import { findSiteFile, refuseOtherDirectors, type SiteFile } from './site.ts'
 import { openTerminal, type Terminal } from './terminal.ts'
 import { planSetupUndo } from './undo.ts'
-import { answerInternalCall, internalFlag } from './internal-calls.ts'
-import { planClassicSetup } from './classic/plan.ts'
 
 type ExitCode = Result['exitCode']
 
@@ -56,7 +56,8 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
   refuseOtherDirectors(site, directors)
   let plan: SetupPlan = await choosePlanner(options, site)(session, options, site, directors)
   printPlan(terminal, `The plan to ${plan.title}:`, plan)
-  if (site.site !== undefined && !options.undo) terminal.print(`Your settings in ${site.path} stay as they are.`)
+  if (site.site !== undefined && !options.undo)
+    terminal.print(`Your settings in ${site.path} stay as they are.`)
   if (options['dry-run']) {
     printRemarks(session, [])
     return exitCodes.OK
@@ -99,11 +100,14 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
 
 /** Throws `UserError` for options that do not fit the mode. */
 function choosePlanner(options: SetupOptions, { site }: SiteFile): typeof planSetup {
-  if (options.classic && options['no-classic']) throw new UserError('--classic and --no-classic exclude each other')
+  if (options.classic && options['no-classic'])
+    throw new UserError('--classic and --no-classic exclude each other')
   if (options.undo) return planSetupUndo
   const isClassic: boolean = options.classic || (site?.mode === 'classic' && !options['no-classic'])
-  if (options['replace-key'] && isClassic) throw new UserError('the six checks use NRPE, and have no key to replace')
-  if (options.replace && !isClassic) throw new UserError('--replace requires --classic. For a new key, use --replace-key')
+  if (options['replace-key'] && isClassic)
+    throw new UserError('the six checks use NRPE, and have no key to replace')
+  if (options.replace && !isClassic)
+    throw new UserError('--replace requires --classic. For a new key, use --replace-key')
   if (isClassic) return planClassicSetup
   return options['replace-key'] ? planNewKey : planSetup
 }

@@ -13,7 +13,11 @@ import { thisMachine } from './machines.ts'
 import type { MonitoringInstallation } from './monitoring.ts'
 import { listLastLines } from './root-shell.ts'
 import type { SetupSession } from './session.ts'
-import { type VerificationRequest, type VerificationResult, verifyServices } from './verify/verify-services.ts'
+import {
+  type VerificationRequest,
+  type VerificationResult,
+  verifyServices,
+} from './verify/verify-services.ts'
 
 export const internalFlag: string = '--internal'
 const maxSeconds: number = 600
@@ -64,7 +68,7 @@ export async function callAsRoot<Name extends keyof Calls>(
   const { exitCode, stdout, stderr } = await session.runAsRoot(thisMachine, { line, input })
   if (exitCode !== 0)
     throw new UserError('the work on this host was interrupted', undefined, listLastLines(stdout + stderr))
-  return readAnswer(stdout)
+  return readAnswer<never>(stdout)
 }
 
 /** Returns the answer in the output of a call, or throws its error. */

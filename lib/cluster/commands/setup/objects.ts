@@ -43,16 +43,16 @@ export async function reloadIfChanged(
 ): Promise<void> {
   const { unit } = monitoring
   const stamp: string = locateRecords(cluster).reload
-      // An earlier run may have ended between the files and the reload.
-      await session.runHere(
-        `if [ ! -e ${stamp} ] || [ -n "$(find ${quoteWords(files)} -newer ${stamp})" ]; then
+  // An earlier run may have ended between the files and the reload.
+  await session.runHere(
+    `if [ ! -e ${stamp} ] || [ -n "$(find ${quoteWords(files)} -newer ${stamp})" ]; then
   ${renderVerification(monitoring)}
   run systemctl reload-or-restart ${unit}
   touch ${stamp}
 fi
 systemctl -q is-active ${unit} || run systemctl start ${unit}`,
-        adviseReload(monitoring),
-      )
+    adviseReload(monitoring),
+  )
 }
 
 function hasSecrets(site: Site | undefined): boolean {

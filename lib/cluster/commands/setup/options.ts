@@ -98,6 +98,11 @@ export function setupHelp(): string {
       'lvs-checks setup lvs1 lvs2 --replace-key': 'Replace the key. The checks keep working meanwhile.',
       'lvs-checks setup lvs1 lvs2 --undo': 'Remove what the setup has made.',
     },
-    [...renderSections(setupOptions, ''), '', 'The six checks: lvs-checks docs classic', 'Every step:     lvs-checks docs setup'],
+    [
+      ...renderSections(setupOptions, ''),
+      '',
+      'The six checks: lvs-checks docs classic',
+      'Every step:     lvs-checks docs setup',
+    ],
   )
 }

@@ -10,8 +10,8 @@ import { quoteWord } from '@lvs/plugin/text'
 import { hostScriptPrelude } from '../ssh/host-start.ts'
 import { grantFunctions } from '../ssh/host-steps.ts'
 import { runAsAdmin } from './machines.ts'
-import type { Machine } from './root-shell.ts'
 import type { SetupRecord } from './record.ts'
+import type { Machine } from './root-shell.ts'
 import type { SetupSession, SetupStep } from './session.ts'
 
 /** The facts about a host that can be read without sudo. */
@@ -155,7 +155,11 @@ export function explainUnsigned(host: string, path: string, lines: readonly stri
   )
 }
 
-export function planInstall(session: SetupSession, machine: Machine, file: PackageFile | undefined): SetupStep[] {
+export function planInstall(
+  session: SetupSession,
+  machine: Machine,
+  file: PackageFile | undefined,
+): SetupStep[] {
   if (file === undefined) return []
   return [
     {

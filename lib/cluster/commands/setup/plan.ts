@@ -1,22 +1,19 @@
 /** Builds the steps of `lvs-checks setup`: packages, site file, agents, objects, `lvs-checks serve` and a final test. */
 
 import { existsSync } from 'node:fs'
-import { basename } from 'node:path'
-import { fix, systems } from '@lvs/checks/core'
-import { findProgram } from '@lvs/checks/probe'
-import { locateHostKeys, siteDirectory, UserError } from '@lvs/objects/site'
-import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
+import { fix } from '@lvs/checks/core'
 import { agentServices } from '@lvs/objects/plan'
-import { planLeavingClassic } from './change-mode.ts'
-import { planRemovals } from './classic/hosts.ts'
-import { AgentRecord } from './classic/record.ts'
+import { locateHostKeys, UserError } from '@lvs/objects/site'
+import { joinWords, withVerb } from '@lvs/plugin/text'
 import { undefinedIfEmpty } from '#core/lists.ts'
-import { readSite } from '#site/file/read-site.ts'
 import type { SiteDraft } from '../init/draft.ts'
 import { examineCluster } from '../init/init.ts'
 import { describeDraft, renderSite } from '../init/render.ts'
 import { listHostChanges, ownChanges } from '../ssh/changes.ts'
 import { type AgentSettings, type AgentTarget, findAgentTargets, prepareKey, setUpAgent } from './agents.ts'
+import { planLeavingClassic } from './change-mode.ts'
+import { planRemovals } from './classic/hosts.ts'
+import { AgentRecord } from './classic/record.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
 import { SshKeyInstaller } from './keys.ts'
 import type { AdminLogin } from './machines.ts'
@@ -33,7 +30,13 @@ import {
   readPackage,
 } from './package.ts'
 import { listServers, queryRealServerAddresses, readAddresses, type SetupServer } from './real-servers.ts'
-import { locateRecords, readSetupRecord, recordDirectory, renderRecordSaving, type SetupRecord } from './record.ts'
+import {
+  locateRecords,
+  readSetupRecord,
+  recordDirectory,
+  renderRecordSaving,
+  type SetupRecord,
+} from './record.ts'
 import type { Machine } from './root-shell.ts'
 import { planServe, renderServeDecision } from './serve.ts'
 import type { SetupPlan, SetupSession, SetupStep } from './session.ts'
@@ -105,7 +108,15 @@ export async function planSetup(
         site.site === undefined ? [] : [...matchDirectors(site.site, directors).keys()]
       const hadAgents: boolean = addresses.some(address => existsSync(locateHostKeys(address)))
       const { format, folder } = monitoring
-      const start: SetupRecord = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor: opensHelper, classicAgents: undefinedIfEmpty([...classic.agents]) }
+      const start: SetupRecord = {
+        hadObjects,
+        hadAgents,
+        ...earlier,
+        format,
+        folder,
+        opensDoor: opensHelper,
+        classicAgents: undefinedIfEmpty([...classic.agents]),
+      }
       await session.runHere(`${renderRecordSaving(site.cluster, start)}
 rm -f ${locateRecords(site.cluster).undone}
 ${renderServeDecision(options['no-serve'], serve, monitoring)}`)
@@ -260,7 +271,9 @@ async function planSite(
       const text: string = renderSite({
         ...found,
         directors: await Promise.all(
-          found.directors.map(director => addTarget(director, logins.get(director.name), session.readSshConfig)),
+          found.directors.map(director =>
+            addTarget(director, logins.get(director.name), session.readSshConfig),
+          ),
         ),
         withoutAgent: servers,
         settings: Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),

@@ -31,7 +31,7 @@ export interface SetupRecordPaths {
   readonly reload: string
   /** A copy of the site file, if the setup has written it. */
   readonly site: string
-  /** The addresses of the hosts that an incomplete undo has finished, one a line. */
+  /** The addresses of the hosts that an incomplete undo has finished, one a line. Those with the six checks follow `classic`. */
   readonly undone: string
 }
 

@@ -123,9 +123,13 @@ export function makeOptionsWithoutSite(cluster: string, directors: readonly Name
 }
 
 /** Writes the first site file of a cluster, and a copy for the undo. */
-export async function writeNewSite(session: SetupSession, { path, cluster }: SiteFile, text: string): Promise<void> {
-      readSite(text, path)
-      await session.runHere(`mkdir -p ${siteDirectory}
+export async function writeNewSite(
+  session: SetupSession,
+  { path, cluster }: SiteFile,
+  text: string,
+): Promise<void> {
+  readSite(text, path)
+  await session.runHere(`mkdir -p ${siteDirectory}
 write ${locateRecords(cluster).site} ${quoteWord(text.trimEnd())} 2>/dev/null
 step=${quoteWord(`make sure that ${path} is new`)}; [ ! -e ${quoteWord(path)} ]
 write ${quoteWord(path)} ${quoteWord(text.trimEnd())}`)
@@ -139,11 +143,17 @@ export async function enableAgentInSite(
 ): Promise<void> {
   const before: string = await session.readText(path)
   const text: string = removeAgentMarks(before, [name])
-  if (text !== before) await rewriteSite(session, path, text, `remove ${name} from unreachable-hosts in ${path}`)
+  if (text !== before)
+    await rewriteSite(session, path, text, `remove ${name} from unreachable-hosts in ${path}`)
 }
 
 /** Replaces the text of a site file. The file keeps its owner and its mode. */
-export async function rewriteSite(session: SetupSession, path: string, text: string, step: string): Promise<void> {
+export async function rewriteSite(
+  session: SetupSession,
+  path: string,
+  text: string,
+  step: string,
+): Promise<void> {
   session.plannedFiles.delete(path)
   await session.runHere(`step=${quoteWord(step)}; echo "+ $step" >&2
 file=$(realpath ${quoteWord(path)}); cp -p "$file" "$file.new"

@@ -8,12 +8,12 @@ import { locateHostList, planUndo, readHostList } from '../ssh/plan-undo.ts'
 import type { UndoneHost } from '../ssh/script.ts'
 import { queryClusterHosts } from '../ssh/setup.ts'
 import { leaveAgent, undoAgent } from './agents.ts'
+import { planRemovals } from './classic/hosts.ts'
+import { AgentRecord } from './classic/record.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
 import { findMonitoring } from './monitoring.ts'
 import { planObjectsUndo } from './objects.ts'
 import type { SetupOptions } from './options.ts'
-import { planRemovals } from './classic/hosts.ts'
-import { AgentRecord } from './classic/record.ts'
 import { listServers, type SetupServer } from './real-servers.ts'
 import {
   hasOtherCluster,
@@ -60,7 +60,9 @@ export async function planSetupUndo(
     ...(start.hadObjects ? [] : planObjectsUndo(session, start, monitoring, cluster)),
     ...planServeUndo(session, cluster),
     ...(await planRemovals(session, classic, classic.agents, directors)),
-    ...(keepsAgents || !usesSsh ? [] : await planAgentsUndo(session, options['real-servers'], file, directors)),
+    ...(keepsAgents || !usesSsh
+      ? []
+      : await planAgentsUndo(session, options['real-servers'], file, directors)),
   ]
   return {
     title: `undo the setup of ${cluster}`,

@@ -61,20 +61,27 @@ export class ClassicCluster {
     const { format, folder, main } = this.monitoring
     const names: string[] = namesOf(nameDirectors(this.discovery.sources))
     const active = this.discovery.sources.filter((_, at) => !this.withoutAgent.has(names[at] ?? ''))
-    const { site: own, sources } = toClassicCluster({ site: this.#completeSite(), sources: active }, [], 'debian')
+    const { site: own, sources } = toClassicCluster(
+      { site: this.#completeSite(), sources: active },
+      [],
+      'debian',
+    )
     const earlier = new Set(namesOf(this.defined.hosts.filter(({ isOurs }) => isOurs)))
     const regeneration = { format, writeCommand: () => this.#command }
     const whole: SixChecksPlan = planClassic({ site: own, sources }, regeneration, this.checks, earlier)
     const planned = new Set(whole.services.map(({ host, name }) => `${host};${name}`))
-    const existing = this.defined.services.filter(each => !each.isOurs && planned.has(`${each.host};${each.name}`))
+    const existing = this.defined.services.filter(
+      each => !each.isOurs && planned.has(`${each.host};${each.name}`),
+    )
     const byHost = { ...own['existing-services'] }
     for (const { host, name } of existing) byHost[host] = [...(byHost[host] ?? []), name]
     const site: Site = { ...own, 'existing-services': byHost }
     using deadline = startDeadline(lookUpSeconds, this.#session.signal)
     const place = { out: folder, classic: false, main }
     const { plan, file: secrets } = await separateSecrets(whole, format, place, deadline)
-    const { nrpe = [], objects = [] } = Object.groupBy(renderClassicFiles(format, plan, site, this.checks), file =>
-      file.format === 'nrpe' ? 'nrpe' : 'objects',
+    const { nrpe = [], objects = [] } = Object.groupBy(
+      renderClassicFiles(format, plan, site, this.checks),
+      file => (file.format === 'nrpe' ? 'nrpe' : 'objects'),
     )
     const files = [secrets ?? [], objects.map(file => ({ ...file, path: basename(file.path) }))].flat()
     return {
@@ -90,7 +97,9 @@ export class ClassicCluster {
   #completeSite(): Site {
     const { site, hosts } = this.discovery
     const collect = <Key extends 'family' | 'port'>(key: Key) =>
-      Object.fromEntries([...this.agents].flatMap(([name, agent]) => (agent[key] ? [[name, agent[key]]] : [])))
+      Object.fromEntries(
+        [...this.agents].flatMap(([name, agent]) => (agent[key] ? [[name, agent[key]]] : [])),
+      )
     const skipped = hosts.filter(({ name, isDirector }) => !isDirector && this.withoutAgent.has(name))
     return {
       ...site,

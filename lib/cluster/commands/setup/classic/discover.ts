@@ -57,7 +57,9 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
   const written: Site = file.site ?? { ...emptySite, cluster: file.cluster }
   const given: readonly SiteDirector[] =
     written.directors ?? directors.map(({ login }) => ({ name: login.host }))
-  const logins: NamedDirector[] = given.flatMap(each => findDirector(directors, each.name, each.address) ?? [])
+  const logins: NamedDirector[] = given.flatMap(
+    each => findDirector(directors, each.name, each.address) ?? [],
+  )
   const findMachine = (address: string) => {
     const director = logins[given.findIndex(each => (each.address ?? each.name) === address)]
     return director === undefined || refused.has(director) ? undefined : director.machine
@@ -65,7 +67,9 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
   return session.ask(findMachine, async context => {
     const site: Site = { ...written, directors: [...given], transport: 'ssh' }
     const survey = new Survey({ ...context, site, options: defaultClusterOptions() }, 'at once')
-    const found = await (await survey.start(given.map(({ config: _, ...each }) => undescribed(each)))).finish()
+    const found = await (
+      await survey.start(given.map(({ config: _, ...each }) => undescribed(each)))
+    ).finish()
     const errors = found.sources.map(({ silence }, at) => {
       const director = logins[at] as NamedDirector
       const problem = `${director.machine.name} does not report its configuration: ${silence?.text}`
@@ -103,7 +107,10 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
     const existing: DefinedHost[] = known.filter(
       ({ name, isOurs }) => !isOurs && (used.has(name) || Object.hasOwn(names['real-servers'], name)),
     )
-    const targets = [...addressesOf(named), ...[...servers, ...existing].flatMap(each => each.addresses[0] ?? [])]
+    const targets = [
+      ...addressesOf(named),
+      ...[...servers, ...existing].flatMap(each => each.addresses[0] ?? []),
+    ]
     return {
       site: {
         ...written,

@@ -40,7 +40,10 @@ export function reportKept(
 ): void {
   const { unmonitored, lines } = describeEdits(edited, file, format, checks)
   const kept = `${place} was changed by hand, and stays`
-  const details: string[] = [...lines, 'Move your changes to the site file. Then add --replace to this command.']
+  const details: string[] = [
+    ...lines,
+    'Move your changes to the site file. Then add --replace to this command.',
+  ]
   if (unmonitored.length === 0) session.notes.push([`${kept}.`, ...details].join('\n  '))
   else session.warnings.push([`${kept}, so nothing monitors ${joinWords(unmonitored, maxLines)}`, ...details])
 }

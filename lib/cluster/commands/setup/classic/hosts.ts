@@ -4,6 +4,7 @@ import { toUserError, type UserError } from '@lvs/objects/site'
 import { quoteWord } from '@lvs/plugin/text'
 import { withHeader } from '../../objects/publish/header.ts'
 import type { NamedDirector } from '../directors.ts'
+import { findDirector } from '../directors.ts'
 import { choosePackage, installPackage, type PackageFile, readFacts } from '../package.ts'
 import { listServers } from '../real-servers.ts'
 import { locateRecords, type RecordedAgent } from '../record.ts'
@@ -13,7 +14,6 @@ import type { ClassicCluster } from './cluster.ts'
 import { type ClassicHost, findRecorded } from './discover.ts'
 import { isEdited, listChangedLines, reportKept } from './file-changes.ts'
 import type { AgentRecord } from './record.ts'
-import { findDirector } from '../directors.ts'
 
 interface HostSettings {
   readonly files: readonly PackageFile[]
@@ -66,11 +66,20 @@ export class HostPlanner {
         ...(text && state.installed ? listChangedLines(state.installed, text).map(line => `  ${line}`) : []),
       ]
       if (details.length === 0 && recorded?.isReady) return []
-      return [this.#makeStep(host, `${recorded?.isReady ? 'Update' : 'Set up'} the checks on ${title}`, details, survey)]
+      return [
+        this.#makeStep(
+          host,
+          `${recorded?.isReady ? 'Update' : 'Set up'} the checks on ${title}`,
+          details,
+          survey,
+        ),
+      ]
     } catch (error) {
       const failure: UserError = toUserError(error)
       this.#giveUp(host)
-      return [{ title: `Skip ${title}: ${failure.message}`, mayFail: true, run: () => Promise.reject(failure) }]
+      return [
+        { title: `Skip ${title}: ${failure.message}`, mayFail: true, run: () => Promise.reject(failure) },
+      ]
     }
   }
 
@@ -137,7 +146,7 @@ export async function planRemovals(
     const [{ machine }] = (director ? [director] : await listServers(session, [address], directors)) as [
       Pick<NamedDirector, 'machine'>,
     ]
-    const forget = `echo ${quoteWord(address)} | sudo tee -a ${locateRecords(record.cluster).undone}`
+    const forget = `echo ${quoteWord(`classic ${address}`)} | sudo tee -a ${locateRecords(record.cluster).undone}`
     steps.push({
       title: `Remove the checks from ${machine.name}, with the permissions and packages that the setup has added there`,
       mayFail: true,

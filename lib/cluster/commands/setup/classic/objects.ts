@@ -96,7 +96,10 @@ export class ObjectsPlanner {
       throw new UserError('no director has the checks, so the objects stay as they are')
     const { plan, site, publication, existing } = await cluster.generate()
     const settings = { verify: true, replace: this.#replace, keepsEdits: true }
-    const { written, removed, kept, remarks } = await callAsRoot(session, 'publish', { publication, settings })
+    const { written, removed, kept, remarks } = await callAsRoot(session, 'publish', {
+      publication,
+      settings,
+    })
     const locate = (path: string): string => join(monitoring.folder, path)
     session.hasChanged ||= written.length + removed.length > 0
     session.report(
@@ -107,7 +110,9 @@ export class ObjectsPlanner {
     for (const file of publication.files.filter(({ path }) => kept.includes(path)))
       reportKept(session, locate(file.path), this.#findInstalled(file) ?? '', file, monitoring.format, checks)
     for (const { host, name } of existing.filter(({ name }) => name !== agentServices.nrpe))
-      session.notes.push(`${host} has a service ${name} already, so it gets none of that name from the setup.`)
+      session.notes.push(
+        `${host} has a service ${name} already, so it gets none of that name from the setup.`,
+      )
     this.keepsEdits = kept.length > 0
     this.services = plan.services
       .filter(({ host, name }) => !site['existing-services']?.[host]?.includes(name))
@@ -118,11 +123,23 @@ export class ObjectsPlanner {
 }
 
 /** Names, for each host, the services that the other list lacks. */
-function describeServices(verb: string, services: readonly ServiceName[], others: readonly ServiceName[]): string[] {
+function describeServices(
+  verb: string,
+  services: readonly ServiceName[],
+  others: readonly ServiceName[],
+): string[] {
   const known = new Set(others.map(({ host, name }) => `${host};${name}`))
   const byHost = Map.groupBy(
     services.filter(({ host, name }) => !known.has(`${host};${name}`)),
     ({ host }) => host,
   )
-  return limitLines([...byHost].map(([host, own]) => `${verb} ${host}: ${joinWords(own.map(({ name }) => name), 10)}.`))
+  return limitLines(
+    [...byHost].map(
+      ([host, own]) =>
+        `${verb} ${host}: ${joinWords(
+          own.map(({ name }) => name),
+          10,
+        )}.`,
+    ),
+  )
 }

@@ -92,7 +92,10 @@ export async function planClassicSetup(
 }
 
 /** Plans the installation of the package on the directors. Without it, they cannot report their configuration. */
-async function planPackages(run: ClassicRun, planRest: () => Promise<SetupPlan>): Promise<SetupPlan | undefined> {
+async function planPackages(
+  run: ClassicRun,
+  planRest: () => Promise<SetupPlan>,
+): Promise<SetupPlan | undefined> {
   const { session, directors, files, record, refused, monitoring } = run
   const facts: InstallationFacts[] = []
   const steps: SetupStep[] = []
@@ -109,7 +112,11 @@ async function planPackages(run: ClassicRun, planRest: () => Promise<SetupPlan>)
       const entry = { name: machine.name, addresses: [...aliases], isDirector: true, isReady: false }
       steps.push({
         ...install,
-        run: () => record.save(findRecorded(record.agents, aliases) ?? entry).then(install.run).catch(refuse),
+        run: () =>
+          record
+            .save(findRecorded(record.agents, aliases) ?? entry)
+            .then(install.run)
+            .catch(refuse),
       })
     }
     await prepare().catch(refuse)
@@ -117,7 +124,10 @@ async function planPackages(run: ClassicRun, planRest: () => Promise<SetupPlan>)
   if (refused.size === directors.length) throw refused.values().next().value
   if (steps.length === 0) return undefined
   const servers = await listServers(session, readAddresses(facts, directors), directors)
-  const titles: string[] = [...directors.map(({ machine }) => machine.name), ...servers.map(({ title }) => title)]
+  const titles: string[] = [
+    ...directors.map(({ machine }) => machine.name),
+    ...servers.map(({ title }) => title),
+  ]
   return {
     title: describeGoal(run),
     steps,
@@ -183,8 +193,13 @@ async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPla
 }
 
 /** Lets the removal from a former host fail with a note, because that host may be switched off. */
-function makeOptional(session: SetupSession, { title, left, run }: SetupStep, isUsed: () => boolean): SetupStep {
-  const note = (error: unknown): void => void session.notes.push(`${toUserError(error).message}. Left: ${left}`)
+function makeOptional(
+  session: SetupSession,
+  { title, left, run }: SetupStep,
+  isUsed: () => boolean,
+): SetupStep {
+  const note = (error: unknown): void =>
+    void session.notes.push(`${toUserError(error).message}. Left: ${left}`)
   return {
     title,
     run: async () =>

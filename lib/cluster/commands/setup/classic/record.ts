@@ -12,7 +12,7 @@ export class AgentRecord {
   constructor(session: SetupSession, cluster: string) {
     const gone: string[] = readText(locateRecords(cluster).undone).split('\n')
     const all: RecordedAgent[] = readSetupRecord(cluster)?.classicAgents ?? []
-    this.agents = all.filter(({ addresses: [address = ''] }) => !gone.includes(address))
+    this.agents = all.filter(({ addresses: [address = ''] }) => !gone.includes(`classic ${address}`))
     this.cluster = cluster
     this.#session = session
   }

@@ -1,16 +1,16 @@
 /** The last step of the setup: the monitoring system itself runs the checks. */
 
 import type { Hint } from '@lvs/checks/core'
+import { unique } from '@lvs/checks/core'
 import { emptySite, UserError } from '@lvs/objects/site'
 import { count, joinWords, quoteWord } from '@lvs/plugin/text'
+import { internalFlag, readAnswer } from '../internal-calls.ts'
 import { adviseLog, icingaListener, type MonitoringInstallation, renderCallAs } from '../monitoring.ts'
 import { renderVerification } from '../objects.ts'
 import { giveUpServe, renderServeWait } from '../serve.ts'
 import type { SetupSession, SetupStep } from '../session.ts'
 import type { SiteFile } from '../site.ts'
 import type { ServiceToVerify, VerificationRequest, VerificationResult } from './verify-services.ts'
-import { internalFlag, readAnswer } from '../internal-calls.ts'
-import { unique } from '@lvs/checks/core'
 
 /** The default Livestatus socket of Icinga 2. */
 const socket: string = '/run/icinga2/cmd/livestatus'
