@@ -1,5 +1,6 @@
 import { isIP } from 'node:net'
 import { fix } from '@lvs/checks/core'
+import { agentServices } from '@lvs/objects/plan'
 import { findSshPort, findSshUser, UserError } from '@lvs/objects/site'
 import { quoteWord } from '@lvs/plugin/text'
 import { listJumps } from '#collect/jump-host.ts'
@@ -18,7 +19,7 @@ import type { Machine } from './root-shell.ts'
 import type { SetupPlan, SetupSession, SetupStep } from './session.ts'
 import { matchDirectors, type SiteFile } from './site.ts'
 import { planVerification } from './verify/step.ts'
-import type { AgentToVerify } from './verify/verify-agents.ts'
+import type { ServiceToVerify } from './verify/verify-services.ts'
 
 /** Builds the plan of `lvs-checks setup --replace-key`. Throws `UserError` if this host has no record of a setup for the cluster. */
 export async function planNewKey(
@@ -61,14 +62,15 @@ export async function planNewKey(
   const servers: KeyHolder[] = holders.filter(
     holder => holder.site.cluster === cluster && !named.has(holder.address),
   )
-  const agents: AgentToVerify[] = [...listDirectors(site), ...servers].map(({ name, address }) => ({
-    name,
+  const agents: ServiceToVerify[] = [...listDirectors(site), ...servers].map(({ name, address }) => ({
+    host: name,
+    service: agentServices.ssh,
     address,
-    mayLackService: !named.has(address),
+    mayBeMissing: !named.has(address),
   }))
   return {
     title: 'replace the key of this monitoring host',
-    steps: [begin, ...steps, end, planVerification(session, monitoring, file, () => agents)],
+    steps: [begin, ...steps, end, planVerification(session, monitoring, file, 'agent', () => agents)],
     begin: async () => void (await session.runHere('true')),
     listAdvice: () => (holders.some(holder => listJumps(holder.site).length > 0) ? [jumpAdvice] : []),
   }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
-import type { LastResult } from '../../../../lib/cluster/commands/setup/verify/verify-agents.ts'
+import type { LastResult } from '../../../../lib/cluster/commands/setup/verify/clients.ts'
 import {
-  type AgentToVerify,
   awaitResults,
-  verifyAgents,
-} from '../../../../lib/cluster/commands/setup/verify/verify-agents.ts'
+  type ServiceToVerify,
+  verifyServices,
+} from '../../../../lib/cluster/commands/setup/verify/verify-services.ts'
 import { deafProbes, makeStateDirectory } from '../../../support/probes.ts'
 
 test('only a new OK proves an agent', async () => {
@@ -17,10 +17,10 @@ test('only a new OK proves an agent', async () => {
     { ...good, host: 'old', time: now - 1 },
     { ...good, host: 'silent', state: 3, output: 'no answer' },
   ]
-  const agents: AgentToVerify[] = ['good', 'old', 'silent', 'lost', 'former'].map(name => ({
-    name,
-    address: name,
-    mayLackService: name === 'former' || name === 'silent',
+  const agents: ServiceToVerify[] = ['good', 'old', 'silent', 'lost', 'former'].map(name => ({
+    host: name,
+    service: 'Agent',
+    mayBeMissing: name === 'former' || name === 'silent',
   }))
   const { failures } = await awaitResults(
     { read: async () => all, send: async () => undefined },
@@ -36,16 +36,32 @@ test('only a new OK proves an agent', async () => {
 
 test('an earlier result that cannot be removed fails the proof', async () => {
   const store = { ...makeStateDirectory(), remove: async () => failure('denied', 'read-only') }
-  const { failures } = await verifyAgents(
+  const { failures } = await verifyServices(
     {
       format: 'nagios',
       source: '/missing.cfg',
       site: '/shop.yaml',
-      agents: [{ name: 'lvs1', address: '192.0.2.1', mayLackService: false }],
-      seconds: 1,
+      services: [{ host: 'lvs1', service: 'Agent', address: '192.0.2.1' }],
+      interval: 1,
     },
     { ...deafProbes, store },
     new AbortController().signal,
   )
   expect(failures).toEqual(['lvs1: cannot remove its earlier result: read-only'])
+})
+
+test('a problem may settle, and its check is not forced again', async () => {
+  let reads = 0
+  const sent: string[] = []
+  const read = async (): Promise<LastResult[]> => [
+    { host: 'vip', service: 'Pool', state: ++reads < 3 ? 3 : 0, time: Date.now(), output: '' },
+  ]
+  const { results, failures } = await awaitResults(
+    { read, send: async command => void sent.push(command) },
+    [{ host: 'vip', service: 'Pool' }],
+    new AbortController().signal,
+    60,
+  )
+  expect(results.map(({ state }) => state)).toEqual([0])
+  expect([failures, sent]).toEqual([[], []])
 })
