@@ -125,7 +125,7 @@ function printRemarks({ terminal, notes, warnings }: SetupSession, advice: reado
   for (const line of [...notes, ...advice].flatMap(note => `Note: ${note}`.split('\n'))) terminal.print(line)
   for (const [sentence, ...details] of warnings) {
     terminal.print(`LVS SETUP WARNING - ${sentence}`)
-    for (const line of details) terminal.print(`  ${line}`)
+    for (const line of details) terminal.print(line)
   }
 }
 

@@ -39,11 +39,12 @@ export function reportKept(
   checks: Checks,
 ): void {
   const { unmonitored, lines } = describeEdits(edited, file, format, checks)
-  const kept = `${place} was changed by hand, and stays`
-  const details: string[] = [
-    ...lines,
-    'Move your changes to the site file. Then add --replace to this command.',
-  ]
-  if (unmonitored.length === 0) session.notes.push([`${kept}.`, ...details].join('\n  '))
-  else session.warnings.push([`${kept}, so nothing monitors ${joinWords(unmonitored, maxLines)}`, ...details])
+  const [first, ...details] = [...lines, 'To replace this file, add --replace to this command.']
+  if (unmonitored.length === 0) session.notes.push([`${place}: ${first}`, ...details].join('\n'))
+  else
+    session.warnings.push([
+      `nothing monitors ${joinWords(unmonitored, maxLines)}, because ${place} was changed by hand`,
+      `${first}`,
+      ...details,
+    ])
 }
