@@ -19,6 +19,7 @@ export type Tool =
   | 'setcap'
   | 'setfacl'
   | 'ss'
+  | 'sudo'
   | 'tcpdump'
 
 /** Everything that differs between the families. No other file of the program contains these values. */
@@ -61,6 +62,7 @@ const sameNames = {
   ndisc6: 'ndisc6',
   nft: 'nftables',
   setfacl: 'acl',
+  sudo: 'sudo',
   tcpdump: 'tcpdump',
 } as const
 

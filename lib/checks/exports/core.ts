@@ -18,7 +18,7 @@ export {
   splitWarning,
   untilReboot,
 } from '../core/action.ts'
-export { addressesOf, familyOf, isLoopbackAddress, parseAddress, vipsOf } from '../core/address.ts'
+export { addressesOf, familyOf, isLoopbackAddress, parseAddress, parseNetwork, vipsOf } from '../core/address.ts'
 export { decodeBytes } from '../core/bytes.ts'
 export { checksum, checksumOfSecret } from '../core/checksum.ts'
 export { describeAge, describeDays } from '../core/days.ts'
@@ -92,7 +92,8 @@ export {
 export { omission, type Setting, type SettingKind, settingKinds, withChecksum } from '../core/setting.ts'
 export { isAgentCheck, newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
 export { isInSubnet, networkOf } from '../core/subnet.ts'
-export { sudoersRule, withTimeout } from '../core/sudoers-word.ts'
+export { locateSudoRules, sudoRulesDirectory } from '../core/sudo-rules.ts'
+export { sudoersRule, sudoersUser, sudoersWord, withTimeout } from '../core/sudoers-word.ts'
 export { readSummary } from '../core/summary.ts'
 export {
   type DistributionFamily,

@@ -36,6 +36,8 @@ export interface Probes {
   command(program: string, argv: readonly string[], deadline: Deadline): Promise<CommandOutcome>
   /** Whether an earlier run has needed sudo for this command, and was allowed to use it. */
   hasUsedSudo?(argv: readonly string[]): Promise<boolean>
+  /** Whether `lvs-checks permissions --no-door` has given this user our rules for sudo. */
+  hasSudoRules?(): Promise<boolean>
   /** The path of a program that this user can run. */
   findProgram(program: string): Promise<Outcome<string>>
   /** The bytes of a regular file of at most `limit` bytes. `piece` is the number of bytes per read. */

@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs'
+import type { UserInfo } from 'node:os'
+import { locateSudoRules, sudoRulesDirectory } from '#core/sudo-rules.ts'
 import { sshVariable } from '#core/ssh-call.ts'
 import { type DistributionFamily, families, systems } from '#core/systems.ts'
 import { parseFamily } from '#parsers/host/os-release.ts'
-import { readSystemFile } from './attempt.ts'
+import { attempt, readSystemFile } from './attempt.ts'
 
 /** What a hint must know about the host that runs the check. */
 export interface ThisHost {
@@ -36,13 +38,19 @@ export function findSshUser(): string | undefined {
   return process.env[sshVariable] === undefined ? undefined : findAgentUser()
 }
 
+/** True if `lvs-checks permissions --no-door` has given the user of this process our rules for sudo. */
+export function hasSudoRules(): boolean {
+  const user: string | undefined = existsSync(sudoRulesDirectory) ? findUser()?.username : undefined
+  return user !== undefined && existsSync(locateSudoRules(user).copy)
+}
+
 /** The user of this process, if it is that of a daemon or of ssh. A person who tries a check is not the agent. */
 function findAgentUser(): string | undefined {
-  try {
-    // An import would cost each check time at its start.
-    const { uid, username } = process.getBuiltinModule('node:os').userInfo()
-    return uid > 0 && (uid < 1000 || process.env[sshVariable] !== undefined) ? username : undefined
-  } catch {
-    return undefined
-  }
+  const { uid = 0, username } = findUser() ?? {}
+  return uid > 0 && (uid < 1000 || process.env[sshVariable] !== undefined) ? username : undefined
+}
+
+function findUser(): UserInfo<string> | undefined {
+  // An import would cost each check time at its start.
+  return attempt(() => process.getBuiltinModule('node:os').userInfo())
 }

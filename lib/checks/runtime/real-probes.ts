@@ -38,6 +38,7 @@ export const realProbes: Probes = {
       : run()
   },
   hasUsedSudo: async argv => (await import('#probe/programs/sudo.ts')).hasUsedSudo(argv),
+  hasSudoRules: async () => (await import('#probe/this-host.ts')).hasSudoRules(),
   findProgram: async (...asked) => (await import('#probe/programs/command.ts')).locateProgram(...asked),
   readFile: async (...asked) => (await import('#probe/files/file.ts')).readFile(...asked),
   readFileStart: async (...asked) => (await import('#probe/files/file.ts')).readFileStart(...asked),

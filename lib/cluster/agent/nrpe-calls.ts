@@ -1,14 +1,14 @@
 /** Finds out from the NRPE configuration which checks the agent of this host runs. A call is the command line of one check. */
 
 import { basename, join } from 'node:path'
-import { type ConfigLocation, listNames, locateConfig, type Probes, readTextFile } from '@lvs/checks/probe'
+import { type ConfigLocation, listNames, locateConfig, type Probes, readTextFile, valueIfOk } from '@lvs/checks/probe'
 import { splitWords } from '@lvs/plugin/text'
 import { joinLists } from '#core/lists.ts'
-import { type NrpeConfig, parseNrpeConfig } from '#parsers/host/nrpe-config.ts'
+import type { NrpeConfig } from '#parsers/host/nrpe-config.ts'
+import { type NrpeLine, parseNrpeLines, readNrpeLines } from './nrpe-lines.ts'
 
 const fileLimit = 4_000_000
 const nameLimit = 200_000
-const mainFile = '/etc/nagios/nrpe.cfg'
 
 /** Returns the checks that a director runs if the agent has no commands of its own: Icinga 2 sends them with each request. */
 export function listCallsOfDirector(config: string): string[][] {
@@ -25,27 +25,27 @@ export function hasKeepalived({ origin }: ConfigLocation): boolean {
   return origin === 'process' || origin === 'service'
 }
 
-/** Reads the NRPE configuration with its includes. A command of a later file replaces one with the same name. */
+/** Reads the NRPE configuration with its includes. A later command replaces one with the same name. */
 export async function readNrpe(probes: Probes): Promise<Pick<NrpeConfig, 'commands' | 'user'>> {
-  const seen = new Set<string>()
-  const read = async (path: string): Promise<Pick<NrpeConfig, 'commands' | 'user'>> => {
-    const text = seen.has(path) ? undefined : await readTextFile(path, fileLimit, probes)
-    seen.add(path)
-    if (text?.ok !== true) return { commands: {}, user: undefined }
-    probes.helper?.demandRoot(path)
-    const { commands, user, files, folders } = parseNrpeConfig(text.value)
-    const found = { commands: { ...commands }, user }
-    for (const each of [...files, ...(await joinLists(folders.map(directory => list(directory, probes))))])
-      Object.assign(found.commands, (await read(each)).commands)
-    return found
-  }
-  return read(mainFile)
+  const { commands, user } = parseNrpeLines(await readOwnNrpeLines(probes))
+  return { commands, user }
+}
+
+export function readOwnNrpeLines(probes: Probes): Promise<NrpeLine[]> {
+  return readNrpeLines({
+    async read(path) {
+      const text = await readTextFile(path, fileLimit, probes)
+      if (text.ok) probes.helper?.demandRoot(path)
+      return valueIfOk(text)
+    },
+    list: directory => list(directory, probes),
+  })
 }
 
 async function list(directory: string, probes: Probes): Promise<string[]> {
   const names = await listNames(directory, nameLimit, probes)
   const entries = names.map(name => join(directory, name))
-  const inDirectories = entries.filter(path => !path.endsWith('.cfg')).map(path => list(path, probes))
+  const inDirectories = entries.filter(path => !/\.cfg$|\/\.[^/]*$/.test(path)).map(path => list(path, probes))
   return [...entries.filter(path => path.endsWith('.cfg')), ...(await joinLists(inDirectories))]
 }
 

@@ -5,7 +5,7 @@ import type { Interface } from '#parsers/host/interface.ts'
 import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import type { VrrpInstance } from '#parsers/keepalived/model.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { hasNetAdmin } from '#probe/host/capabilities.ts'
+import { mayRunIpvsadm } from '../inputs/gather/table.ts'
 import { parseCompleteConfig } from '#probe/host/config-model.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { readServiceCounters, readStatistics } from '#probe/host/ipvs.ts'
@@ -53,7 +53,7 @@ async function readCounters(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<LoadFacts, 'total' | 'counters'>> {
-  const mayAsk: boolean = options.ipvsadm || (await hasNetAdmin({ ...probes, noteGap: undefined }))
+  const mayAsk: boolean = options.ipvsadm || (await mayRunIpvsadm({ ...probes, noteGap: undefined }))
   // Root gets the sum of the selected virtual servers, which stays right if the table grows.
   const isWhole: boolean = mayAsk
     ? isWholeTable(options) &&

@@ -10,6 +10,7 @@ import { diskStateDirectory } from '../files/state-on-disk.ts'
 import { openStored, type StoredFile } from '../files/stored-file.ts'
 import { storedFiles } from '../files/stored-files.ts'
 import { success } from '../outcome.ts'
+import { hasSudoRules } from '../this-host.ts'
 import { type CommandOutcome, runCommand } from './command.ts'
 
 /** The cached permissions that sudo has reported for this user. */
@@ -56,7 +57,7 @@ async function runIfAllowed(
   if (isRefused || commands[subject] === false) return refuse()
   if (commands[subject] === undefined) {
     const refused =
-      (isListed ? undefined : await askIfListed(file, deadline)) ??
+      (isListed || hasSudoRules() ? undefined : await askIfListed(file, deadline)) ??
       (await askIfAllowed(argv, subject, file, deadline))
     if (refused !== undefined) return refused
   }

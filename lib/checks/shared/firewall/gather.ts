@@ -16,7 +16,7 @@ import { isTooLong, listPackets, type PacketToTrace } from './packet-to-follow.t
  * Without the permission, sudo would log a complaint at every run.
  */
 export async function mayReadFirewall(isWanted: boolean, probes: Probes): Promise<boolean> {
-  if (isWanted || (await hasNetAdmin(probes))) return true
+  if (isWanted || (await probes.hasSudoRules?.()) || (await hasNetAdmin(probes))) return true
   // If the privileged helper has failed, the right advice is to repair it.
   const isLost: boolean = probes.whyNoHelper !== undefined && probes.whyNoHelper.kind !== 'denied'
   noteGap(firewallGap('the firewall'), isLost ? { ...notAsked, hint: [] } : notAsked, probes)

@@ -19,9 +19,8 @@ export interface AccessBarrier {
   /** The permission that is missing, as for chmod. */
   readonly lacks: 'r' | 'x' | 'rx'
   readonly gid: number
-  /** Whether the members of its group have this permission. */
-  readonly isOpenToGroup: boolean
-  readonly isWritableByGroup?: boolean
+  /** The digit of its mode for the group. In a file with an ACL, this is the mask. */
+  readonly groupMode: number
 }
 
 /** The bits of each permission, as in a digit of a mode and for access(2). */
@@ -45,8 +44,20 @@ export function listBarriers(path: string, use: AccessKind): readonly AccessBarr
 function describeBarrier(path: string, lacks: AccessBarrier['lacks']): AccessBarrier | undefined {
   const about = statOf(path)
   if (about === undefined || isOpen(about.mode, lacks)) return undefined
-  const isOpenToGroup = isOpen(about.mode >> 3, lacks)
-  return { path, lacks, gid: about.gid, isOpenToGroup, isWritableByGroup: (about.mode & 0o020) !== 0 }
+  return { path, lacks, gid: about.gid, groupMode: (about.mode >> 3) & 7 }
+}
+
+export function isOpenToGroup({ groupMode, lacks }: AccessBarrier): boolean {
+  return isOpen(groupMode, lacks)
+}
+
+/**
+ * Returns the ACL entries that remove a barrier, for `setfacl -m`.
+ * Without the mask, setfacl would revive entries that chmod has disabled. keepalived refuses a file if the mask has x.
+ */
+export function formatAcl(user: string, { groupMode, lacks }: AccessBarrier): string {
+  const mask: string[] = ['r', 'w', 'x'].filter((each, at) => lacks.includes(each) || groupMode & (4 >> at))
+  return `u:${user}:${lacks},m::${mask.join('')}`
 }
 
 function isOpen(mode: number, lacks: AccessBarrier['lacks']): boolean {

@@ -1,9 +1,11 @@
 /** Finds the user whose permissions `lvs-checks permissions` tests, and switches the process to that user. */
 
 import { userInfo } from 'node:os'
+import { systems } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { joinWords, quote } from '@lvs/plugin/text'
+import { chooseNrpeUser, type NrpeLine } from '#agent/nrpe-lines.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { askProgram } from '../ask-program.ts'
 
@@ -29,6 +31,18 @@ export async function findAccount(
   )
   if (user === undefined || group === undefined) return undefined
   return { name: user, uid: Number(uid), gid: Number(gid), group, groups: groups.split(' ').map(Number) }
+}
+
+/** Returns the user of NRPE, or undefined if this host has no NRPE. */
+export async function findNrpeUser(
+  lines: readonly NrpeLine[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string | undefined> {
+  if (lines.length === 0) return undefined
+  const { nrpe } = systems[(await probes.thisHost()).family ?? 'debian']
+  const ofUnit = await askProgram('systemctl', ['show', '--value', '-p', 'User', nrpe.unit], probes, deadline)
+  return chooseNrpeUser(lines, ofUnit) ?? nrpe.user
 }
 
 /** Users of Icinga 2 and NRPE, on Debian and on Red Hat. */

@@ -2,9 +2,10 @@
 
 import { type DistributionFamily, systems, type Tool } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
-import type { AccessBarrier } from './access-barriers.ts'
+import { type AccessBarrier, formatAcl, isOpenToGroup } from './access-barriers.ts'
 import type { AgentAccount } from './account.ts'
 import type { MissingAccess } from './missing-access.ts'
+import { renderSudoCommands } from './sudo-rules.ts'
 
 /** The facts about this host that decide which commands grant a permission. Plain data. */
 export interface GrantHost {
@@ -16,6 +17,8 @@ export interface GrantHost {
   /** Programs that grant access and are not installed. */
   readonly missingTools: readonly Tool[]
   readonly enforcesSelinux: boolean
+  /** True for --no-door. */
+  readonly avoidsHelper?: boolean
 }
 
 /**
@@ -30,28 +33,34 @@ const showProcesses: readonly string[] = [
 
 /** Returns the fewest shell commands that give the user of the agent what it lacks. */
 export function planCommands(
-  { programs, helper, unneeded, closed, ping, processes }: MissingAccess,
+  { programs, helper, unneeded, closed, ping, processes, sudo, allowedHosts }: MissingAccess,
   host: GrantHost,
 ): string[] {
   const { name, gid, group } = host.account
-  const barriers = new Map(closed.flatMap(path => path.barriers).map(barrier => [barrier.path, barrier]))
+  // A directory that must be listed may also be on the way to a file.
+  const barriers = new Map(
+    closed
+      .flatMap(path => path.barriers)
+      .toSorted((one, other) => one.lacks.length - other.lacks.length)
+      .map(barrier => [barrier.path, barrier]),
+  )
   // A file keeps its group and gets an ACL if the members use it, or if a new group would let the agent write to it.
   const { listed = [], regrouped = [] } = Object.groupBy(barriers.values(), each =>
-    each.isWritableByGroup || (each.isOpenToGroup && each.gid !== 0 && each.gid !== gid)
+    host.avoidsHelper || each.groupMode & 2 || (isOpenToGroup(each) && each.gid !== 0 && each.gid !== gid)
       ? 'listed'
       : 'regrouped',
   )
   const modes = Map.groupBy(
-    regrouped.filter(each => !each.isOpenToGroup),
+    regrouped.filter(each => !isOpenToGroup(each)),
     ({ lacks }) => lacks,
   )
-  const tools: Tool[] = host.missingTools.filter(tool =>
-    tool === 'setcap' ? ping !== undefined : listed.length > 0,
-  )
+  const needs: Partial<Record<Tool, unknown>> = { setcap: ping, setfacl: listed[0], sudo: sudo?.rules }
+  const tools: Tool[] = host.missingTools.filter(tool => needs[tool] !== undefined)
   const allow: string = helper?.allow.map(each => ` --allow ${quoteWord(each)}`).join('') ?? ''
   return [
+    ...(allowedHosts?.commands ?? []),
     ...installPrograms([...programs, ...tools], host.family),
-    ...(processes ? showProcesses : []),
+    ...(processes && !host.avoidsHelper ? showProcesses : []),
     ...(helper
       ? [`${helper.program} door --open --user ${quoteWord(name)}${helper.prunes ? ' --prune' : ''}${allow}`]
       : []),
@@ -60,8 +69,9 @@ export function planCommands(
       : []),
     ...(regrouped.length > 0 ? [`chgrp ${quoteWord(group)} ${listPaths(regrouped)}`] : []),
     ...[...modes].map(([mode, some]) => `chmod g+${mode} ${listPaths(some)}`),
-    ...listed.map(({ path, lacks }) => `setfacl -m ${quoteWord(`u:${name}:${lacks}`)} ${quoteWord(path)}`),
+    ...listed.map(each => `setfacl -m ${quoteWord(formatAcl(name, each))} ${quoteWord(each.path)}`),
     ...(ping === undefined ? [] : [`setcap cap_net_raw+ep ${quoteWord(ping)}`]),
+    ...(sudo?.rules === undefined ? [] : renderSudoCommands(name, sudo.rules)),
   ]
 }
 

@@ -15,6 +15,7 @@ import { findRefusal, isUnitCurrent, tryHelper } from '../door/state.ts'
 import type { AgentCall } from '../ssh/allowed.ts'
 import { type AccessBarrier, hasAccess, listBarriers, requiredPermission } from './access-barriers.ts'
 import type { AgentAccount } from './account.ts'
+import type { AllowedHostsPlan } from './allowed-hosts.ts'
 import type { AccessRecord } from './record.ts'
 
 interface HelperSetup {
@@ -44,6 +45,9 @@ export interface MissingAccess {
   readonly noLog: boolean
   /** /proc hides processes, and has no group that sees them all. */
   readonly processes: boolean
+  /** For --no-door: the sudoers file to install, or why sudo refuses although it is installed. */
+  readonly sudo?: { readonly rules?: string; readonly refusal?: string } | undefined
+  readonly allowedHosts?: AllowedHostsPlan | undefined
 }
 
 /** A file or directory that the user cannot access, and the modes that deny it. */

@@ -12,12 +12,15 @@ import {
   startDeadline,
 } from '@lvs/plugin/runner'
 import { clean, count, joinWords, quote } from '@lvs/plugin/text'
-import { findCalls, readNrpe } from '#agent/nrpe-calls.ts'
+import { findCalls, readOwnNrpeLines } from '#agent/nrpe-calls.ts'
+import { parseNrpeLines } from '#agent/nrpe-lines.ts'
 import { makeResult, parseCommand } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { findNeeds } from '../door/rights.ts'
+import type { AccessProblem } from './problem.ts'
 import { type AgentCall, type AllowedChecks, tryAgentCall } from '../ssh/allowed.ts'
-import { type AgentAccount, becomeUser, chooseAccount } from './account.ts'
+import { type AgentAccount, becomeUser, chooseAccount, findNrpeUser } from './account.ts'
+import { planAllowedHosts } from './allowed-hosts.ts'
 import { type GrantHost, planCommands } from './grants.ts'
 import {
   findRefusedPing,
@@ -30,7 +33,8 @@ import {
   testHelper,
 } from './missing-access.ts'
 import { permissionsHelp, permissionsOptions } from './options.ts'
-import { type AccessRecord, emptyAccessRecord, recordProbes } from './record.ts'
+import { type AccessRecord, emptyAccessRecord, keepFiles, recordProbes } from './record.ts'
+import { prepareSudoTest } from './sudo-rules.ts'
 
 type Calls = readonly (readonly string[])[]
 
@@ -57,58 +61,60 @@ export async function runPermissions(
  * Finally it becomes the user of the agent and tries to read the same.
  */
 async function testHost(
-  { user, ssh }: OptionValues<typeof permissionsOptions>,
+  { user, ssh, 'no-door': avoidsHelper }: OptionValues<typeof permissionsOptions>,
   given: Calls,
   checks: AllowedChecks,
   probes: Probes,
   deadline: RunningDeadline,
 ): Promise<Result> {
-  const nrpe = await readNrpe(probes)
-  const account = await chooseAccount(user, ssh ? setupUser : nrpe.user, probes, deadline)
+  const lines = await readOwnNrpeLines(probes)
+  const { commands } = parseNrpeLines(lines)
+  const nrpeUser = await findNrpeUser(lines, probes, deadline)
+  const account = await chooseAccount(user, ssh ? setupUser : nrpeUser, probes, deadline)
   if (typeof account === 'string') return refuse(account)
-  const calls: Calls =
-    given.length > 0
-      ? given
-      : ssh
-        ? await findSshCalls(Object.keys(checks), probes)
-        : await findCalls(nrpe.commands, Object.keys(checks), probes)
+  const names: string[] = Object.keys(checks)
+  const known: Calls = given.length > 0 || ssh ? given : await findCalls(commands, names, probes)
+  const calls: Calls = known.length === 0 && (ssh || avoidsHelper) ? await findUsualCalls(names, probes) : known
   if (calls.length === 0) return refuse(noCalls)
   const takesAny = calls.some(words => words.join(' ') === 'check_lvs_director')
   const located = takesAny ? await locateConfig({}, probes) : undefined
   if (located?.ok === false && located.kind === 'malformed') return refuse(`${located.text}: ${nameFile}`)
-  const behindHelper = await Promise.all(calls.map(words => parseLocalAgentCall(words, checks)))
-  const ofHelper: AccessRecord = emptyAccessRecord()
+  const localCalls = await Promise.all(calls.map(words => parseLocalAgentCall(words, checks)))
+  const ofLocal: AccessRecord = emptyAccessRecord()
   const ofUser: AccessRecord = emptyAccessRecord()
   await Promise.all(
     calls.map(async ([name = '', ...words], at) => {
       const check = await checks[name]?.()
       const surroundings = {
-        probes: recordProbes(probes, behindHelper[at] ? ofHelper : ofUser),
+        probes: recordProbes(probes, localCalls[at] ? ofLocal : ofUser),
         colour: false,
       }
       return check && run(check, words, deadline.signal, surroundings)
     }),
   )
-  const helperCalls: AgentCall[] = behindHelper.filter(call => call !== undefined)
-  const needs = await findNeeds(account.name, checks, probes, deadline)
+  const local: AgentCall[] = localCalls.filter(call => call !== undefined)
+  const helperCalls: AgentCall[] = avoidsHelper ? [] : local
+  const needs = avoidsHelper ? undefined : await findNeeds(account.name, checks, probes, deadline)
   const found = {
     unneeded: listUnneeded(helperCalls, needs, account),
     ...(await testHelper(helperCalls, needs, account, probes, deadline)),
     programs: neededPrograms.filter(program =>
-      [ofHelper, ofUser].some(({ programs }) => programs.get(program) === false),
+      [ofLocal, ofUser].some(({ programs }) => programs.get(program) === false),
     ),
-    noLog: await lacksLog(ofHelper, probes, deadline),
-    processes: helperCalls.length > 0 && (await hidesProcesses(probes)),
+    noLog: await lacksLog(ofLocal, probes, deadline),
+    processes: local.length > 0 && (await hidesProcesses(probes)),
+    allowedHosts: given.length === 0 && account.name === nrpeUser ? planAllowedHosts(lines) : undefined,
   }
   const listUnseen = prepareAccessTest(
-    found.helper || found.refusals.length > 0 ? ofHelper : emptyAccessRecord(),
+    found.helper || found.refusals.length > 0 ? ofLocal : emptyAccessRecord(),
   )
-  const listClosed = prepareAccessTest(ofUser)
-  const host: GrantHost = await describeHost(account, probes)
+  const listClosed = prepareAccessTest(avoidsHelper ? keepFiles(ofLocal, ofUser) : ofUser)
+  const testSudo = await prepareSudoTest(avoidsHelper ? local : [], found.programs, account, probes, deadline)
+  const host: GrantHost = { ...(await describeHost(account, probes)), avoidsHelper }
   if (host.isRoot) becomeUser(account)
-  const ping = await findRefusedPing(ofUser, probes, deadline)
+  const ping = await findRefusedPing(avoidsHelper && ofLocal.programs.has('ping') ? ofLocal : ofUser, probes, deadline)
   const unseen: string[] = listUnseen().map(({ path }) => path)
-  return renderReport({ ...found, unseen, closed: listClosed(), ping }, host, calls.length)
+  return renderReport({ ...found, unseen, closed: listClosed(), ping, sudo: await testSudo() }, host, calls.length)
 }
 
 /** Parses a command line as a call of the agent about this host. Returns undefined for any other call. */
@@ -127,16 +133,16 @@ async function describeHost(account: AgentAccount, probes: Probes): Promise<Gran
     account,
     isRoot: runsAsRoot(),
     family: (await probes.thisHost()).family,
-    missingTools: (['setcap', 'setfacl'] as const).filter(name => findProgram(name) === undefined),
+    missingTools: (['setcap', 'setfacl', 'sudo'] as const).filter(name => findProgram(name) === undefined),
     enforcesSelinux: selinux.ok && selinux.value.trim() === '1',
   }
 }
 
 /**
- * Returns typical calls for the checks that run by ssh, because only the monitoring host knows the real ones.
+ * Returns typical calls, for a host that does not know the real ones: with ssh, only the monitoring host does.
  * A real server needs the same permissions for any VIP and port.
  */
-async function findSshCalls(checks: readonly string[], probes: Probes): Promise<Calls> {
+async function findUsualCalls(checks: readonly string[], probes: Probes): Promise<Calls> {
   const ofDirector: Calls = await findCalls({}, checks, probes)
   const usual: Calls =
     ofDirector.length > 0 ? ofDirector : [['check_lvs_realserver', '--method', 'NAT', '-p', '80']]
@@ -177,15 +183,10 @@ export function renderReport(lacks: MissingAccess, host: GrantHost, calls: numbe
   )
 }
 
-/** Something that the user lacks, and its effect: one sentence each. */
-interface AccessProblem {
-  readonly text: string
-  readonly effect: string
-}
-
 function listProblems(lacks: MissingAccess, name: string): AccessProblem[] {
   const problems: AccessProblem[] = []
   const add = (text: string, effect: string) => problems.push({ text, effect })
+  problems.push(...(lacks.allowedHosts?.problems ?? []))
   if (lacks.helper !== undefined)
     add(
       `the privileged helper is not enabled for all checks of ${name}`,
@@ -205,8 +206,15 @@ function listProblems(lacks: MissingAccess, name: string): AccessProblem[] {
   if (lacks.closed.length > 0)
     add(
       `${name} cannot read ${joinWords(lacks.closed.map(({ path }) => path))}`,
-      'The options of a check name it.',
+      'A check needs it.',
     )
+  if (lacks.sudo?.rules !== undefined)
+    add(
+      `${name} lacks the current rules for sudo`,
+      'Without them, the checks may miss the log, the firewall, and what only ipvsadm shows.',
+    )
+  if (lacks.sudo?.refusal !== undefined)
+    add(`sudo ignores the rules for ${name}`, `Make sure that /etc/sudoers includes /etc/sudoers.d: ${lacks.sudo.refusal}`)
   if (lacks.ping !== undefined) add(`${name} cannot run ping`, withoutSource(factSources.ping))
   if (lacks.noLog)
     add('this host has no log of keepalived', 'Install rsyslog, or use the check with --no-log.')

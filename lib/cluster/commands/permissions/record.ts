@@ -19,6 +19,12 @@ export function emptyAccessRecord(): AccessRecord {
   return { paths: new Map(), programs: new Map() }
 }
 
+/** Joins records, without the files that the checks only stat, such as private keys. */
+export function keepFiles(...records: readonly AccessRecord[]): AccessRecord {
+  const paths = records.flatMap(({ paths }) => [...paths]).filter(([, use]) => use !== 'see')
+  return { ...emptyAccessRecord(), paths: new Map(paths) }
+}
+
 /** Wraps the probes so that they record each file and program in `asked`. */
 export function recordProbes(probes: Probes, asked: AccessRecord): Probes {
   const note = (given: string, use: AccessKind): void => {

@@ -3,6 +3,9 @@ import { helperSettings } from '@lvs/checks/core'
 /** The directory in which a host records the changes of the setup, for the undo. */
 export const hostRecord: string = '/var/lib/lvs-checks-setup'
 
+/** The part of that record for `lvs-checks setup --classic`. The installed packages are in the common part. */
+export const classicRecord: string = `${hostRecord}/nrpe`
+
 /**
  * The start of each script for a director or real server: common shell functions, and a trap that reports the failed step to
  * the monitoring host.
@@ -57,7 +60,7 @@ export const hostScriptPrelude: string = String.raw`  set -e; umask 022
   }
   start_record() {
     step="write $record/changes"
-    [ ! -s $record/changes ] || return 0
+    ! grep -qs '^user ' $record/changes || return 0
     install -d -m 700 $record
     if ! has_user; then note user new; elif is_old_setup; then note user old; else
       [ ! -e $sudoers ] || cp -p $sudoers $record/sudoers

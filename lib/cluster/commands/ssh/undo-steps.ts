@@ -6,7 +6,7 @@ import {
   missingProgramsFile,
 } from '@lvs/checks/core'
 import { unitFile } from '../door/unit.ts'
-import { hostScriptPrelude } from './host-start.ts'
+import { classicRecord, hostScriptPrelude } from './host-start.ts'
 
 const files: string = String.raw`  has_acl() { ls -ldL "$1" | grep -q '^.\{10\}+'; }
   has_our_group() { [ -e "$1" ] && has_user && [ "$(stat -Lc %g "$1")" = "$(id -g "$user")" ]; }
@@ -32,13 +32,13 @@ const files: string = String.raw`  has_acl() { ls -ldL "$1" | grep -q '^.\{10\}+
     done
   }`
 
-const packages: string = String.raw`  is_sudo_used() {
+export const removalFunctions: string = String.raw`  is_sudo_used() {
     [ -n "$SUDO_USER" ] || ls /etc/sudoers.d 2>/dev/null | grep -qvx README || getent group sudo wheel | grep -q ':[^:]\+$' ||
       { dpkg --verify sudo || rpm --verify sudo; } 2>/dev/null | grep -q ' /etc/sudoers$'
   }
-  # Removes the packages that the setup has installed, unless something else needs them.
+  # remove_packages [NAME]: removes this package or all that the setup has installed, unless something else needs them.
   remove_packages() {
-    names=$(sed -n 's/^package //p' $record/changes | sort -u)
+    names=$(sed -n 's/^package //p' $record/changes | grep -x "${'$'}{1:-.*}" | sort -u)
     [ -n "$names" ] || return 0
     if echo "$names" | grep -qx sudo && is_sudo_used; then
       echo 'sudo stays, because others use it.' >&2; names=$(echo "$names" | sed '/^sudo$/d')
@@ -91,7 +91,7 @@ ${hostScriptPrelude}
 
 ${files}
 
-${packages}
+${removalFunctions}
 
 ${leftovers}
 
@@ -153,6 +153,10 @@ ${leftovers}
   elif has_user; then close_files "$@"; remove_user
   else remove_deleted_user; fi
   [ ! -e ${missingProgramsFile} ] || run rm ${missingProgramsFile}
+  if [ -d ${classicRecord} ]; then
+    sed -i '/^package /!d' $record/changes; rm -f $record/sudoers
+    finish 'The packages stay, because the checks of NRPE need them.'
+  fi
   remove_packages
   [ ! -d /var/cache/lvs-checks ] || echo '/var/cache/lvs-checks stays, because all checks on this host share it.' >&2
   run rm -r $record

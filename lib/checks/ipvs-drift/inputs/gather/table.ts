@@ -76,7 +76,8 @@ export async function readLiveTable(
   return success(await addLimits(table, expected, enter, probes, limit))
 }
 
-async function mayRunIpvsadm(probes: Probes): Promise<boolean> {
+export async function mayRunIpvsadm(probes: Probes): Promise<boolean> {
+  if (await probes.hasSudoRules?.()) return true
   const noteGap: Probes['noteGap'] = ({ reason }) =>
     probes.noteGap?.({ subject: hiddenSettings, reason, actions: [fix('Use --ipvsadm')] })
   return hasNetAdmin({ ...probes, noteGap })

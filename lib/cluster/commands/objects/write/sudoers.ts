@@ -5,6 +5,8 @@ import {
   listSystems,
   type SourceId,
   sudoersRule,
+  sudoersUser,
+  sudoersWord,
   withTimeout,
 } from '@lvs/checks/core'
 import type { Check } from '@lvs/checks/runtime'
@@ -26,16 +28,51 @@ export function renderSudoers(
   users: readonly string[] = listSystems().map(({ nrpe }) => nrpe.user),
   unused: readonly SourceId[] = [],
 ): string {
+  const rules: string[] = listSources(checks, unused).flatMap(source => renderSource(source, users.join(',')))
+  return [...(users.length > 1 ? [`# ${aboutBothUsers}`, ''] : []), ...rules].join('\n')
+}
+
+/**
+ * Returns the commands that these checks run by sudo on this host, each as its words. Examples are left out.
+ * @param locate returns the path of a program on this host, or undefined if it needs no rule
+ */
+export function listSudoCommands(
+  checks: readonly Check[],
+  locate: (usual: string) => string | undefined,
+): string[][] {
+  return listSources(checks, ['arping', 'ndisc6', 'tcpdump']).flatMap(({ sudo = [] }) =>
+    sudo.flatMap(each => {
+      const [usual = '', ...argv] = each.split(' ')
+      const path: string | undefined = locate(usual)
+      return path === undefined ? [] : [withTimeout(path, argv)]
+    }),
+  )
+}
+
+/**
+ * Renders the sudoers file that allows these commands to one user.
+ * @param isQuiet keeps sudo from logging three lines for each call. sudo-rs rejects these settings.
+ */
+export function renderOwnSudoers(user: string, commands: readonly string[][], isQuiet: boolean): string {
+  const alias = `LVS_CHECKS_${Buffer.from(user).toString('hex').toUpperCase()}`
+  const lines: string[] = commands.map(words => `  ${words.map(sudoersWord).join(' ')}`)
+  return `# Made by lvs-checks permissions --no-door. Each command only reads.
+Cmnd_Alias ${alias} = \\
+${lines.join(', \\\n')}
+${isQuiet ? `Defaults!${alias} !syslog, !pam_session\n` : ''}${sudoersUser(user)} ALL=(root) NOPASSWD: ${alias}
+`
+}
+
+function listSources(checks: readonly Check[], unused: readonly SourceId[]): FactSource[] {
   const used = new Set<SourceId>(
     checks.flatMap(({ rules, reads = [] }) => [
       ...reads,
       ...Object.values(rules).flatMap(rule => rule.reads ?? []),
     ]),
   )
-  const rules: readonly string[] = Object.entries<FactSource>(factSources)
+  return Object.entries<FactSource>(factSources)
     .filter(([id]) => used.has(id as SourceId) && !unused.includes(id as SourceId))
-    .flatMap(([, source]) => renderSource(source, users.join(',')))
-  return [...(users.length > 1 ? [`# ${aboutBothUsers}`, ''] : []), ...rules].join('\n')
+    .map(([, source]) => source)
 }
 
 function renderSource({ what, sudo = [] }: FactSource, user: string): string[] {

@@ -1,9 +1,25 @@
-/** Surveys, sets up and removes NRPE and the permissions of the six checks on a director or real server. */
+/** Surveys and sets up NRPE and the permissions of the six checks on a director or real server. */
 
-import type { DistributionFamily } from '@lvs/checks/core'
+import { type DistributionFamily, fix, inspect, systems } from '@lvs/checks/core'
 import { UserError } from '@lvs/objects/site'
+import { joinWords } from '@lvs/plugin/text'
+import { type NrpeLine, nrpeMainFile } from '#agent/nrpe-lines.ts'
+import { planAllowedHosts } from '../../permissions/allowed-hosts.ts'
+import { hostRecord } from '../../ssh/host-start.ts'
 import type { Machine } from '../root-shell.ts'
 import type { SetupSession } from '../session.ts'
+import { type NrpeHost, readNrpeHost, runOnHost, usualPort } from './agent-host.ts'
+import {
+  findPlace,
+  listReleases,
+  type NrpePlace,
+  renderConfiguration,
+  renderInstallation,
+  replaceFile,
+} from './agent-nrpe.ts'
+import { grantRights, readRights } from './agent-rights.ts'
+
+export { undoClassicAgent } from './agent-undo.ts'
 
 export interface AgentState {
   readonly family: DistributionFamily
@@ -17,36 +33,98 @@ export interface AgentState {
   readonly changes: readonly string[]
 }
 
-/** Lines for the plan of a host that cannot be surveyed yet. */
-export const agentChanges: readonly string[] = []
+const allowing: string = 'Add the monitoring host to allowed_hosts of NRPE, if it is missing there'
+const granting: string =
+  "Let NRPE's user read what the checks need: ACLs on keepalived's files, fixed rules for sudo, and missing programs such as acl"
 
-/** Reads the state of a host, and changes nothing. Throws `UserError` on failure. */
+/** Lines for the plan of a host that cannot be surveyed yet. */
+export const agentChanges: readonly string[] = [
+  'Install and start NRPE if it is missing. Its own settings and commands stay',
+  allowing,
+  granting,
+  `Record each change in ${hostRecord}, for --undo`,
+]
+
+/**
+ * Reads the state of a host, and changes nothing. Throws `UserError` on failure.
+ * @param others the generated paths of all other hosts, because one machine may be two hosts
+ */
 export async function surveyAgent(
-  _session: SetupSession,
+  session: SetupSession,
   machine: Machine,
-  _cluster: string,
+  cluster: string,
+  others: readonly string[] = [],
 ): Promise<AgentState> {
-  throw new UserError(`cannot survey ${machine.name}`)
+  const host: NrpeHost = await readNrpeHost(session, machine)
+  const place: NrpePlace = findPlace(host, cluster, others)
+  const installed: string | undefined = host.files.get(place.old[0] ?? '')
+  const rights = host.hasNrpe && host.hasProgram ? await readRights(session, machine, host.user) : undefined
+  return {
+    family: host.family,
+    port: host.port === usualPort ? undefined : host.port,
+    installed: installed?.replace(/^#allowed_hosts=/gm, 'allowed_hosts='),
+    path: place.path,
+    changes: [...listNrpeChanges(host, place), ...(rights?.grants.map(({ title }) => title) ?? [granting])],
+  }
+}
+
+function listNrpeChanges(host: NrpeHost, { old, path, needsInclude }: NrpePlace): string[] {
+  const { unit } = systems[host.family].nrpe
+  if (!host.hasNrpe) return [`Install ${unit}, and let it answer the monitoring host`]
+  const { addition, problems } = planAllowedHosts(host.lines)
+  return [
+    !host.isPortTaken && !(host.isEnabled && host.isActive) && `Enable and start ${unit}`,
+    needsInclude && `Include ${path} in ${nrpeMainFile}`,
+    ...old.map(each => each !== path && `Remove ${each}`),
+    addition === undefined
+      ? old.length === 0 && allowing
+      : `Add ${joinWords(addition.addresses)} to allowed_hosts in ${addition.path}`,
+    addition === undefined && problems.length > 0 && "Move our allowed_hosts to the site's own line",
+    host.needsRestart && `Restart ${unit}`,
+  ].filter(each => each !== false)
 }
 
 /**
  * Sets up NRPE on a host that has our package. Throws `UserError` on failure.
  * @param text the generated NRPE file; undefined keeps the installed one
+ * @param others as for `surveyAgent`
  */
 export async function setUpClassicAgent(
-  _session: SetupSession,
+  session: SetupSession,
   machine: Machine,
-  _cluster: string,
-  _text: string | undefined,
+  cluster: string,
+  text: string | undefined,
+  others: readonly string[] = [],
 ): Promise<void> {
-  throw new UserError(`cannot set up ${machine.name}`)
+  let host: NrpeHost = await installNrpe(session, machine)
+  const place: NrpePlace = findPlace(host, cluster, others)
+  const installed: string = host.files.get(place.old[0] ?? '') ?? ''
+  // The line must not be active for a moment: NRPE might restart.
+  const content: string = text?.replace(/^allowed_hosts=/gm, '#allowed_hosts=') ?? installed
+  const releases: string[] = listReleases(host, replaceFile(machine.name, host, place, content))
+  if (releases.length > 0) {
+    await runOnHost(session, machine, releases.join('\n'))
+    host = await readNrpeHost(session, machine)
+  }
+  const lines: NrpeLine[] = replaceFile(machine.name, host, place, content)
+  await runOnHost(session, machine, renderConfiguration(machine.name, host, place, lines, content), [
+    inspect('See the log of NRPE there', `journalctl -u ${systems[host.family].nrpe.unit}`),
+  ])
+  await grantRights(session, machine, host)
 }
 
-/** Removes all that the setup of this cluster has added to a host. Throws `UserError` on failure. */
-export async function undoClassicAgent(
-  _session: SetupSession,
-  machine: Machine,
-  _cluster: string,
-): Promise<void> {
-  throw new UserError(`cannot undo the setup of ${machine.name}`)
+/** Installs NRPE if it is missing, and returns the state afterwards. */
+async function installNrpe(session: SetupSession, machine: Machine): Promise<NrpeHost> {
+  const host: NrpeHost = await readNrpeHost(session, machine)
+  if (host.hasNrpe) return host
+  if (host.isPortTaken || host.isActive)
+    throw new UserError(`${machine.name} seems to run an NRPE without ${nrpeMainFile}`, [
+      fix('Install the files for this host by hand', 'lvs-checks docs classic'),
+    ])
+  await runOnHost(session, machine, renderInstallation(host.family), [
+    host.family === 'debian'
+      ? fix('Update the package lists there', 'apt-get update')
+      : fix('Enable EPEL there', 'dnf install epel-release'),
+  ])
+  return readNrpeHost(session, machine)
 }

@@ -1,0 +1,71 @@
+/**
+ * Moves the addresses of our allowed_hosts lines into the site's own last line.
+ * Up to NRPE 4.1 each line adds to the list. Since 4.2 it replaces the list, so our line would lock out other monitoring hosts.
+ */
+
+import { isInSubnet, parseNetwork, unique } from '@lvs/checks/core'
+import { nrpeLineBytes } from '@lvs/objects/write'
+import { joinWords, quoteWord } from '@lvs/plugin/text'
+import type { NrpeLine } from '#agent/nrpe-lines.ts'
+import type { AccessProblem } from './problem.ts'
+
+export interface AllowedHostsPlan {
+  readonly problems: readonly AccessProblem[]
+  /** Empty if nothing is missing, or if the site's line has no room. */
+  readonly commands: readonly string[]
+  /** The addresses that the commands add, and the site's file that gets them. */
+  readonly addition?: { readonly path: string; readonly addresses: readonly string[] } | undefined
+}
+
+const active: RegExp = /^\s*allowed_hosts=\s*\S/
+
+export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
+  const { ours = [], theirs = [] } = Object.groupBy(
+    lines.filter(({ text }) => active.test(text)),
+    ({ cluster }) => (cluster === undefined ? 'theirs' : 'ours'),
+  )
+  const files: string[] = unique(ours.map(({ path }) => path))
+  const problems: AccessProblem[] = files.map(path => ({
+    text: `${path} has its own allowed_hosts`,
+    effect: 'That line can lock out other monitoring hosts. Restart NRPE after the commands.',
+  }))
+  const commands: string[] = files.map(path => editFile(path, String.raw`s/^\s*allowed_hosts=/#allowed_hosts=/`))
+  // Without such a line, NRPE answers all hosts.
+  const last: NrpeLine | undefined = theirs.at(-1)
+  const addresses: string[] = listOurAddresses(lines).filter(each => last && !allows(last, each))
+  if (last === undefined || addresses.length === 0) return { problems, commands }
+  const { path, number } = last
+  const text = `allowed_hosts in ${path} lacks ${joinWords(addresses)}`
+  const suffix = `,${addresses.join(',')}`
+  if (Buffer.byteLength(last.text + suffix) > nrpeLineBytes) {
+    const effect = `NRPE reads only ${nrpeLineBytes} bytes of a line: shorten line ${number}, for example with networks.`
+    return { problems: [{ text, effect }, ...problems], commands: [] }
+  }
+  const append: string = editFile(path, String.raw`${number}{/^\s*allowed_hosts=/s|\s*$|${suffix}&|}`)
+  return {
+    problems: [{ text, effect: 'Restart NRPE after the commands.' }, ...problems],
+    commands: [append, ...commands],
+    addition: { path, addresses },
+  }
+}
+
+/** Returns the monitoring hosts that our files name, also in a line that is a comment by now. */
+export function listOurAddresses(lines: readonly NrpeLine[]): string[] {
+  const ours = lines.filter(({ text, cluster }) => cluster !== undefined && /^(?:#|\s*)allowed_hosts=/.test(text))
+  return unique(ours.flatMap(listEntries)).filter(each => /^[\w.:/-]+$/.test(each))
+}
+
+function listEntries({ text }: NrpeLine): string[] {
+  return text.replace(/^[^=]*=|\s/g, '').split(',')
+}
+
+function allows(line: NrpeLine, address: string): boolean {
+  return listEntries(line).some(entry => {
+    const range = parseNetwork(entry)
+    return entry === address || (range !== undefined && isInSubnet(address, range.network, range.prefix))
+  })
+}
+
+function editFile(path: string, script: string): string {
+  return `sed -i --follow-symlinks ${quoteWord(script)} ${quoteWord(path)}`
+}

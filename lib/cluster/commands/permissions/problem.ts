@@ -1,0 +1,5 @@
+/** Something that the user lacks, and its effect: one sentence each. */
+export interface AccessProblem {
+  readonly text: string
+  readonly effect: string
+}

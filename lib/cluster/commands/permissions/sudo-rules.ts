@@ -1,0 +1,55 @@
+/** Tests and installs the rules for sudo with which the six checks read the log, the firewall and IPVS. */
+
+import { basename } from 'node:path'
+import { locateSudoRules, sudoRulesDirectory, type Tool } from '@lvs/checks/core'
+import { findProgram, type Probes, readTextFile, runCommand, valueIfOk } from '@lvs/checks/probe'
+import type { Deadline } from '@lvs/plugin'
+import { runsAsRoot } from '#core/user.ts'
+import { listSudoCommands, renderOwnSudoers } from '../objects/write/sudoers.ts'
+import type { AgentCall } from '../ssh/allowed.ts'
+import type { AgentAccount } from './account.ts'
+import type { MissingAccess } from './missing-access.ts'
+
+const fileLimit: number = 1_000_000
+
+/** The line that ends the text of the rules in the printed commands. */
+export const endOfRules: string = 'RULES'
+
+/**
+ * Compares the installed rules with those that the calls need, while the process is root.
+ * Call the returned function after the process has become the user: it also tests that sudo follows the rules.
+ * @param missing the programs that the printed commands install
+ */
+export async function prepareSudoTest(
+  calls: readonly AgentCall[],
+  missing: readonly Tool[],
+  { name, uid }: AgentAccount,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<() => Promise<MissingAccess['sudo']>> {
+  const commands: string[][] = listSudoCommands(
+    calls.map(({ check }) => check),
+    usual => findProgram(basename(usual)) ?? (missing.includes(basename(usual) as Tool) ? usual : undefined),
+  )
+  const [first] = commands
+  if (first === undefined || uid === 0) return async () => undefined
+  const version = findProgram('sudo') && valueIfOk(await runCommand('sudo', ['--version'], deadline))
+  const rules: string = renderOwnSudoers(name, commands, !/sudo-rs/.test(version ? version.stdout + version.stderr : ''))
+  const { file, copy } = locateSudoRules(name)
+  for (const path of runsAsRoot() ? [file, copy] : [copy])
+    if (!version || valueIfOk(await readTextFile(path, fileLimit, probes)) !== rules) return async () => ({ rules })
+  return async () => {
+    const answer = valueIfOk(await runCommand('sudo', ['-n', '-l', ...first], deadline))
+    return answer?.exitCode ? { refusal: answer.stderr.trim() || 'the command is not allowed' } : undefined
+  }
+}
+
+/** Returns the commands that install the rules. A file that visudo rejects would break sudo for all users. */
+export function renderSudoCommands(user: string, rules: string): string[] {
+  const { file, copy } = locateSudoRules(user)
+  return [
+    `install -d -m 755 ${sudoRulesDirectory}`,
+    `cat >${copy}.new <<'${endOfRules}'\n${rules}${endOfRules}`,
+    `visudo -qcf ${copy}.new && install -m 440 ${copy}.new ${file} && chmod 644 ${copy}.new && mv ${copy}.new ${copy}`,
+  ]
+}

@@ -1,0 +1,119 @@
+/** Reads NRPE and the record of the setup on a director or real server. It changes nothing, and needs none of our programs there. */
+
+import { type DistributionFamily, type Hint, listSystems, systems } from '@lvs/checks/core'
+import type { CommandResult } from '@lvs/checks/probe'
+import { setupUser } from '@lvs/objects/site'
+import { quoteWord } from '@lvs/plugin/text'
+import { chooseNrpeUser, type NrpeLine, nrpeMainFile, readNrpeLines } from '#agent/nrpe-lines.ts'
+import { classicRecord, hostScriptPrelude } from '../../ssh/host-start.ts'
+import type { Machine } from '../root-shell.ts'
+import type { SetupSession } from '../session.ts'
+
+export interface NrpeHost {
+  readonly family: DistributionFamily
+  readonly hasNrpe: boolean
+  readonly isEnabled: boolean
+  readonly isActive: boolean
+  /** True if another program than the unit has the port, such as xinetd. */
+  readonly isPortTaken: boolean
+  /** True if an interrupted run has changed files, and has not restarted NRPE. */
+  readonly needsRestart: boolean
+  /** True if the installed lvs-checks knows `permissions --no-door`. */
+  readonly hasProgram: boolean
+  readonly user: string
+  readonly port: number
+  readonly lines: readonly NrpeLine[]
+  /** The files that NRPE reads, and those in its usual directory, by path. */
+  readonly files: ReadonlyMap<string, string>
+  /** The lines of the record. */
+  readonly record: readonly string[]
+}
+
+export const usualPort: number = 5666
+export const recordFile: string = `${classicRecord}/changes`
+export const restartMarker: string = `${classicRecord}/restart`
+
+const hostFunctions: string = String.raw`  keep() { printf '%s\n' "$*" >>${recordFile}; }
+  list_ports() { cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | sed -n 's/^ *[0-9]*: [0-9A-F]*:\(....\) [0:]* 0A .*/\1/p'; }`
+
+const factsScript: string = `${listSystems()
+  .map(({ installer, nrpe }) => `! command -v ${installer} >/dev/null || unit=\${unit:-${nrpe.unit}}`)
+  .join('\n')}
+step='find apt-get or dnf'; [ -n "$unit" ]; echo "fact unit $unit"
+step='find systemd'; [ -d /run/systemd/system ]
+[ ! -e ${nrpeMainFile} ] || ! command -v nrpe >/dev/null || echo 'fact is installed'
+! systemctl -q is-enabled $unit 2>/dev/null || echo 'fact is enabled'
+! systemctl -q is-active $unit || echo 'fact is active'
+[ ! -e ${restartMarker} ] || echo 'fact is changed'
+! lvs-checks permissions --help 2>/dev/null | grep -q -e --no-door || echo 'fact is current'
+echo "fact user $(systemctl show --value -p User $unit)"
+list_ports | sed 's/^/fact port /'
+[ ! -e ${recordFile} ] || sed 's/^/fact record /' ${recordFile}`
+
+/** Runs a script as root, after the common shell functions. Throws `UserError` if a step fails. */
+export function runOnHost(
+  session: SetupSession,
+  machine: Machine,
+  script: string,
+  hint?: Hint,
+): Promise<CommandResult> {
+  const whole = `user=${setupUser}\n{\n${hostScriptPrelude}\n${hostFunctions}\n${script}\n} </dev/null`
+  return session.runScript(machine, whole, hint)
+}
+
+export async function readNrpeHost(session: SetupSession, machine: Machine): Promise<NrpeHost> {
+  const { stdout } = await runOnHost(session, machine, factsScript)
+  const read = (name: string): string[] => stdout.match(new RegExp(`(?<=^fact ${name} ).*`, 'gm')) ?? []
+  const is = (state: string): boolean => read('is').includes(state)
+  const family: DistributionFamily = read('unit').includes(systems.debian.nrpe.unit) ? 'debian' : 'redhat'
+  const files = new Map<string, string>()
+  const list = (directory: string): Promise<string[]> =>
+    fetchFiles(session, machine, directory, "-mindepth 1 -type d -name '.*' -prune -o -name '*.cfg'", files)
+  const lines: NrpeLine[] = await readNrpeLines({
+    list,
+    async read(path) {
+      if (!files.has(path)) await fetchFiles(session, machine, path, '-maxdepth 0', files)
+      return files.get(path)
+    },
+  })
+  const { folder, user } = systems[family].nrpe
+  if (!lines.some(({ text }) => text.startsWith(`include_dir=${folder}`))) await list(folder)
+  const ports: string[] = lines.flatMap(({ text }) => /^\s*server_port=\s*(\d+)/.exec(text)?.[1] ?? [])
+  const port: number = Number(ports.at(-1) ?? usualPort)
+  return {
+    family,
+    hasNrpe: is('installed'),
+    isEnabled: is('enabled'),
+    isActive: is('active'),
+    isPortTaken: !is('active') && read('port').some(each => Number.parseInt(each, 16) === port),
+    needsRestart: is('changed'),
+    hasProgram: is('current'),
+    user: chooseNrpeUser(lines, read('user').join()) ?? user,
+    port,
+    lines,
+    files,
+    record: read('record'),
+  }
+}
+
+/** Adds the files that find(1) selects to `files`, and returns their paths. */
+async function fetchFiles(
+  session: SetupSession,
+  machine: Machine,
+  start: string,
+  selection: string,
+  files: Map<string, string>,
+): Promise<string[]> {
+  const script = String.raw`step=${quoteWord(`read ${start}`)} start=${quoteWord(start)}
+[ ! -e "$start" ] || find -L "$start" ${selection} -type f -printf '\0%p\0' -exec cat {} ';'`
+  const { stdout } = await runOnHost(session, machine, script)
+  return [...stdout.matchAll(/\0([^\0]+)\0([^\0]*)/g)].map(([, path = '', content = '']) => {
+    files.set(path, content)
+    return path
+  })
+}
+
+/** Returns the rest of each line of the record that begins with this word. */
+export function listRecorded({ record }: NrpeHost, kind: string): string[] {
+  return record.filter(line => line.startsWith(`${kind} `)).map(line => line.slice(kind.length + 1))
+}
