@@ -18,7 +18,14 @@ export {
   splitWarning,
   untilReboot,
 } from '../core/action.ts'
-export { addressesOf, familyOf, isLoopbackAddress, parseAddress, parseNetwork, vipsOf } from '../core/address.ts'
+export {
+  addressesOf,
+  familyOf,
+  isLoopbackAddress,
+  parseAddress,
+  parseNetwork,
+  vipsOf,
+} from '../core/address.ts'
 export { decodeBytes } from '../core/bytes.ts'
 export { checksum, checksumOfSecret } from '../core/checksum.ts'
 export { describeAge, describeDays } from '../core/days.ts'

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { UserInfo } from 'node:os'
-import { locateSudoRules, sudoRulesDirectory } from '#core/sudo-rules.ts'
 import { sshVariable } from '#core/ssh-call.ts'
+import { locateSudoRules, sudoRulesDirectory } from '#core/sudo-rules.ts'
 import { type DistributionFamily, families, systems } from '#core/systems.ts'
 import { parseFamily } from '#parsers/host/os-release.ts'
 import { attempt, readSystemFile } from './attempt.ts'

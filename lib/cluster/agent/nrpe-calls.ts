@@ -1,7 +1,14 @@
 /** Finds out from the NRPE configuration which checks the agent of this host runs. A call is the command line of one check. */
 
 import { basename, join } from 'node:path'
-import { type ConfigLocation, listNames, locateConfig, type Probes, readTextFile, valueIfOk } from '@lvs/checks/probe'
+import {
+  type ConfigLocation,
+  listNames,
+  locateConfig,
+  type Probes,
+  readTextFile,
+  valueIfOk,
+} from '@lvs/checks/probe'
 import { splitWords } from '@lvs/plugin/text'
 import { joinLists } from '#core/lists.ts'
 import type { NrpeConfig } from '#parsers/host/nrpe-config.ts'
@@ -45,7 +52,9 @@ export function readOwnNrpeLines(probes: Probes): Promise<NrpeLine[]> {
 async function list(directory: string, probes: Probes): Promise<string[]> {
   const names = await listNames(directory, nameLimit, probes)
   const entries = names.map(name => join(directory, name))
-  const inDirectories = entries.filter(path => !/\.cfg$|\/\.[^/]*$/.test(path)).map(path => list(path, probes))
+  const inDirectories = entries
+    .filter(path => !/\.cfg$|\/\.[^/]*$/.test(path))
+    .map(path => list(path, probes))
   return [...entries.filter(path => path.endsWith('.cfg')), ...(await joinLists(inDirectories))]
 }
 

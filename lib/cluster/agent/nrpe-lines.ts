@@ -30,7 +30,8 @@ export async function readNrpeLines(source: NrpeSource): Promise<NrpeLine[]> {
       lines.push(line)
       const { files, folders } = parseNrpeConfig(line.text)
       for (const file of files) await read(file)
-      for (const directory of folders) for (const file of sortPaths(await source.list(directory))) await read(file)
+      for (const directory of folders)
+        for (const file of sortPaths(await source.list(directory))) await read(file)
     }
   }
   await read(nrpeMainFile)

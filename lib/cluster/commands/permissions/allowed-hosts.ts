@@ -29,7 +29,9 @@ export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
     text: `${path} has its own allowed_hosts`,
     effect: 'That line can lock out other monitoring hosts. Restart NRPE after the commands.',
   }))
-  const commands: string[] = files.map(path => editFile(path, String.raw`s/^\s*allowed_hosts=/#allowed_hosts=/`))
+  const commands: string[] = files.map(path =>
+    editFile(path, String.raw`s/^\s*allowed_hosts=/#allowed_hosts=/`),
+  )
   // Without such a line, NRPE answers all hosts.
   const last: NrpeLine | undefined = theirs.at(-1)
   const addresses: string[] = listOurAddresses(lines).filter(each => last && !allows(last, each))
@@ -51,7 +53,9 @@ export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
 
 /** Returns the monitoring hosts that our files name, also in a line that is a comment by now. */
 export function listOurAddresses(lines: readonly NrpeLine[]): string[] {
-  const ours = lines.filter(({ text, cluster }) => cluster !== undefined && /^(?:#|\s*)allowed_hosts=/.test(text))
+  const ours = lines.filter(
+    ({ text, cluster }) => cluster !== undefined && /^(?:#|\s*)allowed_hosts=/.test(text),
+  )
   return unique(ours.flatMap(listEntries)).filter(each => /^[\w.:/-]+$/.test(each))
 }
 

@@ -17,7 +17,6 @@ import { parseNrpeLines } from '#agent/nrpe-lines.ts'
 import { makeResult, parseCommand } from '#core/command.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { findNeeds } from '../door/rights.ts'
-import type { AccessProblem } from './problem.ts'
 import { type AgentCall, type AllowedChecks, tryAgentCall } from '../ssh/allowed.ts'
 import { type AgentAccount, becomeUser, chooseAccount, findNrpeUser } from './account.ts'
 import { planAllowedHosts } from './allowed-hosts.ts'
@@ -33,6 +32,7 @@ import {
   testHelper,
 } from './missing-access.ts'
 import { permissionsHelp, permissionsOptions } from './options.ts'
+import type { AccessProblem } from './problem.ts'
 import { type AccessRecord, emptyAccessRecord, keepFiles, recordProbes } from './record.ts'
 import { prepareSudoTest } from './sudo-rules.ts'
 
@@ -74,7 +74,8 @@ async function testHost(
   if (typeof account === 'string') return refuse(account)
   const names: string[] = Object.keys(checks)
   const known: Calls = given.length > 0 || ssh ? given : await findCalls(commands, names, probes)
-  const calls: Calls = known.length === 0 && (ssh || avoidsHelper) ? await findUsualCalls(names, probes) : known
+  const calls: Calls =
+    known.length === 0 && (ssh || avoidsHelper) ? await findUsualCalls(names, probes) : known
   if (calls.length === 0) return refuse(noCalls)
   const takesAny = calls.some(words => words.join(' ') === 'check_lvs_director')
   const located = takesAny ? await locateConfig({}, probes) : undefined
@@ -112,9 +113,17 @@ async function testHost(
   const testSudo = await prepareSudoTest(avoidsHelper ? local : [], found.programs, account, probes, deadline)
   const host: GrantHost = { ...(await describeHost(account, probes)), avoidsHelper }
   if (host.isRoot) becomeUser(account)
-  const ping = await findRefusedPing(avoidsHelper && ofLocal.programs.has('ping') ? ofLocal : ofUser, probes, deadline)
+  const ping = await findRefusedPing(
+    avoidsHelper && ofLocal.programs.has('ping') ? ofLocal : ofUser,
+    probes,
+    deadline,
+  )
   const unseen: string[] = listUnseen().map(({ path }) => path)
-  return renderReport({ ...found, unseen, closed: listClosed(), ping, sudo: await testSudo() }, host, calls.length)
+  return renderReport(
+    { ...found, unseen, closed: listClosed(), ping, sudo: await testSudo() },
+    host,
+    calls.length,
+  )
 }
 
 /** Parses a command line as a call of the agent about this host. Returns undefined for any other call. */
@@ -204,17 +213,17 @@ function listProblems(lacks: MissingAccess, name: string): AccessProblem[] {
       'The privileged helper changes none of these files.',
     )
   if (lacks.closed.length > 0)
-    add(
-      `${name} cannot read ${joinWords(lacks.closed.map(({ path }) => path))}`,
-      'A check needs it.',
-    )
+    add(`${name} cannot read ${joinWords(lacks.closed.map(({ path }) => path))}`, 'A check needs it.')
   if (lacks.sudo?.rules !== undefined)
     add(
       `${name} lacks the current rules for sudo`,
       'Without them, the checks may miss the log, the firewall, and what only ipvsadm shows.',
     )
   if (lacks.sudo?.refusal !== undefined)
-    add(`sudo ignores the rules for ${name}`, `Make sure that /etc/sudoers includes /etc/sudoers.d: ${lacks.sudo.refusal}`)
+    add(
+      `sudo ignores the rules for ${name}`,
+      `Make sure that /etc/sudoers includes /etc/sudoers.d: ${lacks.sudo.refusal}`,
+    )
   if (lacks.ping !== undefined) add(`${name} cannot run ping`, withoutSource(factSources.ping))
   if (lacks.noLog)
     add('this host has no log of keepalived', 'Install rsyslog, or use the check with --no-log.')

@@ -34,10 +34,15 @@ export async function prepareSudoTest(
   const [first] = commands
   if (first === undefined || uid === 0) return async () => undefined
   const version = findProgram('sudo') && valueIfOk(await runCommand('sudo', ['--version'], deadline))
-  const rules: string = renderOwnSudoers(name, commands, !/sudo-rs/.test(version ? version.stdout + version.stderr : ''))
+  const rules: string = renderOwnSudoers(
+    name,
+    commands,
+    !/sudo-rs/.test(version ? version.stdout + version.stderr : ''),
+  )
   const { file, copy } = locateSudoRules(name)
   for (const path of runsAsRoot() ? [file, copy] : [copy])
-    if (!version || valueIfOk(await readTextFile(path, fileLimit, probes)) !== rules) return async () => ({ rules })
+    if (!version || valueIfOk(await readTextFile(path, fileLimit, probes)) !== rules)
+      return async () => ({ rules })
   return async () => {
     const answer = valueIfOk(await runCommand('sudo', ['-n', '-l', ...first], deadline))
     return answer?.exitCode ? { refusal: answer.stderr.trim() || 'the command is not allowed' } : undefined

@@ -20,9 +20,9 @@ const debian: GrantHost = {
   enforcesSelinux: false,
 }
 const secret = '/etc/nagios/shop.password'
-const closedTo = (gid: number, isOpenToGroup = false, isWritableByGroup = false) => ({
+const closedTo = (gid: number, groupMode = 0) => ({
   path: secret,
-  barriers: [{ path: secret, lacks: 'r', gid, isOpenToGroup, isWritableByGroup } as const],
+  barriers: [{ path: secret, lacks: 'r', gid, groupMode } as const],
 })
 
 function commandsFor(lacks: Partial<MissingAccess>): string[] {
@@ -71,12 +71,12 @@ test('a privileged helper that stays closed is a problem without a command', () 
 })
 
 describe('a closed file that a check of another host names', () => {
-  const listed = ['apt-get install -y acl </dev/null', `setfacl -m u:nagios:r ${secret}`]
+  const listed = (mask: string) => ['apt-get install -y acl </dev/null', `setfacl -m u:nagios:r,m::${mask} ${secret}`]
   test.each([
-    ['of root', closedTo(0, true), [`chgrp nagios ${secret}`]],
-    ['that its group may change', closedTo(0, true, true), listed],
+    ['of root', closedTo(0, 4), [`chgrp nagios ${secret}`]],
+    ['that its group may change', closedTo(0, 6), listed('rw')],
     ['that not even its group may read', closedTo(100), [`chgrp nagios ${secret}`, `chmod g+r ${secret}`]],
-    ['that another group uses', closedTo(100, true), listed],
+    ['that another group uses', closedTo(100, 4), listed('r')],
   ])('%s', (_, closed, commands) => {
     expect(commandsFor({ closed: [closed] })).toEqual(commands)
   })

@@ -53,16 +53,26 @@ note_packages ${installer} ${file.install} ${options} ${nrpe.unit} || { cat $rec
 }
 
 /** Returns the configuration as it is with this text in our file. Throws `UserError` if another file defines one of its commands. */
-export function replaceFile(name: string, host: NrpeHost, { old, path }: NrpePlace, text: string): NrpeLine[] {
+export function replaceFile(
+  name: string,
+  host: NrpeHost,
+  { old, path }: NrpePlace,
+  text: string,
+): NrpeLine[] {
   const own: NrpeLine[] = splitNrpeFile(path, text)
   const { commands } = parseNrpeLines(own)
   const rest: NrpeLine[] = host.lines.filter(line => !old.includes(line.path))
   for (const line of rest)
     for (const [command, call] of Object.entries(parseNrpeLines([line]).commands))
       if (Object.hasOwn(commands, command) && commands[command] !== call)
-        throw new UserError(`${name} defines the NRPE command ${command} already, in ${line.path}:${line.number}`, [
-          fix('Remove or rename that command, and run the setup again. Options for ours belong in the site file'),
-        ])
+        throw new UserError(
+          `${name} defines the NRPE command ${command} already, in ${line.path}:${line.number}`,
+          [
+            fix(
+              'Remove or rename that command, and run the setup again. Options for ours belong in the site file',
+            ),
+          ],
+        )
   return [...rest, ...own]
 }
 
@@ -87,21 +97,29 @@ export function renderConfiguration(
     `write ${quoteWords([path, text.replace(/\n$/, '')])}`,
   ]
   // At the top, the line needs no line feed after the site's last line.
-  const include: string[] = [`keep include ${path}`, `run sed -i --follow-symlinks '1i include=${path}' ${nrpeMainFile}`]
+  const include: string[] = [
+    `keep include ${path}`,
+    `run sed -i --follow-symlinks '1i include=${path}' ${nrpeMainFile}`,
+  ]
   const edits: string[] = [
     ...(text === host.files.get(path) ? [] : write),
     ...old.filter(each => each !== path).map(each => `run rm ${quoteWord(each)}`),
     ...(needsInclude ? include : []),
-    ...(addition?.addresses ?? []).map(address => `keep allowed ${quoteWords([address, addition?.path ?? ''])}`),
+    ...(addition?.addresses ?? []).map(
+      address => `keep allowed ${quoteWords([address, addition?.path ?? ''])}`,
+    ),
     ...commands.map(command => `run ${command}`),
   ]
   const touched: string[] = unique([recordFile, path, ...old, nrpeMainFile, addition?.path ?? path])
   const { unit } = systems[host.family].nrpe
   return `${writeFunction}
 install -d -m 700 $record ${classicRecord}
-grep -qs '^commands ' ${recordFile} || keep commands ${hashSiteCommands(host)}
-${host.isActive || host.isPortTaken ? '' : 'keep service stop'}
-${host.isEnabled || host.isPortTaken ? '' : `keep service disable; run systemctl -q enable ${unit}`}
+if ! grep -qs '^commands ' ${recordFile}; then
+  ${host.isActive || host.isPortTaken} || keep service stop
+  ${host.isEnabled || host.isPortTaken} || keep service disable
+  keep commands ${hashSiteCommands(host)}
+fi
+${host.isEnabled || host.isPortTaken} || run systemctl -q enable ${unit}
 set -- ${quoteWords(touched)}
 old=${classicRecord}/old; rm -rf $old; mkdir $old
 number=0; for file; do number=$((number + 1)); [ ! -e "$file" ] || cp -p "$file" $old/$number; done

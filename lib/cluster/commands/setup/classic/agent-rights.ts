@@ -31,7 +31,11 @@ const aclFunctions: string = `  has_entry() { getfacl -cpn "$2" 2>/dev/null | gr
   }`
 
 /** Asks a host what a user lacks. Throws `UserError` on failure. */
-export async function readRights(session: SetupSession, machine: Machine, user: string): Promise<RightsReport> {
+export async function readRights(
+  session: SetupSession,
+  machine: Machine,
+  user: string,
+): Promise<RightsReport> {
   const command: string = quoteWords(['lvs-checks', 'permissions', '--no-door', '--user', user])
   const script = `step=${quoteWord(command)}
 report=$(LVS_CHECKS_CACHE=/dev/null ${command}) || [ $? = 1 ] || { printf '%s\\n' "$report" >&2; exit 1; }
@@ -113,7 +117,7 @@ export function renderRevocation(host: NrpeHost, closed: readonly string[]): str
   const revoke = (user: string): string => `nrpe_user=${quoteWord(user)}
 for file in ${Object.values(locateSudoRules(user)).join(' ')}; do [ ! -e $file ] || run rm $file; done
 list_acls ${quoteWords(paths)} | while IFS= read -r path; do remove_entry; done`
-  return String.raw`${aclFunctions}
+  return `${aclFunctions}
 remove_entry() {
   grep -qxF "kept $path" ${recordFile} || run setfacl -n -x "u:$nrpe_user" "$path"
   if getfacl -cp "$path" | grep -qE '^(default:|(user|group):[^:])'; then

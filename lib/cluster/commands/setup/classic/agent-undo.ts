@@ -1,27 +1,27 @@
-/** Removes what the classic setup has added to a director or real server. */
+/** Renders the script that removes what the classic setup has added to a director or real server. */
 
 import { systems } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
 import { findCluster, type NrpeLine, nrpeMainFile } from '#agent/nrpe-lines.ts'
 import { classicRecord } from '../../ssh/host-start.ts'
 import { removalFunctions } from '../../ssh/undo-steps.ts'
-import type { Machine } from '../root-shell.ts'
-import type { SetupSession } from '../session.ts'
-import { listRecorded, type NrpeHost, readNrpeHost, recordFile, restartMarker, runOnHost } from './agent-host.ts'
+import { listRecorded, type NrpeHost, recordFile, restartMarker } from './agent-host.ts'
 import { hashSiteCommands, listReleases } from './agent-nrpe.ts'
-import { listClosed, renderRevocation } from './agent-rights.ts'
+import { renderRevocation } from './agent-rights.ts'
 
-/** Removes all that the setup of this cluster has added to a host. Throws `UserError` on failure. */
-export async function undoClassicAgent(session: SetupSession, machine: Machine, cluster: string): Promise<void> {
-  const host: NrpeHost = await readNrpeHost(session, machine)
+/** @param closed the result of `listClosed` */
+export function renderUndo(host: NrpeHost, cluster: string, closed: readonly string[]): string {
   const { unit } = systems[host.family].nrpe
-  const files: string[] = [...host.files].flatMap(([path, text]) => (findCluster(text) === cluster ? path : []))
+  const files: string[] = [...host.files].flatMap(([path, text]) =>
+    findCluster(text) === cluster ? path : [],
+  )
   const rest: NrpeLine[] = host.lines.filter(line => line.cluster !== cluster)
   const other: string | undefined = rest.find(line => line.cluster !== undefined)?.cluster
-  const hasRights: boolean = other === undefined && listRecorded(host, 'user').length > 0
-  const includes: string[] = listRecorded(host, 'include').filter(path => !rest.some(line => line.path === path))
+  const includes: string[] = listRecorded(host, 'include').filter(
+    path => !rest.some(line => line.path === path),
+  )
   const isAdopted: boolean = host.hasNrpe && !listRecorded(host, 'commands').includes(hashSiteCommands(host))
-  const script = `${removalFunctions}
+  return `${removalFunctions}
 install -d -m 700 $record ${classicRecord}; touch $record/changes ${recordFile}
 is_ours() { grep -qx 'package ${unit}' $record/changes || grep -qx "service $1" ${recordFile}; }
 is_adopted() { ${isAdopted} && is_ours stop; }
@@ -36,10 +36,8 @@ if ${other === undefined && host.hasNrpe} && ! is_adopted; then
 fi
 [ ! -e ${restartMarker} ] || ! systemctl -q is-active ${unit} || run systemctl restart ${unit}
 rm -f ${restartMarker}
-${hasRights ? renderRevocation(host, await listClosed(session, machine)) : ''}
+${other === undefined ? renderRevocation(host, closed) : ''}
 ${other === undefined ? renderEnd(unit) : `echo ${quoteWord(`NRPE stays, because the cluster ${other} needs it.`)} >&2`}`
-  const { stderr } = await runOnHost(session, machine, script)
-  session.report(...(stderr.match(/^.* stays?, because .*$/gm) ?? []))
 }
 
 /** Renders the removal of the packages and the record. Only the ssh agent records other things than a user and packages. */

@@ -1,4 +1,4 @@
-/** Surveys and sets up NRPE and the permissions of the six checks on a director or real server. */
+/** Surveys, sets up and removes NRPE and the permissions of the six checks on a director or real server. */
 
 import { type DistributionFamily, fix, inspect, systems } from '@lvs/checks/core'
 import { UserError } from '@lvs/objects/site'
@@ -17,9 +17,8 @@ import {
   renderInstallation,
   replaceFile,
 } from './agent-nrpe.ts'
-import { grantRights, readRights } from './agent-rights.ts'
-
-export { undoClassicAgent } from './agent-undo.ts'
+import { grantRights, listClosed, readRights } from './agent-rights.ts'
+import { renderUndo } from './agent-undo.ts'
 
 export interface AgentState {
   readonly family: DistributionFamily
@@ -127,4 +126,19 @@ async function installNrpe(session: SetupSession, machine: Machine): Promise<Nrp
       : fix('Enable EPEL there', 'dnf install epel-release'),
   ])
   return readNrpeHost(session, machine)
+}
+
+/** Removes all that the setup of this cluster has added to a host. Throws `UserError` on failure. */
+export async function undoClassicAgent(
+  session: SetupSession,
+  machine: Machine,
+  cluster: string,
+): Promise<void> {
+  const host: NrpeHost = await readNrpeHost(session, machine)
+  const { stderr } = await runOnHost(
+    session,
+    machine,
+    renderUndo(host, cluster, await listClosed(session, machine)),
+  )
+  session.report(...(stderr.match(/^.* stays?, because .*$/gm) ?? []))
 }
