@@ -1,0 +1,138 @@
+import { expect, test } from 'vitest'
+import { success } from '../../../../lib/checks/probe/outcome.ts'
+import type { Probes } from '../../../../lib/checks/probe/probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
+import { ClassicCluster } from '../../../../lib/cluster/commands/setup/classic/cluster.ts'
+import {
+  type DefinedObjects,
+  readDefinedObjects,
+} from '../../../../lib/cluster/commands/setup/classic/defined-objects.ts'
+import { discoverCluster } from '../../../../lib/cluster/commands/setup/classic/discover.ts'
+import { readDirectors } from '../../../../lib/cluster/commands/setup/directors.ts'
+import type { MonitoringInstallation } from '../../../../lib/cluster/commands/setup/monitoring.ts'
+import { SetupSession } from '../../../../lib/cluster/commands/setup/session.ts'
+import { loadChecks, registry } from '../../../../lib/cluster/registry.ts'
+import { readSite } from '../../../../lib/cluster/site/file/read-site.ts'
+import { UserError } from '../../../../lib/objects/site/user-error.ts'
+import { startDeadline } from '../../../../lib/plugin/run/deadline.ts'
+import { runBinary } from '../../../support/binary.ts'
+import { makeDirectory } from '../../../support/temporary.ts'
+
+const { signal } = new AbortController()
+const names = '127.0.0.21 web1.example.com\n127.0.0.22 web2.example.com\n127.0.0.23 web3.example.com\n'
+const probes: Probes = {
+  ...realProbes,
+  readFile: async (path, ...rest) =>
+    path === '/etc/hosts' ? success(Buffer.from(names)) : realProbes.readFile(path, ...rest),
+}
+
+async function describeDirector(): Promise<string> {
+  using directory = makeDirectory()
+  const servers = [21, 22, 23].map(end => `real_server 127.0.0.${end} 80 {\n}\n`).join('')
+  const config = directory.write('k.conf', `virtual_server 127.0.0.10 80 {\nlb_kind NAT\nprotocol TCP\n${servers}}\n`)
+  const call = `check_lvs_director --config ${config}`
+  return (await runBinary('check_lvs_cluster', ['--agent', '--describe', '--call', call])).stdout
+}
+const description = await describeDirector()
+
+/** Reads these objects as those of Nagios. `loaded` is its cache. */
+async function define(objects: string, loaded = '') {
+  using directory = makeDirectory()
+  directory.write('site.cfg', objects)
+  const monitoring = {
+    format: 'nagios',
+    main: directory.write('main', 'cfg_file=site.cfg\n'),
+    folder: directory.path,
+    sources: [directory.write('cache', loaded)],
+  } as unknown as MonitoringInstallation
+  using deadline = startDeadline(10, signal)
+  return { monitoring, defined: await readDefinedObjects(monitoring, 'lvs', deadline) }
+}
+
+const host = (name: string, address: string) =>
+  `define host{\n\thost_name\t${name} ; a comment\n\taddress\t${address}\n\t}\n`
+const service = (name: string, host: string, command: string) =>
+  `define service {\n\thost_name\t${host}\n\tservice_description\t${name}\n\tcheck_command\t${command}\n\t}\n`
+
+async function discover(
+  { monitoring, defined }: { monitoring: MonitoringInstallation; defined: DefinedObjects },
+  { site = undefined as string | undefined, silent = [] as string[] } = {},
+) {
+  const program = { checks: await loadChecks(), loaders: registry, probes }
+  using session = new SetupSession({ print() {}, ask: async () => undefined }, program, signal)
+  session.runAsRoot = async ({ name }) => {
+    if (silent.includes(name)) throw new UserError(`cannot log in to ${name}`)
+    return { exitCode: 0, signal: undefined, cut: false, stdout: description, stderr: '' }
+  }
+  const directors = await readDirectors(session, ['127.0.0.2', '127.0.0.3'])
+  const file = { path: '/lvs.yaml', cluster: 'lvs', site: site ? readSite(site, '/lvs.yaml') : undefined }
+  const discovery = await discoverCluster(session, { file, directors, defined, refused: new Map(), recorded: [] })
+  return new ClassicCluster(session, { discovery, defined, monitoring }, 'lvs-checks setup')
+}
+
+async function listHosts(cluster: ClassicCluster) {
+  const { plan } = await cluster.generate()
+  return plan.hosts.map(({ name, exists }) => (exists ? `${name} exists` : name))
+}
+
+const directors = 'directors: [{ name: lvs1, address: 127.0.0.2 }, { name: lvs2, address: 127.0.0.3 }]\n'
+
+test('finds the hosts of the site by address, by name, and by the name in their address', async () => {
+  const objects = [
+    host('lb-a', '127.0.0.2'),
+    host('shop-01', '127.0.0.21'),
+    host('web2', '198.51.100.2'),
+    host('shop-03', 'web3.example.com'),
+    host('www', '127.0.0.10'),
+    '# define host {\n#  host_name old\n#  address 127.0.0.3\n# }\n',
+  ]
+  expect(await listHosts(await discover(await define(objects.join(''))))).toEqual([
+    'lb-a exists',
+    '127.0.0.3',
+    'shop-01 exists',
+    'web2 exists',
+    'shop-03 exists',
+    'www exists',
+  ])
+})
+
+test('the site file wins, and then a host that has our services already', async () => {
+  const objects = host('shop-01', '127.0.0.21') + host('new', '127.0.0.22') + host('old', '127.0.0.22')
+  const defined = await define(objects, service('NRPE', 'old', 'lvs-nrpe'))
+  const site = `${directors}real-servers: { mine: [127.0.0.21], gone: [127.0.0.29] }`
+  expect(await listHosts(await discover(defined, { site }))).toEqual([
+    'lvs1',
+    'lvs2',
+    'mine',
+    'old exists',
+    'web3',
+    'lvs-vip-127.0.0.10',
+  ])
+})
+
+test('a service of the site replaces ours of the same name', async () => {
+  const objects = `${host('web1', '127.0.0.21')}define command {\n command_name check_nrpe\n}\n`
+  const loaded = service('NRPE', 'web1', 'check_nrpe!x') + service('Disk', 'web1', 'check_nrpe!y')
+  const { site } = await (await discover(await define(objects, loaded), { site: directors })).generate()
+  expect(site['existing-services']).toEqual({ web1: ['NRPE'] })
+})
+
+test('a silent director keeps its services, unless it has never got the checks', async () => {
+  const defined = await define('')
+  const before = await (await discover(defined, { site: directors })).generate()
+  const cluster = await discover(defined, { site: directors, silent: ['127.0.0.3'] })
+  expect([...cluster.discovery.failures.keys()]).toEqual(['lvs2'])
+  expect((await cluster.generate()).publication.files).toEqual(before.publication.files)
+
+  cluster.withoutAgent.add('lvs2').add('web3')
+  const { plan } = await cluster.generate()
+  expect(plan.services.filter(({ host }) => host === 'lvs2' || host === 'web3').map(({ name }) => name)).toEqual([
+    'Health checks',
+  ])
+})
+
+test('fails if no director answers', async () => {
+  await expect(discover(await define(''), { silent: ['127.0.0.2', '127.0.0.3'] })).rejects.toThrow(
+    'cannot log in to 127.0.0.2',
+  )
+})
