@@ -11,15 +11,15 @@ import { discoverCluster } from '../../../../lib/cluster/commands/setup/classic/
 import { readDirectors } from '../../../../lib/cluster/commands/setup/directors.ts'
 import type { MonitoringInstallation } from '../../../../lib/cluster/commands/setup/monitoring.ts'
 import { SetupSession } from '../../../../lib/cluster/commands/setup/session.ts'
-import { loadChecks, registry } from '../../../../lib/cluster/registry.ts'
+import { registry } from '../../../../lib/cluster/registry.ts'
 import { readSite } from '../../../../lib/cluster/site/file/read-site.ts'
 import { UserError } from '../../../../lib/objects/site/user-error.ts'
-import { startDeadline } from '../../../../lib/plugin/run/deadline.ts'
+import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
 import { runBinary } from '../../../support/binary.ts'
 import { makeDirectory } from '../../../support/temporary.ts'
 
 const { signal } = new AbortController()
-const names = '127.0.0.21 web1.example.com\n127.0.0.22 web2.example.com\n127.0.0.23 web3.example.com\n'
+const names = '192.0.2.21 web1.example.com\n192.0.2.22 web2.example.com\n192.0.2.23 web3.example.com\n'
 const probes: Probes = {
   ...realProbes,
   readFile: async (path, ...rest) =>
@@ -28,8 +28,11 @@ const probes: Probes = {
 
 async function describeDirector(): Promise<string> {
   using directory = makeDirectory()
-  const servers = [21, 22, 23].map(end => `real_server 127.0.0.${end} 80 {\n}\n`).join('')
-  const config = directory.write('k.conf', `virtual_server 127.0.0.10 80 {\nlb_kind NAT\nprotocol TCP\n${servers}}\n`)
+  const servers = [21, 22, 23].map(end => `real_server 192.0.2.${end} 80 {\n}\n`).join('')
+  const config = directory.write(
+    'k.conf',
+    `virtual_server 127.0.0.10 80 {\nlb_kind NAT\nprotocol TCP\n${servers}}\n`,
+  )
   const call = `check_lvs_director --config ${config}`
   return (await runBinary('check_lvs_cluster', ['--agent', '--describe', '--call', call])).stdout
 }
@@ -58,7 +61,11 @@ async function discover(
   { monitoring, defined }: { monitoring: MonitoringInstallation; defined: DefinedObjects },
   { site = undefined as string | undefined, silent = [] as string[] } = {},
 ) {
-  const program = { checks: await loadChecks(), loaders: registry, probes }
+  const program = {
+    checks: await Promise.all(Object.values(registry).map(load => load())),
+    loaders: registry,
+    probes,
+  }
   using session = new SetupSession({ print() {}, ask: async () => undefined }, program, signal)
   session.runAsRoot = async ({ name }) => {
     if (silent.includes(name)) throw new UserError(`cannot log in to ${name}`)
@@ -66,7 +73,13 @@ async function discover(
   }
   const directors = await readDirectors(session, ['127.0.0.2', '127.0.0.3'])
   const file = { path: '/lvs.yaml', cluster: 'lvs', site: site ? readSite(site, '/lvs.yaml') : undefined }
-  const discovery = await discoverCluster(session, { file, directors, defined, refused: new Map(), recorded: [] })
+  const discovery = await discoverCluster(session, {
+    file,
+    directors,
+    defined,
+    refused: new Map(),
+    recorded: [],
+  })
   return new ClassicCluster(session, { discovery, defined, monitoring }, 'lvs-checks setup')
 }
 
@@ -80,7 +93,7 @@ const directors = 'directors: [{ name: lvs1, address: 127.0.0.2 }, { name: lvs2,
 test('finds the hosts of the site by address, by name, and by the name in their address', async () => {
   const objects = [
     host('lb-a', '127.0.0.2'),
-    host('shop-01', '127.0.0.21'),
+    host('shop-01', '192.0.2.21'),
     host('web2', '198.51.100.2'),
     host('shop-03', 'web3.example.com'),
     host('www', '127.0.0.10'),
@@ -97,9 +110,9 @@ test('finds the hosts of the site by address, by name, and by the name in their 
 })
 
 test('the site file wins, and then a host that has our services already', async () => {
-  const objects = host('shop-01', '127.0.0.21') + host('new', '127.0.0.22') + host('old', '127.0.0.22')
+  const objects = host('shop-01', '192.0.2.21') + host('new', '192.0.2.22') + host('old', '192.0.2.22')
   const defined = await define(objects, service('NRPE', 'old', 'lvs-nrpe'))
-  const site = `${directors}real-servers: { mine: [127.0.0.21], gone: [127.0.0.29] }`
+  const site = `${directors}real-servers: { mine: [192.0.2.21], gone: [192.0.2.29] }`
   expect(await listHosts(await discover(defined, { site }))).toEqual([
     'lvs1',
     'lvs2',
@@ -111,7 +124,7 @@ test('the site file wins, and then a host that has our services already', async 
 })
 
 test('a service of the site replaces ours of the same name', async () => {
-  const objects = `${host('web1', '127.0.0.21')}define command {\n command_name check_nrpe\n}\n`
+  const objects = `${host('web1', '192.0.2.21')}define command {\n command_name check_nrpe\n}\n`
   const loaded = service('NRPE', 'web1', 'check_nrpe!x') + service('Disk', 'web1', 'check_nrpe!y')
   const { site } = await (await discover(await define(objects, loaded), { site: directors })).generate()
   expect(site['existing-services']).toEqual({ web1: ['NRPE'] })
@@ -126,9 +139,9 @@ test('a silent director keeps its services, unless it has never got the checks',
 
   cluster.withoutAgent.add('lvs2').add('web3')
   const { plan } = await cluster.generate()
-  expect(plan.services.filter(({ host }) => host === 'lvs2' || host === 'web3').map(({ name }) => name)).toEqual([
-    'Health checks',
-  ])
+  expect(
+    plan.services.filter(({ host }) => host === 'lvs2' || host === 'web3').map(({ name }) => name),
+  ).toEqual(['Health checks'])
 })
 
 test('fails if no director answers', async () => {
