@@ -11,6 +11,8 @@ export interface NrpeLine {
   readonly text: string
   /** The cluster, if `lvs-checks objects` has made this file. */
   readonly cluster: string | undefined
+  /** True if `lvs-checks objects` or our role for Ansible has made this file. */
+  readonly isOurs: boolean
 }
 
 /** The files of this host or of another one. */
@@ -40,7 +42,9 @@ export async function readNrpeLines(source: NrpeSource): Promise<NrpeLine[]> {
 
 export function splitNrpeFile(path: string, content: string): NrpeLine[] {
   const cluster: string | undefined = findCluster(content)
-  return content.split('\n').map((text, at) => ({ path, number: at + 1, text, cluster }))
+  const isOurs: boolean =
+    cluster !== undefined || content.startsWith('# Written by the Ansible role lvs_checks_agent:')
+  return content.split('\n').map((text, at) => ({ path, number: at + 1, text, cluster, isOurs }))
 }
 
 /** Returns the cluster for which `lvs-checks objects` has made a file, also if an editor has changed its line ends. */

@@ -22,7 +22,7 @@ const active: RegExp = /^\s*allowed_hosts=\s*\S/
 export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
   const { ours = [], theirs = [] } = Object.groupBy(
     lines.filter(({ text }) => active.test(text)),
-    ({ cluster }) => (cluster === undefined ? 'theirs' : 'ours'),
+    ({ isOurs }) => (isOurs ? 'ours' : 'theirs'),
   )
   const files: string[] = unique(ours.map(({ path }) => path))
   const problems: AccessProblem[] = files.map(path => ({
@@ -53,9 +53,7 @@ export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
 
 /** Returns the monitoring hosts that our files name, also in a line that is a comment by now. */
 export function listOurAddresses(lines: readonly NrpeLine[]): string[] {
-  const ours = lines.filter(
-    ({ text, cluster }) => cluster !== undefined && /^(?:#|\s*)allowed_hosts=/.test(text),
-  )
+  const ours = lines.filter(({ text, isOurs }) => isOurs && /^(?:#|\s*)allowed_hosts=/.test(text))
   return unique(ours.flatMap(listEntries)).filter(each => /^[\w.:/-]+$/.test(each))
 }
 
