@@ -48,7 +48,7 @@ export async function renderClassicCluster(all: readonly Check[]): Promise<[path
   const given = { site: { ...emptySite, monitoring: ['192.0.2.100'] }, sources: copied }
   const { site, sources } = toClassicCluster(given, [], 'debian')
   const written = (['nagios', 'icinga2'] as const).flatMap(format => {
-    const command = `lvs-checks objects ${format} --classic ${names.join(' ')} --monitoring 192.0.2.100 -o /srv/lvs`
+    const command = `lvs-checks objects ${format} --classic -o /srv/lvs`
     const plan = planClassic({ site, sources }, { format, writeCommand: () => command }, checks)
     const files = renderClassicFiles(format, plan, site, checks)
     const publication = { folder: directory, cluster: site.cluster, format, files }

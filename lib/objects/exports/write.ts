@@ -36,4 +36,4 @@ export {
 } from '../write/nagios-objects.ts'
 export { allowedHosts, renderNrpe } from '../write/nrpe.ts'
 export { nrpeCall } from '../write/nrpe-call.ts'
-export { prefixOf } from '../write/share-services.ts'
+export { hasService, prefixOf } from '../write/share-services.ts'

@@ -69,8 +69,11 @@ function renderMissingLines(advice: readonly Advice[], site: Site, file: string 
   const bySection = Map.groupBy(advice, ({ section }) => section)
   const blocks = [...bySection].flatMap(([section, missing]) => {
     const own = Map.groupBy(missing, ({ why }) => why)
-    const hasSection = Object.keys(site[section] ?? {}).length > 0
-    const head = hasSection ? `# Below the line "${section}:" that you have:` : `${section}:`
+    // parseSite() joins a section that a file has twice, but new lines for the directors replace the old ones.
+    const head =
+      section === 'directors' && site.directors
+        ? '# Below the line "directors:" that you have:'
+        : `${section}:`
     return [head, ...[...own].flatMap(([why, each]) => [`  # ${why}:`, ...listLines(each)])]
   })
   if (blocks.length === 0) return ''
@@ -134,7 +137,7 @@ async function listUnresolved({ hosts }: Plan, deadline: Deadline): Promise<Plan
 function describeUnresolved(directors: readonly PlanHost[]): string {
   if (directors.length === 0) return ''
   const words: string = quoteWords(directors.flatMap(({ name }) => ['--host', `${name}=ADDRESS`]))
-  return `\nWarning: this host cannot resolve ${joinWords(namesOf(directors))}, so their checks would fail. Run this again with: ${words}\n`
+  return `\nWarning: this host cannot resolve ${joinWords(namesOf(directors))}, so their checks would fail. Write their addresses in the site file, or run this again with: ${words}\n`
 }
 
 /** Asks for the addresses of directors whose names this host cannot resolve. */

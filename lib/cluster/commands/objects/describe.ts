@@ -28,8 +28,11 @@ export async function publishFiles(
   settings: PublishSettings,
   deadline: Deadline,
 ): Promise<Finding> {
-  const report = await publish(publication, deadline, settings)
-  const { written, removed, unchanged, refused, remarks } = report
+  return describeReport(await publish(publication, deadline, settings), publication, contents)
+}
+
+export function describeReport(report: PublishReport, publication: Publication, contents: string): Finding {
+  const { written, removed, unchanged, kept, refused, remarks } = report
   const { folder } = publication
   const problems = refused.map(({ message, hint, details }) =>
     state('UNKNOWN', message, { actions: hint, details }),
@@ -38,13 +41,14 @@ export async function publishFiles(
   if (others.length > 0) return group('nothing was written', problems)
   if (first !== undefined) return { ...first, text: say`${first.text}; nothing was written` }
   const work =
-    written.length + removed.length === 0
+    written.length + removed.length + kept.length === 0
       ? describeCurrent(unchanged, folder)
-      : `${count(written.length, 'file')} written to ${folder}${countOthers({ removed, unchanged })}`
+      : `${count(written.length, 'file')} written to ${folder}${countOthers({ removed, kept, unchanged })}`
   return state('OK', `${work}: ${contents}`, {
     details: [
       ...written.map(path => `written: ${path}`),
       ...removed.map(path => `removed: ${path}`),
+      ...kept.map(path => `kept: ${path}`),
       ...describeVerification(report, publication),
       ...remarks,
     ],

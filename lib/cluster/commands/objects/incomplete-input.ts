@@ -1,18 +1,62 @@
 /** Keeps a copy of keepalived.conf that lacks a part from removing what earlier files monitor. */
 
-import { fix } from '@lvs/checks/core'
+import { fix, inspect, readSummary } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
 import type { ConfigCopy, Plan } from '@lvs/objects/plan'
 import { UserError } from '@lvs/objects/site'
-import type { Deadline } from '@lvs/plugin'
-import { clean, joinWords } from '@lvs/plugin/text'
+import { type Deadline, exitCodes } from '@lvs/plugin'
+import { clean, joinWords, quoteWords } from '@lvs/plugin/text'
+import type { DirectorSource } from '#site/file/directors.ts'
 import { listUnseenIncludes } from './advice.ts'
+import type { ObjectsContext } from './context.ts'
 import type { Format, GeneratedFile } from './files.ts'
+import type { ObjectsOptions } from './options.ts'
 import { type EarlierOutput, listMonitored } from './publish/earlier-output.ts'
+
+interface InspectedCopies {
+  readonly copies: readonly ConfigCopy[]
+  /** Their serious errors, which --anyway has accepted. */
+  readonly errors: readonly string[]
+}
+
+/**
+ * Checks the copies of keepalived.conf that stand for a director.
+ * If keepalived does not understand a file as its author meant it, part of the cluster would not be monitored.
+ * @throws UserError
+ */
+export async function inspectCopies(
+  sources: readonly DirectorSource[],
+  { anyway }: ObjectsOptions,
+  program: ObjectsContext,
+  deadline: Deadline,
+): Promise<InspectedCopies> {
+  const copies = sources.flatMap(({ given, copy, description }) =>
+    copy && !description ? { given, ...copy } : [],
+  )
+  const errors: string[] = []
+  for (const { path, given, id } of copies) {
+    const words = [
+      'check_keepalived_config',
+      path,
+      '--copy',
+      ...(id === undefined ? [] : ['--config-id', id]),
+    ]
+    // If the user has not named the id, describeUnreadLines() reports that no line is for it.
+    const excuse = given['config-id'] === undefined ? ['--state', 'config-id=ok'] : []
+    const { exitCode, stdout } = await program.runCheck([...words, ...excuse], deadline.signal)
+    if (exitCode !== exitCodes.CRITICAL && exitCode !== exitCodes.UNKNOWN) continue
+    if (!anyway)
+      throw new UserError(readSummary(stdout), [
+        fix('Correct it, or use --anyway'),
+        inspect('All problems', `lvs-checks ${quoteWords(words)} -v`),
+      ])
+    errors.push(readSummary(stdout))
+  }
+  return { copies, errors }
+}
 
 /**
  * Refuses files that monitor nothing, or less than the earlier ones while a part of the input is missing.
- * @param errors the serious errors of the copies, which --anyway has accepted
  * @throws UserError
  */
 export async function refuseIncomplete(
@@ -21,7 +65,7 @@ export async function refuseIncomplete(
     plan,
     files,
   }: { readonly format: Format; readonly plan: Plan; readonly files: readonly GeneratedFile[] },
-  { copies, errors }: { readonly copies: readonly ConfigCopy[]; readonly errors: readonly string[] },
+  { copies, errors }: InspectedCopies,
   earlier: EarlierOutput,
   probes: Probes,
   deadline: Deadline,

@@ -1,35 +1,16 @@
-import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
-import {
-  type DistributionFamily,
-  explainCommand,
-  fix,
-  formatForDistribution,
-  inspect,
-  readSummary,
-  systems,
-} from '@lvs/checks/core'
+import { type DistributionFamily, fix, formatForDistribution, systems } from '@lvs/checks/core'
 import { openStored, type Probes } from '@lvs/checks/probe'
-import type { Check, CheckEnvironment } from '@lvs/checks/runtime'
-import type { ConfigCopy } from '@lvs/objects/plan'
-import { type CheckCall, nameDirectors, type Plan, writeOptions } from '@lvs/objects/plan'
+import { type CheckCall, nameDirectors, writeOptions } from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
-import { refuseAfter, refuseWithoutDirector, siteDirectory, toUserError, UserError } from '@lvs/objects/site'
+import { refuseWithoutDirector, siteDirectory, toUserError, UserError } from '@lvs/objects/site'
 import { type Deadline, exitCodes, type Signal, state } from '@lvs/plugin'
-import {
-  columns,
-  containsFlag,
-  type Result,
-  renderSections,
-  renderText,
-  startDeadline,
-} from '@lvs/plugin/runner'
-import { advise, count, quote, quoteWords, say } from '@lvs/plugin/text'
+import { columns, containsFlag, type Result, renderSections, startDeadline } from '@lvs/plugin/runner'
+import { advise, count, quote, quoteWords } from '@lvs/plugin/text'
 import { nameInCache } from '#collect/cluster-keys.ts'
 import { makeResult, parseCommand } from '#core/command.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import type { Finding } from '#rules/findings.ts'
-import type { DirectorSource } from '#site/file/directors.ts'
 import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import { refuseSkipped } from '#site/file/read-site.ts'
 import { monitoringSystems } from '#site/options/generated-option.ts'
@@ -37,17 +18,13 @@ import { expandWords, siteEnding } from '#site/options/positional-arguments.ts'
 import { renderUsage } from '../help/usage.ts'
 import { renderAdvice, renderNotes } from './advice.ts'
 import { chooseTransport, describeRespelledHosts } from './ambiguous-settings.ts'
-import { listDifferences } from './classic/differences.ts'
-import { renderClassicFiles } from './classic/files.ts'
-import { validateClassicOptions, writeClassicCommand } from './classic/options.ts'
-import { planClassic, type Regeneration } from './classic/plan.ts'
-import { toClassicCluster } from './classic/site.ts'
-import { describeSteps } from './classic/steps.ts'
+import { makeClassicFiles } from './classic/command.ts'
+import { applyMode, validateClassicOptions } from './classic/options.ts'
 import { listClusterOptions } from './cluster-options.ts'
+import { type ObjectsContext, show } from './context.ts'
 import { describePlan, inspectFiles, publishFiles } from './describe.ts'
-import type { GeneratedFile } from './files.ts'
 import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
-import { refuseIncomplete } from './incomplete-input.ts'
+import { inspectCopies, refuseIncomplete } from './incomplete-input.ts'
 import { formatSummaries, type ObjectsOptions, objectsOptions } from './options.ts'
 import { planObjects } from './plan-objects.ts'
 import { readEarlierOutput } from './publish/earlier-output.ts'
@@ -58,13 +35,6 @@ import { findSources } from './sources.ts'
 import { renderGrafanaFiles } from './write/grafana.ts'
 import { describePrometheusSetup, joinPrometheusFiles, renderPrometheusFiles } from './write/prometheus.ts'
 import { renderFiles } from './write/render.ts'
-
-/** What the command needs from the program around it. */
-interface ObjectsContext extends Pick<CheckEnvironment, 'probes' | 'colour'> {
-  readonly checks: readonly Check[]
-  /** Runs a check by name. */
-  runCheck(argv: readonly string[], signal: Signal): Promise<Result>
-}
 
 /** `lvs-checks objects FORMAT …`: from the directors to the configuration of a monitoring system. */
 export async function runObjects(
@@ -83,13 +53,18 @@ export async function runObjects(
       throw new UserError(`unknown format ${quote(format)}, ${advise(format, Object.keys(formats))}`)
     const parsed = parseCommand(objectsOptions, rest, 'config')
     if (!parsed.ok) throw new UserError(parsed.problem)
-    const options: ObjectsOptions = await expandWords(parsed.values, program.probes)
+    const options: ObjectsOptions = await applyMode(
+      format,
+      await expandWords(parsed.values, program.probes),
+      program.probes,
+    )
     using deadline = startDeadline(options.timeout, signal)
     validateOptions(format, options)
     if (options.remove) return show(await removeFiles(format, options, program.probes, deadline), program)
+    if (options.classic) return await makeClassicFiles(format, word ?? format, options, program, deadline)
     return await (isForMetrics(format)
       ? makeMetricsFiles(format, options, program, deadline)
-      : makeObjects(format, options, program, deadline, word === 'naemon'))
+      : makeObjects(format, word ?? format, options, program, deadline))
   } catch (error) {
     const { message, hint, details } = toUserError(error)
     return show(state('UNKNOWN', message, { actions: hint, details }), program)
@@ -103,6 +78,7 @@ function isFormat(word: string): word is Format {
 function validateOptions(format: Format, options: ObjectsOptions): void {
   if (options.classic) validateClassicOptions(format, options)
   else if (options.host.length > 0) throw new UserError('--host requires --classic')
+  else if (options['all-steps']) throw new UserError('--all-steps requires --classic')
   if (options.check && options.out === undefined) throw new UserError('--check requires -o DIR')
   if (options.check && options.remove) throw new UserError('--check and --remove exclude each other')
   if (options['textfile-folder'] !== undefined && format !== 'prometheus')
@@ -149,89 +125,67 @@ async function makeMetricsFiles(
   const publication = { folder: out, cluster, format, files }
   const contents = `${isRules ? 'the alert rules and the timer' : 'the dashboard'} of ${cluster}`
   if (check) return show(inspectFiles(publication, contents, { replace }), program)
-  const result = show(await publishFiles(publication, contents, { verify, replace }, deadline), program)
-  return isRules && result.exitCode === exitCodes.OK
-    ? append(result, describePrometheusSetup(cluster, out))
-    : result
+  const published: Finding = await publishFiles(publication, contents, { verify, replace }, deadline)
+  return show(
+    published,
+    program,
+    isRules && published.state === 'OK' ? describePrometheusSetup(cluster, out) : '',
+  )
 }
 
+/** Generates the files of the cluster tool. */
 async function makeObjects(
   format: Exclude<Format, MetricsFormat>,
+  word: string,
   options: ObjectsOptions,
   program: ObjectsContext,
   deadline: Deadline,
-  isNaemon: boolean,
 ): Promise<Result> {
-  const { out, check, main, verify, replace, classic, monitoring } = options
-  const { site: asked, sources: found, notes } = await findSources(format, options, program.probes, deadline)
+  const { out, check, main, verify, replace, monitoring } = options
+  const { site: asked, sources, notes } = await findSources(format, options, program.probes, deadline)
   const earlier = readEarlierOutput({ folder: out, main, cluster: asked.cluster, format })
   const chosen = chooseTransport(format, asked, options.ssh, earlier)
-  const given: Site = {
+  const site: Site = {
     ...asked,
     transport: chosen.transport,
     monitoring: monitoring.length > 0 ? [...monitoring] : asked.monitoring,
     system: options.system ?? asked.system,
   }
-  const family: DistributionFamily = (await program.probes.thisHost()).family ?? 'debian'
-  const cluster = { site: given, sources: found }
-  const { site, sources } = classic ? toClassicCluster(cluster, options.host, family) : cluster
-  const copies = sources.flatMap(({ given, copy, description }) =>
-    copy && !description ? { given, ...copy } : [],
-  )
-  const errors: UserError[] = []
-  for (const copy of copies) errors.push(...(await findSeriousError(copy, program, deadline)))
-  if (errors[0] !== undefined && !options.anyway) throw errors[0]
+  const input = await inspectCopies(sources, options, program, deadline)
   const checks = new Map(program.checks.map(check => [check.name, check]))
   const system = monitoringSystems.find(system => system === format)
-  const written: string = isNaemon ? 'naemon' : format
-  const render = async <Whole extends Plan>(whole: Whole, toFiles: (plan: Whole) => GeneratedFile[]) => {
-    const { plan, file: secrets } = system
-      ? await separateSecrets(whole, written, options, deadline)
-      : { plan: whole }
-    return { plan, secrets, files: [secrets ?? [], toFiles(plan)].flat() }
-  }
-  const regeneration: Regeneration = {
-    format: system ?? 'nagios',
-    writeCommand: directors => writeClassicCommand(written, options, directors, sources),
-  }
   const naming: CheckCall['options'] = listClusterOptions(options, nameDirectors(sources, earlier.hosts))
-  const { plan, secrets, files } = await (classic
-    ? render(planClassic({ site, sources }, regeneration, checks, earlier.hosts), plan =>
-        renderClassicFiles(format, plan, site, checks),
-      )
-    : render(planObjects(format, { site, sources }, naming, checks, earlier.hosts), plan =>
-        renderFiles(format, plan, site, checks, earlier.needsCommand),
-      ))
-  const input = { copies, errors: errors.map(({ message }) => message) }
+  const whole = planObjects(format, { site, sources }, naming, checks, earlier.hosts)
+  const { plan, file: secrets } = system
+    ? await separateSecrets(whole, word, options, deadline)
+    : { plan: whole }
+  const files = [secrets ?? [], renderFiles(format, plan, site, checks, earlier.needsCommand)].flat()
   await refuseIncomplete({ format, plan, files }, input, earlier, program.probes, deadline)
-  const publication = { folder: out ?? '', cluster: site.cluster, format, files, main, isExport: classic }
+  const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
   const remarks = renderNotes([
     ...notes,
     ...plan.notes,
-    ...(classic ? [] : chosen.notes),
+    ...chosen.notes,
     ...(secrets ? describeSecretsFile(secrets, options, site) : []),
     ...describeRespelledHosts(plan, earlier),
   ])
   const contents: string = describePlan(plan)
-  if (check) return append(show(inspectFiles(publication, contents, { replace }), program), remarks)
-  const planned = { format, plan, site, siteFile: options.site, sources, copies, isClassic: classic }
+  if (check) return show(inspectFiles(publication, contents, { replace }), program, remarks)
+  const planned = {
+    format,
+    plan,
+    site,
+    siteFile: options.site,
+    sources,
+    copies: input.copies,
+    isClassic: false,
+  }
   const advice = remarks + (await renderAdvice(planned, program.probes, deadline))
   if (out === undefined)
     return { exitCode: exitCodes.OK, stdout: files.map(({ text }) => text).join('\n'), stderr: advice }
-  if (classic) makeDirectory(out)
   const published: Finding = await publishFiles(publication, contents, { verify, replace }, deadline)
-  const result = show(published, program)
-  if (result.exitCode !== exitCodes.OK) return result
-  if (classic) {
-    const differences: Finding[] = listDifferences(nameDirectors(sources, earlier.hosts), site)
-    const warning = state<Finding>('WARNING', say`the directors differ; ${published.text}`, {
-      details: published.details,
-      children: differences,
-    })
-    const steps: string = describeSteps(plan, site, publication, systems[family], isNaemon, secrets)
-    return append(differences.length === 0 ? result : show(warning, program), advice + steps)
-  }
-  if (system === undefined) return append(result, advice)
+  if (published.state !== 'OK') return show(published, program)
+  if (system === undefined) return show(published, program, advice)
   const file = openStored(
     clusterFiles.objectsCommand,
     nameInCache(options, site.cluster, system),
@@ -239,19 +193,7 @@ async function makeObjects(
   )
   await file.save(writeCommand(system, options, naming))
   const note: string = file.failure ? `note: alarms cannot show this command: ${file.failure.text}\n` : ''
-  return append(result, advice + note)
-}
-
-function makeDirectory(path: string): void {
-  try {
-    mkdirSync(path, { recursive: true })
-  } catch (error) {
-    throw refuseAfter('create', path, error)
-  }
-}
-
-function append(result: Result, text: string): Result {
-  return { ...result, stdout: result.stdout + text }
+  return show(published, program, advice + note)
 }
 
 /** Returns the command line of this run, which a service prints when the objects must be generated again. */
@@ -266,40 +208,6 @@ function writeCommand(format: Format, options: ObjectsOptions, naming: CheckCall
   }
   const words = writeOptions(all, objectsOptions)
   return quoteWords(['lvs-checks', 'objects', format, ...words])
-}
-
-function show(finding: Finding, { colour }: ObjectsContext): Result {
-  return makeResult(
-    finding.state,
-    renderText(finding, {
-      service: 'LVS OBJECTS',
-      isWhole: true,
-      verbosity: 1,
-      colour,
-      explainCommand,
-    }),
-  )
-}
-
-/**
- * Returns the first serious error of a copy of keepalived.conf, if it has one.
- * If keepalived does not understand a file as its author meant it, part of the cluster would not be monitored.
- */
-async function findSeriousError(
-  { path, given, id }: ConfigCopy & Pick<DirectorSource, 'given'>,
-  program: ObjectsContext,
-  deadline: Deadline,
-): Promise<UserError[]> {
-  const words = ['check_keepalived_config', path, '--copy', ...(id === undefined ? [] : ['--config-id', id])]
-  // If the user has not named the id, describeUnreadLines() reports that no line is for it.
-  const excuse = given['config-id'] === undefined ? ['--state', 'config-id=ok'] : []
-  const { exitCode, stdout } = await program.runCheck([...words, ...excuse], deadline.signal)
-  if (exitCode !== exitCodes.CRITICAL && exitCode !== exitCodes.UNKNOWN) return []
-  const hint = [
-    fix('Correct it, or use --anyway'),
-    inspect('All problems', `lvs-checks ${quoteWords(words)} -v`),
-  ]
-  return [new UserError(readSummary(stdout), hint)]
 }
 
 /** Returns the examples for --help. The paths of the objects are for this host, but those of NRPE are for other hosts. */

@@ -57,9 +57,14 @@ export const objectsOptions = {
     }),
   }),
   classic: flag({
-    help: 'Write only the six checks, as services that notify by themselves, and the NRPE file of each host. You may edit the files.',
+    help: 'Write only the six checks, as services that notify by themselves, and the NRPE file of each host. The first run also writes DIR/site.yaml, for your settings.',
     section: 'Output',
     since: '0.14.0',
+  }),
+  'all-steps': flag({
+    help: 'With --classic: also print the steps for the files that have not changed.',
+    section: 'Output',
+    since: '0.15.0',
   }),
   host: many(namedHost, {
     help: 'With --classic: the address of a director, or the name of a real server or a VIP. Repeat a name for each address of its host.',

@@ -28,6 +28,7 @@ import {
 } from '../options/positional-arguments.ts'
 import { skipCopies } from '../options/skip-copy.ts'
 import { type DirectorSource, undescribed } from './directors.ts'
+import { type MatchedDirectors, matchDirectors } from './match-directors.ts'
 import { readCopy } from './read-copy.ts'
 import { readSiteForChecks } from './read-site.ts'
 import { addSiteOptions } from './site-options.ts'
@@ -48,7 +49,7 @@ interface TypedDirector {
 }
 
 /** Reads the site file and the copies of keepalived.conf that the options name. Throws a `UserError` for invalid input. */
-export async function readCluster<Options extends DirectorsOptions>(
+export async function readCluster<Options extends DirectorsOptions & { readonly classic?: boolean }>(
   given: Options,
   probes: Probes,
   deadline: Deadline,
@@ -57,9 +58,15 @@ export async function readCluster<Options extends DirectorsOptions>(
   validateClusterName(cluster)
   const written = path === undefined ? emptySite : await readSiteFile(path, probes)
   const options = addSiteOptions(given, written)
-  const words: readonly TypedDirector[] = await listDirectors(written, options, probes)
-  const site = addLogins(addTransport({ ...written, cluster: cluster ?? written.cluster }, options), words)
-  const directory = written.directors === undefined || path === undefined ? undefined : dirname(path)
+  const isClassic: boolean = given.classic || written.mode === 'classic'
+  const { directors: words, notes } = await listDirectors(written, options, isClassic, probes)
+  const own: Site = {
+    ...written,
+    cluster: cluster ?? written.cluster,
+    ...(notes.length > 0 && { notes: [...(written.notes ?? []), ...notes] }),
+  }
+  const site = addLogins(addTransport(own, options), words)
+  const directory = options.config.length > 0 || path === undefined ? undefined : dirname(path)
   const named: DirectorSource[] = []
   const declared = options['no-keepalived'] && { keepalived: false }
   for (const { director } of words)
@@ -104,16 +111,19 @@ export async function suggestSiteFile(name: string, probes: Probes): Promise<Hin
 async function listDirectors(
   { directors }: Site,
   { config, 'config-id': ids, 'skip-copy': skipped }: DirectorsOptions,
+  isClassic: boolean,
   probes: Probes,
-): Promise<readonly TypedDirector[]> {
+): Promise<MatchedDirectors<TypedDirector>> {
   const words: TypedDirector[] = await Promise.all(config.map(word => readWord(word, probes)))
-  if (directors !== undefined && config.length > 0)
+  if (directors !== undefined && config.length > 0 && !isClassic)
     throw new UserError(
       `the site file names the directors already: remove ${joinWords(config.map(each => quote(each)))} from the command line`,
     )
   if (ids.length > config.length) throw new UserError('--config-id is given more often than --config')
-  if (directors !== undefined) return skipCopies(directors, skipped).map(director => ({ director }))
-  return words.map((word, at) => ({ ...word, director: { ...word.director, 'config-id': ids[at] } }))
+  if (config.length === 0)
+    return { directors: skipCopies(directors ?? [], skipped).map(director => ({ director })), notes: [] }
+  const typed = words.map((word, at) => ({ ...word, director: { ...word.director, 'config-id': ids[at] } }))
+  return matchDirectors(typed, directors ?? [])
 }
 
 /**

@@ -6,6 +6,7 @@ import { icingaCommandName, icingaVariable } from '@lvs/objects/write'
 import { commonOptions } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
 import { parseNrpeConfig } from '#parsers/host/nrpe-config.ts'
+import type { Format } from '../files.ts'
 
 /** An object of Nagios or Icinga 2, or a command of NRPE. A service of several hosts is one definition for each. */
 export interface Definition {
@@ -47,7 +48,12 @@ function findCall(line: string, checks: Checks): CheckCall | undefined {
   }
 }
 
-export function readNagiosDefinitions(text: string, checks: Checks): Definition[] {
+/** Reads the objects of Nagios or Icinga 2. */
+export function readDefinitions(text: string, format: Format, checks: Checks): Definition[] {
+  return (format === 'icinga2' ? readIcingaDefinitions : readNagiosDefinitions)(text, checks)
+}
+
+function readNagiosDefinitions(text: string, checks: Checks): Definition[] {
   const bare: string = text.replace(/^[ \t]*#.*|(?<!\\);.*/gm, '')
   const blocks = [...bare.matchAll(/^[ \t]*define[ \t]+(\w+)\s*\{(.*?)^[ \t]*\}/gms)].map(
     ([, type = '', body = '']) => ({ type, values: readValues(body, /^[ \t]*(\w+)[ \t]+(.*)$/gm) }),
@@ -83,7 +89,7 @@ export function readNagiosDefinitions(text: string, checks: Checks): Definition[
   })
 }
 
-export function readIcingaDefinitions(text: string, checks: Checks): Definition[] {
+function readIcingaDefinitions(text: string, checks: Checks): Definition[] {
   const bare: string = text.replace(/^[ \t]*(?:(?:\/\/|#).*|\/\*[\s\S]*?\*\/)/gm, '')
   const blocks = [...bare.matchAll(/^(object|apply|template) (\w+) "([^"\n]*)"[^{\n]*\{(.*?)^\}/gms)].map(
     ([, keyword, type = '', name = '', body = '']) => ({

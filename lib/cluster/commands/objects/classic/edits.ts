@@ -7,17 +7,8 @@ import { toSiteKey } from '@lvs/objects/site'
 import { clean, quoteWords } from '@lvs/plugin/text'
 import type { Format, GeneratedFile } from '../files.ts'
 import { wasMadeFrom } from '../publish/header.ts'
-import {
-  type Definition,
-  listStrings,
-  readIcingaDefinitions,
-  readNagiosDefinitions,
-  readNrpeDefinitions,
-} from './definitions.ts'
-import { renderEntry } from './site-file.ts'
-
-/** A path in the site file, and its value. */
-type Setting = readonly [path: readonly string[], value: unknown]
+import { type Definition, listStrings, readDefinitions, readNrpeDefinitions } from './definitions.ts'
+import { renderSettings, type Setting } from './site-file.ts'
 
 interface Difference {
   readonly text?: string
@@ -60,7 +51,7 @@ export function describeEdits(
   checks: Checks,
 ): { unmonitored: string[]; lines: string[] } {
   const read = (text: string) =>
-    new Map(readDefinitions(text, file, format, checks).map(each => [labelOf(each), each]))
+    new Map(readCompared(text, file, format, checks).map(each => [labelOf(each), each]))
   const content: string = edited.replace(/^\ufeff|\r/g, '')
   const files: Comparison = {
     old: read(content),
@@ -92,14 +83,10 @@ export function describeEdits(
 }
 
 /** Groups and dependencies are skipped, because they follow from the hosts and services. */
-function readDefinitions(text: string, file: GeneratedFile, format: Format, checks: Checks): Definition[] {
+function readCompared(text: string, file: GeneratedFile, format: Format, checks: Checks): Definition[] {
   if ((file.format ?? format) === 'nrpe')
     return readNrpeDefinitions(text, basename(file.path, '.cfg'), checks)
-  const all: Definition[] = (format === 'icinga2' ? readIcingaDefinitions : readNagiosDefinitions)(
-    text,
-    checks,
-  )
-  return all.filter(({ type }) => !/hostgroup|dependency/.test(type))
+  return readDefinitions(text, format, checks).filter(({ type }) => !/hostgroup|dependency/.test(type))
 }
 
 function labelOf({ type, name, host }: Definition): string {
@@ -234,23 +221,4 @@ function toSetting(directive: string, text: string): Setting | undefined {
     default:
       return undefined
   }
-}
-
-/** Writes settings as YAML, with one line for each entry of a section. Lists with the same path are joined. */
-function renderSettings(settings: readonly Setting[]): string[] {
-  const tree: Record<string, unknown> = Object.create(null)
-  for (const [path, value] of settings) {
-    let parent = tree
-    for (const key of path.slice(0, -1)) {
-      parent[key] ??= Object.create(null)
-      parent = parent[key] as typeof tree
-    }
-    const key: string = path.at(-1) ?? ''
-    parent[key] = Array.isArray(value) ? unique([parent[key] ?? [], value].flat()) : value
-  }
-  return Object.entries(tree).flatMap(([key, value]) =>
-    key === 'hosts' || key === 'services'
-      ? [`${key}:`, ...Object.entries(Object(value)).map(entry => `  ${renderEntry(...entry)}`)]
-      : renderEntry(key, value),
-  )
 }

@@ -32,11 +32,25 @@ export function renderClassicFiles(
       },
       { path: `${name}.conf`, text: renderClassicIcinga2(plan, site, checks) },
     )
+  const addresses = new Map(plan.hosts.map(({ name, address }) => [name, address]))
   for (const [host, text] of renderNrpe(
     { ...plan, services: [...plan.services, ...plan.commands] },
     site,
     checks,
   ))
-    files.push({ path: `nrpe/${host}.cfg`, text, format: 'nrpe' })
+    files.push({
+      path: `nrpe/${host}.cfg`,
+      text: `# For the host with the address ${addresses.get(host)}\n${text}`,
+      format: 'nrpe',
+    })
   return files
+}
+
+/** Returns the address of the host for which an earlier run has written a file for NRPE. Without the comment, its name shows it. */
+export function findAgentAddress(path: string, text: string | undefined): string | undefined {
+  if (text === undefined || !path.startsWith('nrpe/')) return undefined
+  return (
+    /^# For the host with the address ([\w.:%-]+)$/m.exec(text)?.[1] ??
+    /-rs-([\da-f.:]+)\.cfg$/.exec(path)?.[1]
+  )
 }

@@ -1,9 +1,11 @@
 import { resolve } from 'node:path'
 import { fix, parseEndpoint } from '@lvs/checks/core'
+import type { Probes } from '@lvs/checks/probe'
 import { type CheckCall, writeOptions } from '@lvs/objects/plan'
-import { UserError } from '@lvs/objects/site'
+import { type Site, UserError } from '@lvs/objects/site'
 import { quoteWords } from '@lvs/plugin/text'
 import type { DirectorSource } from '#site/file/directors.ts'
+import { readSiteFile } from '#site/file/read-cluster.ts'
 import type { Format } from '../files.ts'
 import { type ObjectsOptions, objectsOptions } from '../options.ts'
 
@@ -13,19 +15,63 @@ import { type ObjectsOptions, objectsOptions } from '../options.ts'
  */
 const configDirectory: RegExp = /^\/etc\/(?:nagios|naemon|icinga)|\/nagios\/etc\b/
 
+const classicFormats: readonly Format[] = ['nagios', 'icinga2', 'nrpe']
+
+/**
+ * Adds --classic if the site file is for the six checks.
+ * @throws UserError
+ */
+export async function applyMode(
+  format: Format,
+  options: ObjectsOptions,
+  probes: Probes,
+): Promise<ObjectsOptions> {
+  const { site, classic, remove } = options
+  if (site === undefined || classic || remove || !classicFormats.includes(format)) return options
+  return { ...options, classic: (await readSiteFile(site, probes)).mode === 'classic' }
+}
+
 /**
  * Rejects the options that do not go with --classic.
  * @throws UserError
  */
-export function validateClassicOptions(format: Format, { out, main, verify, remove }: ObjectsOptions): void {
-  if (!['nagios', 'icinga2', 'nrpe'].includes(format))
-    throw new UserError('--classic is for nagios, icinga2 and nrpe')
+export function validateClassicOptions(
+  format: Format,
+  { out, main, verify, remove, site }: ObjectsOptions,
+): void {
+  const subject: string = site === undefined ? '--classic' : '--classic (or mode: classic)'
+  if (!classicFormats.includes(format)) throw new UserError('--classic is for nagios, icinga2 and nrpe')
   if (main !== undefined || verify || remove)
-    throw new UserError('--classic excludes --main, --verify and --remove: you install its files yourself')
+    throw new UserError(`${subject} excludes --main, --verify and --remove: you install its files yourself`)
   if (out === undefined || configDirectory.test(resolve(out)))
-    throw new UserError('--classic writes files for several hosts, so it needs a directory of its own', [
+    throw new UserError(`${subject} writes files for several hosts, so it needs a directory of its own`, [
       fix('Use -o lvs. The output then shows how to install each file'),
     ])
+}
+
+/** Removes the options that only repeat the site file. In a printed command, they would override a later edit of it. */
+export function omitStored(
+  options: ObjectsOptions,
+  stored: Site,
+  sources: readonly DirectorSource[],
+): ObjectsOptions {
+  const { directors = [], vips, 'real-servers': servers } = stored
+  const hasDirector = (name?: string, address = name): boolean =>
+    directors.some(each => each.name === name && (each.address ?? name) === address)
+  const isStored = ({ name, address }: ObjectsOptions['host'][number]): boolean =>
+    hasDirector(name, address) ||
+    vips[address]?.name === name ||
+    (Object.hasOwn(servers, name) && servers[name]?.includes(address) === true)
+  const hasAll: boolean =
+    sources.length === directors.length &&
+    sources.every(({ given }) => hasDirector(given.name, given.address))
+  return {
+    ...options,
+    config: hasAll ? [] : options.config,
+    host: options.host.filter(each => !isStored(each)),
+    monitoring: `${options.monitoring}` === `${stored.monitoring}` ? [] : options.monitoring,
+    system: options.system === stored.system ? undefined : options.system,
+  }
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Writes the first site file of the six checks: the names, examples, and the questions that only the user can answer. */
 
-import { keysOf } from '@lvs/checks/core'
+import { keysOf, unique } from '@lvs/checks/core'
 import { type Advice, flow, type PlanHost, type SixChecksPlan } from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
 
@@ -95,7 +95,7 @@ function hasItems(value: unknown): boolean {
 }
 
 /** Writes `key: value` as one line of YAML. */
-export function renderEntry(key: string, value: unknown): string {
+function renderEntry(key: string, value: unknown): string {
   return flow({ [key]: value }).slice(2, -2)
 }
 
@@ -144,4 +144,26 @@ function listHostExample({ services }: SixChecksPlan): string[] {
     '# WARNING if the load of this real server is above 2 for each core, and CRITICAL above 4.',
     `#${renderEntry(host, { options: { [check]: { warning: '2', critical: '4' } } })}`,
   ]
+}
+
+/** A path in the site file, and its value. */
+export type Setting = readonly [path: readonly string[], value: unknown]
+
+/** Writes settings as YAML, with one line for each entry of a section. Lists with the same path are joined. */
+export function renderSettings(settings: readonly Setting[]): string[] {
+  const tree: Record<string, unknown> = Object.create(null)
+  for (const [path, value] of settings) {
+    let parent = tree
+    for (const key of path.slice(0, -1)) {
+      parent[key] ??= Object.create(null)
+      parent = parent[key] as typeof tree
+    }
+    const key: string = path.at(-1) ?? ''
+    parent[key] = Array.isArray(value) ? unique([parent[key] ?? [], value].flat()) : value
+  }
+  return Object.entries(tree).flatMap(([key, value]) =>
+    ['hosts', 'services', 'real-servers', 'vips'].includes(key)
+      ? [`${key}:`, ...Object.entries(Object(value)).map(entry => `  ${renderEntry(...entry)}`)]
+      : renderEntry(key, value),
+  )
 }

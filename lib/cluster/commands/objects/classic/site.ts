@@ -1,6 +1,12 @@
-import { type DistributionFamily, fix, hasNamed } from '@lvs/checks/core'
+import { type DistributionFamily, fix, hasNamed, namesOf, parseAddress, parseHost } from '@lvs/checks/core'
 import type { NamedDirector } from '@lvs/objects/plan'
-import { type ConfiguredService, listVips, listVirtualServices, nameDirectors } from '@lvs/objects/plan'
+import {
+  type ConfiguredService,
+  listPathParts,
+  listVips,
+  listVirtualServices,
+  nameDirectors,
+} from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
 import { UserError } from '@lvs/objects/site'
 import { allowedHosts } from '@lvs/objects/write'
@@ -31,6 +37,9 @@ export function toClassicCluster(
   const [vips, servers] = [{ ...site.vips }, { ...site['real-servers'] }]
   const addresses = new Map<string, string>()
   for (const { name, address } of hosts) {
+    // The command line wins over the site file.
+    for (const [other, own] of Object.entries(servers))
+      servers[other] = own.filter(each => parseAddress(each)?.text !== address)
     if (hasNamed(directors, name) && !addresses.has(name)) addresses.set(name, address)
     else if (known.includes(address)) vips[address] = { ...vips[address], name }
     else servers[name] = [...(Object.hasOwn(servers, name) ? (servers[name] ?? []) : []), address]
@@ -41,7 +50,7 @@ export function toClassicCluster(
       ...site,
       mode: 'classic',
       vips,
-      'real-servers': servers,
+      'real-servers': Object.fromEntries(Object.entries(servers).filter(([, own]) => own.length > 0)),
       system,
       transport: 'nrpe',
       firewall: false,
@@ -52,6 +61,42 @@ export function toClassicCluster(
         addresses.get(name) ?? (isOnHeartbeatLink(directors[at]) ? name : undefined)
       return address === undefined ? source : { ...source, given: { ...source.given, address } }
     }),
+  }
+}
+
+/**
+ * Names each director after its copy, such as `lvs1.conf` or `lvs1/keepalived.conf`. The usual names, which mostly come
+ * from router_id, stay if anything uses them.
+ * @param earlier the hosts in the files of an earlier run
+ */
+export function nameAfterFiles(
+  { site, sources }: Cluster,
+  hosts: ObjectsOptions['host'],
+  earlier: ReadonlySet<string>,
+): Cluster {
+  const usual: string[] = namesOf(nameDirectors(sources, earlier))
+  const keys: string[] = [site['real-servers'], site.hosts, site.systems, site.nrpe.ports ?? {}].flatMap(
+    Object.keys,
+  )
+  const used = new Set([...earlier, ...namesOf(hosts), ...site['existing-hosts'], ...keys])
+  const ofFiles: string[] = sources.map(({ given }, at) => {
+    const [file = '', directory = ''] = listPathParts(given)
+    // The directory of a single copy may have any name.
+    const word: string = file === 'keepalived' && sources.length > 1 ? directory : file
+    const isName: boolean =
+      parseHost(word) !== undefined && /^(?!.*keepalived)[a-z\d][\w.-]{0,63}$/i.test(word)
+    return (given.name === undefined && isName ? word : usual[at]) ?? ''
+  })
+  const keepsUsual: boolean =
+    site.directors !== undefined ||
+    new Set(ofFiles).size < ofFiles.length ||
+    usual.some((name, at) => name !== ofFiles[at] && used.has(name))
+  const names: string[] = keepsUsual ? usual : ofFiles
+  return {
+    site,
+    sources: sources.map((source, at) =>
+      source.copy === undefined ? source : { ...source, given: { ...source.given, name: names[at] } },
+    ),
   }
 }
 

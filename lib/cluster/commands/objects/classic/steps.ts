@@ -1,84 +1,143 @@
-import { join } from 'node:path'
+/** Writes the steps from the files of `objects --classic` to working checks. */
+
+import { basename, join } from 'node:path'
 import { type DistributionProfile, familyOf, install, systems, unique } from '@lvs/checks/core'
-import { defaultConfigs } from '@lvs/checks/parsers'
-import type { Plan } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { siteDirectory } from '@lvs/objects/site'
+import { type Plan, type PlanHost, systemOf } from '@lvs/objects/plan'
+import { type Site, siteDirectory } from '@lvs/objects/site'
 import { prefixOf } from '@lvs/objects/write'
-import { quoteWord, quoteWords } from '@lvs/plugin/text'
+import { joinWords, quoteWords } from '@lvs/plugin/text'
 import { secretsExtension } from '../files.ts'
-import type { Publication } from '../publish/publication.ts'
+import type { Publication, PublishReport } from '../publish/publication.ts'
 import type { SecretsFile } from '../secrets.ts'
+import { findAgentAddress } from './files.ts'
 
 /** What to do and where, and the commands for it. */
 type Step = readonly [title: string, ...commands: string[]]
 
+interface Run {
+  readonly plan: Plan
+  readonly site: Site
+  readonly publication: Publication
+  readonly report: PublishReport
+  /** The texts of the earlier files, by their paths. */
+  readonly old: ReadonlyMap<string, string>
+  readonly secrets: SecretsFile | undefined
+  /** Also list the steps for the files that have not changed. */
+  readonly showsAll: boolean
+}
+
+const pathOf = (host: string): string => `nrpe/${host}.cfg`
+
 /**
- * Returns the numbered steps from the written files to working checks.
+ * Returns the numbered steps for the files that have changed.
  * @param local the system of the monitoring host
  * @param isNaemon true for Naemon, whose directory and commands are unknown
  */
-export function describeSteps(
-  plan: Plan,
-  site: Site,
-  publication: Publication,
-  local: DistributionProfile,
-  isNaemon: boolean,
-  secrets: SecretsFile | undefined,
-): string {
-  const { folder, format } = publication
-  const remote: DistributionProfile = systems[site.system ?? 'debian']
-  const { user, unit, folder: includes } = remote.nrpe
-  // The name on the host contains the address, because one machine may be two hosts.
-  const stem = `${prefixOf(site)}-checks-`
-  const agents = new Set(plan.services.flatMap(({ host, command }) => (command === undefined ? [] : host)))
-  const configs: string[] = unique(
-    plan.services.flatMap(({ call }) =>
-      call?.check === 'check_lvs_director' && !call.options['no-keepalived']
-        ? `${call.options.config ?? defaultConfigs[0]}`
-        : [],
-    ),
-  )
-  const hasIpv6: boolean = plan.hosts.some(({ kind, address }) => kind === 'VIP' && familyOf(address) === 6)
-  const restart = `sudo systemctl restart ${unit}`
-  const steps: Step[] = [
-    [
-      `On each host, install the package. Or copy the binary to /usr/local/bin, and run: sudo lvs-checks install ${remote.plugins}`,
-    ],
-    [
-      'Copy the NRPE file to each director and real server:',
-      ...plan.hosts
-        .filter(host => agents.has(host.name))
-        .map(({ name: host, address }) => {
-          const target: string = familyOf(address) === 6 ? `[${address}]` : address
-          return quoteWords(['scp', join(folder, `nrpe/${host}.cfg`), `${target}:${stem}${address}.cfg`])
-        }),
-    ],
-    [
-      `On each director and real server, install it. The monitoring host must reach each by ping and on TCP port ${site.nrpe.port}.`,
-      // The package of NRPE has the name of its unit.
-      `sudo ${install('ping', 'arping', ...(hasIpv6 ? (['ndisc6'] as const) : []))(remote)} ${unit}`,
-      `sudo install -m 644 ${stem}*.cfg ${includes}/`,
-      `sudo systemctl enable ${unit}`,
-      restart,
-    ],
-    [
-      `On each director, let the user ${user} read the journal, keepalived.conf and each file that it includes. They may contain passwords.`,
-      `sudo usermod -aG systemd-journal ${user}`,
-      ...configs.map(config => grantConfig(config, user)),
-      restart,
-    ],
-    ...(secrets === undefined ? [] : [describeSecretsStep(secrets, folder)]),
-    ...(format === 'nrpe' ? [] : [describeObjectsStep(publication, local, isNaemon)]),
+export function describeSteps(run: Run, local: DistributionProfile, isNaemon: boolean): string {
+  const { plan, site, publication, report, old, secrets, showsAll } = run
+  const due = new Set(showsAll ? publication.files.map(({ path }) => path) : report.written)
+  const hosts: PlanHost[] = plan.hosts.filter(({ name }) => due.has(pathOf(name)))
+  const added: PlanHost[] = hosts.filter(({ name }) => showsAll || !old.has(pathOf(name)))
+  const bySystem = (all: readonly PlanHost[]) => [
+    ...Map.groupBy(all, ({ name }) => systems[systemOf(name, site) ?? 'debian']),
   ]
+  const addresses = new Set(plan.hosts.map(({ address }) => address))
+  const left = [...report.written, ...report.removed].flatMap(path => {
+    const address: string | undefined = findAgentAddress(path, old.get(path))
+    return address === undefined || addresses.has(address) ? [] : { path, address }
+  })
+  const obsolete: string[] = left.map(({ address }) => nameOnHost(address, site))
+  const known = new Set(plan.hosts.flatMap(host => host.addresses))
+  const gone: string[] = left.flatMap(({ path, address }) =>
+    due.has(path) || known.has(address) ? [] : basename(path, '.cfg'),
+  )
+  const hasObjects: boolean = due.values().some(path => /^(?:nagios|icinga2)\//.test(path))
+  const steps: Step[] = [
+    ...bySystem(added).map(([system, own]) => describePackageStep(own, system)),
+    ...(hosts.length > 0 ? [describeCopyStep(hosts, run)] : []),
+    ...bySystem(hosts).map(([system, own]) => describeAgentStep(own, system, obsolete, site)),
+    ...(secrets && due.has(secrets.path) ? [describeSecretsStep(secrets, publication.folder)] : []),
+    ...(hasObjects ? [describeObjectsStep(publication, local, isNaemon)] : []),
+    ...(gone.length > 0 ? [describeRemovalStep(gone, obsolete, site)] : []),
+  ]
+  const skipped: string =
+    due.size < publication.files.length
+      ? '\nTo see the steps for the other files too, add --all-steps.\n'
+      : ''
+  if (steps.length === 0)
+    return `\nNo file needs to be installed again. To see the steps anyway, add --all-steps.\n`
   const lines = steps.map(([title, ...commands], at) => [`${at + 1}. ${title}`, ...commands].join('\n     '))
-  return `\nNext steps, for directors and real servers with ${remote.title} (see --system):\n\n${lines.join('\n')}\n`
+  return `\nNext steps. With ssh to the hosts, lvs-checks setup --classic does all this for you.\n\n${lines.join('\n')}\n${skipped}`
 }
 
-/** Returns the command that lets a user read a keepalived.conf. Only the usual directory certainly belongs to keepalived. */
-function grantConfig(config: string, user: string): string {
-  const files: string = config === defaultConfigs[0] ? "/etc/keepalived -name '*.conf'" : quoteWords([config])
-  return `sudo find ${files} -exec chgrp ${user} {} + -exec chmod g=rX {} +`
+/** The name of the file on its host contains the address, because one machine may be two hosts. */
+function nameOnHost(address: string, site: Site): string {
+  return `${prefixOf(site)}-checks-${address}.cfg`
+}
+
+function listHosts(hosts: readonly PlanHost[]): string {
+  const names = hosts.map(({ name, alias }) =>
+    alias.includes('sorry server') ? `the sorry server ${name}` : name,
+  )
+  return joinWords(names, 20)
+}
+
+function describePackageStep(hosts: readonly PlanHost[], system: DistributionProfile): Step {
+  const isRedHat: boolean = system === systems.redhat
+  const copy = `copy the binary to /usr/local/bin, and run: sudo /usr/local/bin/lvs-checks install ${system.plugins}`
+  return [
+    `On ${listHosts(hosts)} (${system.title}, see --system), install NRPE${isRedHat ? ' from EPEL' : ''}, and the package of lvs-checks. ${isRedHat ? 'Without SELinux, you may instead' : 'Or'} ${copy}`,
+    // The package of NRPE has the name of its unit.
+    `sudo ${system.installer} install -y ${system.nrpe.unit}`,
+  ]
+}
+
+function describeCopyStep(hosts: readonly PlanHost[], { site, publication }: Run): Step {
+  return [
+    'On this host, copy the NRPE files. If ssh does not know a name, use the address.',
+    ...hosts.map(({ name, address }) => {
+      const host: string = name.endsWith(`-rs-${address}`) || name.includes(':') ? address : name
+      const target = `${familyOf(host) === 6 ? `[${host}]` : host}:${nameOnHost(address, site)}`
+      return quoteWords(['scp', join(publication.folder, pathOf(name)), target])
+    }),
+  ]
+}
+
+/** @param obsolete the names of installed files that may be on these hosts, and that no new file overwrites */
+function describeAgentStep(
+  hosts: readonly PlanHost[],
+  system: DistributionProfile,
+  obsolete: readonly string[],
+  site: Site,
+): Step {
+  const { unit, folder } = system.nrpe
+  // The sudo of Red Hat does not search /usr/local/bin.
+  const program: string = system === systems.redhat ? '"$(command -v lvs-checks)"' : 'lvs-checks'
+  const user: string[] = site.nrpe.user === undefined ? [] : ['--user', site.nrpe.user]
+  const permissions = `sudo ${program} ${quoteWords(['permissions', '--no-door', ...user])}`
+  return [
+    `On ${listHosts(hosts)}, install the file, and grant NRPE its permissions. That also adds the monitoring host to your allowed_hosts. It must reach each host by ping and on TCP port ${site.nrpe.port}.`,
+    ...(obsolete.length > 0 ? [renderRemoval(obsolete, folder)] : []),
+    `sudo install -m 644 ${prefixOf(site)}-checks-*.cfg ${folder}/`,
+    `${permissions} | sudo sh -e`,
+    // The pipe hides a failure of its first command, so the second call must find nothing missing.
+    `${permissions} && sudo systemctl enable ${unit} && sudo systemctl restart ${unit}`,
+  ]
+}
+
+/** Removes the copies in the home directory too, because a later step would install them again. */
+function renderRemoval(names: readonly string[], directory: string): string {
+  return `sudo rm -f ${quoteWords(unique(names).flatMap(name => [name, join(directory, name)]))}`
+}
+
+function describeRemovalStep(hosts: readonly string[], obsolete: readonly string[], site: Site): Step {
+  const used = unique(hosts.map(host => systems[systemOf(host, site) ?? 'debian'].nrpe))
+  return [
+    `On ${joinWords(hosts, 20)}, remove the checks, unless the host is gone:`,
+    ...used.map(
+      ({ folder, unit }) => `${renderRemoval(obsolete, folder)} && sudo systemctl try-restart ${unit}`,
+    ),
+  ]
 }
 
 function describeSecretsStep({ path, groupName }: SecretsFile, folder: string): Step {
@@ -94,20 +153,58 @@ function describeObjectsStep(
   local: DistributionProfile,
   isNaemon: boolean,
 ): Step {
-  const { nagios } = local
-  const [target, verify, unit] =
-    format === 'nagios'
-      ? [nagios.folder, `${nagios.program} -v ${nagios.main}`, nagios.unit]
-      : ['/etc/icinga2/conf.d', 'icinga2 daemon -C', format]
   const paths: string[] = files.flatMap(file =>
     file.format === 'nrpe' || file.path.endsWith(secretsExtension) ? [] : join(folder, file.path),
   )
-  const title = `On the monitoring host, install the objects in a directory that it reads. If it has a host of the same name, first delete that definition from ${quoteWord(paths.at(-1) ?? '')}.`
-  const step: Step = [title, `sudo ${install('ping', 'check_nrpe')(local)}`]
+  const step: Step = [
+    'On the monitoring host, which needs lvs-checks too, install the objects in a directory that it reads:',
+    `sudo ${install('ping', 'check_nrpe')(local).replace(' install ', ' install -y ')}`,
+  ]
   if (isNaemon) return step
+  const { directory, main, included, include, verify, trace, unit } =
+    format === 'nagios' ? describeNagios(local) : icinga
   return [
     ...step,
-    `sudo install -m 644 ${quoteWords(paths)} ${target}/`,
-    `sudo ${verify} && sudo systemctl reload-or-restart ${unit}`,
+    `sudo install -D -m 644 -t ${directory} ${quoteWords(paths)}`,
+    `sudo grep -Eq '${included}' ${main} || sudo sed -i '$a ${include}' ${main}`,
+    // The second run fails if the monitoring system does not read the file.
+    `sudo ${verify} && sudo ${trace} | grep -F /${basename(paths.at(-1) ?? '')} && sudo systemctl reload-or-restart ${unit}`,
   ]
+}
+
+/** How a monitoring system gets to read the objects. */
+interface Inclusion {
+  readonly directory: string
+  readonly main: string
+  /** Matches a line of the main file that includes them. `include` is such a line. */
+  readonly included: string
+  readonly include: string
+  readonly verify: string
+  /** Like `verify`, but it names each file that it reads. */
+  readonly trace: string
+  readonly unit: string
+}
+
+/** The Nagios of Red Hat reads no conf.d. */
+function describeNagios({ nagios: { folder, main, program, unit } }: DistributionProfile): Inclusion {
+  return {
+    directory: folder,
+    main,
+    included: String.raw`^cfg_(dir=(.*conf.d|/etc/nagios4?)/?$|file=.*/lvs.*-checks.cfg)`,
+    include: `cfg_dir=${folder}`,
+    verify: `${program} -v ${main}`,
+    trace: `${program} -vv ${main}`,
+    unit,
+  }
+}
+
+/** `icinga2 node wizard` turns conf.d off. Its other files must stay off. */
+const icinga: Inclusion = {
+  directory: '/etc/icinga2/conf.d',
+  main: '/etc/icinga2/icinga2.conf',
+  included: '^ *include.*conf.d(/?"|/[*]|/lvs-)',
+  include: 'include "conf.d/lvs-*.conf"',
+  verify: 'icinga2 daemon -C',
+  trace: 'icinga2 daemon -C -x notice',
+  unit: 'icinga2',
 }

@@ -113,8 +113,14 @@ function findNeededCommands(
   return name => needed.has(name)
 }
 
+/** Returns the texts of the files that the monitoring system reads, without the generated ones. */
+export function readOwnConfiguration(format: Format): string[] {
+  const texts: string[] = [...readAll(listMonitoringConfigFiles({ format }), format).values()]
+  return texts.filter(text => readHeader(text) === undefined)
+}
+
 /** Returns the files that the monitoring system reads. Those of Icinga 2 are in the directory of its main file. */
-function listMonitoringConfigFiles({ format, main }: OutputPlace): string[] {
+function listMonitoringConfigFiles({ format, main }: Pick<OutputPlace, 'format' | 'main'>): string[] {
   if (format === 'icinga2') return listFiles(dirname(main ?? usualIcingaMain), 8)
   const path = main ?? findNagiosMain()
   return path === undefined ? [] : listIncluded(readText(path), resolve(path))

@@ -1,0 +1,144 @@
+/** `lvs-checks objects FORMAT --classic`: writes the files of the six checks to a directory, from which the user installs them. */
+
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { type DistributionFamily, fix, systems } from '@lvs/checks/core'
+import { type Checks, nameDirectors, type SixChecksPlan } from '@lvs/objects/plan'
+import { emptySite, refuseAfter, type Site, UserError } from '@lvs/objects/site'
+import { type Deadline, state } from '@lvs/plugin'
+import type { Result } from '@lvs/plugin/runner'
+import { clean, joinWords, say } from '@lvs/plugin/text'
+import type { Finding } from '#rules/findings.ts'
+import { isFile } from '#site/options/positional-arguments.ts'
+import { renderAdvice, renderNotes } from '../advice.ts'
+import { describeRespelledHosts } from '../ambiguous-settings.ts'
+import { type ObjectsContext, show } from '../context.ts'
+import { describePlan, describeReport, inspectFiles } from '../describe.ts'
+import type { Format } from '../files.ts'
+import { inspectCopies, refuseIncomplete } from '../incomplete-input.ts'
+import type { ObjectsOptions } from '../options.ts'
+import { readEarlierOutput } from '../publish/earlier-output.ts'
+import type { Publication } from '../publish/publication.ts'
+import { publish } from '../publish/publish.ts'
+import { describeSecretsFile, separateSecrets } from '../secrets.ts'
+import { findSources } from '../sources.ts'
+import { describeChanges, describeKept, readOldFiles } from './changes.ts'
+import { listDifferences } from './differences.ts'
+import { describeExisting } from './existing.ts'
+import { renderClassicFiles } from './files.ts'
+import { omitStored, writeClassicCommand } from './options.ts'
+import { planClassic, type Regeneration } from './plan.ts'
+import { nameAfterFiles, toClassicCluster } from './site.ts'
+import { renderClassicSite } from './site-file.ts'
+import { describeSteps } from './steps.ts'
+
+/**
+ * @param word the format as the user has typed it
+ * @throws UserError
+ */
+export async function makeClassicFiles(
+  format: Format,
+  word: string,
+  typed: ObjectsOptions,
+  program: ObjectsContext,
+  deadline: Deadline,
+): Promise<Result> {
+  const { probes } = program
+  const { out = '', replace } = typed
+  const siteFile: string = typed.site ?? join(out, nameSiteFile(typed.cluster))
+  const isFirst: boolean = typed.site === undefined && !(await isFile(siteFile, probes))
+  const options: ObjectsOptions = { ...typed, site: isFirst ? undefined : siteFile }
+  const found = await findSources(format, options, probes, deadline)
+  if (found.site.mode === 'cluster')
+    throw new UserError(`${siteFile} is for the cluster tool, not for --classic`, [
+      fix('Remove --classic. To change to the six checks, write mode: classic in this file'),
+    ])
+  const earlier = readEarlierOutput({ folder: out, cluster: found.site.cluster, format })
+  const family: DistributionFamily = (await probes.thisHost()).family ?? 'debian'
+  const given: Site = {
+    ...found.site,
+    monitoring: options.monitoring.length > 0 ? [...options.monitoring] : found.site.monitoring,
+    system: options.system ?? found.site.system,
+  }
+  const named = nameAfterFiles({ site: given, sources: found.sources }, options.host, earlier.hosts)
+  const { site, sources } = toClassicCluster(named, options.host, family)
+  const input = await inspectCopies(sources, options, program, deadline)
+  const checks: Checks = new Map(program.checks.map(check => [check.name, check]))
+  const stored: Site = isFirst ? { ...site, directors: sources.map(source => source.given) } : found.site
+  const needed: ObjectsOptions = typed.site === undefined ? omitStored(typed, stored, sources) : typed
+  const regeneration: Regeneration = {
+    format: format === 'icinga2' ? format : 'nagios',
+    writeCommand: directors => writeClassicCommand(word, needed, directors, sources),
+  }
+  const whole: SixChecksPlan = planClassic({ site, sources }, regeneration, checks, earlier.hosts)
+  const { plan, file: secrets } =
+    format === 'nrpe' ? { plan: whole } : await separateSecrets(whole, word, options, deadline)
+  const files = [secrets ?? [], renderClassicFiles(format, plan, site, checks)].flat()
+  await refuseIncomplete({ format, plan, files }, input, earlier, probes, deadline)
+  const publication: Publication = { folder: out, cluster: site.cluster, format, files, isExport: true }
+  const remarks: string = renderNotes([
+    ...found.notes,
+    ...plan.notes,
+    ...(secrets ? describeSecretsFile(secrets, options, site) : []),
+    ...describeRespelledHosts(plan, earlier),
+  ])
+  if (options.check) return show(inspectFiles(publication, describePlan(plan), { replace }), program, remarks)
+
+  const old: ReadonlyMap<string, string> = readOldFiles(publication)
+  write(out, () => mkdirSync(out, { recursive: true }))
+  const report = await publish(publication, deadline, { replace, keepsEdits: true })
+  const published: Finding = describeReport(report, publication, describePlan(plan))
+  if (published.state !== 'OK') return show(published, program)
+  if (isFirst) {
+    const text: string = renderClassicSite(site, plan, listTypedSettings(given))
+    write(siteFile, () => writeFileSync(siteFile, text, { flag: 'wx' }))
+  }
+  const kept = describeKept(report, publication, old, checks)
+  const planned = { format, plan, site, siteFile, sources, copies: input.copies, isClassic: true }
+  const steps = { plan, site, publication, report, old, secrets, showsAll: options['all-steps'] }
+  return show(
+    addWarnings(published, kept.unmonitored, listDifferences(nameDirectors(sources), site)),
+    program,
+    [
+      describeChanges(report, publication, old, checks),
+      isFirst
+        ? `Your settings belong in ${clean(siteFile)}. Edit that file, and run this command again.\n`
+        : '',
+      remarks,
+      kept.text,
+      describeExisting(format, plan, site, siteFile, checks),
+      await renderAdvice(planned, probes, deadline),
+      describeSteps(steps, systems[family], word === 'naemon'),
+    ].join(''),
+  )
+}
+
+/** Several clusters may share a directory. */
+function nameSiteFile(cluster: string = emptySite.cluster): string {
+  return cluster === emptySite.cluster ? 'site.yaml' : `site-${cluster}.yaml`
+}
+
+/** Returns the further keys of a site file that the command line has set. */
+function listTypedSettings({ system, nrpe: { port, ports = {} } }: Site): Record<string, unknown> {
+  return { system, nrpe: Object.keys(ports).length > 0 ? { port, ports } : undefined }
+}
+
+function write(path: string, step: () => void): void {
+  try {
+    step()
+  } catch (error) {
+    throw refuseAfter('create', path, error)
+  }
+}
+
+function addWarnings(published: Finding, unmonitored: readonly string[], differences: Finding[]): Finding {
+  const warnings: string[] = [
+    ...(unmonitored.length > 0 ? [`edited files leave ${joinWords(unmonitored, 3)} unmonitored`] : []),
+    ...(differences.length > 0 ? ['the directors differ'] : []),
+  ]
+  if (warnings.length === 0) return published
+  return state('WARNING', say`${warnings.join('; ')}; ${published.text}`, {
+    details: published.details,
+    children: differences,
+  })
+}
