@@ -55,9 +55,13 @@ export async function makeClassicFiles(
     ])
   const earlier = readEarlierOutput({ folder: out, cluster: found.site.cluster, format })
   const family: DistributionFamily = (await probes.thisHost()).family ?? 'debian'
+  // The first command is run again, and must not undo an address that the user has added to its site file.
+  const overrides: boolean = options.monitoring.some(
+    each => typed.site !== undefined || !found.site.monitoring.includes(each),
+  )
   const given: Site = {
     ...found.site,
-    monitoring: options.monitoring.length > 0 ? [...options.monitoring] : found.site.monitoring,
+    monitoring: overrides ? [...options.monitoring] : found.site.monitoring,
     system: options.system ?? found.site.system,
   }
   const named = nameAfterFiles({ site: given, sources: found.sources }, options.host, earlier.hosts)

@@ -65,6 +65,7 @@ export function describeEdits(
     }),
     ...[...files.old].flatMap(([label, old]) => (files.wanted.has(label) ? [] : describeSurplus(old))),
     ...listBrokenCalls(files),
+    ...compareAllowed(content, file),
   ]
   const texts: string[] = unique(differences.flatMap(({ text }) => text ?? []))
   const settings: string[] = renderSettings(differences.flatMap(({ setting }) => (setting ? [setting] : [])))
@@ -74,7 +75,12 @@ export function describeEdits(
     ...(texts.length > maxLines ? [`  … and ${texts.length - maxLines} more`] : []),
     ...(settings.length === 0
       ? []
-      : ['Add these lines to the site file. They replace the edits:', '', ...settings, '']),
+      : [
+          'These keys of the site file replace the edits. Add them, or change the values that it has:',
+          '',
+          ...settings,
+          '',
+        ]),
   ]
   return {
     unmonitored: unique(differences.flatMap(({ unmonitored }) => unmonitored ?? [])).map(clean),
@@ -111,7 +117,7 @@ function describeMissing(wanted: Definition, { old, isCurrent }: Comparison): Di
 }
 
 function describeSurplus(old: Definition): Difference[] {
-  return [{ text: `${labelOf(old)} is only in this file. If it is yours, move it to a file of your own` }]
+  return [{ text: `${labelOf(old)} is no longer generated, or belongs in a file of your own` }]
 }
 
 /** Lists the services of the edited file whose commands the new files for NRPE do not have. */
@@ -124,6 +130,24 @@ function listBrokenCalls({ old, wanted }: Comparison): Difference[] {
     if (exists || !ownCommand.test(command)) return []
     return { unmonitored: `${name} on ${host}, whose NRPE command ${command} is gone` }
   })
+}
+
+/** The line is a comment after `lvs-checks permissions` has copied its addresses. */
+function compareAllowed(edited: string, { path, text }: GeneratedFile): Difference[] {
+  const [had = [], needed = []] = [edited, text].map(
+    each => /^#?allowed_hosts=(.*)/m.exec(each)?.[1]?.match(/[^\s,]+/g) ?? [],
+  )
+  const added: string[] = had.filter(each => !needed.includes(each))
+  const lacking: string[] = needed.filter(each => had.length > 0 && !had.includes(each))
+  return [
+    ...added.map(
+      (each): Difference => ({ text: `allowed_hosts has ${each}`, setting: [['monitoring'], [each]] }),
+    ),
+    ...lacking.map(each => ({
+      text: `allowed_hosts lacks ${each}`,
+      unmonitored: `${basename(path, '.cfg')} from ${each}`,
+    })),
+  ]
 }
 
 function compare(old: Definition, wanted: Definition, files: Comparison): Difference[] {
@@ -142,8 +166,14 @@ function compare(old: Definition, wanted: Definition, files: Comparison): Differ
       setting,
     }
   })
+  // The key contacts replaces the default group, so it needs the users and the groups.
+  const hasContacts: boolean = directives.some(({ setting }) => setting?.[0][0] === 'contacts')
+  const contacts: Difference[] = Object.entries(hasContacts ? old.values : {})
+    .map(([name, value]) => ({ setting: toSetting(name, value) }))
+    .filter(({ setting }) => setting?.[0][0] === 'contacts')
   return [
     ...directives,
+    ...contacts,
     ...(old.call && wanted.call ? compareOptions(old.call, wanted.call, wanted, files) : []),
   ]
 }

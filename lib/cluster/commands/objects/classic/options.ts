@@ -69,7 +69,7 @@ export function omitStored(
     ...options,
     config: hasAll ? [] : options.config,
     host: options.host.filter(each => !isStored(each)),
-    monitoring: `${options.monitoring}` === `${stored.monitoring}` ? [] : options.monitoring,
+    monitoring: options.monitoring.every(each => stored.monitoring.includes(each)) ? [] : options.monitoring,
     system: options.system === stored.system ? undefined : options.system,
   }
 }

@@ -36,10 +36,13 @@ export function toClassicCluster(
   const known: string[] = listVips(directors, balanced, site)
   const [vips, servers] = [{ ...site.vips }, { ...site['real-servers'] }]
   const addresses = new Map<string, string>()
+  const notes: string[] = [...(site.notes ?? [])]
   for (const { name, address } of hosts) {
-    // The command line wins over the site file.
-    for (const [other, own] of Object.entries(servers))
-      servers[other] = own.filter(each => parseAddress(each)?.text !== address)
+    const isOther = (each: string): boolean => parseAddress(each)?.text !== address
+    const old: string | undefined =
+      vips[address]?.name ?? Object.entries(servers).find(([, own]) => !own.every(isOther))?.[0]
+    if (old !== undefined && old !== name) notes.push(`--host ${name}=${address} overrides the name ${old}`)
+    for (const [other, own] of Object.entries(servers)) servers[other] = own.filter(isOther)
     if (hasNamed(directors, name) && !addresses.has(name)) addresses.set(name, address)
     else if (known.includes(address)) vips[address] = { ...vips[address], name }
     else servers[name] = [...(Object.hasOwn(servers, name) ? (servers[name] ?? []) : []), address]
@@ -49,6 +52,7 @@ export function toClassicCluster(
     site: {
       ...site,
       mode: 'classic',
+      notes,
       vips,
       'real-servers': Object.fromEntries(Object.entries(servers).filter(([, own]) => own.length > 0)),
       system,

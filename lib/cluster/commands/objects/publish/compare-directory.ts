@@ -67,7 +67,7 @@ export function compareOutputDirectory(
       refused.push(error)
     }
   }
-  const { renamed, ...others } = findObsolete(publication, directory)
+  const { renamed, ...others } = findObsolete(publication, settings, directory)
   return { changes, unchanged, kept, refused: [...refused, ...renamed], ...others }
 }
 
@@ -157,6 +157,7 @@ function refuseRenamed(name: string, old: string, cluster: string): UserError {
  */
 function findObsolete(
   { files, cluster, format, removesShared }: Publication,
+  { keepsEdits, replace }: PublishSettings,
   directory: string,
 ): Pick<DirectoryComparison, 'removals' | 'copies' | 'remarks'> & {
   readonly renamed: UserError[]
@@ -186,7 +187,8 @@ function findObsolete(
       continue
     }
     if (!isMadeFor(header, relative(directory, path))) copies.push(path)
-    else if (header.isIntact) (header.cluster === undefined ? shared : removals).push({ path, stamp })
+    else if (header.isIntact || (keepsEdits && replace))
+      (header.cluster === undefined ? shared : removals).push({ path, stamp })
     else if (header.cluster !== undefined)
       remarks.push(`${quotePath(path)} is obsolete, but was changed by hand: remove it yourself`)
   }

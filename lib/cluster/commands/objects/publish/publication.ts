@@ -20,7 +20,7 @@ export interface Publication {
 export interface PublishSettings {
   /** Replace files of this cluster that were changed by hand. */
   readonly replace?: boolean
-  /** Keep the files that were changed by hand, and write the others. `replace` wins. */
+  /** Keep the files that were changed by hand, and write the others. With `replace`, they are replaced, or removed if obsolete. */
   readonly keepsEdits?: boolean
   /** Refuse files that cannot be verified. */
   readonly verify?: boolean
