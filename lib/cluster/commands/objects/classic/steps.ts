@@ -190,7 +190,7 @@ function describeNagios({ nagios: { folder, main, program, unit } }: Distributio
   return {
     directory: folder,
     main,
-    included: String.raw`^cfg_(dir=(.*conf.d|/etc/nagios4?)/?$|file=.*/lvs.*-checks.cfg)`,
+    included: '^cfg_(dir=(.*conf.d|/etc/nagios4?)/?$|file=.*/lvs.*-checks.cfg)',
     include: `cfg_dir=${folder}`,
     verify: `${program} -v ${main}`,
     trace: `${program} -vv ${main}`,
