@@ -146,15 +146,16 @@ function renderNotification({ hosts }: SixChecksPlan, site: Site): string[] {
   if (existing.length === 0) return []
   const prefix: string = prefixOf(site)
   const template: string = icingaString(site.notify.template)
-  const [users, groups] = ['users', 'groups'].map(
-    kind => `service.vars.notification.mail.${kind} - host.vars.notification.mail.${kind}`,
-  )
+  const [own, known] = ['service', 'host'].map(type => `${type}.vars.notification.mail`)
+  const isInGroup = `intersection(get_user(user).groups, ${known}.groups)`
+  const users = `(${own}.users - ${known}.users).filter((user) use (host) => !${isInGroup})`
+  const groups = `${own}.groups - ${known}.groups`
   const conditions: string[] = [
     `"${prefix}-service" in service.templates`,
     `host.name in ${literal(existing)}`,
     // Without contacts in the site file, the rules of the user decide, unless the default rules would notify nobody.
     site.contacts === undefined
-      ? `!host.vars.notification.mail && get_template(Notification, ${template})`
+      ? `!${known} && get_template(Notification, ${template})`
       : `len(${users}) + len(${groups}) > 0`,
   ]
   const lines: string[] = [

@@ -63,7 +63,7 @@ export const ofServer = (end: number) => [
   ...[...directors, '--realserver', `192.0.2.${end}`, '--nrpe', 'check_lvs_realserver'],
   ...['--health-check', `HTTP_GET 192.0.2.${end}:80 /health`],
 ]
-const pool = (cluster: Cluster) => ({ argv: ofPool, probes: monitorOf(cluster) })
+const pool = (cluster: Cluster, ...more: string[]) => ({ argv: [...ofPool, ...more], probes: monitorOf(cluster) })
 const server = (cluster: Cluster, answer?: NonNullable<Host['answers']>[string]) => ({
   argv: ofServer(11),
   probes: monitorOf({
@@ -87,6 +87,21 @@ export const remote: Scenarios = {
     state: 'WARNING',
     rules: ['servers-up'],
     names: ['lvs1 and lvs2', '1 of 4'],
+  },
+  '--remote: a stricter threshold than that of the directors': {
+    ...pool({ tables: onBoth(withoutFirst) }, '-w', '100:', '--up-critical', '4:'),
+    state: 'CRITICAL',
+    rules: ['servers-up'],
+    names: ['3 of 4'],
+  },
+  '--remote: a looser threshold than that of the directors': {
+    ...pool({ tables: onBoth(having(...servers.slice(3))) }, '-w', '25:'),
+    state: 'OK',
+  },
+  '--remote: no threshold hides an outage': {
+    ...pool({ tables: onBoth(having('192.0.2.99:80')) }, '-w', '25:'),
+    state: 'CRITICAL',
+    rules: ['sorry-server-active'],
   },
   '--remote: only the sorry server is left': {
     ...pool({ tables: onBoth(having('192.0.2.99:80')) }),

@@ -118,8 +118,15 @@ export const casesByMode: Readonly<Record<string, readonly [call: string, CasesB
     { preference: tracker, 'backup-age': age },
   ],
   'check_ipvs_drift --remote': [
-    '',
-    { pool: 'the check reports a pool that no director has', 'max-age': 'it is no threshold here' },
+    '--director lvs1 --pool 192.0.2.10:80',
+    {
+      pool: 'the check reports a pool that no director has',
+      'max-age': 'it is no threshold here',
+      warning: share,
+      critical: share,
+      'up-warning': serversUp,
+      'up-critical': serversUp,
+    },
   ],
   check_ipvs_drift: [
     '',

@@ -134,7 +134,7 @@ function listBrokenCalls({ old, wanted }: Comparison): Difference[] {
 
 /** The line is a comment after `lvs-checks permissions` has copied its addresses. */
 function compareAllowed(edited: string, { path, text }: GeneratedFile): Difference[] {
-  const [had = [], needed = []] = [edited, text].map(
+  const [had = [], needed = []]: string[][] = [edited, text].map(
     each => /^#?allowed_hosts=(.*)/m.exec(each)?.[1]?.match(/[^\s,]+/g) ?? [],
   )
   const added: string[] = had.filter(each => !needed.includes(each))

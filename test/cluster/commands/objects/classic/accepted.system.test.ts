@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { verifyIcinga } from '../../../../integration/monitoring-systems/icinga.ts'
+import { startIcinga, verifyIcinga } from '../../../../integration/monitoring-systems/icinga.ts'
 import { verifyNagios } from '../../../../integration/monitoring-systems/nagios.ts'
 import { need } from '../../../../support/need.ts'
 import { classic, copiesOf, readFiles, root } from './support.ts'
@@ -54,5 +54,55 @@ need('nagios4', 'icinga2')('the classic objects of several clusters', () => {
       expect({ isGood, complaints }, run.stdout).toEqual({ isGood: true, complaints: [] })
       expect(run.stdout).toMatch(/Instantiated [1-9]\d+ Dependencies/)
     }
+  })
+})
+
+need('nagios4', 'icinga2')('services on existing hosts', () => {
+  const site = `existing-hosts: [web1, web2]
+existing-services: { web1: [NRPE] }
+real-servers: { web1: [192.0.2.21], web2: [192.0.2.22] }
+`
+  const render = async (format: string, more: string): Promise<Record<string, string>> => {
+    const { files } = await classic(format, copiesOf('dr-handbook'), site + more)
+    return Object.fromEntries(
+      Object.entries(files).flatMap(([path, text]) =>
+        path.startsWith(format) ? [[path.replace('icinga2', 'conf.d').replace('nagios/', ''), text]] : [],
+      ),
+    )
+  }
+
+  test('Nagios accepts them beside a service NRPE of the user', async () => {
+    const own = `${['web1', 'web2'].map(name => `define host {\nuse lvs-host\nhost_name ${name}\n}\n`).join('')}
+define service {\nuse lvs-service\nhost_name web1\nservice_description NRPE\ncheck_command lvs-nrpe\n}\n`
+    const { isGood, complaints, run } = await verifyNagios({ files: { ...(await render('nagios', '')), 'own.cfg': own } })
+    expect({ isGood, complaints }, run.stdout).toEqual({ isGood: true, complaints: [] })
+  })
+
+  // The default rule of Icinga 2. It notifies the group admins about web1, and nobody about web2.
+  const own = `object User "bob" { }
+object UserGroup "icingaadmins" { }
+object Host "web1" { check_command = "dummy"; vars.notification.mail.groups = [ "admins" ] }
+object Host "web2" { check_command = "dummy" }
+object Service "NRPE" { host_name = "web1"; check_command = "dummy" }
+template Notification "mail-service-notification" { command = "alarm-service" }
+apply Notification "mail-icingaadmin" to Service {
+  import "mail-service-notification"
+  user_groups = host.vars.notification.mail.groups
+  users = host.vars.notification.mail.users
+  assign where host.vars.notification.mail
+}`
+
+  test.each([
+    ['', ['admins'], ['icingaadmins']],
+    ['contacts: { groups: [admins] }', ['admins'], ['admins']],
+    ['contacts: { users: [on-call, bob] }', ['admins', 'bob'], ['bob', 'on-call']],
+  ])('Icinga 2 notifies each contact once: %j', async (contacts, ...expected) => {
+    await using icinga = await startIcinga({ files: { ...(await render('icinga2', contacts)), 'conf.d/own.conf': own } })
+    const all = await icinga.objects('notifications')
+    const listContacts = (host: string) =>
+      all
+        .filter(({ name }) => name.startsWith(`${host}!Health checks!`))
+        .flatMap(({ attrs }) => [attrs.users ?? [], attrs.user_groups ?? []].flat())
+    expect(['web1', 'web2'].map(host => listContacts(host).sort())).toEqual(expected)
   })
 })

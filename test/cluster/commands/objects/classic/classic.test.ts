@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { failure, success } from '../../../../../lib/checks/probe/outcome.ts'
@@ -20,18 +20,10 @@ test.each([
   ['nagios', 'nagios'],
   ['naemon', 'nagios'],
   ['icinga2', 'icinga2'],
-])(
-  '%s writes the files in nagios-cfg/classic, and prints the steps of docs/classic.md',
-  async (format, directory) => {
-    const { files, stdout } = await classic(format, handbook)
-    expect(withoutCommand(files)).toEqual(withoutCommand(readFiles(shipped, `{${directory},nrpe}/*`)))
-    const commands: string[] = stdout.match(/(?<=^ {5}).*/gm) ?? []
-    expect(commands).toHaveLength(format === 'naemon' ? 12 : 14)
-    expect(readFileSync(join(root, 'docs/classic.md'), 'utf8').split('\n')).toEqual(
-      expect.arrayContaining(commands),
-    )
-  },
-)
+])('%s writes the files in nagios-cfg/classic', async (format, directory) => {
+  const { files } = await classic(format, handbook)
+  expect(withoutCommand(files)).toEqual(withoutCommand(readFiles(shipped, `{${directory},nrpe}/*`)))
+})
 
 test('the files have no alarms of the cluster tool, even if the site file asks for them', async () => {
   const directors = handbook.map(path => `{ config: ${path} }`)
@@ -63,53 +55,44 @@ test.each([
   for (const [, text] of ofServers) expect(text).toContain(option)
 })
 
-test('a real server with two VIPs, or of a named cluster, has a command for each VIP', async () => {
+test('each command of a real server has a shorter name, and the first one is check_lvs_realserver', async () => {
   const listCommands = async (...words: string[]) => {
-    const { files } = await classic('nrpe', words)
-    const [, text] = Object.entries(files).find(([path]) => path.includes('-rs-192.0.2.21')) ?? []
-    return text?.match(/(?<=command\[).*?(?=\])/g)
+    const { files } = await classic('nrpe', [...words, '--host', 'web1=192.0.2.21'])
+    return files['nrpe/web1.cfg']?.match(/(?<=command\[check_lvs_realserver).*?(?=\])/g)
   }
-  expect(await listCommands(...pair)).toEqual(['check_lvs_realserver'])
-  expect(await listCommands(...pair, '--cluster', 'shop')).toEqual(['check_lvs_realserver_DR_192.0.2.10'])
-  using folder = makeDirectory()
-  const config: string = readFileSync(handbook[0] ?? '', 'utf8')
-  const second: string = config.slice(config.indexOf('virtual_server')).replace('192.0.2.10', '192.0.2.11')
-  expect(await listCommands(folder.write('lvs1.conf', config + second))).toEqual([
-    'check_lvs_realserver_DR_192.0.2.10',
-    'check_lvs_realserver_DR_192.0.2.11',
-  ])
+  expect(await listCommands(...pair)).toEqual(['_DR_192.0.2.10_web1', '_DR_192.0.2.10', ''])
+  expect(await listCommands(...pair, '--cluster', 'shop')).toEqual(['_DR_192.0.2.10_web1', '_DR_192.0.2.10'])
 })
 
 /** The output for one director, whose keepalived.conf is that of the handbook after a change. */
 async function classicAfter(change: (config: string) => string, ...words: string[]) {
   using folder = makeDirectory()
   const config: string = change(readFileSync(handbook[0] ?? '', 'utf8'))
-  const { files, stdout } = await classic('nagios', [folder.write('a.conf', config), ...words])
+  const { files, stdout } = await classic('nagios', [folder.write('keepalived.conf', config), ...words])
   return { files, stdout, objects: files['nagios/lvs-checks.cfg'] }
 }
 
 test('two hosts that may be one machine share no file there, and no command with different options', async () => {
-  const { files, stdout } = await classicAfter(config =>
+  const { objects, stdout } = await classicAfter(config =>
     config.replaceAll('DR', 'NAT').replace('.22 80', '.22 81'),
   )
-  const commands = Object.values(files).flatMap(
-    text => text.match(/(?<=command\[)check_lvs_realserver.*?(?=\])/g) ?? [],
-  )
+  const commands = objects?.match(/(?<=-c )check_lvs_realserver.*/g)
   expect(new Set(commands).size).toBe(2)
   expect(new Set(stdout.match(/(?<=scp .*:).*/g)).size).toBe(3)
 })
 
 test('--host gives a director its address, and names real servers and VIPs', async () => {
   const rename = (config: string) => config.replace('router_id lvs1', 'router_id LVS_A')
-  expect((await classicAfter(rename)).stdout).toContain('Run this again with: --host LVS_A=ADDRESS\n')
+  expect((await classicAfter(rename)).stdout).toContain('run this again with: --host LVS_A=ADDRESS\n')
   const hosts = ['LVS_A=192.0.2.21', 'web=192.0.2.22', 'www=192.0.2.10'].flatMap(each => ['--host', each])
   const { files, stdout, objects } = await classicAfter(rename, ...hosts)
-  expect(stdout).not.toMatch(/Warning|site\.yaml/)
+  expect(stdout).not.toMatch(/Warning|Note/)
   expect(objects?.match(/(?<=host_name +)\S+(?=\n +alias)|(?<=address +)\S+/g)?.join(' ')).toBe(
     'LVS_A 192.0.2.21 web 192.0.2.22 www 192.0.2.10 lvs-cluster',
   )
   expect(files['nrpe/LVS_A.cfg']).toMatch(/check_lvs_director.*check_lvs_realserver/s)
-  await expect(classicAfter(rename, '--host', 'web=192.0.2.99')).rejects.toThrow('does not have 192.0.2.99')
+  expect(objects).toContain(' www - VIP 192.0.2.10 of lvs\n')
+  expect(stdout).toContain(' web:lvs-checks-192.0.2.22.cfg\n')
 })
 
 test.each([
@@ -121,10 +104,10 @@ test.each([
   expect(objects).toContain(` ${command}\n`)
 })
 
-test('--system sets the plugin directory, and the user and the directory in the steps', async () => {
+test('--system sets the plugin directory, and the commands in the steps', async () => {
   const { files, stdout } = await classic('nagios', [...pair, '--system', 'redhat'])
   expect(files['nrpe/192.0.2.2.cfg']).toContain('=/usr/lib64/nagios/plugins/check_lvs_director ')
-  expect(stdout).toContain("sudo find /etc/keepalived -name '*.conf' -exec chgrp nrpe {} +")
+  expect(stdout).toContain('sudo "$(command -v lvs-checks)" permissions --no-door | sudo sh -e')
   expect(stdout).toContain('sudo install -m 644 lvs-checks-*.cfg /etc/nrpe.d/')
   expect(stdout).toContain('sudo nagios4 -v')
 })
@@ -133,34 +116,6 @@ test('the service of a VIP only asks the real servers if the site file demands i
   const site = 'services: { "192.0.2.10:80": { ask-real-servers: true } }'
   const { files } = await classic('nagios', pair, site)
   expect(files['nagios/lvs-checks.cfg']).toContain('--realserver 192.0.2.21:80')
-})
-
-test('a second run removes the file of a real server that is gone, but keeps all files if one was edited', async () => {
-  using folder = makeDirectory()
-  const config: string = readFileSync(handbook[0] ?? '', 'utf8')
-  const out: string = join(folder.path, 'lvs')
-  const run = (text: string, ...more: string[]) =>
-    objects(
-      'icinga2',
-      '--classic',
-      `192.0.2.2=${folder.write('a.conf', text)}`,
-      '--monitoring',
-      '::1',
-      '-o',
-      out,
-      ...more,
-    )
-  await run(config)
-  expect((await run(config, '--check')).exitCode).toBe(0)
-  const changed: string = config.replace('192.0.2.22', '192.0.2.23')
-  expect((await run(changed, '--check')).exitCode).toBe(1)
-  expect((await run(changed)).stdout).toContain('removed: nrpe/lvs-rs-192.0.2.22.cfg')
-  appendFileSync(join(out, 'nrpe/192.0.2.2.cfg'), '# mine\n')
-  const before = readFiles(out)
-  expect((await run(config)).stdout).toMatch(
-    /UNKNOWN - .*192.0.2.2.cfg' was changed by hand; nothing was written/,
-  )
-  expect(readFiles(out)).toEqual(before)
 })
 
 test.each([

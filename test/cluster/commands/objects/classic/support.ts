@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs'
+import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { realProbes } from '../../../../../lib/checks/runtime/real-probes.ts'
 import { runObjects } from '../../../../../lib/cluster/commands/objects/objects.ts'
@@ -45,4 +45,37 @@ export async function classic(format: string, words: readonly string[], site?: s
   const run = await objects(format, '--classic', ...words, ...more, '--monitoring', '192.0.2.100', '-o', out)
   if (run.exitCode !== 0) throw new Error(run.stdout)
   return { stdout: run.stdout.replaceAll(`${folder.path}/`, ''), files: readFiles(out) }
+}
+
+/** A keepalived.conf. Each pool is `VIP PORT`, with the last numbers of its real servers. */
+export function configOf(pools: Readonly<Record<string, readonly number[]>>, priority = 150): string {
+  const blocks = Object.entries(pools).map(([service, servers]) => {
+    const port = service.split(' ')[1]
+    const real = servers.map(end => `real_server 192.0.2.${end} ${port} {\nTCP_CHECK {\nconnect_timeout 3\n}\n}\n`)
+    return `virtual_server ${service} {\nlb_algo rr\nlb_kind DR\nprotocol TCP\n${real.join('')}}\n`
+  })
+  const vips: string[] = [...new Set(['192.0.2.10', ...Object.keys(pools).map(each => each.split(' ')[0] ?? '')])]
+  const instance = `interface eth0\nvirtual_router_id 51\npriority ${priority}\nvirtual_ipaddress {\n${vips.join('\n')}\n}`
+  return `global_defs {\nrouter_id R${priority}\n}\nvrrp_instance VI_1 {\n${instance}\n}\n${blocks.join('')}`
+}
+
+/** A directory with the copies of two directors, in which the same command runs again and again. */
+export function makeWorkplace(format = 'nagios') {
+  const folder = makeDirectory()
+  const out: string = join(folder.path, 'lvs')
+  const read = (path: string): string => readFileSync(join(out, path), 'utf8')
+  const copies: string[] = ['lb1.conf', 'lb2.conf'].map(name => join(folder.path, name))
+  const save = (pools: Parameters<typeof configOf>[0], more = ''): void => {
+    for (const [at, path] of copies.entries()) writeFileSync(path, configOf(pools, 150 - 50 * at) + more)
+  }
+  save({ '192.0.2.10 80': [21, 22] })
+  return {
+    ...folder,
+    out,
+    copies,
+    read,
+    save,
+    edit: (path: string, change: (text: string) => string): void => writeFileSync(join(out, path), change(read(path))),
+    run: (...more: string[]) => objects(format, '--classic', ...copies, '--monitoring', '192.0.2.100', '-o', out, ...more),
+  }
 }

@@ -211,3 +211,34 @@ describe('the mode of a file', () => {
     expect(modeOf(folder.path, 's.cfg')).toBe('640')
   })
 })
+
+describe('with keepsEdits', () => {
+  test('an edited file is kept and listed, and the others are written', async () => {
+    using folder = makeDirectory()
+    await run(publicationOf(folder.path, files))
+    appendFileSync(join(folder.path, 'a.cfg'), '# mine\n')
+    const next = publicationOf(folder.path, { 'a.cfg': 'new\n', 'sub/b.cfg': 'new\n' })
+    const report = await run(next, { keepsEdits: true })
+    expect(report).toMatchObject({ written: ['sub/b.cfg'], kept: ['a.cfg'], refused: [] })
+    expect(contentOf(folder.path)['a.cfg']).toContain('# mine')
+    expect(await run(next, { keepsEdits: true, replace: true })).toMatchObject({ written: ['a.cfg'], kept: [] })
+  })
+
+  test('an edit that the new file has too is no edit', async () => {
+    using folder = makeDirectory()
+    await run(publicationOf(folder.path, { 'a.cfg': 'one\n' }))
+    appendFileSync(join(folder.path, 'a.cfg'), 'two\n')
+    const report = await run(publicationOf(folder.path, { 'a.cfg': 'one\ntwo\n' }), { keepsEdits: true })
+    expect(report).toMatchObject({ written: ['a.cfg'], kept: [] })
+  })
+})
+
+test('a file that was installed from objects --classic is replaced or removed like any other', async () => {
+  using folder = makeDirectory()
+  const of = (all: Record<string, string>, directory: string) =>
+    publicationOf(directory, all, { format: 'nagios', isExport: true })
+  await run(of({ 'nagios/a.cfg': 'old\n' }, folder.path))
+  const installed: string = join(folder.path, 'nagios')
+  expect(previewPublication(of({ 'a.cfg': 'new\n' }, installed))).toMatchObject({ written: ['a.cfg'], refused: [] })
+  expect(previewPublication(of({ 'b.cfg': 'new\n' }, installed)).removed).toEqual(['a.cfg'])
+})
