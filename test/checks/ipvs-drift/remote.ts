@@ -63,7 +63,10 @@ export const ofServer = (end: number) => [
   ...[...directors, '--realserver', `192.0.2.${end}`, '--nrpe', 'check_lvs_realserver'],
   ...['--health-check', `HTTP_GET 192.0.2.${end}:80 /health`],
 ]
-const pool = (cluster: Cluster, ...more: string[]) => ({ argv: [...ofPool, ...more], probes: monitorOf(cluster) })
+const pool = (cluster: Cluster, ...more: string[]) => ({
+  argv: [...ofPool, ...more],
+  probes: monitorOf(cluster),
+})
 const server = (cluster: Cluster, answer?: NonNullable<Host['answers']>[string]) => ({
   argv: ofServer(11),
   probes: monitorOf({

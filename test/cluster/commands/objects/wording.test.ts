@@ -296,9 +296,9 @@ const situations: Readonly<Record<string, Situation>> = {
     state: 'UNKNOWN',
     names: ['DIR/site.yaml:2:17'],
   },
-  'a section twice': {
+  'a setting twice': {
     call: nagios,
-    site: 'services:\n  "192.0.2.10:80": {}\nservices: {}',
+    site: 'period: day\nshare: true\nperiod: night',
     state: 'UNKNOWN',
     names: ['DIR/site.yaml:3:1'],
   },

@@ -74,7 +74,9 @@ real-servers: { web1: [192.0.2.21], web2: [192.0.2.22] }
   test('Nagios accepts them beside a service NRPE of the user', async () => {
     const own = `${['web1', 'web2'].map(name => `define host {\nuse lvs-host\nhost_name ${name}\n}\n`).join('')}
 define service {\nuse lvs-service\nhost_name web1\nservice_description NRPE\ncheck_command lvs-nrpe\n}\n`
-    const { isGood, complaints, run } = await verifyNagios({ files: { ...(await render('nagios', '')), 'own.cfg': own } })
+    const { isGood, complaints, run } = await verifyNagios({
+      files: { ...(await render('nagios', '')), 'own.cfg': own },
+    })
     expect({ isGood, complaints }, run.stdout).toEqual({ isGood: true, complaints: [] })
   })
 
@@ -97,7 +99,9 @@ apply Notification "mail-icingaadmin" to Service {
     ['contacts: { groups: [admins] }', ['admins'], ['admins']],
     ['contacts: { users: [on-call, bob] }', ['admins', 'bob'], ['bob', 'on-call']],
   ])('Icinga 2 notifies each contact once: %j', async (contacts, ...expected) => {
-    await using icinga = await startIcinga({ files: { ...(await render('icinga2', contacts)), 'conf.d/own.conf': own } })
+    await using icinga = await startIcinga({
+      files: { ...(await render('icinga2', contacts)), 'conf.d/own.conf': own },
+    })
     const all = await icinga.objects('notifications')
     const listContacts = (host: string) =>
       all

@@ -51,7 +51,11 @@ test('after random changes, each file and each command only depends on its own h
   expect(commands.size).toBeGreaterThan(3)
 })
 
-const [nagios, icinga, server] = ['nagios/lvs-checks.cfg', 'icinga2/lvs-checks.conf', 'nrpe/lvs-rs-192.0.2.21.cfg']
+const [nagios, icinga, server] = [
+  'nagios/lvs-checks.cfg',
+  'icinga2/lvs-checks.conf',
+  'nrpe/lvs-rs-192.0.2.21.cfg',
+]
 
 test.each<[string, RegExp, string, string]>([
   [server, /-p 80/, '$& -w 3', 'check_lvs_realserver: { warning: "3" }'],
@@ -66,7 +70,12 @@ test.each<[string, RegExp, string, string]>([
   [icinga, /"icingaadmins"/g, '"ops"', 'groups: [ ops ]'],
   [icinga, /(?<=^ {2}retry_interval = )20s/gm, '1m', 'retry: 1m'],
   [icinga, /object Host "lb1" \{[^}]*\}/, '', 'existing-hosts: [ lb1 ]'],
-  [icinga, /vars.lvs_ipvs_drift_remote_pool/, 'vars.lvs_ipvs_drift_remote_critical = "50:"\n$&', 'critical: "50:"'],
+  [
+    icinga,
+    /vars.lvs_ipvs_drift_remote_pool/,
+    'vars.lvs_ipvs_drift_remote_critical = "50:"\n$&',
+    'critical: "50:"',
+  ],
 ])('an edit of %s is kept, and the printed keys replace it: %s', async (path, old, text, key) => {
   using place = makeWorkplace(path === icinga ? 'icinga2' : 'nagios')
   await place.run()
@@ -85,8 +94,16 @@ test.each<[string, RegExp, string, string]>([
 test.each([
   [nagios, { '192.0.2.10 80': [21, 22, 23] }, 'Health checks on lvs-rs-192.0.2.23'],
   [icinga, { '192.0.2.10 80': [21, 22], '192.0.2.10 81': [21] }, 'TCP 81 on lvs-vip-192.0.2.10'],
-  [nagios, { '192.0.2.10 80': [22] }, 'whose NRPE command check_lvs_realserver_DR_192.0.2.10_lvs-rs-192.0.2.21 is gone'],
-  [server, { '192.0.2.10 80': [21], '192.0.2.11 80': [21] }, 'call check_lvs_realserver_DR_192.0.2.11_lvs-rs-192.0.2.21'],
+  [
+    nagios,
+    { '192.0.2.10 80': [22] },
+    'whose NRPE command check_lvs_realserver_DR_192.0.2.10_lvs-rs-192.0.2.21 is gone',
+  ],
+  [
+    server,
+    { '192.0.2.10 80': [21], '192.0.2.11 80': [21] },
+    'call check_lvs_realserver_DR_192.0.2.11_lvs-rs-192.0.2.21',
+  ],
   [server, { '192.0.2.10 80': [21], '192.0.2.10 81': [21] }, '--port 81 of check_lvs_realserver'],
 ])('an edited %s that lacks a change is a WARNING: %j', async (path, pools, lost) => {
   using place = makeWorkplace(path === icinga ? 'icinga2' : 'nagios')
@@ -94,6 +111,9 @@ test.each([
   place.edit(path, content => `${content}# mine\n`)
   place.save(pools)
   const { exitCode, stdout } = await place.run()
-  expect({ exitCode, line: stdout.split('\n')[0] }).toEqual({ exitCode: 1, line: expect.stringContaining(lost) })
+  expect({ exitCode, line: stdout.split('\n')[0] }).toEqual({
+    exitCode: 1,
+    line: expect.stringContaining(lost),
+  })
   expect(stdout).not.toContain('keys of the site file')
 })

@@ -43,7 +43,9 @@ test('the printed questions can be appended to the site file', async () => {
 test('the site file stays, and its names win over the copies, but not over --host', async () => {
   using place = makeWorkplace()
   await place.run('--host', 'web1=192.0.2.21')
-  place.edit('site.yaml', old => old.replace('name: lb1', 'name: front1').replace('.100 ]', '.100, 192.0.2.101 ]'))
+  place.edit('site.yaml', old =>
+    old.replace('name: lb1', 'name: front1').replace('.100 ]', '.100, 192.0.2.101 ]'),
+  )
   const edited: string = place.read('site.yaml')
   await place.run()
   expect(place.read('nrpe/web1.cfg')).toContain('allowed_hosts=192.0.2.100,192.0.2.101\n')
@@ -93,7 +95,9 @@ test('an entry for something that is gone is a note, and changes no file', async
 })
 
 test('a section may be repeated, but a key cannot have two values', () => {
-  const site = siteOf('check: { retry: 5 }\nexisting-hosts: [a]\ncheck: { attempts: 2, retry: 5 }\nexisting-hosts: [b]')
+  const site = siteOf(
+    'check: { retry: 5 }\nexisting-hosts: [a]\ncheck: { attempts: 2, retry: 5 }\nexisting-hosts: [b]',
+  )
   expect(site).toMatchObject({ check: { retry: 5, attempts: 2 }, 'existing-hosts': ['a', 'b'] })
   expect(() => siteOf('check: { retry: 5 }\ncheck: { retry: 6 }')).toThrow('must be unique')
 })

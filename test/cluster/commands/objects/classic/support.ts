@@ -51,10 +51,14 @@ export async function classic(format: string, words: readonly string[], site?: s
 export function configOf(pools: Readonly<Record<string, readonly number[]>>, priority = 150): string {
   const blocks = Object.entries(pools).map(([service, servers]) => {
     const port = service.split(' ')[1]
-    const real = servers.map(end => `real_server 192.0.2.${end} ${port} {\nTCP_CHECK {\nconnect_timeout 3\n}\n}\n`)
+    const real = servers.map(
+      end => `real_server 192.0.2.${end} ${port} {\nTCP_CHECK {\nconnect_timeout 3\n}\n}\n`,
+    )
     return `virtual_server ${service} {\nlb_algo rr\nlb_kind DR\nprotocol TCP\n${real.join('')}}\n`
   })
-  const vips: string[] = [...new Set(['192.0.2.10', ...Object.keys(pools).map(each => each.split(' ')[0] ?? '')])]
+  const vips: string[] = [
+    ...new Set(['192.0.2.10', ...Object.keys(pools).map(each => each.split(' ')[0] ?? '')]),
+  ]
   const instance = `interface eth0\nvirtual_router_id 51\npriority ${priority}\nvirtual_ipaddress {\n${vips.join('\n')}\n}`
   return `global_defs {\nrouter_id R${priority}\n}\nvrrp_instance VI_1 {\n${instance}\n}\n${blocks.join('')}`
 }
@@ -75,7 +79,9 @@ export function makeWorkplace(format = 'nagios') {
     copies,
     read,
     save,
-    edit: (path: string, change: (text: string) => string): void => writeFileSync(join(out, path), change(read(path))),
-    run: (...more: string[]) => objects(format, '--classic', ...copies, '--monitoring', '192.0.2.100', '-o', out, ...more),
+    edit: (path: string, change: (text: string) => string): void =>
+      writeFileSync(join(out, path), change(read(path))),
+    run: (...more: string[]) =>
+      objects(format, '--classic', ...copies, '--monitoring', '192.0.2.100', '-o', out, ...more),
   }
 }

@@ -221,7 +221,10 @@ describe('with keepsEdits', () => {
     const report = await run(next, { keepsEdits: true })
     expect(report).toMatchObject({ written: ['sub/b.cfg'], kept: ['a.cfg'], refused: [] })
     expect(contentOf(folder.path)['a.cfg']).toContain('# mine')
-    expect(await run(next, { keepsEdits: true, replace: true })).toMatchObject({ written: ['a.cfg'], kept: [] })
+    expect(await run(next, { keepsEdits: true, replace: true })).toMatchObject({
+      written: ['a.cfg'],
+      kept: [],
+    })
   })
 
   test('an edit that the new file has too is no edit', async () => {
@@ -239,6 +242,9 @@ test('a file that was installed from objects --classic is replaced or removed li
     publicationOf(directory, all, { format: 'nagios', isExport: true })
   await run(of({ 'nagios/a.cfg': 'old\n' }, folder.path))
   const installed: string = join(folder.path, 'nagios')
-  expect(previewPublication(of({ 'a.cfg': 'new\n' }, installed))).toMatchObject({ written: ['a.cfg'], refused: [] })
+  expect(previewPublication(of({ 'a.cfg': 'new\n' }, installed))).toMatchObject({
+    written: ['a.cfg'],
+    refused: [],
+  })
   expect(previewPublication(of({ 'b.cfg': 'new\n' }, installed)).removed).toEqual(['a.cfg'])
 })
