@@ -14,6 +14,8 @@ export interface Result
     'host' | 'service' | 'state' | 'isHard' | 'hasBeenChecked' | 'lastCheck' | 'output' | 'more'
   > {
   readonly downtimes: number
+  /** Seconds since 1970. It survives a reload, unless the object gets another name. */
+  readonly lastHardChange: number
 }
 
 /** Nagios or Icinga 2 on a booted host. Both read the same commands. */
@@ -38,6 +40,7 @@ export const nagios: MonitoringSystem = {
     return [...hosts, ...services].map(each => ({
       ...each,
       downtimes: Number(each.all.scheduled_downtime_depth),
+      lastHardChange: Number(each.all.last_hard_state_change),
     }))
   },
 }
@@ -49,12 +52,12 @@ export const icinga: MonitoringSystem = {
 echo 'object IcingaApplication "app" { enable_service_checks = false, enable_host_checks = false }' >/etc/icinga2/conf.d/app.conf`,
   read: async monitor => {
     const columns =
-      'state state_type has_been_checked last_check plugin_output long_plugin_output scheduled_downtime_depth'
+      'state state_type has_been_checked last_check plugin_output long_plugin_output scheduled_downtime_depth last_hard_state_change'
     const hosts = await askLivestatus(monitor, 'hosts', `${columns} name`)
     const services = await askLivestatus(monitor, 'services', `${columns} host_name description`)
     if (hosts === undefined || services === undefined) return []
     return [...hosts, ...services].map(
-      ([state, type, checked, lastCheck, output, more, downtimes, host, service]) => ({
+      ([state, type, checked, lastCheck, output, more, downtimes, lastHardChange, host, service]) => ({
         host: String(host),
         service: String(service ?? ''),
         state: Number(state),
@@ -64,6 +67,7 @@ echo 'object IcingaApplication "app" { enable_service_checks = false, enable_hos
         output: String(output),
         more: String(more).replaceAll('\\n', '\n'),
         downtimes: Number(downtimes),
+        lastHardChange: Number(lastHardChange),
       }),
     )
   },

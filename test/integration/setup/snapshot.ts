@@ -1,5 +1,5 @@
 /** Reads the whole state of a host. It knows nothing about our product, so it also finds changes that nobody expects. */
-import type { BootedHost } from '../../support/hosts/systemd.ts'
+import type { Host } from '../../support/hosts/host.ts'
 
 export type Kind = 'file' | 'user' | 'group' | 'unit' | 'mount' | 'package'
 
@@ -22,6 +22,7 @@ const commands: Readonly<Record<Kind, string>> = {
   // Reading all programs and packages would take long, so their sizes and times stand in for their content.
   file: String.raw`list() { find / /tmp -xdev -ignore_readdir_race "$@"; }
     list -printf '%p\t%M %U:%G %l\n'
+    find /etc ! -type l -exec ls -ld {} + | awk '$1 ~ /\+$/ { print $NF "\tACL" }'
     list -type f \( -path '/usr/*' -o -name '*.deb' \) -printf '%p\t%s %T@\n'
     list -type f ! -path '/usr/*' ! -name '*.deb' ! -name '*.journal' -exec md5sum {} + | sed -E 's/(\S+)  (.*)/\2\t\1/'`,
   user: String.raw`sed 's/:/\t/' /etc/passwd /etc/shadow /etc/subuid /etc/subgid`,
@@ -32,7 +33,7 @@ const commands: Readonly<Record<Kind, string>> = {
     apt-mark showauto | sed 's/$/\\tautomatic/'`,
 }
 
-export async function takeSnapshot(host: BootedHost): Promise<Snapshot> {
+export async function takeSnapshot(host: Host): Promise<Snapshot> {
   const items = new Map<string, Item>()
   for (const kind of Object.keys(commands) as Kind[]) {
     const output: string = await host.shell(commands[kind])
@@ -44,7 +45,7 @@ export async function takeSnapshot(host: BootedHost): Promise<Snapshot> {
   return { items, packages: await readPackages(host) }
 }
 
-async function readPackages(host: BootedHost): Promise<Map<string, string>> {
+async function readPackages(host: Host): Promise<Map<string, string>> {
   const lists: string = await host.shell('cd /var/lib/dpkg/info; grep / *.list')
   const packages = new Map<string, string>()
   for (const [, name = '', path = ''] of lists.matchAll(/^([^:]+)(?::\w+)?\.list:(.*)$/gm)) {

@@ -1,0 +1,23 @@
+/** A week with the six checks, on booted hosts with IPVS. site.ts describes the hosts, and administrator.ts writes a log. */
+import { test } from 'vitest'
+import { lvsNeeds } from '../../docs/lvs-cluster.ts'
+import { makeHostPackage } from '../../support/host-package.ts'
+import { need } from '../../support/need.ts'
+import { systems } from './own-objects.ts'
+import { makeSite } from './site.ts'
+import { playUpgrade } from './upgrade.ts'
+import { playWeek } from './week.ts'
+
+const timeout: number = 3_600_000
+
+for (const [title, system] of Object.entries(systems)) {
+  need(...lvsNeeds)(`a site with ${title}`, () => {
+    test.for([
+      ['sets up, changes and undoes the monitoring', playWeek],
+      ['upgrades the files of 0.14.0', playUpgrade],
+    ] as const)('%s', { timeout }, async ([, play]) => {
+      await using site = await makeSite(system, (await makeHostPackage()).deb)
+      console.log(`Commands of the administrator:\n${await play(site)}`)
+    })
+  })
+}

@@ -1,0 +1,104 @@
+/** What must hold after the commands of the administrator. The test continues after most failures, so that one run shows all. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { expect } from 'vitest'
+import { expectStates, type Result, readServices } from '../../docs/monitoring-system.ts'
+import { until } from '../../support/until.ts'
+import { listChanges } from '../setup/changes.ts'
+import { type Snapshot, takeSnapshot } from '../setup/snapshot.ts'
+import { ownCommand, ownNrpe } from './own-nrpe.ts'
+import { directors, type Name, servers } from './plan.ts'
+import { mailbox, type Site } from './site.ts'
+
+export type Results = ReadonlyMap<string, Result>
+
+export function readResults({ monitor, system }: Site): Promise<Results> {
+  const read = async (): Promise<Results | undefined> => {
+    const results: Results = await readServices(monitor, system)
+    return results.size > 0 ? results : undefined
+  }
+  return until('the results of the monitoring system', read, 120)
+}
+
+/** Exactly these hosts and services exist, and each has a new OK result. */
+export async function expectGreen(site: Site, services: readonly string[]): Promise<Results> {
+  const list = async (): Promise<string[]> => [...(await readResults(site)).keys()].sort()
+  await expect.poll(list, { interval: 500 }).toEqual(services.toSorted())
+  // The time of a result has whole seconds.
+  await sleep(1000 - (Date.now() % 1000))
+  await expectStates(
+    site.monitor,
+    site.system,
+    Object.fromEntries(services.map(name => [name, 0])),
+    new Date(),
+  )
+  return readResults(site)
+}
+
+export function expectAllChecked(results: Results): void {
+  const texts: string[] = [...results].map(([name, { output, more }]) => `${name}: ${output}\n${more}`)
+  expect.soft(texts.filter(text => text.includes('not checked'))).toEqual([])
+}
+
+/** A service that was lost at some reload would have begun its history again. */
+export function expectSameHistory(before: Results, after: Results): void {
+  const isNew = (name: string): boolean =>
+    before.get(name)?.lastHardChange !== after.get(name)?.lastHardChange
+  const lost: string[] = [...before.keys()].filter(name => after.has(name) && isNew(name))
+  expect.soft(lost, 'services with a new history').toEqual([])
+}
+
+/** The second monitoring host may call exactly the hosts that the site has allowed. */
+export async function expectOwnNrpe({ hosts }: Site): Promise<void> {
+  for (const { host, allowed } of ownNrpe) {
+    const words: string[] = ['/usr/lib/nagios/plugins/check_nrpe', '-H', host, '-t', '30', '-c', ownCommand]
+    const { stdout } = await hosts['other-mon'].run(words)
+    expect
+      .soft(stdout.includes(`backup of ${host}`), `${host}: ${stdout}`)
+      .toBe(allowed.includes('other-mon'))
+  }
+}
+
+/** The notifications since the last call. */
+export function takeMails({ monitor }: Site): string[] {
+  const text: string = readFileSync(monitor.path(mailbox), 'utf8')
+  if (text !== '') writeFileSync(monitor.path(mailbox), '')
+  return text.match(/.+/g) ?? []
+}
+
+const agents: readonly Name[] = [...directors, ...servers]
+
+const describeAgent: string = `systemctl show -p MainPID -p ExecReload nagios-nrpe-server
+find /etc/nagios /etc/sudoers.d /etc/lvs-checks* -type f -printf '%p %i %C@\\n' 2>/dev/null || true`
+
+/** Runs the action, and returns the directors and servers on which it has written our files, or restarted NRPE. */
+export async function listTouchedHosts({ hosts }: Site, action: () => Promise<unknown>): Promise<Name[]> {
+  const describe = (): Promise<string[]> => Promise.all(agents.map(name => hosts[name].shell(describeAgent)))
+  const before: string[] = await describe()
+  await action()
+  const after: string[] = await describe()
+  return agents.filter((_name, index) => before[index] !== after[index])
+}
+
+export type Snapshots = ReadonlyMap<Name, Snapshot>
+
+export async function takeSnapshots({ hosts }: Site): Promise<Snapshots> {
+  const take = async (name: Name) => [name, await takeSnapshot(hosts[name])] as const
+  return new Map(await Promise.all((['monitor', ...agents] as const).map(take)))
+}
+
+/** The administrator has confirmed the keys of hosts. The state directory stays as long as the package does. */
+const harmless: RegExp =
+  /^monitor: \w+ file (?:\/home\/admin\/\.ssh\/known_hosts|\/var\/cache\/lvs-checks(?:\/|$))/
+
+/** Lists each change since the snapshots that the text does not name. */
+export async function listUnnamedChanges(
+  site: Site,
+  before: Snapshots,
+  text: string = '',
+): Promise<string[]> {
+  const lists = [...before].map(async ([name, snapshot]) =>
+    listChanges(snapshot, await takeSnapshot(site.hosts[name]), text).map(change => `${name}: ${change}`),
+  )
+  return (await Promise.all(lists)).flat().filter(change => !harmless.test(change))
+}
