@@ -38,6 +38,8 @@ export interface VerificationResult {
 
 /** The interval at which a forced check is requested again, because a monitoring system that reloads loses its commands. */
 const repeatSeconds: number = 15
+/** The time between the forced checks of one host. Nagios keeps this distance, so they would otherwise always run at once. */
+const gapSeconds: number = 3
 /** The time to wait beyond the check interval: for a reload, the check and the status file. */
 const spareSeconds: number = 120
 
@@ -107,7 +109,9 @@ export async function awaitResults(
       })
       return { results, failures, unserved: firstUnserved }
     }
-    for (const result of outdated) await forceCheck(client, result, forced)
+    for (const ofHost of Map.groupBy(outdated, ({ host }) => host).values())
+      for (const [index, result] of ofHost.entries())
+        await forceCheck(client, result, (index * gapSeconds) % repeatSeconds, forced)
   }
 }
 
@@ -119,13 +123,14 @@ function isOfAgent({ service }: LastResult): boolean {
 async function forceCheck(
   client: MonitoringClient,
   { host, service }: LastResult,
+  delaySeconds: number,
   forced: Map<string, number>,
 ): Promise<void> {
   const now: number = Math.floor(Date.now() / 1000)
   const subject: string = service === '' ? `HOST_CHECK;${host}` : `SVC_CHECK;${host};${service}`
   if (now - (forced.get(subject) ?? 0) < repeatSeconds) return
-  await client.send(`[${now}] SCHEDULE_FORCED_${subject};${now}`).then(
-    () => forced.set(subject, now),
+  await client.send(`[${now}] SCHEDULE_FORCED_${subject};${now + delaySeconds}`).then(
+    () => forced.set(subject, now + delaySeconds),
     () => undefined,
   )
 }
