@@ -58,6 +58,7 @@ const configurations: Readonly<Record<string, (facts: never, argv: readonly stri
   check_ipvs_drift: ({ expected, table }: DriftFacts, argv) => [
     argv.includes('--table') && table.ok && table.value.source === 'save',
     argv.some(word => /^--(?:per|up|connections|server)-/.test(word)) &&
+      !argv.includes('--remote') &&
       expected.ok &&
       expected.value.virtualServers.map(({ targets, realServers, sorryServer }) => [
         targets,

@@ -1,7 +1,7 @@
 import { success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { balancing, instance, tracking } from '../../../cluster/lvs-failover/cluster.ts'
-import { monitorOf, onBoth, withoutFirst } from '../../ipvs-drift/remote.ts'
+import { having, monitorOf, onBoth, withoutFirst } from '../../ipvs-drift/remote.ts'
 import { titles } from '../../ipvs-drift/situations.ts'
 import { good } from '../../vip-ping/replies.ts'
 import { now, type World } from './observe.ts'
@@ -179,15 +179,27 @@ export const hostScenes: Readonly<Record<string, Scene>> = {
       { director: 'lvs1', pool: '192.0.2.10:80' },
       { director: 'lvs1', realserver: '192.0.2.11', nrpe: 'check' },
     ],
-    worlds: [
-      record => {
-        const probes = monitorOf({ tables: onBoth(withoutFirst) })
-        return worldOf(probes)(record)
-      },
-    ],
-    samples: { director: 'lvs2', realserver: '192.0.2.12', pool: 'FWM 1', 'nrpe-port': '5667' },
+    worlds: [withoutFirst, having('192.0.2.14:80')].map(
+      table => record => worldOf(monitorOf({ tables: onBoth(table) }))(record),
+    ),
+    samples: {
+      director: 'lvs2',
+      realserver: '192.0.2.12',
+      pool: 'FWM 1',
+      'nrpe-port': '5667',
+      warning: '100:',
+      'up-warning': '4:',
+    },
     // test/checks/ipvs-drift/remote.test.ts lets the time pass. Nothing asks the healthy real server of the sample for a cause.
-    skipped: { 'max-age': ['director'], nrpe: ['realserver'], 'nrpe-port': ['realserver'] },
+    skipped: {
+      'max-age': ['director'],
+      nrpe: ['realserver'],
+      'nrpe-port': ['realserver'],
+      warning: ['up-warning'],
+      'up-warning': ['warning'],
+      critical: ['up-critical'],
+      'up-critical': ['critical'],
+    },
   },
   check_lvs_director: {
     bases: [{}, { hostname: 'lvs1' }],

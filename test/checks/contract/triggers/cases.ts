@@ -124,8 +124,9 @@ export const casesByMode: Readonly<Record<string, readonly [call: string, CasesB
       'max-age': 'it is no threshold here',
       warning: share,
       critical: share,
-      'up-warning': serversUp,
-      'up-critical': serversUp,
+      // Only the directors know the size of the pool.
+      'up-warning': { ...serversUp, never: ['0:'] },
+      'up-critical': { ...serversUp, never: ['0:'] },
     },
   ],
   check_ipvs_drift: [

@@ -137,7 +137,9 @@ function write(path: string, step: () => void): void {
 
 function addWarnings(published: Finding, unmonitored: readonly string[], differences: Finding[]): Finding {
   const warnings: string[] = [
-    ...(unmonitored.length > 0 ? [`edited files leave ${joinWords(unmonitored, 3)} unmonitored`] : []),
+    ...(unmonitored.length > 0
+      ? [`not monitored because of edited files: ${joinWords(unmonitored, 3)}`]
+      : []),
     ...(differences.length > 0 ? ['the directors differ'] : []),
   ]
   if (warnings.length === 0) return published

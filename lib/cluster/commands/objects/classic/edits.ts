@@ -1,7 +1,7 @@
 /** Compares a generated file that the user has edited with the new one: what it lacks, and which keys replace its edits. */
 
 import { basename } from 'node:path'
-import { unique } from '@lvs/checks/core'
+import { orderBy, unique } from '@lvs/checks/core'
 import { type CheckCall, type Checks, isSecretOption, keyOfCall, valuesOf } from '@lvs/objects/plan'
 import { toSiteKey } from '@lvs/objects/site'
 import { clean, quoteWords } from '@lvs/plugin/text'
@@ -35,7 +35,7 @@ const subjects: readonly string[] = [
 ]
 /** The other options that follow the cluster. */
 const derived: RegExp =
-  /^(?:method|gateway|tunnel|health-port|director|config|nrpe|generated|regenerate|call)$/
+  /^(?:method|gateway|tunnel|health-port|connections|director|config|nrpe|generated|regenerate|call)$/
 const ownCommand: RegExp = /^(?:check_(?:lvs|ipvs|vip|keepalived)_|lvs_)/
 const maxLines: number = 20
 
@@ -67,7 +67,8 @@ export function describeEdits(
     ...listBrokenCalls(files),
     ...compareAllowed(content, file),
   ]
-  const texts: string[] = unique(differences.flatMap(({ text }) => text ?? []))
+  const sorted: Difference[] = differences.toSorted(orderBy(({ unmonitored }) => unmonitored === undefined))
+  const texts: string[] = unique(sorted.flatMap(({ text }) => text ?? []))
   const settings: string[] = renderSettings(differences.flatMap(({ setting }) => (setting ? [setting] : [])))
   const lines: string[] = [
     `${clean(file.path)} was changed by hand, and is kept.${texts.length > 0 ? ' It differs from the new file:' : ''}`,
@@ -128,7 +129,10 @@ function listBrokenCalls({ old, wanted }: Comparison): Difference[] {
       `${each.command}_`.startsWith(`${command}_`),
     )
     if (exists || !ownCommand.test(command)) return []
-    return { unmonitored: `${name} on ${host}, whose NRPE command ${command} is gone` }
+    return {
+      text: `the service ${name} on ${host} calls ${command}, which the new files for NRPE lack`,
+      unmonitored: `${name} on ${host} (its NRPE command is gone)`,
+    }
   })
 }
 
@@ -220,7 +224,8 @@ function locateOptions(
   { wanted }: Comparison,
 ): string[] | undefined {
   const { check, options } = call
-  if (options.pool !== undefined) return ['services', toSiteKey(`${options.pool}`), 'pool']
+  const pool: string = `${options.pool}`.replace(/^FWM/, 'fwmark')
+  if (/^(?:[\d[]|fwmark)/.test(pool)) return ['services', pool, 'pool']
   if (call.mode === 'remote' || check === 'check_lvs_cluster') return undefined
   const { address, address6 } = wanted.get(labelOf({ type: 'host', name: host, values: {} }))?.values ?? {}
   const vip: string | undefined = (address ?? address6)?.replaceAll('"', '')

@@ -94,11 +94,7 @@ test.each<[string, RegExp, string, string]>([
 test.each([
   [nagios, { '192.0.2.10 80': [21, 22, 23] }, 'Health checks on lvs-rs-192.0.2.23'],
   [icinga, { '192.0.2.10 80': [21, 22], '192.0.2.10 81': [21] }, 'TCP 81 on lvs-vip-192.0.2.10'],
-  [
-    nagios,
-    { '192.0.2.10 80': [22] },
-    'whose NRPE command check_lvs_realserver_DR_192.0.2.10_lvs-rs-192.0.2.21 is gone',
-  ],
+  [nagios, { '192.0.2.10 80': [22] }, 'on lvs-rs-192.0.2.21 (its NRPE command is gone)'],
   [
     server,
     { '192.0.2.10 80': [21], '192.0.2.11 80': [21] },
