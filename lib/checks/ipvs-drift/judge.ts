@@ -7,6 +7,7 @@ import { sumOf } from '#core/lists.ts'
 import type { ObservedFacts } from '#core/observed.ts'
 import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
+import { failure } from '#probe/outcome.ts'
 import { mayBeSetUp, reportAwaited } from '#shared/takeover/judge.ts'
 import {
   compare,
@@ -72,6 +73,10 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
     const failed = reportUnreadable('table-unreadable', table)
     return errors.length === 0 ? failed : group(`${config} and the IPVS table`, [failed, ...errors])
   }
+  // The unread file may complete any virtual server, so only an empty table is certainly wrong.
+  const unread = expected.value.errors.find(({ rule }) => rule === 'include-unreadable')
+  if (unread !== undefined && table.value.services.length > 0)
+    return reportUnreadable('config-unreadable', failure('denied', unread.text, unread.hint))
   // Those that are not selected are compared, too: they help to find out how long a jiffy is.
   const all = compare(expected.value, table.value, addresses, facts.health)
   if (all.excess) errors.push(reportExcess(config, all.services.length))

@@ -1,6 +1,7 @@
 /** Finds out from the NRPE configuration which checks the agent of this host runs. A call is the command line of one check. */
 
 import { basename, join } from 'node:path'
+import { unique } from '@lvs/checks/core'
 import {
   type ConfigLocation,
   listNames,
@@ -69,10 +70,11 @@ export function listCommandCalls(commands: NrpeConfig['commands'], checks: reado
 
 /** Like `listCommandCalls`, without commands that take arguments, and without `--agent`, which only repeats the others. */
 export function listCalls(commands: NrpeConfig['commands'], checks: readonly string[]): string[][] {
-  const own = Object.entries(commands).filter(
-    ([, line]) => !line.includes('$ARG') && !splitWords(line).includes('--agent'),
+  const own = Object.values(commands).filter(
+    line => !line.includes('$ARG') && !splitWords(line).includes('--agent'),
   )
-  const calls: string[][] = listCommandCalls(Object.fromEntries(own), checks)
+  // One command line may have several names.
+  const calls: string[][] = listCommandCalls(Object.fromEntries(unique(own).entries()), checks)
   // The cluster tool has no services to which it could leave the pools.
   return calls.map(words => words.filter(word => word !== '--only-differences'))
 }

@@ -19,7 +19,7 @@ need('root', 'setpriv')('a user who may not read it', () => {
     const { state, sentence, all } = await check([path], { user: 'nobody' })
     expect(state).toBe('UNKNOWN')
     expect(sentence).toContain(path)
-    expect(all).toContain(`setfacl -m u:nobody:r ${path}`)
+    expect(all).toContain(`setfacl -m u:nobody:r,m::r ${path}`)
   })
 
   test('ok: a script in an unreadable directory is not reported as missing', async () => {

@@ -95,7 +95,7 @@ const closedConfig = {
   close: `chmod 640 ${keepalivedFile}`,
   rule: 'config-unreadable',
   names: [keepalivedFile, 'nobody'],
-  grant: /setfacl -m u:nobody:r .*/,
+  grant: /setfacl -m u:nobody:r,m::r .*/,
 } as const
 const closedPing = {
   on: 'm',
@@ -170,7 +170,7 @@ const closed: readonly Closed[] = [
     close: 'echo user:password > /run/secret; chmod 400 /run/secret',
     rule: 'cannot-ask',
     names: ['/run/secret'],
-    grant: /setfacl -m u:\w+:r [\w/]+/,
+    grant: /setfacl -m u:\w+:r,m::r [\w/]+/,
     after: { state: 'OK', names: ['200'] },
   },
 ]

@@ -52,7 +52,7 @@ need(
       state: 'UNKNOWN',
       rule: 'config-unreadable',
       names: ['/etc/keepalived/keepalived.conf'],
-      hint: 'setfacl -m u:nobody:r /etc/keepalived/keepalived.conf',
+      hint: 'setfacl -m u:nobody:r,m::r /etc/keepalived/keepalived.conf',
     })
     expect(closed.rules).toEqual(['config-unreadable', 'log-unreadable'])
     expectProblem(closed, 'log-unreadable', '/var/log/messages')
@@ -69,7 +69,7 @@ need(
         state: 'UNKNOWN',
         rule: 'config-unreadable',
         names: ['keepalived.conf'],
-        hint: step === 'folder' ? 'setfacl -m u:nobody:x /etc/keepalived' : 'setfacl -m u:nobody:r',
+        hint: step === 'folder' ? 'setfacl -m u:nobody:x,m::x /etc/keepalived' : 'setfacl -m u:nobody:r',
       })
       await follow(d1, commandsIn(next, setfacl))
     }

@@ -40,6 +40,8 @@ export function describeDropped(files: ConfigFiles): string | undefined {
   const marks = readConfigOf(files).diagnostics.flatMap(({ rule, mark }) => (mayDrop(rule) && mark) || [])
   const { main, includes } = files.sources
   const all = [main, ...includes.values()].flat()
+  // What seems to be missing may be in that file.
+  if (all.some(({ grant }) => grant !== undefined)) return undefined
   const places = marks.slice(0, 10).map(({ file, line }) => {
     const text: string = all.find(({ path }) => path === file)?.text.split('\n', line)[line - 1] ?? ''
     return { place: `${file}:${line}`, pasted: findPasted(text).found[0]?.name }

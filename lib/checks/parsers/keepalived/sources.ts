@@ -8,6 +8,8 @@ export interface SourceFile {
   readonly status: 'read' | 'directory' | 'irregular' | 'executable' | 'unreadable'
   /** How to give the user of the check access, if it lacks the permission. */
   readonly grant?: Hint
+  /** The same for the first line of the output. */
+  readonly advice?: string | undefined
   /**
    * Each character is one byte (latin1), because keepalived does not know encodings. Empty unless the status is `read`.
    */

@@ -31,7 +31,7 @@ import { listParents } from './directory.ts'
 import { readFile } from './file.ts'
 import { FileChangeTracker, statOf } from './file-changes.ts'
 import { type GlobBudget, glob } from './glob.ts'
-import { adviseForFile, grantAccess, isAgent } from './grant-access.ts'
+import { adviseForFile, adviseInFirstLine, grantAccess, isAgent } from './grant-access.ts'
 import { listMounted, nameOnHost, realPathOf, resolveInRoot, splitRoot } from './process-root.ts'
 
 /** Maximum bytes of all files together. No configuration of keepalived is longer. */
@@ -259,10 +259,11 @@ function readSource(reading: ConfigReadState, path: string, absolute: string): S
   return file
 }
 
-type FileContent = Pick<SourceFile, 'status' | 'text' | 'grant'>
+type FileContent = Pick<SourceFile, 'status' | 'text' | 'grant' | 'advice'>
 
 function describeDenied(path: string, permission?: 'rx'): FileContent {
-  return { status: 'unreadable', text: '', grant: explainDenied(path, permission).hint }
+  const { hint, advice } = explainDenied(path, permission)
+  return { status: 'unreadable', text: '', grant: hint, advice }
 }
 
 function readContent(reading: ConfigReadState, absolute: string, about: Stats | Error): FileContent {
@@ -317,7 +318,7 @@ function explain(path: string, about: Stats | Error): Failure {
 }
 
 /** Returns the failure for a keepalived.conf that this user may not read. Often only root may, because it contains passwords. */
-function explainDenied(given: string, permission: 'r' | 'rx' = 'r'): Failure {
+function explainDenied(given: string, permission: 'r' | 'rx' = 'r'): Failure & Pick<SourceFile, 'advice'> {
   const path = nameOnHost(given)
   const { root, inner } = splitRoot(path)
   if (root !== '') return explainContainer(root, inner)
@@ -333,6 +334,9 @@ function explainDenied(given: string, permission: 'r' | 'rx' = 'r'): Failure {
           `${grantAccess(user, 'x', directory)}; ${grant}`,
         ),
   ]
+  const advice: string | undefined = adviseInFirstLine(hint[0]?.command ?? grant)
+  if (advice !== undefined)
+    return { ...failure('denied', `cannot read keepalived.conf: ${advice}`, hint), advice }
   const text = `cannot read ${quote(path)} as user ${user}: permission denied`
   return failure('denied', text, isAgent() ? adviseForFile(hint) : hint)
 }

@@ -18,7 +18,7 @@ import { stateLine } from '#parsers/log/state-lines.ts'
 import { advisePermissions } from '../files/grant-access.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import type { CommandResult } from '../programs/command.ts'
+import { type CommandResult, explainTimeout } from '../programs/command.ts'
 import { hasKeepalivedLines, type LogRequest } from './log-request.ts'
 import { runCommandWithSudo } from './privileged.ts'
 import { explainExit } from './program-output.ts'
@@ -261,6 +261,8 @@ async function runJournalctlWithSudo(
   const path = found.ok ? found.value : '/usr/bin/journalctl'
   const answer = await runCommandWithSudo(['-n', ...withTimeout(path, argv)], probes, deadline)
   if (answer.ok && answer.value.exitCode === 0) return readAnswer(answer.value)
+  if (!answer.ok && answer.kind === 'timeout')
+    return { ...answer, ...explainTimeout('journalctl', { seconds: answer.seconds ?? deadline.seconds }) }
   return failure('denied', journalDenied, advisePermissions())
 }
 

@@ -137,7 +137,8 @@ async function readOthers(
     // The rules for sudo allow only the default namespace.
     if (request.namespace !== undefined) return journal
     const sudo = await readJournal(request, probes, deadline, true)
-    return sudo.ok ? success(ofJournal(sudo.value, request)) : journal
+    if (sudo.ok) return success(ofJournal(sudo.value, request))
+    return sudo.kind === 'timeout' ? sudo : journal
   }
   const denied = files.find(file => !file.ok && file.kind !== 'missing' && file.hint !== undefined)
   if (denied?.ok === false) return denied

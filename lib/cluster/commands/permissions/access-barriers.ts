@@ -51,15 +51,6 @@ export function isOpenToGroup({ groupMode, lacks }: AccessBarrier): boolean {
   return isOpen(groupMode, lacks)
 }
 
-/**
- * Returns the ACL entries that remove a barrier, for `setfacl -m`.
- * Without the mask, setfacl would revive entries that chmod has disabled. keepalived refuses a file if the mask has x.
- */
-export function formatAcl(user: string, { groupMode, lacks }: AccessBarrier): string {
-  const mask: string[] = ['r', 'w', 'x'].filter((each, at) => lacks.includes(each) || groupMode & (4 >> at))
-  return `u:${user}:${lacks},m::${mask.join('')}`
-}
-
 function isOpen(mode: number, lacks: AccessBarrier['lacks']): boolean {
   return (mode & bits[lacks]) === bits[lacks]
 }

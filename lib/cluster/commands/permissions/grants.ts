@@ -1,8 +1,9 @@
 /** Builds the shell commands that grant the missing permissions, for the output of `lvs-checks permissions`. */
 
 import { type DistributionFamily, systems, type Tool } from '@lvs/checks/core'
+import { formatAcl } from '@lvs/checks/probe'
 import { quoteWord } from '@lvs/plugin/text'
-import { type AccessBarrier, formatAcl, isOpenToGroup } from './access-barriers.ts'
+import { type AccessBarrier, isOpenToGroup } from './access-barriers.ts'
 import type { AgentAccount } from './account.ts'
 import type { MissingAccess } from './missing-access.ts'
 import { renderSudoCommands } from './sudo-rules.ts'
@@ -69,7 +70,9 @@ export function planCommands(
       : []),
     ...(regrouped.length > 0 ? [`chgrp ${quoteWord(group)} ${listPaths(regrouped)}`] : []),
     ...[...modes].map(([mode, some]) => `chmod g+${mode} ${listPaths(some)}`),
-    ...listed.map(each => `setfacl -m ${quoteWord(formatAcl(name, each))} ${quoteWord(each.path)}`),
+    ...listed.map(
+      each => `setfacl -m ${formatAcl(name, each.lacks, each.groupMode)} ${quoteWord(each.path)}`,
+    ),
     ...(ping === undefined ? [] : [`setcap cap_net_raw+ep ${quoteWord(ping)}`]),
     ...(sudo?.rules === undefined ? [] : renderSudoCommands(name, sudo.rules)),
   ]

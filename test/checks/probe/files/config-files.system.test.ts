@@ -24,7 +24,7 @@ need('root')('a user without permission', () => {
       ok: false,
       kind: 'denied',
       text: expect.stringMatching(`'${path}'.*nobody`),
-      hint: hintWith(new RegExp(`setfacl -m u:nobody:r ${path}$`)),
+      hint: hintWith(new RegExp(`setfacl -m u:nobody:r,m::r ${path}$`)),
     })
   })
 
@@ -37,7 +37,7 @@ need('root')('a user without permission', () => {
     expect(asNobody(() => read(path))).toMatchObject({
       ok: false,
       kind: 'denied',
-      hint: hintWith(`setfacl -m u:nobody:x ${folder.path}/closed; `),
+      hint: hintWith(`setfacl -m u:nobody:x,m::x ${folder.path}/closed; `),
     })
   })
 

@@ -16,7 +16,7 @@ need('root')('a user without permission', () => {
         ok: false,
         kind: 'denied',
         text: expect.stringContaining(`'${path}'`),
-        hint: hintWith(`setfacl -m u:nagios:r ${path}`),
+        hint: hintWith(`setfacl -m u:nagios:r,m::r ${path}`),
       })
     } finally {
       process.seteuid?.(0)

@@ -354,6 +354,8 @@ function describeSkipped({ keyword, mark }: Include, file: SourceFile): Diagnost
         rule: 'include-unreadable',
         text: `cannot read the included file ${name}: its content is unknown`,
         ...facts,
+        // With the place of the include, the first line would have no room for the command.
+        ...(file.advice && { text: `cannot read an included file: ${file.advice}`, mark: undefined }),
         hint: /^\/proc\/\d+\/root\//.test(file.identity)
           ? [fix('Mount it into the container from the host, or run the check as root')]
           : (file.grant ?? [inspect('See who may read it', `ls -l ${quoteWord(file.identity)}`)]),

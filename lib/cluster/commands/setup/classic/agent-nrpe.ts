@@ -21,14 +21,21 @@ export interface NrpePlace {
   readonly needsInclude: boolean
 }
 
-/** @param others the generated paths of other hosts, whose files may be on the same machine */
-export function findPlace(host: NrpeHost, cluster: string, others: readonly string[]): NrpePlace {
-  const isRead = (path: string): boolean => host.lines.some(line => line.path === path)
-  const old: string[] = [...host.files]
+/**
+ * Returns the paths of our files of a cluster, the last one that NRPE reads first.
+ * @param others the generated paths of other hosts, whose files may be on the same machine
+ */
+export function listOurFiles({ files }: NrpeHost, cluster: string, others: readonly string[]): string[] {
+  return [...files]
     .filter(([, text]) => findCluster(text) === cluster)
     .filter(([, text]) => !others.includes(/^# sha256 \w+ (.*)/m.exec(text)?.[1] ?? ''))
     .map(([path]) => path)
     .reverse()
+}
+
+export function findPlace(host: NrpeHost, cluster: string, others: readonly string[]): NrpePlace {
+  const old: string[] = listOurFiles(host, cluster, others)
+  const isRead = (path: string): boolean => host.lines.some(line => line.path === path)
   const current: string | undefined = old.find(isRead)
   if (current !== undefined) return { old: unique([current, ...old]), path: current, needsInclude: false }
   const { folder } = systems[host.family].nrpe

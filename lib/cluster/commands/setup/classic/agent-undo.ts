@@ -2,20 +2,20 @@
 
 import { systems } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
-import { findCluster, type NrpeLine, nrpeMainFile } from '#agent/nrpe-lines.ts'
+import { type NrpeLine, nrpeMainFile } from '#agent/nrpe-lines.ts'
 import { classicRecord } from '../../ssh/host-start.ts'
 import { removalFunctions } from '../../ssh/undo-steps.ts'
 import { listRecorded, type NrpeHost, recordFile, restartMarker } from './agent-host.ts'
 import { hashSiteCommands, listReleases } from './agent-nrpe.ts'
 import { renderRevocation } from './agent-rights.ts'
 
-/** @param closed the result of `listClosed` */
-export function renderUndo(host: NrpeHost, cluster: string, closed: readonly string[]): string {
+/**
+ * @param files our files to remove
+ * @param closed the result of `listClosed`
+ */
+export function renderUndo(host: NrpeHost, files: readonly string[], closed: readonly string[]): string {
   const { unit } = systems[host.family].nrpe
-  const files: string[] = [...host.files].flatMap(([path, text]) =>
-    findCluster(text) === cluster ? path : [],
-  )
-  const rest: NrpeLine[] = host.lines.filter(line => line.cluster !== cluster)
+  const rest: NrpeLine[] = host.lines.filter(line => !files.includes(line.path))
   const other: string | undefined = rest.find(line => line.cluster !== undefined)?.cluster
   const includes: string[] = listRecorded(host, 'include').filter(
     path => !rest.some(line => line.path === path),

@@ -11,6 +11,7 @@ import type { SetupSession } from '../session.ts'
 import { type NrpeHost, readNrpeHost, runOnHost, usualPort } from './agent-host.ts'
 import {
   findPlace,
+  listOurFiles,
   listReleases,
   type NrpePlace,
   renderConfiguration,
@@ -128,17 +129,21 @@ async function installNrpe(session: SetupSession, machine: Machine): Promise<Nrp
   return readNrpeHost(session, machine)
 }
 
-/** Removes all that the setup of this cluster has added to a host. Throws `UserError` on failure. */
+/**
+ * Removes all that the setup of this cluster has added to a host. Throws `UserError` on failure.
+ * @param others as for `surveyAgent`
+ */
 export async function undoClassicAgent(
   session: SetupSession,
   machine: Machine,
   cluster: string,
+  others: readonly string[] = [],
 ): Promise<void> {
   const host: NrpeHost = await readNrpeHost(session, machine)
   const { stderr } = await runOnHost(
     session,
     machine,
-    renderUndo(host, cluster, await listClosed(session, machine)),
+    renderUndo(host, listOurFiles(host, cluster, others), await listClosed(session, machine)),
   )
   session.report(...(stderr.match(/^.* stays?, because .*$/gm) ?? []))
 }
