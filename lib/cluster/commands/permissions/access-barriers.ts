@@ -65,7 +65,7 @@ export function hasAccess(path: string, permission: AccessBarrier['lacks'] | '')
   }
 }
 
-function statOf(path: string): Stats | undefined {
+export function statOf(path: string): Stats | undefined {
   try {
     return statSync(path)
   } catch {
