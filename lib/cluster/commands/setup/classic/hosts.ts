@@ -91,7 +91,7 @@ export class HostPlanner {
       const entry = { name, addresses, isDirector, port: state.port }
       await record.save({ ...entry, isReady: findRecorded(record.agents, addresses)?.isReady ?? false })
       if (packageFile !== undefined) await installPackage(this.#session, machine, packageFile)
-      await setUpClassicAgent(this.#session, machine, this.#cluster.discovery.site.cluster, text)
+      await setUpClassicAgent(this.#session, machine, record.cluster, text, this.#listOthers(name))
       await record.save({ ...entry, isReady: true })
     }
     return {
@@ -109,15 +109,25 @@ export class HostPlanner {
   async #survey({ name, title, machine }: ClassicHost): Promise<HostSurvey> {
     const [session, cluster] = [this.#session, this.#cluster]
     const packageFile = choosePackage(machine.name, await readFacts(machine), this.#settings.files)
-    const state: AgentState = await surveyAgent(session, machine, cluster.discovery.site.cluster)
+    const state: AgentState = await surveyAgent(
+      session,
+      machine,
+      this.#settings.record.cluster,
+      this.#listOthers(name),
+    )
     cluster.agents.set(name, state)
     const { agentFiles, publication } = await cluster.generate()
-    const file = agentFiles.get(name) ?? { path: `nrpe/${name}.cfg`, text: '', format: 'nrpe' }
+    const file = agentFiles.get(name) ?? { path: locateAgentFile(name), text: '', format: 'nrpe' }
     const text: string = withHeader(file, publication)
     if (this.#settings.replace || !isEdited(state.installed))
       return { state, packageFile, text: text === state.installed ? undefined : text }
     reportKept(session, `${state.path} on ${title}`, state.installed, file, 'nrpe', cluster.checks)
     return { state, packageFile, text: undefined }
+  }
+
+  /** One machine may be two hosts, each with a file of its own. */
+  #listOthers(own: string): string[] {
+    return this.#cluster.discovery.hosts.flatMap(({ name }) => (name === own ? [] : locateAgentFile(name)))
   }
 
   /** A host that has worked before keeps its services, because they report why it does not answer. */
@@ -132,12 +142,20 @@ export class HostPlanner {
   }
 }
 
-/** Plans the steps that remove the checks from these hosts. */
+function locateAgentFile(host: string): string {
+  return `nrpe/${host}.cfg`
+}
+
+/**
+ * Plans the steps that remove the checks from these hosts.
+ * @param staying the names of the hosts that keep them
+ */
 export async function planRemovals(
   session: SetupSession,
   record: AgentRecord,
   agents: readonly RecordedAgent[],
   directors: readonly NamedDirector[],
+  staying: readonly string[] = [],
 ): Promise<SetupStep[]> {
   const steps: SetupStep[] = []
   for (const agent of agents) {
@@ -152,7 +170,7 @@ export async function planRemovals(
       mayFail: true,
       left: `the checks on ${machine.name}. If that host is gone for good, run: ${forget}`,
       async run() {
-        await undoClassicAgent(session, machine, record.cluster)
+        await undoClassicAgent(session, machine, record.cluster, staying.map(locateAgentFile))
         await record.forget(agent)
       },
     })

@@ -168,7 +168,7 @@ async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPla
   const isUsable: boolean = hosts.some(each => each.isDirector && !cluster.withoutAgent.has(each.name))
   const writing: SetupStep = objects.plan(isUsable ? await cluster.generate() : whole)
   const gone = record.agents.filter(({ addresses }) => findRecorded(hosts, addresses) === undefined)
-  const removals: SetupStep[] = await planRemovals(session, record, gone, directors)
+  const removals: SetupStep[] = await planRemovals(session, record, gone, directors, namesOf(hosts))
   const serve: SetupStep[] = options['no-serve'] ? [] : await planServe(session, monitoring)
   const advice: string[] = await adviseSite(session, file, cluster, whole)
   return {
