@@ -88,14 +88,14 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
     )
     return exitCodes.UNKNOWN
   }
+  const { hasChanged, warnings } = session
+  const end: string = warnings.length === 0 ? '.' : `, but it has ${count(warnings.length, 'warning')}.`
   terminal.print(
-    session.hasChanged
-      ? `The ${work} is complete.`
-      : `The ${work} was complete already, so nothing has changed.`,
+    `The ${work} ${hasChanged ? 'is complete' : 'was complete already, so nothing has changed'}${end}`,
   )
   printRemarks(session, plan.listAdvice())
   if (plan.statusUser !== undefined) return showStatus(session, site, plan.statusUser)
-  return session.warnings.length > 0 ? exitCodes.WARNING : exitCodes.OK
+  return warnings.length > 0 ? exitCodes.WARNING : exitCodes.OK
 }
 
 /** Throws `UserError` for options that do not fit the mode. */

@@ -29,6 +29,13 @@ interface HostSurvey {
   readonly text: string | undefined
 }
 
+/** What the setup changes on a host that it cannot survey yet. */
+export const newHostChanges: readonly string[] = [
+  'Install nagios-plugins-lvs, unless it has this version',
+  'Write the commands of the checks to a file lvs-checks-*.cfg of NRPE',
+  ...agentChanges,
+].map(line => `- ${line}`)
+
 export class HostPlanner {
   readonly #session: SetupSession
   readonly #cluster: ClassicCluster
@@ -50,7 +57,7 @@ export class HostPlanner {
     const recorded: RecordedAgent | undefined = findRecorded(this.#settings.record.agents, addresses)
     this.#cluster.agents.set(name, { port: recorded?.port })
     if (!isDirector && recorded === undefined) {
-      const details: readonly string[] = this.#hasExplained ? [] : agentChanges
+      const details: string[] = this.#hasExplained ? [] : ['On each new real server:', ...newHostChanges]
       this.#hasExplained = true
       return [this.#makeStep(host, `Log in to ${title}, and set up the checks`, details)]
     }
@@ -60,9 +67,9 @@ export class HostPlanner {
       const survey: HostSurvey = await this.#survey(host)
       const { state, packageFile, text } = survey
       const details: string[] = [
-        ...(packageFile === undefined ? [] : [`Install ${packageFile.path}.`]),
+        ...(packageFile === undefined ? [] : [`Install ${packageFile.path}`]),
         ...state.changes,
-        ...(text === undefined ? [] : [`Write ${state.path}${state.installed === undefined ? '.' : ':'}`]),
+        ...(text === undefined ? [] : [`Write ${state.path}${state.installed === undefined ? '' : ':'}`]),
         ...(text && state.installed ? listChangedLines(state.installed, text).map(line => `  ${line}`) : []),
       ]
       if (details.length === 0 && recorded?.isReady) return []

@@ -32,10 +32,9 @@ import type { SetupPlan, SetupSession, SetupStep } from '../session.ts'
 import { refuseSatellites, type SiteFile, writeNewSite } from '../site.ts'
 import { planAgentsUndo } from '../undo.ts'
 import { planVerification } from '../verify/step.ts'
-import { agentChanges } from './agent.ts'
 import { ClassicCluster, type Generated } from './cluster.ts'
 import { discoverCluster, findRecorded } from './discover.ts'
-import { HostPlanner, planRemovals } from './hosts.ts'
+import { HostPlanner, newHostChanges, planRemovals } from './hosts.ts'
 import { ObjectsPlanner, planNrpePlugin } from './objects.ts'
 import { AgentRecord } from './record.ts'
 
@@ -133,8 +132,8 @@ async function planPackages(
     steps,
     outlook: [
       'Then the directors can report their configuration, and the setup prints the rest of the plan:',
-      `It sets up the checks on ${joinWords(titles, titles.length)}. If it finds further servers, it asks again.`,
-      ...agentChanges,
+      `It asks again if it finds other hosts than ${joinWords(titles, titles.length)}. On each host:`,
+      ...newHostChanges.map(line => `  ${line}`),
       `On this host, it writes ${run.file.site ? '' : `${run.file.path} and `}the objects in ${monitoring.folder}, and reloads ${monitoring.title}.`,
     ],
     hosts: titles,
@@ -217,12 +216,16 @@ function planSite(
   session: SetupSession,
   file: SiteFile,
   { discovery }: ClassicCluster,
-  { plan }: Generated,
+  { plan, existing: services }: Generated,
 ): SetupStep {
   const existing: string[] = namesOf(plan.hosts.filter(({ exists }) => exists))
+  const own: string[] = services.map(({ host, name }) => `${name} on ${host}`)
   return {
     title: `Write ${file.path}, for your settings`,
-    details: existing.length === 0 ? [] : [`Your own hosts only get services: ${joinWords(existing, 20)}.`],
+    details: [
+      ...(existing.length === 0 ? [] : [`Your own hosts only get services: ${joinWords(existing, 20)}.`]),
+      ...(own.length === 0 ? [] : [`Your own services replace ours: ${joinWords(own, 20)}.`]),
+    ],
     run: () => writeNewSite(session, file, renderClassicSite(discovery.site, plan)),
   }
 }
