@@ -1,7 +1,7 @@
 import { success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { balancing, instance, tracking } from '../../../cluster/lvs-failover/cluster.ts'
-import { having, monitorOf, onBoth, withoutFirst } from '../../ipvs-drift/remote.ts'
+import { four, having, monitorOf, onBoth, withoutFirst } from '../../ipvs-drift/remote.ts'
 import { titles } from '../../ipvs-drift/situations.ts'
 import { good } from '../../vip-ping/replies.ts'
 import { now, type World } from './observe.ts'
@@ -179,13 +179,14 @@ export const hostScenes: Readonly<Record<string, Scene>> = {
       { director: 'lvs1', pool: '192.0.2.10:80' },
       { director: 'lvs1', realserver: '192.0.2.11', nrpe: 'check' },
     ],
-    worlds: [withoutFirst, having('192.0.2.14:80')].map(
-      table => record => worldOf(monitorOf({ tables: onBoth(table) }))(record),
-    ),
+    worlds: [withoutFirst, having('192.0.2.14:80')].map(table => record => {
+      const twice = (text: string) => `${text}\n${text.replaceAll('192.0.2.10', '192.0.2.20')}`
+      return worldOf(monitorOf({ config: twice(four), tables: onBoth(twice(table)) }))(record)
+    }),
     samples: {
       director: 'lvs2',
       realserver: '192.0.2.12',
-      pool: 'FWM 1',
+      pool: '192.0.2.20:80',
       'nrpe-port': '5667',
       warning: '100:',
       'up-warning': '4:',
