@@ -80,6 +80,6 @@ export function describeUnused(unused: Readonly<Record<string, readonly string[]
   return Object.entries(unused).flatMap(([setting, names]) =>
     names.length === 0
       ? []
-      : `${setting}: the cluster does not have ${joinWords(unique(names), 5)}. If that is intended, remove the entry`,
+      : `${setting}: the cluster does not have ${joinWords(unique(names), 5)}. If that is intended, remove its entry from the site file`,
   )
 }

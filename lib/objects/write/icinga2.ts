@@ -147,9 +147,11 @@ function renderNotification({ hosts }: SixChecksPlan, site: Site): string[] {
   const prefix: string = prefixOf(site)
   const template: string = icingaString(site.notify.template)
   const [own, known] = ['service', 'host'].map(type => `${type}.vars.notification.mail`)
-  const isInGroup = `intersection(get_user(user).groups, ${known}.groups)`
-  const users = `(${own}.users - ${known}.users).filter((user) use (host) => !${isInGroup})`
-  const groups = `${own}.groups - ${known}.groups`
+  // Icinga 2.13 crashes if it subtracts null from an array.
+  const [knownUsers, knownGroups] = ['users', 'groups'].map(kind => `(${known}.${kind} || [])`)
+  const shared = `intersection(get_user(user).groups || [], ${knownGroups})`
+  const users = `(${own}.users - ${knownUsers}).filter((user) use (host) => len(${shared}) == 0)`
+  const groups = `${own}.groups - ${knownGroups}`
   const conditions: string[] = [
     `"${prefix}-service" in service.templates`,
     `host.name in ${literal(existing)}`,

@@ -1,6 +1,6 @@
 /** Writes the steps from the files of `objects --classic` to working checks. */
 
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { type DistributionProfile, familyOf, install, systems, unique } from '@lvs/checks/core'
 import { type Plan, type PlanHost, systemOf } from '@lvs/objects/plan'
 import { type Site, siteDirectory } from '@lvs/objects/site'
@@ -83,10 +83,13 @@ function listHosts(hosts: readonly PlanHost[]): string {
 }
 
 function describePackageStep(hosts: readonly PlanHost[], system: DistributionProfile): Step {
-  const isRedHat: boolean = system === systems.redhat
-  const copy = `copy the binary to /usr/local/bin, and run: sudo /usr/local/bin/lvs-checks install ${system.plugins}`
+  // SELinux confines a binary outside the plugin directory.
+  const packages: string =
+    system === systems.redhat
+      ? 'the .rpm of lvs-checks, and NRPE from EPEL:'
+      : `NRPE, and the package of lvs-checks. Or copy its binary to /usr/local/bin, and run: sudo lvs-checks install ${system.plugins}`
   return [
-    `On ${listHosts(hosts)} (${system.title}, see --system), install NRPE${isRedHat ? ' from EPEL' : ''}, and the package of lvs-checks. ${isRedHat ? 'Without SELinux, you may instead' : 'Or'} ${copy}`,
+    `On ${listHosts(hosts)} (${system.title}, see --system), install ${packages}`,
     // The package of NRPE has the name of its unit.
     `sudo ${system.installer} install -y ${system.nrpe.unit}`,
   ]
@@ -190,7 +193,7 @@ function describeNagios({ nagios: { folder, main, program, unit } }: Distributio
   return {
     directory: folder,
     main,
-    included: '^cfg_(dir=(.*conf.d|/etc/nagios4?)/?$|file=.*/lvs.*-checks.cfg)',
+    included: `^cfg_(dir=(.*conf.d|${dirname(main)})/?$|file=.*/lvs.*-checks.cfg)`,
     include: `cfg_dir=${folder}`,
     verify: `${program} -v ${main}`,
     trace: `${program} -vv ${main}`,
