@@ -1,6 +1,6 @@
 import { type FactSource, factSources } from '../../lib/checks/core/permissions.ts'
 
-/** docs/reference/permissions.md: groups and sudo, and the sources that may need a permission. */
+/** docs/reference/permissions.md: ACLs and sudo, and the sources that may need a permission. */
 export function renderPermissionsPage(): string {
   // The pages of the cluster tool explain its site file.
   const all = Object.values<FactSource>(factSources).filter(source => source !== factSources['site file'])
@@ -9,21 +9,21 @@ export function renderPermissionsPage(): string {
     '# Permissions',
     '',
     'This page lists what the checks read, and how to allow it. They run as the user of NRPE or the Icinga agent, usually `nagios`, and do not need root.',
-    'If a check lacks a permission, it returns UNKNOWN with a hint, and still reports everything else.',
+    'If a check lacks a permission, it returns UNKNOWN with a hint.',
     '',
-    '## Groups',
+    '## Grant them',
     '',
-    'On a director, the user must read the journal, keepalived.conf and each file that it includes. Restart NRPE or Icinga after these commands:',
+    '`sudo lvs-checks permissions --no-door` changes nothing. It prints commands for these changes, as far as this host needs them:',
     '',
-    '```sh',
-    'sudo usermod -aG systemd-journal nagios',
-    "sudo find /etc/keepalived -name '*.conf' -exec chgrp nagios {} + -exec chmod g=rX {} +",
-    '```',
+    '- ACLs on keepalived.conf, its includes, and the directories on the way to them and to its scripts. Owners and groups stay, but `ls` shows mode 600 as 640. Private keys stay closed.',
+    '- [Rules for sudo](#rules-for-sudo), for the journal, the firewall and ipvsadm.',
+    '- Missing programs, such as arping.',
+    '- The addresses in `allowed_hosts` of a generated NRPE file move to your own last such line, because NRPE 4.2 ignores all earlier ones. Restart NRPE afterwards.',
     '',
     'If an included file is unreadable or missing, no check that reads keepalived.conf is OK. The output names the file and the command that helps.',
     'A deleted file that has matched a pattern only shows on a director where an earlier run has seen it. check_keepalived_config then says "not checked", and does not block the reload.',
     '',
-    'To see what one call lacks, put `sudo lvs-checks permissions` in front of it. This prints the commands that grant it, and changes nothing. It does not test the rules of SELinux.',
+    'To see what one call lacks, put `sudo lvs-checks permissions` in front of it. It does not test the rules of SELinux.',
     '',
     '```sh',
     'sudo lvs-checks permissions check_lvs_director',
@@ -32,7 +32,8 @@ export function renderPermissionsPage(): string {
     '## Rules for sudo',
     '',
     'Only root can read the firewall. Without that permission, the state does not change, and the output shows "not checked".',
-    'To check the firewall, [install the rules for sudo](../nrpe.md#read-the-firewall-with-sudo), and add `--firewall` to check_lvs_director and check_lvs_realserver.',
+    'The rules of `--no-door` are in `/etc/sudoers.d/lvs-checks-read-USER`, and sudo does not log their calls (sudo-rs does).',
+    'A check uses them if it finds their copy `/etc/lvs-checks-sudo/USER`. With other rules, it needs `--firewall` or `--ipvsadm`.',
     '',
     'The checks run `arping`, `ndisc6`, `tcpdump`, `nft`, `iptables` and `ipvsadm` with `sudo -n` if the user may not run them itself.',
     '`lvs-checks objects sudoers` writes such rules. Each allows exactly one call, which runs under `timeout` so that the check can end it.',
@@ -48,7 +49,7 @@ export function renderPermissionsPage(): string {
     '',
     '## The privileged helper',
     '',
-    'Instead of groups and sudo, [the privileged helper](../security.md#the-privileged-helper) can read all sources for the checks. `lvs-checks permissions` without a call prints a script that starts it, and installs missing programs such as arping.',
+    'Instead of ACLs and sudo, [the privileged helper](../security.md#the-privileged-helper) can read all sources for the checks. Without `--no-door`, `lvs-checks permissions` prints a script that starts it.',
     '',
     '## Sources that may need a permission',
     '',

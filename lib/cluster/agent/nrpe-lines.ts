@@ -8,7 +8,7 @@ export interface NrpeLine {
   readonly path: string
   readonly number: number
   /** Without the line feed. */
-  readonly text: string
+  readonly content: string
   /** The cluster, if `lvs-checks objects` has made this file. */
   readonly cluster: string | undefined
   /** True if `lvs-checks objects` or our role for Ansible has made this file. */
@@ -30,7 +30,7 @@ export async function readNrpeLines(source: NrpeSource): Promise<NrpeLine[]> {
     seen.add(path)
     for (const line of content === undefined ? [] : splitNrpeFile(path, content)) {
       lines.push(line)
-      const { files, folders } = parseNrpeConfig(line.text)
+      const { files, folders } = parseNrpeConfig(line.content)
       for (const file of files) await read(file)
       for (const directory of folders)
         for (const file of sortPaths(await source.list(directory))) await read(file)
@@ -44,7 +44,7 @@ export function splitNrpeFile(path: string, content: string): NrpeLine[] {
   const cluster: string | undefined = findCluster(content)
   const isOurs: boolean =
     cluster !== undefined || content.startsWith('# Written by the Ansible role lvs_checks_agent:')
-  return content.split('\n').map((text, at) => ({ path, number: at + 1, text, cluster, isOurs }))
+  return content.split('\n').map((line, at) => ({ path, number: at + 1, content: line, cluster, isOurs }))
 }
 
 /** Returns the cluster for which `lvs-checks objects` has made a file, also if an editor has changed its line ends. */
@@ -61,7 +61,7 @@ function sortPaths(paths: readonly string[]): string[] {
 }
 
 export function parseNrpeLines(lines: readonly NrpeLine[]): NrpeConfig {
-  return parseNrpeConfig(lines.map(({ text }) => text).join('\n'))
+  return parseNrpeConfig(lines.map(({ content }) => content).join('\n'))
 }
 
 /** A user in the systemd unit wins, because only root can change to `nrpe_user`. */

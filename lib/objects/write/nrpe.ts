@@ -9,8 +9,8 @@ import { nrpeLineBytes } from './escape.ts'
 import { aboutPluginDirectory, nrpeCall } from './nrpe-call.ts'
 
 /**
- * The file of each host's agent, by host. Debian's NRPE takes no arguments, so each call is a command of its own. A line
- * allowed_hosts adds to the one in nrpe.cfg (4.1.0, measured).
+ * The file of each host's agent, by host. Debian's NRPE takes no arguments, so each call is a command of its own.
+ * Since NRPE 4.2, allowed_hosts replaces the site's own list, so `lvs-checks permissions` moves its addresses there.
  * @param addLines returns further lines for a host. It gets its services, and its plugin directory if that is known
  */
 export function renderNrpe(

@@ -21,7 +21,7 @@ const active: RegExp = /^\s*allowed_hosts=\s*\S/
 
 export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
   const { ours = [], theirs = [] } = Object.groupBy(
-    lines.filter(({ text }) => active.test(text)),
+    lines.filter(({ content }) => active.test(content)),
     ({ isOurs }) => (isOurs ? 'ours' : 'theirs'),
   )
   const files: string[] = unique(ours.map(({ path }) => path))
@@ -39,7 +39,7 @@ export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
   const { path, number } = last
   const text = `allowed_hosts in ${path} lacks ${joinWords(addresses)}`
   const suffix = `,${addresses.join(',')}`
-  if (Buffer.byteLength(last.text + suffix) > nrpeLineBytes) {
+  if (Buffer.byteLength(last.content + suffix) > nrpeLineBytes) {
     const effect = `NRPE reads only ${nrpeLineBytes} bytes of a line: shorten line ${number}, for example with networks.`
     return { problems: [{ text, effect }, ...problems], commands: [] }
   }
@@ -53,12 +53,12 @@ export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
 
 /** Returns the monitoring hosts that our files name, also in a line that is a comment by now. */
 export function listOurAddresses(lines: readonly NrpeLine[]): string[] {
-  const ours = lines.filter(({ text, isOurs }) => isOurs && /^(?:#|\s*)allowed_hosts=/.test(text))
+  const ours = lines.filter(({ content, isOurs }) => isOurs && /^(?:#|\s*)allowed_hosts=/.test(content))
   return unique(ours.flatMap(listEntries)).filter(each => /^[\w.:/-]+$/.test(each))
 }
 
-function listEntries({ text }: NrpeLine): string[] {
-  return text.replace(/^[^=]*=|\s/g, '').split(',')
+function listEntries({ content }: NrpeLine): string[] {
+  return content.replace(/^[^=]*=|\s/g, '').split(',')
 }
 
 function allows(line: NrpeLine, address: string): boolean {

@@ -213,7 +213,10 @@ function listProblems(lacks: MissingAccess, name: string): AccessProblem[] {
       'The privileged helper changes none of these files.',
     )
   if (lacks.closed.length > 0)
-    add(`${name} cannot read ${joinWords(lacks.closed.map(({ path }) => path))}`, 'A check needs it.')
+    add(
+      `${name} cannot read ${joinWords(lacks.closed.map(({ path }) => path))}`,
+      'The checks need that access.',
+    )
   if (lacks.sudo?.rules !== undefined)
     add(
       `${name} lacks the current rules for sudo`,

@@ -28,7 +28,7 @@ function host(files: Readonly<Record<string, string>>) {
   }
 }
 
-test('the files of NRPE are read with all that they include', async () => {
+test('the files of NRPE are read in its order, with all that they include', async () => {
   const files = {
     '/etc/nagios/nrpe.cfg':
       'nrpe_user=nrpe\ninclude=/etc/nagios/nrpe.cfg\ninclude_dir=/etc/nrpe.d\ncommand[a]=1\n',
@@ -36,7 +36,7 @@ test('the files of NRPE are read with all that they include', async () => {
     '/etc/nrpe.d/more/b.cfg': 'command[b]=3\n',
     '/etc/nrpe.d/README': 'command[c]=4\n',
   }
-  expect(await readNrpe(host(files))).toEqual({ commands: { a: '2', b: '3' }, user: 'nrpe' })
+  expect(await readNrpe(host(files))).toEqual({ commands: { a: '1', b: '3' }, user: 'nrpe' })
 })
 
 test.each([

@@ -34,12 +34,14 @@ export const recordFile: string = `${classicRecord}/changes`
 export const restartMarker: string = `${classicRecord}/restart`
 
 const hostFunctions: string = String.raw`  keep() { printf '%s\n' "$*" >>${recordFile}; }
+  # change TITLE COMMAND...: like run, for a command that is hard to read.
+  change() { step=$1; shift; printf '+ %s\n' "$step" >&2; "$@" >&2; }
   list_ports() { cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | sed -n 's/^ *[0-9]*: [0-9A-F]*:\(....\) [0:]* 0A .*/\1/p'; }`
 
 const factsScript: string = `${listSystems()
   .map(({ installer, nrpe }) => `! command -v ${installer} >/dev/null || unit=\${unit:-${nrpe.unit}}`)
   .join('\n')}
-step='find apt-get or dnf'; [ -n "$unit" ]; echo "fact unit $unit"
+step='find the package manager'; [ -n "$unit" ]; echo "fact unit $unit"
 step='find systemd'; [ -d /run/systemd/system ]
 [ ! -e ${nrpeMainFile} ] || ! command -v nrpe >/dev/null || echo 'fact is installed'
 ! systemctl -q is-enabled $unit 2>/dev/null || echo 'fact is enabled'
@@ -77,8 +79,8 @@ export async function readNrpeHost(session: SetupSession, machine: Machine): Pro
     },
   })
   const { folder, user } = systems[family].nrpe
-  if (!lines.some(({ text }) => text.startsWith(`include_dir=${folder}`))) await list(folder)
-  const ports: string[] = lines.flatMap(({ text }) => /^\s*server_port=\s*(\d+)/.exec(text)?.[1] ?? [])
+  if (!lines.some(({ content }) => content.startsWith(`include_dir=${folder}`))) await list(folder)
+  const ports: string[] = lines.flatMap(({ content }) => /^\s*server_port=\s*(\d+)/.exec(content)?.[1] ?? [])
   const port: number = Number(ports.at(-1) ?? usualPort)
   return {
     family,

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
 import { type DistributionFamily, fix, systems, unique } from '@lvs/checks/core'
 import { UserError } from '@lvs/objects/site'
-import { quoteWord, quoteWords } from '@lvs/plugin/text'
+import { quoteWord, quoteWords, splitWords } from '@lvs/plugin/text'
 import { findCluster, type NrpeLine, nrpeMainFile, parseNrpeLines, splitNrpeFile } from '#agent/nrpe-lines.ts'
 import { listOurAddresses, planAllowedHosts } from '../../permissions/allowed-hosts.ts'
 import { classicRecord } from '../../ssh/host-start.ts'
@@ -69,17 +69,15 @@ export function replaceFile(
   const own: NrpeLine[] = splitNrpeFile(path, text)
   const { commands } = parseNrpeLines(own)
   const rest: NrpeLine[] = host.lines.filter(line => !old.includes(line.path))
-  for (const line of rest)
-    for (const [command, call] of Object.entries(parseNrpeLines([line]).commands))
-      if (Object.hasOwn(commands, command) && commands[command] !== call)
-        throw new UserError(
-          `${name} defines the NRPE command ${command} already, in ${line.path}:${line.number}`,
-          [
-            fix(
-              'Remove or rename that command, and run the setup again. Options for ours belong in the site file',
-            ),
-          ],
-        )
+  for (const line of rest) {
+    const [[command, call] = ['']] = Object.entries(parseNrpeLines([line]).commands)
+    // Each of our files for a real server also has short names, which no generated service uses.
+    const isAlias: boolean = line.cluster !== undefined && command.startsWith('check_lvs_realserver')
+    if (!Object.hasOwn(commands, command) || commands[command] === call || isAlias) continue
+    throw new UserError(`${name} has another NRPE command ${command}, in ${line.path}:${line.number}`, [
+      fix('Remove or rename it, and run the setup again. Options for ours belong in the site file'),
+    ])
+  }
   return [...rest, ...own]
 }
 
@@ -106,7 +104,7 @@ export function renderConfiguration(
   // At the top, the line needs no line feed after the site's last line.
   const include: string[] = [
     `keep include ${path}`,
-    `run sed -i --follow-symlinks '1i include=${path}' ${nrpeMainFile}`,
+    `change 'include it in ${nrpeMainFile}' sed -i --follow-symlinks '1i include=${path}' ${nrpeMainFile}`,
   ]
   const edits: string[] = [
     ...(text === host.files.get(path) ? [] : write),
@@ -115,7 +113,9 @@ export function renderConfiguration(
     ...(addition?.addresses ?? []).map(
       address => `keep allowed ${quoteWords([address, addition?.path ?? ''])}`,
     ),
-    ...commands.map(command => `run ${command}`),
+    ...commands.map(
+      command => `change ${quoteWord(`edit allowed_hosts in ${splitWords(command).at(-1)}`)} ${command}`,
+    ),
   ]
   const touched: string[] = unique([recordFile, path, ...old, nrpeMainFile, addition?.path ?? path])
   const { unit } = systems[host.family].nrpe
@@ -169,12 +169,15 @@ export function listReleases(host: NrpeHost, lines: readonly NrpeLine[]): string
     const [, address = '', path = ''] = /^(\S+) (.*)/.exec(entry) ?? []
     if (needed.includes(address)) return []
     const line: NrpeLine | undefined = host.lines.findLast(
-      each => each.path === path && /^\s*allowed_hosts=/.test(each.text) && each.text.includes(`,${address}`),
+      each =>
+        each.path === path && /^\s*allowed_hosts=/.test(each.content) && each.content.includes(`,${address}`),
     )
     const script = String.raw`${line?.number}s#,${address.replaceAll('.', '\\.')}(,|\s|$)#\1#`
+    const title = `remove ${address} from allowed_hosts in ${path}`
+    const removal = `change ${quoteWords([title, 'sed', '-Ei', '--follow-symlinks', script, path])}`
     return [
       `touch ${restartMarker}`,
-      ...(line === undefined ? [] : [`run sed -Ei --follow-symlinks ${quoteWords([script, path])}`]),
+      ...(line === undefined ? [] : [removal]),
       `grep -vxF ${quoteWord(`allowed ${entry}`)} ${recordFile} >${recordFile}.new; mv ${recordFile}.new ${recordFile}`,
     ]
   })

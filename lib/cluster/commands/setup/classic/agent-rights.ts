@@ -77,7 +77,7 @@ note_packages ${program} ${system?.file.install} ${quoteWord(name)} || echo "Not
 function grantSudo(commands: string, user: string): Grant {
   const { file } = locateSudoRules(user)
   return {
-    title: `Let ${user} run fixed commands with sudo that only read: ${file}`,
+    title: `Let ${user} run fixed commands with sudo that only read: ${file}, and a copy in ${sudoRulesDirectory}`,
     script: `step='write ${file}'; echo "+ $step" >&2\n${commands} || exit 1`,
   }
 }

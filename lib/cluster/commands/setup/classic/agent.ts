@@ -34,15 +34,16 @@ export interface AgentState {
 }
 
 const allowing: string = 'Add the monitoring host to allowed_hosts of NRPE, if it is missing there'
+const recording = `Record each change in ${hostRecord}, for --undo`
 const granting: string =
-  "Let NRPE's user read what the checks need: ACLs on keepalived's files, fixed rules for sudo, and missing programs such as acl"
+  "Let NRPE's user read what the checks need: ACLs on keepalived's files, fixed rules in /etc/sudoers.d and /etc/lvs-checks-sudo, and missing programs such as acl"
 
 /** Lines for the plan of a host that cannot be surveyed yet. */
 export const agentChanges: readonly string[] = [
   'Install and start NRPE if it is missing. Its own settings and commands stay',
   allowing,
   granting,
-  `Record each change in ${hostRecord}, for --undo`,
+  recording,
 ]
 
 /**
@@ -64,7 +65,11 @@ export async function surveyAgent(
     port: host.port === usualPort ? undefined : host.port,
     installed: installed?.replace(/^#allowed_hosts=/gm, 'allowed_hosts='),
     path: place.path,
-    changes: [...listNrpeChanges(host, place), ...(rights?.grants.map(({ title }) => title) ?? [granting])],
+    changes: [
+      ...listNrpeChanges(host, place),
+      ...(rights?.grants.map(({ title }) => title) ?? [granting]),
+      ...(host.record.length === 0 ? [recording] : []),
+    ],
   }
 }
 
@@ -122,9 +127,7 @@ async function installNrpe(session: SetupSession, machine: Machine): Promise<Nrp
       fix('Install the files for this host by hand', 'lvs-checks docs classic'),
     ])
   await runOnHost(session, machine, renderInstallation(host.family), [
-    host.family === 'debian'
-      ? fix('Update the package lists there', 'apt-get update')
-      : fix('Enable EPEL there', 'dnf install epel-release'),
+    fix(host.family === 'debian' ? 'Update the package lists there' : 'Enable the repository EPEL there'),
   ])
   return readNrpeHost(session, machine)
 }
@@ -140,10 +143,11 @@ export async function undoClassicAgent(
   others: readonly string[] = [],
 ): Promise<void> {
   const host: NrpeHost = await readNrpeHost(session, machine)
+  const closed: string[] = host.record.length === 0 ? [] : await listClosed(session, machine)
   const { stderr } = await runOnHost(
     session,
     machine,
-    renderUndo(host, listOurFiles(host, cluster, others), await listClosed(session, machine)),
+    renderUndo(host, listOurFiles(host, cluster, others), closed),
   )
   session.report(...(stderr.match(/^.* stays?, because .*$/gm) ?? []))
 }
