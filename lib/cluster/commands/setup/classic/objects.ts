@@ -1,12 +1,12 @@
 /** The steps of `setup --classic` on the monitoring host: check_nrpe and the objects. */
 
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { fix, systems } from '@lvs/checks/core'
 import { findFamily } from '@lvs/checks/probe'
 import { agentServices, type PlanService } from '@lvs/objects/plan'
 import { UserError } from '@lvs/objects/site'
-import { joinWords } from '@lvs/plugin/text'
+import { joinWords, quoteWords } from '@lvs/plugin/text'
 import { type GeneratedFile, secretsExtension } from '../../objects/files.ts'
 import { readHeader, withHeader } from '../../objects/publish/header.ts'
 import { callAsRoot } from '../internal-calls.ts'
@@ -14,6 +14,7 @@ import { reloadIfChanged } from '../objects.ts'
 import type { SetupSession, SetupStep } from '../session.ts'
 import type { ServiceToVerify } from '../verify/verify-services.ts'
 import type { ClassicCluster, Generated } from './cluster.ts'
+import type { DefinedObjects } from './defined-objects.ts'
 import { isEdited, limitLines, listChangedLines, reportKept } from './file-changes.ts'
 
 type ServiceName = Pick<PlanService, 'host' | 'name'>
@@ -113,12 +114,25 @@ export class ObjectsPlanner {
       session.notes.push(
         `${host} has a service ${name} already, so it gets none of that name from the setup.`,
       )
+    if (monitoring.format === 'icinga2') await this.#refuseUnread(site.cluster)
     this.keepsEdits = kept.length > 0
     this.services = plan.services
       .filter(({ host, name }) => !site['existing-services']?.[host]?.includes(name))
       .map(({ host, name }) => ({ host, service: name, mayBeMissing: this.keepsEdits }))
     const paths: string[] = publication.files.map(({ path }) => locate(path))
     await reloadIfChanged(session, monitoring, site.cluster, paths)
+  }
+
+  /** `icinga2 node wizard` turns conf.d off, and Icinga 2 accepts files that it does not read. */
+  async #refuseUnread(cluster: string): Promise<void> {
+    const { monitoring, defined } = this.#cluster
+    const { main, folder } = monitoring
+    const hasOurs = ({ hosts }: DefinedObjects): boolean => hosts.some(({ isOurs }) => isOurs)
+    if (hasOurs(defined) || hasOurs(await callAsRoot(this.#session, 'list', { monitoring, cluster }))) return
+    const include: string = `$a include ${JSON.stringify(join(relative(dirname(main), folder), 'lvs-*.conf'))}`
+    throw new UserError(`${main} does not include ${folder}`, [
+      fix('Let Icinga 2 read the generated files', quoteWords(['sudo', 'sed', '-i', include, main])),
+    ])
   }
 }
 
