@@ -128,10 +128,6 @@ test('a director keeps the name that 0.1.0 took from a router_id with a space', 
   const nameAfter = (...earlier: string[]) =>
     makeClusterPlan(sources, parseSite(), undefined, new Set(earlier)).hosts[0]?.name
   expect([nameAfter(), nameAfter('lvs1'), nameAfter('LVS_MAIN')]).toEqual(['lvs1', 'lvs1', 'LVS_MAIN'])
-  // check_lvs_cluster would not know a downtime of this host.
-  expect(makeClusterPlan(sources, parseSite(), undefined, new Set(['LVS_MAIN'])).advice).toMatchObject([
-    { lines: ['- {"name":"LVS_MAIN","config":"lvs1.conf"}'] },
-  ])
 })
 
 test('each setting of a site file of format 1 has its effect', async () => {

@@ -3,13 +3,7 @@
 import { addressesOf, familyOf, formatEndpoint, unique } from '@lvs/checks/core'
 import { parse, stringify } from 'yaml'
 import type { Site, SiteService } from '#site/site.ts'
-import {
-  type ConfiguredService,
-  type DirectorInput,
-  listOwnVips,
-  type NamedDirector,
-  nameDirectors,
-} from './directors.ts'
+import { type ConfiguredService, listOwnVips, type NamedDirector } from './directors.ts'
 import { findWhyUnasked, suggestRequest, whyUnasked } from './dns-udp-calls.ts'
 import { guessAddresses } from './dual-stack.ts'
 import type { RealServerHost } from './hosts.ts'
@@ -179,21 +173,6 @@ export function adviseJoins(
 
 function yamlString(text: string): string {
   return JSON.stringify(text)
-}
-
-/**
- * Suggests writing the names of the directors into the site file.
- * `lvs-checks objects` keeps the names of an earlier run, but check_lvs_cluster does not know them.
- */
-export function adviseNames(
-  sources: readonly DirectorInput[],
-  directors: readonly NamedDirector[],
-): Advice[] {
-  const usual = nameDirectors(sources)
-  if (directors.every(({ name }, at) => name === usual[at]?.name)) return []
-  const lines = sources.map(({ given }, at) => `- ${JSON.stringify({ name: directors[at]?.name, ...given })}`)
-  const why = 'A downtime of these hosts only counts if the site file has their names'
-  return [{ section: 'directors', why, lines }]
 }
 
 /** Writes a value as YAML in one line: `{ check: tcp }`. */

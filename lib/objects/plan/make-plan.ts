@@ -7,7 +7,7 @@ import { fix, hasNamed, orderBy } from '@lvs/checks/core'
 import { findOwnServers } from '@lvs/checks/parsers'
 import type { Site } from '#site/site.ts'
 import { refuseWithoutDirector, UserError } from '#site/user-error.ts'
-import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
+import { adviseJoins, adviseOptions, adviseServices } from './advice.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
 import {
   type ConfiguredService,
@@ -156,7 +156,6 @@ export function makePlan(
     services: complete,
     ...(mayWait && { planLater }),
     advice: [
-      ...adviseNames(sources, directors),
       ...adviseServices(unchecked, virtualServices, directors, site),
       ...adviseJoins(virtualServices, realServers),
       ...incomplete,

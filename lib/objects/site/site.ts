@@ -52,7 +52,7 @@ const director = z.strictObject({
   config: localPath
     .optional()
     .describe(
-      'A copy of its keepalived.conf, relative to the directory of this site file. It is only used if the director does not report its configuration.',
+      'A copy of its keepalived.conf, relative to the directory of this site file. It is only used if the director does not report its configuration, and never by the generated services.',
     ),
   'config-id': text
     .regex(/^\S+$/, 'expected one word')
