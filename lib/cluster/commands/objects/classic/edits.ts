@@ -67,7 +67,9 @@ export function describeEdits(
     ...listBrokenCalls(files),
     ...compareAllowed(content, file),
   ]
-  const sorted: Difference[] = differences.toSorted(orderBy(({ unmonitored }) => unmonitored === undefined))
+  const sorted: Difference[] = differences.toSorted(
+    orderBy(({ setting, unmonitored }) => (setting ?? unmonitored) === undefined),
+  )
   const texts: string[] = unique(sorted.flatMap(({ text }) => text ?? []))
   const settings: string[] = renderSettings(differences.flatMap(({ setting }) => (setting ? [setting] : [])))
   const lines: string[] = [

@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import { success } from '../../../../../lib/checks/probe/outcome.ts'
+import { readOwnConfiguration } from '../../../../../lib/cluster/commands/objects/publish/earlier-output.ts'
 import { siteOf } from '../../../../support/plan.ts'
 import { makeWorkplace, objects, readFiles } from './support.ts'
 
@@ -8,6 +9,10 @@ import { makeWorkplace, objects, readFiles } from './support.ts'
 vi.mock(import('../../../../../lib/checks/probe/net/resolve.ts'), async load => ({
   ...(await load()),
   resolve: async () => success(['192.0.2.2']),
+}))
+vi.mock(import('../../../../../lib/cluster/commands/objects/publish/earlier-output.ts'), async load => ({
+  ...(await load()),
+  readOwnConfiguration: vi.fn(() => []),
 }))
 
 const unknown = ['fwmark 1 {\nprotocol TCP', '192.0.2.10 5000 {\nprotocol UDP']
@@ -100,4 +105,19 @@ test('a section may be repeated, but a key cannot have two values', () => {
   )
   expect(site).toMatchObject({ check: { retry: 5, attempts: 2 }, 'existing-hosts': ['a', 'b'] })
   expect(() => siteOf('check: { retry: 5 }\ncheck: { retry: 6 }')).toThrow('must be unique')
+})
+
+test('hosts that Nagios has already are a warning, whose lines can be appended', async () => {
+  using place = makeWorkplace()
+  const own = `define host{\nhost_name lb1\n}\ndefine host {\nhost_name app ; mine\naddress 192.0.2.21\n}
+define service {\nhost_name app\nservice_description NRPE\n}`
+  vi.mocked(readOwnConfiguration).mockReturnValueOnce([own]).mockReturnValueOnce([own])
+  const [, lines] = /has lb1 and app already.\n.*\n\n((?:.+\n)+)/.exec((await place.run()).stdout) ?? []
+  place.edit('site.yaml', old => old + lines)
+  expect(siteOf(place.read('site.yaml'))).toMatchObject({
+    'existing-hosts': ['lb1', 'app'],
+    'existing-services': { app: ['NRPE'] },
+    'real-servers': { app: ['192.0.2.21'] },
+  })
+  expect((await place.run()).stdout).not.toContain('Warning')
 })
