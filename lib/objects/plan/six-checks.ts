@@ -13,6 +13,12 @@ import { healthService, planHealthChecks, planPools, warnBelowHalf } from './own
 import type { Plan, PlanHost, PlanService } from './plan.ts'
 import { describeUnused, listUnusedOfHosts } from './unused-entries.ts'
 
+/**
+ * The NRPE command of the service IPVS table, which leaves failed servers to other services.
+ * The command check_ipvs_drift reports those too, because the user's own services may call it.
+ */
+const tableCommand: string = 'lvs_table'
+
 export interface SixChecksPlan extends Plan {
   /** The host for the services that belong to no director, real server or VIP. It is always up. */
   readonly clusterHost: string
@@ -39,7 +45,11 @@ export function planSixChecks(base: Plan, site: Site): SixChecksPlan {
         : chooseOptions(call, host, plan, hasPools, site)
     // The options of the site file win, and keep their place.
     const options = { ...call.options, ...added, ...call.options }
-    const own = { ...service, call: addHostOptions({ ...call, options }, host, site) }
+    const own = {
+      ...service,
+      command: call.check === 'check_ipvs_drift' ? tableCommand : command,
+      call: addHostOptions({ ...call, options }, host, site),
+    }
     const owner: PlanService | undefined =
       call.check === 'check_lvs_realserver' ? health.get(host) : undefined
     if (owner === undefined) return own
@@ -61,7 +71,11 @@ export function planSixChecks(base: Plan, site: Site): SixChecksPlan {
     hosts: plan.hosts.map(host => ({ ...host, alias: describeHost(host, balancing), groups: [] })),
     clusterHost: nameClusterHost(plan.hosts, site),
     services: all,
-    commands: [...plan.services.flatMap(planPoolsCommand), ...planShortNames(services, site)],
+    commands: [
+      ...plan.services.filter(({ command }) => command === 'check_ipvs_drift'),
+      ...plan.services.flatMap(planPoolsCommand),
+      ...planShortNames(services, site),
+    ],
     notes: [
       ...plan.notes,
       ...describeUnused({ 'real-servers': unknownServers }),

@@ -38,7 +38,7 @@ export interface SetupPlan {
   readonly steps: readonly SetupStep[]
   /** Plans the rest, which is only known after these steps. */
   planRest?(): Promise<SetupPlan>
-  /** Lines that describe the rest. */
+  /** Lines below the steps, for example about the rest. */
   readonly outlook?: readonly string[]
   /** The hosts that the plan names. If its rest has no others, the administrator is not asked again. */
   readonly hosts?: readonly string[]

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import { fix, systems } from '@lvs/checks/core'
+import { fix, namesOf, systems } from '@lvs/checks/core'
 import { findFamily } from '@lvs/checks/probe'
 import { agentServices, type PlanService } from '@lvs/objects/plan'
 import { UserError } from '@lvs/objects/site'
@@ -65,7 +65,7 @@ export class ObjectsPlanner {
   }
 
   #describeChanges({ plan, publication }: Generated): string[] {
-    const { files, services } = this.#cluster.defined
+    const { files, hosts, services } = this.#cluster.defined
     const planned = new Set(publication.files.map(({ path }) => path))
     const obsolete = files.filter(({ path, text }) => !planned.has(path) && readHeader(text)?.cluster)
     const names = new Set([
@@ -73,9 +73,12 @@ export class ObjectsPlanner {
       ...files.flatMap(({ text }) => text.split(/[\s",]+/)),
     ])
     const before = files.length === 0 ? [] : services.filter(each => each.isOurs && names.has(each.host))
+    const defined = new Set([plan.clusterHost, ...namesOf(plan.hosts.filter(({ exists }) => !exists))])
+    const gone: string[] = hosts.flatMap(({ name, isOurs }) => (isOurs && !defined.has(name) ? name : []))
     const serviceLines: string[] = [
       ...describeServices('Add to', plan.services, [...before, ...services.filter(each => !each.isOurs)]),
       ...describeServices('Remove from', before, plan.services),
+      ...(gone.length === 0 ? [] : [`Remove these hosts: ${joinWords(gone, 20)}.`]),
     ]
     const fileLines: string[] = publication.files.flatMap(file => {
       const installed: string | undefined = this.#findInstalled(file)
@@ -106,7 +109,8 @@ export class ObjectsPlanner {
     session.report(
       ...written.map(path => `+ write ${locate(path)}`),
       ...removed.map(path => `+ rm ${locate(path)}`),
-      ...remarks,
+      // Advice about the monitoring system would otherwise return with each change.
+      ...(cluster.defined.files.length === 0 ? remarks : []),
     )
     for (const file of publication.files.filter(({ path }) => kept.includes(path)))
       reportKept(session, locate(file.path), this.#findInstalled(file) ?? '', file, monitoring.format, checks)

@@ -182,6 +182,7 @@ async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPla
       ...(leavesSsh ? await planAgentsUndo(session, true, file, directors) : []),
       planVerification(session, monitoring, file, 'service', () => objects.services),
     ],
+    outlook: session.warnings.map(([sentence]) => `Warning: ${sentence}`),
     hosts: hosts.map(({ title }) => title),
     async begin() {
       await run.begin()
