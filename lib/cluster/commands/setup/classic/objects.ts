@@ -109,8 +109,8 @@ export class ObjectsPlanner {
     session.report(
       ...written.map(path => `+ write ${locate(path)}`),
       ...removed.map(path => `+ rm ${locate(path)}`),
-      // Advice about the monitoring system would otherwise return with each change.
-      ...(cluster.defined.files.length === 0 ? remarks : []),
+      // The advice for Nagios would otherwise return with each change. Icinga 2 only remarks on objects that it does not need.
+      ...(monitoring.format === 'nagios' && cluster.defined.files.length === 0 ? remarks : []),
     )
     for (const file of publication.files.filter(({ path }) => kept.includes(path)))
       reportKept(session, locate(file.path), this.#findInstalled(file) ?? '', file, monitoring.format, checks)
