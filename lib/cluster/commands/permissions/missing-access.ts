@@ -3,6 +3,7 @@
  * privileged helper.
  */
 
+import type { Stats } from 'node:fs'
 import { findProxies } from '@lvs/checks/balancers'
 import type { Tool } from '@lvs/checks/core'
 import { unique } from '@lvs/checks/core'
@@ -13,10 +14,10 @@ import { findChangeable } from '../door/ownership.ts'
 import { type Needs, readRights } from '../door/rights.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from '../door/state.ts'
 import type { AgentCall } from '../ssh/allowed.ts'
-import { type AccessBarrier, hasAccess, listBarriers, requiredPermission } from './access-barriers.ts'
+import { type AccessBarrier, hasAccess, listBarriers, requiredPermission, statOf } from './access-barriers.ts'
 import type { AgentAccount } from './account.ts'
 import type { AllowedHostsPlan } from './allowed-hosts.ts'
-import type { AccessRecord } from './record.ts'
+import { type AccessRecord, emptyAccessRecord } from './record.ts'
 
 interface HelperSetup {
   readonly program: string
@@ -73,6 +74,19 @@ export function prepareAccessTest({ paths }: AccessRecord): () => InaccessiblePa
         ? []
         : { path, barriers: barriers.filter(barrier => !hasAccess(barrier.path, barrier.lacks)) },
     )
+}
+
+/** Joins records. Of the files that the checks only stat, it keeps the scripts, so that the way to a private key stays closed. */
+export function keepFiles(...records: readonly AccessRecord[]): AccessRecord {
+  const paths = records
+    .flatMap(({ paths }) => [...paths])
+    .filter(([path, use]) => use !== 'see' || isProgram(path))
+  return { ...emptyAccessRecord(), paths: new Map(paths) }
+}
+
+function isProgram(path: string): boolean {
+  const about: Stats | undefined = statOf(path)
+  return about?.isFile() === true && (about.mode & 0o111) !== 0
 }
 
 /** True if the keys and NRPE commands explain all of these calls. Otherwise the user has callers that we do not see. */

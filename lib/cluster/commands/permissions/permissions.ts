@@ -24,6 +24,7 @@ import { type GrantHost, planCommands } from './grants.ts'
 import {
   findRefusedPing,
   hidesProcesses,
+  keepFiles,
   lacksLog,
   listUnneeded,
   type MissingAccess,
@@ -33,7 +34,7 @@ import {
 } from './missing-access.ts'
 import { permissionsHelp, permissionsOptions } from './options.ts'
 import type { AccessProblem } from './problem.ts'
-import { type AccessRecord, emptyAccessRecord, keepFiles, recordProbes } from './record.ts'
+import { type AccessRecord, emptyAccessRecord, recordProbes } from './record.ts'
 import { prepareSudoTest } from './sudo-rules.ts'
 
 type Calls = readonly (readonly string[])[]

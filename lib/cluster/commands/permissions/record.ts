@@ -1,10 +1,8 @@
 /** Records which files and programs the checks use, so that `lvs-checks permissions` can test them as another user. */
 
-import type { Stats } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { ConfigFiles } from '@lvs/checks/parsers'
 import { makeReadOnly, nameOnHost, type Outcome, type Probes } from '@lvs/checks/probe'
-import { statOf } from './access-barriers.ts'
 
 /** The files and programs that the checks have used on this host. */
 export interface AccessRecord {
@@ -19,19 +17,6 @@ export type AccessKind = 'read' | 'list' | 'see'
 
 export function emptyAccessRecord(): AccessRecord {
   return { paths: new Map(), programs: new Map() }
-}
-
-/** Joins records. Of the files that the checks only stat, it keeps the scripts, so that the way to a private key stays closed. */
-export function keepFiles(...records: readonly AccessRecord[]): AccessRecord {
-  const paths = records
-    .flatMap(({ paths }) => [...paths])
-    .filter(([path, use]) => use !== 'see' || isProgram(path))
-  return { ...emptyAccessRecord(), paths: new Map(paths) }
-}
-
-function isProgram(path: string): boolean {
-  const about: Stats | undefined = statOf(path)
-  return about?.isFile() === true && (about.mode & 0o111) !== 0
 }
 
 /** Wraps the probes so that they record each file and program in `asked`. */

@@ -52,9 +52,16 @@ export async function prepareSudoTest(
 /** Returns the commands that install the rules. A file that visudo rejects would break sudo for all users. */
 export function renderSudoCommands(user: string, rules: string): string[] {
   const { file, copy } = locateSudoRules(user)
+  const steps: string[] = [
+    `visudo -qcf ${copy}.new`,
+    `install -m 440 ${copy}.new ${file}.new`,
+    `mv ${file}.new ${file}`,
+    `chmod 644 ${copy}.new`,
+    `mv ${copy}.new ${copy}`,
+  ]
   return [
     `install -d -m 755 ${sudoRulesDirectory}`,
     `cat >${copy}.new <<'${endOfRules}'\n${rules}${endOfRules}`,
-    `visudo -qcf ${copy}.new && install -m 440 ${copy}.new ${file} && chmod 644 ${copy}.new && mv ${copy}.new ${copy}`,
+    steps.join(' && '),
   ]
 }

@@ -109,13 +109,14 @@ export function renderConfiguration(
   const edits: string[] = [
     ...(text === host.files.get(path) ? [] : write),
     ...old.filter(each => each !== path).map(each => `run rm ${quoteWord(each)}`),
-    ...(needsInclude ? include : []),
     ...(addition?.addresses ?? []).map(
       address => `keep allowed ${quoteWords([address, addition?.path ?? ''])}`,
     ),
     ...commands.map(
       command => `change ${quoteWord(`edit allowed_hosts in ${splitWords(command).at(-1)}`)} ${command}`,
     ),
+    // This comes last, because it changes the line numbers.
+    ...(needsInclude ? include : []),
   ]
   const touched: string[] = unique([recordFile, path, ...old, nrpeMainFile, addition?.path ?? path])
   const { unit } = systems[host.family].nrpe

@@ -26,10 +26,10 @@ install -d -m 700 $record ${classicRecord}; touch $record/changes ${recordFile}
 is_ours() { grep -qx 'package ${unit}' $record/changes || grep -qx "service $1" ${recordFile}; }
 is_adopted() { ${isAdopted} && is_ours stop; }
 ${files.map(path => `touch ${restartMarker}; run rm ${quoteWord(path)}`).join('\n')}
-${includes.map(path => `run sed -i --follow-symlinks ${quoteWord(`\\|^include=${path}$|d`)} ${nrpeMainFile}`).join('\n')}
 if ! is_adopted; then
   ${[':', ...listReleases(host, rest)].join('\n')}
 fi
+${includes.map(path => `change 'remove the include from ${nrpeMainFile}' sed -i --follow-symlinks ${quoteWord(`\\|^include=${path}$|d`)} ${nrpeMainFile}`).join('\n')}
 if ${other === undefined && host.hasNrpe} && ! is_adopted; then
   ! is_ours stop || run systemctl stop ${unit}
   ! is_ours disable || run systemctl -q disable ${unit}

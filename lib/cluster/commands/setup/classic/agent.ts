@@ -59,7 +59,13 @@ export async function surveyAgent(
   const host: NrpeHost = await readNrpeHost(session, machine)
   const place: NrpePlace = findPlace(host, cluster, others)
   const installed: string | undefined = host.files.get(place.old[0] ?? '')
-  const rights = host.hasNrpe && host.hasProgram ? await readRights(session, machine, host.user) : undefined
+  const rights =
+    host.hasNrpe && host.hasProgram
+      ? await readRights(session, machine, host.user).catch(error => {
+          // Without our file, the command must guess the calls. It refuses that for two keepaliveds.
+          if (installed !== undefined || !(error instanceof UserError)) throw error
+        })
+      : undefined
   return {
     family: host.family,
     port: host.port === usualPort ? undefined : host.port,
