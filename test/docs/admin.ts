@@ -10,18 +10,21 @@ import { allowKey } from '../support/sshd.ts'
 /** A shell would stumble over it. */
 export const password: string = `it's "$ecret" 7`
 
+const addUser: string = `useradd -m -s /bin/bash -G sudo admin; echo ${quoteWord(`admin:${password}`)} | chpasswd -c SHA256`
+
 /** The administrator has our package in their home, and knows each host only by its name. */
 export async function addAdmin(monitor: BootedHost, hosts: readonly Host[]): Promise<void> {
-  const add = `useradd -m -s /bin/bash -G sudo admin; echo ${quoteWord(`admin:${password}`)} | chpasswd -c SHA256`
-  await Promise.all([monitor, ...hosts].map(host => host.shell(add)))
-  const key: string = await monitor.shell(`rm -rf /root/.ssh; cp /root/*.deb ~admin
-    runuser -u admin -- ssh-keygen -q -t ed25519 -N '' -f ~admin/.ssh/id_ed25519; cat ~admin/.ssh/id_ed25519.pub`)
-  for (const host of hosts) {
-    await host.shell('rm -rf /root/.ssh')
-    await allowKey(host, 'admin', key.trim())
-    const hostKey: string = (await host.shell('cat /etc/ssh/ssh_host_ed25519_key.pub')).trim()
-    await monitor.shell(`echo '${host.name} ${hostKey}' | runuser -u admin -- tee -a ~admin/.ssh/known_hosts`)
-  }
+  await monitor.shell(`${addUser}; rm -rf /root/.ssh; cp /root/*.deb ~admin
+    runuser -u admin -- ssh-keygen -q -t ed25519 -N '' -f ~admin/.ssh/id_ed25519`)
+  await Promise.all(hosts.map(host => admitAdmin(monitor, host)))
+}
+
+/** Lets the administrator of the monitoring host log in to a host. */
+export async function admitAdmin(monitor: BootedHost, host: Host): Promise<void> {
+  await host.shell(`${addUser}; rm -rf /root/.ssh`)
+  await allowKey(host, 'admin', (await monitor.shell('cat ~admin/.ssh/id_ed25519.pub')).trim())
+  const hostKey: string = (await host.shell('cat /etc/ssh/ssh_host_ed25519_key.pub')).trim()
+  await monitor.shell(`echo '${host.name} ${hostKey}' | runuser -u admin -- tee -a ~admin/.ssh/known_hosts`)
 }
 
 export interface Typed {

@@ -1,38 +1,52 @@
-import { copyFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { parse, stringify } from 'yaml'
 import { quoteWord } from '../../lib/plugin/text/shell-word.ts'
 import type { Host } from '../support/hosts/host.ts'
 import { need } from '../support/need.ts'
-import { type Answers, type Typed, typeAsAdmin } from './admin.ts'
-import { readPage, stepSeconds } from './guide.ts'
+import { type Answers, typeAsAdmin } from './admin.ts'
+import { blocksIn, printedStep, readPage, stepSeconds } from './guide.ts'
 import { type LvsCluster, lvsNeeds, makeLvsCluster } from './lvs-cluster.ts'
-import { expectStates, icinga, type MonitoringSystem, nagios, readServices } from './monitoring-system.ts'
+import {
+  checkOnce,
+  expectStates,
+  icinga,
+  type MonitoringSystem,
+  nagios,
+  readServices,
+} from './monitoring-system.ts'
 
-/** The hosts of a block of commands, by the comment in its first line. The build is that of the tests. */
+const page: string = readPage('classic')
+
+/** The hosts of a block of commands, by the comment in its first line. */
 const places: Readonly<Record<string, readonly string[]>> = {
-  '# In a checkout of this repository': [],
   '# On the monitoring host': ['monitor'],
-  '# On each director': ['lvs1', 'lvs2'],
-  '# On each director and real server': ['lvs1', 'lvs2', 'web1', 'web2'],
-  '# On each of the five hosts': ['monitor', 'lvs1', 'lvs2', 'web1', 'web2'],
+  '# On each director, the BACKUP first': ['lvs2', 'lvs1'],
+  '# On web2': ['web2'],
+  '# On web3': ['web3'],
 }
 
-const [vip, web1, web2] = ['lvs-vip-192.0.2.10', 'lvs-rs-192.0.2.21', 'lvs-rs-192.0.2.22']
+const vip = 'lvs-vip-192.0.2.10'
 const realServer = 'Real server DR 192.0.2.10'
 
+type States = Readonly<Record<string, number>>
+
 /** Each host and service of the page, with the state OK. */
-const healthy: Readonly<Record<string, number>> = Object.fromEntries(
-  Object.entries({
-    lvs1: ['NRPE', 'Director', 'IPVS table', 'keepalived.conf', 'VIP holders'],
-    lvs2: ['NRPE', 'Director', 'IPVS table', 'keepalived.conf', 'VIP holders'],
-    [web1]: ['NRPE', 'Health checks', realServer],
-    [web2]: ['NRPE', 'Health checks', realServer],
-    [vip]: ['Ping', 'TCP 80', 'Pool TCP 80'],
-    'lvs-cluster': ['Configuration'],
-  }).flatMap(([host, services]) => ['', ...services].map(service => [`${host}!${service}`, 0])),
-)
+const allGreen = (...servers: string[]): States =>
+  Object.fromEntries(
+    Object.entries({
+      lvs1: ['NRPE', 'Director', 'IPVS table', 'keepalived.conf', 'VIP holders'],
+      lvs2: ['NRPE', 'Director', 'IPVS table', 'keepalived.conf', 'VIP holders'],
+      ...Object.fromEntries(servers.map(name => [name, ['NRPE', 'Health checks', realServer]])),
+      [vip]: ['Ping', 'TCP 80', 'Pool TCP 80'],
+      'lvs-cluster': ['Configuration'],
+    }).flatMap(([host, services]) => ['', ...services].map(service => [`${host}!${service}`, 0])),
+  )
+
+/** `objects` names the real servers after their addresses, and a later setup keeps these names. */
+const web1 = 'lvs-rs-192.0.2.21'
+const healthy: States = allGreen(web1, 'lvs-rs-192.0.2.22')
 
 const answers: Answers = [
   [/continue\? \[Y\/n\] $/, 'y'],
@@ -40,53 +54,130 @@ const answers: Answers = [
   [/\(yes\/no\S*\)\? $/, 'yes'],
 ]
 
-/** The administrator logs in to a host, and types these lines. The screen lacks the questions of sudo. */
-async function type({ monitor }: LvsCluster, host: string, lines: string): Promise<Typed> {
+/** The administrator logs in to a host, and types these lines. Returns the screen. */
+async function run({ monitor }: LvsCluster, host: string, lines: string): Promise<string> {
   const remote: string = `ssh -qt ${host} ${quoteWord(`set -e\n${lines}`)}`
   const { exitCode, screen } = await typeAsAdmin(monitor, host === 'monitor' ? lines : remote, answers)
-  return { exitCode, screen: screen.replace(/^\[sudo\].*\n/gm, '') }
+  // On a busy machine, a check in a guest may exceed its time limit. The test then waits for the states itself.
+  const warnings: string[] = screen.match(/^LVS SETUP WARNING .*/gm) ?? []
+  const isSlow: boolean =
+    warnings.length > 0 && warnings.every(line => /overloaded|timeout|limit of|did not finish/.test(line))
+  expect(exitCode, `${host}: ${lines}\n${screen}`).toBe(isSlow ? 1 : 0)
+  return screen
 }
 
-async function run(cluster: LvsCluster, host: string, lines: string): Promise<void> {
-  const { exitCode, screen } = await type(cluster, host, lines)
-  expect(exitCode, `${host}: ${lines}\n${screen}`).toBe(0)
+/** Plays the blocks of a section. Each of `before` runs before the block with its words. Returns the last screen. */
+async function playSection(
+  cluster: LvsCluster,
+  title: string,
+  before: Readonly<Record<string, () => Promise<unknown>>> = {},
+): Promise<string> {
+  const blocks: string[] = blocksIn(page, title)
+  expect(Object.keys(before).filter(words => !blocks.join().includes(words))).toEqual([])
+  let screen: string | undefined
+  for (const block of blocks) {
+    for (const [words, step] of Object.entries(before)) if (block.includes(words)) await step()
+    const hosts = places[block.split('\n')[0] ?? ''] ?? expect.fail(`no host for:\n${block}`)
+    for (const host of hosts) screen = await run(cluster, host, block)
+  }
+  return screen ?? expect.fail(`no commands below "${title}"`)
 }
+
+const findBlock = (language: string): string =>
+  new RegExp(`^\`{3}${language}\\n([^\`]*)`, 'm').exec(page)?.[1] ?? expect.fail(language)
 
 /** The first line of an output, without its performance data and its measurements. */
 const summarize = (output: string): string =>
-  output.split(/ \| |\n/)[0]?.replace(/[\d.]+ (?:m?s|min|bytes|per core)\b/g, 'N') ?? ''
+  output.split(/ \| |\n/)[0]?.replace(/[\d.]+ (?:m?s|min)\b/g, 'N') ?? ''
 
-/** On a busy machine, a check in a guest may exceed its time limit. So the test waits until the check is not UNKNOWN. */
-async function expectOutput(
-  cluster: LvsCluster,
-  host: string,
-  command: string,
-  output: string,
-): Promise<void> {
-  let typed: Typed = { exitCode: null, screen: '' }
-  const ask = async (): Promise<string> => {
-    typed = await type(cluster, host, command)
-    return summarize(typed.screen)
-  }
-  await expect.poll(ask, { interval: 1_000, timeout: 180_000, message: command }).not.toContain(' UNKNOWN - ')
-  expect(summarize(typed.screen), typed.screen).toBe(summarize(output))
-  expect(typed.exitCode).toBe(output.includes(' CRITICAL - ') ? 2 : 0)
+async function expectOnly({ monitor }: LvsCluster, system: MonitoringSystem, states: States): Promise<void> {
+  await expectStates(monitor, system, states, new Date())
+  expect([...(await readServices(monitor, system)).keys()].sort()).toEqual(Object.keys(states).sort())
 }
 
-/** @param title the monitoring system as the page names it. The blocks for the other one are skipped. */
-async function playBlock(cluster: LvsCluster, title: string, language: string, block: string): Promise<void> {
-  if (language === 'sh') {
-    const [place = '', system] = (block.split('\n')[0] ?? '').split(', ')
-    const hosts: readonly string[] = places[place] ?? expect.fail(`no host for:\n${block}`)
-    if (system === undefined || system.endsWith(title))
-      for (const host of hosts) await run(cluster, host, block)
-    return
+async function playAlarm(cluster: LvsCluster, system: MonitoringSystem): Promise<void> {
+  const green: States = allGreen('web1', 'web2')
+  await playSection(cluster, 'See an alarm', {
+    'start nginx': async () => {
+      await expectOnly(cluster, system, { ...green, [`web2!${realServer}`]: 2, 'web2!Health checks': 1 })
+      const { output } = await checkOnce(cluster.monitor, system, 'web2!Health checks')
+      expect(summarize(output)).toBe(summarize(findBlock('text')))
+    },
+  })
+  await expectOnly(cluster, system, green)
+}
+
+async function playSettings(cluster: LvsCluster): Promise<void> {
+  const path: string = cluster.monitor.path('/etc/lvs-checks/lvs.yaml')
+  writeFileSync(path, stringify({ ...parse(readFileSync(path, 'utf8')), ...parse(findBlock('yaml')) }))
+  await playSection(cluster, 'Set contacts')
+}
+
+async function expectSettings(
+  { monitor, realServers }: LvsCluster,
+  { unit }: MonitoringSystem,
+): Promise<void> {
+  const objects: string = await monitor.shell(`cat /etc/${unit}/conf.d/lvs-checks.*`)
+  expect(objects).toContain('you@example.com')
+  expect(objects).toContain('60:')
+  expect(await realServers[0]?.shell('cat /etc/nagios/nrpe.d/*.cfg')).toContain(' -w 2 -c 4')
+}
+
+const keepalivedConf = '/etc/keepalived/keepalived.conf'
+const addServer = `cp -p ${keepalivedConf} /root/before
+sed -i '$i real_server 192.0.2.23 80 {\\nTCP_CHECK {\\nconnect_timeout 3\\n}\\n}' ${keepalivedConf}`
+
+async function playSpare(cluster: LvsCluster, system: MonitoringSystem): Promise<void> {
+  const { monitor, directors } = cluster
+  const spare: Host = await cluster.bootSpare()
+  const edit = (lines: string) => () => Promise.all(directors.map(host => host.shell(lines)))
+  await playSection(cluster, 'Add a real server', {
+    reload: edit(addServer),
+    'lvs-checks setup': () => expectStates(monitor, system, { 'lvs-cluster!Configuration': 1 }, new Date()),
+  })
+  await expectOnly(cluster, system, allGreen('web1', 'web2', 'web3'))
+  // The downtime of web3 silences all that is not OK.
+  const stopped = { ...allGreen('web1', 'web2', 'web3'), [`web3!${realServer}`]: 2, 'web3!Health checks': 1 }
+  await playSection(cluster, 'Remove a real server', {
+    'lvs_real stop': () => expectOnly(cluster, system, stopped),
+    reload: edit(`cat /root/before >${keepalivedConf}`),
+    'lvs-checks setup': () => expectStates(monitor, system, allGreen('web1', 'web2'), new Date()),
+  })
+  await expectOnly(cluster, system, allGreen('web1', 'web2'))
+  await expectNoChecks(spare)
+}
+
+async function expectNoChecks(host: Host): Promise<void> {
+  const list = 'ls -d /usr/bin/lvs-checks /etc/nagios/nrpe.d/lvs* /etc/sudoers.d/*lvs* 2>/dev/null || true'
+  expect(await host.shell(list), host.name).toBe('')
+}
+
+async function playChangeOfWay(cluster: LvsCluster, system: MonitoringSystem): Promise<void> {
+  await playSection(cluster, 'Change to the cluster tool')
+  await expectStates(cluster.monitor, system, { 'lvs-cluster!Clients': 0 }, new Date())
+  await run(cluster, 'monitor', 'lvs-checks setup lvs1 lvs2 --classic')
+  await expectOnly(cluster, system, allGreen('web1', 'web2'))
+}
+
+/** Each host gets the binary alone, and the administrator types the steps that `objects` prints. */
+async function playWithoutSsh(cluster: LvsCluster, system: MonitoringSystem): Promise<void> {
+  const { monitor, directors, realServers } = cluster
+  const agents: string[] = [...directors, ...realServers].map(({ name }) => name)
+  for (const name of agents) {
+    await run(cluster, 'monitor', `scp /usr/bin/lvs-checks ${name}:`)
+    await run(cluster, name, blocksIn(readPage('install'), 'The binary alone').join(''))
   }
-  for (const example of block.split('\n\n')) {
-    const [, host = '', command = '', output = ''] =
-      /^(\w+)\$ (.+)\n?(.*)/.exec(example) ?? expect.fail(`no prompt in:\n${example}`)
-    await (output === '' ? run(cluster, host, command) : expectOutput(cluster, host, command, output))
-  }
+  for (const host of directors)
+    writeFileSync(monitor.path(`/home/admin/${host.name}.conf`), await host.shell(`cat ${keepalivedConf}`))
+  const [command = ''] = blocksIn(page, 'Without ssh')
+  const format: string = system.unit === icinga.unit ? 'icinga2' : 'nagios'
+  const screen: string = await run(cluster, 'monitor', command.replace('nagios', format))
+  // No service may read the copies.
+  await run(cluster, 'monitor', 'rm lvs1.conf lvs2.conf')
+  for (const [, title = '', lines = ''] of screen.matchAll(/^\d\. (.*)\n((?: {5}.*\n)+)/gm))
+    for (const name of /^On (?:this|the monitoring) host/.test(title) ? ['monitor'] : agents)
+      await run(cluster, name, lines)
+  await expectOnly(cluster, system, healthy)
 }
 
 /** Breaks the cluster, expects exactly these states that are not OK, and repairs it. */
@@ -95,7 +186,7 @@ async function expectAlarms(
   system: MonitoringSystem,
   host: Host,
   [cause, repair]: readonly [string, string],
-  states: Readonly<Record<string, number>>,
+  states: States,
 ): Promise<void> {
   await host.shell(cause)
   await expectStates(monitor, system, { ...healthy, ...states }, new Date())
@@ -159,7 +250,7 @@ function nameSubject(subject: string): string {
 async function playOutage({ monitor, directors }: LvsCluster, system: MonitoringSystem): Promise<void> {
   const [, lvs2] = directors as [Host, Host]
   // A pool that no director reports is UNKNOWN. Only Icinga 2 notifies of that, because its rules are those of the user.
-  const ofPool: string[] = system === icinga ? [`${vip}!Pool TCP 80`] : []
+  const ofPool: string[] = system.unit === icinga.unit ? [`${vip}!Pool TCP 80`] : []
   const ofVip: string[] = [`${vip}!Ping`, `${vip}!TCP 80`, ...ofPool]
   const ofStandby: string[] = ['lvs2!Director', 'lvs2!IPVS table', 'lvs2!VIP holders']
   await monitor.shell(letNotify(system.unit))
@@ -173,45 +264,45 @@ async function playOutage({ monitor, directors }: LvsCluster, system: Monitoring
   await expectNotifications(monitor, [...ofVip, ...ofStandby])
 }
 
+test('the page needs at most three commands from the package to the services', () => {
+  expect(
+    blocksIn(page, 'Install')
+      .join('')
+      .match(/^[^#\n]/gm)?.length,
+  ).toBeLessThanOrEqual(3)
+})
+
 need(...lvsNeeds)('docs/classic.md, on stock hosts with IPVS', () => {
   test.for([
     ['Nagios', nagios],
     ['Icinga 2', icinga],
   ] as const)(
     'each block works as printed, and %s reports each fault in its service',
-    { timeout: 3000 * stepSeconds },
-    async ([title, system]) => {
+    { timeout: 10_000 * stepSeconds },
+    async ([, usual]) => {
+      const system: MonitoringSystem = { ...usual, hosts: /^(lvs|web)/ }
       await using cluster = await makeLvsCluster()
       const { monitor, directors, realServers } = cluster
-      copyFileSync(
-        new URL('../../dist/lvs-checks', import.meta.url),
-        join(monitor.path('/home/admin'), 'lvs-checks'),
-      )
-      const blocks: RegExpExecArray[] = [...readPage('classic').matchAll(/^```(.*)\n([\s\S]*?)^```$/gm)]
-      const stopped = { ...healthy, [`${web2}!${realServer}`]: 2, [`${web2}!Health checks`]: 1 }
-      const reached: string[] = []
-      /** The test does this after the block that contains these words. */
-      const sequels: Readonly<Record<string, () => Promise<unknown>>> = {
-        [`for a new ${title}`]: () => monitor.shell(`${system.connect}\nsystemctl restart ${system.unit}`),
-        [`with ${title}`]: () => expectStates(monitor, system, healthy),
-        'stop nginx': () => expectStates(monitor, system, stopped, new Date()),
-        'start nginx': () => expectStates(monitor, system, healthy),
-      }
-      for (const [, language = '', block = ''] of blocks) {
-        await playBlock(cluster, title, language, block)
-        // No service may read the copies.
-        if (block.includes('--classic')) await run(cluster, 'monitor', 'rm lvs1.conf lvs2.conf')
-        for (const [words, sequel] of Object.entries(sequels)) {
-          if (!block.includes(words)) continue
-          reached.push(words)
-          await sequel()
-        }
-      }
-      expect(reached).toEqual(Object.keys(sequels))
-      expect([...(await readServices(monitor, system)).keys()].sort()).toEqual(Object.keys(healthy).sort())
-      // The page needs neither the package, nor a site file, nor the privileged helper.
-      for (const host of [monitor, ...directors, ...realServers])
-        await host.shell('! ls -d /etc/lvs-checks* /usr/bin/lvs-checks 2>/dev/null | grep .')
+      await run(cluster, 'monitor', printedStep(2, system.unit))
+      await monitor.shell(`${system.connect}\nsystemctl restart ${system.unit}`)
+      await playSection(cluster, 'Install')
+      await expectOnly(cluster, system, allGreen('web1', 'web2'))
+      await playAlarm(cluster, system)
+      await playSettings(cluster)
+      await playSpare(cluster, system)
+      await playChangeOfWay(cluster, system)
+      await expectSettings(cluster, system)
+      await playSection(cluster, 'Undo it')
+      for (const host of [...directors, ...realServers]) await expectNoChecks(host)
+
+      await playWithoutSsh(cluster, system)
+      // The upgrade repeats the installation.
+      await playSection(cluster, 'Install')
+      await expectOnly(cluster, system, healthy)
+      for (const host of [...directors, ...realServers])
+        await host.shell(
+          'test /usr/local/bin/lvs-checks -ef /usr/bin/lvs-checks; test ! -e /etc/lvs-checks-door',
+        )
       await playFaults(cluster, system)
       await playOutage(cluster, system)
     },

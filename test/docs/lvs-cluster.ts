@@ -8,7 +8,7 @@ import { type BootedHost, type BootOptions, bootNeeds, systemd } from '../suppor
 import { bootWithIpvs } from '../support/hosts/systemd-guest.ts'
 import type { NeedName } from '../support/requirements.ts'
 import { until } from '../support/until.ts'
-import { addAdmin } from './admin.ts'
+import { addAdmin, admitAdmin } from './admin.ts'
 
 export const lvsNeeds: readonly NeedName[] = [...bootNeeds, 'lab']
 
@@ -20,6 +20,8 @@ export interface LvsCluster extends AsyncDisposable {
   readonly monitor: BootedHost
   readonly directors: readonly Host[]
   readonly realServers: readonly Host[]
+  /** Boots web3. It has nginx and the VIP script, but neither is started. */
+  bootSpare(): Promise<Host>
 }
 
 const plan = {
@@ -28,6 +30,7 @@ const plan = {
   lvs2: '192.0.2.3',
   web1: '192.0.2.21',
   web2: '192.0.2.22',
+  web3: '192.0.2.23',
 } as const
 
 /** @param monitorOptions may give the monitoring host another root, or install our package there */
@@ -50,8 +53,13 @@ export async function makeLvsCluster(monitorOptions: BootOptions = { isStock: tr
   for (const host of realServers) await Promise.all([hideLoad(host), host.shell(startRealServer)])
   for (const host of directors) await host.shell(startDirector(host.name))
   await untilServed(monitor, directors)
+  const bootSpare = async (): Promise<Host> => {
+    const host: BootedHost = await boot('web3')
+    await Promise.all([hideLoad(host), host.shell(installVipScript), admitAdmin(monitor, host)])
+    return host
+  }
   const all: AsyncDisposableStack = stack.move()
-  return { monitor, directors, realServers, [Symbol.asyncDispose]: () => all.disposeAsync() }
+  return { monitor, directors, realServers, bootSpare, [Symbol.asyncDispose]: () => all.disposeAsync() }
 }
 
 /** Returns when lvs1 holds the VIP, lvs2 stands by, and each uses both real servers. */
@@ -69,10 +77,12 @@ const readFile = (name: string): string =>
   readFileSync(new URL(`../scenarios/shapes/dr-handbook/${name}`, import.meta.url), 'utf8')
 
 /** The script of the shape needs net-tools. BusyBox stands in for them. */
-const startRealServer: string = `cat >/usr/sbin/lvs_real <<'END'
+const installVipScript: string = `cat >/usr/sbin/lvs_real <<'END'
 ${readFile('lvs_real')}END
 chmod 755 /usr/sbin/lvs_real
-for each in ifconfig route; do ln -s /bin/busybox /usr/sbin/$each; done
+for each in ifconfig route; do ln -s /bin/busybox /usr/sbin/$each; done`
+
+const startRealServer: string = `${installVipScript}
 lvs_real start
 SYSTEMCTL_SKIP_SYSV=1 systemctl enable -q --now nginx`
 
