@@ -17,12 +17,15 @@ import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.
 
 type Variables = Readonly<Record<string, unknown>>
 
-/** The variables of the manual's playbook for NRPE. */
-const printed: Variables = parse(
-  readPage('nrpe')
-    .match(/(?<=^```yaml\n)[^`]*/gm)
-    ?.find(block => block.includes('lvs_checks_agent_nrpe_commands')) ?? '',
-)[0].roles[0]
+/** Returns the variables of the playbook on a page of the manual. */
+const readPlaybook = (page: string): Variables =>
+  parse(
+    readPage(page)
+      .match(/(?<=^```yaml\n)[^`]*/gm)
+      ?.find(block => block.includes('lvs_checks_agent')) ?? '',
+  )[0].roles[0]
+
+const printed: Variables = readPlaybook('nrpe')
 
 /** Only root may read the configuration. The container has no IPVS, so it has no virtual server. */
 const startKeepalived = `umask 077
@@ -110,6 +113,11 @@ need(
   const readPid = (host: BootedHost): Promise<string> =>
     host.shell('systemctl show -p MainPID nagios-nrpe-server')
 
+  /** Since NRPE 4.2, only the last of these lines counts. */
+  const readAllowedHosts = (host: BootedHost): Promise<string> =>
+    host.shell("grep -rh --include='*.cfg' ^allowed_hosts= /etc/nagios")
+  const oneLine = 'allowed_hosts=127.0.0.1,::1,192.0.2.100\n'
+
   test('without the helper, the checks work, and only a change restarts NRPE', { timeout }, async () => {
     await using host = await bootDirector('lvs1')
     expect(await play(host, printed, '--check')).toMatch(changes)
@@ -123,6 +131,7 @@ need(
     await expectAnswer(host, 'check_vip_conflict', /^VIP CONFLICT OK - only this host holds 192\.0\.2\.10/)
     await expectAnswer(host, 'check_ipvs_drift', /keepalived\.conf has no virtual server/)
     await host.shell('test ! -e /etc/lvs-checks-door; runuser -u nagios -- test ! -r /etc/keepalived/tls.key')
+    expect(await readAllowedHosts(host)).toBe(oneLine)
     const pid: string = await readPid(host)
     expect(await play(host, printed)).toMatch(changesNothing)
     expect(await play(host, printed, '--check')).toMatch(changesNothing)
@@ -142,7 +151,7 @@ need(
     const name = `/run/it's "$HOME" $ARG1$ $$ \`id\`; #ä! \\ *`
     await host.run(['install', '-m', '644', '/etc/keepalived/conf.d/vrrp.conf', name])
     const commands: Variables = { check_vip_conflict: ['--config', name, '-t', 20], check_lvs_director: null }
-    expect(await play(host, { ...printed, lvs_checks_agent_nrpe_commands: commands })).toMatch(/ changed=2 /)
+    expect(await play(host, { ...printed, lvs_checks_agent_nrpe_commands: commands })).toMatch(changes)
     await expectAnswer(host, 'check_vip_conflict', /^VIP CONFLICT OK/)
     await expectAnswer(host, 'check_ipvs_drift', /not defined/)
 
@@ -150,6 +159,12 @@ need(
     expect(await play(host, bySsh, '--check')).toMatch(changes)
     expect(await play(host, bySsh)).toMatch(changes)
     expect(await host.shell('runuser -u lvs-checks -- check_lvs_director -t 60')).toMatch(/^LVS DIRECTOR OK/)
+
+    await host.shell('install -m 600 /etc/keepalived/conf.d/vrrp.conf /srv/other.conf')
+    const withConfig: Variables = { ...bySsh, lvs_checks_agent_config: '/srv/other.conf' }
+    expect(await play(host, withConfig)).toMatch(changes)
+    await host.shell('runuser -u lvs-checks -- test -r /srv/other.conf')
+    expect(await play(host, withConfig)).toMatch(changesNothing)
   })
 
   test('by default, NRPE and ssh get the helper, also with a file of commands', { timeout }, async () => {
@@ -165,7 +180,7 @@ need(
     }
     expect(await play(host, variables, '--check')).toMatch(changes)
     expect(await play(host, variables)).toMatch(changes)
-    expect(readFileSync(host.path('/etc/nagios/nrpe.d/lvs.cfg'), 'utf8')).toBe(readFileSync(file, 'utf8'))
+    expect(await readAllowedHosts(host)).toBe(oneLine)
     await expectAnswer(host, 'check_lvs_director', /^LVS DIRECTOR OK - VI_1 MASTER/)
     await host.shell('runuser -u nagios -- test ! -r /etc/keepalived/keepalived.conf')
     expect(await host.shell('ls /etc/lvs-checks-door')).toBe('lvs-checks\nnagios\n')
@@ -177,5 +192,36 @@ need(
     )
     expect(await play(host, variables)).toMatch(changes)
     expect(await host.shell('dpkg-query --show nagios-plugins-lvs')).not.toContain('0.1.0-1')
+  })
+
+  test('each host gets its file from the output of objects --classic', { timeout }, async () => {
+    await using host = await bootDirector('lvs1')
+    const variables: Variables = readPlaybook('classic')
+    const output: string = join(folder.path, 'lvs/nrpe')
+    cpSync(join(root, 'nagios-cfg/classic/nrpe'), output, { recursive: true })
+    const listFiles = (): Promise<string> => host.shell('ls /etc/nagios/nrpe.d')
+
+    // The inventory only has the address of this director, and 192.0.2.21 begins with it.
+    expect(await play(host, variables)).toMatch(/has no file for 192\.0\.2\.2\b.* changed=0 .* failed=1 /s)
+    const named: Variables = { ...variables, lvs_checks_agent_name: 'lvs1' }
+    expect(await play(host, named, '--check')).toMatch(changes)
+    expect(await play(host, named)).toMatch(changes)
+    await expectAnswer(host, 'check_lvs_director', /^LVS DIRECTOR OK - VI_1 MASTER/)
+    expect(await ask(host, 'check_lvs_director')).not.toMatch(/not checked.*\b(log|journal|firewall)\b/)
+    expect(await host.shell('cat /etc/nagios/nrpe.d/lvs-checks-lvs-lvs1.cfg')).toBe(
+      readFileSync(join(output, 'lvs1.cfg'), 'utf8').replace(/^allowed_hosts=/m, '#$&'),
+    )
+    expect(await readAllowedHosts(host)).toBe(oneLine)
+    await host.shell('test ! -e /etc/lvs-checks-door')
+    const pid: string = await readPid(host)
+    expect(await play(host, named)).toMatch(changesNothing)
+    expect(await readPid(host)).toBe(pid)
+
+    // The host becomes a real server, whose file is named after a second address.
+    await host.shell('ip address add 192.0.2.21/24 dev eth0')
+    expect(await play(host, variables)).toMatch(changes)
+    expect(await listFiles()).toBe('lvs-checks-lvs-lvs-rs-192.0.2.21.cfg\nlvs-checks-lvs-lvs1.cfg.old\n')
+    await expectAnswer(host, 'check_lvs_realserver', /^LVS REALSERVER /)
+    await expectAnswer(host, 'check_lvs_director', /not defined/)
   })
 })

@@ -7,7 +7,11 @@
         gather_subset: ["!all", "!min", pkg_mgr]
       when:
         - ansible_facts.pkg_mgr is not defined
-        - lvs_checks_agent_package | length > 0 or lvs_checks_agent_has_nrpe or not lvs_checks_agent_helper | bool
+        - lvs_checks_agent_package | length > 0 or lvs_checks_agent_has_nrpe
+
+    - name: Choose among the generated files
+      ansible.builtin.include_tasks: find-generated.yml
+      when: lvs_checks_agent_objects | length > 0
 
     - name: Install the package
       ansible.builtin.include_tasks: package.yml
@@ -23,7 +27,10 @@
 
     - name: Grant the permissions
       ansible.builtin.include_tasks: permissions.yml
-      when: not lvs_checks_agent_helper | bool
+      loop: "{{ lvs_checks_agent_users }}"
+      loop_control:
+        loop_var: lvs_checks_agent_grantee
+      when: not lvs_checks_agent_helper | bool or lvs_checks_agent_has_nrpe and lvs_checks_agent_grantee == lvs_checks_agent_nrpe_user
 
     # The command prints each change in a line that begins with a plus.
     - name: Start the privileged helper
@@ -37,7 +44,7 @@
       register: lvs_checks_agent_door
       changed_when: lvs_checks_agent_door.stdout_lines | select('match', '[+] ') | list | length > 0
 
-  # Also after a failed task: the next run would find nothing changed, and NRPE would keep its old commands and groups.
+  # Also after a failed task: the next run would find nothing changed, and NRPE would keep its old configuration.
   always:
     - name: Restart NRPE
       ansible.builtin.service:
@@ -45,4 +52,6 @@
         state: restarted
       when:
         - lvs_checks_agent_has_nrpe and not ansible_check_mode
-        - lvs_checks_agent_nrpe_written | default({}) is changed or lvs_checks_agent_journal | default({}) is changed
+        - >-
+          [lvs_checks_agent_nrpe_written | default({}), lvs_checks_agent_nrpe_generated | default({}),
+           lvs_checks_agent_nrpe_renamed | default({}), lvs_checks_agent_granted | default({})] | select('changed') | list | length > 0

@@ -2,12 +2,14 @@
 - name: Check the variables for NRPE
   ansible.builtin.assert:
     that:
-      - lvs_checks_agent_nrpe_file | length == 0 or lvs_checks_agent_nrpe_commands | length + lvs_checks_agent_nrpe_allowed_hosts | length == 0
+      - >-
+        [lvs_checks_agent_objects, lvs_checks_agent_nrpe_file, lvs_checks_agent_nrpe_commands or lvs_checks_agent_nrpe_allowed_hosts]
+        | select | list | length == 1
       - lvs_checks_agent_nrpe_allowed_hosts is not string
       - lvs_checks_agent_nrpe_allowed_hosts | join(',') is match('[-A-Za-z0-9_.:/,]*\\Z')
       - lvs_checks_agent_nrpe_commands is mapping
     fail_msg: >-
-      Use either lvs_checks_agent_nrpe_file, or a dictionary in lvs_checks_agent_nrpe_commands
+      Use either lvs_checks_agent_objects, or lvs_checks_agent_nrpe_file, or a dictionary in lvs_checks_agent_nrpe_commands
       with a list of addresses in lvs_checks_agent_nrpe_allowed_hosts
     quiet: true
 
@@ -29,6 +31,15 @@
     fail_msg: NRPE does not start if a line has more than 2046 bytes
     quiet: true
 
+# An older program would not add the monitoring hosts to allowed_hosts.
+- name: Check that the program is not older than this role
+  ansible.builtin.command:
+    argv: ["{{ lvs_checks_agent_program }}", permissions, --help]
+  register: lvs_checks_agent_help
+  changed_when: false
+  failed_when: "'--no-door' not in lvs_checks_agent_help.stdout | default('')"
+  when: not ansible_check_mode
+
 - name: Install NRPE
   ansible.builtin.command:
     argv: "{{ lvs_checks_agent_system.install + lvs_checks_agent_system.install_nrpe }}"
@@ -39,13 +50,17 @@
 
 - name: Write the NRPE commands
   ansible.builtin.copy:
-    src: "{{ lvs_checks_agent_nrpe_file or omit }}"
-    content: "{{ omit if lvs_checks_agent_nrpe_file else lookup('ansible.builtin.template', 'nrpe.cfg.j2', convert_data=false) }}"
+    content: "{{ lookup('ansible.builtin.template', 'nrpe.cfg.j2', convert_data=false) }}"
     dest: "{{ lvs_checks_agent_system.nrpe_directory }}/lvs.cfg"
     owner: root
     group: root
     mode: "0644"
   register: lvs_checks_agent_nrpe_written
+  when: lvs_checks_agent_objects | length == 0
+
+- name: Install the output of lvs-checks objects
+  ansible.builtin.include_tasks: install-generated.yml
+  when: lvs_checks_agent_objects | length > 0
 
 - name: Start NRPE, now and after each boot
   ansible.builtin.service:

@@ -1,69 +1,46 @@
 ---
-# The check knows which file keepalived reads, and what that includes. A real server usually has none.
-# With --check, the program may not be installed yet.
-- name: Find keepalived.conf and its included files
+# The command changes nothing. It prints comments, and commands that grant what is missing.
+# With --check, the program or the user may not exist yet.
+- name: Find the missing permissions
   ansible.builtin.command:
     argv: >-
-      {{ [lvs_checks_agent_program, 'check_ipvs_drift', '--no-health-checks', '--timeout=60', '--output=json', '-vvv']
-         + (['--config=' ~ lvs_checks_agent_config] if lvs_checks_agent_config else []) }}
-  register: lvs_checks_agent_drift
+      {{ [lvs_checks_agent_program, 'permissions', '--no-door', '--user', lvs_checks_agent_grantee]
+         + (['--ssh'] if not lvs_checks_agent_is_nrpe and lvs_checks_agent_keys | length > 0 else [])
+         + (lvs_checks_agent_calls if not lvs_checks_agent_is_nrpe and lvs_checks_agent_config else []) }}
+  vars:
+    lvs_checks_agent_is_nrpe: "{{ lvs_checks_agent_has_nrpe and lvs_checks_agent_grantee == lvs_checks_agent_nrpe_user }}"
+    lvs_checks_agent_calls:
+      [check_lvs_director, --config, "{{ lvs_checks_agent_config }}", check_ipvs_drift, --config, "{{ lvs_checks_agent_config }}"]
+  register: lvs_checks_agent_missing
   check_mode: false
   changed_when: false
-  failed_when: not ansible_check_mode and '"facts":' not in lvs_checks_agent_drift.stdout | default('')
+  failed_when: not ansible_check_mode and lvs_checks_agent_missing.rc not in [0, 1]
 
-- name: Let the users read these files and the journal
+- name: Grant them
   vars:
-    lvs_checks_agent_files: "{{ (lvs_checks_agent_drift.stdout | default('{}', true) | from_json).facts.expected.value.files | default([]) }}"
-  when: lvs_checks_agent_files | length > 0
+    lvs_checks_agent_lines: "{{ lvs_checks_agent_missing.stdout_lines | default([]) }}"
+    lvs_checks_agent_edits: "{{ lvs_checks_agent_lines | select('match', 'sed .*allowed_hosts=') | list }}"
+    # The privileged helper replaces all permissions except those in allowed_hosts.
+    lvs_checks_agent_script: "{{ lvs_checks_agent_edits if lvs_checks_agent_helper | bool else lvs_checks_agent_lines }}"
   block:
-    - name: Install setfacl
+    - name: Check that allowed_hosts has room for the monitoring hosts
+      ansible.builtin.assert:
+        that: lvs_checks_agent_edits | length > 0 or lvs_checks_agent_lines | join is not search('allowed_hosts')
+        fail_msg: "{{ lvs_checks_agent_lines | select('search', 'allowed_hosts') | list }}"
+        quiet: true
+
+    - name: Show what is missing
+      ansible.builtin.debug:
+        msg: "{{ lvs_checks_agent_script }}"
+      when: lvs_checks_agent_missing.rc == 1 and lvs_checks_agent_script | length > 0
+      changed_when: ansible_check_mode and lvs_checks_agent_script | reject('match', '#') | list | length > 0
+
+    - name: Run the commands
       ansible.builtin.command:
-        argv: "{{ lvs_checks_agent_system.install + ['acl'] }}"
-        creates: /usr/bin/setfacl
+        argv: [sh, -e]
+        stdin: "{{ lvs_checks_agent_script | join('\n') }}"
       environment:
         DEBIAN_FRONTEND: noninteractive
-
-    # An ACL keeps the owner and the group of each file. The script prints what it grants, or with --check would grant.
-    # It also opens the directories above a file, from the top. A pattern of an include must be able to list them.
-    - name: Add the missing ACLs
-      ansible.builtin.command:
-        argv: "{{ ['sh', '-ec', lvs_checks_agent_script, 'true' if ansible_check_mode else 'setfacl', item] + lvs_checks_agent_files }}"
-      vars:
-        lvs_checks_agent_script: |
-          can() { runuser -u "$user" -- test "$1" "$2" 2>/dev/null; }
-          grant() { "$0" -m "u:$user:$1" -- "$2"; echo "$1 $2"; }
-          open_parents() (
-            directory=$(dirname -- "$1")
-            [ "$directory" != "$1" ] || exit 0
-            open_parents "$directory"
-            can -x "$directory" || grant rx "$directory"
-          )
-          user=$1
-          shift
-          for file; do
-            open_parents "$file"
-            open_parents "$(readlink -f -- "$file")"
-            can -r "$(dirname -- "$file")" || grant rx "$(dirname -- "$file")"
-            can -r "$file" || grant r "$file"
-          done
-      loop: "{{ lvs_checks_agent_users }}"
+      when: lvs_checks_agent_script | reject('match', '#') | list | length > 0
       register: lvs_checks_agent_granted
-      check_mode: false
-      changed_when: lvs_checks_agent_granted.stdout | length > 0
-
-    - name: Read the members of the group systemd-journal
-      ansible.builtin.command:
-        argv: [getent, group, systemd-journal]
-      register: lvs_checks_agent_group
-      check_mode: false
-      changed_when: false
-      failed_when: false
-
-    # The module user would create a user that does not exist.
-    - name: Add the users to the group systemd-journal
-      ansible.builtin.command:
-        argv: [usermod, --append, --groups, systemd-journal, "{{ item }}"]
-      loop: "{{ lvs_checks_agent_users }}"
-      when: lvs_checks_agent_group.rc == 0 and item not in lvs_checks_agent_group.stdout.split(':')[-1].split(',')
-      register: lvs_checks_agent_journal
       changed_when: true
