@@ -168,7 +168,10 @@ async function playWithoutSsh(cluster: LvsCluster, system: MonitoringSystem): Pr
     await run(cluster, name, blocksIn(readPage('install'), 'The binary alone').join(''))
   }
   for (const host of directors)
-    writeFileSync(monitor.path(`/home/admin/${host.name}.conf`), await host.shell(`cat ${keepalivedConf}`))
+    writeFileSync(
+      `${monitor.path('/home/admin')}/${host.name}.conf`,
+      await host.shell(`cat ${keepalivedConf}`),
+    )
   const [command = ''] = blocksIn(page, 'Without ssh')
   const format: string = system.unit === icinga.unit ? 'icinga2' : 'nagios'
   const screen: string = await run(cluster, 'monitor', command.replace('nagios', format))

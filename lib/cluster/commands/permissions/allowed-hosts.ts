@@ -17,13 +17,18 @@ export interface AllowedHostsPlan {
   readonly addition?: { readonly path: string; readonly addresses: readonly string[] } | undefined
 }
 
-const active: RegExp = /^\s*allowed_hosts=\s*\S/
+export function isAllowedHosts(line: string): boolean {
+  return /^\s*allowed_hosts=\s*\S/.test(line)
+}
 
 export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
   const { ours = [], theirs = [] } = Object.groupBy(
-    lines.filter(({ content }) => active.test(content)),
+    lines.filter(({ content }) => isAllowedHosts(content)),
     ({ isOurs }) => (isOurs ? 'ours' : 'theirs'),
   )
+  const last: NrpeLine | undefined = theirs.at(-1)
+  // Without any such line, NRPE answers all hosts. So ours stays if it is the only one.
+  if (last === undefined) return { problems: [], commands: [] }
   const files: string[] = unique(ours.map(({ path }) => path))
   const problems: AccessProblem[] = files.map(path => ({
     text: `${path} has its own allowed_hosts`,
@@ -32,10 +37,8 @@ export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
   const commands: string[] = files.map(path =>
     editFile(path, String.raw`s/^\s*allowed_hosts=/#allowed_hosts=/`),
   )
-  // Without such a line, NRPE answers all hosts.
-  const last: NrpeLine | undefined = theirs.at(-1)
-  const addresses: string[] = listOurAddresses(lines).filter(each => last && !allows(last, each))
-  if (last === undefined || addresses.length === 0) return { problems, commands }
+  const addresses: string[] = listOurAddresses(lines).filter(each => !allows(last, each))
+  if (addresses.length === 0) return { problems, commands }
   const { path, number } = last
   const text = `allowed_hosts in ${path} lacks ${joinWords(addresses)}`
   const suffix = `,${addresses.join(',')}`

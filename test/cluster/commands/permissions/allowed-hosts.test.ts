@@ -20,7 +20,6 @@ test.each([
   ],
   ['a network', 'allowed_hosts=192.0.2.0/24\n', 'allowed_hosts=192.0.2.0/24,2001:db8::/64\n'],
   ['a similar address', 'allowed_hosts=192.0.2.10\n', `allowed_hosts=192.0.2.10${added}\n`],
-  ['no line, so that NRPE answers all', '#allowed_hosts=a\n', '#allowed_hosts=a\n'],
 ])('the commands edit the last line of the site: %s', (_, before, after) => {
   using folder = makeDirectory()
   const paths: string[] = [folder.write("site's.cfg", before), folder.write('ours.cfg', ours)]
@@ -28,6 +27,11 @@ test.each([
   execFileSync('sh', ['-ec', plan().commands.join('\n')])
   expect(paths.map(path => readFileSync(path, 'utf8'))).toEqual([after, ours.replace('allowed', '#allowed')])
   expect(plan()).toEqual({ problems: [], commands: [] })
+})
+
+test('our line stays if it is the only one, because NRPE would answer all hosts', () => {
+  const lines = [...splitNrpeFile('/a', '#allowed_hosts=a\n'), ...splitNrpeFile('/b', ours)]
+  expect(planAllowedHosts(lines)).toEqual({ problems: [], commands: [] })
 })
 
 test('a line without room is a problem without a command', () => {

@@ -71,7 +71,10 @@ test('a privileged helper that stays closed is a problem without a command', () 
 })
 
 describe('a closed file that a check of another host names', () => {
-  const listed = (mask: string) => ['apt-get install -y acl </dev/null', `setfacl -m u:nagios:r,m::${mask} ${secret}`]
+  const listed = (mask: string) => [
+    'apt-get install -y acl </dev/null',
+    `setfacl -m u:nagios:r,m::${mask} ${secret}`,
+  ]
   test.each([
     ['of root', closedTo(0, 4), [`chgrp nagios ${secret}`]],
     ['that its group may change', closedTo(0, 6), listed('rw')],

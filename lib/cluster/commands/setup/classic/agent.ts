@@ -4,7 +4,7 @@ import { type DistributionFamily, fix, inspect, systems } from '@lvs/checks/core
 import { UserError } from '@lvs/objects/site'
 import { joinWords } from '@lvs/plugin/text'
 import { type NrpeLine, nrpeMainFile } from '#agent/nrpe-lines.ts'
-import { planAllowedHosts } from '../../permissions/allowed-hosts.ts'
+import { isAllowedHosts, planAllowedHosts } from '../../permissions/allowed-hosts.ts'
 import { hostRecord } from '../../ssh/host-start.ts'
 import type { Machine } from '../root-shell.ts'
 import type { SetupSession } from '../session.ts'
@@ -110,8 +110,10 @@ export async function setUpClassicAgent(
   let host: NrpeHost = await installNrpe(session, machine)
   const place: NrpePlace = findPlace(host, cluster, others)
   const installed: string = host.files.get(place.old[0] ?? '') ?? ''
-  // The line must not be active for a moment: NRPE might restart.
-  const content: string = text?.replace(/^allowed_hosts=/gm, '#allowed_hosts=') ?? installed
+  const limits: NrpeLine[] = host.lines.filter(({ content }) => isAllowedHosts(content))
+  const isOnlyLimit: boolean = limits.length > 0 && limits.every(({ isOurs }) => isOurs)
+  // Otherwise the line must not be active for a moment: NRPE might restart.
+  const content: string = (isOnlyLimit ? text : text?.replace(/^allowed_hosts=/gm, '#$&')) ?? installed
   const releases: string[] = listReleases(host, replaceFile(machine.name, host, place, content))
   if (releases.length > 0) {
     await runOnHost(session, machine, releases.join('\n'))
