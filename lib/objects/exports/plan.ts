@@ -57,7 +57,7 @@ export { findHostName, findOffer } from '../plan/offer.ts'
 export { writeDirector } from '../plan/owners.ts'
 export type { Advice, Plan, PlanHost, PlanService } from '../plan/plan.ts'
 export { isSecretOption } from '../plan/secret-options.ts'
-export { planSixChecks, type SixChecksPlan } from '../plan/six-checks.ts'
+export { planSixChecks, type SixChecksPlan, tableCommand } from '../plan/six-checks.ts'
 export {
   callOverTcp,
   callService,

@@ -17,7 +17,7 @@ import { describeUnused, listUnusedOfHosts } from './unused-entries.ts'
  * The NRPE command of the service IPVS table, which leaves failed servers to other services.
  * The command check_ipvs_drift reports those too, because the user's own services may call it.
  */
-const tableCommand: string = 'lvs_table'
+export const tableCommand: string = 'lvs_table'
 
 export interface SixChecksPlan extends Plan {
   /** The host for the services that belong to no director, real server or VIP. It is always up. */

@@ -66,13 +66,13 @@ async function planAndRunSetup(session: SetupSession, options: SetupOptions): Pr
   await plan.begin()
   terminal.print('')
   if (plan.planRest !== undefined) {
-    const { hosts: agreed = [], planRest } = plan
+    const { subjects: agreed = [], planRest } = plan
     const [failure] = (await runSteps(session, plan)).failures
     if (failure !== undefined) throw failure
     plan = await planRest()
     terminal.print('')
     printPlan(terminal, 'The rest of the plan:', plan)
-    if (!options.yes && plan.hosts?.some(host => !agreed.includes(host)))
+    if (!options.yes && plan.subjects?.some(subject => !agreed.includes(subject)))
       await confirm(terminal, 'only the package is installed')
     await plan.begin()
     terminal.print('')

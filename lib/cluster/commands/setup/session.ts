@@ -40,8 +40,8 @@ export interface SetupPlan {
   planRest?(): Promise<SetupPlan>
   /** Lines below the steps, for example about the rest. */
   readonly outlook?: readonly string[]
-  /** The hosts that the plan names. If its rest has no others, the administrator is not asked again. */
-  readonly hosts?: readonly string[]
+  /** The hosts and files that the plan changes. If its rest has no others, the administrator is not asked again. */
+  readonly subjects?: readonly string[]
   /** Asks for the passwords, before the first change. */
   begin(): Promise<void>
   /** The user as whom `status` runs at the end. */

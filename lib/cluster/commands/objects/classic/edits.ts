@@ -2,7 +2,14 @@
 
 import { basename } from 'node:path'
 import { orderBy, unique } from '@lvs/checks/core'
-import { type CheckCall, type Checks, isSecretOption, keyOfCall, valuesOf } from '@lvs/objects/plan'
+import {
+  type CheckCall,
+  type Checks,
+  isSecretOption,
+  keyOfCall,
+  tableCommand,
+  valuesOf,
+} from '@lvs/objects/plan'
 import { toSiteKey } from '@lvs/objects/site'
 import { clean, quoteWords } from '@lvs/plugin/text'
 import type { Format, GeneratedFile } from '../files.ts'
@@ -109,8 +116,9 @@ function describeMissing(wanted: Definition, { old, isCurrent }: Comparison): Di
   if (type === 'host') return [{ text, setting: hasServices ? [['existing-hosts'], [name]] : undefined }]
   if (host === undefined) return [{ text }]
   if (type === 'command') {
-    // The short names of a command have no service.
-    const isCalled: boolean = wanted.call?.check !== 'check_lvs_realserver' || name.endsWith(`_${host}`)
+    // No service calls the further names of a command.
+    const isCalled: boolean =
+      wanted.call?.check === 'check_lvs_realserver' ? name.endsWith(`_${host}`) : name !== 'check_ipvs_drift'
     return isCalled ? [{ text, unmonitored: `the services that call ${name} on ${host}` }] : []
   }
   const setting: Setting = [['existing-services', host], [name]]
@@ -127,9 +135,9 @@ function describeSurplus(old: Definition): Difference[] {
 function listBrokenCalls({ old, wanted }: Comparison): Difference[] {
   const byHost = Map.groupBy(wanted.values(), ({ host }) => host)
   return [...old.values()].flatMap(({ name, host, command = '' }) => {
-    const exists: boolean = (byHost.get(host) ?? []).some(each =>
-      `${each.command}_`.startsWith(`${command}_`),
-    )
+    // The file of a host has further names for some of the commands that its services call.
+    const called: string = command === 'check_ipvs_drift' ? tableCommand : command
+    const exists: boolean = (byHost.get(host) ?? []).some(each => `${each.command}_`.startsWith(`${called}_`))
     if (exists || !ownCommand.test(command)) return []
     return {
       text: `the service ${name} on ${host} calls ${command}, which the new files for NRPE lack`,

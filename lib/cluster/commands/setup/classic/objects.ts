@@ -89,7 +89,9 @@ export class ObjectsPlanner {
         return `Change ${file.path}.`
       return [`Change ${file.path}:`, ...listChangedLines(installed, file.text).map(line => `  ${line}`)]
     })
-    if (fileLines.length === 0) return []
+    const isKept: boolean =
+      !this.#replace && files.some(({ path, text }) => planned.has(path) && isEdited(text))
+    if (fileLines.length === 0 || isKept) return fileLines
     return [...fileLines, ...obsolete.map(({ path }) => `Remove the file ${path}.`), ...serviceLines]
   }
 

@@ -132,11 +132,11 @@ async function planPackages(
     steps,
     outlook: [
       'Then the directors can report their configuration, and the setup prints the rest of the plan:',
-      `It asks again if it finds other hosts than ${joinWords(titles, titles.length)}. On each host:`,
+      `It asks again if it finds earlier objects, or other hosts than ${joinWords(titles, titles.length)}. On each host:`,
       ...newHostChanges.map(line => `  ${line}`),
       `On this host, it writes ${run.file.site ? '' : `${run.file.path} and `}the objects in ${monitoring.folder}, and reloads ${monitoring.title}.`,
     ],
-    hosts: titles,
+    subjects: titles,
     begin: run.begin,
     planRest,
     listAdvice: () => [],
@@ -183,7 +183,7 @@ async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPla
       planVerification(session, monitoring, file, 'service', () => objects.services),
     ],
     outlook: session.warnings.map(([sentence]) => `Warning: ${sentence}`),
-    hosts: hosts.map(({ title }) => title),
+    subjects: [...hosts.map(({ title }) => title), ...defined.files.map(({ path }) => path)],
     async begin() {
       await run.begin()
       await session.runHere(renderServeDecision(options['no-serve'], serve, monitoring))
@@ -216,7 +216,7 @@ function writeCommand({ options, file: { cluster } }: ClassicRun): string {
 function planSite(
   session: SetupSession,
   file: SiteFile,
-  { discovery }: ClassicCluster,
+  { discovery, defined }: ClassicCluster,
   { plan, existing: services }: Generated,
 ): SetupStep {
   const existing: string[] = namesOf(plan.hosts.filter(({ exists }) => exists))
@@ -224,6 +224,11 @@ function planSite(
   return {
     title: `Write ${file.path}, for your settings`,
     details: [
+      ...(defined.files.length === 0
+        ? []
+        : [
+            'If you have generated the installed objects with a site file, stop here, and copy it to this path.',
+          ]),
       ...(existing.length === 0 ? [] : [`Your own hosts only get services: ${joinWords(existing, 20)}.`]),
       ...(own.length === 0 ? [] : [`Your own services replace ours: ${joinWords(own, 20)}.`]),
     ],
