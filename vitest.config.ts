@@ -25,8 +25,8 @@ const notPlain = [...system, ...lab, ...slow]
 /** Without a network, the error of a query would depend on the machine's resolver. */
 const noResolver = ['test/support/no-resolver.ts']
 
-/** These tests measure durations in guests. Other tests at the same time would distort them. */
-const measured = ['test/scenarios/lvs/live.*.test.ts']
+/** These tests depend on durations in guests. Other tests at the same time would distort them. */
+const measured = ['test/scenarios/lvs/live.*.test.ts', 'test/integration/classic-week/*.test.ts']
 
 /** A file with these words depends on the state of its process, or changes it: timers, handles, signals or the collector. */
 const stateful =
@@ -163,7 +163,7 @@ export default defineConfig({
         extends: true as const,
         test: {
           name: `${tier}-measured`,
-          include: [`test/scenarios/lvs/live.${tier}.test.ts`],
+          include: measured.map(pattern => pattern.replace('*', `*${tier}`)),
           server: { deps: { external: [product] } },
           maxWorkers: 1,
           fileParallelism: false,

@@ -24,6 +24,8 @@ export interface MonitoringSystem {
   readonly commandFile: string
   /** The names of the hosts of the cluster. Default: those of a pair. */
   readonly hosts?: RegExp
+  /** The number of checks that a test forces at the same time. More would only make each other slow. Default: 4. */
+  readonly atOnce?: number
   /** From then on, only forced checks run, and the test sees each result at once. */
   readonly connect: string
   /** Empty while the system starts or reloads. */
@@ -96,8 +98,6 @@ export async function readServices(
   return new Map(ours.map(each => [`${each.host}!${each.service}`, each]))
 }
 
-/** More checks at once would only make each other slow. */
-const atOnce: number = 4
 /** A forced check is lost if the system reloads. But one that only is slow must not get a twin: its time limit is 30 s. */
 const maxWaitMs: number = 35_000
 
@@ -126,7 +126,7 @@ export async function expectStates(
     const idle: string[] = wrong
       .filter(name => all.has(name) && !isRunning(name))
       .toSorted((one, other) => (forced.get(one)?.at ?? 0) - (forced.get(other)?.at ?? 0))
-    for (const name of idle.slice(0, Math.max(0, atOnce - wrong.filter(isRunning).length))) {
+    for (const name of idle.slice(0, Math.max(0, (system.atOnce ?? 4) - wrong.filter(isRunning).length))) {
       forced.set(name, { at: Date.now(), lastCheck: all.get(name)?.lastCheck ?? 0 })
       await force(monitor, system, name)
     }

@@ -14,6 +14,8 @@ const answers: Answers = [[/\(yes\/no\S*\)\? $/, 'yes']]
 /** Types commands on the monitoring host, and counts them for each task. */
 export class Administrator {
   readonly counts = new Map<string, number>()
+  /** When the last command began. */
+  lastStart: Date = new Date()
   private readonly monitor: BootedHost
   private readonly logFile: string
   private task: string = ''
@@ -34,6 +36,7 @@ export class Administrator {
   /** Returns the screen. */
   async type(command: string, expectedCode: number = 0): Promise<string> {
     this.counts.set(this.task, (this.counts.get(this.task) ?? 0) + 1)
+    this.lastStart = new Date()
     this.log(`$ ${command}`)
     const show = (part: string): void => appendFileSync(this.logFile, part.replaceAll('\r', ''))
     const { exitCode, screen } = await typeAsAdmin(this.monitor, command, answers, show)

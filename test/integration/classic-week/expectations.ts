@@ -2,11 +2,12 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
-import { expectStates, type Result, readServices } from '../../docs/monitoring-system.ts'
+import { checkOnce, expectStates, type Result, readServices } from '../../docs/monitoring-system.ts'
 import { until } from '../../support/until.ts'
 import { listChanges } from '../setup/changes.ts'
 import { type Snapshot, takeSnapshot } from '../setup/snapshot.ts'
 import { ownCommand, ownNrpe } from './own-nrpe.ts'
+import { ownServices } from './own-objects.ts'
 import { directors, type Name, servers } from './plan.ts'
 import { mailbox, type Site } from './site.ts'
 
@@ -20,24 +21,28 @@ export function readResults({ monitor, system }: Site): Promise<Results> {
   return until('the results of the monitoring system', read, 120)
 }
 
-/** Exactly these hosts and services exist, and each has a new OK result. */
-export async function expectGreen(site: Site, services: readonly string[]): Promise<Results> {
+/** Exactly these hosts and services exist, and each has an OK result from `since` or later. */
+export async function expectGreen(site: Site, services: readonly string[], since?: Date): Promise<Results> {
   const list = async (): Promise<string[]> => [...(await readResults(site)).keys()].sort()
   await expect.poll(list, { interval: 500 }).toEqual(services.toSorted())
+  const expectOk = (names: readonly string[], time: Date): Promise<void> =>
+    expectStates(site.monitor, site.system, Object.fromEntries(names.map(name => [name, 0])), time)
   // The time of a result has whole seconds.
   await sleep(1000 - (Date.now() % 1000))
-  await expectStates(
-    site.monitor,
-    site.system,
-    Object.fromEntries(services.map(name => [name, 0])),
-    new Date(),
-  )
+  const now = new Date()
+  await expectOk(services, since ?? now)
+  await expectOk(ownServices, now)
   return readResults(site)
 }
 
-export function expectAllChecked(results: Results): void {
-  const texts: string[] = [...results].map(([name, { output, more }]) => `${name}: ${output}\n${more}`)
-  expect.soft(texts.filter(text => text.includes('not checked'))).toEqual([])
+/** A guest that runs several checks at once is too slow for some sources, so such a check may run again. */
+export async function expectAllChecked({ monitor, system }: Site, results: Results): Promise<void> {
+  const describe = ({ output, more }: Result): string => `${output}\n${more}`
+  for (let [name, result] of results) {
+    for (let count = 0; count < 3 && /not checked.*did not finish/.test(describe(result)); count++)
+      result = await checkOnce(monitor, system, name)
+    expect.soft(describe(result), name).not.toContain('not checked')
+  }
 }
 
 /** A service that was lost at some reload would have begun its history again. */

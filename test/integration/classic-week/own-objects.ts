@@ -101,6 +101,7 @@ export const systems = {
   Nagios: {
     ...nagios,
     hosts: /./,
+    atOnce: 2,
     format: 'nagios',
     packages: 'nagios4-core',
     objectFolder: '/etc/nagios4/conf.d',
@@ -111,6 +112,7 @@ cat >conf.d/site.cfg <<'END'\n${nagiosObjects}END`,
   'Icinga 2': {
     ...icinga,
     hosts: /./,
+    atOnce: 2,
     format: 'icinga2',
     packages: 'icinga2',
     objectFolder: '/etc/icinga2/conf.d',

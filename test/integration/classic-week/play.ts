@@ -39,6 +39,10 @@ export class Play {
     this.names = names
   }
 
+  listServices(): string[] {
+    return listServices(this.pools, this.names)
+  }
+
   async changePools(pools: readonly Pool[]): Promise<void> {
     this.pools = pools
     await setPools(this.site.hosts, pools)
@@ -46,9 +50,9 @@ export class Play {
 
   /** Everything is monitored and OK, nothing of the site is lost, and nobody was notified. */
   async expectWell(): Promise<void> {
-    const results: Results = await expectGreen(this.site, listServices(this.pools, this.names))
+    const results: Results = await expectGreen(this.site, this.listServices(), this.admin.lastStart)
     this.admin.log(`${results.size} hosts and services are OK`)
-    expectAllChecked(results)
+    await expectAllChecked(this.site, results)
     expectSameHistory(this.results, results)
     this.results = results
     await this.expectUndisturbed()
@@ -56,7 +60,9 @@ export class Play {
 
   async expectUndisturbed(): Promise<void> {
     await expectOwnNrpe(this.site)
-    expect.soft(takeMails(this.site), 'needless notifications').toEqual([])
+    const mails: string[] = takeMails(this.site)
+    for (const mail of mails) this.admin.log(`needless: ${mail}`)
+    expect.soft(mails, 'needless notifications').toEqual([])
   }
 
   /** Stops one of three or four web servers. Only with both `settings` does shop-team hear about the pool. */
@@ -72,11 +78,12 @@ export class Play {
       }
       await expect.poll(check, { interval: 500, timeout: 180_000 }).not.toEqual([])
     }
+    const stopped = new Date()
     await hosts[server].shell('systemctl stop nginx')
     await waitForMail('PROBLEM', 1)
     await hosts[server].shell('systemctl start nginx')
     await waitForMail('RECOVERY', 0)
-    this.results = await expectGreen(this.site, listServices(this.pools, this.names))
+    this.results = await expectGreen(this.site, this.listServices(), stopped)
     mails.push(...takeMails(this.site))
     this.admin.log(`notifications:\n${mails.join('\n')}`)
     // `Health checks` of this server notifies too if it has run often enough meanwhile.

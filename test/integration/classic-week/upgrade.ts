@@ -72,7 +72,7 @@ async function installRelease(play: Play): Promise<void> {
   await admin.type(`lvs-checks objects ${format} --classic lb-a=lb-a/keepalived.conf lb-b=lb-b/keepalived.conf \
     --host shop-app-01=${plan.app1} --host app2=${plan.app2} --monitoring ${plan.monitor} -o lvs`)
   await admin.type(edits[format] ?? '')
-  for (const [name, generated, installed] of agents) {
+  const installAgent = async ([name, generated, installed]: (typeof agents)[number]): Promise<void> => {
     await admin.type(
       `scp -q /var/tmp/*.deb ${name}:/var/tmp; scp -q lvs/nrpe/${generated}.cfg ${name}:lvs-checks-${installed}.cfg`,
     )
@@ -85,6 +85,7 @@ async function installRelease(play: Play): Promise<void> {
       sudo systemctl restart nagios-nrpe-server`,
     )
   }
+  await Promise.all(agents.map(installAgent))
   await admin.type(
     `sudo install -m 644 lvs/${format}/* ${objectFolder}; sudo systemctl reload-or-restart ${unit}`,
   )

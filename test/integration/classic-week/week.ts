@@ -65,7 +65,7 @@ const api: Pool = { port: 8080, servers: ['app1', 'app4'] }
 
 const changes: readonly Change[] = [
   { task: 'add a real server', pools: [web], touched: ['app4'] },
-  // The directors get the rights for two new includes.
+  // The directors only get ACLs on two new includes.
   { task: 'add a virtual server', pools: [web, api], touched: ['app1', 'app4'] },
   { task: 'add a sorry server', pools: [{ ...web, sorry: 'sorry' }, api], touched: ['sorry'] },
   {
@@ -88,6 +88,13 @@ async function changeCluster(play: Play): Promise<void> {
   expect.soft(await readSiteFile()).toBe(edited)
 }
 
+const mayStay: readonly RegExp[] = [
+  // The undo renames a site file that the user has edited.
+  /^monitor: added file \/etc\/lvs-checks(?:\/lvs\.yaml\.undone)?$/,
+  // A purge of Debian's NRPE keeps its user.
+  /^(?:lb-b|app4|sorry): added (?:user nagios|group nagios|file \/var\/lib\/nagios)$/,
+]
+
 async function undoAll(play: Play, before: Snapshots): Promise<void> {
   const { admin, site } = play
   admin.begin('undo')
@@ -102,7 +109,6 @@ async function undoAll(play: Play, before: Snapshots): Promise<void> {
     expect.soft(listing).toMatch(/^(?:-rw------- 1 root root .*\n){2}$/)
   }
   await play.changePools(firstPools)
-  // The undo keeps a site file that the user has edited, under another name.
   const left: string[] = await listUnnamedChanges(site, before)
-  expect.soft(left.filter(change => !change.startsWith('monitor: added file /etc/lvs-checks'))).toEqual([])
+  expect.soft(left.filter(change => !mayStay.some(pattern => pattern.test(change)))).toEqual([])
 }
