@@ -3,6 +3,7 @@ import { test } from 'vitest'
 import { lvsNeeds } from '../../docs/lvs-cluster.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
 import { need } from '../../support/need.ts'
+import { playMishaps } from './mishaps.ts'
 import { systems } from './own-objects.ts'
 import { makeSite } from './site.ts'
 import { playUpgrade } from './upgrade.ts'
@@ -15,6 +16,7 @@ for (const [title, system] of Object.entries(systems)) {
     test.for([
       ['sets up, changes and undoes the monitoring', playWeek],
       ['upgrades the files of 0.14.0', playUpgrade],
+      ['recovers from mishaps', playMishaps],
     ] as const)('%s', { timeout }, async ([, play]) => {
       await using site = await makeSite(system, (await makeHostPackage()).deb)
       console.log(`Commands of the administrator:\n${await play(site)}`)
