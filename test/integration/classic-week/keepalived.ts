@@ -10,16 +10,16 @@ export interface Pool {
 export const firstPools: readonly Pool[] = [{ port: 80, servers: ['app1', 'app2', 'app3'] }]
 
 const folder: string = '/etc/keepalived'
+const serverFile: string = 'pools/web.inc'
+const hasInclude = ({ port }: Pool): boolean => port === 80
 
 /** A script for a director. It writes into files that exist, so they keep their permissions. */
 export function writeConfiguration(director: string, pools: readonly Pool[]): string {
   const files: [path: string, text: string][] = [
     ['keepalived.conf', renderMain(director)],
     ['conf.d/vrrp.conf', renderInstance(director)],
-    ...pools.flatMap((pool): [string, string][] => [
-      [`conf.d/shop-${pool.port}.conf`, renderVirtualServer(pool)],
-      [`pools/shop-${pool.port}.inc`, pool.servers.map(name => renderRealServer(name, pool.port)).join('')],
-    ]),
+    ['conf.d/shop.conf', pools.map(renderVirtualServer).join('')],
+    [serverFile, pools.filter(hasInclude).map(renderRealServers).join('')],
   ]
   const commands: string[] = files.map(([path, text]) => `cat >${folder}/${path} <<'END'\n${text}END`)
   return ['umask 077', `mkdir -p ${folder}/conf.d ${folder}/pools`, ...commands].join('\n')
@@ -44,14 +44,18 @@ const renderInstance = (director: string): string => `vrrp_instance SHOP {
 }
 `
 
-const renderVirtualServer = ({ port, sorry }: Pool): string => `virtual_server ${vip} ${port} {
+const renderVirtualServer = (pool: Pool): string => `virtual_server ${vip} ${pool.port} {
     delay_loop 3
     lb_algo wlc
     lb_kind DR
     protocol TCP
-${sorry === undefined ? '' : `    sorry_server ${plan[sorry]} ${port}\n`}    include ${folder}/pools/shop-${port}.inc
+    ${pool.sorry === undefined ? '' : `sorry_server ${plan[pool.sorry]} ${pool.port}`}
+    ${hasInclude(pool) ? `include ${folder}/${serverFile}` : renderRealServers(pool)}
 }
 `
+
+const renderRealServers = ({ port, servers }: Pool): string =>
+  servers.map(name => renderRealServer(name, port)).join('')
 
 const renderRealServer = (name: Name, port: number): string => `real_server ${plan[name]} ${port} {
     weight 1

@@ -30,15 +30,22 @@ async function setUpWithoutServer(play: Play): Promise<void> {
   await play.expectWell()
 }
 
+const writeInclude: string = `umask 077; echo '# For later.' >/etc/keepalived/conf.d/later.conf`
+
 async function addInclude(play: Play): Promise<void> {
   const { admin, site } = play
   admin.begin('paste the hint about a new include')
-  await site.hosts['lb-b'].shell(`echo '# For later.' | install -m 600 /dev/stdin /etc/keepalived/conf.d/later.conf`)
+  await site.hosts['lb-b'].shell(writeInclude)
   const { state, output } = await checkOnce(site.monitor, site.system, 'lb-b!keepalived.conf')
   admin.log(output)
   expect(state).toBe(3)
   const [, command] = /run "(.+?)" as root/.exec(output) ?? expect.fail(output)
   await admin.typeOn('lb-b', `sudo ${command}`)
+  await play.expectWell()
+
+  admin.begin('run the setup after a new include')
+  await site.hosts['lb-a'].shell(writeInclude)
+  await admin.type(setup)
   await play.expectWell()
 }
 

@@ -11,7 +11,7 @@ import {
 } from './expectations.ts'
 import { firstPools, type Pool } from './keepalived.ts'
 import { ownServices } from './own-objects.ts'
-import { directors, type Name } from './plan.ts'
+import type { Name } from './plan.ts'
 import { install, Play, settings, setup, siteFile, undo } from './play.ts'
 import type { Site } from './site.ts'
 
@@ -65,7 +65,6 @@ const api: Pool = { port: 8080, servers: ['app1', 'app4'] }
 
 const changes: readonly Change[] = [
   { task: 'add a real server', pools: [web], touched: ['app4'] },
-  // The directors only get ACLs on two new includes.
   { task: 'add a virtual server', pools: [web, api], touched: ['app1', 'app4'] },
   { task: 'add a sorry server', pools: [{ ...web, sorry: 'sorry' }, api], touched: ['sorry'] },
   {
@@ -102,12 +101,7 @@ async function undoAll(play: Play, before: Snapshots): Promise<void> {
   expectSameHistory(play.results, await expectGreen(site, ownServices))
   await play.expectUndisturbed()
 
-  // The test takes back the administrator's own changes, after a look at the permissions of the new files.
-  for (const name of directors) {
-    const added: string = '/etc/keepalived/*/shop-8080.*'
-    const listing: string = await site.hosts[name].shell(`ls -l ${added}; rm ${added}`)
-    expect.soft(listing).toMatch(/^(?:-rw------- 1 root root .*\n){2}$/)
-  }
+  // The test takes back the administrator's own changes.
   await play.changePools(firstPools)
   const left: string[] = await listUnnamedChanges(site, before)
   expect.soft(left.filter(change => !mayStay.some(pattern => pattern.test(change)))).toEqual([])
