@@ -45,11 +45,15 @@ export async function expectAllChecked({ monitor, system }: Site, results: Resul
   }
 }
 
-/** A service that was lost at some reload would have begun its history again. */
+/** These services may have a SOFT problem during a change, and the recovery counts as a hard change. */
+const restless: RegExp =
+  /!(?:Director|IPVS table|keepalived\.conf|VIP holders|Configuration|Pool|Health checks)/
+
+/** A service that was missing at some reload would have begun its history again. Nagios sets the time at the second check. */
 export function expectSameHistory(before: Results, after: Results): void {
-  const isNew = (name: string): boolean =>
-    before.get(name)?.lastHardChange !== after.get(name)?.lastHardChange
-  const lost: string[] = [...before.keys()].filter(name => after.has(name) && isNew(name))
+  const isLost = ([name, { lastHardChange }]: [string, Result]): boolean =>
+    lastHardChange > 0 && after.has(name) && after.get(name)?.lastHardChange !== lastHardChange
+  const lost: string[] = [...before].filter(isLost).flatMap(([name]) => (restless.test(name) ? [] : name))
   expect.soft(lost, 'services with a new history').toEqual([])
 }
 
@@ -92,9 +96,9 @@ export async function takeSnapshots({ hosts }: Site): Promise<Snapshots> {
   return new Map(await Promise.all((['monitor', ...agents] as const).map(take)))
 }
 
-/** The administrator has confirmed the keys of hosts. The state directory stays as long as the package does. */
+/** The administrator has confirmed the keys of hosts. The checks keep their state directory. */
 const harmless: RegExp =
-  /^monitor: \w+ file (?:\/home\/admin\/\.ssh\/known_hosts|\/var\/cache\/lvs-checks(?:\/|$))/
+  /^monitor: \w+ file (?:\/home\/admin\/\.ssh\/known_hosts|\/var\/(?:cache|tmp)\/lvs-checks(?:-\d+)?(?:\/|$))/
 
 /** Lists each change since the snapshots that the text does not name. */
 export async function listUnnamedChanges(

@@ -21,6 +21,9 @@ export const install: string = 'sudo apt-get install -y ./nagios-plugins-lvs_*.d
 export const setup: string = 'lvs-checks setup lb-a lb-b --classic --package nagios-plugins-lvs_*.deb'
 export const undo: string = 'lvs-checks setup lb-a lb-b --undo'
 
+/** The undo keeps a site file that the user has edited. */
+export const renamedSiteFile: RegExp = /^monitor: added file \/etc\/lvs-checks(?:\/lvs\.yaml\.undone)?$/
+
 /** By default, a pool only warns below 50 %, and notifies the administrators of the monitoring system. */
 export const settings: string = `contacts: { groups: [shop-team] }
 services: { "${vip}:80": { pool: { warning: "80:" } } }`

@@ -7,12 +7,20 @@ import { makeReleasePackage } from '../../releases/running/package.ts'
 import { expectGreen, listUnnamedChanges, type Snapshots, takeSnapshots } from './expectations.ts'
 import { ownServices } from './own-objects.ts'
 import { directors, plan, vip } from './plan.ts'
-import { install, Play, settings, setup, siteFile, undo } from './play.ts'
+import { install, Play, renamedSiteFile, settings, setup, siteFile, undo } from './play.ts'
 import { vipHost } from './services.ts'
 import type { Site } from './site.ts'
 
 /** 0.14.0 has named this server after its address. */
 const app3: string = `lvs-rs-${plan.app3}`
+
+const mayStay: readonly RegExp[] = [
+  renamedSiteFile,
+  // The upgraded package stays.
+  /: \w+ (?:package nagios-plugins-lvs$|file \/usr\/|file \/etc\/nagios-plugins\/config\/lvs\.cfg$)/,
+  // The setup has taken over the files of 0.14.0.
+  /: removed file \/etc\/\w+\/(?:conf|nrpe)\.d\/lvs-/,
+]
 
 /** Returns the number of commands for each task. */
 export async function playUpgrade(site: Site): Promise<string> {
@@ -25,7 +33,8 @@ export async function playUpgrade(site: Site): Promise<string> {
   await play.admin.type(undo)
   await expectGreen(site, ownServices)
   await play.expectUndisturbed()
-  play.admin.log((await listUnnamedChanges(site, before)).join('\n'))
+  const left: string[] = await listUnnamedChanges(site, before)
+  expect.soft(left.filter(change => !mayStay.some(pattern => pattern.test(change)))).toEqual([])
   return play.admin.describeCounts()
 }
 

@@ -12,7 +12,7 @@ import {
 import { firstPools, type Pool } from './keepalived.ts'
 import { ownServices } from './own-objects.ts'
 import type { Name } from './plan.ts'
-import { install, Play, settings, setup, siteFile, undo } from './play.ts'
+import { install, Play, renamedSiteFile, settings, setup, siteFile, undo } from './play.ts'
 import type { Site } from './site.ts'
 
 /** Returns the number of commands for each task. */
@@ -27,6 +27,9 @@ export async function playWeek(site: Site): Promise<string> {
   return play.admin.describeCounts()
 }
 
+/** The plan names this package, but not the work of its install script. */
+const ofNrpePackage: RegExp = /^lb-b: added .*(?:nagios-nrpe-server|\/var\/lib\/nagios$)/
+
 /** Returns the state of all hosts after the installation of the package on the monitoring host. */
 async function setUp(play: Play): Promise<Snapshots> {
   const { admin, site } = play
@@ -40,7 +43,13 @@ async function setUp(play: Play): Promise<Snapshots> {
   const screen: string = await admin.type(setup)
   await play.expectWell()
   expect(admin.counts.get(task)).toBeLessThanOrEqual(3)
-  expect.soft(await listUnnamedChanges(site, before, screen), 'changes beyond the plan').toEqual([])
+  const unnamed: string[] = await listUnnamedChanges(site, before, screen)
+  expect
+    .soft(
+      unnamed.filter(change => !ofNrpePackage.test(change)),
+      'changes beyond the plan',
+    )
+    .toEqual([])
   return before
 }
 
@@ -88,8 +97,7 @@ async function changeCluster(play: Play): Promise<void> {
 }
 
 const mayStay: readonly RegExp[] = [
-  // The undo renames a site file that the user has edited.
-  /^monitor: added file \/etc\/lvs-checks(?:\/lvs\.yaml\.undone)?$/,
+  renamedSiteFile,
   // A purge of Debian's NRPE keeps its user.
   /^(?:lb-b|app4|sorry): added (?:user nagios|group nagios|file \/var\/lib\/nagios)$/,
 ]
