@@ -26,7 +26,13 @@ import {
   toRecordedPackage,
 } from '../package.ts'
 import { listServers, readAddresses } from '../real-servers.ts'
-import { locateRecords, readSetupRecord, renderRecordSaving, type SetupRecord } from '../record.ts'
+import {
+  locateRecords,
+  readSetupRecord,
+  recordDirectory,
+  renderRecordSaving,
+  type SetupRecord,
+} from '../record.ts'
 import { planServe, renderServeDecision } from '../serve.ts'
 import type { SetupPlan, SetupSession, SetupStep } from '../session.ts'
 import { refuseSatellites, type SiteFile, writeNewSite } from '../site.ts'
@@ -231,6 +237,7 @@ function planSite(
           ]),
       ...(existing.length === 0 ? [] : [`Your own hosts only get services: ${joinWords(existing, 20)}.`]),
       ...(own.length === 0 ? [] : [`Your own services replace ours: ${joinWords(own, 20)}.`]),
+      `The setup keeps a record for the undo in ${recordDirectory}.`,
     ],
     run: () => writeNewSite(session, file, renderClassicSite(discovery.site, plan)),
   }
