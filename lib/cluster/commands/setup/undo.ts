@@ -156,7 +156,10 @@ rm -f ${[...shared, ...Object.values(locateRecords(file.cluster))].join(' ')}
 rmdir ${recordDirectory} 2>/dev/null || true`
   return {
     title: 'Remove the records of the setup',
-    details: [...(site === undefined ? [] : [site.title]), 'The history in /var/cache/lvs-checks stays.'],
+    details: [
+      ...(site === undefined ? [] : [site.title]),
+      'What the checks have saved in /var/cache/lvs-checks or /var/tmp/lvs-checks-UID stays.',
+    ],
     left: `${file.path} and the records in ${recordDirectory}, which the next run needs`,
     run: async () => void (await session.runHere(script)),
   }

@@ -83,6 +83,9 @@ export function describeEdits(
     `${clean(file.path)} was changed by hand, and is kept.${texts.length > 0 ? ' It differs from the new file:' : ''}`,
     ...texts.slice(0, maxLines).map(text => `  ${clean(text)}`),
     ...(texts.length > maxLines ? [`  … and ${texts.length - maxLines} more`] : []),
+    ...(files.isCurrent
+      ? []
+      : ['Some differences are no edits: the cluster or this program has changed since.']),
     ...(settings.length === 0
       ? []
       : [
