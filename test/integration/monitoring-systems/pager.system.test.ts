@@ -109,7 +109,7 @@ apply Notification "usual" to Service {
       )
     const watch = async ({ alarms }: { alarms(): Alarm[] }) => {
       await until('the alarm of shop', () => problemsOf(alarms(), 'shop-cluster')[0], 180)
-      expect(Date.now()).toBeGreaterThanOrEqual(morning.getTime())
+      expect(Date.now(), JSON.stringify(alarms())).toBeGreaterThanOrEqual(morning.getTime())
       await until('the alarm of gone', () => problemsOf(alarms(), 'gone-cluster')[0], 120)
       expect(problemsOf(alarms(), 'shop-cluster')).toEqual(['Redundancy UNKNOWN'])
       expect(problemsOf(alarms(), 'gone-cluster')).toEqual(['Clients CRITICAL'])

@@ -70,6 +70,7 @@ export async function planClassicSetup(
   const earlier: SetupRecord | undefined = readSetupRecord(given.cluster)
   const files = options.package.length > 0 ? options.package.map(readPackage) : recallPackages(earlier)
   const monitoring: MonitoringInstallation = await chooseMonitoring(options, given, earlier)
+  // That fails if the directory of the objects is missing.
   await hasObjects(session, monitoring, given.cluster)
   const record = new AgentRecord(session, given.cluster)
   const hasSshAgents: boolean = (await readHostList(given.path, session.program.probes)) !== undefined
