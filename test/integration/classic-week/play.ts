@@ -13,7 +13,7 @@ import {
 import { firstPools, type Pool } from './keepalived.ts'
 import { type Name, vip } from './plan.ts'
 import { type HostNames, listServices, vipHost } from './services.ts'
-import { type Site, setPools } from './site.ts'
+import { mailbox, type Site, setPools } from './site.ts'
 
 export const siteFile: string = '/etc/lvs-checks/lvs.yaml'
 export const install: string = 'sudo apt-get install -y ./nagios-plugins-lvs_*.deb'
@@ -64,7 +64,7 @@ export class Play {
   async expectUndisturbed(): Promise<void> {
     await expectOwnNrpe(this.site)
     const mails: string[] = takeMails(this.site)
-    for (const mail of mails) this.admin.log(`needless: ${mail}`)
+    if (mails.length > 0) this.admin.log(`needless:\n${await this.site.monitor.shell(`cat ${mailbox}.text`)}`)
     expect.soft(mails, 'needless notifications').toEqual([])
   }
 

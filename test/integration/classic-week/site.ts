@@ -19,7 +19,7 @@ export interface Site extends AsyncDisposable {
   readonly hosts: Readonly<Record<Name, Host>>
 }
 
-/** On the monitoring host. `mail` writes one line for each notification: its subject and its recipient. */
+/** On the monitoring host. `mail` writes one line for each notification: its subject and its recipient. The texts go to all.text. */
 export const mailbox: string = '/var/mail/all'
 
 /** The user admin has sudo with a password on each host, and the file `deb` on the monitoring host. root cannot log in. */
@@ -78,9 +78,9 @@ const install = (packages: string): string =>
   `DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends ${packages} </dev/null`
 
 const installMonitoring = (system: SiteSystem): string => `${install(`${system.packages} nagios-nrpe-plugin`)}
-install -m 666 /dev/null ${mailbox}
+for file in ${mailbox} ${mailbox}.text; do install -m 666 /dev/null $file; done
 rm -f /usr/bin/mail
-printf '#!/bin/sh\\necho "$*" >>${mailbox}\\ncat >/dev/null\\n' >/usr/bin/mail
+printf '#!/bin/sh\\necho "$*" >>${mailbox}\\ncat >>${mailbox}.text\\n' >/usr/bin/mail
 chmod 755 /usr/bin/mail
 ${system.configure}`
 
