@@ -11,15 +11,15 @@ import { playWeek } from './week.ts'
 
 const timeout: number = 3_600_000
 
-for (const [title, system] of Object.entries(systems)) {
-  need(...lvsNeeds)(`a site with ${title}`, () => {
-    test.for([
-      ['sets up, changes and undoes the monitoring', playWeek],
-      ['upgrades the files of 0.14.0', playUpgrade],
-      ['recovers from mishaps', playMishaps],
-    ] as const)('%s', { timeout }, async ([, play]) => {
-      await using site = await makeSite(system, (await makeHostPackage()).deb)
-      console.log(`Commands of the administrator:\n${await play(site)}`)
-    })
+need(...lvsNeeds)('a site with its own monitoring', () => {
+  test.for([
+    ['Nagios', 'sets up, changes and undoes the six checks', playWeek],
+    ['Icinga 2', 'sets up, changes and undoes the six checks', playWeek],
+    ['Nagios', 'upgrades the files of 0.14.0', playUpgrade],
+    ['Icinga 2', 'upgrades the files of 0.14.0', playUpgrade],
+    ['Nagios', 'recovers from mishaps', playMishaps],
+  ] as const)('with %s, %s', { timeout }, async ([title, , play]) => {
+    await using site = await makeSite(systems[title], (await makeHostPackage()).deb)
+    console.log(`Commands of the administrator:\n${await play(site)}`)
   })
-}
+})

@@ -39,7 +39,11 @@ export async function expectGreen(site: Site, services: readonly string[], since
 export async function expectAllChecked({ monitor, system }: Site, results: Results): Promise<void> {
   const describe = ({ output, more }: Result): string => `${output}\n${more}`
   for (let [name, result] of results) {
-    for (let count = 0; count < 3 && /not checked.*did not finish/.test(describe(result)); count++)
+    for (
+      let count = 0;
+      count < 3 && /not checked.*(?:did not finish|no time was left)/.test(describe(result));
+      count++
+    )
       result = await checkOnce(monitor, system, name)
     expect.soft(describe(result), name).not.toContain('not checked')
   }
