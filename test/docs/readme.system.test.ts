@@ -26,5 +26,5 @@ test('its other commands work in a checkout with the built binary', async () => 
   const { exitCode, stdout, stderr } = await runProgram(['sh', '-ec', script, checkout.path])
   expect(exitCode, stdout + stderr).toBe(0)
   expect(stdout).toContain('Next steps')
-  expect(readdirSync(join(checkout.path, 'lvs')).sort()).toEqual(['nagios', 'nrpe'])
+  expect(readdirSync(join(checkout.path, 'lvs')).sort()).toEqual(['nagios', 'nrpe', 'site.yaml'])
 })
