@@ -1,7 +1,7 @@
 /** Chooses the .deb or .rpm of this project for a host and installs it, for `lvs-checks setup --package`. */
 
 import { hash } from 'node:crypto'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import { fix, systems } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
@@ -179,10 +179,14 @@ export function toRecordedPackage({ path, content }: PackageFile): RecordedPacka
   return { path: resolve(path), version, sha256: hash('sha256', content) }
 }
 
-/** Reads the packages that an earlier run of this version has used, unless somebody has replaced the files since. */
-export function recallPackages(record: SetupRecord | undefined): PackageFile[] {
-  return (record?.packages ?? []).flatMap(each => {
-    const file = each.version === version && existsSync(each.path) ? readPackage(each.path) : undefined
-    return file !== undefined && toRecordedPackage(file).sha256 === each.sha256 ? file : []
+/** Reads the packages that an earlier run of this version has used, if they are unchanged and this user may read them. */
+export function loadPackages(record: SetupRecord | undefined): PackageFile[] {
+  return (record?.packages ?? []).flatMap(recorded => {
+    try {
+      const file = recorded.version === version ? readPackage(recorded.path) : undefined
+      return file !== undefined && toRecordedPackage(file).sha256 === recorded.sha256 ? file : []
+    } catch {
+      return []
+    }
   })
 }

@@ -18,11 +18,11 @@ import type { SetupOptions } from '../options.ts'
 import {
   choosePackage,
   type InstallationFacts,
+  loadPackages,
   type PackageFile,
   planInstall,
   readFacts,
   readPackage,
-  recallPackages,
   toRecordedPackage,
 } from '../package.ts'
 import { listServers, readAddresses } from '../real-servers.ts'
@@ -68,7 +68,7 @@ export async function planClassicSetup(
 ): Promise<SetupPlan> {
   refuseSatellites(given)
   const earlier: SetupRecord | undefined = readSetupRecord(given.cluster)
-  const files = options.package.length > 0 ? options.package.map(readPackage) : recallPackages(earlier)
+  const files = options.package.length > 0 ? options.package.map(readPackage) : loadPackages(earlier)
   const monitoring: MonitoringInstallation = await chooseMonitoring(options, given, earlier)
   // That fails if the directory of the objects is missing.
   await hasObjects(session, monitoring, given.cluster)
@@ -180,10 +180,12 @@ async function planChecks(run: ClassicRun, leavesSsh: boolean): Promise<SetupPla
   return {
     title: describeGoal(run),
     steps: [
-      ...(file.site === undefined ? [planSite(session, file, cluster, whole)] : modeChange),
+      ...(file.site === undefined ? [planSite(session, file, cluster, whole)] : []),
       ...planNrpePlugin(session),
       ...hostSteps,
       writing,
+      // The services of the cluster tool read the site file until the new objects have replaced them.
+      ...modeChange,
       ...serve,
       ...removals.map(step => makeOptional(session, step, () => objects.keepsEdits)),
       ...(leavesSsh ? await planAgentsUndo(session, true, file, directors) : []),
