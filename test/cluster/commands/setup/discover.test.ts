@@ -8,6 +8,7 @@ import {
   readDefinedObjects,
 } from '../../../../lib/cluster/commands/setup/classic/defined-objects.ts'
 import { discoverCluster } from '../../../../lib/cluster/commands/setup/classic/discover.ts'
+import { ObjectsPlanner } from '../../../../lib/cluster/commands/setup/classic/objects.ts'
 import { readDirectors } from '../../../../lib/cluster/commands/setup/directors.ts'
 import type { MonitoringInstallation } from '../../../../lib/cluster/commands/setup/monitoring.ts'
 import { SetupSession } from '../../../../lib/cluster/commands/setup/session.ts'
@@ -142,6 +143,25 @@ test('a silent director keeps its services, unless it has never got the checks',
   expect(
     plan.services.filter(({ host }) => host === 'lvs2' || host === 'web3').map(({ name }) => name),
   ).toEqual(['Health checks'])
+})
+
+test('no service is removed while a director is silent, because it may be the only one that has it', async () => {
+  const loaded =
+    service('TCP 80', 'lvs-vip-127.0.0.10', 'lvs-vip') + service('TCP 81', 'lvs-vip-127.0.0.10', 'lvs-vip')
+  const { monitoring, defined } = await define('', loaded)
+  const plan = async (silent: string[], services = defined.services) => {
+    const earlier = { ...defined, services, files: [{ path: 'lvs-checks.cfg', text: '' }] }
+    const cluster = await discover({ monitoring, defined: earlier }, { site: directors, silent })
+    return new ObjectsPlanner({} as SetupSession, cluster, true).plan(await cluster.generate()).details
+  }
+  expect(await plan([])).toContain('Remove from lvs-vip-127.0.0.10: TCP 81.')
+  await expect(plan(['127.0.0.3'])).rejects.toMatchObject({
+    message: expect.stringMatching(/^only lvs2 can tell .*cannot log in to 127.0.0.3/),
+    details: ['On lvs-vip-127.0.0.10: TCP 81.'],
+  })
+  expect(await plan(['127.0.0.3'], defined.services.slice(0, 1))).toContainEqual(
+    expect.stringMatching(/^Add to web3: NRPE/),
+  )
 })
 
 test('fails if no director answers', async () => {

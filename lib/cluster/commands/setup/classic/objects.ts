@@ -47,8 +47,10 @@ export class ObjectsPlanner {
     this.#replace = replace
   }
 
+  /** Throws `UserError` if the objects would lose services while a director does not answer. */
   plan(generated: Generated): SetupStep {
     const { title, folder, isRunning } = this.#cluster.monitoring
+    this.#refuseUnprovenRemovals(generated)
     const details: string[] = this.#describeChanges(generated)
     return {
       title:
@@ -64,15 +66,38 @@ export class ObjectsPlanner {
     return this.#cluster.defined.files.find(file => file.path === path)?.text
   }
 
-  #describeChanges({ plan, publication }: Generated): string[] {
-    const { files, hosts, services } = this.#cluster.defined
-    const planned = new Set(publication.files.map(({ path }) => path))
-    const obsolete = files.filter(({ path, text }) => !planned.has(path) && readHeader(text)?.cluster)
+  /** Lists the services that earlier runs have generated for this cluster. Those of other clusters are on other hosts. */
+  #listInstalledServices({ plan }: Generated): ServiceName[] {
+    const { files, services } = this.#cluster.defined
     const names = new Set([
       ...plan.services.map(({ host }) => host),
       ...files.flatMap(({ text }) => text.split(/[\s",]+/)),
     ])
-    const before = files.length === 0 ? [] : services.filter(each => each.isOurs && names.has(each.host))
+    return files.length === 0 ? [] : services.filter(({ isOurs, host }) => isOurs && names.has(host))
+  }
+
+  /** A director that does not answer may have virtual servers that the others lack. */
+  #refuseUnprovenRemovals(generated: Generated): void {
+    const { discovery, withoutAgent } = this.#cluster
+    const [name, failure] = [...discovery.failures].find(([name]) => !withoutAgent.has(name)) ?? []
+    const lost = describeServices('On', this.#listInstalledServices(generated), generated.plan.services)
+    if (failure === undefined || lost.length === 0) return
+    throw new UserError(
+      `only ${name} can tell whether these services are gone, but ${failure.message}`,
+      [
+        fix(`Run this command again when ${name} answers`),
+        fix(`If ${name} is gone for good, remove it from the site file and from this command`),
+      ],
+      lost,
+    )
+  }
+
+  #describeChanges(generated: Generated): string[] {
+    const { plan, publication } = generated
+    const { files, hosts, services } = this.#cluster.defined
+    const planned = new Set(publication.files.map(({ path }) => path))
+    const obsolete = files.filter(({ path, text }) => !planned.has(path) && readHeader(text)?.cluster)
+    const before: ServiceName[] = this.#listInstalledServices(generated)
     const defined = new Set([plan.clusterHost, ...namesOf(plan.hosts.filter(({ exists }) => !exists))])
     const gone: string[] = hosts.flatMap(({ name, isOurs }) => (isOurs && !defined.has(name) ? name : []))
     const serviceLines: string[] = [
