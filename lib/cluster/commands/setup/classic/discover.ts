@@ -43,6 +43,9 @@ export interface DiscoveryInput {
   readonly recorded: readonly RecordedAgent[]
 }
 
+/** ssh has reached each director by now, so one that answers late is only busy. */
+const maxWaitMs: number = 60_000
+
 /** Returns the entry of the record for the host with one of these addresses. */
 export function findRecorded<Host extends Pick<RecordedAgent, 'addresses'>>(
   hosts: readonly Host[],
@@ -67,9 +70,9 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
   return session.ask(findMachine, async context => {
     const site: Site = { ...written, directors: [...given], transport: 'ssh' }
     const survey = new Survey({ ...context, site, options: defaultClusterOptions() }, 'at once')
-    const found = await (
-      await survey.start(given.map(({ config: _, ...each }) => undescribed(each)))
-    ).finish()
+    const found = await (await survey.start(given.map(({ config: _, ...each }) => undescribed(each)))).finish(
+      maxWaitMs,
+    )
     const errors = found.sources.map(({ silence }, at) => {
       const director = logins[at] as NamedDirector
       const problem = `${director.machine.name} does not report its configuration: ${silence?.text}`
