@@ -3,6 +3,7 @@ import { test } from 'vitest'
 import { lvsNeeds } from '../../docs/lvs-cluster.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
 import { need } from '../../support/need.ts'
+import { readProblems } from './expectations.ts'
 import { playMishaps } from './mishaps.ts'
 import { systems } from './own-objects.ts'
 import { makeSite } from './site.ts'
@@ -21,5 +22,6 @@ need(...lvsNeeds)('a site with its own monitoring', () => {
   ] as const)('with %s, %s', { timeout }, async ([title, , play]) => {
     await using site = await makeSite(systems[title], (await makeHostPackage()).deb)
     console.log(`Commands of the administrator:\n${await play(site)}`)
+    console.log(`Problems in the log:\n${(await readProblems(site)).join('\n')}`)
   })
 })

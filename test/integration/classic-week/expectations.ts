@@ -49,15 +49,33 @@ export async function expectAllChecked({ monitor, system }: Site, results: Resul
   }
 }
 
-/** These services may have a SOFT problem during a change, and the recovery counts as a hard change. */
-const restless: RegExp =
-  /!(?:Director|IPVS table|keepalived\.conf|VIP holders|Configuration|Pool|Health checks)/
+/** Returns the lines of the log about hosts and services that were not OK, also in a SOFT state. */
+export async function readProblems({ monitor, system }: Site): Promise<string[]> {
+  const log: string = await monitor.shell(`find ${system.logFolder} -name '*.log' -exec cat {} +`)
+  return log.match(/^\[\d+\] (?:HOST|SERVICE) ALERT: .*;(?:WARNING|CRITICAL|UNKNOWN|DOWN);.*/gm) ?? []
+}
 
-/** A service that was missing at some reload would have begun its history again. Nagios sets the time at the second check. */
-export function expectSameHistory(before: Results, after: Results): void {
-  const isLost = ([name, { lastHardChange }]: [string, Result]): boolean =>
-    lastHardChange > 0 && after.has(name) && after.get(name)?.lastHardChange !== lastHardChange
-  const lost: string[] = [...before].filter(isLost).flatMap(([name]) => (restless.test(name) ? [] : name))
+/**
+ * A service that was missing at some reload would have begun its history again. Nagios sets the time at the second check.
+ * The recovery from a SOFT problem also counts as a hard change.
+ */
+export async function expectSameHistory(site: Site, before: Results, after: Results): Promise<void> {
+  const problems: string[] = await readProblems(site)
+  const isLost = ([name, { lastHardChange }]: [string, Result]): boolean => {
+    const subject = name.endsWith('!')
+      ? `HOST ALERT: ${name.slice(0, -1)};`
+      : `SERVICE ALERT: ${name.replace('!', ';')};`
+    const hasFailed = problems.some(
+      line => line.includes(subject) && parseInt(line.slice(1), 10) >= lastHardChange,
+    )
+    return (
+      lastHardChange > 0 &&
+      after.has(name) &&
+      after.get(name)?.lastHardChange !== lastHardChange &&
+      !hasFailed
+    )
+  }
+  const lost: string[] = [...before].filter(isLost).map(([name]) => name)
   expect.soft(lost, 'services with a new history').toEqual([])
 }
 

@@ -8,6 +8,8 @@ export interface SiteSystem extends MonitoringSystem {
   readonly format: string
   readonly packages: string
   readonly objectFolder: string
+  /** The directory of the log with the changes of state, in the format of Nagios. */
+  readonly logFolder: string
   /** Replaces Debian's example host with the objects of the site. The checks run at their own pace. */
   readonly configure: string
 }
@@ -105,6 +107,7 @@ export const systems = {
     format: 'nagios',
     packages: 'nagios4-core',
     objectFolder: '/etc/nagios4/conf.d',
+    logFolder: '/var/log/nagios4',
     configure: `cd /etc/nagios4
 sed -i '/^cfg_file=.*localhost/d; s/^status_update_interval=.*/status_update_interval=2/' nagios.cfg
 cat >conf.d/site.cfg <<'END'\n${nagiosObjects}END`,
@@ -116,7 +119,8 @@ cat >conf.d/site.cfg <<'END'\n${nagiosObjects}END`,
     format: 'icinga2',
     packages: 'icinga2',
     objectFolder: '/etc/icinga2/conf.d',
-    configure: `icinga2 feature enable command livestatus
+    logFolder: '/var/log/icinga2/compat',
+    configure: `icinga2 feature enable command livestatus compatlog
 cat >/etc/icinga2/conf.d/hosts.conf <<'END'\n${icingaObjects}END`,
   },
 } as const satisfies Readonly<Record<string, SiteSystem>>

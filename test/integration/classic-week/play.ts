@@ -56,7 +56,7 @@ export class Play {
     const results: Results = await expectGreen(this.site, this.listServices(), this.admin.lastStart)
     this.admin.log(`${results.size} hosts and services are OK`)
     await expectAllChecked(this.site, results)
-    expectSameHistory(this.results, results)
+    await expectSameHistory(this.site, this.results, results)
     this.results = results
     await this.expectUndisturbed()
   }

@@ -106,7 +106,7 @@ async function undoAll(play: Play, before: Snapshots): Promise<void> {
   const { admin, site } = play
   admin.begin('undo')
   await admin.type(undo)
-  expectSameHistory(play.results, await expectGreen(site, ownServices))
+  await expectSameHistory(site, play.results, await expectGreen(site, ownServices))
   await play.expectUndisturbed()
 
   // The test takes back the administrator's own changes.
