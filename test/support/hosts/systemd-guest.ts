@@ -70,6 +70,9 @@ ssh-keygen -q -t ed25519 -N '' -C ${wiring.name} -f etc/ssh/ssh_host_ed25519_key
 # This root has no file capabilities, and this kernel has no nf_tables for IPv4.
 chmod u+s usr/bin/ping usr/bin/arping usr/bin/ndisc6
 for each in iptables ip6tables; do chroot . update-alternatives --quiet --set $each /usr/sbin/$each-legacy; done
+# Without guest/fork.c, each program that a check starts would cost more than the check.
+cp /share/fork.so usr/lib
+echo /usr/lib/fork.so >etc/ld.so.preload
 ln -s /dev/null etc/systemd/system/kmod-static-nodes.service
 ${prepare}
 mkfifo /lab/up
