@@ -275,39 +275,45 @@ test('the page needs at most three commands from the package to the services', (
   ).toBeLessThanOrEqual(3)
 })
 
+async function playWithSetup(cluster: LvsCluster, system: MonitoringSystem): Promise<void> {
+  await playSection(cluster, 'Install')
+  await expectOnly(cluster, system, allGreen('web1', 'web2'))
+  await playAlarm(cluster, system)
+  await playSettings(cluster)
+  await playSpare(cluster, system)
+  await playChangeOfWay(cluster, system)
+  await expectSettings(cluster, system)
+  await playSection(cluster, 'Undo it')
+  for (const host of [...cluster.directors, ...cluster.realServers]) await expectNoChecks(host)
+}
+
+async function playByHand(cluster: LvsCluster, system: MonitoringSystem): Promise<void> {
+  const [install = ''] =
+    blocksIn(page, 'Install')
+      .join('')
+      .match(/^sudo apt .*/m) ?? []
+  await run(cluster, 'monitor', install)
+  await playWithoutSsh(cluster, system)
+  // The upgrade repeats the installation.
+  await playSection(cluster, 'Install')
+  await expectOnly(cluster, system, healthy)
+  for (const host of [...cluster.directors, ...cluster.realServers])
+    await host.shell('test /usr/local/bin/lvs-checks -ef /usr/bin/lvs-checks; test ! -e /etc/lvs-checks-door')
+  await playFaults(cluster, system)
+  await playOutage(cluster, system)
+}
+
 need(...lvsNeeds)('docs/classic.md, on stock hosts with IPVS', () => {
   test.for([
-    ['Nagios', nagios],
-    ['Icinga 2', icinga],
-  ] as const)(
-    'each block works as printed, and %s reports each fault in its service',
-    { timeout: 10_000 * stepSeconds },
-    async ([, usual]) => {
-      const system: MonitoringSystem = { ...usual, hosts: /^(lvs|web)/ }
-      await using cluster = await makeLvsCluster()
-      const { monitor, directors, realServers } = cluster
-      await run(cluster, 'monitor', printedStep(2, system.unit))
-      await monitor.shell(`${system.connect}\nsystemctl restart ${system.unit}`)
-      await playSection(cluster, 'Install')
-      await expectOnly(cluster, system, allGreen('web1', 'web2'))
-      await playAlarm(cluster, system)
-      await playSettings(cluster)
-      await playSpare(cluster, system)
-      await playChangeOfWay(cluster, system)
-      await expectSettings(cluster, system)
-      await playSection(cluster, 'Undo it')
-      for (const host of [...directors, ...realServers]) await expectNoChecks(host)
-
-      await playWithoutSsh(cluster, system)
-      // The upgrade repeats the installation.
-      await playSection(cluster, 'Install')
-      await expectOnly(cluster, system, healthy)
-      for (const host of [...directors, ...realServers])
-        await host.shell(
-          'test /usr/local/bin/lvs-checks -ef /usr/bin/lvs-checks; test ! -e /etc/lvs-checks-door',
-        )
-      await playFaults(cluster, system)
-      await playOutage(cluster, system)
-    },
-  )
+    ['Nagios', 'the setup follows each change', nagios, playWithSetup],
+    ['Icinga 2', 'the setup follows each change', icinga, playWithSetup],
+    ['Nagios', 'the printed steps work, and each fault has its service', nagios, playByHand],
+    ['Icinga 2', 'the printed steps work, and each fault has its service', icinga, playByHand],
+  ] as const)('with %s, %s', { timeout: 10_000 * stepSeconds }, async ([, , usual, play]) => {
+    const system: MonitoringSystem = { ...usual, hosts: /^(lvs|web)/ }
+    await using cluster = await makeLvsCluster()
+    await run(cluster, 'monitor', printedStep(2, system.unit))
+    await cluster.monitor.shell(`${system.connect}\nsystemctl restart ${system.unit}`)
+    await play(cluster, system)
+  })
 })
