@@ -16,7 +16,9 @@
   ansible.builtin.find:
     paths: "{{ lvs_checks_agent_system.nrpe_directory }}"
     patterns: "*.cfg"
-    contains: "# (Made by lvs-checks objects for the cluster {{ lvs_checks_agent_cluster | regex_escape }} [(]nrpe[)]|Written by the Ansible role lvs_checks_agent):"
+    contains: >-
+      # (Made by lvs-checks objects for the cluster {{ lvs_checks_agent_cluster | regex_escape }}
+      [(]nrpe[)]|Written by the Ansible role lvs_checks_agent):
   register: lvs_checks_agent_found
 
 # They may contain edits, so they stay. NRPE only reads *.cfg.
