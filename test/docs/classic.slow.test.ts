@@ -176,7 +176,7 @@ async function playWithoutSsh(cluster: LvsCluster, system: MonitoringSystem): Pr
   const format: string = system.unit === icinga.unit ? 'icinga2' : 'nagios'
   const screen: string = await run(cluster, 'monitor', command.replace('nagios', format))
   // No service may read the copies.
-  await run(cluster, 'monitor', 'rm lvs1.conf lvs2.conf')
+  await run(cluster, 'monitor', 'rm -f lvs1.conf lvs2.conf')
   for (const [, title = '', lines = ''] of screen.matchAll(/^\d\. (.*)\n((?: {5}.*\n)+)/gm))
     for (const name of /^On (?:this|the monitoring) host/.test(title) ? ['monitor'] : agents)
       await run(cluster, name, lines)
