@@ -287,6 +287,9 @@ async function playWithSetup(cluster: LvsCluster, system: MonitoringSystem): Pro
   for (const host of [...cluster.directors, ...cluster.realServers]) await expectNoChecks(host)
 }
 
+const pretendOldBinary = `printf '#!/bin/sh\\necho lvs-checks 0.14.0\\n' >/root/old
+install /root/old /usr/local/bin/lvs-checks`
+
 async function playByHand(cluster: LvsCluster, system: MonitoringSystem): Promise<void> {
   const [install = ''] =
     blocksIn(page, 'Install')
@@ -294,10 +297,12 @@ async function playByHand(cluster: LvsCluster, system: MonitoringSystem): Promis
       .match(/^sudo apt .*/m) ?? []
   await run(cluster, 'monitor', install)
   await playWithoutSsh(cluster, system)
-  // The upgrade repeats the installation.
+  const agents: Host[] = [...cluster.directors, ...cluster.realServers]
+  // The upgrade repeats the installation. It only replaces an older binary.
+  for (const host of agents) await host.shell(pretendOldBinary)
   await playSection(cluster, 'Install')
   await expectOnly(cluster, system, healthy)
-  for (const host of [...cluster.directors, ...cluster.realServers])
+  for (const host of agents)
     await host.shell('test /usr/local/bin/lvs-checks -ef /usr/bin/lvs-checks; test ! -e /etc/lvs-checks-door')
   await playFaults(cluster, system)
   await playOutage(cluster, system)
