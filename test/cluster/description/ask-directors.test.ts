@@ -236,7 +236,7 @@ test('an edit counts when keepalived has loaded it', async () => {
       /OK - shop: d1 and d2 fit together.*keepalived on d2 has not loaded the last change/s,
     )
   monitor.cache.clear()
-  expect(await monitor.compare()).toMatch(/51 on d1, but 52 on d2.*but only this file is known/s)
+  expect(await monitor.compare()).toMatch(/51 on d1, but 52 on d2.*so it may still run other settings/s)
   monitor.load(first, edited)
   expect(await monitor.compare()).toContain('51 on d1, but 52 on d2')
 })

@@ -137,6 +137,6 @@ function describeOrigin({
     return `the copy ${file} stands in for ${host}, which does not report its configuration: ${silence}`
   if (loaded !== 'no')
     return from === 'director' ? undefined : `the last known description of ${host} ${earlier}`
-  const effect = from === 'director' ? 'but only this file is known' : `so its description ${earlier}`
+  const effect = from === 'director' ? 'so it may still run other settings' : `so its description ${earlier}`
   return `keepalived on ${host} has not loaded the last change of ${file}, ${effect}`
 }
