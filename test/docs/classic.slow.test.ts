@@ -152,11 +152,25 @@ async function expectNoChecks(host: Host): Promise<void> {
   expect(await host.shell(list), host.name).toBe('')
 }
 
+const changeBack = 'lvs-checks setup lvs1 lvs2 --classic'
+
 async function playChangeOfWay(cluster: LvsCluster, system: MonitoringSystem): Promise<void> {
   await playSection(cluster, 'Change to the cluster tool')
   await expectStates(cluster.monitor, system, { 'lvs-cluster!Clients': 0 }, new Date())
-  await run(cluster, 'monitor', 'lvs-checks setup lvs1 lvs2 --classic')
+  if (system.unit === nagios.unit) await failChangeBack(cluster, system)
+  await run(cluster, 'monitor', changeBack)
   await expectOnly(cluster, system, allGreen('web1', 'web2'))
+  for (const host of cluster.directors) await host.shell('test -z "$(getent passwd lvs-checks)"')
+}
+
+/** The cluster tool must work until the new objects have replaced it. Icinga 2 would refuse the mistake before the first step. */
+async function failChangeBack({ monitor }: LvsCluster, system: MonitoringSystem): Promise<void> {
+  const mistake = '/etc/nagios4/conf.d/mistake.cfg'
+  await monitor.shell(`echo 'define nonsense {' >${mistake}`)
+  const { screen } = await typeAsAdmin(monitor, changeBack, answers)
+  expect(screen).toMatch(/\] Write the objects .*\n +This step has failed/)
+  await monitor.shell(`rm ${mistake}; grep -x 'transport: ssh' /etc/lvs-checks/lvs.yaml`)
+  await expectStates(monitor, system, { 'lvs-cluster!Clients': 0, 'lvs1!Director': 0 }, new Date())
 }
 
 /** Each host gets the binary alone, and the administrator types the steps that `objects` prints. */

@@ -1,9 +1,7 @@
 /** Things go wrong during a week, and the administrator follows what the output says. */
 import { expect } from 'vitest'
 import { checkOnce } from '../../docs/monitoring-system.ts'
-import { expectGreen, readResults } from './expectations.ts'
-import { ownServices } from './own-objects.ts'
-import { directors } from './plan.ts'
+import { expectGreen } from './expectations.ts'
 import { install, Play, setup } from './play.ts'
 import type { Site } from './site.ts'
 
@@ -13,7 +11,6 @@ export async function playMishaps(site: Site): Promise<string> {
   await setUpWithoutServer(play)
   await addInclude(play)
   await editGeneratedFile(play)
-  await changeToClusterAndBack(play)
   return play.admin.describeCounts()
 }
 
@@ -63,19 +60,4 @@ async function editGeneratedFile(play: Play): Promise<void> {
   await admin.type(`${setup} --replace`)
   await site.hosts.app1.shell(`test -z "$(grep -e '--warning 7' ${file})"`)
   await play.expectWell()
-}
-
-async function changeToClusterAndBack(play: Play): Promise<void> {
-  const { admin, site } = play
-  admin.begin('change to the cluster tool, and back')
-  await admin.type('lvs-checks setup lb-a lb-b --no-classic')
-  const services: string[] = [...(await readResults(site)).keys()]
-  expect.soft(services).toEqual(expect.arrayContaining([...ownServices, 'lvs-cluster!Clients']))
-  await expectGreen(site, services, admin.lastStart)
-  await play.expectUndisturbed()
-
-  await admin.type(setup)
-  play.results = new Map()
-  await play.expectWell()
-  for (const name of directors) await site.hosts[name].shell('test -z "$(getent passwd lvs-checks)"')
 }
