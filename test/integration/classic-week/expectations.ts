@@ -35,16 +35,19 @@ export async function expectGreen(site: Site, services: readonly string[], since
   return readResults(site)
 }
 
-/** A guest that runs several checks at once is too slow for some sources, so such a check may run again. */
+/**
+ * No source may stay unchecked. A busy guest may miss one, and the services share the answer of a director for one interval.
+ * So a check runs again until that answer has expired.
+ */
 export async function expectAllChecked({ monitor, system }: Site, results: Results): Promise<void> {
   const describe = ({ output, more }: Result): string => `${output}\n${more}`
+  const end: number = Date.now() + 90_000
   for (let [name, result] of results) {
-    for (
-      let count = 0;
-      count < 3 && /not checked.*(?:did not finish|no time was left)/.test(describe(result));
-      count++
-    )
+    while (describe(result).includes('not checked')) {
+      const isLast: boolean = Date.now() > end
       result = await checkOnce(monitor, system, name)
+      if (isLast) break
+    }
     expect.soft(describe(result), name).not.toContain('not checked')
   }
 }
