@@ -88,7 +88,10 @@ const findBlock = (language: string): string =>
 
 /** The first line of an output, without its performance data and its measurements. */
 const summarize = (output: string): string =>
-  output.split(/ \| |\n/)[0]?.replace(/[\d.]+ (?:m?s|min)\b/g, 'N') ?? ''
+  output
+    .split(/ \| |\n/)[0]
+    ?.trim()
+    .replace(/[\d.]+ (?:m?s|min)\b/g, 'N') ?? ''
 
 async function expectOnly({ monitor }: LvsCluster, system: MonitoringSystem, states: States): Promise<void> {
   await expectStates(monitor, system, states, new Date())
