@@ -33,7 +33,7 @@ async function expectGreenPage(
   monitor: BootedHost,
   expected: Readonly<Record<string, number>>,
 ): Promise<void> {
-  const [, path = ''] = /`http:\/\/MONITORING-HOST(\S+)`/.exec(readPage('nagios')) ?? []
+  const [, path] = /`http:\/\/localhost:8080(\S+)`/.exec(readPage('nagios')) ?? expect.fail('no address')
   const start = `http://127.0.0.1${path}`
   const open = (link: string) => monitor.shell(`busybox wget -qO- '${new URL(link, start)}'`)
   const [, frame = ''] = /src="(side\.php)"/.exec(await open('')) ?? []
