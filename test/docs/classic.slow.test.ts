@@ -59,9 +59,11 @@ async function run({ monitor }: LvsCluster, host: string, lines: string): Promis
   const remote: string = `ssh -qt ${host} ${quoteWord(`set -e\n${lines}`)}`
   const { exitCode, screen } = await typeAsAdmin(monitor, host === 'monitor' ? lines : remote, answers)
   // On a busy machine, a check in a guest may exceed its time limit. The test then waits for the states itself.
-  const warnings: string[] = screen.match(/^LVS SETUP WARNING .*/gm) ?? []
+  // The privileged helper of a real server also sees the load of this machine.
+  const warnings: string[] = screen.match(/^(?:LVS SETUP|lvs is) WARNING.*/gm) ?? []
   const isSlow: boolean =
-    warnings.length > 0 && warnings.every(line => /overloaded|timeout|limit of|did not finish/.test(line))
+    warnings.length > 0 &&
+    warnings.every(line => /overloaded|timeout|limit of|did not finish|load per core/.test(line))
   expect(exitCode, `${host}: ${lines}\n${screen}`).toBe(isSlow ? 1 : 0)
   return screen
 }
