@@ -43,7 +43,7 @@ export interface DiscoveryInput {
   readonly recorded: readonly RecordedAgent[]
 }
 
-/** ssh has reached each director by now, so one that answers late is only busy. */
+/** How long the setup waits for a configuration. A busy director may need longer than a check would wait. */
 const maxWaitMs: number = 60_000
 
 /** Returns the entry of the record for the host with one of these addresses. */
@@ -70,9 +70,8 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
   return session.ask(findMachine, async context => {
     const site: Site = { ...written, directors: [...given], transport: 'ssh' }
     const survey = new Survey({ ...context, site, options: defaultClusterOptions() }, 'at once')
-    const found = await (await survey.start(given.map(({ config: _, ...each }) => undescribed(each)))).finish(
-      maxWaitMs,
-    )
+    await survey.start(given.map(({ config: _, ...each }) => undescribed(each)))
+    const found = await survey.finish(maxWaitMs)
     const errors = found.sources.map(({ silence }, at) => {
       const director = logins[at] as NamedDirector
       const problem = `${director.machine.name} does not report its configuration: ${silence?.text}`

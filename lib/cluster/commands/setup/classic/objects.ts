@@ -66,7 +66,7 @@ export class ObjectsPlanner {
     return this.#cluster.defined.files.find(file => file.path === path)?.text
   }
 
-  /** Lists the services that earlier runs have generated for this cluster. Those of other clusters are on other hosts. */
+  /** Lists the services that earlier runs have generated for this cluster. */
   #listInstalledServices({ plan }: Generated): ServiceName[] {
     const { files, services } = this.#cluster.defined
     const names = new Set([
@@ -76,7 +76,7 @@ export class ObjectsPlanner {
     return files.length === 0 ? [] : services.filter(({ isOurs, host }) => isOurs && names.has(host))
   }
 
-  /** A director that does not answer may have virtual servers that the others lack. */
+  /** Throws if services would go while a director is silent: it may have virtual servers that the others lack. */
   #refuseUnprovenRemovals(generated: Generated): void {
     const { discovery, withoutAgent } = this.#cluster
     const [name, failure] = [...discovery.failures].find(([name]) => !withoutAgent.has(name)) ?? []
