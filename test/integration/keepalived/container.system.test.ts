@@ -45,7 +45,13 @@ need(
 )('keepalived is not alone, or not on the host', () => {
   test('a container that copies its file from a mount', async () => {
     await using host = await makeDirector()
-    const script = 'vrrp_script alive {\n  script /opt/alive\n  user boxer\n}\ninclude /etc/more/*.conf'
+    // The test breaks this script below. If it ran again, keepalived would release the VIP.
+    const script = `vrrp_script alive {
+  script /opt/alive
+  user boxer
+  interval 3600
+}
+include /etc/more/*.conf`
     write(host, mounted, configOf(10, script, 'track_script {\n    alive\n  }'))
     write(host, '/run/image/opt/real', '#!/bin/sh\n', 0o755)
     write(host, '/run/image/etc/more/a.conf', 'global_defs {\n  router_id lvs1\n}\n')
