@@ -54,7 +54,7 @@ export async function recordSettings(
     } else if (known !== undefined)
       hosts.push(cluster.findDirector(host) ? known : { ...known, sections: undefined })
   }
-  return hosts.length === 0 ? snapshot : { ...snapshot, past: { hosts, onsets: [] } }
+  return hosts.length === 0 ? snapshot : { ...snapshot, past: { hosts } }
 }
 
 /** An agent does not know whether the responses that it sent within this time have arrived. */
@@ -76,7 +76,7 @@ export function addOwnPast(snapshot: Snapshot, sent: readonly string[]): Snapsho
     markSeen(last, last.since),
     buildAndCacheCluster(snapshot),
   )
-  return { ...snapshot, past: { hosts: [past], onsets: [] } }
+  return { ...snapshot, past: { hosts: [past] } }
 }
 
 function markSeen(past: HostSettingsHistory, seen: number): HostSettingsHistory {

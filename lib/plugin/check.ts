@@ -27,8 +27,6 @@ export interface Example {
 export interface Mode<T extends OptionTable = OptionTable, Facts = unknown, Probes = unknown> {
   /** The flag that selects this mode (`tcp` for `--tcp`). The first mode is the default. */
   readonly flag?: string
-  /** The release that has added this mode to a released check. Its flag then takes no abbreviation away from an option. */
-  readonly since?: string
   /** What this mode checks, in one line. Default: the summary of the check. */
   readonly summary?: string
   readonly options: T

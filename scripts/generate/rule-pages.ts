@@ -157,17 +157,14 @@ function renderIndex(checks: readonly Check[]): string[] {
       '',
       `[The page of the check](checks/${name}.md#rules) shows when each rule applies.`,
       '',
-      ...Object.entries(rules).map(([id, rule]) => renderIndexLine(name, id, rule)),
+      ...Object.keys(rules).map(id => renderIndexLine(name, id)),
       '',
     ]),
   ]
 }
 
-function renderIndexLine(check: string, id: string, { formerId }: Rule): string {
-  const former: readonly string[] = formerId === undefined ? [] : [formerId]
-  const anchors: string = [id, ...former].map(each => renderAnchor(`${check}-${each}`)).join('')
-  const also: string = former.map(each => ` (also \`${each}\`)`).join('')
-  return `- ${anchors}[\`${id}\`](${linkToRule(check, id)})${also}`
+function renderIndexLine(check: string, id: string): string {
+  return `- ${renderAnchor(`${check}-${id}`)}[\`${id}\`](${linkToRule(check, id)})`
 }
 
 function renderAnchor(name: string): string {

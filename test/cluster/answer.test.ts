@@ -1,7 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto'
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { publishPool } from '../../lib/checks/balancers/program.ts'
 import { bucketBorders, type Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
 import type { TableRow } from '../../lib/checks/simulation/cluster-state.ts'
 import { findExceededLimit, readAnswer } from '../../lib/cluster/wire/read-answer.ts'
@@ -68,7 +67,7 @@ test.each([
   const services: string[] = ['TCP 192.0.2.10:80']
   const pools = Array.from({ length }, (_, at) => {
     const servers = Array.from({ length: 12 }, () => ({ traffic: draw() }))
-    return publishPool(makePool(`pool${at}`, services, servers, { traffic: draw() }))
+    return makePool(`pool${at}`, services, servers, { traffic: draw() })
   })
   const views = [{ host: 'd1', programs: [{ name: 'HAProxy', services, pools }] }]
   const view = readAnswer(writeAnswer({ ...whole, reports, views } as Snapshot))?.view

@@ -7,9 +7,6 @@ import { predictFailure, predictFailures } from '../../lib/cluster/predict/failu
 import { predictStop } from '../../lib/cluster/predict/planned-work.ts'
 import type { Prediction } from '../../lib/cluster/predict/prediction.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
-import { optionsOfLeader } from '../../lib/objects/plan/director-calls.ts'
-import { nameDirectors } from '../../lib/objects/plan/directors.ts'
-import { emptySite } from '../../lib/objects/site/site.ts'
 import { readCall } from '../../lib/plugin/run/call.ts'
 import { examine } from '../../lib/plugin/run/run.ts'
 import { pairRecordings } from '../lab/runner/recorded.ts'
@@ -22,7 +19,6 @@ import {
   instance,
   pair,
   probesOf,
-  script,
   siteFile,
   stopped,
   tracking,
@@ -102,19 +98,6 @@ describe('a VIP that follows the leader', () => {
 
   test('a wrong name is reported', async () => {
     expect(listCauses(await gather(pair(tracking(0)), 'leader-scripts: [chk]'))).toEqual(['site-outdated'])
-  })
-
-  test('an agent that may be older gets no option that it would refuse', () => {
-    const site = { ...emptySite, 'leader-scripts': ['chk_haproxy'] }
-    const plan = (config: string) => {
-      const [director] = nameDirectors(
-        [{ given: { name: 'lvs1', address: '192.0.2.1' }, model: modelOf(config) }],
-        new Set(),
-      )
-      return director && optionsOfLeader(director, site, true)
-    }
-    expect(plan(tracking(0)(100))).toEqual({ state: ['script-failed=ok'] })
-    expect(plan(script('chk_disk') + tracking(0, 'track_script {\nchk_disk\n}')(100))).toEqual({})
   })
 })
 

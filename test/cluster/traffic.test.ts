@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { TimeBucket, Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
 import type { Pool, Server } from '../../lib/checks/balancers/tree.ts'
 import { failure } from '../../lib/checks/probe/outcome.ts'
@@ -62,7 +61,7 @@ function lookWith(pools: readonly Pool[], more: Partial<Snapshot> = {}, on = 'd1
   }))
   const views = saved.look.views.map((view: { host: string; programs: object[] }) => ({
     ...view,
-    programs: [{ ...view.programs[0], websites, pools: (view.host === on ? pools : idle).map(publishPool) }],
+    programs: [{ ...view.programs[0], websites, pools: view.host === on ? pools : idle }],
   }))
   return { ...saved.look, views, ...more }
 }

@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { Pool, Server, Tree } from '../../lib/checks/balancers/tree.ts'
 import { parts } from '../../lib/checks/registry.ts'
 import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
@@ -45,7 +44,7 @@ const www = pool('www', [up, up])
 function lookWith(onMaster: Tree, onStandby = onMaster, more = {}) {
   const views = saved.look.views.map((view: { host: string; programs: object[] }) => {
     const { websites, pools } = view.host === 'd1' ? onMaster : onStandby
-    return { ...view, programs: [{ ...view.programs[0], websites, pools: pools.map(publishPool) }] }
+    return { ...view, programs: [{ ...view.programs[0], websites, pools: pools }] }
   })
   return { ...saved.look, views, ...more }
 }

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { makePool } from '../checks/balancers/trees.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
@@ -29,7 +28,7 @@ function makeApi({
     { names: [logged, name], services: [service], routes: [{}] },
     { names: [logged], services: [service], routes: [{ pool: 'api' }] },
   ]
-  const pools = [publishPool(makePool('api', [service], [{}, {}], { traffic }))]
+  const pools = [makePool('api', [service], [{}, {}], { traffic })]
   const answer = {
     time: pair.ended,
     isProven: true,

@@ -7,7 +7,7 @@ import { createSecureContext } from 'node:tls'
 import { expect, onTestFinished, test } from 'vitest'
 import { parseHaproxyConfig } from '../../lib/checks/balancers/haproxy/config.ts'
 import { observeNginx } from '../../lib/checks/balancers/nginx/observe.ts'
-import { type OwnProgram, publishPool } from '../../lib/checks/balancers/program.ts'
+import type { OwnProgram } from '../../lib/checks/balancers/program.ts'
 import type { ProxyObservationRequest } from '../../lib/checks/balancers/proxy/proxy.ts'
 import { nameError } from '../../lib/checks/parsers/redaction/errors.ts'
 import type { Target } from '../../lib/checks/probe/net/target.ts'
@@ -132,9 +132,7 @@ async function start(names: readonly string[] = [shop, blog]) {
       access: [{ ...each.access, service }],
     }))
     const pools = names.map(name =>
-      publishPool(
-        makePool(name, services, [own.deadPools.includes(name) ? dead() : {}], { hadClient: true }),
-      ),
+      makePool(name, services, [own.deadPools.includes(name) ? dead() : {}], { hadClient: true }),
     )
     const views = recorded.views.map(view => ({
       ...view,

@@ -1,6 +1,5 @@
 /** Looks at a recorded pair, with other sources and other traffic. */
 import { readFileSync } from 'node:fs'
-import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { SourceReport } from '../../lib/checks/balancers/source.ts'
 import { fix } from '../../lib/checks/core/action.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
@@ -40,9 +39,7 @@ export function withSources(
   const websites = [{ names: [], services, routes: [{ pool: 'shop' }] }]
   const views = pair.views.map(view => {
     const more = view.host === 'd1' && failed !== undefined ? { traffic } : {}
-    const pools = [
-      publishPool(makePool('shop', services, [{}, {}], { hadServer: true, hadClient: true, ...more })),
-    ]
+    const pools = [makePool('shop', services, [{}, {}], { hadServer: true, hadClient: true, ...more })]
     return { ...view, programs: view.programs?.map(each => ({ ...each, websites, pools, sources })) }
   })
   return { ...pair, views }

@@ -1,7 +1,6 @@
 /** A test request or a director fails, but clients are served. Each case also has the outages that look like it. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { HostView, Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
@@ -95,7 +94,7 @@ describe('a test request without a host name', () => {
       const pools = [
         makePool('app', [http], [isDown ? dead() : {}], { traffic }),
         ...(fallback === 'other' ? [makePool('other', [http], [{}])] : []),
-      ].map(publishPool)
+      ]
       const visit = { service: http, vip, port: 80, name: shop, path: '/', kind: 'discovered' } as const
       const visits = website ? [{ ...visit, answer: { status: website[0], time: time - website[1] } }] : []
       const services = pair.layout.services.map(each => ({
@@ -243,7 +242,7 @@ describe('the monitoring host gets no connection', () => {
     ['only this port', [http], 'CRITICAL WARNING'],
     ['another port too', [http, https], 'CRITICAL CRITICAL'],
   ])('with a proxy whose pool serves %s', async (_, services, states) => {
-    const pools = [publishPool(makePool('app', services, [{}], { traffic: makeTraffic(200) }))]
+    const pools = [makePool('app', services, [{}], { traffic: makeTraffic(200) })]
     const views = pair.views.map(view => ({
       ...view,
       programs: view.programs?.map(each => ({ ...each, pools })),
@@ -259,7 +258,7 @@ describe('a second MASTER that reaches no backend', () => {
     const views = pair.views.map((view, at): HostView => {
       const traffic = at === 0 ? ofFirst : ofSecond
       const servers = [at === 0 ? {} : dead({ kind: 'timeout' })]
-      const pools = [publishPool(makePool('app', [http, https], servers, { traffic, hadClient: true }))]
+      const pools = [makePool('app', [http, https], servers, { traffic, hadClient: true })]
       const programs = view.programs?.map(each => ({ ...each, pools }))
       return { ...view, instances: master?.instances, services: master?.services, programs }
     })

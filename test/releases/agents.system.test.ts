@@ -1,8 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inflateSync } from 'node:zlib'
-import { describe, expect, test, vi } from 'vitest'
-import * as z from 'zod'
+import { describe, expect, test } from 'vitest'
 import { listCalls } from '../../lib/cluster/agent/nrpe-calls.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { parseNrpeConfig } from '../../lib/cluster/parsers/host/nrpe-config.ts'
@@ -12,19 +11,14 @@ import { writeDescription } from '../../lib/cluster/wire/description/write.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
-import { readCall } from '../../lib/objects/plan/call.ts'
 import * as runtime from '../../lib/plugin/run/call.ts'
 import { splitWords } from '../../lib/plugin/text/shell-word.ts'
 import { unpack as unpackModel } from '../cluster/description/support.ts'
 import { healthy } from '../cluster/support.ts'
-import { listRecorded, recorded } from '../lab/runner/recorded.ts'
+import { recorded } from '../lab/runner/recorded.ts'
 import { checks } from '../support/plan.ts'
-import { factsOfHost, writeAnswers } from './answers.ts'
-import { fixtures, readFiles, readSurface, releases } from './fixtures.ts'
-import { generate } from './generate.ts'
-
-// The first test of all scenes also reads them, beside the daemons of other tests.
-vi.setConfig({ testTimeout: 180_000 })
+import { factsOfHost } from './answers.ts'
+import { fixtures, promisedReleases, readFiles, releases } from './fixtures.ts'
 
 function unpack(text: string) {
   const sent = JSON.parse(text)
@@ -70,14 +64,14 @@ function withAnswers(facts: Snapshot, answers: Record<string, string>): Snapshot
   }
 }
 
-test.each(releases)('this version runs each command in the files of NRPE of %s', release => {
+test.each(promisedReleases)('this version runs each command in the files of NRPE of %s', release => {
   const lines = listCommandLines(readFiles(join(fixtures, release, 'nrpe')))
   expect(lines.length).toBeGreaterThan(20)
   for (const [name, ...words] of lines)
     expect(runtime.readCall(checkNamed(name), words)).not.toHaveProperty('stdout')
 })
 
-describe.each(releases.filter(release => existsSync(join(fixtures, release, 'answers'))))('%s', release => {
+describe.each(promisedReleases)('%s', release => {
   const answers = Object.fromEntries(
     readFiles(join(fixtures, release, 'answers')).map(({ path, text }) => [path, text]),
   )
@@ -110,30 +104,6 @@ describe.each(releases.filter(release => existsSync(join(fixtures, release, 'ans
     }
     expect(makeStatus(withAnswers(healthy, quiet)).state).toBe('OK')
   })
-
-  test('its monitoring host accepts the answers of this agent, in each scene of the lab', () => {
-    const schema = z.fromJSONSchema(
-      JSON.parse(readFileSync(join(fixtures, release, 'answer.schema.json'), 'utf8')),
-    )
-    const ofScenes = listRecorded()
-      .map(recorded)
-      .flatMap(facts => facts.views.map(({ host }) => writeAnswer(factsOfHost(facts, host))))
-    expect(schema.safeParse({ began: 1, ended: 2, reports: [{}] }).success).toBe(false)
-    expect(
-      [...ofScenes, ...writeAnswers().values()].flatMap(text => schema.safeParse(unpack(text)).error ?? []),
-    ).toEqual([])
-  })
-
-  test('its agents know each option that this version writes into the files of NRPE', async () => {
-    const known = new Set(readSurface(release))
-    const lines = listCommandLines([...(await generate('nrpe', 'shop')), ...(await generate('nrpe', 'mail'))])
-    const used = lines.flatMap(([name, ...words]) =>
-      Object.keys(readCall(checkNamed(name), words).options).map(option => `option ${name}: --${option}`),
-    )
-    expect(used).toContain('option check_lvs_cluster: --call')
-    // Only lvs_describe, lvs_boot and lvs_readiness have these. If an older agent refuses them, no service fails.
-    expect(used.filter(line => !known.has(line) && !/--(?:describe|boot|readiness)$/.test(line))).toEqual([])
-  })
 })
 
 test.each(releases.filter(release => existsSync(join(fixtures, release, 'description.json'))))(
@@ -156,7 +126,6 @@ test('a later agent may send more keys, checks and rules: its problem is shown',
     rule: 'later-rule',
     state: 'CRITICAL',
     text: 'something new is wrong',
-    mentions: [],
     later: 1,
   }
   answer.reports.push({

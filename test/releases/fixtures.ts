@@ -27,6 +27,9 @@ export function listReleasesSince(first: string): string[] {
   return releases.filter(each => compareVersions(each, first) >= 0)
 }
 
+/** The releases whose documented calls and generated files must keep working. Of the others, only the stored data must. */
+export const promisedReleases: readonly string[] = listReleasesSince('0.14.0')
+
 /** The lines of a list of the public surface. */
 export function linesOf(text: string): string[] {
   return text.split('\n').filter(line => line !== '' && !line.startsWith('#'))

@@ -1,8 +1,6 @@
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { judgeFailover } from '../../lib/cluster/report/failover-check.ts'
-import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
-import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { healthy } from '../cluster/support.ts'
 
 const withGap = (topic: { kind?: string; subject: string }) => ({
@@ -12,21 +10,6 @@ const withGap = (topic: { kind?: string; subject: string }) => ({
       ? { ...each, unchecked: [{ ...topic, reason: 'permission denied', actions: [] }] }
       : each,
   ),
-})
-
-describe('an agent with other words for a gap', () => {
-  // 0.13.0 matches these patterns.
-  test.each([
-    ['firewall', /filter|traffic control/],
-    ['state directory', /^changes since earlier runs$/],
-  ])('lets an older monitoring host recognise the kind %s, and a new one show its words', (kind, older) => {
-    const snapshot = withGap({ kind, subject: 'other words' })
-    const answer = writeAnswer({ ...snapshot, reports: snapshot.reports.filter(each => each.unchecked) })
-    expect(JSON.parse(answer).reports[0].unchecked[0].subject).toMatch(older)
-    expect(readAnswer(answer)?.reports[0]?.unchecked).toEqual([
-      { kind, subject: 'other words', reason: 'permission denied', actions: [] },
-    ])
-  })
 })
 
 test.each([

@@ -34,5 +34,5 @@ export async function generate(
     system === undefined
       ? bare
       : watchConfiguration(bare, writeGenerated(system, describeCluster(bare, read.named, site)))
-  return renderFiles(format, plan, site, checks, earlier.needsCommand)
+  return renderFiles(format, plan, site, checks)
 }

@@ -131,7 +131,7 @@ const withRareKeys = [
 /** The lines of the public surface for one JSON output of `status`. The facts of a problem have the keys of a check. */
 export function describeStatusJson(status: Status): string[] {
   return listKeys(JSON.parse(renderStatusJson(status, [])))
-    .filter(key => !/\.(?:about|values|actions\[\]|phrase)\./.test(key))
+    .filter(key => !/^facts\.|\.(?:about|values|actions\[\]|phrase)\./.test(key))
     .map(key => `json status: ${key}`)
 }
 

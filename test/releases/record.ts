@@ -3,11 +3,9 @@
 import { execFileSync } from 'node:child_process'
 import { copyFileSync, cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import * as z from 'zod'
 import { version } from '../../lib/checks/version.ts'
 import { renderUnit } from '../../lib/cluster/commands/door/unit.ts'
 import { formats } from '../../lib/cluster/commands/objects/files.ts'
-import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
 import { writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
 import { readOptions } from '../../scripts/options.ts'
 import { describeConfig } from '../cluster/description/support.ts'
@@ -68,8 +66,4 @@ for (const [name, text] of writeAnswers()) writeFileSync(join(folder, 'answers',
 writeFileSync(join(folder, 'stored/director/door.service'), renderUnit('/usr/lib/nagios/plugins/lvs-checks'))
 writeFileSync(join(folder, 'description.json'), describeConfig(directorConfig('d1')))
 writeFileSync(join(folder, 'look.json'), writeSavedSnapshot({ look: recorded('keepalived-killed') }))
-writeFileSync(
-  join(folder, 'answer.schema.json'),
-  `${JSON.stringify(z.toJSONSchema(answerSchema, { io: 'input' }))}\n`,
-)
 console.log(`Version ${version} is recorded. Commit test/fixtures/releases/${version}.`)

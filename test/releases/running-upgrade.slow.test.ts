@@ -6,28 +6,11 @@ import { type BootedHost, bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { until } from '../support/until.ts'
 import { keepStyleSheet, startClients } from './running/clients.ts'
-import { makeReleasePackage, type Release } from './running/package.ts'
+import { makeReleasePackage } from './running/package.ts'
 import { expectMail, expectQuiet, upgradeDirectors, upgradeMonitor } from './running/steps.ts'
 import { site, systems, vip, WatchedPair } from './running/watched-pair.ts'
 
 type Outage = (pair: WatchedPair, isBroken: boolean) => Promise<unknown>
-
-/** Closes the ports of all other back ends, and waits for HAProxy. */
-async function keepBackEnds({ web, directors }: WatchedPair, count: number): Promise<void> {
-  await web.shell('iptables -F INPUT')
-  for (const port of [8081, 8082].slice(count))
-    await web.shell(`iptables -A INPUT -p tcp --dport ${port} -j REJECT --reject-with tcp-reset`)
-  for (const host of directors) {
-    const ask = () => host.shell(`journalctl -u haproxy -o cat | grep 'Server web/' | tail -1`)
-    await until(
-      `HAProxy of ${host.name}`,
-      async () => (await ask()).includes(` ${count} active`) || undefined,
-      60,
-    )
-  }
-}
-
-const stopBackEnds: Outage = (pair, isBroken) => keepBackEnds(pair, isBroken ? 0 : 2)
 
 /** Its lasting fix has quotes and `>`. The other hosts still reach the master at its own address. */
 const ignoreArp: Outage = async ({ monitor, web, directors: [master, ...others] }, isBroken) => {
@@ -39,14 +22,11 @@ const ignoreArp: Outage = async ({ monitor, web, directors: [master, ...others] 
   await monitor.shell(`ip neigh flush to ${vip}`)
 }
 
-/** Returns the mail about the problem, and the output of `status` meanwhile. */
-async function playOutage(pair: WatchedPair, outage: Outage): Promise<{ mail: string; status: string }> {
+async function playOutage(pair: WatchedPair, outage: Outage): Promise<void> {
   await outage(pair, true)
-  const mail: string = await expectMail(pair, /^.*PROBLEM.*Clients.* CRITICAL/)
-  const status: string = await pair.ask('status')
+  await expectMail(pair, /^.*PROBLEM.*Clients.* CRITICAL/)
   await outage(pair, false)
   await expectMail(pair, /^.*RECOVERY.*Clients/)
-  return { mail, status }
 }
 
 async function upgradeWithObjects(pair: WatchedPair, alarm?: string): Promise<void> {
@@ -105,16 +85,16 @@ async function playFailover(pair: WatchedPair): Promise<void> {
 
 const timeout: number = 1_800_000
 
-function defineAlarmTests(release: Release): void {
-  test.concurrent.for([
-    ['Nagios', 'monitoring host', upgradeWithObjects, upgradeDirectors],
-    ['Icinga 2', 'directors', upgradeDirectors, upgradeWithObjects],
-  ] as const)(
-    'keeps the history, the changes, the traffic and an open alarm: %s, %s first',
+/** The documented order. */
+const steps = [upgradeWithObjects, upgradeDirectors, openDoors]
+
+need(...bootNeeds, 'debian13')('the upgrade of a running 0.14.0', () => {
+  test.concurrent.for(['Nagios', 'Icinga 2'] as const)(
+    'keeps the history, the changes, the traffic and an open alarm: %s',
     { timeout },
-    async ([name, , first, second]) => {
+    async name => {
       await using pair = new WatchedPair(systems[name])
-      await pair.setUp(await makeReleasePackage(release))
+      await pair.setUp(await makeReleasePackage('0.14.0'))
       await startClients(pair)
       await pair.expectGreen()
       const services: string[] = await pair.listServices()
@@ -128,9 +108,9 @@ function defineAlarmTests(release: Release): void {
       const { incidents, changes = [] } = await readHistory(pair)
       expect(JSON.stringify(changes)).toContain('arp_ignore')
       const visitors: string[] = await listVisitorFiles(pair)
-      expect(visitors.length > 0).toBe(release !== '0.12.0')
+      expect(visitors).not.toEqual([])
 
-      for (const step of [first, second, openDoors]) {
+      for (const step of steps) {
         await step(pair, 'Clients')
         expect(await pair.ask('status'), step.name).toMatch(/is CRITICAL: .*in the last .*404/)
       }
@@ -150,81 +130,19 @@ function defineAlarmTests(release: Release): void {
       expect(await pair.ask(`status --at ${outage?.start}`)).toMatch(/is CRITICAL: .*arp_ignore/s)
     },
   )
-}
-
-need(...bootNeeds, 'debian13')('the upgrade of a running 0.14.0', () => defineAlarmTests('0.14.0'))
-
-need(...bootNeeds, 'debian13')('the upgrade of a running 0.13.0', () => {
-  defineAlarmTests('0.13.0')
 
   // The failover only counts while the checksums of the settings are the same, whichever versions send and compute them.
-  test.concurrent.for([
-    ['monitoring host', upgradeWithObjects, upgradeDirectors],
-    ['directors', upgradeDirectors, upgradeWithObjects],
-  ] as const)('keeps a tested failover: %s first', { timeout }, async ([, first, second]) => {
+  test.concurrent('keeps a tested failover', { timeout }, async () => {
     await using pair = new WatchedPair(systems.Nagios)
-    await pair.setUp(await makeReleasePackage('0.13.0'))
+    await pair.setUp(await makeReleasePackage('0.14.0'))
     await pair.expectGreen()
     await playFailover(pair)
     const predict = (): Promise<string> => pair.ask(`what-if --stop ${pair.master.name}`)
     const proof: string = `because: ${pair.standby.name} served all 3 services`
     expect(await predict()).toContain(proof)
-    for (const step of [first, second, openDoors]) {
+    for (const step of steps) {
       await step(pair)
       expect(await predict(), step.name).toContain(proof)
     }
-  })
-})
-
-need(...bootNeeds, 'debian13')('the upgrade of a running 0.12.0', () => defineAlarmTests('0.12.0'))
-
-need(...bootNeeds, 'debian13')('the upgrade of a running 0.11.0', () => {
-  test.concurrent.for([
-    ['Nagios', 'directors', upgradeDirectors, upgradeWithObjects],
-    ['Icinga 2', 'monitoring host', upgradeWithObjects, upgradeDirectors],
-  ] as const)(
-    'sends no mail and loses nothing: %s, %s first',
-    { timeout },
-    async ([name, , first, second]) => {
-      await using pair = new WatchedPair(systems[name])
-      await pair.setUp(await makeReleasePackage('0.11.0'))
-      await pair.expectGreen()
-      const services: string[] = await pair.listServices()
-      await playOutage(pair, stopBackEnds)
-      const [old] = (await readHistory(pair)).incidents
-
-      await first(pair)
-      const mixed = await playOutage(pair, ignoreArp)
-      for (const text of [mixed.mail, mixed.status]) {
-        expect(text).toContain('sysctl -w net.ipv4.conf.all.arp_ignore=0')
-        expect(text).not.toContain('›')
-      }
-      await second(pair)
-      await openDoors(pair)
-
-      expect(await pair.listServices()).toEqual(expect.arrayContaining(services))
-      // Each version writes the sentence of a saved snapshot in its own words.
-      const same = { ...old, sentence: expect.stringMatching(/web1 and web2: connection refused/) }
-      expect(await readHistory(pair)).toMatchObject({ incidents: [same, { outcome: 'ended' }], changes: [] })
-      expect(await pair.ask(`status --at ${old?.start}`)).toMatch(/is CRITICAL: .*web1/)
-
-      const { mail, status } = await playOutage(pair, ignoreArp)
-      expect(mail).toMatch(/changed (?:at|between) .*arp_ignore/)
-      expect(mail).not.toMatch(/›|for the next check/)
-      expect(status).toContain("echo 'net.ipv4.conf.all.arp_ignore = 0' > /etc/sysctl.d/")
-      expect((await readHistory(pair)).changes).not.toEqual([])
-    },
-  )
-
-  test.concurrent('neither repeats nor ends an open alarm', { timeout }, async () => {
-    await using pair = new WatchedPair(systems.Nagios)
-    await pair.setUp(await makeReleasePackage('0.11.0'))
-    await pair.expectGreen()
-    await keepBackEnds(pair, 1)
-    await expectMail(pair, /^.*PROBLEM.*Redundancy/)
-    for (const step of [upgradeWithObjects, upgradeDirectors, openDoors]) await step(pair, 'Redundancy')
-    await keepBackEnds(pair, 2)
-    await expectMail(pair, /^.*RECOVERY.*Redundancy/)
-    expect((await readHistory(pair)).incidents).toHaveLength(1)
   })
 })

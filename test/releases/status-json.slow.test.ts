@@ -10,9 +10,8 @@ test('the public surface has each JSON key that status prints for any recording'
   const file = new URL('../../docs/dev/public-surface.txt', import.meta.url)
   const surface = new Set(linesOf(readFileSync(file, 'utf8')))
   const missing = new Map<string, string>()
-  // `sources` has the descriptions. Their schema hides the items of its lists, and they have fixtures of their own.
   for (const name of findRecordings().filter(readSnapshot))
     for (const line of describeStatusJson(makeStatus(openSnapshot(readSnapshot(name)), 3600)))
-      if (!surface.has(line) && !line.includes('facts.sources[].')) missing.set(line, name)
+      if (!surface.has(line)) missing.set(line, name)
   expect(missing, 'add the recording to withRareKeys in outputs.ts').toEqual(new Map())
 }, 300_000)

@@ -2,41 +2,22 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { version } from '../../lib/checks/version.ts'
 import { families } from '../../lib/cluster/report/metrics/families.ts'
-import { textsOf } from '../../lib/plugin/options/parse.ts'
-import { compareVersions, linesOf, readSurface, releases } from './fixtures.ts'
-import { tables } from './surface.ts'
+import { compareVersions, linesOf, promisedReleases, readSurface, releases } from './fixtures.ts'
 import { listWithoutStep, readSteps, stepAdvice } from './upgrade-steps.ts'
 
 // `npm run check` verifies that this file is current.
 const today = linesOf(readFileSync(new URL('../../docs/dev/public-surface.txt', import.meta.url), 'utf8'))
 
-describe.each(releases)('what users wrote for %s', release => {
+describe.each(promisedReleases)('what users wrote for %s', release => {
   const released = readSurface(release)
   const steps: string = readSteps(release)
 
   test('each documented name stays, or has an upgrade step', () => {
     expect(released.length).toBeGreaterThan(1000)
     const removed: string[] = [...new Set(released).difference(new Set(today))]
-    expect(listWithoutStep(removed, steps), stepAdvice).toEqual([])
-  })
-
-  test('each abbreviation means the same option, or the option has an upgrade step', () => {
-    const changed = [...tables].flatMap(([program, [table]]) => {
-      const start = `option ${program}: --`
-      const names = released.flatMap(line => (line.startsWith(start) ? line.slice(start.length) : []))
-      const options = names.filter(name => !name.includes(' '))
-      return options.flatMap(name =>
-        Array.from(name, (_, at) => name.slice(0, at + 1))
-          .filter(prefix => options.every(other => other === name || !other.startsWith(prefix)))
-          .filter(prefix => {
-            const takesWord = ['single', 'many'].includes(table[name]?.type ?? '')
-            const read = textsOf(table, [`--${prefix}`, ...(takesWord ? ['x'] : [])])
-            return !read.ok || read.given[0]?.name !== name
-          })
-          .map(prefix => `${start}${name} was --${prefix}`),
-      )
-    })
-    expect(listWithoutStep(changed, steps), 'give each new option its release, with `since`').toEqual([])
+    // One step covers all commands that only the package still defines.
+    const gone: string[] = removed.filter(line => !today.includes(line.replace(/^generated /, 'packaged ')))
+    expect(listWithoutStep(gone, steps), stepAdvice).toEqual([])
   })
 
   test('the version tells this release from a program that offers more', () => {
@@ -53,5 +34,5 @@ test('the public surface has each metric of status', () => {
 
 test('the changelog has one section for each release', () => {
   const changelog = readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8')
-  expect(changelog.match(/(?<=^## )\S+/gm)).toEqual([...new Set([...releases, version])].reverse())
+  expect(changelog.match(/(?<=^## )\S+/gm)).toEqual([...new Set(['0.1.0', ...releases, version])].reverse())
 })

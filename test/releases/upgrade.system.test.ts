@@ -6,13 +6,9 @@ import { main as icingaMain, makeIcinga } from '../cluster/commands/objects/publ
 import { makeNagios } from '../cluster/commands/objects/publish/support.ts'
 import { runBinary } from '../support/binary.ts'
 import { need } from '../support/need.ts'
-import { byTier } from '../support/sweep.ts'
-import { clusters, fixtures, releases, siteOf } from './fixtures.ts'
+import { clusters, fixtures, promisedReleases, siteOf } from './fixtures.ts'
 
 const packaged = join(import.meta.dirname, '../../nagios-cfg')
-/** Users of 0.2.0 and later call the commands of the package. */
-const withPackage: readonly string[] = byTier(releases.slice(-2), releases)
-const cases = [['0.1.0', false], ...withPackage.map(release => [release, true])] as [string, boolean][]
 
 /** Upgrades one cluster after the other. The monitoring system must accept each step. */
 async function upgradeAll(format: string, folder: string, main: string) {
@@ -25,29 +21,28 @@ async function upgradeAll(format: string, folder: string, main: string) {
 }
 
 need('nagios4', 'root')("Nagios with two clusters and the user's own service", () => {
-  test.each(cases)('from %s, with the package: %s', async (release, hasPackage) => {
+  test.each(promisedReleases)('from %s', async release => {
     using nagios = makeNagios()
     cpSync(join(fixtures, release, 'nagios'), nagios.folder, { recursive: true })
-    const host = release === '0.1.0' ? 'mail-rs-2001:db8::21' : 'mx1'
     nagios.write(
       'conf.d/mine.cfg',
       `define timeperiod {\n timeperiod_name 24x7\n alias all\n}
 define contactgroup {\n contactgroup_name admins\n members on-call\n}
-define service {\n use lvs-mail-service\n host_name ${host}\n service_description Login\n check_command check_vip_service!-u /login\n}\n`,
+define service {\n use lvs-mail-service\n host_name mx1\n service_description Login\n check_command check_vip_service!-u /login\n}\n`,
     )
-    if (hasPackage) copyFileSync(join(packaged, 'nagios/commands.cfg'), join(nagios.folder, 'package.cfg'))
+    copyFileSync(join(packaged, 'nagios/commands.cfg'), join(nagios.folder, 'package.cfg'))
     await upgradeAll('nagios', nagios.folder, nagios.main)
     expect(nagios.verify()).toMatchObject({ exitCode: 0 })
   })
 })
 
 need('icinga2', 'root')("Icinga 2 with two clusters and the user's own service", () => {
-  test.each(cases)('from %s, with the package: %s', { timeout: 90_000 }, async (release, hasPackage) => {
+  test.each(promisedReleases)('from %s', { timeout: 90_000 }, async release => {
     using icinga = makeIcinga()
     // The commands of the package are outside the folder of the configuration.
     using share = makeIcinga()
     const commands = share.write('lvs.conf', readFileSync(join(packaged, 'icinga2/lvs-commands.conf')))
-    const includes = `include <itl>\ninclude <plugins>\n${hasPackage ? `include "${commands}"` : ''}`
+    const includes = `include <itl>\ninclude <plugins>\ninclude "${commands}"`
     const main = icinga.write('icinga2.conf', icingaMain.replace('include <itl>', includes))
     const folder = join(icinga.path, 'conf.d')
     cpSync(join(fixtures, release, 'icinga2'), folder, { recursive: true })

@@ -5,47 +5,30 @@ import type { Format } from '../../lib/cluster/commands/objects/files.ts'
 import { readEarlierOutput } from '../../lib/cluster/commands/objects/publish/earlier-output.ts'
 import { previewPublication } from '../../lib/cluster/commands/objects/publish/publish.ts'
 import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'
-import { makeClusterPlan } from '../../lib/cluster/site/plan/make-cluster-plan.ts'
 import { withoutCommand } from '../cluster/commands/objects/classic/support.ts'
 import { runBinary } from '../support/binary.ts'
-import { checks, pair, siteOf as parseSite, planOf, sourceOf } from '../support/plan.ts'
-import { takeSample } from '../support/sweep.ts'
+import { checks, pair, siteOf as parseSite, planOf } from '../support/plan.ts'
 import { makeDirectory } from '../support/temporary.ts'
-import {
-  clusters,
-  compareVersions,
-  fixtures,
-  listClassicWords,
-  listReleasesSince,
-  readFiles,
-  releases,
-  siteOf,
-} from './fixtures.ts'
+import { clusters, fixtures, listClassicWords, promisedReleases, readFiles, siteOf } from './fixtures.ts'
 import { generate } from './generate.ts'
 import { listNames } from './object-names.ts'
 import { listWithoutStep, readSteps, stepAdvice } from './upgrade-steps.ts'
 
 const allFormats = ['nagios', 'icinga2', 'nrpe', 'sudoers'] satisfies Format[]
 
-/** Prometheus and Grafana have files since 0.10.0. */
-function listFormats(release: string): Format[] {
-  return compareVersions(release, '0.10.0') < 0 ? allFormats : [...allFormats, 'prometheus', 'grafana']
-}
-
-/** A configuration whose folder conf.d has the files of a release, or none. */
-function prepare(format: Format, release?: string) {
+/** A configuration whose folder conf.d has the files of a release. */
+function prepare(format: Format, release: string) {
   const top = makeDirectory()
   const folder = join(top.path, 'conf.d')
   mkdirSync(folder)
-  if (release !== undefined) cpSync(join(fixtures, release, format), folder, { recursive: true })
-  const main = top.write('main', 'cfg_dir=conf.d\ncfg_file=mine.cfg\n')
+  cpSync(join(fixtures, release, format), folder, { recursive: true })
   const upgrade = (cluster: string) =>
-    generate(format, cluster, readEarlierOutput({ folder, main, cluster, format }))
+    generate(format, cluster, readEarlierOutput({ folder, cluster, format }))
   return { ...top, folder, upgrade }
 }
 
-describe.each(takeSample(releases, 6))('the files of %s', release => {
-  test.each(listFormats(release))(
+describe.each(promisedReleases)('the files of %s', release => {
+  test.each([...allFormats, 'prometheus', 'grafana'] as const)(
     '%s: they can be replaced, and each name stays or has a step',
     async format => {
       using old = prepare(format, release)
@@ -61,7 +44,7 @@ describe.each(takeSample(releases, 6))('the files of %s', release => {
   )
 })
 
-describe.each(listReleasesSince('0.14.0'))('the files of %s for the six checks', release => {
+describe.each(promisedReleases)('the files of %s for the six checks', release => {
   test.each(['nagios', 'icinga2'] as const)('%s: --classic replaces each of them', async format => {
     using old = makeDirectory()
     using empty = makeDirectory()
@@ -93,42 +76,6 @@ function listBasketObjects(path: string): string[] {
     Object.entries(objects).map(([key, { varname = key, uuid = '' }]) => `${type} ${uuid} ${varname}`),
   )
 }
-
-describe.each([
-  [
-    'nagios',
-    'mine.cfg',
-    'command check_vip_ping',
-    ' check_command check_vip_ping!-p 9\n',
-    ' command_name check_vip_ping\n',
-  ],
-  [
-    'icinga2',
-    'mine.conf',
-    'CheckCommand vip_ping',
-    'check_command = "vip_ping"\n',
-    'object CheckCommand "vip_ping" {}\n',
-  ],
-] as const)('%s: a command with the name of the package', (format, file, name, use, definition) => {
-  test.each([
-    ['is missing in a new directory, where the package may define it', undefined, '', false],
-    ['is missing after 0.2.0', '0.2.0', '', false],
-    ['stays after 0.1.0', '0.1.0', '', true],
-    ['is defined if an object of the user calls it', undefined, use, true],
-    ['is missing if another file defines it', '0.1.0', use + definition, false],
-  ])('%s', async (_, release, mine, isDefined) => {
-    using old = prepare(format, release)
-    old.write(file, mine)
-    expect(listNames(format, await old.upgrade('shop')).includes(name)).toBe(isDefined)
-  })
-})
-
-test('a director keeps the name that 0.1.0 took from a router_id with a space', () => {
-  const sources = [sourceOf('global_defs {\n router_id "LVS MAIN"\n}\n', { config: 'lvs1.conf' })]
-  const nameAfter = (...earlier: string[]) =>
-    makeClusterPlan(sources, parseSite(), undefined, new Set(earlier)).hosts[0]?.name
-  expect([nameAfter(), nameAfter('lvs1'), nameAfter('LVS_MAIN')]).toEqual(['lvs1', 'lvs1', 'LVS_MAIN'])
-})
 
 test('each setting of a site file of format 1 has its effect', async () => {
   const texts = async (format: Format) =>

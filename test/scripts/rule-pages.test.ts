@@ -31,12 +31,8 @@ test('the index has every released anchor, and none twice', () => {
 })
 
 test('each released anchor of a rule or a troubleshooting guide leads on to its page', () => {
-  const renamed: Record<string, string> = {
-    'check_keepalived_config-instance-fault': 'check_keepalived_config-ipvlan-without-source',
-    'check_vip_conflict-interface-down': 'check_vip_conflict-no-link-to-vip',
-  }
   for (const anchor of released.filter(each => !/^(?:check_\w+|from-alarm-to-remedy)$/.test(each))) {
-    const [, check, id] = /^(check_\w+)-(.+)$/.exec(renamed[anchor] ?? anchor) ?? []
+    const [, check, id] = /^(check_\w+)-(.+)$/.exec(anchor) ?? []
     const [path, section] = check === undefined ? [`rules/${anchor}.md`, ''] : [`rules/${id}.md`, `#${check}`]
     expect(follow(anchor), anchor).toBe(path + section)
     expect(pages.has(id ?? anchor), path).toBe(true)

@@ -3,10 +3,9 @@
 import { joinWords, plural } from '@lvs/plugin/text'
 import { unique } from '#core/lists.ts'
 import type { LoggedError } from '#probe/host/unit-log.ts'
-import { describeDefect } from './defect.ts'
 import type { ConnectionUsage } from './proxy/proxy.ts'
 import type { SourceReport } from './source.ts'
-import { type Pool, type Server, type serverStates, summarizeServer, type Tree } from './tree.ts'
+import type { Tree } from './tree.ts'
 
 export interface OwnProgram {
   /** The name of its balancer, or else its unit. */
@@ -48,17 +47,7 @@ export interface CertificateFile {
 
 export const maxCertificateFiles: number = 50
 
-/** A pool with the additional keys that versions before 0.12.0 have published. */
-export interface PublishedPool extends Pool {
-  readonly choosesRole?: true | undefined
-  readonly servers: readonly (Server & {
-    readonly state: (typeof serverStates)[number]
-    readonly reason?: string | undefined
-  })[]
-}
-
 export interface ProgramFacts extends OwnProgram, Tree {
-  readonly pools: readonly PublishedPool[]
   /** The connection limits that the program has reached, in two samples in a row. */
   readonly full?: readonly { readonly services: readonly string[]; readonly limit: number }[]
   /** The connection limits that it has nearly reached. */
@@ -82,15 +71,6 @@ export interface FailedChange {
   readonly error: string | undefined
   /** Set if a reload has failed. Its reason may only be in the log. */
   readonly reload: { readonly seconds: number; readonly error: string | undefined } | undefined
-}
-
-export function publishPool(pool: Pool): PublishedPool {
-  const servers = pool.servers.map(server => ({
-    ...server,
-    state: summarizeServer(server),
-    reason: server.defect && describeDefect(server.defect),
-  }))
-  return { ...pool, servers, choosesRole: pool.needs === 'any' ? undefined : true }
 }
 
 /** Returns sentences about the pools that are not checked, if there are any. */

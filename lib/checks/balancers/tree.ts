@@ -164,7 +164,7 @@ export interface Tree {
   readonly traffic?: readonly Traffic[] | undefined
 }
 
-/** One word for the observations of a server. Agents send it too, because monitoring hosts before 0.12.0 know no other. */
+/** One word for the observations of a server. */
 export const serverStates = ['up', 'down', 'maintenance', 'draining', 'standby', 'unknown'] as const
 
 export function summarizeServer({ inUse, whyUnused, alive }: Server): (typeof serverStates)[number] {

@@ -1,5 +1,5 @@
 /**
- * The environment variable that the monitoring host sets for each call by ssh. Older agents ignore it.
+ * The environment variable that the monitoring host sets for each call by ssh.
  * With the value `sudo`, the check runs as root if its user may do that. With `user`, it does not.
  */
 export const sshVariable = 'LVS_CHECKS_SSH'
@@ -19,9 +19,3 @@ export type AgentCheck = (typeof agentChecks)[number]
 export function isAgentCheck(name: string): name is AgentCheck {
   return agentChecks.some(check => check === name)
 }
-
-/**
- * The environment variable with further options of a call by ssh.
- * An older agent ignores it, but would refuse these options on its command line.
- */
-export const newerOptionsVariable = 'LVS_CHECKS_OPTIONS'

@@ -65,7 +65,6 @@ export const check: Check = defineCheck({
     }),
     defineMode({
       flag: 'remote',
-      since: '0.15.0',
       summary:
         'From the monitoring host: one pool has enough real servers, or one real server passes its health checks',
       options: remoteOptions,

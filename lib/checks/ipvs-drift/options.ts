@@ -107,7 +107,6 @@ export const driftOptions = {
   'table-only': flag({
     help: 'Compare with no file: each virtual server needs a usable real server, and nothing may leave the table. Default if no file has a virtual server.',
     section: 'Configuration',
-    since: '0.13.0',
   }),
   ...inSection('IPVS table', {
     table: single(tableFile, {
@@ -124,12 +123,10 @@ export const driftOptions = {
   ...inSection('Health checks', {
     'no-health-checks': flag({
       help: 'Do not connect to real servers. By default the check repeats the health checks of those that are down, and of a few others.',
-      since: '0.2.0',
     }),
     'role-checks': roleChecksOption('real server'),
     'run-scripts': flag({
       help: 'Run the programs of MISC_CHECK, too, for real servers that are down.',
-      since: '0.2.0',
     }),
   }),
   ...inSection('Thresholds', {
@@ -146,28 +143,22 @@ export const driftOptions = {
     'up-warning': single(serverCount('3:'), {
       help: 'WARNING if the number of real servers that are up is outside this range, for any virtual server. It replaces the default of -w.',
       main: true,
-      since: '0.13.0',
     }),
     'up-critical': single(serverCount('2:'), {
       help: 'CRITICAL if this number is outside this range.',
       main: true,
-      since: '0.13.0',
     }),
     'connections-warning': single(range('', '5000'), {
       help: 'WARNING if the open connections or UDP flows of a virtual server are outside this range. A standby has no lower threshold.',
-      since: '0.13.0',
     }),
     'connections-critical': single(range('', '8000'), {
       help: 'CRITICAL if they are outside this range.',
-      since: '0.13.0',
     }),
     'server-connections-warning': single(range('', '1000'), {
       help: 'WARNING if those of a real server are outside this range. With weight 0, it has no lower threshold.',
-      since: '0.13.0',
     }),
     'server-connections-critical': single(range('', '2000'), {
       help: 'CRITICAL if they are outside this range.',
-      since: '0.13.0',
     }),
   }),
   ...inSection('Selection', {
@@ -183,11 +174,9 @@ export const driftOptions = {
   ...inSection('Output', {
     'only-differences': flag({
       help: 'Leave failed real servers and the outages of single virtual servers to the services with --remote, and an edit that waits for its reload to check_lvs_director.',
-      since: '0.15.0',
     }),
     agent: flag({
       help: 'Print the state of each pool and real server for --remote, in place of the result.',
-      since: '0.15.0',
     }),
     'per-service': flag({
       help: 'Add performance data for each virtual server: the percentage of real servers that are up, and its connections.',
@@ -195,11 +184,9 @@ export const driftOptions = {
     }),
     'per-real-server': flag({
       help: 'Add performance data for each real server: its weight and its connections.',
-      since: '0.13.0',
     }),
     counters: flag({
       help: 'Add the counters of packets and bytes. Those of each virtual server or real server need root or --ipvsadm.',
-      since: '0.13.0',
     }),
   }),
   'service-of': serviceOfOption,

@@ -88,7 +88,6 @@ export const configOptions = {
     }),
     preference: many(text('NAME', 'chk_disk'), {
       help: 'The weight of this tracker is only a preference: its failure need not move a VIP.',
-      since: '0.9.0',
     }),
   }),
   ...inSection('Backup', {

@@ -86,11 +86,10 @@ export const directorOptions = {
     main: true,
   }),
   'leader-script': leaderScriptOption,
-  firewall: { ...firewallOption(onDirector), since: '0.2.0' },
+  firewall: firewallOption(onDirector),
   'no-ping': flag({
     help: 'Do not ping real servers that work. These pings find loss, delay and a small MTU.',
     section: onDirector,
-    since: '0.2.0',
   }),
   since: single(duration, {
     help: 'How far back events in the log count. Faults that last are reported until they end. Default: 15m.',
@@ -109,7 +108,6 @@ export const directorOptions = {
     'no-log': flag({ help: 'Ignore the log.' }),
     'ignore-empty-pools': flag({
       help: 'Ignore the log messages about a virtual server that has no usable real server. Use it if another service reports that.',
-      since: '0.15.0',
     }),
   }),
   ...inSection('Thresholds', {
@@ -147,11 +145,9 @@ export const directorOptions = {
     }),
     nrpe: flag({
       help: 'An NRPE agent uses this port: ask for its version, so that it does not log an error. Default for port 5666.',
-      since: '0.2.0',
     }),
     'ping-first': flag({
       help: 'Connect to the port only if ping gets no answer. Its server then logs nothing, but a closed port goes unnoticed.',
-      since: '0.11.0',
     }),
   }),
   'service-of': serviceOfOption,

@@ -131,7 +131,6 @@ const localOptions = {
     }),
     tunnel: many(tunnelType, {
       help: 'With --method TUN: the tunnel that the directors use: ipip, gre, gre:csum or gue:PORT. Default: any type.',
-      since: '0.15.0',
     }),
     gateway: many(address, {
       help: 'NAT: the address of the active director to which answers must return, unless the directors use SNAT. Default: the VIPs of --config in the network of this host.',
@@ -139,23 +138,19 @@ const localOptions = {
     }),
     'health-port': many(port, {
       help: 'With --vip: a TCP port to which the health checks of the directors connect, on the own address of this host.',
-      since: '0.15.0',
     }),
     interface: many(interfaceName, {
       help: 'An interface that leads to the directors. Default: the interfaces in the network of a VIP or of the real server.',
     }),
     'local-service': many(vipWithPort, {
       help: 'On a director: a service that it serves itself, for example with HAProxy. Add /udp for UDP. Without the VIP, a problem is a WARNING. --config names its own keepalived.conf.',
-      since: '0.7.0',
     }),
     'unused-pool': many(text('POOL', 'old-shop'), {
       help: 'With --local-service: no client uses this pool of HAProxy or nginx, so it needs no backend.',
-      since: '0.12.0',
     }),
     'role-checks': roleChecksOption('backend of HAProxy'),
     'assume-rule': many(assumedRule, {
       help: 'A firewall rule that the check cannot read or follow. redirect: it replaces the VIP on lo. redirect:80:8080: it also changes the port. arp: it replaces the ARP settings.',
-      since: '0.15.0',
     }),
   }),
   firewall: firewallOption(here),
@@ -164,19 +159,16 @@ const localOptions = {
       { ...file, example: '/etc/init.d/lvs_real' },
       {
         help: 'The script that adds the VIPs to this host. It must be able to run: mode, first line and line ends. The check does not run it.',
-        since: '0.9.0',
       },
     ),
     backup: single(
       { ...configOptions.backup.kind, example: '/var/backups/lvs_real' },
       {
         help: 'A backup that must be identical to the script, or a directory with such a backup.',
-        since: '0.9.0',
       },
     ),
     'backup-age': single(configOptions['backup-age'].kind, {
       help: configOptions['backup-age'].help,
-      since: '0.9.0',
     }),
   }),
   ...inSection('Thresholds', {

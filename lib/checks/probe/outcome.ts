@@ -35,13 +35,7 @@ export interface Failure {
   /** The error code of the system, such as `EINVAL`, if this host has not sent any packet. */
   readonly code?: string
   /** A more precise cause, for callers that describe these failures in their own words. */
-  readonly cause?:
-    | 'own-drops'
-    | 'no-own-route'
-    | 'no-route-at-router'
-    | 'confined'
-    | 'older-agent'
-    | 'overloaded'
+  readonly cause?: 'own-drops' | 'no-own-route' | 'no-route-at-router' | 'confined' | 'overloaded'
 }
 
 export type Outcome<T> = { readonly ok: true; readonly value: T } | Failure

@@ -1,8 +1,7 @@
 import type { Signal } from '@lvs/plugin'
 import { AbortableSignal, describeProcess, type Result, run, runProcess } from '@lvs/plugin/runner'
-import { splitWords } from '@lvs/plugin/text'
 import { programService } from '#core/program.ts'
-import { isAgentCheck, newerOptionsVariable, sshVariable } from '#core/ssh-call.ts'
+import { isAgentCheck, sshVariable } from '#core/ssh-call.ts'
 import { waitForClosing } from '#probe/net/closing.ts'
 import { withGuard } from '#probe/programs/kill-children.ts'
 import type { Check, CheckEnvironment } from './check.ts'
@@ -19,8 +18,7 @@ export function main(start: (signal: AbortSignal) => Promise<Result> | Result): 
 
 /** Runs a check with the arguments of this process: in the executable, or from its source with `node plugins/check_x.ts`. */
 export function mainOf(check: Check): Promise<never> {
-  const newer = process.env[sshVariable] && process.env[newerOptionsVariable]
-  const words = [...process.argv.slice(2), ...(newer ? splitWords(newer) : [])]
+  const words: string[] = process.argv.slice(2)
   // Node would have to load AbortController first.
   const signal = new AbortableSignal()
   const runHere = () => runViaHelperIfAvailable(check, words, signal, ownProcess())

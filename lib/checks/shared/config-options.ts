@@ -38,7 +38,6 @@ export function keepalivedVersionOption(section: string): Single<string> {
   return single(keepalivedVersion, {
     help: 'Read keepalived.conf as this version of keepalived does. Default: the installed one, or for a copy the newest.',
     section,
-    since: '0.14.0',
   })
 }
 
@@ -46,7 +45,6 @@ export function keepalivedVersionOption(section: string): Single<string> {
 export const serviceOfOption: Single<string> = single(text('HOST', '192.0.2.2'), {
   help: 'Set by our commands for Nagios and Icinga: the host of the service. The result is UNKNOWN if the check has not examined that host.',
   section: 'Monitoring system',
-  since: '0.15.0',
 })
 
 const aboutId = 'The id that selects lines with @ID, as with keepalived -i.'
@@ -85,14 +83,12 @@ export function checkConfigId(options: {
 export const leaderScriptOption = many(text('NAME', 'chk_leader'), {
   help: 'Only the leader of a database passes this tracked script: it fails on each standby on purpose.',
   section: 'On the director',
-  since: '0.11.0',
 })
 
 export const noKeepalivedOption = (section: string) =>
   flag({
     help: 'This director has no keepalived: ipvsadm, ldirectord or another program fills its IPVS table.',
     section,
-    since: '0.13.0',
   })
 
 /** Returns a usage error if an address contradicts -4 or -6. Host names pass. */

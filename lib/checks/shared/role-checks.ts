@@ -6,7 +6,6 @@ import { type Action, elsewhere, fix } from '#core/action.ts'
 export function roleChecksOption(server: string) {
   return flag({
     help: `A ${server} that fails a health check for a role, such as /primary, is a standby even if it does not report its own role.`,
-    since: '0.15.0',
   })
 }
 

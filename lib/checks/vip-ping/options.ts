@@ -56,7 +56,6 @@ export const pingOptions = {
       short: 'm',
       help: 'The state is OK if this many targets are OK. Default: all of them.',
       lastWins: true,
-      since: '0.10.0',
     }),
   }),
   ...inSection('Packets', {
@@ -85,7 +84,6 @@ export const pingOptions = {
       short: 'b',
       help: 'The same as -s BYTES, with the letter of check_icmp.',
       lastWins: true,
-      since: '0.10.0',
     }),
     ttl: single(integer(1, 255, 'HOPS', 'a number of hops'), {
       short: 'l',
@@ -99,18 +97,15 @@ export const pingOptions = {
     'target-interval': single(maxPause, {
       short: 'I',
       help: 'For compatibility with check_icmp: the longest pause between two targets. The check makes none.',
-      since: '0.10.0',
     }),
   }),
   ...inSection('Output', {
     link: flag({
       short: 'L',
       help: 'For compatibility with check_ping. The output contains no HTML: use notes_url for a link.',
-      since: '0.10.0',
     }),
     nohtml: flag({
       help: 'For compatibility with check_ping, as is -n without a number.',
-      since: '0.14.0',
     }),
   }),
 } as const

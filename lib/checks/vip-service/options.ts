@@ -59,7 +59,6 @@ export const serviceOptions = {
   'on-directors': flag({
     help: 'The directors serve this port themselves, for example with HAProxy. The hints then name no real server.',
     section: 'Behind the VIP',
-    since: '0.7.0',
   }),
 } as const
 
@@ -68,11 +67,9 @@ export const proxyOptions = {
   ...inSection('Where', {
     'haproxy-protocol': flag({
       help: 'Begin each connection with a header of the PROXY protocol, also to real servers and after redirects.',
-      since: '0.10.0',
     }),
     'proxy-protocol': single(choice('1', '2'), {
       help: 'Version of the PROXY protocol. Implies --haproxy-protocol, which alone uses version 1.',
-      since: '0.10.0',
     }),
   }),
 } as const
@@ -107,17 +104,14 @@ export const tlsOptions = {
     }),
     'any-name': flag({
       help: 'Verify the chain and the dates of the certificate, but accept each name. Without --ca-cert, an unknown issuer is only a WARNING, and the request is still sent.',
-      since: '0.15.0',
     }),
     'certificate-server': many(endpoint, {
       help: 'Check the certificate of this real server too, without a request. A server that does not complete the TLS handshake is only "not checked". Default port: that of the VIP. With --tcp, only -S then turns on TLS for the connection to the VIP.',
-      since: '0.15.0',
     }),
     'certificate-name': many(
       { ...host, placeholder: 'NAME', example: 'shop.example.com' },
       {
         help: 'Check the certificate for this further host name too, on the VIP and on each real server.',
-        since: '0.15.0',
       },
     ),
   }),

@@ -36,7 +36,7 @@ export async function findLocalCall(
 
 /**
  * Removes the problems about untested services from a report. check_lvs_director already reports the unreadable
- * keepalived.conf, and the view shows which services were not tested. Older monitoring hosts would report a second fault.
+ * keepalived.conf, and the view shows which services were not tested.
  */
 export function withoutUntested(report: CheckRun['report']): CheckRun['report'] {
   const problems = report.problems.filter(({ values }) => values?.role !== 'untested')

@@ -1,13 +1,6 @@
 /** Converts the finding of a check into the compact report that an agent sends and a snapshot contains. */
 
-import {
-  type Action,
-  type FindingOf,
-  firewallKind,
-  type ProblemSubjects,
-  parseEndpoint,
-  unique,
-} from '@lvs/checks/core'
+import { type Action, type FindingOf, firewallKind } from '@lvs/checks/core'
 import { notAsked, syncDaemonGap } from '@lvs/checks/facts'
 import { shareRules } from '@lvs/checks/rules'
 import { type Gap, metricsOf, statementsOf, worstFirst } from '@lvs/plugin'
@@ -19,7 +12,6 @@ import type { Report, SentProblem } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 const maxProblems = 50
-const maxMentions = 200
 const maxTextLength = 1_000
 
 /** Returns the part of a check's result that matters for the whole cluster. */
@@ -114,7 +106,6 @@ function toProblem(finding: Finding): SentProblem {
     clients = 'unknown',
     actions = [],
   } = finding
-  // Older monitoring hosts show only the text, so it contains the place.
   const phrase =
     span === undefined ? finding.text : say`${span.file}:${span.line}:${span.column}: ${finding.text}`
   const text = formatPhrase(phrase)
@@ -128,20 +119,9 @@ function toProblem(finding: Finding): SentProblem {
     text: shorten(text, maxTextLength),
     phrase: typeof phrase === 'string' || text.length > maxTextLength ? undefined : phrase,
     hint: formatHint(whole),
-    mentions: listMentions(about),
     about,
     clients,
     values: { ...finding.values, ...(span && { file: span.file, line: span.line }) },
     actions: whole,
   }
-}
-
-function listMentions({ realServers = [], vips = [], services = [] }: ProblemSubjects): string[] {
-  const endpoints = services.slice(0, maxMentions).map(key => {
-    const endpoint = key.startsWith('FWM') ? undefined : parseEndpoint(key.slice(key.indexOf(' ') + 1))
-    return endpoint === undefined ? key : `${endpoint.host} ${endpoint.port ?? 0}`
-  })
-  return unique([...realServers, ...vips, ...endpoints])
-    .slice(0, maxMentions)
-    .map(each => shorten(each, 300))
 }

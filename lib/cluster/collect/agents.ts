@@ -14,7 +14,6 @@ import { chosenFamily, withinSeconds } from '@lvs/plugin'
 import { quoteWords } from '@lvs/plugin/text'
 import { type Context, findSince, secondsLeft } from '#agent/run-check.ts'
 import type { ConfiguredDirector } from '#site/file/directors.ts'
-import { listStates } from '#site/file/site-options.ts'
 import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { ClusterHost, ClusterPlan } from '#site/plan/cluster-plan.ts'
@@ -22,7 +21,6 @@ import type { HostView, Report } from '#wire/answer.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
 import { splitAnswers } from '#wire/envelope.ts'
 import { readStoredList } from '#wire/fields.ts'
-import { splitOlderHint } from '#wire/older-hint.ts'
 import { hasRawOutputs, readAnswer } from '#wire/read-answer.ts'
 import { sectionsSchema } from '#wire/settings/schema.ts'
 import type { MoreAnswers } from '#wire/write-answer.ts'
@@ -72,8 +70,7 @@ interface Reply extends AgentResults {
 
 /**
  * Queries a director or a real server for everything with one request.
- * An older agent only sends its results, and so does one whose response would be too long.
- * The rest then takes further requests.
+ * An agent whose response would be too long only sends its results. The rest then takes further requests.
  * @param turn a repeated query has another number, so that it does not reuse the first response
  */
 export async function askHost(agent: Agent, turn: number, context: AgentContext): Promise<AgentResults> {
@@ -111,8 +108,10 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
   const added = [description?.length === 0 ? ['check_lvs_director'] : description, localCall]
   const request: AgentRequest = {
     command: since === undefined ? agentCommands.status : agentCommands.history,
-    words: seconds => agentWords(agent.calls, seconds, since),
-    newer: added.flatMap(call => (call ? ['--with', quoteWords(call)] : [])),
+    words: seconds => [
+      ...agentWords(agent.calls, seconds, since),
+      ...added.flatMap(call => (call ? ['--with', quoteWords(call)] : [])),
+    ],
   }
   const read = (output: string) => {
     const answer = readAnswer(output)
@@ -131,7 +130,7 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
   if (!run.ok) return noteSilence(host, run, context)
   const { problem, began, ended, reports, view, more } = run.value
   if (problem !== undefined || reports.length === 0) {
-    const { text = 'its answer contains no check', hint, actions = splitOlderHint(hint) } = problem ?? {}
+    const { text = 'its answer contains no check', actions } = problem ?? {}
     return noteSilence(host, failure('missing', text, actions), context)
   }
   // As in NTP: the agent has worked somewhere within our own wait.
@@ -153,7 +152,6 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
 
 /**
  * Returns the results for the services that a director serves itself.
- * Agents before 0.10.0 refuse this request, which is not a fault of the cluster.
  * @param sent the response, if it has come with the other results
  */
 async function askAboutServices(
@@ -168,17 +166,9 @@ async function askAboutServices(
   if (!run.ok) return { reports: [], whyNoServices: run.text }
   const { reports, view, problem } = run.value
   const time = context.deadline.today()
-  // Agents before 0.12.0 do not send the states of their call.
-  const given = listStates(context.site, 'check_lvs_realserver')
-  const states = [...given].map(([rule, state]) => ({ rule, state }))
   if (view?.services !== undefined)
     return {
-      reports: reports.map(report => ({
-        ...(states.length > 0 && { states }),
-        ...report,
-        host: director.name,
-        time,
-      })),
+      reports: reports.map(report => ({ ...report, host: director.name, time })),
       services: view.services,
       ...(view.programs && { programs: view.programs }),
     }

@@ -34,10 +34,5 @@ export async function askAboutBoot(
   const remote = { name: nameOf(host), address: host.address, family: systemOf(host.name, site) }
   const request = { command: agentCommands.boot, words: (seconds: number) => bootWords(calls, seconds) }
   const heard = await callAgent(remote, request, readBootAnswer, context)
-  if (heard.ok) return heard.value
-  // Only an agent before 0.10.0 lacks the option, and the command of NRPE.
-  const upgrade = fix('Install nagios-plugins-lvs 0.10.0 or later there')
-  return heard.cause === 'older-agent'
-    ? { ...heard, hint: [upgrade, ...(site.transport === 'ssh' ? [] : (heard.hint ?? []))] }
-    : heard
+  return heard.ok ? heard.value : heard
 }

@@ -32,6 +32,7 @@ interface SshCall extends Omit<SshLogin, 'settings' | 'keeps'> {
 
 const nrpePort: number = emptySite.nrpe.port
 const install: Action = fix('Install the current package nagios-plugins-lvs there')
+const upgrade: Action = fix('Upgrade this host: install the current package nagios-plugins-lvs there')
 const notInstalled: Failure = explain('it cannot run check_lvs_cluster', install)
 const starved: Failure = explain(overload.text, ...overload.hint)
 export const unresolved: Failure = explain('its name has no address', fix('Add its address to the site file'))
@@ -77,7 +78,7 @@ export function explainNrpe(
   if (/not defined/.test(output)) {
     const directory = formatForDistribution(family, ({ nrpe }) => nrpe.folder)
     const copy = fix(`Copy its file from lvs-checks objects nrpe to ${directory} there, and restart NRPE`)
-    return { ...explain('it does not know the command', copy), cause: 'older-agent' }
+    return explain('it does not know the command', copy)
   }
   if (/SSL handshake|Connection reset/.test(output)) {
     const allow: Action = fix('Add the monitoring host to allowed_hosts of its NRPE')
@@ -118,10 +119,7 @@ function isStarved(stdout: string): boolean {
   return sentence.includes(overload.text)
 }
 
-/**
- * Explains an output that is not a valid response.
- * A released agent reports an unknown option only with the words `unknown option`.
- */
+/** Explains an output that is not a valid response. An agent that does not know a call prints `unknown option`. */
 function explainOutput(output: string): Failure {
   if (output === '') return explain('its answer is empty')
   if (output.startsWith('{'))
@@ -131,7 +129,7 @@ function explainOutput(output: string): Failure {
     )
   const isOfAgent: boolean = /^(?:LVS|VIP|IPVS|KEEPALIVED)[A-Z -]* UNKNOWN - [^\n]*$/.test(output)
   const text = `it answers ${isOfAgent ? quote(output, 160) : redactToolMessage(output)}`
-  return /unknown option/.test(output) ? { ...explain(text, install), cause: 'older-agent' } : explain(text)
+  return /unknown option/.test(output) ? explain(text, upgrade) : explain(text)
 }
 
 function explainConnection(message: string, attempt: SshCall): Failure {

@@ -89,7 +89,6 @@ async function checkFile(
         text: formatPhrase(text),
         about: {},
         actions: hint,
-        mentions: [],
       }),
     )
   return { host: name, ...report, problems: [...report.problems, ...unseen] }

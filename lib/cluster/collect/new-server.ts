@@ -61,7 +61,7 @@ async function askBySsh(
   const request = { command: '', words: (seconds: number) => agentWords(lines, seconds) }
   const answer = toServerAnswer(await callAgent(host, request, readAnswer, context), false)
   if (!answer.ok) return answer
-  // Agents before 0.13.0 do not report what they have checked. Nor does a check that has failed.
+  // A check that has failed does not report what it has checked.
   const reports = answer.value.reports.map((report, at) => {
     const options = calls[at]
     return options === undefined
@@ -80,11 +80,8 @@ function listChecked({ method, vip, port }: CheckCall['options']): CheckedVip[] 
 async function askByNrpe(host: Remote, context: AgentContext): Promise<Outcome<ServerAnswer>> {
   // check_nrpe would wait for its whole time limit.
   if ((await probeNrpePort(host, context)) === 'silent') return failure('timeout', 'no answer in time')
-  const ask = (command: string) => callAgent(host, { command, words: () => [] }, readAnswer, context)
-  const run = await ask(agentCommands.readiness)
-  // Files of NRPE from before 0.13.0 lack this command.
-  if (!run.ok && run.cause === 'older-agent') return toServerAnswer(await ask(agentCommands.status), false)
-  return toServerAnswer(run, true)
+  const request = { command: agentCommands.readiness, words: () => [] }
+  return toServerAnswer(await callAgent(host, request, readAnswer, context), true)
 }
 
 function toServerAnswer(run: Outcome<Answer>, isComplete: boolean): Outcome<ServerAnswer> {

@@ -191,9 +191,7 @@ function countServers(hosts: readonly ClusterHost[]): number {
 function findSuspects(heard: readonly AgentResults[], index: AddressIndex): string[] {
   const reports = heard.flatMap(each => each.reports)
   const subjects = reports.flatMap(report =>
-    report.problems.map(problem =>
-      index.findSubjects(report, problem.about ?? index.readMentions(problem.mentions)),
-    ),
+    report.problems.map(problem => index.findSubjects(report, problem.about ?? {})),
   )
   const behind = subjects.flatMap(({ servers, services = [] }) =>
     servers !== undefined ? [] : [...services].flatMap(service => listHosts(service, index)),

@@ -1,4 +1,4 @@
-import { newerOptionsVariable, sshVariable } from '@lvs/checks/core'
+import { sshVariable } from '@lvs/checks/core'
 import { type CommandOutcome, type Probes, pause, Semaphore, waitAtMost } from '@lvs/checks/probe'
 import type { Site } from '@lvs/objects/site'
 import { acceptsSetup, findSshUser, locateHostKeys, setupUser } from '@lvs/objects/site'
@@ -168,15 +168,12 @@ function mayBeDropped(message: string): boolean {
 /**
  * Builds the command for the shell of the remote host. `lvs-checks ssh-command` parses it too.
  * @param words the name of a check and its options
- * @param newer options that an older agent must ignore
  */
 export function writeRemoteCommand(
   words: readonly string[],
   directories: readonly string[],
   { ssh }: Site,
-  newer: readonly string[] = [],
 ): string {
   const variables = `PATH=${quoteWord(directories.join(':'))}:"$PATH" ${sshVariable}=${ssh.sudo ? 'sudo' : 'user'}`
-  const more = newer.length === 0 ? '' : ` ${newerOptionsVariable}=${quoteWord(quoteWords(newer))}`
-  return `env ${variables}${more} ${quoteWords(words)}`
+  return `env ${variables} ${quoteWords(words)}`
 }

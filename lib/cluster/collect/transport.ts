@@ -38,8 +38,6 @@ export interface AgentRequest {
   readonly check?: string
   /** Returns the options of the check, for a timeout of so many seconds. */
   words(seconds: number): string[]
-  /** Further options, which an older agent ignores. */
-  readonly newer?: readonly string[]
 }
 
 /** All that is needed to reach an agent. */
@@ -116,14 +114,14 @@ export function nameTransport({ transport }: Site): string {
 
 async function callBySsh<Answer>(
   { address, family }: Remote,
-  { check = 'check_lvs_cluster', words, newer }: AgentRequest,
+  { check = 'check_lvs_cluster', words }: AgentRequest,
   read: AnswerReader<Answer>,
   { site, options, probes, deadline }: TransportContext,
 ): Promise<Outcome<Answer>> {
   const login = await chooseLogin(address, site, probes, deadline)
   const writeCommand = (): string => {
     const seconds = Math.max(1, Math.floor(secondsLeft(deadline) - 1))
-    return writeRemoteCommand([check, ...words(seconds)], listPluginDirectories(site), site, newer)
+    return writeRemoteCommand([check, ...words(seconds)], listPluginDirectories(site), site)
   }
   const listWords = (): string[] => [...familyWords(options), '--', address, writeCommand()]
   const run = await (probes.runAsAdmin?.(address, writeCommand(), deadline) ??

@@ -3,7 +3,7 @@ export const sshService = 'LVS SSH'
 
 /**
  * With this word after `env`, `lvs-checks serve` requests that `lvs-checks ssh-command` keeps running for further calls.
- * An older agent ignores it. If it keeps running, a zero byte and the exit code follow its output.
+ * If it keeps running, a zero byte and the exit code follow its output.
  * It then reads the next command from stdin, up to a zero byte.
  */
 export const stayWord = 'LVS_CHECKS_STAY=1'

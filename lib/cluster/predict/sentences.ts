@@ -107,7 +107,7 @@ export const unpredictable = { rule: 'cannot-predict', state: 'UNKNOWN' } as con
 export const serviceFails = { rule: 'service-would-fail', state: 'CRITICAL' } as const
 
 export function adviseUpgrade(hosts: string): Action {
-  return fix(`Install version 0.10.0 or later of nagios-plugins-lvs on ${hosts}`)
+  return fix(`Upgrade nagios-plugins-lvs on ${hosts}`)
 }
 
 export function findCauseOn(director: string): Action {

@@ -23,11 +23,10 @@ export const relayOptions = {
   nrpe: single(text('COMMAND', 'lvs_director'), {
     help: 'Ask by NRPE instead of ssh. This command of NRPE runs the check of --call.',
     section,
-    since: '0.11.0',
   }),
   shared: { ...sharedOption, section },
   site: { ...directorsOptions.site, help: 'The site file with the settings of ssh and NRPE.', section },
-  'check-nrpe': { ...directorsOptions['check-nrpe'], section, since: '0.11.0' },
+  'check-nrpe': { ...directorsOptions['check-nrpe'], section },
   'ssh-option': { ...directorsOptions['ssh-option'], section },
   timeout: { ...clusterOptions.timeout, help: 'Time limit of the login and the check together, in seconds.' },
 } as const

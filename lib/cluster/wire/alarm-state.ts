@@ -131,7 +131,7 @@ export function writeMemory(memory: SavedAlarmState): string {
     isChanging = false,
     tracking: { trustedUntil, lostAt } = {},
   } = memory
-  // The tracking is encoded as a lost key without a name, which released versions ignore.
+  // The tracking is encoded as a lost key without a name.
   const lost: LostKey[] = [
     ...(memory.lost ?? []),
     ...(trustedUntil || lostAt ? [{ key: '', began: trustedUntil, left: lostAt }] : []),

@@ -96,10 +96,10 @@ export const problemSchema = z.object({
   /** The actions in one line. */
   hint: optionalText,
   /**
-   * The addresses that the text names, for monitoring hosts before 0.10.0, which do not know `about`:
+   * The addresses that the text names, in a stored problem without `about`:
    * `192.0.2.21`, `192.0.2.10 80`, `FWM 1`.
    */
-  mentions: arrayOf(name, 200),
+  mentions: arrayOf(name, 200).optional(),
   about: lenient(about.partial()),
   clients: z.enum(['all fail', 'some fail', 'slow', 'nothing yet', 'unknown']).optional().catch('unknown'),
   values: lenient(values),

@@ -72,14 +72,10 @@ export type BootFact = TypeOf<typeof fact>
 
 const answer = z.object({
   facts: arrayOf(fact, maxFacts),
-  /** The facts of the kind `filter`. A monitoring host before 0.11.0 would report them as unknown. */
-  filter: lenient(arrayOf(fact, maxFacts)),
   gaps: arrayOf(gap, 100),
   hasSystemd: z.boolean(),
   /** With reload_check_config, every mistake in keepalived.conf prevents the start. `insecure`: it has scripts, but no enable_script_security. */
   strict: z.enum(['yes', 'insecure']).optional().catch('yes'),
-  /** Always empty. A monitoring host before 0.11.0 needs this key. */
-  entries: arrayOf(z.tuple([word, text]), maxFacts),
 })
 export type BootAnswer = TypeOf<typeof answer>
 
@@ -95,6 +91,5 @@ export function readBootAnswer(output: string): Outcome<ParsedBootAnswer> | unde
   const { data, error } = lenientAnswer.safeParse(sent.value)
   if (data === undefined) return explainExcess(error)
   const facts = data.facts.filter(each => each !== undefined)
-  const { filter = [], ...rest } = data
-  return success({ ...rest, facts: [...facts, ...filter], unknown: data.facts.length - facts.length })
+  return success({ ...data, facts, unknown: data.facts.length - facts.length })
 }

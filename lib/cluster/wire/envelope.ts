@@ -2,6 +2,7 @@
 
 import { inflateSync } from 'node:zlib'
 import { fix } from '@lvs/checks/core'
+import { migrateAnswer } from '@lvs/checks/migrations'
 import { type Failure, failure, type Outcome, success } from '@lvs/checks/probe'
 import { formatSize } from '@lvs/plugin/text'
 import * as z from 'zod'
@@ -43,11 +44,11 @@ export function readEnvelope(output: string, format?: AnswerFormat): Outcome<unk
       const problem = refusal.parse(sent.problem)
       if (problem !== undefined) return failure('missing', problem.text, problem.actions)
     }
-    if (typeof sent.packed !== 'string') return success(sent)
+    if (typeof sent.packed !== 'string') return success(migrateAnswer(sent))
     const bytes = inflateSync(Buffer.from(sent.packed, 'base64'), {
       maxOutputLength: clusterLimits.unpackedAnswer,
     })
-    return success(JSON.parse(bytes.toString()))
+    return success(migrateAnswer(JSON.parse(bytes.toString())))
   } catch (error) {
     return explainExcess(error)
   }

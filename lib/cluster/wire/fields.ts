@@ -3,11 +3,11 @@
  * This file loads zod, so the usual run of an agent only imports types from here.
  */
 
+import type { Action } from '@lvs/checks/core'
 import type { KeepalivedManager } from '@lvs/checks/probe'
+import type { Gap } from '@lvs/plugin'
 import * as z from 'zod'
 import type { RuleId } from '#rules/findings.ts'
-import type { SentGap } from './older-gaps.ts'
-import type { SentAction } from './redirections.ts'
 
 /**
  * The keys of a schema for a type of a lower layer that is sent as it is.
@@ -53,8 +53,6 @@ export const optionalBoolean = z.boolean().optional()
 /** A text that is long enough to contain a path. */
 export const longText = z.string().max(5_000)
 
-const olderComparison = 'check_keepalived_config --peer FILE'
-
 export const actions = arrayOf(
   z.object({
     kind: z.enum(['fix', 'look']).catch('look'),
@@ -66,30 +64,17 @@ export const actions = arrayOf(
     isComparison: flag,
     isLasting: flag,
     isRollout: flag,
-    /** See redirections.ts. */
-    terminalCommand: longText.optional(),
-  } satisfies KeysOf<SentAction>),
+  } satisfies KeysOf<Action>),
   10,
 )
-  .overwrite(all =>
-    all.map(({ terminalCommand: command, ...each }) => (command ? { ...each, command } : each)),
-  )
-  // Agents before 0.11.0 do not send this flag.
-  .overwrite(all =>
-    all.map(each => (each.command === olderComparison ? { ...each, isComparison: true } : each)),
-  )
 
-export const gap = z
-  .object({
-    /** Absent from agents before 0.14.0. */
-    kind: lenient(name),
-    subject: longText,
-    /** See older-gaps.ts. */
-    title: lenient(longText),
-    reason: longText,
-    actions: actions.catch([]),
-  } satisfies KeysOf<SentGap>)
-  .overwrite(({ title, ...each }) => ({ ...each, subject: title ?? each.subject }))
+export const gap = z.object({
+  /** Absent from agents before 0.14.0. */
+  kind: lenient(name),
+  subject: longText,
+  reason: longText,
+  actions: actions.catch([]),
+} satisfies KeysOf<Gap>)
 
 const word = z.string().regex(/^[^\x00-\x1f\x7f]{1,1000}$/)
 

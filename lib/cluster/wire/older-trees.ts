@@ -85,7 +85,7 @@ function inferObservations(
     case 'maintenance':
     case 'draining':
       return { inUse: 'no', whyUnused: state, alive: 'unknown', role }
-    case 'unknown':
+    default:
       return { inUse: 'unknown', alive: 'unknown', role }
   }
 }

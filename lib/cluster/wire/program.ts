@@ -63,7 +63,7 @@ const server = z.object({
   name,
   address: name,
   ofName: optionalName,
-  state: z.enum(serverStates).catch('unknown'),
+  state: z.enum(serverStates).optional().catch('unknown'),
   reason: optionalName,
   inUse: seen,
   whyUnused: lenient(z.enum(unusedReasons)),

@@ -160,10 +160,7 @@ export const snapshotSchema = z.object({
    * Runs with the same observer have the same rights on the hosts.
    */
   observer: optionalName,
-  /**
-   * 0.12.0 has `spells` (periods of lost servers, absences, downtimes and faults) and `outages` instead of occurrences.
-   * The JSON of `status` derives them from the occurrences.
-   */
+  /** 0.12.0 has `spells` (periods of lost servers, absences, downtimes and faults) and `outages` instead of occurrences. */
   spells: arrayOf(occurrenceSchema, 1_000).optional(),
   outages: z.array(z.object({ service: name, pool: optionalName, isOfPage: flag, seconds })).optional(),
   /** The changes of settings that earlier snapshots have shown. */

@@ -17,8 +17,6 @@ import { formatSize } from '@lvs/plugin/text'
 import type { ServerTraffic } from '#balancers/traffic/select.ts'
 import { clusterLimits } from '#core/limits.ts'
 import type { HostView } from './answer.ts'
-import { keepOlderSubject } from './older-gaps.ts'
-import { moveRedirections } from './redirections.ts'
 import type { SettingsSection } from './settings/schema.ts'
 import type { Snapshot } from './snapshot.ts'
 
@@ -47,14 +45,9 @@ const droppedTraffic: SourceReport = {
  * `reserved` is the number of bytes that will be added: the response is compressed for them, but loses nothing.
  */
 export function writeAnswer(
-  { problem, began, ended, reports: own, views: [view] }: Snapshot,
+  { problem, began, ended, reports, views: [view] }: Snapshot,
   reserved: number = 0,
 ): string {
-  const reports: Snapshot['reports'] = own.map(each => ({
-    ...each,
-    problems: each.problems.map(moveRedirections),
-    unchecked: each.unchecked?.map(keepOlderSubject),
-  }))
   const whole = { version, problem, began, ended, reports, view }
   const plain = renderFacts(whole)
   if (Buffer.byteLength(plain) + reserved < limit) return `${plain}\n`
@@ -157,7 +150,7 @@ export type MoreAnswers = {
   readonly settings?: string
 }
 
-/** Adds the further responses that fit. Older monitoring hosts ignore their keys. */
+/** Adds the further responses that fit. */
 export function addAnswers(answer: string, more: MoreAnswers, isNrpe: boolean): string {
   return Object.entries(more).reduce((sent, [key, line]) => {
     const longer = `${sent.trimEnd().slice(0, -1)},"${key}":${line.trimEnd()}}\n`

@@ -22,7 +22,7 @@ export {
 export { assign, literal, object } from '../write/icinga2-syntax.ts'
 export { addMailContacts } from '../write/mail-contacts.ts'
 export { renderClassicNagios } from '../write/nagios.ts'
-export { addressOption, renderNagiosCommands, renderSomeNagiosCommands } from '../write/nagios-commands.ts'
+export { addressOption, renderNagiosCommands } from '../write/nagios-commands.ts'
 export {
   type Directives,
   define,

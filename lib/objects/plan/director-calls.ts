@@ -28,25 +28,9 @@ export function optionsOfFile(
   return { ...(config !== undefined && { config }), ...(id !== undefined && { 'config-id': id }) }
 }
 
-/**
- * Returns the options with which check_lvs_director accepts a standby that fails its leader script.
- * Agents before 0.11.0 refuse --leader-script.
- * They can only ignore all failed scripts, which is the same if they track no other.
- * With `isForRun`, the option is not needed, because the model of the cluster knows the scripts too.
- */
-export function optionsOfLeader(
-  { model, description }: NamedDirector,
-  site: Site,
-  isForRun: boolean,
-): CheckCall['options'] {
-  const declared = site['leader-scripts']
-  if (declared.length === 0) return {}
-  const tracked = [...model.instances, ...model.syncGroups].flatMap(({ trackScripts }) => trackScripts)
-  // This key of the description came with the same version.
-  const isKnown = description?.model.global.dynamicInterfaces !== undefined
-  if (!isKnown && tracked.length > 0 && tracked.every(({ value }) => declared.includes(value)))
-    return disableRules('check_lvs_director', ['script-failed'], site)
-  return isKnown || (description === undefined && !isForRun) ? { 'leader-script': declared } : {}
+/** Returns the option with which check_lvs_director accepts a standby that fails its leader script. */
+export function optionsOfLeader({ 'leader-scripts': scripts }: Site): CheckCall['options'] {
+  return scripts.length === 0 ? {} : { 'leader-script': scripts }
 }
 
 /** The options of check_lvs_director that a description depends on. */

@@ -144,12 +144,10 @@ function chooseNames(sources: readonly DirectorInput[], earlier: ReadonlySet<str
     ids,
     ...Array.from({ length: depth }, (_, part) => paths.map(path => path[part])),
   ].map(complete)
-  // Release 0.1.0 took any router_id.
-  const former = complete(sources.map(({ copy }, at) => copy?.model.global.routerId?.value ?? usual[at]))
   const isDistinct = (names: readonly string[]) => !names.includes('') && new Set(names).size === names.length
   const isKnown = (names: readonly string[]) =>
     isDistinct(names) && names.every(name => name.trim() !== '' && earlier.has(toHostName(name)))
-  return [...choices, former].find(isKnown) ?? choices.find(isDistinct) ?? choices[0] ?? []
+  return choices.find(isKnown) ?? choices.find(isDistinct) ?? choices[0] ?? []
 }
 
 /**

@@ -39,13 +39,12 @@ export function servicesOfDirector(
   director: NamedDirector,
   hasVirtualServers: boolean,
   site: Site,
-  isForRun: boolean,
 ): PlanService[] {
   return [
     checkAgent(director.name),
     checkOnDirector(director, 'Director', 'check_lvs_director', site, {
       ...optionsOfTakeover('check_lvs_director', site),
-      ...optionsOfLeader(director, site, isForRun),
+      ...optionsOfLeader(site),
     }),
     ...(hasVirtualServers
       ? [

@@ -106,7 +106,7 @@ export function makePlan(
     ...directors.flatMap(director =>
       director.given.keepalived === false
         ? servicesWithoutKeepalived(director, directors.length > 1, site)
-        : servicesOfDirector(director, balanced.length > 0, site, isForRun),
+        : servicesOfDirector(director, balanced.length > 0, site),
     ),
     ...directors.flatMap((director, at) => compareCopies(director, directors.slice(at + 1), site)),
     ...realServers.filter(({ name }) => !later.has(name)).flatMap(planServer),

@@ -1,5 +1,6 @@
 import { dirname } from 'node:path'
 import { fix, type Hint, inspect, orderBy } from '@lvs/checks/core'
+import { migrateSite } from '@lvs/checks/migrations'
 import { formatAction, hideTokens } from '@lvs/plugin/text'
 import {
   type Document,
@@ -87,16 +88,16 @@ export function parseSite(text: string, file: string, reader: SiteReader): Site 
     doubt,
     refuse: (path, problem) => refuse(place(path, problem)),
   })
-  const { site, skipped } = validate(value, issue => refuse(explainIssue(issue, document, value)))
+  const { site, skipped } = validate(migrateSite(value), issue =>
+    refuse(explainIssue(issue, document, value)),
+  )
   const notes: string[] = [
     ...skipped.map(error => `the checks ignore this setting: ${formatNote(error)}`),
     ...doubts.map(refuse).map(formatNote),
   ]
-  const hasSshOption: boolean = site.transport === 'nrpe' && site.options.check_lvs_cluster?.ssh === true
   return {
     ...moveTraffic(site),
     ...(notes.length > 0 && { notes, skipped: skipped[0] }),
-    ...(hasSshOption && { transportOfOption: document.has('transport') ? 'against nrpe' : 'alone' }),
   }
 }
 

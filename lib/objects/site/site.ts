@@ -387,8 +387,6 @@ export type Site = z.output<typeof siteSchema> & {
   readonly skipped?: UserError
   /** The `traffic` settings of websites and services. `websites` and `services` lack the entries that only have `traffic`. */
   readonly trafficEntries?: TrafficEntries
-  /** Set if only the option ssh of check_lvs_cluster selects ssh. `against nrpe`: the file has `transport: nrpe` too. */
-  readonly transportOfOption?: 'alone' | 'against nrpe'
 }
 export type SiteOptions = z.output<typeof options>
 export type SiteDirector = z.output<typeof director>

@@ -17,18 +17,6 @@ export function renderNagiosCommands(checks: readonly Check[], nameOf = (name: s
   return checks.flatMap(check => check.modes.flatMap(mode => render(check, mode))).join('\n')
 }
 
-/** The commands that `isNeeded` selects by their usual names. */
-export function renderSomeNagiosCommands(
-  checks: readonly Check[],
-  isNeeded: (name: string) => boolean,
-): string[] {
-  return checks.flatMap(check =>
-    check.modes
-      .filter(mode => isNeeded(nagiosCommandName(check, mode.flag)))
-      .map(mode => renderCommand(check, mode, name => name)),
-  )
-}
-
 /** The option that the command fills with the address of the host, so that a service does not name it. */
 export function addressOption(options: OptionTable): string | undefined {
   return ['IP-address', 'hostname'].find(name => Object.hasOwn(options, name))

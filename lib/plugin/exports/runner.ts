@@ -37,7 +37,6 @@ export { countOmitted, paint, perfdataLimit, renderFacts, renderLine, renderText
 export { cutLists, levelOf, override, type Span, type StateChoice } from '../result/finding.ts'
 export { gapLimit, stateDirectoryGap } from '../result/gap.ts'
 export { canAlert } from '../result/range.ts'
-export { findRuleId } from '../result/rule.ts'
 export { parseState } from '../result/state.ts'
 export { describeBug, listGiven, loadCall, readCall, reportBug, tableOf, withoutReason } from '../run/call.ts'
 export { graceMs, type RunningDeadline, startDeadline } from '../run/clock.ts'

@@ -29,14 +29,12 @@ export const commonOptions = {
     }),
     strict: flag({
       help: 'Report advice as WARNING. Without this option it is shown, but the state is OK.',
-      since: '0.2.0',
     }),
     output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
       help: 'Plugin output for Nagios, the whole result as JSON, or metrics for the textfile collector of node_exporter.',
     }),
     'extra-opts': many(locator, {
       help: 'Read options from a section of an INI file, so that the process list shows no password. The command line has priority. Default: the name of the check, in /etc/monitoring-plugins.ini.',
-      since: '0.10.0',
       valueIsOptional: true,
       notInFile: 'use it several times on the command line',
     }),

@@ -52,8 +52,6 @@ interface OptionMetadata {
   adviseUnknown?(written: string): string | undefined
   /** Why a file of --extra-opts must not contain it. */
   readonly notInFile?: string
-  /** The release that has added it to a released table. It then takes no abbreviation away from an older option. */
-  readonly since?: string
 }
 
 /** An option without a value. */

@@ -44,7 +44,7 @@ const oldSpellings: ReadonlyMap<string, string> = new Map([
 
 /**
  * Parses the words after the program name. It accepts what getopt_long does: `-w 5`, `-w5`, `-vv`, `--warning 5`,
- * `--warning=5`, and any prefix of a long name that fits one option only, or only one of the oldest.
+ * `--warning=5`, and any prefix of a long name that fits one option only.
  * A value may begin with `-`. Empty words between the options are ignored.
  * `positional` is the name of the option that takes words without an option.
  */
@@ -220,9 +220,7 @@ export function findName(table: OptionTable, written: string): string | undefine
 export function listFitting(table: OptionTable, written: string): readonly string[] {
   const exact = findName(table, written)
   if (exact !== undefined) return [exact]
-  const fits = written === '' ? [] : Object.keys(table).filter(name => name.startsWith(written))
-  const oldest = fits.length > 1 ? findOldest(table, fits) : fits
-  return oldest.length === 1 ? oldest : fits
+  return written === '' ? [] : Object.keys(table).filter(name => name.startsWith(written))
 }
 
 function findLong(table: OptionTable, written: string, synonyms: Synonyms): string {
@@ -245,13 +243,6 @@ function adviseOnUnknownOption(table: OptionTable, written: string): string | un
   return Object.values(table)
     .map(option => option.adviseUnknown?.(written))
     .find(Boolean)
-}
-
-/** Returns those of the options that were released first. Users may have abbreviated one of them before the others existed. */
-function findOldest(table: OptionTable, names: readonly string[]): string[] {
-  const releaseOf = (name: string) => table[name]?.since ?? ''
-  const [first] = names.map(releaseOf).sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
-  return names.filter(name => releaseOf(name) === first)
 }
 
 function scanShort(table: OptionTable, word: string, words: string[], synonyms: Synonyms): GivenOption[] {

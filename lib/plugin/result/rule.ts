@@ -10,16 +10,7 @@ export interface Rule {
   readonly cases?: Readonly<Record<string, Level>>
   /** The option that sets its state, such as `-M`. */
   readonly stateOption?: string
-  /** Its id in an earlier release, which `--state` accepts too. */
-  readonly formerId?: string
 }
 
 /** The rules of a check, by their ids. */
 export type Rules = Readonly<Record<string, Rule>>
-
-/** Returns the current id of the rule that a user has written, which may be a former id. */
-export function findRuleId(rules: Rules, written: string): string | undefined {
-  return Object.hasOwn(rules, written)
-    ? written
-    : Object.keys(rules).find(id => rules[id]?.formerId === written)
-}

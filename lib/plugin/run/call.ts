@@ -17,7 +17,6 @@ import type { Result } from '../output/print.ts'
 import { renderLine, renderText } from '../output/render.ts'
 import type { Action } from '../result/action.ts'
 import { state } from '../result/finding.ts'
-import { findRuleId } from '../result/rule.ts'
 import { exitCodes } from '../result/state.ts'
 import { advise } from '../text/nearest.ts'
 import { quote } from '../text/text.ts'
@@ -164,8 +163,8 @@ export function ineffectiveOptionsOf(mode: Mode): readonly IneffectiveOptions<Ca
 
 function modeFlags(check: Check): OptionTable {
   return Object.fromEntries(
-    check.modes.flatMap(({ flag, since }) =>
-      flag === undefined ? [] : [[flag, { type: 'flag', help: '', since }] as const],
+    check.modes.flatMap(({ flag }) =>
+      flag === undefined ? [] : [[flag, { type: 'flag', help: '' }] as const],
     ),
   )
 }
@@ -197,7 +196,7 @@ function hasOption(table: OptionTable, written: string): boolean {
 
 function unknownRule(check: Check, values: OptionValues<typeof commonOptions>): string | undefined {
   const names = Object.keys(check.rules)
-  const stranger = values.state.find(each => findRuleId(check.rules, each.rule) === undefined)
+  const stranger = values.state.find(each => !names.includes(each.rule))
   if (stranger === undefined) return undefined
   const explain = check.suite?.explainCommand
   const advice = advise(stranger.rule, names, explain && `${explain} ${check.name} lists them`)

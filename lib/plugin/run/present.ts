@@ -10,7 +10,7 @@ import { describeFamilies, listSamples, renderPrometheus } from '../output/prome
 import { renderJson, renderText } from '../output/render.ts'
 import { type Finding, metricsOf, statementsOf, withHost } from '../result/finding.ts'
 import { fillLabels } from '../result/metric.ts'
-import { findRuleId, type Rules } from '../result/rule.ts'
+import type { Rules } from '../result/rule.ts'
 import { exitCodes } from '../result/state.ts'
 import { ineffectiveOptionsOf, listGiven, tableOf } from './call.ts'
 
@@ -19,7 +19,7 @@ export function describeCall(call: Call): string[] {
   const { check, mode, values } = call
   const table: OptionTable = tableOf(check, mode)
   const possible: Rules = mode.listRules?.(values) ?? check.rules
-  const foreign = values.state.filter(({ rule }) => findRuleId(possible, rule) === undefined)
+  const foreign = values.state.filter(({ rule }) => !Object.hasOwn(possible, rule))
   return [
     ...describeIneffectiveOptions(ineffectiveOptionsOf(mode), table, values),
     ...describeNeverTriggering(table, values, listGiven(call)),

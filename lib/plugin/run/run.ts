@@ -2,7 +2,6 @@ import type { Call, Check, Run, RunEnvironment, Supervisor, UnrenderedResult } f
 import type { Result } from '../output/print.ts'
 import type { Action } from '../result/action.ts'
 import { type Finding, override, state } from '../result/finding.ts'
-import { findRuleId } from '../result/rule.ts'
 import { loadCall, reportBug, withoutReason } from './call.ts'
 import { startDeadline } from './clock.ts'
 import { isStarved, overload } from './overload.ts'
@@ -110,9 +109,7 @@ function callDirectly({ call: { mode, values }, surroundings, deadline }: Run): 
 }
 
 /** Applies --state and --strict. */
-export function applyStates<F extends Finding>({ check, values }: Call, finding: F): F {
-  const states = new Map(
-    values.state.map(each => [findRuleId(check.rules, each.rule) ?? each.rule, each.state]),
-  )
+export function applyStates<F extends Finding>({ values }: Call, finding: F): F {
+  const states = new Map(values.state.map(each => [each.rule, each.state]))
   return override(finding, states, values.strict)
 }

@@ -1,4 +1,4 @@
-import { type ProgramFacts, publishPool } from '../../../lib/checks/balancers/program.ts'
+import type { ProgramFacts } from '../../../lib/checks/balancers/program.ts'
 import type { Server, Tree } from '../../../lib/checks/balancers/tree.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { dead, follower, leader, makePool, paused } from '../balancers/trees.ts'
@@ -27,7 +27,7 @@ function proxy(
       reload: 'haproxy -c -f /etc/haproxy/haproxy.cfg && systemctl reload haproxy.service',
       services,
       websites,
-      pools: pools.map(publishPool),
+      pools: pools,
       ...facts,
     },
   ]

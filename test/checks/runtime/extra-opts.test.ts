@@ -93,7 +93,6 @@ describe('the file and the command line together', () => {
       '--tcp x -p25 -ea -eb -j',
     ],
     ['the mode on the command line wins', '[a]\ntcp=\nport=25', '--http x --extra-opts=a', '--http x -p25'],
-    ['older abbreviations', 'not read', 'x --ext --exp=200', 'x -E -e200'],
     ['the word as a value', 'not read', 'x -s --extra-opts', 'x --string=--extra-opts'],
   ])('%s', (_, content, words, same) => expectSame(load(content, words), same))
 

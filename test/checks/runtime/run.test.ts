@@ -62,7 +62,6 @@ const check: Check = defineCheck({
     }),
     defineMode({
       flag: 'loop',
-      since: '0.2.0',
       options: { loud: flag({ help: 'Louder.' }) },
       examples: [],
       gather: () => Promise.resolve({}),
@@ -98,7 +97,6 @@ describe('a run', () => {
     ['with a rule set to OK', ['/a', '-c10', '--state=too-big=ok'], 0, /^EXAMPLE OK - /],
     ['the other mode', ['--tell', '-F', 'x', '--loud'], 0, /^EXAMPLE OK - told x\n$/],
     ['a shortened mode', ['--tel', '-F', 'x'], 0, /^EXAMPLE OK - told x\n$/],
-    ['an abbreviation that is older than a mode', ['--tell', '--lo'], 0, /^EXAMPLE OK - told nothing\n$/],
     ['an option of two other modes', ['/a', '--loud'], 3, / - --loud requires --tell or --loop\n$/],
     ['a mode named in a value', ['-F', '--tell'], 0, /^EXAMPLE OK - no file is too big/],
   ])('%s', async (_, argv, exitCode, stdout) => {

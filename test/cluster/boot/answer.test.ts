@@ -207,7 +207,7 @@ describe('a director with IPVS', () => {
     ['policy drop; tcp dport 80 ip saddr @friends accept; ip protocol vrrp accept', undefined, 'restored'],
     ['ip protocol 112 accept; tcp dport 443 accept; reject', 'lost, run time', 'restored'],
   ])('the saved rules %s', async (rules, clients, adverts) => {
-    const { show, output } = await ask(director, {
+    const { show } = await ask(director, {
       ...live,
       ...nftables,
       '/etc/nftables.conf': inChain('input', rules),
@@ -216,8 +216,6 @@ describe('a director with IPVS', () => {
       ...(clients === undefined ? [] : [`TCP 80 to 192.0.2.10, ${clients}`]),
       `VRRP, ${adverts}`,
     ])
-    // An older monitoring host only reads this key, and does not know the kind.
-    expect(JSON.stringify(JSON.parse(output).facts)).not.toContain('filter')
   })
 
   test('the answer has no content of a file', async () => {
@@ -339,7 +337,7 @@ describe('a real server', () => {
 
 describe('the monitoring host', () => {
   const fact = { kind: 'vip', name: '192.0.2.10', effect: 'restored' } as const
-  const answer = { facts: [fact], gaps: [], hasSystemd: true, entries: [] }
+  const answer = { facts: [fact], gaps: [], hasSystemd: true }
   const read = (more: object) =>
     readBootAnswer(`Welcome\n${JSON.stringify({ boot: 1, ...answer, ...more })}\n`)
 

@@ -47,7 +47,7 @@ test.each([
   ['--from tuned --since 1h d1', 3, /^not compared on d1: changes before 03:10:02/],
   ['--from equal --from tuned d2', 1, /^changed on d2: net.a from 1 to 2\S+\n$/],
   ['--from silent', 1, /on d2, but 1 on d1\nnot compared on d2: settings after 03:11:00/],
-  ['--from old', 3, /^not compared on d1 and d2: .* needs version 0.12.0/],
+  ['--from old', 3, /^not compared on d1 and d2: settings: its agent has sent none/],
   ['--from equal d1', 3, /name two hosts, or use --since/],
   ['--from equal d1 dd2', 3, /unknown host 'dd2', did you mean d2/],
   ['--from equal --since 2030-01-01 00:00', 3, /this time is after the snapshot/],

@@ -43,7 +43,7 @@ export function garble(snapshot: Snapshot): Snapshot {
     if (key === 'unchecked') return { ...copy, reason: next() }
     if (key === 'events' && copy.kind === 'note' && !Object.values<unknown>(logNotes).includes(copy.subject))
       return { ...copy, subject: next() }
-    if (!('mentions' in copy)) return copy
+    if (!('rule' in copy && 'about' in copy)) return copy
     const { reason, ...values } = Object(copy.values)
     const message = quoting.includes(copy.rule) ? messages.getOrInsertComputed(reason, next) : reason
     return { ...copy, phrase: undefined, mentions: [], values: { ...values, reason: message } }

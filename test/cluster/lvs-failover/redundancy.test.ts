@@ -112,7 +112,7 @@ describe('Redundancy stays OK', () => {
       state: 'OK',
       line: expect.stringContaining('(not checked: the next failover)'),
     })
-    expect(show(facts)).toMatch(/^not checked: the next failover: .*0\.10\.0 .* on lvs2$/m)
+    expect(show(facts)).toMatch(/^not checked: the next failover: .*Upgrade .* on lvs2$/m)
   })
 })
 

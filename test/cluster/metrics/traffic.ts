@@ -1,6 +1,5 @@
 /** A recorded pair with HAProxy, with made-up traffic for two websites. */
 import { readFileSync } from 'node:fs'
-import { publishPool } from '../../../lib/checks/balancers/program.ts'
 import type { Traffic, TrafficSource } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { DirectAnswer, Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
@@ -43,9 +42,7 @@ export function snapshotWithTraffic(ofApp2: Course, ofApp1: Course = {}, source?
   const used = { hadServer: true, hadClient: true }
   const shop = [makeServer('app1', 1, ofApp1), makeServer('app2', 2, ofApp2)]
   const blog = [makeServer('blog1', 3, {}), makeServer('blog2', 4, {})]
-  const pools = [makePool('shop', services, shop, used), makePool('blog', services, blog, used)].map(
-    publishPool,
-  )
+  const pools = [makePool('shop', services, shop, used), makePool('blog', services, blog, used)]
   const websites = [
     { names: ['shop.example.com', 'www.example.com'], services, routes: [{ pool: 'shop' }] },
     { names: ['blog.example.com'], services, routes: [{ pool: 'blog' }] },

@@ -231,9 +231,6 @@ describe('a director', () => {
     expect(format(judge('d1', [keepalived], { reports }))[0]).toBe(
       `the weight of ${web} in TCP ${vip}:80 may be gone`,
     )
-    // An older agent only reports that a command of ipvsadm names these addresses.
-    const entries = [vip, web].map(name => [name, '/etc/rc.local:3'] as const)
-    expect(judge('d1', [keepalived], { reports }, { entries }).concerns).toHaveLength(1)
   })
 })
 
@@ -324,7 +321,7 @@ describe('a real server', () => {
     ])
     expect([listStates(result), format(result)[2]]).toEqual([
       ['UNKNOWN boot-unknown'],
-      'Install nagios-plugins-lvs 0.10.0 or later there',
+      'Upgrade this host: install the current package nagios-plugins-lvs there',
     ])
   })
 })

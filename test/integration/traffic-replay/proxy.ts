@@ -3,7 +3,6 @@ import { countPool } from '../../../lib/checks/balancers/haproxy/counts.ts'
 import * as haproxy from '../../../lib/checks/balancers/haproxy/traffic.ts'
 import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
 import * as nginx from '../../../lib/checks/balancers/nginx/logs/traffic.ts'
-import { publishPool } from '../../../lib/checks/balancers/program.ts'
 import { findProxyListeners } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { limitSources, type SourceReport } from '../../../lib/checks/balancers/source.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
@@ -80,7 +79,7 @@ export class Director {
       name: this.#isNginx ? 'nginx' : 'HAProxy',
       services: [service],
       websites: [{ ...website, traffic: findTraffic?.(website) }],
-      pools: [publishPool(makePool('app', [service], servers, { traffic: pools[0]?.traffic }))],
+      pools: [makePool('app', [service], servers, { traffic: pools[0]?.traffic })],
       traffic,
       sources: limitSources(sources),
     }

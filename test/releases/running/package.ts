@@ -5,7 +5,6 @@ import { promisify } from 'node:util'
 import { root } from '../../../scripts/build/bundle.ts'
 
 const commits = {
-  '0.11.0': 'aeb2916e',
   '0.12.0': 'aaa410be',
   '0.13.0': '0ee1efb7',
   '0.14.0': 'b9033d31',

@@ -137,7 +137,11 @@ test('in the answer of an agent of 0.11.0', async () => {
   const known: string = 'No space left on device'
   const sent: string = (await askAgent(`failed: ${known}`))
     .replace(/"version":"[^"]*"/, '"version":"0.11.0"')
-    .replaceAll(/"defect":\{[^}]*\},/g, '')
+    .replace(
+      /"inUse":.*?"defect":\{[^}]*\}/,
+      `"state":"down","reason":"the health check gets error 1045, ${known}"`,
+    )
+  expect(sent).not.toContain('"defect":{')
   await search(errors.slice(1, 4), 1, error => watchCluster(answering(sent.replaceAll(known, () => error))))
 })
 

@@ -14,7 +14,7 @@ import { findFrequentError, readUnitLog, selectErrors } from '#probe/host/unit-l
 import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { restrictProbes } from '#probe/untrusted-source.ts'
-import { type ProgramFacts, publishPool, withoutTree } from '../program.ts'
+import { type ProgramFacts, withoutTree } from '../program.ts'
 import { limitSources, reportSource, type SourceReport } from '../source.ts'
 import { listPoolNames, markBackups, type Pool, type Website, type WebsiteAccess } from '../tree.ts'
 import { examineCertificates } from './certificates.ts'
@@ -187,9 +187,7 @@ async function gatherProxy(
     websites: websites
       .slice(0, limits.websites)
       .map(website => ({ ...website, traffic: findTraffic?.(website) })),
-    pools: nameUniquely(joinRoles(await markUsedPools(pools, services, probes)))
-      .map(markBackups)
-      .map(publishPool),
+    pools: nameUniquely(joinRoles(await markUsedPools(pools, services, probes))).map(markBackups),
     hasUnknownPools:
       pools.length < used.length || isCut || reached.some(({ gaps }) => gaps.length > 0) || undefined,
     skippedPools: listSkipped('forAcme'),

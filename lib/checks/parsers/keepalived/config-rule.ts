@@ -3,7 +3,7 @@ import type { CausalLinks, Rule } from '#core/rule.ts'
 import type { ScriptRefusal } from '../log/tracking.ts'
 
 /** A problem in keepalived.conf that a check can report. */
-export interface ConfigRule extends CausalLinks, Pick<Rule, 'basis' | 'formerId' | 'clients' | 'traits'> {
+export interface ConfigRule extends CausalLinks, Pick<Rule, 'basis' | 'clients' | 'traits'> {
   readonly state: Level
   /** When the problem is reported, as a clause. */
   readonly when: string

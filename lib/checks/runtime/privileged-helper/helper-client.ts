@@ -27,8 +27,6 @@ export interface HelperRequest {
   readonly network?: number | undefined
   /** The `--allow` of an ssh key. The worker then accepts only those additional options that both the key and root allow. */
   readonly keyAllows?: readonly string[] | undefined
-  /** True if the caller understands the bytes of `progress`. A caller of version 0.12.0 would print them. */
-  readonly readsProgress?: boolean
 }
 
 /** A call for which the privileged helper has returned no result. */
@@ -119,7 +117,7 @@ export async function requestHelperOnce(
       if ('syscall' in error && error.syscall === 'connect') settle(explainUnreachable(error, user))
     })
     socket.once('close', () => settle(readAnswer(text, user)))
-    socket.end(JSON.stringify({ ...request, readsProgress: true }))
+    socket.end(JSON.stringify(request))
   })
   clearTimeout(timer)
   socket.destroy()

@@ -33,7 +33,6 @@ export const requestRules = {
     ...unknownRuleDefaults,
     when: 'the interface of this host in the network of the VIP is down',
     reads: ['ip address'],
-    formerId: 'interface-down',
   },
   'nothing-to-ask': {
     ...unknownRuleDefaults,

@@ -64,7 +64,6 @@ export const httpOptions = {
     }),
     'query-file': single(file, {
       help: 'File with the query of the URL in its first line, such as token=SECRET.',
-      since: '0.2.0',
     }),
     method: single(method, {
       short: 'j',
@@ -182,12 +181,10 @@ export const httpOptions = {
     link: flag({
       short: 'L',
       help: 'Show the URL of the page, without its query. It is plain text: the output contains no HTML.',
-      since: '0.10.0',
     }),
     nohtml: flag({
       short: 'n',
       help: 'For compatibility with check_http: the output never contains HTML.',
-      since: '0.10.0',
     }),
   }),
   ...tlsOptions,

@@ -38,27 +38,21 @@ export const tcpOptions = {
   ...inSection('Protocol handshake', {
     protocol: single(choice(...protocols), {
       help: 'Begin a session as a client does, to see whether the server serves. mysql also fits MariaDB.',
-      since: '0.11.0',
     }),
     'read-only': flag({
       help: 'Accept a replica at the VIP. Redis without a password shows its role; the others need --auth-file.',
-      since: '0.11.0',
     }),
     'auth-file': single(file, {
       help: 'File with USER:PASSWORD in its first line. The check logs in, and sees whether the server is writable.',
-      since: '0.11.0',
     }),
     'cleartext-password': flag({
       help: 'Send the password of --auth-file even to a server that -S has not verified. Any host that takes the address can then read it. A login by challenge and response does not need this option.',
-      since: '0.15.0',
     }),
     user: single(text('NAME', 'monitor'), {
       help: 'For PostgreSQL without --auth-file: a user that pg_hba.conf accepts. Default: lvs_checks.',
-      since: '0.11.0',
     }),
     database: single(text('NAME', 'shop'), {
       help: 'For PostgreSQL: the database to ask for. Default: postgres.',
-      since: '0.11.0',
     }),
   }),
   ...inSection('Conversation', {

@@ -82,12 +82,10 @@ async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline)
     .toSorted(orderBy(({ effect }) => effect === 'restored'))
     .slice(0, maxFacts)
   return {
-    facts: facts.filter(({ kind }) => kind !== 'filter'),
-    filter: facts.filter(({ kind }) => kind === 'filter'),
+    facts,
     gaps: [...unread.map(toGap), ...(await findGueGap(roles, boot))],
     hasSystemd: boot.services.hasSystemd,
     strict: director && findStrictness(director),
-    entries: [],
   }
 }
 

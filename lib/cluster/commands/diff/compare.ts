@@ -91,7 +91,7 @@ function findSilence(
   const answers = findNamed([...directors, ...realServers], host)?.agent.or(undefined)
   const seen: number | undefined = settings.of(host).sections[0]?.seen
   const reason: string = answers
-    ? 'its agent has sent none. That needs version 0.12.0 or later'
+    ? 'its agent has sent none'
     : answers === false
       ? 'its agent has not answered. lvs-checks status shows why'
       : 'no agent was asked there'

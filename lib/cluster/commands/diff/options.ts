@@ -47,7 +47,6 @@ export const diffOptions = {
   all: flag({
     help: 'Also show derived values, and what each host has for itself, such as its addresses. With --since, also changes that were undone.',
     section: 'Output',
-    since: '0.13.0',
   }),
   at: { ...statusOptions.at, since: undefined },
   'max-hosts': statusOptions['max-hosts'],

@@ -3,33 +3,13 @@ import { quote } from '@lvs/plugin/text'
 import { makeResult, reportUnknown } from '#core/command.ts'
 import { type Manual, readManual } from './manual.ts'
 
-/** Names that earlier versions and our hints use, and the page or the section that answers them. */
+/** The names that our hints use for single sections. */
 const topics: ReadonlyMap<string, string> = new Map([
-  ['setup.zh-CN', 'guide.zh-CN'],
   ['init', 'site-file#How init writes it'],
-  ['ssh', 'setup#ssh'],
-  ['descriptions', 'security#What a director reports'],
   ['back-ends', 'pairs#Backends'],
   ['firewalls', 'ipvs#Firewalls'],
-  ['log', 'directors#The log'],
-  ['containers', 'directors#Containers'],
-  ['udp', 'services#DNS and UDP'],
-  ['extra-opts', 'services#Options in a file'],
   ['door', 'security#The privileged helper'],
-  ['agents', 'setup'],
   ['changes', 'status#Changes'],
-  ['websites', 'pairs#Websites'],
-  ['access', 'security'],
-  ['cases', 'rules'],
-  ['formats', 'site-file'],
-  ['logs', 'directors#The log'],
-  ['sources', 'permissions'],
-  ['tested', 'supported'],
-  ['old-releases', 'upgrade'],
-  ['keepalived-values', 'keepalived'],
-  ['bench', 'figures#Results'],
-  ['faults', 'figures#Results'],
-  ['unlisted', 'figures#Results'],
 ])
 
 /** `lvs-checks docs [PAGE]`: prints a page of the manual, or lists the pages. */

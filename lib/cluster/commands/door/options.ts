@@ -14,11 +14,9 @@ export const doorOptions = {
   }),
   revoke: many(text('OPTION=VALUE', 'log=/var/log/vrrp.log'), {
     help: 'With --open: remove an earlier --allow with exactly this value. Repeatable.',
-    since: '0.13.0',
   }),
   prune: flag({
     help: 'Remove each allowed option that no ssh key and no NRPE command of this user needs, unless it was allowed by hand: with --allow, but without --prune.',
-    since: '0.15.0',
   }),
   help: helpFlag,
 } as const

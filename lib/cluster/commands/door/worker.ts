@@ -61,8 +61,8 @@ export async function runHelperWorker(
     (surroundings.exit ?? (() => process.exit(3)))(refuse(text, hint?.[0]))
   const probes: Probes = makeWorkerProbes(surroundings.probes, decline)
   try {
-    const { words, colour, isTerminal, isNrpe, network, keyAllows, readsProgress } = readRequest()
-    if (readsProgress) greetCaller()
+    const { words, colour, isTerminal, isNrpe, network, keyAllows } = readRequest()
+    greetCaller()
     if (network !== undefined && network !== identifyNetwork())
       return refuse('the privileged helper is in another network namespace')
     const byRoot: string[] = readAllowed(user) ?? []
@@ -101,7 +101,7 @@ function readRequest(): HelperRequest {
 /** @throws RangeError if it is invalid */
 export function parseRequest(text: string): HelperRequest {
   try {
-    const { words, colour, isTerminal, isNrpe, network, keyAllows, readsProgress } = JSON.parse(text)
+    const { words, colour, isTerminal, isNrpe, network, keyAllows } = JSON.parse(text)
     if (isWords(words) && (keyAllows === undefined || isWords(keyAllows)))
       return {
         words,
@@ -110,7 +110,6 @@ export function parseRequest(text: string): HelperRequest {
         isNrpe: isNrpe === true,
         network,
         keyAllows,
-        readsProgress: readsProgress === true,
       }
   } catch {
     // The message would quote the request.

@@ -1,6 +1,6 @@
 import { findNamed, namesOf } from '@lvs/checks/core'
 import { type Check, helperRules } from '@lvs/checks/runtime'
-import { findRuleId, type Result, wrap } from '@lvs/plugin/runner'
+import { type Result, wrap } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
 import { makeResult, reportUnknown } from '#core/command.ts'
 import { type Pages, readPages } from './pages.ts'
@@ -27,7 +27,7 @@ export function explain(
     return check === undefined ? refuseCheck(first, checks) : explainIn(check, second, pages)
   if (guideNames.includes(first)) return makeResult('OK', renderTroubleshootingGuide(readGuide(first, pages)))
   if (check !== undefined) return makeResult('OK', listRules(check))
-  const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
+  const having = checks.filter(({ rules }) => Object.hasOwn(rules, first))
   if (having.length === 0) return refuseRule(first, checks)
   // All checks share the rules of the privileged helper.
   const explanations: string[] = Object.hasOwn(helperRules, first)
@@ -37,13 +37,12 @@ export function explain(
 }
 
 function explainIn(check: Check, id: string, pages: Pages): Result {
-  if (findRuleId(check.rules, id) !== undefined) return makeResult('OK', describe(check, id, pages))
+  if (Object.hasOwn(check.rules, id)) return makeResult('OK', describe(check, id, pages))
   const advice = advise(id, Object.keys(check.rules), `lvs-checks explain ${check.name} lists them`)
   return reportUnknown(`${check.name}: unknown rule ${quote(id)}, ${advice}`)
 }
 
-function describe(check: Check, written: string, pages: Pages, owner: string = check.name): string {
-  const id = findRuleId(check.rules, written) ?? written
+function describe(check: Check, id: string, pages: Pages, owner: string = check.name): string {
   const rule = check.rules[id]
   if (rule === undefined) return ''
   return renderRemedy(owner, id, rule, parseRemedy(id, pages.get(id) ?? '', check.name))

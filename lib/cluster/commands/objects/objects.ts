@@ -17,7 +17,6 @@ import { monitoringSystems } from '#site/options/generated-option.ts'
 import { expandWords, siteEnding } from '#site/options/positional-arguments.ts'
 import { renderUsage } from '../help/usage.ts'
 import { renderAdvice, renderNotes } from './advice.ts'
-import { chooseTransport, describeRespelledHosts } from './ambiguous-settings.ts'
 import { makeClassicFiles } from './classic/command.ts'
 import { applyMode, validateClassicOptions } from './classic/options.ts'
 import { listClusterOptions } from './cluster-options.ts'
@@ -143,11 +142,12 @@ async function makeObjects(
 ): Promise<Result> {
   const { out, check, main, verify, replace, monitoring } = options
   const { site: asked, sources, notes } = await findSources(format, options, program.probes, deadline)
-  const earlier = readEarlierOutput({ folder: out, main, cluster: asked.cluster, format })
-  const chosen = chooseTransport(format, asked, options.ssh, earlier)
+  const earlier = readEarlierOutput({ folder: out, cluster: asked.cluster, format })
+  // Before NRPE has its files, only ssh can ask the directors.
+  const transportOfFlag = format === 'nrpe' ? 'nrpe' : 'ssh'
   const site: Site = {
     ...asked,
-    transport: chosen.transport,
+    transport: options.ssh ? transportOfFlag : asked.transport,
     monitoring: monitoring.length > 0 ? [...monitoring] : asked.monitoring,
     system: options.system ?? asked.system,
   }
@@ -159,15 +159,13 @@ async function makeObjects(
   const { plan, file: secrets } = system
     ? await separateSecrets(whole, word, options, deadline)
     : { plan: whole }
-  const files = [secrets ?? [], renderFiles(format, plan, site, checks, earlier.needsCommand)].flat()
+  const files = [secrets ?? [], renderFiles(format, plan, site, checks)].flat()
   await refuseIncomplete({ format, plan, files }, input, earlier, program.probes, deadline)
   const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
   const remarks = renderNotes([
     ...notes,
     ...plan.notes,
-    ...chosen.notes,
     ...(secrets ? describeSecretsFile(secrets, options, site) : []),
-    ...describeRespelledHosts(plan, earlier),
   ])
   const contents: string = describePlan(plan)
   if (check) return show(inspectFiles(publication, contents, { replace }), program, remarks)

@@ -44,13 +44,12 @@ const namedHost: OptionValueType<{ readonly name: string; readonly address: stri
 
 export const objectsOptions = {
   ...directorsOptions,
-  ssh: { ...directorsOptions.ssh, since: '0.6.0' },
-  'ssh-option': { ...directorsOptions['ssh-option'], since: '0.6.0' },
-  'check-nrpe': { ...directorsOptions['check-nrpe'], since: '0.6.0' },
+  ssh: directorsOptions.ssh,
+  'ssh-option': directorsOptions['ssh-option'],
+  'check-nrpe': directorsOptions['check-nrpe'],
   ...inSection('Cluster', {
     offline: flag({
       help: 'Ask no director. Use the copies of the site file, or else the last known descriptions.',
-      since: '0.6.0',
     }),
     anyway: flag({
       help: 'Continue if check_keepalived_config is CRITICAL for a copy. Whatever keepalived ignores is then not monitored.',
@@ -59,26 +58,21 @@ export const objectsOptions = {
   classic: flag({
     help: 'Write only the six checks, as services that notify by themselves, and the NRPE file of each host. The first run also writes DIR/site.yaml, for your settings.',
     section: 'Output',
-    since: '0.14.0',
   }),
   'all-steps': flag({
     help: 'With --classic: also print the steps for the files that have not changed.',
     section: 'Output',
-    since: '0.15.0',
   }),
   host: many(namedHost, {
     help: 'With --classic: the address of a director, or the name of a real server or a VIP. Repeat a name for each address of its host.',
     section: 'Cluster',
-    since: '0.14.0',
   }),
   ...inSection('Agents', {
     monitoring: many(allowedHost, {
       help: 'Address of the monitoring host, which NRPE must allow. Default: monitoring in the site file.',
-      since: '0.14.0',
     }),
     system: single(choice(...families), {
       help: 'Distribution family of the directors and real servers. Default: system in the site file. With --classic: that of this host.',
-      since: '0.14.0',
     }),
   }),
   ...inSection('Output', {
@@ -94,7 +88,6 @@ export const objectsOptions = {
     }),
     remove: flag({
       help: 'Remove the generated files of the cluster from the directory. Ask no director.',
-      since: '0.12.0',
     }),
     main: single(file, {
       help: 'Main configuration file of Nagios or Icinga 2, which verifies the new files together with all others. Default: that of the distribution.',
@@ -103,7 +96,6 @@ export const objectsOptions = {
     replace: flag({ help: 'Replace generated files that were changed by hand.' }),
     'textfile-folder': single(plainDirectory, {
       help: `For prometheus: the directory that the textfile collector of node_exporter reads. Default: ${usualTextfileDirectory}.`,
-      since: '0.10.0',
     }),
   }),
   timeout: commandTimeout,

@@ -10,11 +10,9 @@ export const permissionsOptions = {
   }),
   ssh: flag({
     help: 'Test the checks that the monitoring host runs by ssh, with the firewall. Default of --user: lvs-checks.',
-    since: '0.6.0',
   }),
   'no-door': flag({
     help: 'Grant ACLs and fixed rules for sudo instead of the privileged helper. That is enough for the six checks.',
-    since: '0.15.0',
   }),
   help: helpFlag,
 } as const

@@ -41,9 +41,8 @@ export const setupOptions = {
     }),
     classic: flag({
       help: 'Set up the six checks with NRPE, also on the real servers. Later runs keep this choice.',
-      since: '0.15.0',
     }),
-    'no-classic': flag({ help: 'Change from the six checks to the cluster tool.', since: '0.15.0' }),
+    'no-classic': flag({ help: 'Change from the six checks to the cluster tool.' }),
     'real-servers': flag({
       help: 'Also log in to the real servers of IPVS, and set up their agents. The plan lists each one.',
     }),
@@ -70,14 +69,13 @@ export const setupOptions = {
     ),
     replace: flag({
       help: 'With --classic: replace generated files that were changed by hand.',
-      since: '0.15.0',
     }),
     'no-serve': flag({ help: 'Do not switch lvs-checks serve on.' }),
   }),
   ...inSection('Common', {
     'dry-run': flag({ help: 'Show the plan, and change nothing.' }),
     yes: flag({ short: 'y', help: 'Do not ask before the changes.' }),
-    'replace-key': { ...sshSetupOptions['replace-key'] },
+    'replace-key': sshSetupOptions['replace-key'],
     undo: flag({ help: 'Remove what the setup has made. Keep what another cluster needs.' }),
   }),
   help: helpOption,

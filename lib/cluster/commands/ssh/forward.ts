@@ -4,7 +4,6 @@
  * start of Node.js. The worker of the helper validates them anyway, so it also applies the restrictions of the key.
  */
 
-import { newerOptionsVariable } from '@lvs/checks/core'
 import { type FailedHelperCall, forwardCall, type HelperRequest } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
@@ -40,18 +39,9 @@ function readUsualCall(argv: readonly string[]): SnapshotCall | undefined {
   return isUsualKey && seconds !== undefined ? { words, keyAllows, seconds: Number(seconds) } : undefined
 }
 
-/**
- * Splits the command of an ssh client into the check and its arguments.
- * Environment variables before the check are ignored, except the one that carries further options.
- */
+/** Splits the command of an ssh client into the check and its arguments. Environment variables before the check are ignored. */
 export function splitCommand(line: string): string[] {
   const words: string[] = splitWords(line)
   const start: number = words[0] === 'env' ? words.findIndex((word, at) => at > 0 && !/^\w+=/.test(word)) : 0
-  const prefix = `${newerOptionsVariable}=`
-  const newer =
-    words
-      .slice(0, start)
-      .find(word => word.startsWith(prefix))
-      ?.slice(prefix.length) ?? ''
-  return [...words.slice(start), ...splitWords(newer)]
+  return words.slice(start)
 }

@@ -14,15 +14,12 @@ export const sshSetupOptions = {
   run: flag({ help: 'Run the script instead of printing it.' }),
   undo: flag({
     help: 'Undo the setup on all hosts of the cluster, and on this host. Keep what another cluster needs.',
-    since: '0.11.0',
   }),
   'replace-key': flag({
     help: 'Only replace the key, on all hosts that have it. That includes the other clusters of this host.',
-    since: '0.13.0',
   }),
   'no-door': flag({
     help: 'Do not enable the privileged helper. Without it, the agent only sees what every user sees.',
-    since: '0.12.0',
   }),
   login: single(user('root'), {
     help: 'Log in as this user for the setup: root, or a user with sudo. Default: ssh.user, otherwise as for ssh.',

@@ -45,12 +45,10 @@ export const whatIfOptions = {
   restart: single(text('HOST', 'lvs2'), {
     help: 'May I restart keepalived on this director now? It loads the files that are there.',
     section,
-    since: '0.11.0',
   }),
   confirmed: many(text('HOST', '192.0.2.23'), {
     help: 'With --reload or --restart: you have checked this new real server yourself, because no agent shows its VIP or its return path. Repeatable.',
     section,
-    since: '0.13.0',
   }),
   preference: { ...clusterOptions.preference, section, since: undefined },
   'leader-script': { ...clusterOptions['leader-script'], section },

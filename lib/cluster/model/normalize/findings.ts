@@ -104,7 +104,7 @@ function readData(problem: SentProblem, check: string, cluster: ClusterParts): P
  * Only `completeVips` parses such sentences.
  */
 function adaptOlder(
-  { rule, state, text, hint, mentions }: SentProblem,
+  { rule, state, text, hint, mentions = [] }: SentProblem,
   check: string,
   cluster: ClusterParts,
 ): ProblemData {

@@ -149,7 +149,7 @@ export function listUntriedVirtualMacs(
   )
   if (vips.length === 0) return []
   const subject: string = `whether ${host} diverts packets for ${joinWords(vips, 3)} by IGMP with the virtual MAC`
-  return [makeGap(subject, 'its agent is older than 0.13.0, or has not read the whole firewall')]
+  return [makeGap(subject, 'its agent has not read the whole firewall')]
 }
 
 /** Returns the VIPs of these instances that another director holds. */

@@ -116,7 +116,7 @@ function judgeUncounted(
   if (first === undefined || isFilesOnly) return []
   const { from = '', director } = first
   const host = findSimulated(situation, from)?.kernel?.services ? director : from
-  const check = inspect(`On ${host}, check that the version is 0.10.0 or later`, 'lvs-checks --version')
+  const check = inspect(`On ${host}, list the connections`, 'ipvsadm -Lnc')
   const because = `the agent of ${host} does not report the connections of IPVS`
   return [reportUncounted(because, aboutServices(uncounted, host), check)]
 }

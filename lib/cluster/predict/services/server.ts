@@ -218,7 +218,7 @@ function listAbridged(places: readonly PlacedPool[]): Gap[] {
   return [...names].map(name => ({
     subject: `inhibit_on_failure, uthreshold and the times of the health checks on ${name}`,
     reason: 'its description lacks them',
-    actions: [fix(`Install version 0.10.0 or later on ${name}`)],
+    actions: [],
   }))
 }
 

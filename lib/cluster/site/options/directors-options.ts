@@ -36,7 +36,6 @@ export const directorsOptions = {
     }),
     'skip-copy': many(skippedCopy, {
       help: `Ask this director instead of reading its config in the site file. ${usedByServices}`,
-      since: '0.15.0',
     }),
     cluster: single(text('NAME', 'shop'), {
       help: 'Name of the cluster. Default: that in the site file, or lvs. Alone, it chooses a site file in /etc/lvs-checks for status and what-if.',

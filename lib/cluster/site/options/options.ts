@@ -68,57 +68,44 @@ export const clusterOptions = {
     about: single(choice('clients', 'redundancy'), {
       help: 'Alarm only if clients are affected, or only if something is broken that does not affect them yet.',
       main: true,
-      since: '0.5.0',
     }),
     planned: many(text('HOST', 'lvs1'), {
       help: 'This director or real server is in maintenance: its absence is shown, but only alarms if clients are affected. Repeatable.',
       main: true,
-      since: '0.5.0',
     }),
     downtimes: single(hostsInDowntime, {
       help: `Like --planned, for the hosts that have a downtime. ${usedByServices}`,
-      since: '0.5.0',
     }),
     previous: single(previousResults, {
       help: `The last results of the services with this --about, to find what is new. ${usedByServices}`,
-      since: '0.5.0',
     }),
     memory: single(memoryName, {
       help: `Store what the next check needs under this name, instead of printing it. ${usedByServices}`,
-      since: '0.12.0',
     }),
     handover: single(handoverLine, {
       help: `Print what another host needs to continue the alarms, and continue this line of the last output. ${usedByServices}`,
-      since: '0.13.0',
     }),
     alarm: single(integer(2, alarmCount), {
       help: 'Check nothing, but report the alarm that --previous has for the service with this number.',
-      since: '0.5.0',
     }),
     preference: many(text('NAME', 'chk_ingress'), {
       help: 'The weight of this tracker is a mere preference: its failure need not move a VIP. Repeatable.',
-      since: '0.9.0',
     }),
-    'leader-script': { ...leaderScriptOption },
+    'leader-script': leaderScriptOption,
     configuration: flag({
       help: 'Only compare the directors: with each other, with their copies, with the site file and with --generated.',
-      since: '0.6.0',
     }),
     standby: flag({
       help: 'Only report whether each standby could serve the services that the directors serve themselves.',
-      since: '0.7.0',
     }),
     certificates: single(choice('only', 'ignore'), {
       help: 'Only report the certificates that are about to expire, or ignore them because another service reports them.',
-      since: '0.11.0',
     }),
     generated: single(generatedFiles, {
       help: `What the generated files monitor. ${usedByServices}`,
-      since: '0.6.0',
     }),
     regenerate: single(text('COMMAND', 'lvs-checks objects nagios'), {
       help: `With --generated: the command to print. What the cluster no longer has is then left to its own services. ${usedByServices}`,
-      since: '0.15.0',
     }),
   }),
   shared: sharedOption,
@@ -134,19 +121,15 @@ export const clusterOptions = {
     }),
     describe: flag({
       help: 'With --agent: print the configuration of this director instead, without secrets. One --call of check_lvs_director may name its file.',
-      since: '0.6.0',
     }),
     with: many(text("'CHECK OPTIONS'", 'check_lvs_director'), {
       help: 'With --agent: add the description for this call of check_lvs_director, or the results of this call of check_lvs_realserver. The exit code is then the worst of the checks. Repeatable.',
-      since: '0.11.0',
     }),
     boot: flag({
       help: 'With --agent: print what this host would restore after a reboot instead.',
-      since: '0.9.0',
     }),
     readiness: flag({
       help: 'With --agent: check this host as a real server instead, for each VIP and each open port that it has.',
-      since: '0.13.0',
     }),
   }),
   since: single(duration, {
@@ -300,11 +283,10 @@ export const statusOptions = {
   planned: clusterOptions.planned,
   preference: clusterOptions.preference,
   'leader-script': clusterOptions['leader-script'],
-  state: { ...commonOptions.state, section: 'Alarms', since: '0.15.0' },
+  state: { ...commonOptions.state, section: 'Alarms' },
   certificates: single(choice('ignore'), {
     help: 'A certificate that is about to expire is not a fault. The generated timer uses this option: Prometheus has an alert for it.',
     section: 'Alarms',
-    since: '0.11.0',
   }),
   'max-hosts': clusterOptions['max-hosts'],
   call: clusterOptions.call,
@@ -314,36 +296,29 @@ export const statusOptions = {
     html: single(file, { help: 'Also write the status to this file, as one web page.' }),
     'html-details': flag({
       help: 'Let the page show all texts and fixes, with firewall rules, settings and log messages. Only for a page behind a login.',
-      since: '0.15.0',
     }),
     save: single(file, {
       help: 'Also save a snapshot of the cluster, without secrets, for --from.',
-      since: '0.11.0',
     }),
   }),
   ...inSection('Cluster', {
     from: single(file, {
       help: 'Contact no host, but show the status for the snapshot that --save has written to this file.',
-      since: '0.11.0',
     }),
     at: single(moment, {
       help: "Contact no host, but show the status for this time from the history: 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
-      since: '0.11.0',
     }),
   }),
   history: flag({
     help: 'Contact no host, but list the incidents that the history has, with their start, end and cause.',
     section: 'Output',
-    since: '0.11.0',
   }),
   ...inSection('Alarms', {
     'confirm-repair': flag({
       help: 'End the alarms about real clients. Use it after a repair, if too few visitors come to prove it.',
-      since: '0.13.0',
     }),
     'forget-sources': flag({
       help: 'Forget which logs and statistics the hosts have had. Use it after you have removed one on purpose.',
-      since: '0.13.0',
     }),
   }),
   ...inSection('Output', {

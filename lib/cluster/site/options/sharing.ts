@@ -31,7 +31,6 @@ const sharing: OptionValueType<Sharing> = {
 export const sharedOption = single(sharing, {
   help: `Use the results of another service if they are at most so old. Ask again with new, or after a soft problem such as SOFT,WARNING. ${usedByServices}`,
   section: 'Alarms',
-  since: '0.11.0',
 })
 
 /**

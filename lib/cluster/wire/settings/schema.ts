@@ -61,10 +61,7 @@ export const onsetsSchema = arrayOf(z.object({ problem: name, before: goodSnapsh
 
 export const pastSchema = z.object({
   hosts: z.array(hostPastSchema),
-  /**
-   * Each problem, with the last snapshot before it.
-   * Only 0.12.0 and the JSON of `status` fill this list. 0.12.0 refuses a snapshot without it.
-   */
-  onsets: onsetsSchema,
+  /** Each problem, with the last snapshot before it. Only 0.12.0 has filled this list. */
+  onsets: onsetsSchema.optional(),
 })
 export type SettingsHistory = TypeOf<typeof pastSchema>

@@ -57,19 +57,8 @@ test.each([
   ['check_lvs_cluster --agent --call "check_lvs_cluster --agent"', "not 'check_lvs_cluster'"],
   ['check_lvs_cluster --agent --describe --call "check_lvs_director -f /etc/shadow"', 'config=/etc/shadow'],
   ['check_lvs_cluster --agent --with "check_lvs_director -f /etc/shadow"', 'config=/etc/shadow'],
-  [
-    `env LVS_CHECKS_OPTIONS="--with 'check_vip_ping 192.0.2.1'" check_lvs_cluster --agent`,
-    "not 'check_vip_ping'",
-  ],
-  ['env LVS_CHECKS_OPTIONS="--log /etc/shadow" check_lvs_director', 'log=/etc/shadow'],
 ])('it refuses %j', async (line, reason) => {
   await expect(askKey(line)).rejects.toThrow(reason)
-})
-
-test('options that an older agent must ignore join the command line', async () => {
-  const newer = ['--with', "check_lvs_director -i 'd 1'"]
-  const { argv } = await askKey(writeRemoteCommand(['check_lvs_cluster', '--agent'], [], emptySite, newer))
-  expect(argv).toEqual(['--agent', ...newer])
 })
 
 test('--allow permits exactly one value', async () => {

@@ -110,7 +110,6 @@ export const vrrpRules = {
     state: 'CRITICAL',
     breaks: ['instance', 'adverts'],
     when: 'a vrrp_instance stays in FAULT because use_ipvlan has no source address',
-    formerId: 'instance-fault',
   },
   'unicast-fault': {
     state: 'CRITICAL',

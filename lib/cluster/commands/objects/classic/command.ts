@@ -11,7 +11,6 @@ import { clean, joinWords, say } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import { isFile } from '#site/options/positional-arguments.ts'
 import { renderAdvice, renderNotes } from '../advice.ts'
-import { describeRespelledHosts } from '../ambiguous-settings.ts'
 import { type ObjectsContext, show } from '../context.ts'
 import { describePlan, describeReport, inspectFiles } from '../describe.ts'
 import type { Format } from '../files.ts'
@@ -84,7 +83,6 @@ export async function makeClassicFiles(
     ...found.notes,
     ...plan.notes,
     ...(secrets ? describeSecretsFile(secrets, options, site) : []),
-    ...describeRespelledHosts(plan, earlier),
   ])
   if (options.check) return show(inspectFiles(publication, describePlan(plan), { replace }), program, remarks)
 

@@ -33,7 +33,7 @@ const roles: Meanings = {
 const remark = -1
 /** The maximum number of lines in a chart. With more, it is unreadable. */
 const maxLines = 20
-const withoutCounters = 'No counters: the agents need version 0.10.0, and sudo for ipvsadm'
+const withoutCounters = 'No counters: the agents need sudo for ipvsadm'
 
 const ofCluster = (name: string, more = ''): string => `${name}{cluster="$cluster"${more}}`
 const ofServices = (name: string): string => ofCluster(name, ', service=~"$service"')

@@ -8,7 +8,6 @@ import {
   icingaValueVariable,
   icingaVariable,
   macroFree,
-  ownCommandName,
 } from '@lvs/objects/write'
 import type { Option, OptionTable } from '@lvs/plugin'
 import { commonOptionsBeside, helpOf } from '@lvs/plugin/runner'
@@ -53,22 +52,6 @@ export function testMisplaced(hostname?: string): string {
 export function renderIcingaCommands(checks: readonly Check[], nameOf = (name: string) => name): string {
   const commands = checks.flatMap(check => check.modes.map(mode => renderCommand(check, mode, nameOf)))
   return [renderServeTemplate(nameOf(serveTemplate)), ...commands].join('\n')
-}
-
-/**
- * The commands that `isNeeded` selects by their usual names, for the end of the generated commands. Each node of Icinga reads
- * this file, and skips them if its package has defined them.
- */
-export function renderSomeIcingaCommands(
-  checks: readonly Check[],
-  isNeeded: (name: string) => boolean,
-): string[] {
-  const nameOf = (name: string): string => (name === serveTemplate ? ownCommandName(name) : name)
-  return checks.flatMap(check =>
-    check.modes
-      .filter(mode => isNeeded(icingaCommandName(check, mode.flag)))
-      .map(mode => unlessPackaged(renderCommand(check, mode, nameOf))),
-  )
 }
 
 /**

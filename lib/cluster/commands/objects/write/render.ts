@@ -9,13 +9,12 @@ import {
   ownCommandName,
   renderIcingaContacts,
   renderNagiosCommands,
-  renderSomeNagiosCommands,
 } from '@lvs/objects/write'
 import type { ClusterPlan, ClusterService } from '#site/plan/cluster-plan.ts'
 import type { Format, GeneratedFile, MetricsFormat } from '../files.ts'
 import { renderAgentFiles } from './agent-commands.ts'
 import { renderIcinga2, renderZone } from './icinga2.ts'
-import { renderIcingaCommands, renderSomeIcingaCommands } from './icinga2-commands.ts'
+import { renderIcingaCommands } from './icinga2-commands.ts'
 import { renderNotifications } from './icinga2-notifications.ts'
 import { nagiosAgentCommands, renderNagios } from './nagios.ts'
 import { renderSudoers } from './sudoers.ts'
@@ -31,16 +30,12 @@ const remoteChecks = [
   'check_vip_service',
 ]
 
-/**
- * All files of a format.
- * @param needsCommand selects the commands to define with the names of the packages too
- */
+/** All files of a format. */
 export function renderFiles(
   format: Exclude<Format, MetricsFormat>,
   plan: ClusterPlan,
   written: Site,
   checks: Checks,
-  needsCommand: (name: string) => boolean = () => false,
 ): GeneratedFile[] {
   const site: Site = addMailContacts(written)
   const { cluster } = plan
@@ -48,11 +43,7 @@ export function renderFiles(
   const remote = all.filter(({ name }) => remoteChecks.includes(name))
   switch (format) {
     case 'nagios': {
-      const commands = [
-        renderNagiosCommands(remote, ownCommandName),
-        nagiosAgentCommands,
-        ...renderSomeNagiosCommands(all, needsCommand),
-      ].join('\n')
+      const commands = [renderNagiosCommands(remote, ownCommandName), nagiosAgentCommands].join('\n')
       return [
         { path: 'lvs-commands.cfg', text: commands, isShared: true },
         { path: `lvs-${cluster}.cfg`, text: renderNagios(shareSnapshot(plan, site), site, checks) },
@@ -62,10 +53,7 @@ export function renderFiles(
       const { icinga2 } = site
       const directoryOf = (zone: string | undefined) => (zone === undefined ? '' : `zones.d/${zone}/`)
       const commands = `${directoryOf(icinga2?.['commands-zone'])}lvs-commands.conf`
-      const text = [
-        renderIcingaCommands(remote, ownCommandName),
-        ...renderSomeIcingaCommands(all, needsCommand),
-      ].join('\n')
+      const text = renderIcingaCommands(remote, ownCommandName)
       const zone = renderZone(site)
       // Each master needs them, because the masters share the work of notifying.
       const notifications =

@@ -13,7 +13,6 @@ import { publishDifference } from '#model/settings/sentences.ts'
 import { families } from '#report/metrics/families.ts'
 import { listClusterSamples } from '#report/metrics/samples.ts'
 import { measureCluster } from '#report/rates.ts'
-import { addOlderKeys } from '#wire/older-occurrences.ts'
 import type { Status } from './status.ts'
 
 /** Renders everything as one JSON object. Its key `facts` is enough to reproduce the result. */
@@ -67,7 +66,7 @@ function describeStatus(status: Status): object {
     evidence: publishEvidence(cluster),
     picture,
     timeline,
-    facts: addOlderKeys(look, cluster.sightings),
+    facts: look,
   }
 }
 
