@@ -9,7 +9,6 @@ import { manualAsset, packManual, readManual } from '../lib/cluster/commands/doc
 import { registry } from '../lib/cluster/registry.ts'
 import { bundleScripts, bundleSeaMain, root } from './build/bundle.ts'
 import { type Caches, makeCaches } from './build/code-caches.ts'
-import { emptyDictionaries } from './build/empty-dictionaries.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
   type Architecture,
@@ -136,7 +135,6 @@ async function prepareNode(node: string, arch: Architecture, work: string): Prom
   if (strip !== undefined) await run(strip, ['-o', copy, node])
   const bytes = readFileSync(strip === undefined ? node : copy)
   ignoreVariable(bytes, 'NODE_COMPILE_CACHE')
-  emptyDictionaries(bytes)
   writeFileSync(copy, bytes, { mode: 0o755 })
   return copy
 }

@@ -69,7 +69,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   checks: [
     'version.ts core',
     'parsers',
-    'simulation',
+    'migrations simulation',
     'probe',
     'runtime',
     'balancers advice',
@@ -112,6 +112,7 @@ const pure = [
   'zod',
   'node-netstat',
   'dns-packet',
+  'get-east-asian-width',
   'package.json',
 ]
 

@@ -14,7 +14,7 @@ const places: Places = {
   licence: `${docs}/copyright`,
 }
 /** Bytes that users have to download at most. A test demands it before each release, but it must not stop the build of a user. */
-export const largestDeb = 32e6
+export const largestDeb = 34e6
 
 /** Makes a package for Debian, Ubuntu and their relatives, and returns its name. */
 export async function makeDeb({

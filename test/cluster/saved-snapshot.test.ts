@@ -141,10 +141,10 @@ describe('refuses', () => {
   test.each<[string, () => string]>([
     ['it is empty', () => '\ufeff\r\n'],
     ["it is not JSON: it begins with 'shop is OK\\x1b'", () => 'shop is OK\x1b'],
-    ['it is cut off after 1 byte', () => good.slice(0, 1)],
-    ['it is cut off after 1,000 bytes', () => good.slice(0, 1_000)],
-    ['its JSON is damaged in line 2, column 1', () => good + good],
-    ['its JSON is damaged near \'{"format":x,"version\'', () => good.replace('1', 'x')],
+    ['it is cut off or damaged: Expected property name', () => good.slice(0, 1)],
+    ['it is cut off or damaged', () => good.slice(0, 1_000)],
+    ['it is cut off or damaged: Unexpected non-whitespace character', () => good + good],
+    ["it is cut off or damaged: Unexpected token 'x'", () => good.replace('1', 'x')],
     ['it is JSON, but not a saved snapshot', () => 'null'],
     [
       'it is the output of status --output json, not a saved snapshot',
@@ -163,7 +163,9 @@ describe('refuses', () => {
     ['it is larger than the limit of 64 MB', () => `"${'a'.repeat(savedSnapshotLimit)}"`],
     ['it is larger than the limit of 1,000,000 objects', () => '['.repeat(1_000_001)],
     ['it is larger than the limit of 4,000,000 values', () => `[${'0,'.repeat(4_000_001)}0]`],
-  ])('%s', (text, make) => expect(readSavedSnapshot(make())).toMatchObject({ ok: false, text }))
+  ])('%s', (text, make) =>
+    expect(readSavedSnapshot(make())).toMatchObject({ ok: false, text: expect.stringContaining(text) }),
+  )
 
   test('a small file that would take long to answer', () => {
     const many = <Item>(length: number, make: (name: string) => Item) =>

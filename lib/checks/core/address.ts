@@ -34,60 +34,27 @@ export function parseAddress(text: string): Address | undefined {
   return groups === undefined ? undefined : { family: 6, text: formatIpv6(groups) + zone }
 }
 
-function parseIpv4(text: string): number[] | undefined {
-  return isDotted(text) ? text.split('.').map(Number) : undefined
-}
-
 /** The eight groups of an IPv6 address, or undefined. */
 export function parseIpv6(text: string): number[] | undefined {
-  const halves = text.split('::')
-  if (halves.length > 2) return undefined
-  const [head, tail] = halves.map((half, at) => parseGroups(half, at === halves.length - 1))
-  if (head === undefined) return undefined
-  if (halves.length === 1) return head.length === 8 ? head : undefined
-  if (tail === undefined || head.length + tail.length > 7) return undefined
-  return [...head, ...Array<number>(8 - head.length - tail.length).fill(0), ...tail]
+  const canonical: string | undefined = shortenIpv6(text)
+  if (canonical === undefined) return undefined
+  const [head = [], tail = []] = canonical.split('::').map(half => half.split(':').filter(Boolean))
+  const zeros: string[] = Array(8 - head.length - tail.length).fill('0')
+  return [...head, ...zeros, ...tail].map(group => Number.parseInt(group, 16))
 }
 
-/** The groups on one side of `::`. At the end of the whole address the last may be an IPv4 address. */
-function parseGroups(text: string, atEnd: boolean): number[] | undefined {
-  if (text === '') return []
-  const groups: number[] = []
-  const parts = text.split(':')
-  for (const [at, part] of parts.entries()) {
-    const ipv4 = atEnd && at === parts.length - 1 ? parseIpv4(part) : undefined
-    if (ipv4 !== undefined) {
-      const [a = 0, b = 0, c = 0, d = 0] = ipv4
-      groups.push(a * 256 + b, c * 256 + d)
-    } else if (/^[0-9A-Fa-f]{1,4}$/.test(part)) groups.push(Number.parseInt(part, 16))
-    else return undefined
-  }
-  return groups
-}
-
-/**
- * Formats an address as in RFC 5952: lower case, no leading zeros, the longest run of two or more zero groups as `::`,
- * v4-mapped dotted.
- */
+/** Formats an address as in RFC 5952, which writes the end of a v4-mapped address with dots. */
 export function formatIpv6(groups: readonly number[]): string {
   if (groups.slice(0, 5).every(group => group === 0) && groups[5] === 0xffff) {
     const [high = 0, low = 0] = groups.slice(6)
     return `::ffff:${high >> 8}.${high & 255}.${low >> 8}.${low & 255}`
   }
-  const { from, length } = longestZeroRun(groups)
-  const hex = groups.map(group => group.toString(16))
-  if (length < 2) return hex.join(':')
-  return `${hex.slice(0, from).join(':')}::${hex.slice(from + length).join(':')}`
+  return shortenIpv6(groups.map(group => group.toString(16)).join(':')) ?? ''
 }
 
-function longestZeroRun(groups: readonly number[]): { from: number; length: number } {
-  let best = { from: 0, length: 0 }
-  for (let from = 0; from < groups.length; from++) {
-    let length = 0
-    while (groups[from + length] === 0) length++
-    if (length > best.length) best = { from, length }
-  }
-  return best
+/** Returns the shortest form of an IPv6 address, or undefined. Node.js has loaded its parser for URLs before each start. */
+function shortenIpv6(text: string): string | undefined {
+  return /^[\da-f:.]+$/i.test(text) ? URL.parse(`http://[${text}]`)?.hostname.slice(1, -1) : undefined
 }
 
 /** The family of a valid address, also of one with a prefix length. */

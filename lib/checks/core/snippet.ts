@@ -1,5 +1,6 @@
 import { clean } from '@lvs/plugin/text'
 import { decodeBytes } from './bytes.ts'
+import { countColumns } from './columns.ts'
 import type { LineMark } from './mark.ts'
 
 /** Characters shown of a line. */
@@ -20,11 +21,11 @@ export function renderSnippet(line: string, mark: Pick<LineMark, 'column' | 'len
   const head = `${from > 0 ? '…' : ''}${show(line.slice(from, start))}`
   const marked = show(line.slice(start, Math.min(end, to)))
   const tail = `${show(line.slice(Math.min(end, to), to))}${to < line.length ? '…' : ''}`
-  const carets = '^'.repeat(Math.max(1, columns(marked)))
+  const carets = '^'.repeat(Math.max(1, countColumns(marked)))
   const text = `${head}${marked}${tail}`.trimEnd()
   if (text === '') return []
   const indent = /^ */.exec(text)?.[0].length ?? 0
-  const place = Math.max(0, columns(head) - indent)
+  const place = Math.max(0, countColumns(head) - indent)
   return [`  ${text.slice(indent)}`, `  ${' '.repeat(place)}${carets}`]
 }
 
@@ -44,29 +45,4 @@ function ending(line: string, at: number): number {
 
 function show(bytes: string): string {
   return clean(decodeBytes(bytes.replaceAll('\t', ' ')))
-}
-
-/** The columns that a text takes in a terminal: full-width characters take two, combining ones none. */
-function columns(text: string): number {
-  if (/^[ -~]*$/.test(text)) return text.length
-  let sum = 0
-  for (const character of text) {
-    sum += /\p{M}/u.test(character) ? 0 : isWide(character.codePointAt(0) ?? 0) ? 2 : 1
-  }
-  return sum
-}
-
-/** East Asian Wide and Fullwidth of Unicode's UAX #11, in its large blocks. */
-function isWide(code: number): boolean {
-  return (
-    (code >= 0x1100 && code <= 0x115f) ||
-    (code >= 0x2e80 && code <= 0xa4cf) ||
-    (code >= 0xac00 && code <= 0xd7a3) ||
-    (code >= 0xf900 && code <= 0xfaff) ||
-    (code >= 0xfe30 && code <= 0xfe6f) ||
-    (code >= 0xff00 && code <= 0xff60) ||
-    (code >= 0xffe0 && code <= 0xffe6) ||
-    (code >= 0x1f300 && code <= 0x1faff) ||
-    (code >= 0x20000 && code <= 0x3fffd)
-  )
 }

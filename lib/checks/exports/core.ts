@@ -28,6 +28,7 @@ export {
 } from '../core/address.ts'
 export { decodeBytes } from '../core/bytes.ts'
 export { checksum, checksumOfSecret } from '../core/checksum.ts'
+export { countColumns } from '../core/columns.ts'
 export { describeAge, describeDays } from '../core/days.ts'
 export {
   type Endpoint,
@@ -97,7 +98,7 @@ export {
   shortenKey,
 } from '../core/service.ts'
 export { omission, type Setting, type SettingKind, settingKinds, withChecksum } from '../core/setting.ts'
-export { isAgentCheck, newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
+export { isAgentCheck, sshVariable } from '../core/ssh-call.ts'
 export { isInSubnet, networkOf } from '../core/subnet.ts'
 export { locateSudoRules, sudoRulesDirectory } from '../core/sudo-rules.ts'
 export { sudoersRule, sudoersUser, sudoersWord, withTimeout } from '../core/sudoers-word.ts'
@@ -115,4 +116,5 @@ export {
   systems,
   type Tool,
 } from '../core/systems.ts'
+export { readZone } from '../core/time-zones.ts'
 export type { Tunnel } from '../core/tunnel.ts'

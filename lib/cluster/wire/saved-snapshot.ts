@@ -5,7 +5,7 @@ import { list } from '@lvs/checks/parsers'
 import { type Failure, failure, type Outcome, success } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import { renderFacts } from '@lvs/plugin/runner'
-import { clean, formatCount, formatSize, plural, quote, shorten } from '@lvs/plugin/text'
+import { clean, formatCount, formatSize, quote, shorten } from '@lvs/plugin/text'
 import * as z from 'zod'
 import { describeExcess } from './excess.ts'
 import * as field from './fields.ts'
@@ -184,14 +184,7 @@ function parseJson(text: string): Outcome<unknown> {
   } catch (error) {
     const { message } = error as SyntaxError
     if (!/^\s*\{/.test(text)) return refuse(`it is not JSON: it begins with ${quote(text, 30)}`)
-    const [, position, line, column] = /position (\d+) \(line (\d+) column (\d+)/.exec(message) ?? []
-    const bytes: number = Buffer.byteLength(text)
-    if (message.includes('end of JSON') || Number(position) >= text.length)
-      return refuse(`it is cut off after ${formatCount(bytes)} ${plural(bytes, 'byte', 'bytes')}`)
-    const near = /"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(message)?.[1] ?? text
-    return refuse(
-      `its JSON is damaged ${line === undefined ? `near ${quote(near, 40)}` : `in line ${line}, column ${column}`}`,
-    )
+    return refuse(`it is cut off or damaged: ${shorten(clean(message), 200)}`)
   }
 }
 

@@ -31,7 +31,7 @@ export {
 export { advise, nearest } from '../text/nearest.ts'
 export { formatCount, formatSize } from '../text/numbers.ts'
 export { hidePassword, hideTokens, mayHoldSecret } from '../text/password.ts'
-export { decodeSavedText, undecodable } from '../text/saved-text.ts'
+export { decodeSavedText, findEncoding, undecodable } from '../text/saved-text.ts'
 export { quoteWord, quoteWords, splitWords } from '../text/shell-word.ts'
 export { codeOf, describeSystemError } from '../text/system-error.ts'
 export {

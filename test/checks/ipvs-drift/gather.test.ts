@@ -253,7 +253,6 @@ describe('--table', () => {
   const table: readonly (readonly [string, Host['files'], string])[] = [
     ['missing', {}, '/t'],
     ['binary', { '/t': '\x7fELF\x02\x01\0\0' }, '/t: '],
-    ['UTF-16 that is cut off', { '/t': 'I\0P\0 ' }, 'UTF-16'],
     ['empty', { '/t': '' }, '/t: '],
     ['cut off', { '/t': good.slice(0, -30) }, '/t:5: '],
     ['keepalived.conf', { '/t': config }, 'keepalived.conf'],

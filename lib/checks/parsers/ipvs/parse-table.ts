@@ -175,7 +175,6 @@ const commonWrongInputs: readonly (readonly [RegExp, string, Action])[] = [
     'this is a keepalived.conf, not an IPVS table',
     saveIt,
   ],
-  [/^(?:\ufffd\ufffd|\ufeff|[\x09-\x7e]\0|\0[\x09-\x7e])/, 'this is UTF-16, not plain text', saveIt],
   [/\0/, 'this is a binary file, not an IPVS table', saveIt],
 ]
 

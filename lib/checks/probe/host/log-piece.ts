@@ -1,7 +1,7 @@
 /** Reads a chunk of whole lines from a log file, which may be compressed or UTF-16. */
 
 import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
-import { quote, quoteWord } from '@lvs/plugin/text'
+import { findEncoding, quote, quoteWord } from '@lvs/plugin/text'
 import { fix, runCommand } from '#core/action.ts'
 import type { FileEnd } from '../files/file-end.ts'
 import { type CompressionProgram, detectCompression } from '../files/packers.ts'
@@ -83,26 +83,17 @@ function explainPacked(path: string, packer: CompressionProgram, { kind, text }:
 
 /** Converts a chunk to UTF-8, and drops its incomplete first line. `start` are the first bytes of the file. */
 function toLines({ bytes, offset, ...file }: FileEnd, start: Buffer): Omit<LogPiece, 'cost'> {
-  const wide = decodeUtf16(bytes.subarray(offset % 2), start)
-  const text = wide ?? bytes
+  const encoding = findEncoding(start)
+  const isConverted: boolean = encoding !== 'utf-8'
+  const text: Buffer = isConverted
+    ? Buffer.from(new TextDecoder(encoding).decode(bytes.subarray(offset % 2), { stream: true }))
+    : bytes
   // After copytruncate, a program that does not append leaves a hole where its old lines were.
   const hasHole = start[0] === 0 && text.subarray(0, signatureBytes).every(byte => byte === 0)
-  const about = { ...file, isConverted: wide !== undefined }
+  const about = { ...file, isConverted }
   if (offset === 0 || hasHole) return { ...about, bytes: text, offset: 0 }
   // The beginning of the first line is missing. The next piece contains that line, unless it fills this piece.
   const first = text.indexOf(10) + 1
   const skipped = first === text.length ? 0 : first
   return { ...about, bytes: text.subarray(skipped), offset: offset + skipped }
-}
-
-/**
- * Converts UTF-16 to UTF-8. Returns undefined for another encoding.
- * Without a byte order mark, each second byte of a timestamp is zero.
- */
-function decodeUtf16(bytes: Buffer, start: Buffer): Buffer | undefined {
-  const hex = start.toString('hex', 0, 8)
-  const isLittle = /^(?:fffe|(?:(?!00)..00){4})/.test(hex)
-  if (!isLittle && !/^(?:feff|(?:00(?!00)..){4})/.test(hex)) return undefined
-  const even = Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2)))
-  return Buffer.from((isLittle ? even : even.swap16()).toString('utf16le'))
 }

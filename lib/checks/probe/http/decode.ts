@@ -61,7 +61,7 @@ function decodeNow(body: Buffer, encoding: string, limit: number, cut: boolean):
     })
     stream.once('end', () => settle(cut))
     stream.once('error', error => giveUp(`the body is not valid ${name} (${error.message})`))
-    stream.end(name === 'br' ? narrowWindow(body, limit) : body)
+    stream.end(body)
   })
 }
 
@@ -75,18 +75,6 @@ function createDecoder(name: string, body: Buffer, cut: boolean): Transform | un
   if (name !== 'deflate') return undefined
   // Some servers send no zlib header, and browsers accept that.
   return hasZlibHeader(body) ? createInflate(flush) : createInflateRaw(flush)
-}
-
-/**
- * Reduces the window size of a Brotli stream to what `limit` needs, because Brotli fills its whole window before it returns
- * anything.
- * The first four bits of a stream set the size (RFC 7932, 9.1), which has no effect on the bytes before the window is full.
- */
-function narrowWindow(body: Buffer, limit: number): Buffer {
-  const [first = 0] = body
-  const needed = Math.max(1, Math.ceil(Math.log2(limit + 65_536)) - 17)
-  if ((first & 1) === 0 || ((first >> 1) & 7) <= needed) return body
-  return Buffer.concat([Buffer.of((first & 0xf1) | (needed << 1)), body.subarray(1)])
 }
 
 function hasZlibHeader(body: Buffer): boolean {

@@ -1,4 +1,4 @@
-import { findNamed, fix, inspect, unique } from '@lvs/checks/core'
+import { countColumns, findNamed, fix, inspect, unique } from '@lvs/checks/core'
 import type { Model } from '@lvs/checks/parsers'
 import { hideWords } from '@lvs/checks/parsers'
 import {
@@ -33,7 +33,6 @@ import {
   withVerb,
 } from '@lvs/plugin/text'
 import { makeResult, parseCommand } from '#core/command.ts'
-import { measureNames } from '#core/lists.ts'
 import { runsAsRoot } from '#core/user.ts'
 import { readInherited } from './inherited-environment.ts'
 import { planLaunch, type ScriptLaunch, searchPath } from './launch.ts'
@@ -188,10 +187,10 @@ function renderRefusal({ text, hint = [] }: Pick<Failure, 'text' | 'hint'>): Res
 
 function renderList(scripts: readonly CheckingScript[], path: string): Result {
   if (scripts.length === 0) return print(exitCodes.OK, [`${path} has no vrrp_script and no MISC_CHECK.`])
-  const width: number = measureNames(scripts)
+  const width: number = scripts.reduce((max, { name }) => Math.max(max, countColumns(name)), 0)
   const rows: string[] = scripts.map(({ name, words, users }) => {
     const instances: string = joinWords(users?.map(({ instance }) => instance) ?? []) || 'no instance'
-    return `${name.padEnd(width)}  ${words[0]} (${users === undefined ? 'MISC_CHECK' : `tracked by ${instances}`})`
+    return `${name}${' '.repeat(width - countColumns(name))}  ${words[0]} (${users === undefined ? 'MISC_CHECK' : `tracked by ${instances}`})`
   })
   return print(exitCodes.OK, [...rows, '', 'Run one of them as keepalived does: lvs-checks try-script NAME'])
 }

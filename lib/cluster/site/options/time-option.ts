@@ -1,5 +1,6 @@
 /** Parses and formats the times that people type or paste for `--at`. */
 
+import { readZone } from '@lvs/checks/core'
 import type { OptionValueType } from '@lvs/plugin'
 
 /** A minute or a second, in milliseconds since the epoch. `to` is not a part of it. */
@@ -137,13 +138,6 @@ const dayPatterns: readonly RegExp[] = [
   /^(?<date>\d\d?)[-/](?<month>\d\d?)[-/](?<year>\d{4})$/,
 ]
 
-/** Hours ahead of UTC. Some names have several meanings. */
-const zones: Readonly<Record<string, readonly number[]>> = {
-  ...{ z: [0], utc: [0], gmt: [0], wet: [0], west: [1], bst: [1], cet: [1], cest: [2], eet: [2], eest: [3] },
-  ...{ est: [-5], edt: [-4], cst: [-6, 8], cdt: [-5], mst: [-7], mdt: [-6], pst: [-8], pdt: [-7] },
-  ...{ msk: [3], ist: [1, 2, 5.5], hkt: [8], jst: [9], kst: [9], aest: [10], aedt: [11] },
-}
-const hourMs: number = 3_600_000
 const maxTextLength: number = 100
 
 function readPastedTime(written: string): TimeParseResult {
@@ -155,7 +149,7 @@ function readPastedTime(written: string): TimeParseResult {
   const days: PastedTime['day'][] = listDays(rest)
   if (days.length === 0) return undefined
   if (days.length > 1) return 'because the day and the month may be swapped. Write the date as in 2026-12-28'
-  const offset: number | undefined = zone === undefined ? undefined : readZone(zone)
+  const offset: number | undefined = zone === undefined ? undefined : findOffset(zone)
   if (Number.isNaN(offset))
     return 'because its time zone is unknown or ambiguous. Omit it, or write it as in +08:00'
   const ofDay: number = half ? (hour % 12) + (half === 'pm' ? 12 : 0) : hour
@@ -187,11 +181,8 @@ function findMidnight({ month, date }: CalendarDay, year: number): number | unde
  * Returns the offset of a time zone in milliseconds.
  * NaN unless the zone has one meaning, or one that this host has in winter or in summer.
  */
-function readZone(zone: string): number {
-  const [, sign, hours, minutes = 0] = /([+-])(\d\d):?(\d\d)?/.exec(zone) ?? []
-  if (sign !== undefined) return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000
-  const all: readonly number[] = zones[zone] ?? []
-  const local: number[] = [0, 6].map(month => -new Date(2026, month).getTimezoneOffset() / 60)
-  const [only, other] = all.length > 1 ? all.filter(each => local.includes(each)) : all
-  return other === undefined ? Number(only) * hourMs : NaN
+function findOffset(zone: string): number {
+  const local: number[] = [0, 6].map(month => -new Date(2026, month).getTimezoneOffset())
+  const [only, other] = readZone(zone.toUpperCase(), local)
+  return other === undefined ? Number(only) * 60_000 : NaN
 }

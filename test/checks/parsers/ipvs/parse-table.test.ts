@@ -42,7 +42,6 @@ describe('a problem', () => {
     ['a cut in the titles', `${titles.trimEnd()}`, 2],
     ['nothing', '', undefined],
     ['a web page', '<!DOCTYPE html>\n<html>\n', undefined],
-    ['UTF-16', '\ufffd\ufffd-\0A\0 \0', undefined],
     ['a program', '\x7fELF\x02\x01\0\0\n', undefined],
     ['a keepalived.conf', '! the config\nvirtual_server 192.0.2.1 80 {\n', undefined],
     ['a shell without ipvsadm', 'bash: ipvsadm: command not found\n', undefined],

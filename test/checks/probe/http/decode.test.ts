@@ -41,7 +41,7 @@ describe('limits', () => {
     expect(decoded).toEqual({ body: Buffer.from(page.slice(0, 1_000)), bodyCut: true })
   })
 
-  test('the beginning of a long page is right, although Brotli gets a smaller window', async () => {
+  test('the beginning of a long page is right', async () => {
     const long = Buffer.from(`${noise()}${page.repeat(30)}`.repeat(3))
     const { body, ...rest } = await decode(brotliCompressSync(long), 'br', 190_000, false)
     expect(rest).toEqual({ bodyCut: true })

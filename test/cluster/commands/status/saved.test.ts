@@ -98,7 +98,7 @@ describe('a saved snapshot', () => {
     folder.write('look.json', readFileSync(file, 'utf8').slice(0, 500))
     expect(await saved(runStatus)).toMatchObject({
       exitCode: 3,
-      stdout: expect.stringMatching(/look.json': it is cut off after 500 bytes. Save it again/),
+      stdout: expect.stringMatching(/look.json': it is cut off or damaged: .* position 500.*. Save it again/),
     })
   })
 

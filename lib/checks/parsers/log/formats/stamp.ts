@@ -1,6 +1,7 @@
 /** Parses the timestamp at the start of a log line, in the formats of syslog daemons, journalctl and keepalived's console. */
 
 import { months } from '#core/days.ts'
+import { readZone, zones } from '#core/time-zones.ts'
 import { type LogClock, resolveTime } from '../clock.ts'
 import { findMonths } from './month-names.ts'
 
@@ -24,15 +25,6 @@ const year = String.raw`(?<year>(?:19|20)\d{2})`
 /** The length and the priority that the syslog protocol puts before a line. */
 const priority = String.raw`(?:(?:\d{1,5} )?<\d{1,3}>(?:(?<version>1) (?=\d{4}-))?)?`
 
-/** The offsets of time zones, in minutes east of UTC. Some names have several meanings. */
-const zones: Readonly<Record<string, readonly number[]>> = {
-  ...{ Z: [0], UTC: [0], GMT: [0], WET: [0], WEST: [60], BST: [60], CET: [60], CEST: [120], EET: [120] },
-  ...{ EEST: [180], MSK: [180], WAT: [60], CAT: [120], SAST: [120], EAT: [180], IDT: [180], PKT: [300] },
-  ...{ IST: [330, 120, 60], WIB: [420], HKT: [480], AWST: [480], JST: [540], KST: [540], ACST: [570] },
-  ...{ ACDT: [630], AEST: [600], AEDT: [660], NZST: [720], NZDT: [780], HST: [-600], AKST: [-540] },
-  ...{ AKDT: [-480], PST: [-480, 480], PDT: [-420], MST: [-420], MDT: [-360], CST: [-360, 480], CDT: [-300] },
-  ...{ EST: [-300], EDT: [-240], AST: [-240], ADT: [-180] },
-}
 const zone = String.raw`(?: ?(?<zone>[+-]\d{2}(?::?\d{2})?|${Object.keys(zones).join('|')}))?`
 
 /** `Wed Nov 25 10:00:00 2026: `, with --log-console and --log-file. */
@@ -86,7 +78,8 @@ function resolveGroups(groups: Partial<Record<string, string>>, clock: LogClock)
     minute: Number(groups.minute),
     second: Number(groups.second?.replace(',', '.')),
   }
-  const zoned = { now: clock.now, offsets: readOffsets(groups.zone, clock) }
+  const zoned =
+    groups.zone === undefined ? clock : { ...clock, offsets: readZone(groups.zone, clock.offsets) }
   const times = readMonth(groups.month ?? '').flatMap(
     each => resolveTime({ ...written, month: each }, zoned) ?? [],
   )
@@ -96,17 +89,6 @@ function resolveGroups(groups: Partial<Record<string, string>>, clock: LogClock)
 
 function readHour(hour: number, half: string | undefined): number {
   return half === undefined ? hour : (hour % 12) + (half === 'PM' ? 12 : 0)
-}
-
-function readOffsets(name: string | undefined, { offsets }: LogClock): readonly number[] {
-  if (name === undefined) return offsets
-  const meanings = zones[name]
-  if (meanings !== undefined) {
-    const local = meanings.filter(meaning => offsets.includes(meaning))
-    return local.length > 0 ? local : meanings
-  }
-  const minutes = Number(name.slice(1, 3)) * 60 + (name.length > 3 ? Number(name.slice(-2)) : 0)
-  return [name.startsWith('-') ? -minutes : minutes]
 }
 
 /**
