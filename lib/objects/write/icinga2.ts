@@ -1,6 +1,7 @@
 import { namesOf, unique } from '@lvs/checks/core'
 import type { Checks } from '#plan/call.ts'
 import { healthService } from '#plan/owners.ts'
+import type { Plan, PlanService } from '#plan/plan.ts'
 import type { SixChecksPlan } from '#plan/six-checks.ts'
 import type { Site } from '#site/site.ts'
 import { icingaString } from './escape.ts'
@@ -82,6 +83,23 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
     'states = [ OK, Warning ]',
     'disable_checks = true',
   ]
+  const generated: Plan = omitExisting(plan, site)
+  // In Icinga 2.13, the NRPE of another director would be enough. But each parent must be reachable,
+  // so the service also depends on one that this NRPE makes unreachable, whatever its state is.
+  const dependOnAgent = ({ host, name }: PlanService, agent: string): string[] => {
+    const child: string = `host.name == ${icingaString(host)} && service.name == ${icingaString(name)}`
+    const parentHost: string = assign('parent_host_name', agent)
+    const behind = generated.services.find(each => each.host === agent && each.command && !each.owner)
+    return [
+      renderDependency(`nrpe-${agent}`, child, [parentHost, ...agentIsUp]),
+      behind &&
+        renderDependency(`behind-nrpe-${agent}`, child, [
+          parentHost,
+          assign('parent_service_name', behind.name),
+          'states = [ OK, Warning, Critical, Unknown ]',
+        ]),
+    ].filter(dependency => dependency !== undefined)
+  }
   return [
     '// Hosts. If Icinga has one of them already, list it under existing-hosts in the site file.\n',
     ...renderIcingaHosts(servers, prefix, checks),
@@ -94,7 +112,7 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
       ]),
     ),
     '// Services\n',
-    ...shareServices(omitExisting(plan, site), site, checks).map(renderService),
+    ...shareServices(generated, site, checks).map(renderService),
     `// In Icinga 2.13, one available parent is enough. So the dependencies are a chain: host, ${healthService}, NRPE, the others.\n`,
     // After the return of a real server, its directors need a moment. A hard state would notify at once.
     renderDependency('host', `(${isOwner} || ${isAgent} && !(${hasOwner}))`, [
@@ -114,14 +132,8 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
       `"${prefix}-nrpe" in service.templates && !(${isAgent} || ${isOwned})`,
       agentIsUp,
     ),
-    ...plan.services.flatMap(({ host, name, agents = [] }) =>
-      agents.map(agent =>
-        renderDependency(
-          `nrpe-${agent}`,
-          `host.name == ${icingaString(host)} && service.name == ${icingaString(name)}`,
-          [assign('parent_host_name', agent), ...agentIsUp],
-        ),
-      ),
+    ...plan.services.flatMap(service =>
+      (service.agents ?? []).flatMap(agent => dependOnAgent(service, agent)),
     ),
     ...servers.flatMap(host => renderParents(host, [])),
     '// Templates\n',
