@@ -25,8 +25,8 @@ const oldSpellings: readonly (readonly [Peer, string])[] = [
 const otherMeanings: Partial<Record<Peer, readonly string[]>> = {
   check_http: [],
   check_curl: ['http'],
-  check_tcp: ['pr', 'pro'],
-  check_ping: ['n'],
+  check_tcp: [],
+  check_ping: [],
 }
 
 async function readError(peer: Peer, ...argv: readonly string[]): Promise<string> {

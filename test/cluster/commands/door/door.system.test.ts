@@ -99,7 +99,7 @@ need(...pairNeeds, 'backEnds')('the privileged helper', () => {
       [['door', '--open'], 'only runs the agent'],
     ])('its own user cannot send %j', async (words, reason) => {
       expect(await knock(d1, 'lvs-checks', words)).toMatch(
-        new RegExp(`^LVS DOOR UNKNOWN - the privileged helper ${reason}.*\n\x003$`),
+        new RegExp(`^\x02LVS DOOR UNKNOWN - the privileged helper ${reason}.*\n\x003$`),
       )
     })
 
@@ -166,7 +166,7 @@ need(...pairNeeds, 'backEnds')('the privileged helper', () => {
       const call = 'check_lvs_realserver --method NAT --vip 192.0.2.12 -p 80 --gateway 192.0.2.1'
       for (const more of [['--readiness'], ['--call', call]])
         expect(await knock(d1, 'lvs-checks', ['check_lvs_cluster', '--agent', ...more])).toMatch(
-          /^\{.*"checked":\[\{"method":"NAT"/,
+          /^.\{.*"checked":\[\{"method":"NAT"/,
         )
     })
 

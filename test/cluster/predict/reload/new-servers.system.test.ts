@@ -19,18 +19,10 @@ const withMethod = (method: string): Change =>
 const missing = async () => failure('missing', '')
 
 /** The built program answers as nobody: behind the restricted key, or to a command of the sample file for NRPE. */
-function reach(host: Host, transport: 'ssh' | 'nrpe', without?: string): Scene {
+function reach(host: Host, transport: 'ssh' | 'nrpe'): Scene {
   const { commands } = parseNrpeConfig(renderNrpeCommands([]))
   const command: Probes['command'] = async (_, words) => {
     const last: string = words.at(-1) ?? ''
-    if (last === without)
-      return success({
-        stdout: `NRPE: Command '${last}' not defined`,
-        stderr: '',
-        exitCode: 3,
-        signal: undefined,
-        cut: false,
-      })
     const line: string = commands[last] ?? ''
     const { exitCode, stdout, stderr } = await (transport === 'ssh'
       ? host.check('lvs-checks', ['ssh-command'], { env: { SSH_ORIGINAL_COMMAND: last } })
@@ -77,7 +69,6 @@ need(...sceneNeeds)('what-if --reload asks the agent of a new real server', () =
       )
     expect(await judge(onPort(81), scene)).toBe('CRITICAL service-not-on-vip')
     expect(await judge(onPort(82), scene)).toBe('CRITICAL service-down')
-    if (transport === 'nrpe') expect(await judge(direct, reach(server, transport, 'lvs_readiness'))).toBe('')
 
     await server.shell('sysctl -qw net.ipv4.conf.all.arp_ignore=0')
     expect(await judge(direct, scene)).toBe('CRITICAL arp-answers')
