@@ -4,15 +4,22 @@ import { months } from '#core/days.ts'
 
 type MonthName = readonly [name: string, month: number]
 
-/** The names of the months in each language of Intl. Loading them is slow, so only a log that needs them pays for it. */
-let allNames: readonly MonthName[] | undefined
+/** The months of each name and abbreviation. Loading the languages is slow, so only a log that needs them pays for it. */
+let monthsByName: ReadonlyMap<string, ReadonlySet<number>> | undefined
 
-/** Returns the months, 1 to 12, that a name means in any language. glibc often abbreviates a name differently than Intl. */
+/** Returns the months, 1 to 12, that a name means in any language of Intl. */
 export function findMonths(word: string): number[] {
-  const start: string = normalize(word)
-  allNames ??= listLanguages().flatMap(listNames)
-  const fitting = allNames.filter(([name]) => (start.length < 3 ? name === start : name.startsWith(start)))
-  return [...new Set(fitting.map(([, month]) => month))]
+  monthsByName ??= indexNames()
+  return [...(monthsByName.get(normalize(word)) ?? [])]
+}
+
+/** glibc often abbreviates a name differently than Intl, so each beginning of at least three letters counts. */
+function indexNames(): Map<string, Set<number>> {
+  const index = new Map<string, Set<number>>()
+  for (const [name, month] of listLanguages().flatMap(listNames))
+    for (let length = Math.min(3, name.length); length <= name.length; length++)
+      index.getOrInsert(name.slice(0, length), new Set()).add(month)
+  return index
 }
 
 function listLanguages(): string[] {
