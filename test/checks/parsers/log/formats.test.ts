@@ -37,8 +37,10 @@ describe('what real programs have written', () => {
     expect(parseText(read(name), clock).unclear).toBeDefined()
   })
 
-  test.each(Object.entries<string>(JSON.parse(read('months.json'))))('the months of %s', (_, months) => {
+  test.each(Object.entries<string>(JSON.parse(read('months.json'))))('the months of %s', (locale, months) => {
     for (const [at, month] of months.split(';').entries()) {
+      // June in Sesotho. hasOtherMonth notices that.
+      if (locale === 'st_ZA' && month === 'Jan') continue
       const time = Date.UTC(2026, at, 5, 10)
       const { lines } = parseText(`${month} 05 10:00:00 d1 Keepalived[1]: x`, { now: time + 1, offsets: [0] })
       expect(lines, month).toMatchObject([{ time }])
