@@ -29,7 +29,7 @@ import type { Snapshot } from './wire/snapshot.ts'
 export interface EvidenceSources {
   /** How to query the agents. Absent if no host may be queried. */
   readonly asking?: AgentContext | undefined
-  readonly look?: Pick<Snapshot, 'reports' | 'views'> | undefined
+  readonly snapshot?: Pick<Snapshot, 'reports' | 'views'> | undefined
   /** The names or addresses of the servers that the user has checked. */
   readonly confirmed?: readonly string[]
 }
@@ -113,15 +113,15 @@ async function gatherEvidence(
   servers: readonly NewServer[],
   isTooMany: boolean,
   cluster: Cluster,
-  { asking: context, look, confirmed = [] }: EvidenceSources,
+  { asking: context, snapshot, confirmed = [] }: EvidenceSources,
 ): Promise<NewServerEvidence> {
   const names: string[] = [name, ...addresses, ...addressesOf(servers)]
   const isConfirmed: boolean = confirmed.some(each => names.includes(parseAddress(each)?.text ?? each))
   const host = { name, held: listHeld(cluster, name), isConfirmed }
   const useSnapshot = (silence: string): NewServerEvidence => ({
     ...host,
-    results: listResults(name, look),
-    tunnelEnds: look?.views.find(view => view.host === name)?.tunnelEnds,
+    results: listResults(name, snapshot),
+    tunnelEnds: snapshot?.views.find(view => view.host === name)?.tunnelEnds,
     silence,
   })
   if (context === undefined) return useSnapshot('the saved snapshot does not contain such a check')
@@ -142,15 +142,15 @@ async function gatherEvidence(
   return { ...host, ...rest, results }
 }
 
-function listResults(name: string, snapshot: EvidenceSources['look']): CheckResult[] {
+function listResults(name: string, snapshot: EvidenceSources['snapshot']): CheckResult[] {
   return (
     snapshot?.reports.filter(({ host, check }) => host === name && check === 'check_lvs_realserver') ?? []
   )
 }
 
-function listResultsOfWorkingNatServers(cluster: Cluster, { look }: EvidenceSources): CheckResult[] {
+function listResultsOfWorkingNatServers(cluster: Cluster, { snapshot }: EvidenceSources): CheckResult[] {
   const answered = new Set(cluster.services.flatMap(({ key, answers }) => (answers.or(false) ? key : [])))
   const used = listUsedServers(cluster).filter(({ key, method }) => method === 'NAT' && answered.has(key))
   const names = new Set(used.map(({ address }) => cluster.index.nameOf(address)))
-  return [...names].flatMap(name => listResults(name, look))
+  return [...names].flatMap(name => listResults(name, snapshot))
 }

@@ -27,7 +27,7 @@ import type { Snapshot } from './wire/snapshot.ts'
 type HistoryOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh-option'>
 
 export interface RecordOptions {
-  /** The result of writeSavedSnapshot({ look }), if the caller has it. It may lack the hosts in maintenance. */
+  /** The result of writeSavedSnapshot({ snapshot }), if the caller has it. It may lack the hosts in maintenance. */
   readonly text?: string
   /** Seconds until the next snapshot is due. A much later one leaves a hole in the history. */
   readonly interval?: number
@@ -62,12 +62,12 @@ export async function recordSnapshot(
     if (continues && time <= last.end) return
     const content =
       (snapshot.planned?.length ? undefined : text) ??
-      (await import('./wire/saved-snapshot.ts')).writeSavedSnapshot({ look: snapshot })
+      (await import('./wire/saved-snapshot.ts')).writeSavedSnapshot({ snapshot })
     const file = { name: nameSnapshot(continues ? last : own, time), bytes: Buffer.byteLength(content) }
     // No later run would remove a file whose name it cannot read.
     if (listPeriods([file]).length === 0) throw new RangeError(`${file.name} is not a valid name`)
     if (!(await openStored(clusterFiles.history, file.name, probes).save(content))) return
-    const files = [...periods.flatMap(({ looks }) => looks), file]
+    const files = [...periods.flatMap(({ snapshots }) => snapshots), file]
     for (const name of listNeedless(listPeriods(files)))
       await openStored(clusterFiles.history, name, probes).remove()
   } catch (error) {
@@ -106,23 +106,23 @@ function summarize(snapshot: Snapshot): Pick<PeriodHeader, 'state' | 'verdict'> 
 
 /** Returns the names of the snapshots to delete: those in the middle of a period, and those beyond the size limits. */
 function listNeedless(periods: readonly HistoryPeriod[]): string[] {
-  const needless = periods.flatMap(({ looks }) => looks.slice(1, -1))
+  const needless = periods.flatMap(({ snapshots }) => snapshots.slice(1, -1))
   let kept: HistoryPeriod[] = periods.map(period => ({
     ...period,
-    looks: period.looks.toSpliced(1, period.looks.length - 2),
+    snapshots: period.snapshots.toSpliced(1, period.snapshots.length - 2),
   }))
   while (kept.length > 2 && isTooLarge(kept)) {
     const chosen = listRepeats(kept, 'verdict')[0] ?? listRepeats(kept, 'state')[0] ?? kept[0]
-    needless.push(...(chosen?.looks ?? []))
+    needless.push(...(chosen?.snapshots ?? []))
     kept = kept.filter(period => period !== chosen)
   }
   return namesOf(needless)
 }
 
 function isTooLarge(periods: readonly HistoryPeriod[]): boolean {
-  const looks = periods.flatMap(period => period.looks)
-  const bytes = sumOf(looks, look => look.bytes)
-  return looks.length > historyLimits.looks || bytes > historyLimits.bytes
+  const snapshots = periods.flatMap(period => period.snapshots)
+  const bytes = sumOf(snapshots, each => each.bytes)
+  return snapshots.length > historyLimits.snapshots || bytes > historyLimits.bytes
 }
 
 /** Milliseconds. A flapping cluster keeps one example of its fault in this time. */

@@ -11,7 +11,6 @@ import { buildAndCacheCluster, type Cluster } from './model/cluster.ts'
 import { listStops } from './model/settings/stops.ts'
 import { clusterFiles } from './probe/stored-files.ts'
 import { readStored } from './wire/fields.ts'
-import { updateName } from './wire/settings/names.ts'
 import { packChanges, type SettingChange, Unpacker } from './wire/settings/pack.ts'
 import {
   type HostSettingsHistory,
@@ -29,7 +28,7 @@ export async function recordSettings(
   cluster: Cluster,
 ): Promise<Snapshot> {
   const { directors, realServers, began } = cluster
-  const last = snapshot.sightings?.run
+  const last = snapshot.occurrences?.run
   const named = new Map(
     [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(server => [
       server.name,
@@ -115,8 +114,7 @@ function updateSettingsJournal(
   const oldest: number = until - clusterFiles.settings.lifetime
   // Keep a section that is missing only because a program is stopped or the user has fewer rights.
   const unseen: SettingsSection[] = old.filter(
-    ({ name, seen = 0 }) =>
-      !present.some(each => updateName(each.name) === updateName(name)) && seen > oldest,
+    ({ name, seen = 0 }) => !findNamed(present, name) && seen > oldest,
   )
   const sections = [...present.map(({ name, kind, used }) => ({ name, kind, used })), ...unseen].slice(
     0,

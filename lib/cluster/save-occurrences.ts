@@ -16,9 +16,9 @@ export async function savePast(
 ): Promise<Snapshot> {
   if (cluster.failure !== undefined) return snapshot
   const whole: Snapshot = await recordSettings(snapshot, key, probes, cluster)
-  const { began, ended, directors, sightings: list, evidence } = addChanges(cluster, whole)
+  const { began, ended, directors, occurrences: list, evidence } = addChanges(cluster, whole)
   const active: string[] = directors.flatMap(({ name, isActive }) => (isActive ? name : []))
-  const { run, confirmed, since: first } = snapshot.sightings ?? {}
+  const { run, confirmed, since: first } = snapshot.occurrences ?? {}
   const since: number | undefined = run === undefined ? began : first
   const file = openOccurrences(snapshot.layout, key, probes)
   const isSaved: boolean = await file.save({

@@ -24,7 +24,7 @@ export async function takeSnapshot(given: ClusterOptions, context: Context): Pro
   const declared: string[] = options['no-keepalived'] ? ['no keepalived'] : []
   const place: SharedFile = locateSharedFile(
     options,
-    'look',
+    'snapshot',
     ...snapshotKeyOptions.map(name => options[name]),
     ...declared,
   )
@@ -37,7 +37,7 @@ export async function takeSnapshot(given: ClusterOptions, context: Context): Pro
   const collectionErrors = await checkGenerated(snapshot, options, context.probes)
   return collectionErrors.length === 0
     ? snapshot
-    : { ...snapshot, lapses: [...(snapshot.lapses ?? []), ...collectionErrors] }
+    : { ...snapshot, collectionErrors: [...(snapshot.collectionErrors ?? []), ...collectionErrors] }
 }
 
 /** Marks the hosts in maintenance. Each service applies its own current downtimes, also to a shared snapshot. */
@@ -58,7 +58,7 @@ async function readSnapshot(
   const [compared = ''] = shared.text.split(' ', 1)
   const saved: Snapshot | undefined = readOwnSnapshot(shared.text.slice(compared.length))
   // Only a new snapshot picks up the state that another node has handed over.
-  if (saved === undefined || !hasTakenOver(saved.sightings, options)) return undefined
+  if (saved === undefined || !hasTakenOver(saved.occurrences, options)) return undefined
   const snapshot: Snapshot = { ...saved, isLate: undefined, age: shared.age }
   return options.configuration
     ? selectConfiguration(snapshot, Number(compared))
@@ -72,7 +72,7 @@ async function readSnapshot(
  */
 function readOwnSnapshot(text: string): Snapshot | undefined {
   try {
-    return JSON.parse(text, text.includes('{"number":"') ? restoreNumber : undefined).look
+    return JSON.parse(text, text.includes('{"number":"') ? restoreNumber : undefined).snapshot
   } catch {
     return undefined
   }
@@ -93,7 +93,7 @@ function selectConfiguration(snapshot: Snapshot, compared: number): Snapshot | u
   return {
     ...snapshot,
     reports: snapshot.reports.slice(snapshot.reports.length - compared),
-    lapses: snapshot.lapses?.filter(({ kind }) => kind !== 'silent agent'),
+    collectionErrors: snapshot.collectionErrors?.filter(({ kind }) => kind !== 'silent agent'),
     views: [],
     direct: undefined,
     websites: undefined,
@@ -128,14 +128,14 @@ async function retakeSnapshot(
   const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
   const moment = isShared ? await readMoment(probes, deadline) : undefined
   const outputs = new Map<string, string | undefined>()
-  const { look: present, compared = 0 } = await (await import('./collect/whole-cluster.ts')).surveyWhole(
+  const { snapshot: present, compared = 0 } = await (await import('./collect/whole-cluster.ts')).surveyWhole(
     { ...options, downtimes: undefined },
     { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
   )
   const snapshot: Snapshot = await addPast(present, options, context)
   const own: Snapshot = addDowntimes(snapshot, options)
   if (moment === undefined) return own
-  const text: string = (await import('./wire/saved-snapshot.ts')).writeSavedSnapshot({ look: snapshot })
+  const text: string = (await import('./wire/saved-snapshot.ts')).writeSavedSnapshot({ snapshot })
   await Promise.all([
     share(place, `${compared} ${text.trimEnd()}`, moment, probes),
     // An agent that does not respond must not keep its last outputs.

@@ -42,7 +42,7 @@ interface WhatIfQuestions {
 
 /** Where the data about the hosts comes from. */
 interface Sources {
-  readonly look?: Snapshot
+  readonly snapshot?: Snapshot
   /** Absent if the hosts cannot be queried again. */
   readonly found?: AskedCluster | undefined
 }
@@ -66,8 +66,8 @@ export async function askWhatIf(
     const cluster = assumeHealthyHosts(makeCluster(files))
     return { cluster, predictions: await predict(questions, cluster, {}, context) }
   }
-  const { look, found } = await surveyWhole(options, context)
-  const predicted: WhatIfResult = await predictFromSnapshot(questions, look, context, found)
+  const { snapshot, found } = await surveyWhole(options, context)
+  const predicted: WhatIfResult = await predictFromSnapshot(questions, snapshot, context, found)
   if (options.site === undefined) refuseFilesWithoutHosts(options.config, predicted.cluster)
   return predicted
 }
@@ -110,7 +110,7 @@ export async function predictFromSnapshot(
     throw new UserError('this snapshot does not contain the configuration of the directors', [
       fix('Save one on the monitoring host', 'lvs-checks status --site FILE --save snapshot.json'),
     ])
-  return { cluster, predictions: await predict(questions, cluster, { look: snapshot, found }, context) }
+  return { cluster, predictions: await predict(questions, cluster, { snapshot, found }, context) }
 }
 
 async function predict(
@@ -132,10 +132,10 @@ async function predict(
 async function answer(
   { fail, stop, reboot, restart, reload, confirmed }: WhatIfQuestions,
   cluster: Cluster,
-  { look, found }: Sources,
+  { snapshot, found }: Sources,
   { probes, deadline }: Context,
 ): Promise<Prediction[]> {
-  const context = { probes, deadline, asking: found?.asking, look, confirmed }
+  const context = { probes, deadline, asking: found?.asking, snapshot, confirmed }
   if (reload.length > 0) {
     const requests = reload.map(each => ({
       ...each,

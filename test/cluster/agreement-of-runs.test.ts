@@ -64,7 +64,7 @@ async function expectSameRuns(directors: readonly Director[]): Promise<Views> {
   expect(listMismatches(first)).toEqual([])
   expect(await listAllWords(new Views(stopClock(await run())))).toEqual(await listAllWords(first))
 
-  const text = writeSavedSnapshot({ look: snapshot })
+  const text = writeSavedSnapshot({ snapshot })
   expect(await listAllWords(new Views(openSnapshot(text)))).toEqual(await listAllWords(new Views(snapshot)))
   const ask = async (own: Probes, ...words: readonly string[]) =>
     (

@@ -164,7 +164,7 @@ test.each(takeSample(played, 6).map(each => [each.name, each] as const))(
     await expectNoSentenceIsRead(views, deep.has(scene))
     // A recording is a saved look already.
     if (truth === undefined) return
-    const saved = new Views(openSnapshot(writeSavedSnapshot({ look: views.look })))
+    const saved = new Views(openSnapshot(writeSavedSnapshot({ snapshot: views.look })))
     expect.soft(await listAllWords(saved), 'the saved snapshot').toEqual(await listAllWords(views))
   },
 )

@@ -3,7 +3,7 @@ import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { bucketBorders, type Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
 import type { TableRow } from '../../lib/checks/simulation/cluster-state.ts'
-import { findExceededLimit, readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { explainRefusal, readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { makePool } from '../checks/balancers/trees.ts'
@@ -27,7 +27,7 @@ const makeTable = (rows: number, name: (at: number) => string) =>
   )
 
 test.each([
-  ['a small table is plain JSON', 5, /^\{"version"/],
+  ['a small table is plain JSON', 5, /^\{"format":2,"version"/],
   ['2,000 real servers fit the 64 KiB of NRPE', 500, /^\{"packed"/],
 ])('%s', (_, rows, form) => {
   const table = makeTable(rows, at => `2001:db8::${at.toString(16)}`)
@@ -55,27 +55,27 @@ test.each([
   [650, undefined, undefined],
 ])('a proxy with %d failing pools loses traffic before its tree', (length, ofPool, ofServer) => {
   const draw = (): Traffic[] => {
-    const stretches = bucketBorders.slice(1).map((_, at) => ({
+    const buckets = bucketBorders.slice(1).map((_, at) => ({
       age: bucketBorders[at] ?? 0,
       seconds: 2,
       requests: randomInt(50_000, 100_000),
       failed: randomInt(50_000),
       ms: randomInt(50_000),
     }))
-    return [{ source: 'log', stretches }]
+    return [{ source: 'log', buckets }]
   }
   const services: string[] = ['TCP 192.0.2.10:80']
   const pools = Array.from({ length }, (_, at) => {
     const servers = Array.from({ length: 12 }, () => ({ traffic: draw() }))
     return makePool(`pool${at}`, services, servers, { traffic: draw() })
   })
-  const views = [{ host: 'd1', programs: [{ name: 'HAProxy', services, pools }] }]
+  const views = [{ host: 'd1', programs: [{ name: 'HAProxy', services, pools, websites: [] }] }]
   const view = readAnswer(writeAnswer({ ...whole, reports, views } as Snapshot))?.view
   const sent = view?.programs?.[0]?.pools
   expect(view?.sources?.[0]?.name).toBe(ofPool === undefined ? 'the traffic' : undefined)
   expect(sent).toHaveLength(length)
   const parts = [sent?.[0], sent?.[0]?.servers[0]]
-  expect(parts.map(each => each?.traffic?.[0]?.stretches.length)).toEqual([ofPool, ofServer])
+  expect(parts.map(each => each?.traffic?.[0]?.buckets.length)).toEqual([ofPool, ofServer])
 })
 
 test('counters that do not fit are left out first: those of real servers, then the others', () => {
@@ -125,8 +125,8 @@ test.each([
   [JSON.stringify({ packed: deflateSync(good + ' '.repeat(2_000_000)).toString('base64') }), 'limit of 2 MB'],
   [good.replace('"target":"', `"target":"${'x'.repeat(6_000)}`), 'target is above the limit of'],
 ])('an answer that is too large names its limit: %#', (text, expected) => {
-  expect(findExceededLimit(text)?.text).toContain(expected)
-  expect(findExceededLimit(good.slice(0, 1_000))).toBeUndefined()
+  expect(explainRefusal(text)?.text).toContain(expected)
+  expect(explainRefusal(good.slice(0, 1_000))).toBeUndefined()
 })
 
 test('an unknown engine of a later agent does not spoil its answer', () => {

@@ -15,7 +15,7 @@ const pathOf = (name: string) => `${import.meta.dirname}/../fixtures/proxy/look-
 function readSnapshot(name: string) {
   const saved = readSavedSnapshot(readFileSync(pathOf(name), 'utf8'))
   if (!saved.ok) throw new Error(saved.text)
-  return saved.value.look
+  return saved.value.snapshot
 }
 
 async function run(command: typeof runStatus, name: string, ...words: string[]): Promise<string> {

@@ -77,8 +77,8 @@ describe('--certificates only', () => {
 
   test('a saved snapshot has the same answer', () => {
     const snapshot = withStandby(9.5)
-    const read = readSavedSnapshot(writeSavedSnapshot({ look: snapshot }))
-    expect(read.ok && tell(read.value.look)).toBe(tell(snapshot))
+    const read = readSavedSnapshot(writeSavedSnapshot({ snapshot }))
+    expect(read.ok && tell(read.value.snapshot)).toBe(tell(snapshot))
   })
 
   test('an outage neither begins nor ends the alarm, until the last sight is three days old', async () => {

@@ -67,7 +67,7 @@ test('each first line has at most 160 characters', () => {
 test('each first line begins with the clients or with what is CRITICAL, and names the host of the cause', () => {
   for (const { name, causes, isOneHost, status, mails } of alarms) {
     const { host, peer, place } = causes[0]?.cause ?? {}
-    const isUnfelt = causes[0]?.state === 'CRITICAL' && causes[0].harms.length === 0
+    const isUnfelt = causes[0]?.state === 'CRITICAL' && causes[0].impacts.length === 0
     if (isUnfelt) expect(status[0], name).not.toMatch(/CRITICAL: (our own|clients are|\w+ still)/)
     else
       expect(status[0], name).toMatch(

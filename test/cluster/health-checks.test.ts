@@ -15,7 +15,7 @@ import { siteYaml } from '../lab/topologies/lvs/site.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { judge } from '../support/scenario.ts'
 import { describeWhole, diagnose, explainAll } from './diagnose.ts'
-import { healthy, recorded, reportOf, withReports } from './support.ts'
+import { healthy, recorded, reportOf, withFacts, withReports } from './support.ts'
 
 const same: Change = text => text
 
@@ -172,7 +172,7 @@ describe('a UDP service', () => {
   test('silence after a datagram that needs no answer does not count as a running service', () => {
     const sentenceWith = (value: number | undefined): string => {
       const metrics = [{ label: 'time', value, unit: 's' } as const]
-      const report = overUdp({ ...asked, target: '', state: 'OK', problems: [], metrics })
+      const report = withFacts(overUdp({ ...asked, target: '', state: 'OK', problems: [], metrics }))
       return diagnose(withReports(healthy, report)).sentence
     }
     const [running] = /\d+ services run/.exec(diagnose(healthy).sentence) ?? []

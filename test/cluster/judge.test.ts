@@ -288,33 +288,3 @@ describe('a rule that says nothing about its links', () => {
     ])
   })
 })
-
-test('the sentence of an older agent explains what it names, and its hint becomes steps', () => {
-  const older = reportOf(
-    drift('d1'),
-    'virtual-server-missing',
-    '192.0.2.10:8080 TCP and 9 more are missing',
-    {
-      about: undefined,
-      mentions: ['192.0.2.10 8080'],
-      hint: 'Reload keepalived: systemctl reload keepalived. On the other director, run: ipvsadm -Ln',
-    },
-  )
-  const { causes, explain } = diagnose(withReports(healthy, older, refused(8080), refused(80)))
-  expect(causes.map(({ cause }) => cause.rule)).toEqual(['virtual-server-missing', 'refused'])
-  expect(causes.map(explain)[0]?.steps.map(({ label, kind }) => [label, kind])).toEqual([
-    ['fix it on d1', 'fix'],
-    ['also', 'look'],
-  ])
-})
-
-test('"and 1 more" of an older agent means the other VIPs that no director has', () => {
-  const older = reportOf(director('d1'), 'vip-partly-bound', '192.0.2.11 and 1 more are missing', {
-    about: undefined,
-    mentions: ['192.0.2.11'],
-  })
-  const unanswered = reportOf({ host: '2001:db8::11', check: 'check_vip_ping' }, 'no-reply', 'no reply')
-  expect(
-    causesOf(withReports(withoutVips('192.0.2.11', '2001:db8::11'), older, unanswered, refused(80))),
-  ).toEqual(['192.0.2.10 refused', 'd1 vip-partly-bound'])
-})

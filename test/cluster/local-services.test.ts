@@ -9,7 +9,7 @@ import type { DirectAnswer, Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { Views } from './agreement/views.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
-import { reportOf } from './support.ts'
+import { reportOf, withFacts } from './support.ts'
 
 const vip = '192.0.2.10'
 const key = `TCP ${vip}:80`
@@ -30,7 +30,7 @@ function factsOf({
   reports = [],
 }: Situation): Snapshot {
   const hosts = ['d1', 'd2']
-  const asked: Report = { ...onVip, target: '', state: 'OK', problems: [], metrics: [] }
+  const asked: Report = withFacts({ ...onVip, target: '', state: 'OK', problems: [], metrics: [] })
   return {
     began: 0,
     ended: 0,

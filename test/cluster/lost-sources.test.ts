@@ -58,7 +58,7 @@ describe('a lost source', () => {
     expect(await watch.see(lost)).toEqual(
       mails(/^Redundancy PROBLEM 1 UNKNOWN: .*log of HAProxy.*permission denied/),
     )
-    const byHand: Snapshot = openSnapshot(writeSavedSnapshot({ look: await watch.call(lost) }))
+    const byHand: Snapshot = openSnapshot(writeSavedSnapshot({ snapshot: await watch.call(lost) }))
     expect(show(byHand)).toMatch(/chmod g\+r \/log.*--forget-sources/s)
     watch.now += 100 * 86_400_000
     await watch.call(lost)
@@ -99,7 +99,7 @@ describe('a lost source', () => {
   test('hides neither an outage nor a warning', async () => {
     const watch = await startWith(healthy, lost)
     expect(await watch.see(withPorts({ 80: 'refused' }, lost))).toEqual(mails(/^Clients PROBLEM 1 CRITICAL/))
-    const warned: Snapshot = { ...lost, lapses: [{ kind: 'no store', reason: 'the disk is full' }] }
+    const warned: Snapshot = { ...lost, collectionErrors: [{ kind: 'no store', reason: 'the disk is full' }] }
     expect(await watch.see(warned)).toEqual(
       // The service had steady clients, and no source shows that they are back.
       mails(/^Clients PROBLEM 1 UNKNOWN.*are back/, /^Redundancy PROBLEM 1 WARNING.*state directory/),
@@ -165,7 +165,7 @@ describe('an alarm of Clients that rests on a log', () => {
       {
         ...lost,
         views: without('d1', healthy),
-        lapses: [{ kind: 'silent agent', host: 'd1', transport: 'ssh', reason: 'refused' }],
+        collectionErrors: [{ kind: 'silent agent', host: 'd1', transport: 'ssh', reason: 'refused' }],
       },
     ],
   ])('has no RECOVERY while %s is lost', async (_, snapshot) => {

@@ -196,7 +196,6 @@ test.each([
     rule,
     state: 'CRITICAL' as const,
     text: '',
-    mentions: [],
     about: { vips: ['192.0.2.10'] },
   }
   const reports = [

@@ -6,7 +6,7 @@ import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { diagnose } from './diagnose.ts'
 import { snapshotOf } from './model.ts'
-import { reportOf, show } from './support.ts'
+import { reportOf, show, withFacts } from './support.ts'
 
 const vip = '192.0.2.10'
 const gateway = '198.51.100.1'
@@ -53,7 +53,7 @@ function takeSnapshot(situation: Situation): Snapshot {
       table: [{ key, scheduler: 'wlc', servers: inUse.map(address => [address, 80, method, 1, 0]) }],
     }),
   )
-  const well = (report: Report): Report => ({ ...report, state: 'OK', problems: [] })
+  const well = (report: Report): Report => withFacts({ ...report, state: 'OK', problems: [] })
   const ping = (host: string, check: string): Report =>
     reportOf({ host, check }, silence, 'no ping', {
       state: silence === 'own-network' ? 'UNKNOWN' : 'CRITICAL',

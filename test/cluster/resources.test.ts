@@ -25,7 +25,7 @@ import { formatPhrase } from '../../lib/plugin/result/phrase.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 import { makeTimedStateDirectory, probesThatAnswer } from '../support/probes.ts'
 import { ask } from './pager/support.ts'
-import { healthy, reportOf, show, withReports } from './support.ts'
+import { afterOutage, healthy, reportOf, show, withReports } from './support.ts'
 
 const missing = failure('missing', 'it does not exist')
 
@@ -243,7 +243,7 @@ describe('resent segments', () => {
     Object.assign(texts, counters(2))
     clock.time += 500
     const segments: Segments | undefined = await follow([])
-    expect(segments?.traffic.stretches).toMatchObject([{ requests: 1_000, failed: 10 }])
+    expect(segments?.traffic.buckets).toMatchObject([{ requests: 1_000, failed: 10 }])
     expect(segments?.pings).toBeUndefined()
   })
 
@@ -259,13 +259,13 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
   })
 
   const resend = (requests: number, failed: number, more: Partial<Segments>, minutes = 1): Segments => {
-    const stretches = Array.from({ length: minutes }, (_, at) => ({
+    const buckets = Array.from({ length: minutes }, (_, at) => ({
       age: 60 * at,
       seconds: 60,
       requests,
       failed,
     }))
-    return { traffic: { source: 'segments', stretches }, ...more }
+    return { traffic: { source: 'segments', buckets }, ...more }
   }
   const pings = (...lost: number[]) => ({ pings: lost.map(each => ({ sent: 150, lost: each })) })
   const wide = { ...pings(0), others: { peers: 40, sent: 5_000, resent: 400 } }
@@ -313,7 +313,7 @@ SYN-SENT 0 1 192.0.2.2:4000 192.0.2.21:80
     ['an idle host', lookWith({ d1: resend(30, 9, pings(14)) })],
     [
       'an outage that has just ended',
-      lookWith({ d1: resend(5_000, 500, wide) }, { outages: [{ service: '', seconds: 20 }] }),
+      lookWith({ d1: resend(5_000, 500, wide) }, afterOutage(healthy, 20, '')),
     ],
     ['traffic: off', lookWith({ d1: lossy }, { trafficSettings: [{ isOff: true }] })],
   ])('stay quiet for %s', (_, snapshot) => {

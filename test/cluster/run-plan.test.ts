@@ -46,8 +46,7 @@ function answer(held: readonly string[], state: Report['state'] = 'OK') {
         check: 'check_vip_conflict',
         target: '',
         state,
-        problems:
-          state === 'OK' ? [] : [{ rule: 'split-brain', state, text: 'two hosts answer', mentions: [] }],
+        problems: state === 'OK' ? [] : [{ rule: 'split-brain', state, text: 'two hosts answer' }],
         metrics: [],
       },
     ],

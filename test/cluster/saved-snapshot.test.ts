@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { fix } from '../../lib/checks/core/action.ts'
+import { migrateSavedSnapshot } from '../../lib/checks/migrations/snapshot.ts'
 import { version } from '../../lib/checks/version.ts'
 import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
@@ -27,7 +28,7 @@ import { healthy, reportOf, show } from './support.ts'
 
 const fixtures = join(import.meta.dirname, '../fixtures')
 const readFixture = (path: string) => readFileSync(join(fixtures, path), 'utf8')
-const good = readFixture('saved-looks/format-1.json')
+const good = `${JSON.stringify(migrateSavedSnapshot(JSON.parse(readFixture('saved-looks/format-1.json'))))}\n`
 const nothing: Snapshot = { layout: emptyLayout('lvs'), began: 1, ended: 2, reports: [], views: [] }
 
 function expectSame(saved: SavedSnapshot): void {
@@ -41,7 +42,7 @@ describe('comes back as it was', () => {
     ['a silent director', pair(balancing(), {}, { isSilent: true })],
     ['every kind of virtual server', [{ config: directorConfig('d1') }, { config: directorConfig('d2') }]],
     ['a problem instead of results', []],
-  ])('a live run with %s', async (_, directors) => expectSame({ look: await lookAt(directors) }))
+  ])('a live run with %s', async (_, directors) => expectSame({ snapshot: await lookAt(directors) }))
 
   const virtualServers = bySweep(25, 500)
   test(`a live run with ${4 * virtualServers} real servers`, async () => {
@@ -51,25 +52,25 @@ describe('comes back as it was', () => {
     ]
     const snapshot = await lookAt(directors, '', '-t', '600')
     expect(snapshot.layout.realServers).toHaveLength(4 * virtualServers)
-    expectSame({ look: snapshot })
+    expectSame({ snapshot })
   })
 
   test('a generated cluster with each fault', async () => {
     for (const name of Object.keys(faults) as FaultName[])
       for (const outline of listClosest(name).slice(0, 1))
-        expectSame({ look: await runChecks(buildCluster(outline, smallest, plain)) })
+        expectSame({ snapshot: await runChecks(buildCluster(outline, smallest, plain)) })
   })
 
   test('the answers of the agents of each release', () => {
     const paths = globSync('releases/*/answers/*.json', { cwd: fixtures })
     expect(paths).toContain('releases/0.2.0/answers/killed-d1.json')
     for (const path of paths) {
-      const { view, reports, ...rest } = readAnswer(readFixture(path)) ?? expect.fail(path)
+      const { view, reports, format: _, ...rest } = readAnswer(readFixture(path)) ?? expect.fail(path)
       const own = {
         reports: reports.map(each => ({ ...each, host: 'd1' })),
         views: [{ ...view, host: 'd1' }],
       }
-      expectSame({ look: { ...nothing, ...rest, ...own } })
+      expectSame({ snapshot: { ...nothing, ...rest, ...own } })
     }
   })
 
@@ -92,21 +93,25 @@ describe('comes back as it was', () => {
         },
       ],
     }
-    expectSame({ look: snapshot })
-    expect(writeSavedSnapshot({ look: snapshot })).toMatch(/^[ -~]+\n$/)
+    expectSame({ snapshot })
+    expect(writeSavedSnapshot({ snapshot })).toMatch(/^[ -~]+\n$/)
   })
 
   test('the other clusters, also if there is none', () => {
-    expectSame({ look: nothing, others: [healthy, nothing], remarks: ['a remark'], since: 60 })
-    expectSame({ look: nothing, others: [] })
-    expect(JSON.parse(writeSavedSnapshot({ look: nothing }))).toEqual({ format: 1, version, look: nothing })
+    expectSame({ snapshot: nothing, others: [healthy, nothing], remarks: ['a remark'], since: 60 })
+    expectSame({ snapshot: nothing, others: [] })
+    expect(JSON.parse(writeSavedSnapshot({ snapshot: nothing }))).toEqual({
+      format: 2,
+      version,
+      snapshot: nothing,
+    })
   })
 })
 
 test('a file of format 1 gives its answer, and so does that of each release', () => {
   const open = (path: string): string => {
     const read = readSavedSnapshot(readFixture(path))
-    return read.ok ? show(read.value.look) : expect.fail(`${path}: ${read.text}`)
+    return read.ok ? show(read.value.snapshot) : expect.fail(`${path}: ${read.text}`)
   }
   expect(open('saved-looks/format-1.json')).toContain('keepalived on lvs2 is not running')
   for (const path of globSync('releases/*/look.json', { cwd: fixtures }))
@@ -135,7 +140,7 @@ function change(path: string, value: unknown): string {
 }
 
 describe('refuses', () => {
-  const { look } = JSON.parse(good)
+  const { snapshot: look } = JSON.parse(good)
   const manyDirectors = Array.from({ length: 101 }, (_, at) => ({ name: `d${at}`, addresses: [] }))
 
   test.each<[string, () => string]>([
@@ -144,21 +149,21 @@ describe('refuses', () => {
     ['it is cut off or damaged: Expected property name', () => good.slice(0, 1)],
     ['it is cut off or damaged', () => good.slice(0, 1_000)],
     ['it is cut off or damaged: Unexpected non-whitespace character', () => good + good],
-    ["it is cut off or damaged: Unexpected token 'x'", () => good.replace('1', 'x')],
+    ["it is cut off or damaged: Unexpected token 'x'", () => good.replace('2', 'x')],
     ['it is JSON, but not a saved snapshot', () => 'null'],
     [
       'it is the output of status --output json, not a saved snapshot',
       () => renderStatusJson(makeStatus(healthy)),
     ],
-    ['a later version has saved it, in format 2', () => '{"format":2}'],
+    ['a later version has saved it, in format 3', () => '{"format":3}'],
     ['it has an invalid value at format', () => change('format', '1')],
     [
-      "it has an invalid value at look.views: it has 'lvs1' twice",
-      () => change('look.views', [look.views[0], look.views[0]]),
+      "it has an invalid value at snapshot.views: it has 'lvs1' twice",
+      () => change('snapshot.views', [look.views[0], look.views[0]]),
     ],
     [
-      'it has an invalid value at look.layout.directors: the limit is 100',
-      () => change('look.layout.directors', manyDirectors),
+      'it has an invalid value at snapshot.layout.directors: the limit is 100',
+      () => change('snapshot.layout.directors', manyDirectors),
     ],
     ['it is larger than the limit of 64 MB', () => `"${'a'.repeat(savedSnapshotLimit)}"`],
     ['it is larger than the limit of 1,000,000 objects', () => '['.repeat(1_000_001)],
@@ -171,13 +176,13 @@ describe('refuses', () => {
     const many = <Item>(length: number, make: (name: string) => Item) =>
       Array.from({ length }, (_, at) => make(`n${at}`))
     const read = (more: object): string =>
-      Object(readSavedSnapshot(change('look', { ...look, ...more }))).text
+      Object(readSavedSnapshot(change('snapshot', { ...look, ...more }))).text
     const layout = { ...look.layout, realServers: many(10_001, name => ({ name, addresses: [] })) }
     expect(read({ layout })).toBeUndefined()
     expect(read({ layout: { ...layout, directors: manyDirectors.slice(1) } })).toContain(
       'pairs of a director and a part',
     )
-    const problems = many(500, () => ({ rule: 'a', state: 'CRITICAL', text: '', mentions: [] }))
+    const problems = many(500, () => ({ rule: 'a', state: 'CRITICAL', text: '' }))
     expect(read({ layout, reports: many(10, () => ({ ...look.reports[0], problems })) })).toContain(
       'pairs of a real server and a problem',
     )
@@ -199,15 +204,15 @@ describe('refuses', () => {
 
   // In the answer of an agent, most of these would be dropped.
   test.each<[string, unknown]>([
-    ['look.ended', 1e16],
-    ['look.layout', undefined],
-    ['look.reports[0].check', 'constructor'],
-    ['look.reports[0].state', 'FINE'],
-    ['look.views[0].kernel', 1],
-    ['look.views[0].instances[0].standing.priority', 256],
-    ['look.sources[0].description.loaded', 'perhaps'],
-    ['look.sources[0].model.virtualServers[0].realServers[0].address', 'web1'],
-    ['look.sources[0].model.virtualServers[0].realServers[0].checkers[0].publicQuestion', 1],
+    ['snapshot.ended', 1e16],
+    ['snapshot.layout', undefined],
+    ['snapshot.reports[0].check', 'constructor'],
+    ['snapshot.reports[0].state', 'FINE'],
+    ['snapshot.views[0].kernel', 1],
+    ['snapshot.views[0].instances[0].standing.priority', 256],
+    ['snapshot.sources[0].description.loaded', 'perhaps'],
+    ['snapshot.sources[0].model.virtualServers[0].realServers[0].address', 'web1'],
+    ['snapshot.sources[0].model.virtualServers[0].realServers[0].checkers[0].publicQuestion', 1],
     ['since', -1],
   ])('an invalid %s', (path, value) => {
     expect(Object(readSavedSnapshot(change(path, value))).text?.split(':')[0]).toBe(

@@ -9,8 +9,8 @@ import { healthy, show } from './support.ts'
 
 function serve(keys: readonly string[], failed: number): Served[] {
   const failure = failed > 0 ? ({ kind: 'status', code: 502 } as const) : undefined
-  const stretches = [{ age: 0, seconds: 60, requests: 200, failed, failure }]
-  return [{ keys: [...keys], traffic: [{ source: 'log', stretches }] }]
+  const buckets = [{ age: 0, seconds: 60, requests: 200, failed, failure }]
+  return [{ keys: [...keys], traffic: [{ source: 'log', buckets }] }]
 }
 
 function showWith(served: Readonly<Record<string, Served[]>>): string | undefined {

@@ -16,7 +16,11 @@ import { reportOf, withReports } from './support.ts'
 const texts = readTexts(new URL('../fixtures/saved-looks/shared-causes.txt.zst', import.meta.url))
 const open = (name: string): Snapshot => openSnapshot(texts.get(name) ?? '')
 const listKinds = (snapshot: Snapshot) => makeCluster(snapshot).faults.map(({ shared }) => shared?.kind)
-const withoutPast = (snapshot: Snapshot): Snapshot => ({ ...snapshot, past: undefined, sightings: undefined })
+const withoutPast = (snapshot: Snapshot): Snapshot => ({
+  ...snapshot,
+  past: undefined,
+  occurrences: undefined,
+})
 
 function shift(snapshot: Snapshot, minutes: number): Snapshot {
   return { ...snapshot, began: snapshot.began + minutes * 60_000, ended: snapshot.ended + minutes * 60_000 }
@@ -51,7 +55,7 @@ describe('pools that fail together', () => {
 
   it('are one fault if their certificate has expired on two VIPs', () => {
     const { faults } = makeCluster(open('certificate'))
-    expect(faults.map(({ harms }) => new Set(harms.map(({ target }) => target)).size)).toEqual([2])
+    expect(faults.map(({ impacts }) => new Set(impacts.map(({ target }) => target)).size)).toEqual([2])
   })
 
   it('are one fault of the standby', () => {

@@ -100,7 +100,7 @@ describe('two faults stay two', () => {
   })
 
   test('without a good snapshot before them', () => {
-    expect(listCauses({ ...open('dr/arp-8'), sightings: undefined })).toHaveLength(2)
+    expect(listCauses({ ...open('dr/arp-8'), occurrences: undefined })).toHaveLength(2)
   })
 })
 

@@ -37,7 +37,7 @@ test('websites with another status stay a fault of their own', () => {
 
 test('websites that have failed for an hour stay a fault of their own', () => {
   const snapshot = open('nginx/application')
-  const { run, list } = snapshot.sightings as NonNullable<Snapshot['sightings']>
+  const { run, list } = snapshot.occurrences as NonNullable<Snapshot['occurrences']>
   const first = snapshot.ended - 3_600_000
   const old = makeCluster(snapshot)
     .problems.filter(({ rule }) => rule === 'website-failed')
@@ -48,7 +48,7 @@ test('websites that have failed for an hour stay a fault of their own', () => {
       first,
       last: Number(run?.ended),
     }))
-  expect(listCauses({ ...snapshot, sightings: { run, list: [...list, ...old] } })).toHaveLength(2)
+  expect(listCauses({ ...snapshot, occurrences: { run, list: [...list, ...old] } })).toHaveLength(2)
 })
 
 test('websites that join a fault still notify', () => {

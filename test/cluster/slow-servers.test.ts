@@ -53,7 +53,7 @@ services: { "127.0.0.10:${port}": { check: http } }
     .facts as Snapshot
   return Object.fromEntries(
     timings.map(({ server, traffic }) => {
-      const { requests = 0, ms = 0 } = traffic[0]?.stretches[0] ?? {}
+      const { requests = 0, ms = 0 } = traffic[0]?.buckets[0] ?? {}
       return [server.split(':')[0], [requests, ms >= 2_900]]
     }),
   )

@@ -31,7 +31,6 @@ test('the cluster shows it, but does not doubt the failover', () => {
     (judgeFailover(withGap(topic)).unchecked ?? []).map(({ reason }) => reason)
   expect(describeUnchecked(withGap(stateDirectoryGap)).join()).toContain(gap.reason)
   expect(listReasons(stateDirectoryGap)).not.toContain(gap.reason)
-  expect(listReasons({ kind: undefined }), 'from an older agent').not.toContain(gap.reason)
   expect(listReasons({ subject: 'other words' })).not.toContain(gap.reason)
   expect(listReasons({ kind: 'other', subject: 'the routes' })).toContain(gap.reason)
 })

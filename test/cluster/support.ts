@@ -1,3 +1,4 @@
+import { inferFacts } from '../../lib/checks/migrations/facts.ts'
 import { summarize } from '../../lib/cluster/agent/summarize.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
@@ -30,12 +31,16 @@ export function reportOf(
     rule: rule as RuleId,
     state: 'CRITICAL',
     text,
-    mentions: [],
     about: {},
     clients,
     ...more,
   }
-  return { ...about, target: '', state: problem.state, problems: [problem], metrics: [] }
+  return withFacts({ ...about, target: '', state: problem.state, problems: [problem], metrics: [] })
+}
+
+/** Adds the facts that a check with these problems and this perfdata would have observed. */
+export function withFacts(report: Report): Report {
+  return { ...report, observed: inferFacts(report) }
 }
 
 export function withReports(facts: Snapshot, ...reports: readonly Report[]): Snapshot {
@@ -50,4 +55,10 @@ export function withSilentAgent(snapshot: Snapshot, host: string): Snapshot {
     reports: [...snapshot.reports.filter(each => each.host !== host), silence],
     views: snapshot.views.filter(each => each.host !== host),
   }
+}
+
+/** The occurrences of a snapshot that has seen an outage so many seconds before. */
+export function afterOutage({ ended }: Snapshot, seconds: number, subject: string, pool?: string) {
+  const last = ended - 1000 * seconds
+  return { occurrences: { list: [{ kind: 'outage' as const, subject, pool, first: last, last }] } }
 }

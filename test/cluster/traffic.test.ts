@@ -16,7 +16,7 @@ import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { dead, makePool } from '../checks/balancers/trees.ts'
 import { makeStateDirectory, probesThatAnswer } from '../support/probes.ts'
 import { ask } from './pager/support.ts'
-import { reportOf, withReports } from './support.ts'
+import { afterOutage, reportOf, withReports } from './support.ts'
 
 const saved = JSON.parse(readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'))
 const services = ['TCP 192.0.2.10:80', 'TCP 192.0.2.10:443']
@@ -29,7 +29,7 @@ function seen(
   minutes = 1,
 ): { traffic: Traffic[] } {
   const failure = failed > 0 ? ({ kind: 'status', code: 500 } as const) : undefined
-  const stretches = Array.from({ length: minutes }, (_, at) => ({
+  const buckets = Array.from({ length: minutes }, (_, at) => ({
     age: 60 * at,
     seconds: 60,
     requests,
@@ -38,7 +38,7 @@ function seen(
     ms: 4,
     ...more,
   }))
-  return { traffic: [{ source: 'log', stretches }] }
+  return { traffic: [{ source: 'log', buckets }] }
 }
 
 const pool = (name: string, servers: readonly Partial<Server>[], more: Partial<Pool> = {}) =>
@@ -59,11 +59,11 @@ function lookWith(pools: readonly Pool[], more: Partial<Snapshot> = {}, on = 'd1
     traffic: undefined,
     servers: each.servers.map(one => ({ ...one, traffic: undefined })),
   }))
-  const views = saved.look.views.map((view: { host: string; programs: object[] }) => ({
+  const views = saved.snapshot.views.map((view: { host: string; programs: object[] }) => ({
     ...view,
     programs: [{ ...view.programs[0], websites, pools: view.host === on ? pools : idle }],
   }))
-  return { ...saved.look, views, ...more }
+  return { ...saved.snapshot, views, ...more }
 }
 
 const show = (snapshot: Snapshot) =>
@@ -87,7 +87,7 @@ test.each([
   const nothing = probesThatAnswer(failure('missing', 'it does not exist'))
   const minutes = [[well, broken], later, later.toReversed(), [well, well]]
   for (const [at, servers] of minutes.entries()) {
-    const ended: number = saved.look.ended + at * 60_000
+    const ended: number = saved.snapshot.ended + at * 60_000
     const snapshot = lookWith([pool('shop', servers)], { began: ended - 1_000, ended })
     await recordSnapshot(
       snapshot,
@@ -198,10 +198,10 @@ describe('a pool that fails', () => {
       'CRITICAL',
     ],
     ['has a downtime', { planned: ['shop.example.com'] }, 'OK'],
-    ['is older than a repair', { outages: [{ service: 'TCP 192.0.2.10:80', seconds: 5 }] }, 'OK'],
+    ['is older than a repair', afterOutage(saved.snapshot, 5, 'TCP 192.0.2.10:80'), 'OK'],
     [
       'is older than the repair of another pool',
-      { outages: [{ service: 'TCP 192.0.2.10:80', pool: 'www', seconds: 5 }] },
+      afterOutage(saved.snapshot, 5, 'TCP 192.0.2.10:80', 'www'),
       'WARNING',
     ],
   ])('and whose traffic %s', (_, more, state) => {
@@ -258,8 +258,8 @@ describe('a mail', () => {
 
   test('does not end because the test request has failed in one snapshot', () => {
     const failing = () => seen(100, 50, {}, 3)
-    const outages = [{ service: 'TCP 192.0.2.10:80', seconds: 61 }]
-    expect(askService(lookWith([pool('shop', [failing(), failing()])], { outages }), 'clients').state).toBe(
+    const past = afterOutage(saved.snapshot, 61, 'TCP 192.0.2.10:80')
+    expect(askService(lookWith([pool('shop', [failing(), failing()])], past), 'clients').state).toBe(
       'CRITICAL',
     )
   })
@@ -283,11 +283,11 @@ test.each<[Pool, string]>([
 })
 
 describe('clients that have stopped coming are not called served', () => {
-  const stretches = [
+  const buckets = [
     { age: 0, seconds: 20, requests: 0, failed: 0 },
     { age: 20, seconds: 40, requests: 400, failed: 0 },
   ]
-  const stopped = pool('blog', [{ traffic: [{ source: 'log', stretches }] }])
+  const stopped = pool('blog', [{ traffic: [{ source: 'log', buckets }] }])
 
   test.each([
     ['at all', lookWith([stopped]), /^.*the clients of 192\.0\.2\.10:80 and :443 stopped coming 20 s ago/],
@@ -360,7 +360,7 @@ test.each<[string, Partial<Traffic>]>([
   [
     'too few requests have just failed for a proof',
     {
-      stretches: [
+      buckets: [
         { age: 0, seconds: 4, requests: 10, failed: 1 },
         { age: 4, seconds: 50, requests: 80, failed: 4 },
       ],
@@ -392,7 +392,7 @@ describe('good news', () => {
     ['scanners', [change({ rejected: { code: 404, share: 0.99 } })], false],
     [
       'test requests of ten minutes',
-      [change({ source: 'counters', stretches: [{ age: 0, seconds: 600, requests: 100, failed: 0 }] })],
+      [change({ source: 'counters', buckets: [{ age: 0, seconds: 600, requests: 100, failed: 0 }] })],
       false,
     ],
   ])('with %s', (_, servers, isServed) => {
@@ -402,12 +402,12 @@ describe('good news', () => {
   })
 
   test('does not rest on requests from before a reload', () => {
-    const stretches = [
+    const buckets = [
       { age: 0, seconds: 4, requests: 0, failed: 0 },
       { age: 4, seconds: 56, requests: 99, failed: 0 },
     ]
     const tellAfter = (seconds: number): string =>
-      tell(withProgram(lookWith([pool('shop', [change({ stretches })])]), 'd1', { load: { id: 1, seconds } }))
+      tell(withProgram(lookWith([pool('shop', [change({ buckets })])]), 'd1', { load: { id: 1, seconds } }))
     expect(tellAfter(3)).toMatch(/^Test requests/)
     expect(tellAfter(30)).toMatch(/^Clients are served/)
   })

@@ -42,16 +42,16 @@ function tree(...pools: Pool[]): Tree {
 const www = pool('www', [up, up])
 
 function lookWith(onMaster: Tree, onStandby = onMaster, more = {}) {
-  const views = saved.look.views.map((view: { host: string; programs: object[] }) => {
+  const views = saved.snapshot.views.map((view: { host: string; programs: object[] }) => {
     const { websites, pools } = view.host === 'd1' ? onMaster : onStandby
     return { ...view, programs: [{ ...view.programs[0], websites, pools: pools }] }
   })
-  return { ...saved.look, views, ...more }
+  return { ...saved.snapshot, views, ...more }
 }
 
 async function run(command: typeof runStatus, look: object, ...words: string[]): Promise<string> {
   using folder = makeDirectory()
-  const file = folder.write('look.json', JSON.stringify({ ...saved, look }))
+  const file = folder.write('look.json', JSON.stringify({ ...saved, snapshot: look }))
   const program = { checks: parts, probes: realProbes, siteDirectory: '/none', colour: false }
   return (await command(['--from', file, ...words], new AbortController().signal, program)).stdout
 }
@@ -139,7 +139,7 @@ describe('a website without a usable server', () => {
 
   test('is known as used on a node that takes over', async () => {
     const own = tree(www, pool('shop', [dead()], never))
-    const look = lookWith(own, own, { usedPools: ['shop'], sightings: { list: [], terms: { clients: 1 } } })
+    const look = lookWith(own, own, { usedPools: ['shop'], occurrences: { list: [], terms: { clients: 1 } } })
     const { output } = ask(look, '--about', 'clients', '--previous', 'HARD,0,OK,OK,OK,', '--handover', 'none')
     const options = { handover: handoverLine.parse(findHandover(output)) }
     expect(await loadUsedPools(look, options as never, { store: makeStateDirectory() } as never)).toEqual([

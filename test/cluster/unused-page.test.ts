@@ -23,7 +23,7 @@ function makeApi({
   logged = name,
   isBrokenOff = false,
 }): Snapshot {
-  const traffic = [{ source: 'log', stretches: [{ age: 0, seconds: 60, requests, failed }] }] as const
+  const traffic = [{ source: 'log', buckets: [{ age: 0, seconds: 60, requests, failed }] }] as const
   const websites = [
     { names: [logged, name], services: [service], routes: [{}] },
     { names: [logged], services: [service], routes: [{ pool: 'api' }] },

@@ -40,9 +40,9 @@ async function play(...runs: readonly Run[]): Promise<string | undefined> {
 }
 
 function list(requests: number): Run {
-  const stretches = [{ age: 0, seconds: 60, requests, failed: 0 }]
+  const buckets = [{ age: 0, seconds: 60, requests, failed: 0 }]
   return {
-    forwarded: [{ service: tcp, server: '192.0.2.21:8000', traffic: [{ source: 'connections', stretches }] }],
+    forwarded: [{ service: tcp, server: '192.0.2.21:8000', traffic: [{ source: 'connections', buckets }] }],
   }
 }
 

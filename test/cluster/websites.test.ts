@@ -183,7 +183,7 @@ test('each website is asked at the VIP, and the standby only shows its certifica
   expect(own.requests.toSorted()).toEqual([`${blog}/`, `${shop}/`])
   expect(own.targets).toEqual(new Set([vip, standby]))
   expect(ask(snapshot).line).toContain('2 websites answer')
-  expect(readSavedSnapshot(writeSavedSnapshot({ look: snapshot }))).toMatchObject({ ok: true })
+  expect(readSavedSnapshot(writeSavedSnapshot({ snapshot }))).toMatchObject({ ok: true })
 })
 
 test('a node that takes over asks a failing website at once, although its own last answer was good', async () => {
@@ -191,7 +191,7 @@ test('a node that takes over asks a failing website at once, although its own la
   await second.look(true)
   first.statuses = second.statuses = { [`${shop}/`]: 500 }
   expect(statesOf(await second.look(true))).toBe('OK,OK')
-  const snapshot: Snapshot = { ...(await first.look(true)), sightings: { list: [], terms: { clients: 1 } } }
+  const snapshot: Snapshot = { ...(await first.look(true)), occurrences: { list: [], terms: { clients: 1 } } }
   const { output } = ask(
     snapshot,
     '--about',

@@ -34,8 +34,8 @@ export function withSources(
     failed: failed ?? 0,
     failure: { kind: 'status', code: 500 },
   } as const
-  const stretches = [0, 60, 120].map(age => ({ ...stretch, age }))
-  const traffic = [{ source: 'log', stretches, ...(hasPast && { past: stretches }) }] as const
+  const buckets = [0, 60, 120].map(age => ({ ...stretch, age }))
+  const traffic = [{ source: 'log', buckets, ...(hasPast && { past: buckets }) }] as const
   const websites = [{ names: [], services, routes: [{ pool: 'shop' }] }]
   const views = pair.views.map(view => {
     const more = view.host === 'd1' && failed !== undefined ? { traffic } : {}

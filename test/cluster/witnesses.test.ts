@@ -24,7 +24,7 @@ const network = '192.0.2.0/24'
 /** The traffic of one minute, which has ended `age` seconds ago. */
 function makeTraffic(requests: number, failed = 0, age = 0, source: Traffic['source'] = 'log'): Traffic[] {
   const idle = age === 0 ? [] : [{ age: 0, seconds: age, requests: 0, failed: 0 }]
-  return [{ source, stretches: [...idle, { age, seconds: 55, requests, failed }] }]
+  return [{ source, buckets: [...idle, { age, seconds: 55, requests, failed }] }]
 }
 
 /** Lets the test request to one port fail. */
@@ -259,7 +259,8 @@ describe('a second MASTER that reaches no backend', () => {
       const traffic = at === 0 ? ofFirst : ofSecond
       const servers = [at === 0 ? {} : dead({ kind: 'timeout' })]
       const pools = [makePool('app', [http, https], servers, { traffic, hadClient: true })]
-      const programs = view.programs?.map(each => ({ ...each, pools }))
+      const websites = [http, https].map(key => ({ names: [], services: [key], routes: [{ pool: 'app' }] }))
+      const programs = view.programs?.map(each => ({ ...each, pools, websites }))
       return { ...view, instances: master?.instances, services: master?.services, programs }
     })
     return { ...pair, views }
@@ -280,13 +281,13 @@ describe('a second MASTER that reaches no backend', () => {
 })
 
 test('the notification about an unmonitored port says how to monitor it', () => {
-  const lapse = {
+  const collectionError = {
     kind: 'unmonitored ports',
     ports: ['[2001:db8::11]:80'],
     serving: ['d1', 'd2'],
     lacking: [],
   } as const
-  expect(ask({ ...pair, lapses: [lapse] }, '--about', 'redundancy').mail).toContain(
+  expect(ask({ ...pair, collectionErrors: [collectionError] }, '--about', 'redundancy').mail).toContain(
     'Add [2001:db8::11]:80 to services in the site file',
   )
 })

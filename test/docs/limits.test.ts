@@ -59,7 +59,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'settings',
     clusterLimits.settings,
     clusterLimits.unpackedSettings,
-    clusterLimits.settingsOfLook,
+    clusterLimits.settingsOfSnapshot,
     clusterLimits.linksWithSysctls,
     clusterLimits.comparedRoutes,
   ],

@@ -22,7 +22,10 @@ export function writeAnswers(): Map<string, string> {
     'healthy-director': director,
     'healthy-real-server': factsOfHost(healthy, 'r1'),
     packed: { ...director, reports: Array.from({ length: 200 }, () => director.reports).flat() },
-    problem: { ...factsOfHost(healthy, ''), problem: { text: 'this host has no checks', hint: 'Add some' } },
+    problem: {
+      ...factsOfHost(healthy, ''),
+      problem: { text: 'this host has no checks', actions: [{ kind: 'fix', text: 'Add some' }] },
+    },
   }
   return new Map(Object.entries(facts).map(([name, each]) => [name, writeAnswer(each)]))
 }

@@ -1,6 +1,14 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { judgeFailover } from '../../lib/cluster/report/failover-check.ts'
 import { readBootAnswer } from '../../lib/cluster/wire/boot.ts'
-import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { unpackHandover } from '../../lib/cluster/wire/handover-content.ts'
+import { explainRefusal, readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { healthy } from '../cluster/support.ts'
+import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { siteOf } from '../support/plan.ts'
 
 test.each([
@@ -48,4 +56,70 @@ test('its response about the next boot keeps the facts about the firewall', () =
   ]
   const sent = { boot: 1, facts: [module], filter: [filter], gaps: [], hasSystemd: true, entries: [] }
   expect(readBootAnswer(JSON.stringify(sent))).toMatchObject({ value: { facts: [module, filter] } })
+})
+
+test('a response of a later format is refused, with the next step', () => {
+  const sent = JSON.stringify({ format: 3, began: 1, ended: 2, reports: [] })
+  expect(readAnswer(sent)).toBeUndefined()
+  expect(explainRefusal(sent)).toMatchObject({
+    text: 'its answer has the unknown format 3',
+    hint: [{ text: expect.stringContaining('on the monitoring host') }],
+  })
+})
+
+/** Opens a snapshot of format 1 with these reports. */
+function openWith(reports: readonly object[]) {
+  return openSnapshot(JSON.stringify({ format: 1, version: '0.11.0', look: { ...healthy, reports } }))
+}
+
+test('a saved problem of an agent of 0.2.0 keeps its subjects and its steps', () => {
+  const problem = {
+    rule: 'virtual-server-missing',
+    state: 'CRITICAL',
+    text: '192.0.2.10:8080 TCP is missing',
+    mentions: ['192.0.2.10 8080', '198.51.100.7'],
+    hint: 'Reload keepalived. On the other director, run: ipvsadm -Ln',
+  }
+  const report = { host: 'd1', check: 'check_ipvs_drift', target: '', state: 'CRITICAL', metrics: [] }
+  expect(makeCluster(openWith([{ ...report, problems: [problem] }])).problems).toContainEqual(
+    expect.objectContaining({
+      about: { vips: ['192.0.2.10'], services: ['TCP 192.0.2.10:8080'], realServers: [] },
+      clients: 'all fail',
+      actions: [expect.objectContaining({ kind: 'fix' }), expect.objectContaining({ isElsewhere: true })],
+    }),
+  )
+})
+
+test.each([
+  [{ kind: 'firewall', subject: 'other words' }, 'UNKNOWN'],
+  [{ subject: 'a part of the packet filter' }, 'UNKNOWN'],
+  [{ subject: 'traffic control' }, 'UNKNOWN'],
+  [{ subject: 'the routes' }, 'OK'],
+  [{ subject: 'changes since earlier runs' }, 'OK'],
+  [{ kind: 'other', subject: 'the pool image-filter' }, 'OK'],
+])('with the saved gap %j, a failover is %s', (topic, state) => {
+  const unchecked = [{ ...topic, reason: 'permission denied', actions: [] }]
+  const reports = healthy.reports.map(each =>
+    each.check === 'check_lvs_director' ? { ...each, unchecked } : each,
+  )
+  expect(judgeFailover(makeCluster(openWith(reports))).state).toBe(state)
+})
+
+test('a node with 0.14.0 hands its occurrences over', () => {
+  const problem = { kind: 'unused page', subject: 'harm 5b83439c 404', first: 1, last: 2 }
+  const packed = deflateSync(JSON.stringify({ sightings: [problem], answers: [], usedPools: [] }))
+  expect(unpackHandover(packed.toString('base64url')).occurrences).toEqual([
+    { ...problem, subject: 'impact 5b83439c 404' },
+  ])
+})
+
+test('only the migrations and the undo of old setups name a release', () => {
+  const root = join(import.meta.dirname, '../../lib')
+  const release = /(?<![\d.])0\.(?:[12]|1\d)\.0(?![.\d/])/
+  const naming = globSync('**/*.ts', { cwd: root, exclude: ['**/node_modules', 'checks/migrations'] }).filter(
+    path => release.test(readFileSync(join(root, path), 'utf8')),
+  )
+  expect(naming.toSorted()).toEqual(
+    ['host-start', 'plan-undo', 'undo-steps'].map(name => `cluster/commands/ssh/${name}.ts`),
+  )
 })

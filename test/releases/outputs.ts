@@ -167,7 +167,7 @@ function addRareFacts(facts: Snapshot): Snapshot[] {
   const views = facts.views.map(view => ({ ...view, history }))
   return [
     { ...facts, views, skipped: 1 },
-    { ...facts, layout: { ...facts.layout, isOneHost: true }, problem: { text: 'x', hint: 'x' } },
+    { ...facts, layout: { ...facts.layout, isOneHost: true }, problem: { text: 'x', actions: [] } },
   ]
 }
 

@@ -65,5 +65,5 @@ for (const [name, text] of writeAnswers()) writeFileSync(join(folder, 'answers',
 // The hosts of recordStored have no systemd.
 writeFileSync(join(folder, 'stored/director/door.service'), renderUnit('/usr/lib/nagios/plugins/lvs-checks'))
 writeFileSync(join(folder, 'description.json'), describeConfig(directorConfig('d1')))
-writeFileSync(join(folder, 'look.json'), writeSavedSnapshot({ look: recorded('keepalived-killed') }))
+writeFileSync(join(folder, 'look.json'), writeSavedSnapshot({ snapshot: recorded('keepalived-killed') }))
 console.log(`Version ${version} is recorded. Commit test/fixtures/releases/${version}.`)

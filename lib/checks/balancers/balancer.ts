@@ -15,7 +15,7 @@ export interface SwitchRequest {
   readonly servers: readonly { readonly pool: Pool; readonly server: Server }[]
   /** The admin socket of the balancer, which root can use. */
   readonly socket?: string | undefined
-  /** The command that tests its files, and reloads it. An agent before 0.13.0 sends none. */
+  /** The command that tests its files, and reloads it. */
   readonly reload?: string | undefined
 }
 

@@ -144,7 +144,7 @@ export interface Website {
   readonly routes: readonly WebsiteRoute[]
   /** True if the website also gets the requests for unknown names. */
   readonly isDefault?: true | undefined
-  /** How clients reach it through each service. Absent for IPVS, for other protocols, and from agents before 0.12.0. */
+  /** How clients reach it through each service. Absent for IPVS, and for other protocols. */
   readonly access?: readonly WebsiteAccess[] | undefined
   /** Its traffic, only if a source distinguishes it from other websites. Otherwise its pools show it. */
   readonly traffic?: readonly Traffic[] | undefined

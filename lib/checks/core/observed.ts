@@ -90,7 +90,6 @@ export interface RequestResult {
 /** The result of a test request to a real server, bypassing the director. */
 export interface DirectResult {
   readonly address: string
-  /** Older results may lack it. */
   readonly port?: number
   readonly answers: boolean
   readonly seconds?: number

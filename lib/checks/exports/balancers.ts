@@ -92,7 +92,6 @@ export {
   listLeaders,
   listPoolNames,
   listServing,
-  markBackups,
   matchesName,
   maxPages,
   nameWebsites,

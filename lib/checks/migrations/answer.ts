@@ -1,27 +1,22 @@
-/** Migrates the response of an agent. The documented upgrade begins with the monitoring host, so it reads those of the last release. */
+/** Migrates the responses of agents. The documented upgrade begins with the monitoring host, so it reads older ones. */
 
-import type { Json } from './json.ts'
+import { type Json, toFormat2 } from './json.ts'
+import { removeQuotations } from './quotations.ts'
+import { addActions, migrateReport } from './report.ts'
+import { migrateView } from './trees.ts'
 
-/** Converts the unpacked response of an agent. A current one stays as it is. */
+/** Converts the unpacked results of an agent. */
 export function migrateAnswer(answer: Json): unknown {
-  const migrated: Json = editList(answer, 'reports', migrateReport)
-  // Up to 0.14.0, the response about the next boot has a second list of facts.
-  if (!Array.isArray(answer?.filter) || !Array.isArray(answer.facts)) return migrated
-  return { ...migrated, facts: [...answer.facts, ...answer.filter] }
+  return toFormat2(answer, () => {
+    removeQuotations(answer, answer.version)
+    addActions(answer.problem)
+    for (const report of answer.reports) migrateReport(report)
+    migrateView(answer.view, answer.reports)
+  })
 }
 
-/** Up to 0.14.0, the subject of a gap is in `title`, and a command with a redirection is in `terminalCommand`. */
-function migrateReport(report: Json): Json {
-  const withSubjects: Json = editList(report, 'unchecked', gap => moveKey(gap, 'title', 'subject'))
-  return editList(withSubjects, 'problems', problem =>
-    editList(problem, 'actions', action => moveKey(action, 'terminalCommand', 'command')),
-  )
-}
-
-function editList(owner: Json, key: string, edit: (item: Json) => Json): Json {
-  return Array.isArray(owner?.[key]) ? { ...owner, [key]: owner[key].map(edit) } : owner
-}
-
-function moveKey(owner: Json, from: string, to: string): Json {
-  return owner?.[from] === undefined ? owner : { ...owner, [to]: owner[from] }
+/** Converts the response about the next boot. Up to 0.14.0, it has a second list of facts. */
+export function migrateBootAnswer(answer: Json): unknown {
+  if (!Array.isArray(answer?.filter) || !Array.isArray(answer.facts)) return answer
+  return { ...answer, facts: [...answer.facts, ...answer.filter] }
 }

@@ -16,7 +16,7 @@ export function nameHiddenCauses(finding: FindingOf, gaps: readonly Gap[], rules
   const { hiddenCauses = {} } = rules[rule]?.variants?.[variant] ?? rules[rule] ?? {}
   const gap: Gap | undefined = gaps.find(({ kind = '' }) => hiddenCauses[kind] !== undefined)
   const read: Action | undefined =
-    gap?.actions.find(({ kind }) => kind === 'look') ?? hiddenCauses[gap?.kind ?? '']
+    gap?.actions.find(({ kind }) => kind !== 'fix') ?? hiddenCauses[gap?.kind ?? '']
   if (gap === undefined || read === undefined || actions[0]?.kind === 'fix') return finding
   const text = say`${finding.text}. Another possible cause is ${gap.subject}, which was not checked`
   return { ...finding, text, actions: [read, ...actions.slice(0, 1)] }

@@ -56,7 +56,7 @@ export type TrackerRef = Pick<Tracker, 'kind' | 'name'>
 export interface TableRow {
   readonly key: string
   readonly scheduler: string
-  /** True if its sorry server is active, in an entry that looks like that of a real server. Absent before 0.12.0. */
+  /** True if its sorry server is active, in an entry that looks like that of a real server. */
   readonly hasSorryTwin?: true
   readonly servers: readonly (readonly [
     address: string,

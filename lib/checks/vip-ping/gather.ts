@@ -37,8 +37,15 @@ export async function gatherPing(
   })
   const pinged = Promise.all(names.map(name => turns.run(() => ping(name))))
   // With several targets, it is unknown until the end which of them are silent.
-  const look = prepareFirstHop(names.length === 1 ? names.join() : undefined, pinged, probes, deadline)
-  return { targets: await examineSilent(await markOwn(await pinged, options, probes, deadline), look) }
+  const findFirstHop = prepareFirstHop(
+    names.length === 1 ? names.join() : undefined,
+    pinged,
+    probes,
+    deadline,
+  )
+  return {
+    targets: await examineSilent(await markOwn(await pinged, options, probes, deadline), findFirstHop),
+  }
 }
 
 /**
@@ -50,14 +57,14 @@ const maxInspected = 5
 /** Inspects the route and the neighbour entry of this host for targets that do not respond. */
 async function examineSilent(
   targets: readonly TargetFacts[],
-  look: FindFirstHop,
+  findFirstHop: FindFirstHop,
 ): Promise<readonly TargetFacts[]> {
   const silent = targets
     .filter(target => isSilent(target) && !isLoopbackAddress(addressOf(target)))
     .slice(0, maxInspected)
   if (silent.length === 0) return targets
-  const looks = silent.map(async each => [each, await look(addressOf(each))] as const)
-  const found = new Map(await Promise.all(looks))
+  const searches = silent.map(async each => [each, await findFirstHop(addressOf(each))] as const)
+  const found = new Map(await Promise.all(searches))
   return targets.map(target => (found.has(target) ? { ...target, firstHop: found.get(target) } : target))
 }
 

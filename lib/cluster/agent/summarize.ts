@@ -55,8 +55,7 @@ function isGapRelevantToCluster({ kind, subject, reason }: Gap): boolean {
   return subject !== syncDaemonGap && !(kind === firewallKind && reason === notAsked.text)
 }
 
-/** Shortens a gap for sending. Each gap gets a kind, because a gap without one is taken to come from an older agent. */
-function shortenGap({ kind = 'other', subject, reason, actions }: Gap): Gap {
+function shortenGap({ kind, subject, reason, actions }: Gap): Gap {
   return { kind, subject: shorten(subject, 200), reason: shorten(reason, 300), actions: actions.slice(0, 1) }
 }
 
@@ -65,7 +64,7 @@ export function describeFailure(
   text: string,
   actions: readonly Action[] = [],
 ): NonNullable<Snapshot['problem']> {
-  return { text, hint: formatHint(actions), actions }
+  return { text, actions }
 }
 
 /** Replaces a connection failure with the certificate problem, if the connections fail only because of it. */
@@ -118,7 +117,6 @@ function toProblem(finding: Finding): SentProblem {
     state,
     text: shorten(text, maxTextLength),
     phrase: typeof phrase === 'string' || text.length > maxTextLength ? undefined : phrase,
-    hint: formatHint(whole),
     about,
     clients,
     values: { ...finding.values, ...(span && { file: span.file, line: span.line }) },

@@ -21,7 +21,7 @@ import type { HostView, Report } from '#wire/answer.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
 import { splitAnswers } from '#wire/envelope.ts'
 import { readStoredList } from '#wire/fields.ts'
-import { hasRawOutputs, readAnswer } from '#wire/read-answer.ts'
+import { readAnswer } from '#wire/read-answer.ts'
 import { sectionsSchema } from '#wire/settings/schema.ts'
 import type { MoreAnswers } from '#wire/write-answer.ts'
 import { estimateQueue } from './ssh.ts'
@@ -42,7 +42,7 @@ export interface AgentResults {
   readonly reports: readonly Report[]
   readonly view?: HostView
   /** Why the agent has given no results. */
-  readonly lapse?: CollectionError | undefined
+  readonly collectionError?: CollectionError | undefined
 }
 
 export type AgentContext = Context & {
@@ -95,9 +95,9 @@ export async function askHost(agent: Agent, turn: number, context: AgentContext)
     })
   // Nobody awaits this promise if the agent does not respond.
   local?.catch(() => undefined)
-  const { reports, view, lapse } = await replied
+  const { reports, view, collectionError } = await replied
   const { reports: own = [], ...services } = (view && (await local)) ?? {}
-  return { reports: [...reports, ...own], view: view && { ...view, ...services }, lapse }
+  return { reports: [...reports, ...own], view: view && { ...view, ...services }, collectionError }
 }
 
 export async function askAgent(agent: Agent, context: AgentContext): Promise<Reply> {
@@ -115,9 +115,7 @@ export async function askAgent(agent: Agent, context: AgentContext): Promise<Rep
   }
   const read = (output: string) => {
     const answer = readAnswer(output)
-    if (answer === undefined) return undefined
-    const more = splitAnswers(output)
-    return { ...answer, more: hasRawOutputs(output, answer) ? { ...more, outputs: undefined } : more }
+    return answer && { ...answer, more: splitAnswers(output) }
   }
   const running = callAgent(agent, request, read, context)
   const run =
@@ -234,5 +232,5 @@ function noteSilence(host: string, failure: Failure, { site }: AgentContext): Re
     reason,
     actions,
   }
-  return { reports: [], lapse: collectionError, more: {}, failure }
+  return { reports: [], collectionError, more: {}, failure }
 }

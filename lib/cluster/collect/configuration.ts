@@ -51,7 +51,7 @@ import type { AgentContext, AskedCluster } from './agents.ts'
 export async function checkConfiguration(
   { directors, plan, asking: context }: AskedCluster,
   silentPeers: readonly DirectorSource[],
-): Promise<{ readonly reports: Report[]; readonly lapses: CollectionError[] }> {
+): Promise<{ readonly reports: Report[]; readonly collectionErrors: CollectionError[] }> {
   const { site, options, deadline } = context
   const current = directors.filter(({ isCurrent }) => isCurrent)
   const absent = directors.flatMap(({ isCurrent, model }) => (isCurrent ? [] : model))
@@ -74,7 +74,7 @@ export async function checkConfiguration(
     isKnown ? findMismatch(plan) : undefined,
     options.site === undefined ? undefined : findUnmonitored(directors, site),
   ]
-  return { reports, lapses: collectionErrors.filter(error => error !== undefined) }
+  return { reports, collectionErrors: collectionErrors.filter(error => error !== undefined) }
 }
 
 function findUndescribed(

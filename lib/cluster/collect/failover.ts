@@ -76,7 +76,7 @@ function hasInconsistentVips({ instances = [], services = [] }: HostView): boole
 }
 
 /** Seconds that a script gets to move an address, and that the repeated queries need after that. */
-const forScript = { wait: 2, look: 6 }
+const forScript = { wait: 2, check: 6 }
 
 /**
  * Waits and queries the directors again if a floating address is not where it belongs.
@@ -92,9 +92,9 @@ export async function awaitFloating(
     const views = all.flatMap(({ view }) => view ?? [])
     return new Set(addressesOf(floating.filter(each => isUnsettled(each, views))))
   }
-  const hasTime = (): boolean => secondsLeft(deadline) >= forScript.look
+  const hasTime = (): boolean => secondsLeft(deadline) >= forScript.check
   const unsettled = listUnsettled(heard)
-  if (unsettled.size === 0 || secondsLeft(deadline) < forScript.wait + forScript.look) return heard
+  if (unsettled.size === 0 || secondsLeft(deadline) < forScript.wait + forScript.check) return heard
   await pause(forScript.wait * 1000, deadline)
   const later = await repeat(heard, ({ view }) => hasTime() && view?.instances !== undefined)
   const arrived = unsettled.difference(listUnsettled(later))

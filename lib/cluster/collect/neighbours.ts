@@ -58,7 +58,7 @@ async function readVipNeighbours(
   const entries = Map.groupBy(table.value, ({ address }) => address)
   const owners = directors.map(({ name, addresses }) => {
     const sent = views.find(({ host }) => host === name)?.macs
-    // An older agent sends none, and a director that is down has no agent.
+    // A director that is down sends none.
     return {
       name,
       macs: sent ?? addresses.flatMap(address => entries.get(address) ?? []).map(({ mac }) => mac),

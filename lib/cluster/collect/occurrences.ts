@@ -1,14 +1,12 @@
-/** Loads the occurrences of earlier runs. After an upgrade, they come from the four files of 0.12.0. */
+/** Loads the occurrences of earlier runs. */
 
 import { checksum } from '@lvs/checks/core'
+import { joinOccurrenceFiles } from '@lvs/checks/migrations'
 import { findOwnId, type StateFileProbes, type StoredFile } from '@lvs/checks/probe'
 import * as z from 'zod'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { type ClusterOptions, isService, type StatusOptions } from '#site/options/options.ts'
-import { flag, name, time } from '#wire/fields.ts'
-import { type Occurrence, type Occurrences, occurrenceSchema, occurrencesSchema } from '#wire/occurrences.ts'
-import { readOnsets, readOutage } from '#wire/older-occurrences.ts'
-import { goodSnapshotSchema, onsetsSchema } from '#wire/settings/schema.ts'
+import { type Occurrence, type Occurrences, occurrencesSchema } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { type ClusterKey, openOfCluster } from './cluster-keys.ts'
 
@@ -20,7 +18,7 @@ export function openOccurrences(
   probes: StateFileProbes,
 ): StoredFile<Occurrences> {
   return openOfCluster<Occurrences>(
-    clusterFiles.sightings,
+    clusterFiles.occurrences,
     [key, listMembers(layout, key)],
     probes,
     occurrencesSchema,
@@ -30,7 +28,7 @@ export function openOccurrences(
 export type OccurrenceOptions = ClusterOptions &
   Partial<Pick<StatusOptions, 'forget-sources' | 'confirm-repair'>>
 
-export type LoadedOccurrences = Pick<Snapshot, 'sightings' | 'hasNoStore' | 'observer'>
+export type LoadedOccurrences = Pick<Snapshot, 'occurrences' | 'hasNoStore' | 'observer'>
 
 export async function loadOccurrences(
   layout: Layout,
@@ -41,13 +39,13 @@ export async function loadOccurrences(
   const observer: string = identifyObserver(options)
   const file: StoredFile<Occurrences> = openOccurrences(layout, options, probes)
   const saved: Occurrences | undefined = await file.load()
-  if (file.failure !== undefined) return { observer, sightings: { list: [] }, hasNoStore: true }
-  const { list, ...rest } = saved ?? (await loadOlder(layout, options, probes))
+  if (file.failure !== undefined) return { observer, occurrences: { list: [] }, hasNoStore: true }
+  const { list, ...rest } = saved ?? (await loadMigrated(layout, options, probes))
   const kept: Occurrence[] = (options['forget-sources'] ? forgetSources(list) : list).map(each =>
     followClock(each, now),
   )
   const change = options['confirm-repair'] ? { list: kept.map(endAlarm), confirmed: now } : { list: kept }
-  return { observer, sightings: { ...rest, ...change } }
+  return { observer, occurrences: { ...rest, ...change } }
 }
 
 /**
@@ -63,13 +61,13 @@ function forgetSources(list: readonly Occurrence[]): Occurrence[] {
 function followClock(occurrence: Occurrence, now: number): Occurrence {
   const { alarm, first, last, after } = occurrence
   const ahead: number = last - now
-  if (alarm === undefined || after !== undefined || ahead <= clusterFiles.sightings.maxAhead)
+  if (alarm === undefined || after !== undefined || ahead <= clusterFiles.occurrences.maxAhead)
     return occurrence
   return {
     ...occurrence,
     first: first - ahead,
     last: now,
-    alarm: { ...alarm, lastHarm: alarm.lastHarm - ahead },
+    alarm: { ...alarm, lastImpact: alarm.lastImpact - ahead },
   }
 }
 
@@ -91,25 +89,15 @@ function listMembers({ directors }: Layout, { site }: ClusterKey): (string | und
   return site === undefined ? directors.map(director => director.addresses[0]).sort() : []
 }
 
-async function loadOlder(layout: Layout, key: ClusterKey, probes: StateFileProbes): Promise<Occurrences> {
-  const byMembers = [key, listMembers(layout, key)] as const
-  const byVip = [key, layout.vips.toSorted()[0]] as const
-  const lastRun = goodSnapshotSchema.extend({ began: time, onsets: onsetsSchema })
-  const outage = z.object({ service: name, pool: name.optional(), isOfPage: flag, time })
-  const replica = z.object({ key: name, first: time, last: time })
-  const [spells = [], run, outages = [], replicas = []] = await Promise.all([
-    openOfCluster(clusterFiles.spells, byMembers, probes, occurrenceSchema.array()).load(),
-    openOfCluster(clusterFiles.onsets, byMembers, probes, lastRun).load(),
-    openOfCluster(clusterFiles.outages, byVip, probes, outage.array()).load(),
-    openOfCluster(clusterFiles.replicas, byVip, probes, replica.array()).load(),
-  ])
-  return {
-    run: run && { began: run.began, ended: run.time, active: run.active },
-    list: [
-      ...spells,
-      ...(run ? readOnsets(run.onsets, run.time) : []),
-      ...outages.map(outage => readOutage(outage, outage.time)),
-      ...replicas.map(({ key: subject, ...times }): Occurrence => ({ kind: 'replica', subject, ...times })),
-    ],
-  }
+/** Without its file, the occurrences may still be in the files of an earlier release. */
+async function loadMigrated(layout: Layout, key: ClusterKey, probes: StateFileProbes): Promise<Occurrences> {
+  const joined: unknown = await joinOccurrenceFiles((name, isByVip) =>
+    openOfCluster(
+      { name, schema: 'wire', readers: 'monitoring' },
+      [key, isByVip ? layout.vips.toSorted()[0] : listMembers(layout, key)],
+      probes,
+      z.unknown(),
+    ).load(),
+  )
+  return occurrencesSchema.safeParse(joined).data ?? { list: [] }
 }

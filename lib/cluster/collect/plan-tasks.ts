@@ -22,7 +22,7 @@ type AttemptNumber = 1 | 2
 export interface Task {
   /** undefined for a check of --call. */
   readonly about?: Scope
-  run(look?: AttemptNumber): Promise<AgentResults>
+  run(attempt?: AttemptNumber): Promise<AgentResults>
   /** Sends one more request to each real server of a service. */
   readonly sample?: (() => Promise<CheckRun['report']>) | undefined
 }
@@ -35,7 +35,7 @@ interface Tasks {
    * Pings a host and queries its agent. Each costs a process.
    * The second attempt on a host with an agent only queries the agent.
    */
-  runTask(host: ClusterHost, look?: AttemptNumber): Promise<AgentResults>
+  runTask(host: ClusterHost, attempt?: AttemptNumber): Promise<AgentResults>
 }
 
 const overUdp = { protocol: 'UDP' } as const
@@ -44,25 +44,25 @@ export async function listTasks(plan: ClusterPlan, layout: Layout, context: Agen
   const { options } = context
   const loading = Object.entries(context.checks).map(async ([name, load]) => [name, await load()] as const)
   const checks: Checks = new Map(await Promise.all(loading))
-  const runOnce = (words: readonly string[], subject?: string, look: AttemptNumber = 1) =>
-    context.once([words, look], async (): Promise<CheckRun> => {
+  const runOnce = (words: readonly string[], subject?: string, attempt: AttemptNumber = 1) =>
+    context.once([words, attempt], async (): Promise<CheckRun> => {
       // The facts of thousands of connections must not stay in memory.
       const { report } = await runCheck(words, context, subject)
       return { report: { ...report, time: context.deadline.today() } }
     })
-  const runCall = (call: CheckCall, about: Scope, look?: AttemptNumber) =>
-    runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
-  const runHere = async (call: CheckCall, about: Scope, look?: AttemptNumber): Promise<AgentResults> => ({
-    reports: [{ ...about, ...(await runCall(call, about, look)).report }],
+  const runCall = (call: CheckCall, about: Scope, attempt?: AttemptNumber) =>
+    runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), attempt)
+  const runHere = async (call: CheckCall, about: Scope, attempt?: AttemptNumber): Promise<AgentResults> => ({
+    reports: [{ ...about, ...(await runCall(call, about, attempt)).report }],
   })
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
-  const runTask = async (host: ClusterHost, look: AttemptNumber = 1) => {
+  const runTask = async (host: ClusterHost, attempt: AttemptNumber = 1) => {
     if (host.isRedundant) return { reports: [] }
     const name = nameOf(host)
     const services = plan.planLater?.(host.name) ?? servicesOf.get(host.name) ?? []
     const calls = services.flatMap(({ call, command }) => (call && command ? [commandOf(call, checks)] : []))
     const ping = host.kind === 'director' ? askIfUp(host.call) : host.call
-    if (calls.length === 0) return runHere(ping, { host: name }, host.kind === 'VIP' ? look : 1)
+    if (calls.length === 0) return runHere(ping, { host: name }, host.kind === 'VIP' ? attempt : 1)
     const pinged = runCall(ping, { host: name })
     const silent = pinged.then(({ report }) =>
       report.problems.some(({ rule }) => hasTrait(rule, 'silent host')),
@@ -70,7 +70,7 @@ export async function listTasks(plan: ClusterPlan, layout: Layout, context: Agen
     const family = systemOf(host.name, context.site)
     const localCall = host.local && commandOf(host.local.call, checks)
     const agent = { ...host, name, family, calls, localCall, isSilent: silent }
-    const heard = await askHost(agent, look, context)
+    const heard = await askHost(agent, attempt, context)
     return { ...heard, reports: [...heard.reports, { host: name, ...(await pinged).report }] }
   }
   const planned = plan.hosts.flatMap(host =>
@@ -83,14 +83,18 @@ export async function listTasks(plan: ClusterPlan, layout: Layout, context: Agen
         return (await runCheck(words, context, formatSiteKey(about))).report
       }
       return [
-        { about, run: look => runHere(call, about, look), sample: port === undefined ? undefined : sample },
+        {
+          about,
+          run: attempt => runHere(call, about, attempt),
+          sample: port === undefined ? undefined : sample,
+        },
       ]
     }),
   )
   const added = options.call.map(line => ({
-    run: async (look?: AttemptNumber) => {
+    run: async (attempt?: AttemptNumber) => {
       const words = splitWords(line)
-      const { report, options } = await runOnce(words, undefined, look)
+      const { report, options } = await runOnce(words, undefined, attempt)
       const isUdp = words.includes('--udp') || (words.includes('--dns') && options?.transport !== 'tcp')
       return { reports: [{ ...locate(report, layout), ...(isUdp && overUdp), ...report }] }
     },

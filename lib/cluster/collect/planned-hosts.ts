@@ -3,7 +3,7 @@ import { advise, quote } from '@lvs/plugin/text'
 import { describeFailure } from '#agent/summarize.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { NamedHost } from '#wire/layout.ts'
-import { listPrograms } from '#wire/older-trees.ts'
+import { listPrograms } from '#wire/list-programs.ts'
 import type { SentProgram } from '#wire/program.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 

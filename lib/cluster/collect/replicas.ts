@@ -5,9 +5,9 @@ import { formatEndpoint, groupAlike, namesOf, parseAddress, type Replication } f
 import type { DatabaseResult } from '@lvs/checks/facts'
 import { undefinedIfEmpty } from '#core/lists.ts'
 import { AddressIndex } from '#site/plan/address-index.ts'
+import { listPools, listPrograms } from '#wire/list-programs.ts'
 import { identifyReplica, isCurrent, isWaitingReplica } from '#wire/occurrence-times.ts'
 import type { Occurrences } from '#wire/occurrences.ts'
-import { listPools, listPrograms } from '#wire/older-trees.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 

@@ -83,16 +83,16 @@ export async function runPlan(
   const index = new AddressIndex(layout)
   const waiting = new Map(many.map(host => [nameOf(host), host]))
   const select = (names: readonly string[]) => names.flatMap(name => waiting.get(name) ?? [])
-  const looks = new Map<ClusterHost, Promise<AgentResults>>()
+  const checked = new Map<ClusterHost, Promise<AgentResults>>()
   // A silent VIP needs seconds, so it must not queue behind its real servers.
   const starts = { director: new Semaphore(1), 'real server': new Semaphore(1), VIP: new Semaphore(1) }
   // The answers of services are read between two hosts. Otherwise they would seem late on a busy monitoring host.
   const checkInTurn = (host: ClusterHost) => starts[host.kind].run(handleEvents).then(() => runTask(host))
   const checkOnce = (host: ClusterHost) =>
-    looks.getOrInsertComputed(host, () => hadHeadStart.then(() => checkInTurn(host)))
+    checked.getOrInsertComputed(host, () => hadHeadStart.then(() => checkInTurn(host)))
   // A silent host uses up the time limit of its services. So likely suspects are checked meanwhile, but only real ones count.
   const checkEarly = (names: readonly string[]) => {
-    for (const host of select(names)) if (looks.size < max) checkOnce(host).catch(() => undefined)
+    for (const host of select(names)) if (checked.size < max) checkOnce(host).catch(() => undefined)
   }
   const follow = async (running: Promise<AgentResults>) => {
     const heard = await running
@@ -168,7 +168,7 @@ export async function runPlan(
   return {
     layout,
     reports: heard.flatMap(({ reports }) => reports),
-    lapses: heard.flatMap(({ lapse }) => lapse ?? []),
+    collectionErrors: heard.flatMap(({ collectionError }) => collectionError ?? []),
     views,
     ...(neighbours && { neighbours }),
     ...(timings && { timings }),
@@ -246,7 +246,7 @@ export async function timeSlowServers(
   const buckets = new Map((await Promise.all(repeated)).flat())
   const memory = await loadTraffic(nameInCache(options, 'own', vips.toSorted()[0]), probes, deadline)
   if (memory.subjects.size + buckets.size === 0) return undefined
-  const news = { source: 'own requests', time: deadline.today(), stretches: buckets } as const
+  const news = { source: 'own requests', time: deadline.today(), buckets } as const
   return listByServer(await continueTraffic(memory, news))
 }
 

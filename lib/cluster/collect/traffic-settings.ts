@@ -8,7 +8,7 @@ import { namesOf, unique, uniqueBy } from '@lvs/checks/core'
 import type { Site } from '@lvs/objects/site'
 import { isGiven, type SiteTraffic, toSiteKey } from '@lvs/objects/site'
 import { advise } from '@lvs/plugin/text'
-import { listPrograms } from '#wire/older-trees.ts'
+import { listPrograms } from '#wire/list-programs.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { TrafficSetting } from '#wire/traffic.ts'
 

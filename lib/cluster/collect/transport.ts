@@ -140,7 +140,7 @@ async function callBySsh<Answer>(
 async function explainLimit({ stdout }: CommandResult): Promise<Failure | undefined> {
   if (!stdout.includes('{"')) return undefined
   // Loaded on demand, because a relayed check needs no schema.
-  return (await import('#wire/read-answer.ts')).findExceededLimit(stdout)
+  return (await import('#wire/read-answer.ts')).explainRefusal(stdout)
 }
 
 function listPluginDirectories({ nrpe }: Site): string[] {

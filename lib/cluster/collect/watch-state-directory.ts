@@ -30,7 +30,10 @@ export async function watchStateDirectory(
   if (refusal === undefined) return gaps[0] === undefined ? snapshot : addNote(gaps[0].reason)
   const { text: reason, hint: actions = [] } = refusal
   if (isService)
-    return { ...snapshot, lapses: [...(snapshot.lapses ?? []), { kind: 'no store', reason, actions }] }
+    return {
+      ...snapshot,
+      collectionErrors: [...(snapshot.collectionErrors ?? []), { kind: 'no store', reason, actions }],
+    }
   return addNote(
     [`the monitoring host cannot write to its state directory: ${reason}`, formatHint(actions) ?? []]
       .flat()

@@ -31,9 +31,9 @@ import { refuseUnknownTrackers } from '#site/plan/trackers.ts'
 import { names } from '#wire/fields.ts'
 import { hasTakenOver } from '#wire/handover.ts'
 import { unpackHandover } from '#wire/handover-content.ts'
+import { listPools, listPrograms } from '#wire/list-programs.ts'
 import { identifyOccurrence } from '#wire/occurrence-times.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
-import { listPools, listPrograms } from '#wire/older-trees.ts'
 import type { SentProgram } from '#wire/program.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { ratePage } from '#wire/website-answers.ts'
@@ -72,7 +72,7 @@ interface Round {
 
 /** The results of a run, with all that is needed for further queries. */
 interface Surveyed {
-  readonly look: Snapshot
+  readonly snapshot: Snapshot
   /** Absent if nothing was checked. */
   readonly found?: AskedCluster
   /** How many reports at the end of the list compare the configurations. */
@@ -99,16 +99,18 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     // No check follows, so a busy director may use most of the time.
     if (options.configuration) await survey.finish(0.8 * remaining(deadline))
     const { plan, gathered: ofChecks } = await runRounds(survey, neededProbes)
-    if (plan === undefined) return { look: finish(ofChecks) }
+    if (plan === undefined) return { snapshot: finish(ofChecks) }
     if (ofChecks.reports.length >= manyReports) collectGarbage()
     const problem = options.configuration ? undefined : await findOwnOutage(ofChecks, context)
     if (problem !== undefined)
-      return { look: finish({ problem, layout: emptyLayout(ofChecks.layout.name), reports: [], views: [] }) }
+      return {
+        snapshot: finish({ problem, layout: emptyLayout(ofChecks.layout.name), reports: [], views: [] }),
+      }
     const gathered: UntimedSnapshot = await addWebsites(ofChecks, plan, neededProbes)
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources)
     const found: AskedCluster = { directors, plan, asking: neededProbes }
-    const { reports: compared, lapses } = await checkConfiguration(found, silentPeers)
+    const { reports: compared, collectionErrors } = await checkConfiguration(found, silentPeers)
     refuseUnknownTrackers(directors, given)
     const leaderScripts = [...site['leader-scripts'], ...options['leader-script']]
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
@@ -122,7 +124,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const snapshot = finish({
       ...gathered,
       reports: [...gathered.reports, ...compared],
-      lapses: [...(gathered.lapses ?? []), ...lapses],
+      collectionErrors: [...(gathered.collectionErrors ?? []), ...collectionErrors],
       origins: listOrigins(directors),
       states: undefinedIfEmpty(options.state),
       isOnlyConfiguration: options.configuration || undefined,
@@ -133,7 +135,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       trafficSettings: traffic.settings,
       usedPools: await loadUsedPools(gathered, options, context.probes),
       ...earlier,
-      replicas: findReplicas(gathered, earlier.sightings, deadline.today()),
+      replicas: findReplicas(gathered, earlier.occurrences, deadline.today()),
       ...(leaderScripts.length > 0 && { leaderScripts }),
       accepted: failoverStates.flatMap(([rule, state]) => (state === 'OK' ? rule : [])),
       naming: nameCluster(options),
@@ -143,9 +145,9 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       ...(notes.length > 0 && { notes }),
       ...findPlannedHosts(options, gathered),
     })
-    return { look: snapshot, found, compared: compared.length }
+    return { snapshot, found, compared: compared.length }
   } catch (error) {
-    return { look: finish(refuse(error, given)) }
+    return { snapshot: finish(refuse(error, given)) }
   }
 }
 
@@ -193,9 +195,11 @@ async function runRounds(survey: Survey, context: AgentContext): Promise<Round> 
   return round
 }
 
-function isSilent(address: string, { layout, lapses = [] }: UntimedSnapshot): boolean {
+function isSilent(address: string, { layout, collectionErrors = [] }: UntimedSnapshot): boolean {
   const name = layout.directors.find(({ addresses }) => addresses[0] === address)?.name
-  return lapses.some(lapse => lapse.kind === 'silent agent' && lapse.host === name)
+  return collectionErrors.some(
+    collectionError => collectionError.kind === 'silent agent' && collectionError.host === name,
+  )
 }
 
 function havePlanInCommon(one: readonly DirectorSource[], other: readonly DirectorSource[]): boolean {
@@ -303,12 +307,12 @@ export function takeOver(
   options: ClusterOptions,
   now: number,
 ): LoadedOccurrences {
-  const { sightings: own = { list: [] }, observer } = earlier
+  const { occurrences: own = { list: [] }, observer } = earlier
   const { about, handover } = options
   if (about === undefined || hasTakenOver(own, options)) return earlier
   // The user of the other node may have another id.
-  const handed: Occurrence[] = unpackHandover(handover?.packed).sightings.map(sighting =>
-    sighting.observer === undefined ? sighting : { ...sighting, observer },
+  const handed: Occurrence[] = unpackHandover(handover?.packed).occurrences.map(occurrence =>
+    occurrence.observer === undefined ? occurrence : { ...occurrence, observer },
   )
   const replaced = new Set(handed.map(identifyOccurrence))
   // A silence that the other node has ended leaves no entry.
@@ -317,7 +321,7 @@ export function takeOver(
     each => !replaced.has(identifyOccurrence(each)) && !isEnded(each),
   )
   const list: Occurrence[] = [...handed, ...kept]
-  return { ...earlier, sightings: { ...own, list, terms: { ...own.terms, [about]: now } } }
+  return { ...earlier, occurrences: { ...own, list, terms: { ...own.terms, [about]: now } } }
 }
 
 /**

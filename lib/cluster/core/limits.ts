@@ -5,9 +5,9 @@
 export const clusterLimits = {
   /** Bytes of the results of an agent, before compression. */
   unpackedAnswer: 2_000_000,
-  /** Per cluster: `visits` limits the test requests to websites, and `sightings` the occurrences of each kind. */
+  /** Per cluster: `visits` limits the test requests to websites, and `occurrences` the occurrences of each kind. */
   visits: 10_000,
-  sightings: 1_000,
+  occurrences: 1_000,
   /** Characters that a service hands over to another node of Icinga 2. */
   handover: 16_000,
   /** The number of services, and of servers, that a saved alarm names. */
@@ -16,7 +16,7 @@ export const clusterLimits = {
   settings: 50_000,
   unpackedSettings: 4_000_000,
   /** The number of settings that one snapshot unpacks. */
-  settingsOfLook: 250_000,
+  settingsOfSnapshot: 250_000,
   /** The network interfaces whose sysctls are read. Each has more than a hundred. */
   linksWithSysctls: 16,
   comparedRoutes: 5_000,

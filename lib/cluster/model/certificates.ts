@@ -95,7 +95,7 @@ export function ignoreExpiring(snapshot: Snapshot): Snapshot {
   const forgiveAnswer = (each: DirectAnswer): DirectAnswer => {
     const { problem, ...well } = each
     const isWarning: boolean = problem?.rule === 'certificate-expires' && !problem.doesHurt
-    // An agent before 0.10.0 does not send the date, so listCertificates() lacks it.
+    // Without the date, listCertificates() lacks it.
     return isWarning && each.certificateEnd !== undefined ? well : each
   }
   const { websites } = snapshot

@@ -65,7 +65,7 @@ export interface Cluster
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
   readonly certificates: readonly Certificate[]
   /** When this run and the earlier ones have first and last seen each problem. */
-  readonly sightings: readonly Occurrence[]
+  readonly occurrences: readonly Occurrence[]
   readonly terms: TakeoverTimes | undefined
   readonly settings: ClusterSettings
   /** What the checks could not check. */
@@ -126,7 +126,7 @@ export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> 
   )
     return withSharedCauses(buildCluster(taken, chosen))
   const { cluster } = known
-  const settings = new ClusterSettings(taken, cluster, cluster.certificates, cluster.sightings)
+  const settings = new ClusterSettings(taken, cluster, cluster.certificates, cluster.occurrences)
   const { hasNoStore, savedState, notes = [] } = taken
   return withSharedCauses({ ...cluster, settings, hasNoStore, savedState, notes })
 }
@@ -172,8 +172,8 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
     isStarved: snapshot.isStarved,
     hasNoStore: snapshot.hasNoStore,
     savedState: snapshot.savedState,
-    sightings: occurrences,
-    terms: snapshot.sightings?.terms,
+    occurrences,
+    terms: snapshot.occurrences?.terms,
     observer: snapshot.observer,
     usedPools: snapshot.usedPools,
     grace,

@@ -24,7 +24,7 @@ export interface Fault {
   readonly isUnproven: boolean
   /** True if it follows from planned work, and clients are not affected. */
   readonly isPlanned: boolean
-  readonly harms: readonly ClientImpact[]
+  readonly impacts: readonly ClientImpact[]
   /** The faults whose problems it has taken as consequences, because they share its change or its symptom. */
   readonly absorbed?: readonly Fault[]
   /** What its pools have in common, if it has joined them for that. */

@@ -114,10 +114,7 @@ function readDirector(
   }
 }
 
-/**
- * Returns the tracked scripts that stop keepalived, and whether that moves the VIPs.
- * Agents before 0.13.0 do not report whether the user of the script may stop keepalived.
- */
+/** Returns the tracked scripts that stop keepalived, and whether that moves the VIPs. */
 function readStoppingScripts(reports: readonly Report[]): Director['stoppers'] {
   return new Map(
     reports

@@ -54,7 +54,10 @@ export interface Problem
   /** The action with which a person ends its alarm, because no visitor shows a repair. */
   readonly confirmation?: Action | undefined
   /** From `weigh`: if clients are affected, the state of the service Clients, and for which targets. */
-  readonly harm?: { readonly state: 'CRITICAL' | 'WARNING'; readonly targets: readonly (Service | string)[] }
+  readonly impact?: {
+    readonly state: 'CRITICAL' | 'WARNING'
+    readonly targets: readonly (Service | string)[]
+  }
   /** The requests of real clients that show it. */
   readonly traffic?: TrafficFinding
 }
@@ -145,7 +148,7 @@ export function findBasis(problem: Problem): EvidenceBasis {
   return basis !== 'observed' && doClientsNotice(problem) ? 'inferred' : basis
 }
 
-/** True if the failures of real clients are too new for a notification. Agents before 0.12.0 do not measure that. */
+/** True if the failures of real clients are too new for a notification. */
 export function isBrief({ rule, values: { lasted = minSecondsForNotification } }: Problem): boolean {
   return hasTrait(rule, 'of traffic') && lasted < minSecondsForNotification
 }

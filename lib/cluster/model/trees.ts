@@ -19,7 +19,6 @@ import { readVirtualServer } from '#balancers/ipvs/tree.ts'
 import type { AddressIndex } from '#site/plan/address-index.ts'
 import type { HostView, Report } from '#wire/answer.ts'
 import type { VirtualService } from '#wire/layout.ts'
-import { readTree } from '#wire/older-trees.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { joinFacts } from './hosts.ts'
 import type { ClusterParts, Director, DirectorTree, Service, ServiceBranch, Vip } from './parts.ts'
@@ -36,12 +35,11 @@ export function listTrees(snapshot: Snapshot, sources: Sources): DirectorTree[] 
     const view: HostView | undefined = snapshot.views.find(({ host }) => host === director.name)
     const reports: Report[] = snapshot.reports.filter(({ host }) => host === director.name)
     const proxies = (view?.programs ?? []).flatMap((program): DirectorTree | [] => {
-      const { websites, pools } = readTree(program, reports)
+      const { name, socket, reload, traffic, websites, pools } = program
       const placed: Pool[] = pools.map(pool => ({
         ...pool,
         servers: pool.servers.map(server => ({ ...server, host: findHost(server.address, director.name) })),
       }))
-      const { name, socket, reload, traffic } = program
       const own = { director: director.name, balancer: findBalancer(name), socket, reload }
       return websites.length + pools.length === 0 ? [] : { ...own, websites, pools: placed, traffic }
     })

@@ -61,7 +61,7 @@ function breaksScript({ rule, about, values }: Problem, use: ScriptUse): boolean
 
 /**
  * True if a problem proves that the part is broken, false if it may still work.
- * Agents before 0.13.0 do not report what a script is used for.
+ * A script that cannot run only proves that if its use is known.
  */
 export function isCertain({ rule, about, values }: Problem): boolean {
   if (hasTrait(rule, 'script cannot run')) return (values.keywords ?? about.trackers) !== undefined

@@ -27,9 +27,9 @@ type Judge = (leaving: string | undefined) => readonly Concern[]
 export function listClientProblems({ problems, faults }: Cluster): readonly Problem[] {
   return known.getOrInsertComputed(problems, () => {
     const felt = new Set(
-      faults.flatMap(({ hurting: affecting, harms }) => [
+      faults.flatMap(({ hurting: affecting, impacts }) => [
         ...affecting,
-        ...harms.map(({ problem }) => problem),
+        ...impacts.map(({ problem }) => problem),
       ]),
     )
     return problems

@@ -46,26 +46,21 @@ export const clusterFiles = {
   /** Snapshots and outputs for the other services. Each reader limits their age with --shared. */
   shared: { name: '*', schema: 'text', readers: 'owner', maxBytes: 64 * MB },
   /** The history. Like the pager, it keeps a limited number of files. */
-  history: { name: 'history.*', schema: 'text', readers: 'owner', maxBytes: 8 * MB },
+  history: { name: 'history.*', schema: 'text', format: 2, readers: 'owner', maxBytes: 8 * MB },
   pager: { name: 'pager.*', schema: 'text', readers: 'owner' },
   /**
    * The occurrences. `maxAhead` allows for two runs that end in the wrong order.
    * Most kinds of occurrences expire before `lifetime`.
    */
-  sightings: {
+  occurrences: {
     name: 'sightings-*',
     schema: 'wire',
+    format: 2,
     readers: 'monitoring',
     lifetime: 30 * day,
     maxAhead: 60_000,
     maxBytes: 8 * MB,
   },
-
-  // Only 0.12.0 saves these files. A run without occurrences loads them.
-  spells: { name: 'spells-*', schema: 'wire', readers: 'monitoring' },
-  onsets: { name: 'last-look-*', schema: 'wire', readers: 'monitoring' },
-  outages: { name: 'outages-*', schema: 'wire', readers: 'monitoring' },
-  replicas: { name: 'replicas-*', schema: 'wire', readers: 'monitoring' },
 } as const satisfies Record<string, StateFileDeclaration>
 
 /** Lists the files whose keys begin with `start`. Each `name` is a key for `openStored`. */

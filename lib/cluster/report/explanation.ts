@@ -84,11 +84,11 @@ export function explainFault(
   details: FaultDetails,
   served?: string,
 ): FaultExplanation {
-  const { consequences, uncertain, harms } = fault
+  const { consequences, uncertain, impacts } = fault
   const { stay, disagreement, inquiry } = details
   const rootCause: RootCause = findRootCause(fault, inquiry)
   const isInFirstLine = (each: Problem): boolean =>
-    isMeasured(each) && harms.some(({ problem }) => problem === each)
+    isMeasured(each) && impacts.some(({ problem }) => problem === each)
   const [certain = [], possible = []] = [false, true].map(is =>
     summarizeConsequences(
       consequences.filter(consequence => uncertain.has(consequence) === is && !isInFirstLine(consequence)),
@@ -103,12 +103,12 @@ export function explainFault(
     problems.some(problem =>
       problem.place === 'service'
         ? !fault.hurting.includes(problem)
-        : !(fault.shared && problem.shows === 'pool' && harms.length > 0),
+        : !(fault.shared && problem.shows === 'pool' && impacts.length > 0),
     )
   const isVisit = (problem: Problem): boolean => isOfWebsite(problem) && !isMeasured(problem)
-  const [who] = describeImpacts(harms)
+  const [who] = describeImpacts(impacts)
   const others: string[] = describeImpacts(
-    harms.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
+    impacts.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
   ).flatMap(({ text }) => (text === who?.text ? [] : text))
   const ofRule: NonEmpty<string> = describeShared(fault, inquiry) ?? describeCause(fault, cluster, stay)
   const reason: NonEmpty<string> =

@@ -78,7 +78,7 @@ export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): 
     // If the other director has left the role later, a split brain has ended then.
     if (time !== undefined && (handedOver === undefined || handedOver > time))
       return [{ instance, host, time, kind }]
-    // Older agents only report when a director has lost the role.
+    // Only the log of the director that has lost the role shows a time.
     return handedOver === undefined
       ? []
       : [{ instance, host, time: handedOver, kind: 'failover', isEstimate: true }]

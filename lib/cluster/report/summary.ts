@@ -132,7 +132,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
 function describeWell(cluster: Cluster, faults: readonly Fault[]): string | undefined {
   const isWell: boolean =
     listTestedServices(cluster).length > 0 &&
-    !faults.some(({ hurtsUsers, harms }) => hurtsUsers || harms.length > 0) &&
+    !faults.some(({ hurtsUsers, impacts }) => hurtsUsers || impacts.length > 0) &&
     !cluster.problems.some(isDoubt) &&
     followClients(cluster).ways.every(({ service, vip }) => service || vip)
   return isWell ? describeServed(cluster, faults[0]?.state === 'CRITICAL') : undefined

@@ -50,9 +50,8 @@ export interface SavedAlarmState {
   readonly notices: readonly (Notice | undefined)[]
   /** True if `seen` differs from the run before, so the next run must confirm it. */
   readonly isChanging?: boolean
-  /** The keys of lost servers, to track shared causes. Absent up to 0.12.0. */
+  /** The keys of lost servers, to track shared causes. */
   readonly lost?: readonly LostKey[]
-  /** Absent up to 0.13.0. */
   readonly tracking?: StateTracking
 }
 

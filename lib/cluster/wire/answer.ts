@@ -93,19 +93,12 @@ export const problemSchema = z.object({
   text,
   /** The same with its placeholders, if it has any. */
   phrase: lenient(phrase),
-  /** The actions in one line. */
-  hint: optionalText,
-  /**
-   * The addresses that the text names, in a stored problem without `about`:
-   * `192.0.2.21`, `192.0.2.10 80`, `FWM 1`.
-   */
-  mentions: arrayOf(name, 200).optional(),
   about: lenient(about.partial()),
   clients: z.enum(['all fail', 'some fail', 'slow', 'nothing yet', 'unknown']).optional().catch('unknown'),
   values: lenient(values),
   actions: lenient(actions),
 })
-/** A finding that is not OK. Agents before 0.10.0 send no ProblemData. */
+/** A finding that is not OK. */
 export type SentProblem = TypeOf<typeof problemSchema>
 /** The facts of a problem. The diagnosis uses nothing else but its rule and its state. */
 export type ProblemData = Required<Pick<SentProblem, 'about' | 'clients' | 'values' | 'actions'>>
@@ -118,7 +111,7 @@ export const sentReport = z
     state,
     /** The findings that are not OK. */
     problems: arrayOf(problemSchema, 50),
-    /** What the check has observed. Absent before 0.12.0: older-facts.ts infers it. */
+    /** What the check has observed. */
     observed: lenient(observedSchema),
     /** The states that its call gives to rules. */
     states: lenient(states),
@@ -138,7 +131,7 @@ export const sentReport = z
     shares: lenient(arrayOf(problemSchema, 3)),
     /** Its advice about tracked scripts that stop keepalived. */
     stoppers: lenient(arrayOf(problemSchema, 3)),
-    /** What it could not check. Agents before 0.10.0 do not send this. */
+    /** What it could not check. */
     unchecked: arrayOf(gap, 100).optional(),
     /** When the first certificate of a service expires, or one of its issuers. */
     certificateEnd: lenient(certificateEnd),
@@ -230,7 +223,7 @@ const instanceHistorySchema = z.object({
    * `last` is the event that has made it FAULT or has stopped it.
    */
   idle: z.object({ seconds, isExact: z.boolean(), last: cause.optional() }).optional(),
-  /** How it became MASTER. undefined if the log shows another role, and from agents before 0.10.0. */
+  /** How it became MASTER. undefined if the log shows another role. */
   master: lenient(
     z.object({
       /** On the clock of its host. Unlike an age, this is the same in each run. */
@@ -256,7 +249,7 @@ const instance = z.object({
   standing: lenient(electionStateSchema),
   /** The addresses from which it may send multicast adverts. */
   sources: lenient(arrayOf(name, 20)),
-  /** What the log shows about the instance. Absent without a log, and from agents before 0.10.0. */
+  /** What the log shows about the instance. Absent without a log. */
   past: lenient(instanceHistorySchema),
 })
 export type Instance = TypeOf<typeof instance>
@@ -276,7 +269,7 @@ const localService = z
     isHeld: z.boolean(),
     socket: z.enum(socketStates).catch('unknown'),
   } satisfies KeysOf<ServiceReadiness>)
-  /** `connections`: the established ones, on the VIP owner. Absent if they are unknown, and from agents before 0.10.0. */
+  /** `connections`: the established ones, on the VIP owner. Absent if they are unknown. */
   .extend({ connections: lenient(z.int().min(0)) })
 export type LocalService = TypeOf<typeof localService>
 
@@ -355,49 +348,46 @@ export const sentView = z.object({
   /** The VRRP instances. Absent if the host is not a director, or if the check cannot read its addresses. */
   instances: arrayOf(instance, 2_000).optional(),
   table: z.array(row).optional(),
-  /** The IPVS settings and connections. Absent without IPVS, and from agents before 0.10.0. */
+  /** The IPVS settings and connections. Absent without IPVS. */
   kernel: lenient(kernel),
-  /** The traffic counters of the virtual servers. Absent without the permission for ipvsadm, and from agents before 0.10.0. */
+  /** The traffic counters of the virtual servers. Absent without the permission for ipvsadm. */
   counters: lenient(z.array(counters)),
-  /**
-   * The traffic of the real servers, according to the IPVS list of connections. Idle virtual servers are missing.
-   * Absent from agents before 0.12.0.
-   */
+  /** The traffic of the real servers, according to the IPVS list of connections. Idle virtual servers are missing. */
   forwarded: serverTrafficSchema,
-  /** Set if `forwarded` only lacks the idle virtual servers. Absent from a shortened response, and from agents before 0.14.0. */
+  /** Set if `forwarded` only lacks the idle virtual servers. Absent from a shortened response. */
   hasAllTraffic: flag,
   /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
   addresses: lenient(names),
-  /** The MAC addresses of a director, without virtual ones. Older agents do not send them. */
+  /** The MAC addresses of a director, without virtual ones. */
   macs: lenient(arrayOf(name, 100)),
-  /** How keepalived is run. Absent for keepalived.service, and from agents before 0.10.0. */
+  /** How keepalived is run. Absent for keepalived.service. */
   manager: managerSchema,
-  /** The VIPs that a director without VRRP has. Absent from agents before 0.12.0. */
+  /** The VIPs that a director without VRRP has. */
   ownVips: lenient(names),
   /** VIPs outside its networks. */
   routed: lenient(names),
-  /** The interfaces with their IPv4 addresses. Absent without IPv4 VIPs that have a subnet, and from agents before 0.11.0. */
+  /** The interfaces with their IPv4 addresses. Absent without IPv4 VIPs that have a subnet. */
   links: lenient(arrayOf(link, 100)),
   /** Set if the firewall drops the multicast adverts of some senders. */
   advertFilter: lenient(advertFilter),
   /**
    * The instances whose vmac may send IGMP.
-   * Absent without a vmac, if the firewall was not read completely, and from agents before 0.13.0.
+   * Absent without a vmac, and if the firewall was not read completely.
    */
   igmpSenders: lenient(names),
-  /** The tunnels of a director with TUN. Absent from agents before 0.12.0. */
+  /** The tunnels of a director with TUN. */
   tunnels: lenient(arrayOf(sentTunnel, 100)),
-  /** The tunnel endpoints of a real server whose check does not know the type of its tunnels. Absent from agents before 0.12.0. */
+  /** The tunnel endpoints of a real server whose check does not know the type of its tunnels. */
   tunnelEnds: lenient(tunnelEnds),
   /** Only for lvs_readiness: all networks whose packets this host accepts. Absent if a rule may redirect others. */
   accepted: lenient(arrayOf(z.object({ address: name, prefix: z.int().min(0).max(128) }), 2_000)),
   /** The services that a director serves itself. */
   services: arrayOf(localService, 2_000).optional(),
-  /** The programs behind these services, with their backends. Absent from agents before 0.11.0. */
+  /** The programs behind these services, with their backends. */
   programs: lenient(arrayOf(programSchema, 50)),
-  /** What HAProxy or nginx on a real server has served. Absent from agents before 0.12.0. */
+  /** What HAProxy or nginx on a real server has served. */
   served: lenient(arrayOf(servedSchema, 2_000)),
-  /** The counts of TCP segments. Absent from agents before 0.12.0. */
+  /** The counts of TCP segments. */
   segments: lenient(segmentsSchema),
   /** The data sources, such as logs, that belong to none of its `programs`. */
   sources: sourcesSchema,
@@ -409,7 +399,7 @@ export const viewSchema = sentView.extend({
   host: name,
   /** When the monitoring host got it. */
   time: optionalTime,
-  /** The settings of the host, which are sent beside the results. Absent from agents before 0.12.0. */
+  /** The settings of the host, which are sent beside the results. */
   settings: sectionsSchema.optional(),
   /** Why its agent has not checked its services. */
   whyNoServices: optionalText,

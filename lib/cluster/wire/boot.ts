@@ -1,5 +1,6 @@
 /** The schema of what an agent reports about its next boot. It contains names and places, but no content of a file. */
 
+import { migrateBootAnswer } from '@lvs/checks/migrations'
 import type { TypeOf } from '@lvs/checks/parsers'
 import { type Outcome, success } from '@lvs/checks/probe'
 import { clean } from '@lvs/plugin/text'
@@ -88,7 +89,7 @@ const lenientAnswer = answer.extend({ facts: arrayOf(lenient(fact), maxFacts) })
 export function readBootAnswer(output: string): Outcome<ParsedBootAnswer> | undefined {
   const sent = readEnvelope(output, { key: 'boot', number: bootFormat, noun: 'answer' })
   if (!sent?.ok) return sent
-  const { data, error } = lenientAnswer.safeParse(sent.value)
+  const { data, error } = lenientAnswer.safeParse(migrateBootAnswer(sent.value))
   if (data === undefined) return explainExcess(error)
   const facts = data.facts.filter(each => each !== undefined)
   return success({ ...data, facts, unknown: data.facts.length - facts.length })

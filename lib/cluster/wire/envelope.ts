@@ -2,7 +2,6 @@
 
 import { inflateSync } from 'node:zlib'
 import { fix } from '@lvs/checks/core'
-import { migrateAnswer } from '@lvs/checks/migrations'
 import { type Failure, failure, type Outcome, success } from '@lvs/checks/probe'
 import { formatSize } from '@lvs/plugin/text'
 import * as z from 'zod'
@@ -30,28 +29,31 @@ const refusal = z.object({ text: longText, actions: actions.optional() }).option
 
 /**
  * Returns the content of a response, which its own schema must still check, or undefined if the output is not a response.
- * The results of checks have no `format`, and their own schema reads their `problem`.
+ * The results of checks have their `format` and their `problem` inside of `packed`, so their own schema reads both.
  */
 export function readEnvelope(output: string, format?: AnswerFormat): Outcome<unknown> | undefined {
   try {
     const sent = JSON.parse(findLine(output))
     if (format !== undefined) {
       const number: number = z.int().parse(sent[format.key])
-      if (number !== format.number)
-        return failure('missing', `its ${format.noun} has the unknown format ${number}`, [
-          fix('Upgrade nagios-plugins-lvs on the monitoring host'),
-        ])
+      if (number !== format.number) return refuseFormat(format.noun, number)
       const problem = refusal.parse(sent.problem)
       if (problem !== undefined) return failure('missing', problem.text, problem.actions)
     }
-    if (typeof sent.packed !== 'string') return success(migrateAnswer(sent))
+    if (typeof sent.packed !== 'string') return success(sent)
     const bytes = inflateSync(Buffer.from(sent.packed, 'base64'), {
       maxOutputLength: clusterLimits.unpackedAnswer,
     })
-    return success(migrateAnswer(JSON.parse(bytes.toString())))
+    return success(JSON.parse(bytes.toString()))
   } catch (error) {
     return explainExcess(error)
   }
+}
+
+export function refuseFormat(noun: string, number: number): Failure {
+  return failure('missing', `its ${noun} has the unknown format ${number}`, [
+    fix('Upgrade nagios-plugins-lvs on the monitoring host'),
+  ])
 }
 
 /**

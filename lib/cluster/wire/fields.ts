@@ -69,7 +69,6 @@ export const actions = arrayOf(
 )
 
 export const gap = z.object({
-  /** Absent from agents before 0.14.0. */
   kind: lenient(name),
   subject: longText,
   reason: longText,

@@ -4,6 +4,7 @@
  */
 
 import { inflateSync } from 'node:zlib'
+import { toFormat2 } from '@lvs/checks/migrations'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { maxMemoryBytes } from './alarm-state.ts'
@@ -12,8 +13,8 @@ import { occurrencesSchema } from './occurrences.ts'
 import { storedAnswersSchema } from './websites.ts'
 
 const contentSchema = z.object({
-  /** The occurrences: when each problem was first and last seen. */
-  sightings: occurrencesSchema.shape.list,
+  /** When each problem was first and last seen. */
+  occurrences: occurrencesSchema.shape.list,
   /** The last responses of the websites that fail. */
   answers: storedAnswersSchema,
   usedPools: names,
@@ -22,11 +23,11 @@ export type HandoverContent = TypeOf<typeof contentSchema>
 
 /** Unpacks the content of a handover line. A missing or damaged line hands nothing over. */
 export function unpackHandover(packed: string | undefined): HandoverContent {
-  const nothing: HandoverContent = { sightings: [], answers: [], usedPools: [] }
+  const nothing: HandoverContent = { occurrences: [], answers: [], usedPools: [] }
   if (packed === undefined) return nothing
   try {
     const json = inflateSync(Buffer.from(packed, 'base64url'), { maxOutputLength: maxMemoryBytes })
-    return contentSchema.parse(JSON.parse(json.toString()))
+    return contentSchema.parse(toFormat2(JSON.parse(json.toString())))
   } catch {
     return nothing
   }

@@ -57,11 +57,12 @@ export function addHandover(finding: Finding, handover: Handover | null | undefi
  * Compresses the content for the handover line, which returns in a command line.
  * If it gets too long, each list keeps its beginning.
  */
-export function packHandover({ sightings, answers, usedPools }: HandoverContent): string {
-  const longest: number = Math.max(sightings.length, answers.length, usedPools.length)
+export function packHandover({ occurrences, answers, usedPools }: HandoverContent): string {
+  const longest: number = Math.max(occurrences.length, answers.length, usedPools.length)
   for (let size: number = longest; ; size = Math.floor(size / 2)) {
     const json: string = JSON.stringify({
-      sightings: sightings.slice(0, size),
+      format: 2,
+      occurrences: occurrences.slice(0, size),
       answers: answers.slice(0, size),
       usedPools: usedPools.slice(0, size),
     })

@@ -6,8 +6,8 @@
 import type { State } from '@lvs/plugin'
 import { clusterFiles } from '#probe/stored-files.ts'
 
-/** The limits of each history: `looks` is the number of snapshots, and `look` the bytes of one snapshot. */
-export const historyLimits = { looks: 200, bytes: 32_000_000, look: clusterFiles.history.maxBytes }
+/** The limits of each history. */
+export const historyLimits = { snapshots: 200, bytes: 32_000_000, bytesOfOne: clusterFiles.history.maxBytes }
 
 /** Who has recorded a snapshot. The two have separate histories, because only the monitoring system knows the downtimes. */
 export type Recorder = 'check' | 'status'
@@ -37,7 +37,7 @@ interface StoredSnapshot {
 export interface HistoryPeriod extends PeriodHeader {
   readonly end: number
   /** The saved snapshots, oldest first. */
-  readonly looks: readonly (StoredSnapshot & { readonly time: number })[]
+  readonly snapshots: readonly (StoredSnapshot & { readonly time: number })[]
 }
 
 export function nameSnapshot(heading: PeriodHeader, time: number): string {
@@ -50,7 +50,10 @@ const pattern: RegExp =
 
 /** Groups the files into periods, in the order in which they were recorded. Other files are ignored. */
 export function listPeriods(files: readonly StoredSnapshot[]): HistoryPeriod[] {
-  const periods = new Map<string, PeriodHeader & { end: number; looks: HistoryPeriod['looks'][number][] }>()
+  const periods = new Map<
+    string,
+    PeriodHeader & { end: number; snapshots: HistoryPeriod['snapshots'][number][] }
+  >()
   for (const file of files) {
     const [, key, recorder, number, first, interval, state, verdict = '', own] = pattern.exec(file.name) ?? []
     const [start, time] = [Number(first), Number(own)]
@@ -64,12 +67,12 @@ export function listPeriods(files: readonly StoredSnapshot[]): HistoryPeriod[] {
       state: state as PeriodHeader['state'],
       verdict,
       end: time,
-      looks: [],
+      snapshots: [],
     }))
     period.end = Math.max(period.end, time)
-    period.looks.push({ ...file, time })
+    period.snapshots.push({ ...file, time })
   }
-  for (const { looks } of periods.values()) looks.sort((one, other) => one.time - other.time)
+  for (const { snapshots } of periods.values()) snapshots.sort((one, other) => one.time - other.time)
   return [...periods.values()].sort((one, other) => one.number - other.number || one.start - other.start)
 }
 

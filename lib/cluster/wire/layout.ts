@@ -73,8 +73,8 @@ const service = z.object({
   onlyConnects: flag,
   /** According to the site file, its servers are API servers of Kubernetes. */
   isKubernetes: flag,
-  /** Why this UDP service gets no test request. `older agent`: its description has the health check, but not its query. */
-  unasked: z.enum(['no question', 'secret', 'older agent']).optional(),
+  /** Why this UDP service gets no test request. */
+  unasked: z.enum(['no question', 'secret']).optional(),
 })
 export type VirtualService = TypeOf<typeof service>
 

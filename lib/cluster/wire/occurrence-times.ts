@@ -14,7 +14,7 @@ export function isCurrent(
   now: number,
   minKeptMs: number = 0,
 ): boolean {
-  const { lifetime, maxAhead } = clusterFiles.sightings
+  const { lifetime, maxAhead } = clusterFiles.occurrences
   if (first > now + maxAhead || now - last > lifetime) return false
   switch (kind) {
     case 'outage':

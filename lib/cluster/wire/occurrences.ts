@@ -42,7 +42,7 @@ const alarmSchema = z.object({
   services: names,
   isCritical: z.boolean(),
   lasted: amount,
-  lastHarm: time,
+  lastImpact: time,
   minMs: optionalAmount,
   slowShare: optionalAmount,
   /** The counts for the text of the alarm (`shown`), and those from which a repair must differ (`proof`). */
@@ -124,13 +124,15 @@ export type AlarmTopic = keyof TakeoverTimes
 export const occurrencesSchema = z.object({
   /** The run that has saved them. */
   run: z.object({ began: time, ended: time, active: names }).optional(),
-  list: arrayOf(occurrenceSchema, kinds.length * clusterLimits.sightings),
+  list: arrayOf(occurrenceSchema, kinds.length * clusterLimits.occurrences),
+  /** Set if the list already has the run of its snapshot, so the model adds nothing. */
+  hasThisRun: flag,
   failovers: lenient(failoversSchema),
   /** When the runs of the last minute have ended. Each has sent test requests. */
-  recentRuns: lenient(arrayOf(time, clusterLimits.sightings)),
+  recentRuns: lenient(arrayOf(time, clusterLimits.occurrences)),
   rates: lenient(arrayOf(clientRateSchema, 20_000)),
   terms: termsSchema.optional(),
-  /** When the first run of this file began. Absent if 0.13.0 has created it. */
+  /** When the first run of this file began. Absent if that is unknown. */
   since: optionalTime,
   /** When the user has last run --confirm-repair. */
   confirmed: optionalTime,

@@ -1,7 +1,4 @@
-/**
- * The schema of the programs that serve the VIPs of a director, with their websites, pools and servers.
- * Agents before 0.12.0 only send pools, and one state for each server.
- */
+/** The schema of the programs that serve the VIPs of a director, with their websites, pools and servers. */
 
 import {
   contrastKinds,
@@ -15,7 +12,6 @@ import {
   obstacles,
   poolNeeds,
   roles,
-  serverStates,
   unusedReasons,
   type Website,
   type WebsiteAccess,
@@ -44,7 +40,7 @@ import {
 import { replicationSchema } from './replication.ts'
 import { sourcesSchema, trafficSchema } from './traffic.ts'
 
-const seen = z.enum(observations).optional().catch('unknown')
+const seen = z.enum(observations).catch('unknown')
 
 const defect = z.object({
   kind: z.enum(defectKinds).catch('check fails'),
@@ -63,14 +59,12 @@ const server = z.object({
   name,
   address: name,
   ofName: optionalName,
-  state: z.enum(serverStates).optional().catch('unknown'),
-  reason: optionalName,
   inUse: seen,
   whyUnused: lenient(z.enum(unusedReasons)),
   alive: seen,
   defect: defect.optional(),
   contrast: lenient(contrast),
-  role: z.enum(roles).optional().catch('unknown'),
+  role: z.enum(roles).catch('unknown'),
   seconds: optionalSeconds,
   weight: optionalAmount,
   isBackup: flag,
@@ -85,8 +79,7 @@ const pool = z.object({
   name,
   services: names,
   servers: arrayOf(server, limits.backEnds),
-  choosesRole: flag,
-  needs: z.enum(poolNeeds).optional().catch('any'),
+  needs: z.enum(poolNeeds).catch('any'),
   usesAllBackups: flag,
   isPartial: flag,
   detours: arrayOf(name, 100).optional(),
@@ -137,7 +130,7 @@ const wholeProgram = z
   } satisfies KeysOf<OwnProgram>)
   .extend({
     pools: arrayOf(pool, limits.backEnds),
-    websites: arrayOf(website, limits.websites).optional(),
+    websites: arrayOf(website, limits.websites),
     traffic: trafficSchema,
   })
 export type SentProgram = TypeOf<typeof wholeProgram>

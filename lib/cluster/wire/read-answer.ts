@@ -1,12 +1,15 @@
+import { migrateAnswer } from '@lvs/checks/migrations'
 import type { TypeOf } from '@lvs/checks/parsers'
 import type { Failure } from '@lvs/checks/probe'
+import * as z from 'zod'
 import { sentReport, sentView } from './answer.ts'
-import { explainExcess, readEnvelope } from './envelope.ts'
+import { explainExcess, readEnvelope, refuseFormat } from './envelope.ts'
 import { arrayOf } from './fields.ts'
-import { filterOlderQuotations, isOlder } from './older-text.ts'
 import { snapshotSchema } from './snapshot.ts'
+import { answerFormat } from './write-answer.ts'
 
 export const answerSchema = snapshotSchema.pick({ problem: true, began: true, ended: true }).extend({
+  format: z.literal(answerFormat),
   reports: arrayOf(sentReport, 2_000),
   view: sentView.optional(),
 })
@@ -15,21 +18,14 @@ type AgentAnswer = TypeOf<typeof answerSchema>
 /** Reads what writeAnswer() has written on another host. Returns undefined for anything else. */
 export function readAnswer(output: string): AgentAnswer | undefined {
   const sent = readEnvelope(output)
-  if (!sent?.ok) return undefined
-  const { data } = answerSchema.safeParse(sent.value)
-  return isOlder(Object(sent.value).version) ? filterOlderQuotations(data) : data
+  return sent?.ok ? answerSchema.safeParse(migrateAnswer(sent.value)).data : undefined
 }
 
-/** True if the outputs of the checks come from an older agent and may quote another program. They must not be saved then. */
-export function hasRawOutputs(output: string, { reports }: AgentAnswer): boolean {
-  if (!reports.some(({ problems }) => problems.some(({ values }) => values?.error !== undefined)))
-    return false
+/** Why readAnswer() has refused an output, if a limit or a later format is the reason. */
+export function explainRefusal(output: string): Failure | undefined {
   const sent = readEnvelope(output)
-  return isOlder(sent?.ok && Object(sent.value).version)
-}
-
-/** Why readAnswer() has refused an output, if a limit is the reason. */
-export function findExceededLimit(output: string): Failure | undefined {
-  const sent = readEnvelope(output)
-  return sent?.ok ? explainExcess(answerSchema.safeParse(sent.value).error) : sent
+  if (!sent?.ok) return sent
+  const { format } = Object(sent.value)
+  if (Number.isInteger(format) && format > answerFormat) return refuseFormat('answer', format)
+  return explainExcess(answerSchema.safeParse(migrateAnswer(sent.value)).error)
 }

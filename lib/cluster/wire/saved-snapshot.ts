@@ -1,6 +1,7 @@
 /** Writes and reads the file of `status --save`. People pass it on, so it is treated as hostile input. */
 
 import { fix, type Hint, namesOf, sumOf } from '@lvs/checks/core'
+import { migrateSavedSnapshot } from '@lvs/checks/migrations'
 import { list } from '@lvs/checks/parsers'
 import { type Failure, failure, type Outcome, success } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
@@ -9,11 +10,10 @@ import { clean, formatCount, formatSize, quote, shorten } from '@lvs/plugin/text
 import * as z from 'zod'
 import { describeExcess } from './excess.ts'
 import * as field from './fields.ts'
-import { filterOlderQuotations, isOlder } from './older-text.ts'
 import { type DirectorConfiguration, type Snapshot, snapshotSchema } from './snapshot.ts'
 
 /** The format number. A later version may add keys. Any other change needs a new number. */
-const format = 1
+const format = 2
 
 /** The maximum size of the file in bytes. Two directors with the largest descriptions need about half of it. */
 export const savedSnapshotLimit: number = 64_000_000
@@ -26,7 +26,7 @@ const max = { objects: 1_000_000, values: 4_000_000, clusters: 200, directors: 1
 const maxPairs = { parts: 1_000_000, trackers: 1_000_000, problems: 50_000_000 }
 
 export interface SavedSnapshot {
-  readonly look: Snapshot
+  readonly snapshot: Snapshot
   /** The other clusters of a monitoring host. undefined if the run was about one cluster or host. */
   readonly others?: readonly Snapshot[]
   readonly remarks?: readonly string[]
@@ -35,9 +35,9 @@ export interface SavedSnapshot {
 }
 
 /** One line of JSON, without control characters. */
-export function writeSavedSnapshot({ look, others, remarks, since }: SavedSnapshot): string {
+export function writeSavedSnapshot({ snapshot, others, remarks, since }: SavedSnapshot): string {
   const keepNumber = (_: string, value: unknown) => (isNotFinite(value) ? { number: `${value}` } : value)
-  return `${renderFacts({ format, version, look, others, remarks, since }, keepNumber)}\n`
+  return `${renderFacts({ format, version, snapshot, others, remarks, since }, keepNumber)}\n`
 }
 
 /** The encoding of the numbers that JSON lacks. */
@@ -101,7 +101,7 @@ const savedSnapshotSchema = (adapt(snapshotSchema) as z.ZodType<Snapshot>).super
 
 const content = z.object({
   /** The snapshot of the cluster. */
-  look: savedSnapshotSchema,
+  snapshot: savedSnapshotSchema,
   others: list(savedSnapshotSchema, max.clusters).optional(),
   remarks: list(adapt(field.text) as z.ZodString, 100).optional(),
   since: field.seconds.optional(),
@@ -122,18 +122,17 @@ function refuseSize(limit: string): Failure {
 export function readSavedSnapshot(file: string): Outcome<SavedSnapshot> {
   const parsed = parseJson(file.replace(/^\ufeff/, '').trimEnd())
   if (!parsed.ok) return parsed
-  const sent: Readonly<Record<string, unknown>> = Object(parsed.value)
+  const sent: Readonly<Record<string, unknown>> = Object(migrateSavedSnapshot(parsed.value))
   if ('causes' in sent) return refuse('it is the output of status --output json, not a saved snapshot')
   if (typeof sent.format === 'number' && sent.format > format)
     return refuse(`a later version has saved it, in format ${sent.format}`, [
       fix('Upgrade nagios-plugins-lvs on this host'),
     ])
-  if (!('look' in sent)) return refuse('it is JSON, but not a saved snapshot')
+  if (!('snapshot' in sent)) return refuse('it is JSON, but not a saved snapshot')
   if (sent.format !== format) return refuse('it has an invalid value at format')
   const { data, error } = content.safeParse(sent)
   const path = error?.issues[0]?.path ?? findChange(data, sent)
-  if (data !== undefined && path === undefined)
-    return limitWork(isOlder(sent.version) ? filterOlderQuotations(data) : data)
+  if (data !== undefined && path === undefined) return limitWork(data)
   const excess: string | undefined = describeExcess(error)
   if (excess !== undefined) return refuse(excess, saveOne)
   const place = (path ?? []).map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`)).join('')
@@ -146,7 +145,7 @@ export function readSavedSnapshot(file: string): Outcome<SavedSnapshot> {
 }
 
 function limitWork(saved: SavedSnapshot): Outcome<SavedSnapshot> {
-  const snapshots = [saved.look, ...(saved.others ?? [])]
+  const snapshots = [saved.snapshot, ...(saved.others ?? [])]
   const parts = sumOf(
     snapshots,
     ({ layout: { directors, realServers, vips, services } }) =>

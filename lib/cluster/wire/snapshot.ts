@@ -8,7 +8,6 @@ import { collectionErrorSchema } from './collection-error.ts'
 import { descriptionSchema } from './description/description.ts'
 import {
   actions,
-  arrayOf,
   flag,
   longText,
   name,
@@ -19,13 +18,12 @@ import {
   optionalTime,
   port,
   rule,
-  seconds,
   states,
   text,
   time,
 } from './fields.ts'
 import { layoutSchema } from './layout.ts'
-import { occurrenceSchema, occurrencesSchema } from './occurrences.ts'
+import { occurrencesSchema } from './occurrences.ts'
 import { databaseSchema, replicaSchema } from './replication.ts'
 import { pastSchema } from './settings/schema.ts'
 import { serverTrafficSchema, trafficSettingSchema } from './traffic.ts'
@@ -100,17 +98,13 @@ export type ConfigurationOrigin = TypeOf<typeof origin>
 
 export const snapshotSchema = z.object({
   /** Set if nothing was checked: the reason. */
-  problem: problemSchema
-    .pick({ text: true, hint: true, actions: true })
-    .extend({ isCutOff: flag })
-    .optional(),
+  problem: problemSchema.pick({ text: true, actions: true }).extend({ isCutOff: flag }).optional(),
   layout: layoutSchema,
   /** When the checks began and ended. */
   began: time,
   ended: time,
   reports: z.array(reportSchema),
-  /** The collection errors. Before 0.12.0, they were among the reports. */
-  lapses: z.array(collectionErrorSchema).optional(),
+  collectionErrors: z.array(collectionErrorSchema).optional(),
   /** One view for each host that has responded. */
   views: z.array(viewSchema),
   /** What the directors respond if they get the request to a VIP themselves. */
@@ -146,8 +140,8 @@ export const snapshotSchema = z.object({
   usedPools: optionalNames,
   /** The thresholds for traffic in the site file. */
   trafficSettings: z.array(trafficSettingSchema).optional(),
-  /** The occurrences: what earlier runs have seen, and when. The model adds this run. */
-  sightings: occurrencesSchema.optional(),
+  /** What earlier runs have seen, and when. The model adds this run. */
+  occurrences: occurrencesSchema.optional(),
   /** True if the occurrences could not be loaded or saved, so no notification may wait for a later run. */
   hasNoStore: flag,
   /** The saved occurrences after this run, and why it could not save them. Absent if the state directory is switched off. */
@@ -160,9 +154,6 @@ export const snapshotSchema = z.object({
    * Runs with the same observer have the same rights on the hosts.
    */
   observer: optionalName,
-  /** 0.12.0 has `spells` (periods of lost servers, absences, downtimes and faults) and `outages` instead of occurrences. */
-  spells: arrayOf(occurrenceSchema, 1_000).optional(),
-  outages: z.array(z.object({ service: name, pool: optionalName, isOfPage: flag, seconds })).optional(),
   /** The changes of settings that earlier snapshots have shown. */
   past: pastSchema.optional(),
   /** The seconds that the notification about a lost server waits. */

@@ -1,4 +1,4 @@
-/** The schema of the traffic of real clients. Agents before 0.12.0 send none. */
+/** The schema of the traffic of real clients. */
 
 import {
   failureKinds,
@@ -85,7 +85,7 @@ export const windowSchema = z.object({ ...bucketKeys, visitors })
 const traffic = z.object({
   source: z.enum(trafficSources),
   /** The time buckets of the recent traffic. */
-  stretches: arrayOf(bucket, maxBuckets),
+  buckets: arrayOf(bucket, maxBuckets),
   past: arrayOf(pastBucket, maxPastBuckets).optional(),
   usual: z
     .object({ share: share.optional(), ms: optionalAmount } satisfies KeysOf<TrafficBaseline>)
@@ -109,7 +109,7 @@ const sourceReport = z.object({
   needsRequests: flag,
 } satisfies KeysOf<SourceReport>)
 
-/** The state of the data sources of a host, such as logs. Agents up to 0.12.0 send none. */
+/** The state of the data sources of a host, such as logs. */
 export const sourcesSchema = lenient(arrayOf(sourceReport, maxSources))
 
 /** The traffic of one part, with one entry for each source. */

@@ -28,6 +28,9 @@ export const logNotes = {
   stop: 'keepalived stopped',
 } as const
 
+/** The format number of the results. A later agent may add keys. Any other change needs a new number. */
+export const answerFormat = 2
+
 /** The maximum size of a response in bytes. NRPE silently cuts one at 64 KiB. */
 const limit = 60_000
 
@@ -48,7 +51,7 @@ export function writeAnswer(
   { problem, began, ended, reports, views: [view] }: Snapshot,
   reserved: number = 0,
 ): string {
-  const whole = { version, problem, began, ended, reports, view }
+  const whole = { format: answerFormat, version, problem, began, ended, reports, view }
   const plain = renderFacts(whole)
   if (Buffer.byteLength(plain) + reserved < limit) return `${plain}\n`
   const kernel = view?.kernel && { settings: view.kernel.settings }
@@ -100,6 +103,7 @@ export function writeAnswer(
     .map(each => deflateSync(each).toString('base64'))
     .find(({ length }) => length < limit)
   const tooLong = {
+    format: answerFormat,
     problem: { text: `its results are longer than the limit of ${limit} bytes` },
     began,
     ended,
@@ -121,8 +125,7 @@ const trafficEdits: readonly TrafficEdit[] = [
 function selectSuspiciousTraffic(all: readonly ServerTraffic[]): ServerTraffic[] {
   const isRestless = ({ traffic }: ServerTraffic): boolean =>
     traffic.some(
-      ({ source, stretches: buckets, past }) =>
-        source === 'lifetimes' || mayAlarm(past) || buckets.length > 1,
+      ({ source, buckets, past }) => source === 'lifetimes' || mayAlarm(past) || buckets.length > 1,
     )
   const services = new Set(all.filter(isRestless).map(({ service }) => service))
   return all.filter(({ service }) => services.has(service))
@@ -130,9 +133,9 @@ function selectSuspiciousTraffic(all: readonly ServerTraffic[]): ServerTraffic[]
 
 /** Merges the time buckets into four, which still show a repair, the last minute, and how long a fault has lasted. */
 function mergeTimeBuckets(traffic: Traffic): Traffic {
-  const groups = Map.groupBy(traffic.stretches, ({ age }) => [3, 55, 150].findIndex(end => age < end))
+  const groups = Map.groupBy(traffic.buckets, ({ age }) => [3, 55, 150].findIndex(end => age < end))
   const past = traffic.past?.some(hasImpact) ? shortenPast(traffic.past, 6) : undefined
-  return { ...traffic, stretches: [...groups.values()].map(sumBuckets), past }
+  return { ...traffic, buckets: [...groups.values()].map(sumBuckets), past }
 }
 
 function stringify(answer: object, edit: TrafficEdit): string {

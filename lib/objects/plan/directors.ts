@@ -200,10 +200,9 @@ export function listVirtualServices(directors: readonly NamedDirector[]): Config
 }
 
 function joinBlocks(
-  known: ConfiguredService['block'],
-  other: ConfiguredService['block'],
+  first: ConfiguredService['block'],
+  second: ConfiguredService['block'],
 ): ConfiguredService['block'] {
-  const [first, second] = lacksQuestions(known) && !lacksQuestions(other) ? [other, known] : [known, other]
   // A server whose health checks differ counts twice, so that a request only uses what both directors check.
   const identify = ({ address, port, checkers }: DescribedRealServer): string =>
     JSON.stringify([
@@ -214,16 +213,6 @@ function joinBlocks(
   const servers = new Set(first.realServers.map(identify))
   const added = second.realServers.filter(server => !servers.has(identify(server)))
   return added.length === 0 ? first : { ...first, realServers: [...first.realServers, ...added] }
-}
-
-/** True if the block comes from an agent before 0.10.0, which does not describe the queries of DNS_CHECK and UDP_CHECK. */
-export function lacksQuestions({ realServers }: ConfiguredService['block']): boolean {
-  return realServers.some(({ checkers }) =>
-    checkers.some(
-      checker =>
-        /^(?:DNS|UDP)_CHECK$/.test(checker.type) && !('question' in checker) && !checker.publicQuestion,
-    ),
-  )
 }
 
 export function vipsOf({ vips }: DescribedInstance): string[] {

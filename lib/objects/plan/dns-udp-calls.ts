@@ -20,17 +20,16 @@ import { parseSiteKey } from '#site/service-key.ts'
 import type { Site, SiteOptions, SiteService } from '#site/site.ts'
 import { UserError } from '#site/user-error.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
-import { type ConfiguredService, lacksQuestions } from './directors.ts'
+import type { ConfiguredService } from './directors.ts'
 import { findOffer, listCheckersAt, listCommon } from './offer.ts'
 
 type Options = CheckCall['options']
 
-export type NoRequestReason = 'no question' | 'secret' | 'older agent'
+export type NoRequestReason = 'no question' | 'secret'
 
 export const whyUnasked: Readonly<Record<NoRequestReason, string>> = {
   'no question': 'no DNS_CHECK or UDP_CHECK shows what to ask',
   secret: 'the payload of the UDP_CHECK may contain a password',
-  'older agent': 'the agents of the directors are too old to describe the health check',
 }
 
 /**
@@ -172,7 +171,6 @@ export function keyOfCall(vip: string, call: CheckCall): string {
 }
 
 export function findWhyUnasked(virtual: ConfiguredService): NoRequestReason {
-  if (lacksQuestions(virtual.block)) return 'older agent'
   return listQuestions(virtual).some(({ kind }) => kind === 'secret') ? 'secret' : 'no question'
 }
 

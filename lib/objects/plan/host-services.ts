@@ -128,7 +128,7 @@ export function servicesOfRealServer(
 
 /**
  * Lets the real server check of a director accept a missing VIP: a director that serves only its own clients has the VIP
- * only as MASTER. The check sees that in its keepalived.conf, but older agents also need the option `state`.
+ * only as MASTER. The check can only see that while it may read keepalived.conf, so the call has the option `state`.
  */
 export function allowStandby(service: PlanService, director: NamedDirector, site: Site): PlanService {
   const { call } = service

@@ -153,7 +153,7 @@ export function refuseUnknownPreferences(
   setting: string,
 ): void {
   const candidates = directors.flatMap(({ model }) => model.instances.map(({ candidate }) => candidate))
-  // A silent director may have the tracker, and an agent before 0.10.0 does not describe its trackers.
+  // A silent director may have the tracker, and a description that was too long lacks its trackers.
   if (directors.some(director => !director.description && !director.copy) || candidates.includes(undefined))
     return
   const trackers = candidates.flatMap(candidate => candidate?.conduct?.watches ?? candidate?.trackers ?? [])

@@ -81,7 +81,7 @@ need('haproxy')('the real HAProxy', () => {
       const request = { proxy, config, pools: config.pools, services: [], isEdited: false }
       const { pools } = await within(60, deadline => reader.observe(request, probes, deadline))
       return pools[0]?.servers.flatMap(({ traffic = [] }) =>
-        traffic.map(({ source, stretches }) => ({ source, ...sumBuckets(stretches) })),
+        traffic.map(({ source, buckets }) => ({ source, ...sumBuckets(buckets) })),
       )
     }
     expect(await Promise.all([observe(log), observe(`${folder.path}/missing`)])).toMatchObject([

@@ -50,7 +50,7 @@ function makeProbes({ files, modified = now, available = 1e9, isOpenToAll, onRea
 }
 
 function spell(traffic: readonly Traffic[]): string {
-  const { requests, failed, failure: how } = sumBuckets(traffic.flatMap(({ stretches }) => stretches))
+  const { requests, failed, failure: how } = sumBuckets(traffic.flatMap(({ buckets }) => buckets))
   return `${failed} of ${requests}${how ? `, ${how.kind} ${how.code}` : ''}`
 }
 

@@ -83,7 +83,7 @@ test.each([
 ])('what-if cannot tell for %s, until the user has tested a failover', async (shape, reason) => {
   const look: string = readRecording(`shapes/${shape}/healthy`).looks.ssh ?? ''
   const saved = JSON.parse(look)
-  const tested: string = JSON.stringify({ ...saved, look: { ...saved.look, failoverTested: [vip] } })
+  const tested: string = JSON.stringify({ ...saved, snapshot: { ...saved.snapshot, failoverTested: [vip] } })
   const ask = (text: string): Promise<string> => askWhatIf(text, ['--fail', 'lvs1'])
   expect(await ask(look)).toMatch(new RegExp(`^cannot tell.*\nbecause: .*${reason}.*\n.*failover-tested`))
   expect(await ask(tested)).toMatch(/^(safe|degraded)/)

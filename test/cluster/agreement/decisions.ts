@@ -28,7 +28,7 @@ export async function listAllDecisions(views: Views): Promise<Record<string, unk
     ),
     verdicts: [clients, reserve].map(({ state, isQualified, title }) => [state, isQualified, title]),
     forecasts: board.forecasts.map(({ result: _, ...each }) => each),
-    stretches: listRolePeriods(cluster, 0),
+    buckets: listRolePeriods(cluster, 0),
     metrics: metrics.flatMap(({ name, labels, value }) =>
       JSON.stringify([name, { ...labels, error: undefined }, value]),
     ),

@@ -58,7 +58,7 @@ export class Views {
 
   /** Without its `facts`. */
   get json(): string {
-    return this.#once('json', () => renderStatusJson({ ...this.status, look: {} as Snapshot }))
+    return this.#once('json', () => renderStatusJson({ ...this.status, snapshot: {} as Snapshot }))
   }
 
   get board(): ClusterDashboard {

@@ -21,7 +21,7 @@ const snapshots = new Map([
 
 function diff(words: string) {
   const readFile = async (name: string) =>
-    success(Buffer.from(writeSavedSnapshot({ look: snapshots.get(name) ?? healthy })))
+    success(Buffer.from(writeSavedSnapshot({ snapshot: snapshots.get(name) ?? healthy })))
   const probes = { ...deafProbes, readFile, listDirectory: async () => failure('missing', '') }
   return runDiff(words.split(' '), new AbortController().signal, {
     probes,

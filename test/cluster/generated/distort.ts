@@ -38,7 +38,6 @@ export function garble(snapshot: Snapshot): Snapshot {
     if (typeof value === 'string') return sentences.has(key) && value !== '' ? next() : value
     if (Array.isArray(value)) return value.map(each => visit(each, key))
     if (typeof value !== 'object' || value === null || key === 'model' || key === 'layout') return value
-    if ('mentions' in value && !('about' in value)) return value
     const copy = Object.fromEntries(Object.entries(value).map(([name, each]) => [name, visit(each, name)]))
     if (key === 'unchecked') return { ...copy, reason: next() }
     if (key === 'events' && copy.kind === 'note' && !Object.values<unknown>(logNotes).includes(copy.subject))
@@ -46,7 +45,7 @@ export function garble(snapshot: Snapshot): Snapshot {
     if (!('rule' in copy && 'about' in copy)) return copy
     const { reason, ...values } = Object(copy.values)
     const message = quoting.includes(copy.rule) ? messages.getOrInsertComputed(reason, next) : reason
-    return { ...copy, phrase: undefined, mentions: [], values: { ...values, reason: message } }
+    return { ...copy, phrase: undefined, values: { ...values, reason: message } }
   }
   return visit(snapshot, '') as Snapshot
 }

@@ -55,10 +55,10 @@ export const lostSources: Law = {
 /** An alarm about vanished clients may rest on the log of the former MASTER, so the next run needs its saved entry. */
 function addSilences(snapshot: Snapshot, { saved }: Output): Snapshot {
   const silences = saved?.list.filter(({ silence }) => silence?.suspect) ?? []
-  const { sightings = { list: [] } } = snapshot
+  const { occurrences = { list: [] } } = snapshot
   return silences.length === 0
     ? snapshot
-    : { ...snapshot, sightings: { ...sightings, list: [...sightings.list, ...silences] } }
+    : { ...snapshot, occurrences: { ...occurrences, list: [...occurrences.list, ...silences] } }
 }
 
 /** These words limit good news. */
@@ -180,8 +180,8 @@ function* tryLastingLoss({ snapshot }: Output, dice: Dice): Generator<Trial> {
   if (snapshot.planned?.length || snapshot.trafficSettings?.some(({ isOff }) => isOff)) return
   const run = (base: Snapshot, minutes: number, previous?: Output): Output => {
     const [began, ended] = [base.began + minutes * 60_000, base.ended + minutes * 60_000]
-    const sightings = previous?.saved ?? { list: [] }
-    return new Output({ ...base, began, ended, observer: 'service redundancy', sightings }, previous)
+    const occurrences = previous?.saved ?? { list: [] }
+    return new Output({ ...base, began, ended, observer: 'service redundancy', occurrences }, previous)
   }
   for (const { kind, subject, apply } of dice.choose(listPermanentLosses(snapshot), 1)) {
     const lost: Snapshot = apply()

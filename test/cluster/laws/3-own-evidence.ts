@@ -61,8 +61,8 @@ function* tryRecorded({ snapshot, status, clients, redundancy }: Output): Genera
 }
 
 /** The limits are far above those of the product, so that only clear cases count. */
-function isFailing({ source, stretches }: Traffic): boolean {
-  const recent = stretches.filter(({ age }) => age < 10)
+function isFailing({ source, buckets }: Traffic): boolean {
+  const recent = buckets.filter(({ age }) => age < 10)
   const failed: number = recent.reduce((sum, each) => sum + each.failed, 0)
   return source === 'log' && failed >= 10 && recent.every(each => each.failed > each.requests / 4)
 }

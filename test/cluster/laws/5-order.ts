@@ -44,11 +44,11 @@ const shuffles: Readonly<Record<string, (snapshot: Snapshot, dice: Dice) => Part
     },
     websites: websites && { ...websites, visits: dice.shuffle(websites.visits) },
   }),
-  reports: ({ reports, views, direct, lapses }, dice) => ({
+  reports: ({ reports, views, direct, collectionErrors }, dice) => ({
     reports: dice.shuffle(reports),
     views: dice.shuffle(views),
     direct: direct && dice.shuffle(direct),
-    lapses: lapses && dice.shuffle(lapses),
+    collectionErrors: collectionErrors && dice.shuffle(collectionErrors),
   }),
   problems: ({ reports }, dice) => ({
     reports: reports.map(each => ({ ...each, problems: dice.shuffle(each.problems) })),

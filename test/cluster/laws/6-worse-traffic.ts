@@ -68,10 +68,10 @@ function addWait(bucket: TimeBucket, more: number): TimeBucket {
 function changeTraffic(snapshot: Snapshot, change: Step['worsen']): Snapshot | undefined {
   let hasChanged: boolean = false
   const text: string = JSON.stringify(snapshot, (_, value: Partial<Traffic> | undefined) => {
-    if (!value?.stretches || (value.source !== 'log' && value.source !== 'counters')) return value
-    const buckets: TimeBucket[] = value.stretches.map(change)
-    hasChanged ||= buckets.some((each, at) => each !== value.stretches?.[at])
-    return { ...value, stretches: buckets }
+    if (!value?.buckets || (value.source !== 'log' && value.source !== 'counters')) return value
+    const buckets: TimeBucket[] = value.buckets.map(change)
+    hasChanged ||= buckets.some((each, at) => each !== value.buckets?.[at])
+    return { ...value, buckets }
   })
   return hasChanged ? JSON.parse(text) : undefined
 }

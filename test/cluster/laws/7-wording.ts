@@ -1,7 +1,6 @@
 /** No decision reads a sentence of an agent, so a later version can change each one. */
 
 import { readMemory } from '../../../lib/cluster/wire/alarm-state.ts'
-import { upgradeReport } from '../../../lib/cluster/wire/older-facts.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { compareDecisions } from './support/decisions.ts'
 import type { Law } from './support/law.ts'
@@ -12,9 +11,7 @@ export const wording: Law = {
   needs: ['shapes/dr-redirect-on-standby/healthy/looks/nrpe'],
   minTrials: { sentences: [10, 2_000], upgrade: [3, 1_000] },
   *tryOn(before) {
-    // Only this step may read the sentences of older agents.
-    const upgraded = { ...before.snapshot, reports: before.snapshot.reports.map(upgradeReport) }
-    const scrambled = scramble(upgraded, '') as Snapshot
+    const scrambled = scramble(before.snapshot, '') as Snapshot
     yield compareDecisions('sentences scrambled', before, new Output(scrambled))
     if (before.status.state === 'OK') return
     const [same, other] = [before.snapshot, scrambled].map(each => listNotified(new Output(each, before)))
@@ -34,7 +31,7 @@ const sentences = new RegExp(
     '(?:actions|hint|silence|mistakes|error)\\.text',
     'values\\.(?:symptom|summary|comparison|error|logged)',
     'unchecked\\.subject',
-    '(?:unchecked|lapses|servers|sources|unreached)\\.reason',
+    '(?:unchecked|collectionErrors|servers|sources|unreached)\\.reason',
     '(?:idle\\.last|upsets|defect)\\.(?:text|detail)',
     'origins\\.silence|settings\\.gap|whyNoServices|answer\\.failure|certificate\\.problem|history\\.problem',
   ].join('|')})$`,

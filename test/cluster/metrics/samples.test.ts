@@ -6,7 +6,7 @@ import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { VirtualService } from '../../../lib/cluster/wire/layout.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { readWallScene } from '../../lab/wall/wall.ts'
-import { healthy, recorded } from '../support.ts'
+import { healthy, recorded, withFacts } from '../support.ts'
 import { addMeasurements, measured, planned, renderMetrics, tookOver, unreadable } from './scenes.ts'
 
 /** The values of a metric, in the series that contain all these texts. */
@@ -102,10 +102,11 @@ test('a cluster that was not checked has the reason, and no measurements', () =>
 
 describe('TCP and UDP on one port', () => {
   const tcp: VirtualService = { key: 'TCP 192.0.2.10:53', vip: '192.0.2.10', port: 53, servers: [] }
-  const ask = (value: number, more: Partial<Report> = {}): Report => ({
-    ...{ host: '192.0.2.10', port: 53, check: 'check_vip_service', target: '192.0.2.10 53' },
-    ...{ state: 'OK', problems: [], metrics: [{ label: 'time', value, unit: 's' }], ...more },
-  })
+  const ask = (value: number, more: Partial<Report> = {}): Report =>
+    withFacts({
+      ...{ host: '192.0.2.10', port: 53, check: 'check_vip_service', target: '192.0.2.10 53' },
+      ...{ state: 'OK', problems: [], metrics: [{ label: 'time', value, unit: 's' }], ...more },
+    })
   const render = (...reports: readonly Report[]) =>
     renderMetrics({
       ...healthy,

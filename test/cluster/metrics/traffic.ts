@@ -8,7 +8,7 @@ import { makePool } from '../../checks/balancers/trees.ts'
 interface Course {
   readonly share?: number
   readonly ms?: number
-  /** Two minutes have so many stretches, of which the newest ones are harmed. One stretch has one minute. */
+  /** Two minutes have so many buckets, of which the newest ones are harmed. One stretch has one minute. */
   readonly steps?: number
   readonly harmed?: number
 }
@@ -19,12 +19,12 @@ export function makeTraffic(
   source: TrafficSource = 'log',
 ): Traffic {
   const seconds: number = Math.min(60, 120 / steps)
-  const stretches = Array.from({ length: steps }, (_, at) => {
+  const buckets = Array.from({ length: steps }, (_, at) => {
     const failed: number = at < affected ? 20 * seconds * share : 0
     const failure = failed > 0 ? ({ kind: 'status', code: 500 } as const) : undefined
     return { age: at * seconds, seconds, requests: 20 * seconds, failed, failure, ms }
   })
-  return { source, stretches }
+  return { source, buckets }
 }
 
 const saved = JSON.parse(
@@ -47,12 +47,12 @@ export function snapshotWithTraffic(ofApp2: Course, ofApp1: Course = {}, source?
     { names: ['shop.example.com', 'www.example.com'], services, routes: [{ pool: 'shop' }] },
     { names: ['blog.example.com'], services, routes: [{ pool: 'blog' }] },
   ]
-  const views = saved.look.views.map((view: { programs: object[] }) => ({
+  const views = saved.snapshot.views.map((view: { programs: object[] }) => ({
     ...view,
     programs: [structuredClone({ ...view.programs[0], websites, pools })],
   }))
   // The certificate of this port will expire.
-  const reports = saved.look.reports.filter(({ port }: Report) => port !== 443)
-  const direct = saved.look.direct.filter(({ key }: DirectAnswer) => services.includes(key))
-  return { ...saved.look, views, reports, direct }
+  const reports = saved.snapshot.reports.filter(({ port }: Report) => port !== 443)
+  const direct = saved.snapshot.direct.filter(({ key }: DirectAnswer) => services.includes(key))
+  return { ...saved.snapshot, views, reports, direct }
 }

@@ -128,20 +128,20 @@ test('a run without a snapshot repeats the line', () => {
 })
 
 test('a single node prints no line', () => {
-  const snapshot: Snapshot = { ...healthy, sightings: { list: [], terms: { clients: 1 } } }
+  const snapshot: Snapshot = { ...healthy, occurrences: { list: [], terms: { clients: 1 } } }
   const hasLine = (value: string): boolean => findHandover(ask(snapshot, ...words, value).output) !== 'none'
   expect(['', 'none'].map(hasLine)).toEqual([false, true])
 })
 
 test('a damaged line hands nothing over', () => {
-  expect(unpackHandover('abc')).toEqual({ sightings: [], answers: [], usedPools: [] })
+  expect(unpackHandover('abc')).toEqual({ occurrences: [], answers: [], usedPools: [] })
 })
 
 test('a large cluster keeps the beginning of each list', () => {
   const usedPools: string[] = Array.from({ length: 5_000 }, () => randomBytes(16).toString('hex'))
   const occurrences = [{ kind: 'outage', subject: 'TCP 192.0.2.10:80', first: 1, last: 2 }] as const
-  const packed: string = packHandover({ sightings: occurrences, answers: [], usedPools })
+  const packed: string = packHandover({ occurrences, answers: [], usedPools })
   const content = unpackHandover(packed)
   expect(packed.length).toBeLessThanOrEqual(clusterLimits.handover)
-  expect([content.sightings, content.usedPools[100]]).toEqual([occurrences, usedPools[100]])
+  expect([content.occurrences, content.usedPools[100]]).toEqual([occurrences, usedPools[100]])
 })

@@ -281,7 +281,7 @@ describe('redundancy', () => {
   ])('%s is news', (_, first, second) => {
     const monitor = new Monitor('redundancy')
     // With its occurrences, a snapshot is too young for a lost real server to notify.
-    const before: Snapshot = { ...recorded(first), sightings: undefined }
+    const before: Snapshot = { ...recorded(first), occurrences: undefined }
     monitor.settle(before)
     const more = recorded(second).reports.filter(({ state }) => state !== 'OK')
     expect(monitor.settle(withReports(before, ...more))).toEqual(starting('PROBLEM 2 WARNING'))

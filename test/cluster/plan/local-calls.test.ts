@@ -58,7 +58,7 @@ test.each(['bearer-file: /etc/SECRET', 'url: "/?token=SECRET"', 'header: ["X-Key
   },
 )
 
-test('only a command that may fail has the option that older agents lack', () => {
+test('only a command that may fail has --local-service', () => {
   const lines = planFor('{}').render('nrpe').split('\n')
   expect(lines.filter(line => line.includes('--local-service'))).toEqual(
     Array(2).fill(expect.stringMatching(/^command\[lvs_services\]=.* --agent /)),

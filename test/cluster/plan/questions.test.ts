@@ -7,7 +7,7 @@ import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { type CheckCall, checkOf, wordsOf } from '../../../lib/objects/plan/call.ts'
 import { checks, planOf, siteOf, sourceOf } from '../../support/plan.ts'
-import { describeConfig, instance, repack, unpack } from '../description/support.ts'
+import { describeConfig, instance, unpack } from '../description/support.ts'
 import { diagnose } from '../diagnose.ts'
 
 const vip = '192.0.2.10'
@@ -140,9 +140,6 @@ describe('the question of a service', () => {
 
 describe('a UDP service without a known question', () => {
   const snmp = `30260201010406${toHex('s3cret')}a019020101020100020100300e300c06082b060102010101000500`
-  const asOlder = (answer: string) =>
-    repack(answer, unpack(answer).replace(/"publicQuestion":\{.*?\}/g, '"x":0'))
-
   const onOtherPort = (check: string) => virtualServer('UDP', check).replaceAll(' 53 ', ' 5300 ')
 
   test('on port 53 gets a query that each name server answers', () => {
@@ -154,7 +151,6 @@ describe('a UDP service without a known question', () => {
     ['no DNS_CHECK or UDP_CHECK', described(onOtherPort(udpCheck('connect_port 54')))],
     ['no DNS_CHECK or UDP_CHECK', described(onOtherPort('DNS_CHECK {\nname a:b\n}'))],
     ['may contain a password', described(onOtherPort(udpCheck(`payload ${snmp}`)))],
-    ['too old', described(onOtherPort(dnsCheck), asOlder)],
   ])('is not checked, with the way out: %s', (reason, source) => {
     const made = plan(source)
     expect(made.services.map(({ name }) => name)).not.toContain('UDP 5300')

@@ -65,12 +65,12 @@ function play(runs: readonly Run[]): Snapshot {
     )
     .reduce((last, next) => ({
       ...next,
-      sightings: { list: [], failovers: continueFailovers(last, makeCluster(last)) },
+      occurrences: { list: [], failovers: continueFailovers(last, makeCluster(last)) },
     }))
 }
 
 async function ask(runs: readonly Run[], question: string = '--stop lvs1'): Promise<string> {
-  return (await askWhatIf(writeSavedSnapshot({ look: play(runs) }), question.split(' ')))
+  return (await askWhatIf(writeSavedSnapshot({ snapshot: play(runs) }), question.split(' ')))
     .split('\n', 2)
     .join('\n')
 }

@@ -18,7 +18,7 @@ const services: string[] = [`TCP ${vip}:80`]
 const websites = [{ names: [], services, routes: [{}] }]
 const haproxy = { name: 'HAProxy', services, websites, pools: [] }
 const nginx = { ...haproxy, name: 'nginx' }
-const app = { name: 'app.service', unit: 'app.service', services, pools: [] }
+const app = { name: 'app.service', unit: 'app.service', services, websites: [], pools: [] }
 
 /** Each line is a script, or a process that keepalived tracks itself. */
 function track(lines: readonly string[], priority: number): string {

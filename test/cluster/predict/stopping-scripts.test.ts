@@ -48,7 +48,7 @@ async function see(
   return {
     config,
     look: snapshot,
-    answer: await askWhatIf(writeSavedSnapshot({ look: snapshot }), ['--fail', 'lvs1:chk']),
+    answer: await askWhatIf(writeSavedSnapshot({ snapshot }), ['--fail', 'lvs1:chk']),
   }
 }
 

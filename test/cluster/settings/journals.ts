@@ -10,5 +10,5 @@ export function editJournals(
     ...host,
     journal: packChanges(edit((host.journal && new Unpacker().readChanges(host.journal)) || [])),
   }))
-  return { ...snapshot, past: { hosts, onsets: [] } }
+  return { ...snapshot, past: { hosts } }
 }

@@ -59,10 +59,10 @@ export class Monitor {
     const taken = { ...snapshot, views, began: this.now, ended: this.now + 2_000 }
     const saved = readSavedSnapshot(
       writeSavedSnapshot({
-        look: await playRun(taken, probes),
+        snapshot: await playRun(taken, probes),
       }),
     )
     if (!saved.ok) throw new Error(saved.text)
-    return saved.value.look
+    return saved.value.snapshot
   }
 }

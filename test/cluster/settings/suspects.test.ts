@@ -39,7 +39,7 @@ function addJournal(fault: keyof typeof faults, minutes: number, edits: Edit[]) 
     since: 0,
     journal: hosts.some(each => each === host) ? journal : undefined,
   }))
-  return { ...snapshot, past: { hosts: pasts, onsets: snapshot.past?.onsets ?? [] } }
+  return { ...snapshot, past: { hosts: pasts } }
 }
 
 function explain(fault: keyof typeof faults, minutes: number, ...edits: Edit[]) {

@@ -20,5 +20,5 @@ export function writeTexts(file: URL, texts: Iterable<readonly [name: string, te
 export function openSnapshot(text: string): Snapshot {
   const read = readSavedSnapshot(text)
   if (!read.ok) throw new Error(`cannot open a saved snapshot: ${read.text}`)
-  return read.value.look
+  return read.value.snapshot
 }

@@ -53,7 +53,7 @@ function withTimings(requests: number = 3): Snapshot {
     return {
       service,
       server: `192.0.2.2${at + 1}:80`,
-      traffic: [{ source: 'own requests' as const, stretches: buckets }],
+      traffic: [{ source: 'own requests' as const, buckets }],
     }
   })
   return { ...slow, timings, views: slow.views.map(each => ({ ...each, forwarded: undefined })) }
@@ -121,7 +121,7 @@ test('an answer that is too long keeps its table, and the traffic that shows a f
     return {
       service: `FWM ${at}`,
       server: '192.0.2.21:80',
-      traffic: [{ source: 'connections' as const, stretches: buckets }],
+      traffic: [{ source: 'connections' as const, buckets }],
     }
   })
   const views = [{ host: 'lvs1', ...view, forwarded: [...calm, ...(view?.forwarded ?? [])] }]

@@ -20,6 +20,6 @@ export function readWallScene(): WallScene {
 export function writeWallScene(scene: WallScene): void {
   writeTexts(
     file,
-    Object.entries(scene).map(([name, snapshot]) => [name, writeSavedSnapshot({ look: snapshot })]),
+    Object.entries(scene).map(([name, snapshot]) => [name, writeSavedSnapshot({ snapshot })]),
   )
 }

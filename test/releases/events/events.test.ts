@@ -40,7 +40,7 @@ describe.each(listReleasesSince('0.13.0'))('after an upgrade from %s', release =
   test('an earlier failover still proves that the standby works', async () => {
     const failover = read('failover')
     const predict = async (event: RecordedEvent): Promise<string> =>
-      askWhatIf(writeSavedSnapshot({ look: await playNext(event) }), ['--stop', 'lvs1'])
+      askWhatIf(writeSavedSnapshot({ snapshot: await playNext(event) }), ['--stop', 'lvs1'])
     expect(await predict(failover)).toMatch(/^safe: .*\nbecause: lvs2 served/)
     expect(await predict({ ...failover, files: {} })).toMatch(/^cannot tell/)
   })

@@ -39,7 +39,7 @@ async function record(name: EventName, runs: readonly Snapshot[], next: Snapshot
   const event: RecordedEvent = {
     files: Object.fromEntries(files),
     handover,
-    next: writeSavedSnapshot({ look: inMinute(next, runs.length) }),
+    next: writeSavedSnapshot({ snapshot: inMinute(next, runs.length) }),
   }
   const path = locateEvent(version, name)
   mkdirSync(dirname(path), { recursive: true })

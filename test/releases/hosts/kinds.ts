@@ -13,7 +13,7 @@ const kinds: Readonly<Record<string, RegExp>> = {
   alarms: /\/pager\.shop[^/]+$/,
   certificates: /\/certificates-\w+$/,
   'settings of a host': /\/settings-[^/]+$/,
-  'sightings, or their four files in 0.12.0': /\/(?:sightings|spells|last-look|outages|replicas)-\w+$/,
+  'occurrences, or their four files in 0.12.0': /\/(?:sightings|spells|last-look|outages|replicas)-\w+$/,
   'used pools': /\/pools-\w+$/,
   websites: /\/websites-\w+$/,
   'times of real servers': /\/traffic-own-/,

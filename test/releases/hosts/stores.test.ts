@@ -98,7 +98,7 @@ function nameTraffic(proxy: 'HAProxy' | 'nginx', part: string): string {
 }
 
 function countRequests(traffic: Traffic | undefined): number {
-  return sumBuckets(traffic?.stretches ?? []).requests
+  return sumBuckets(traffic?.buckets ?? []).requests
 }
 
 test('the recorder knows each kind of 0.12.0, and notices a missing one', () => {
@@ -125,7 +125,7 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
       }
       const first = { run, counts: new Map([[key, risen]]) }
       const traffic = await followCounters({ name, source: 'counters', first }, probes, deadline)
-      expect(traffic.get(key)?.stretches[0]).toMatchObject({ requests: 9, failed: 7 })
+      expect(traffic.get(key)?.buckets[0]).toMatchObject({ requests: 9, failed: 7 })
     },
   )
 
@@ -153,7 +153,7 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
       probes,
       deadline,
     )
-    expect(sumBuckets(traffic.get(pool)?.stretches ?? []).failed).toBe(25)
+    expect(sumBuckets(traffic.get(pool)?.buckets ?? []).failed).toBe(25)
   })
 
   /** The next look of the director with IPVS. The list has 60 new connections in this state. */
@@ -277,8 +277,13 @@ test.each(listReleasesSince('0.14.0'))('an agent of %s knows the VIPs that it ha
 describe.each(releasesWithHosts)('the store of a monitoring host of %s', release => {
   test('knows how long a replica has been waiting', async () => {
     const host = openHost(release, 'monitor')
-    const { sightings } = await loadOccurrences(host.look.layout, host.options, host.probes, host.look.began)
-    const [replica] = findReplicas(host.look, sightings, host.deadline.today()) ?? []
+    const { occurrences } = await loadOccurrences(
+      host.look.layout,
+      host.options,
+      host.probes,
+      host.look.began,
+    )
+    const [replica] = findReplicas(host.look, occurrences, host.deadline.today()) ?? []
     expect(replica?.seconds).toBeGreaterThanOrEqual(10)
   })
 

@@ -278,8 +278,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
     began: time,
     ended: time,
     past: undefined,
-    spells: undefined,
-    outages: undefined,
+    occurrences: undefined,
   }
   const findFile = (folder: string, start: string) =>
     readdirSync(folder).find(name => name.startsWith(start)) ?? expect.fail(`${start} is missing`)
@@ -298,18 +297,18 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
     // The second run finds them in the file of the first one.
     for (const run of ['first', 'second']) {
       const snapshot: Snapshot = await playRun(next, probes, readOptions())
-      expect(makeCluster(snapshot).sightings, run).toContainEqual(
+      expect(makeCluster(snapshot).occurrences, run).toContainEqual(
         expect.objectContaining({ kind: 'fault', after: expect.any(Number) }),
       )
       expect(listEarlierOccurrences(snapshot, 'outage'), run).toHaveLength(2)
-      expect(Number(snapshot.sightings?.run?.ended) < time).toBe(run === 'first')
+      expect(Number(snapshot.occurrences?.run?.ended) < time).toBe(run === 'first')
     }
     expect(await loadUsedPools(next, readOptions(), probes)).toEqual(['web'])
   })
 
   test('its saved snapshot still knows when its troubles began', () => {
     const cluster = makeCluster(snapshotOf(release, 'two-outages'))
-    expect(cluster.sightings.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fault', 'outage']))
+    expect(cluster.occurrences.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fault', 'outage']))
     expect(cluster.settings.findGoodSnapshot(cluster.problems)?.time).toBeLessThan(
       snapshotOf(release, 'one-outage').ended,
     )
@@ -328,7 +327,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
     const [, name = '', inode] = /^traffic-(.*)-(\d+)$/.exec(findFile(host.own, 'traffic-HAProxy')) ?? []
     const probes = { ...host.probes, describeFile: async () => success({ inode }) } as unknown as Probes
     const { subjects } = await loadTraffic(name, probes, deadline)
-    expect(sumBuckets(subjects.get('web')?.stretches ?? []).requests).toBeGreaterThan(0)
+    expect(sumBuckets(subjects.get('web')?.buckets ?? []).requests).toBeGreaterThan(0)
   })
 
   test('its agent knows the settings that it has sent', () => {

@@ -7,6 +7,7 @@ import { readMessages } from '../../../lib/checks/balancers/haproxy/log.ts'
 import { compileFormats, parseRequestLine } from '../../../lib/checks/balancers/haproxy/log-format.ts'
 import { listNameFiles } from '../../../lib/checks/balancers/haproxy/websites.ts'
 import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
+import { migrateAnswer } from '../../../lib/checks/migrations/answer.ts'
 import { findMismatch, formats } from '../../../lib/checks/parsers/host/formats.ts'
 import { findDroppingSetting, kernelCommandLine } from '../../../lib/checks/parsers/host/journald-config.ts'
 import { parseServices } from '../../../lib/checks/parsers/host/services.ts'
@@ -30,7 +31,6 @@ import { clusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import { makeClusterPlan } from '../../../lib/cluster/site/plan/make-cluster-plan.ts'
 import { memoryLabel } from '../../../lib/cluster/wire/alarm-state.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
-import { filterOlderQuotations } from '../../../lib/cluster/wire/older-text.ts'
 import { emptySite } from '../../../lib/objects/site/site.ts'
 import { UserError } from '../../../lib/objects/site/user-error.ts'
 import { listPastedLines } from '../../../lib/plugin/text/lookalike.ts'
@@ -206,7 +206,7 @@ const foreignText: Target = {
       redactHttpStatus,
       redactKeepalivedMessage,
     ].map(door => door(text)),
-    filterOlderQuotations({ text }),
+    migrateAnswer({ problem: { text, hint: text }, reports: [] }),
   ],
 }
 

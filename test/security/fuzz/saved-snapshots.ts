@@ -19,7 +19,7 @@ export async function showSavedSnapshot(text: string): Promise<void> {
   const read = readSavedSnapshot(text)
   const outputs: string[] = read.ok ? [] : [read.text]
   if (read.ok) {
-    const { look, since } = read.value
+    const { snapshot: look, since } = read.value
     const worst = makeStatus(look, since)
     outputs.push(
       renderStatusText({ worst }, { colour: false, isVerbose: true }),
@@ -56,7 +56,11 @@ async function askWhatIf(text: string, question: readonly string[]): Promise<str
 export const savedSnapshotTarget: Target = {
   name: 'saved look',
   group: 'saved looks',
-  seeds: readFixtures('saved-looks/*.json'),
+  seeds: [
+    ...readFixtures('saved-looks/*.json'),
+    ...readFixtures('proxy/look-app2-down.json'),
+    ...readFixtures('releases/0.1[12].0/stored/looks/one-outage.json'),
+  ],
   expands: true,
   run: showSavedSnapshot,
 }

@@ -89,7 +89,7 @@ need(
     await host.shell(`umask 0; ${as(4001)} sh -c ': >/run/out/own'
       ${as(4001)} ${save('own')}; SUDO_UID=4001 ${save('sudo')}; ${save('root')}`)
     const list = (id: number): Promise<string> =>
-      host.shell(`cd /run/out; ${as(id)} grep -ls '"look"' * || :`)
+      host.shell(`cd /run/out; ${as(id)} grep -ls '"snapshot"' * || :`)
     expect(await Promise.all([0, 4001, 4002].map(list))).toEqual(['own\nroot\nsudo\n', 'own\nsudo\n', ''])
   }, 120_000)
 })

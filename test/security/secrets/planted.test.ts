@@ -102,7 +102,7 @@ test('the planted errors reach the alarm and the history, as far as they are kno
 
 test('nothing from the log of a service that works is stored', async () => {
   const sent = await askAgent('error: deadlock detected')
-  const { look } = JSON.parse((await watchCluster(answering(sent), true))[4] ?? '')
+  const { snapshot: look } = JSON.parse((await watchCluster(answering(sent), true))[4] ?? '')
   expect(look.views[0].programs).toContainEqual({
     name: 'app.service',
     unit: 'app.service',
@@ -136,7 +136,7 @@ test('in the facts of the checks of a host', () =>
 test('in the answer of an agent of 0.11.0', async () => {
   const known: string = 'No space left on device'
   const sent: string = (await askAgent(`failed: ${known}`))
-    .replace(/"version":"[^"]*"/, '"version":"0.11.0"')
+    .replace(/"format":2,"version":"[^"]*"/, '"version":"0.11.0"')
     .replace(
       /"inUse":.*?"defect":\{[^}]*\}/,
       `"state":"down","reason":"the health check gets error 1045, ${known}"`,

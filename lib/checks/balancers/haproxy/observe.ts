@@ -122,7 +122,7 @@ export async function readPortsTraffic(
       .filter(({ source }) => source !== 'connections')
     const whole = own.length > 1 ? joinTraffic('counters', own) : own[0]
     // Only a failing HAProxy has its log read, but the judge compares real servers with the same source.
-    return whole?.stretches.length ? { keys, traffic: [{ ...whole, source: 'counters' as const }] } : []
+    return whole?.buckets.length ? { keys, traffic: [{ ...whole, source: 'counters' as const }] } : []
   })
 }
 

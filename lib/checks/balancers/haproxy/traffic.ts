@@ -50,7 +50,7 @@ export function addTraffic(
 ): Pick<ProxyObservation, 'pools' | 'traffic'> {
   const find = (key: string): Traffic[] | undefined => {
     const traffic: Traffic | undefined = all.get(key)
-    return traffic?.stretches.length ? [traffic] : undefined
+    return traffic?.buckets.length ? [traffic] : undefined
   }
   return attachTraffic(pools, find)
 }
@@ -87,12 +87,10 @@ export async function followStatistics(
     const isAffected: boolean =
       keys.some(key => seemsAffected(counted.get(key))) || hasUnseenFailures(whole, counted.get(name))
     // Only the log shows which pages work, and a later fault needs that.
-    return isAffected || isHttp ? { keys, isHarmed: isAffected } : []
+    return isAffected || isHttp ? { keys, isAffected } : []
   })
   if (pools.length === 0) return counted
-  const bytes: number = pools.some(({ isHarmed: isAffected }) => isAffected)
-    ? limits.requestLog
-    : limits.proxyLog
+  const bytes: number = pools.some(({ isAffected }) => isAffected) ? limits.requestLog : limits.proxyLog
   const log: Log = await readRequests(request, bytes, probes, deadline)
   const isSilent: boolean = log.byPool
     .values()
@@ -106,11 +104,11 @@ export async function followStatistics(
     probes,
     deadline,
   )
-  const chosen = pools.flatMap(({ keys, isHarmed: isAffected }) => {
+  const chosen = pools.flatMap(({ keys, isAffected }) => {
     const [own, seen] = [counted, logged].map(each => each.get(keys[0]))
     const isComplete: boolean =
       own?.source === 'counters' && agrees(own, keys[0], log, request, deadline.today())
-    const isRestless: boolean = isAffected || Number(seen?.stretches.length) > 1 || mayAlarm(seen?.past)
+    const isRestless: boolean = isAffected || Number(seen?.buckets.length) > 1 || mayAlarm(seen?.past)
     const isBetter: boolean = isComplete && isRestless && showsClients(seen)
     return keys.flatMap((key): [[string, Traffic]] | [] => {
       const [ofCounters, ofLog] = [counted.get(key), logged.get(key)]
@@ -191,7 +189,7 @@ function isBusy(traffic: Traffic): boolean {
 
 function seemsAffected(traffic: Traffic | undefined): boolean {
   if (traffic === undefined) return false
-  const isSlow: boolean = traffic.stretches.some(({ age, ms = 0 }) => age < presentSeconds && ms >= slowMs)
+  const isSlow: boolean = traffic.buckets.some(({ age, ms = 0 }) => age < presentSeconds && ms >= slowMs)
   return isSlow || findImpact({ ...traffic, past: undefined }, { limit: suspiciousShare }) !== undefined
 }
 
@@ -200,7 +198,7 @@ function seemsAffected(traffic: Traffic | undefined): boolean {
  * A first run only sees a few seconds, and the log shows whether the earlier failures are recent.
  */
 function hasUnseenFailures(whole: RequestCounts | undefined, traffic: Traffic | undefined): boolean {
-  const { seconds, failed } = sumBuckets(traffic?.stretches ?? [])
+  const { seconds, failed } = sumBuckets(traffic?.buckets ?? [])
   const all: number = whole === undefined ? 0 : countFailed(whole)
   return seconds < presentSeconds / 2 && all >= minFailures && all > failed
 }
@@ -226,10 +224,10 @@ function addDetails(counted: Traffic, logged: Traffic): Traffic {
   // The counters cannot tell a timeout from a closed connection, and a queue from a refusal.
   const fits = (kind: string | undefined): boolean =>
     kind !== undefined && failure !== undefined && (kind === 'status') === (failure.kind === 'status')
-  const buckets = counted.stretches.map(stretch =>
-    fits(stretch.failure?.kind) ? { ...stretch, failure } : stretch,
+  const buckets = counted.buckets.map(bucket =>
+    fits(bucket.failure?.kind) ? { ...bucket, failure } : bucket,
   )
-  return { ...counted, stretches: buckets, rejected: logged.rejected }
+  return { ...counted, buckets, rejected: logged.rejected }
 }
 
 /** The number of successful requests that the counters must have, to show that a filtered log has them too. */
@@ -322,7 +320,7 @@ async function followLog(
  * A filter, a second log host or the rate limit of journald may have removed lines.
  */
 function agrees(
-  { stretches: buckets }: Traffic,
+  { buckets }: Traffic,
   pool: string,
   log: Log,
   request: ProxyObservationRequest,

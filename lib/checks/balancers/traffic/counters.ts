@@ -95,7 +95,7 @@ export async function followCounters(
   }
   const buckets = new Map([...last.counts.keys()].map(key => [key, listBuckets(key, taken, measure)]))
   const reading: StoredReading = { run: last.run, counts: [...last.counts] }
-  return continueTraffic(memory, { source, time: last.time, stretches: buckets, own: reading })
+  return continueTraffic(memory, { source, time: last.time, buckets, own: reading })
 }
 
 /** Returns the baseline: the reading of the last run, or else the moment at which all counters were zero. */
@@ -130,7 +130,7 @@ function needsAnotherReading(
   if (last === undefined || taken.length === 1) return true
   return last.counts.keys().some(key => {
     const kept = subjects.get(key)
-    const recent = kept?.stretches.filter(({ age }) => age + (last.time - time) / 1000 < presentSeconds) ?? []
+    const recent = kept?.buckets.filter(({ age }) => age + (last.time - time) / 1000 < presentSeconds) ?? []
     const sum: TimeBucket = sumBuckets([...listBuckets(key, taken), ...recent])
     // A short bucket has few failures, even during a fault.
     const min: number = sum.seconds < 2 ? 1 : minFailures - 2

@@ -78,7 +78,7 @@ export function findImpact(traffic: Traffic, expectation: TrafficExpectation): T
     (window, at) =>
       (window.seconds >= minImpactSeconds || at === windows.length - 1 || hasGap(all, at)) &&
       window.failed >= minFailed &&
-      weigh(window) >= evidence.ofHarm,
+      weigh(window) >= evidence.ofImpact,
   )
   const ranked: TrafficWindow[] = proving.toSorted((one, other) => weigh(other) - weigh(one))
   const shown =
@@ -87,8 +87,8 @@ export function findImpact(traffic: Traffic, expectation: TrafficExpectation): T
   const proof: TrafficWindow = ranked[0] ?? shown
   if (hasEnded(all, proof, limit)) return undefined
   // The history of a busy log may end before the last run, but its buckets do not.
-  const buckets = traffic.stretches.map(stretch =>
-    slow ? { ...stretch, failed: isOfMedian ? 0 : (stretch.late ?? 0) } : stretch,
+  const buckets = traffic.buckets.map(bucket =>
+    slow ? { ...bucket, failed: isOfMedian ? 0 : (bucket.late ?? 0) } : bucket,
   )
   // A repair that has not helped must not shorten the duration, so `since` does not count here.
   const courses: number[] = [whole, buckets].map(each => measureFaultDuration(each, shown).lasted)

@@ -22,7 +22,7 @@ import {
 export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Traffic {
   const buckets = bucketBorders.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const parts = all
-      .flatMap(traffic => traffic.stretches)
+      .flatMap(traffic => traffic.buckets)
       .flatMap(bucket => cutBucket(bucket, bucketBorders[at] ?? 0, begin))
     return parts.length === 0 ? [] : sumBuckets(parts)
   })
@@ -33,7 +33,7 @@ export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Tra
   const lone: number = sumOf(all, traffic => traffic.lone ?? 0)
   return {
     source,
-    stretches: buckets,
+    buckets,
     past: all.every(({ past }) => past) ? joinPasts(all.map(({ past = [] }) => past)) : undefined,
     usual: { share: findMost('share'), ms: findMost('ms') },
     lone: lone || undefined,

@@ -35,7 +35,7 @@ export function isRepaired(
   limit: number,
   minMs?: number,
 ): boolean {
-  const all: readonly TrafficWindow[] = selectImpact(traffic.past ?? traffic.stretches, minMs)
+  const all: readonly TrafficWindow[] = selectImpact(traffic.past ?? traffic.buckets, minMs)
   const usual: number = minMs === undefined ? 1.25 * (traffic.usual?.share ?? 0) : 0
   const maxShare: number = Math.max(limit / 2, Math.min(limit, usual))
   return listWindows(all).some((window, at) => {
@@ -78,7 +78,7 @@ export function hasEnded(all: readonly TrafficWindow[], proof: TrafficWindow, li
 }
 
 /**
- * Estimates `retried` for a source that cannot count it: counters, an agent up to 0.13.0, or a director that has not seen the fault.
+ * Estimates `retried` for a source that cannot count it: counters, or a director that has not seen the fault.
  * Test requests and those of other monitors may have succeeded during the fault too. Their rate varies, so it gets a margin.
  */
 function estimateRetried({ requests, seconds, visitors }: TrafficWindow, fault: TrafficWindow): number {

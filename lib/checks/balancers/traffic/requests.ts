@@ -73,12 +73,12 @@ export async function followRequests(
   )
   const regulars = collectClients(isOfRealServer ? pages.flatMap(({ served }) => served) : [])
   const summaries = summarizeSubjects(requests, { since, pasts, slow, slowed, regulars, now: time })
-  const buckets = new Map([...summaries].map(([key, each]) => [key, each.stretches]))
+  const buckets = new Map([...summaries].map(([key, each]) => [key, each.buckets]))
   const slowPages: LoggedPage[] =
     slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(request => slowed.has(request)))
   const affected = new Set([...losses.map(({ page }) => page), ...slowPages])
   const own: SavedPage[] = selectPagesToSave(pages, affected, isQuick, known, time, config)
-  const all = await continueTraffic(memory, { source: 'log', time, stretches: buckets, pasts, own })
+  const all = await continueTraffic(memory, { source: 'log', time, buckets, pasts, own })
   return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...summaries.get(key)?.details }]))
 }
 

@@ -47,7 +47,7 @@ export function poolOf(key: string): string {
 /** The saved traffic of one subject. */
 interface SavedSubjectTraffic {
   /** The time buckets. Their ages count from the time of the file. */
-  readonly stretches: readonly TimeBucket[]
+  readonly buckets: readonly TimeBucket[]
   readonly past?: readonly HistoryBucket[] | undefined
   readonly usual?: TrafficBaseline | undefined
 }
@@ -109,7 +109,7 @@ export interface TrafficUpdate<Own> {
   /** The time from which the ages of the buckets count, in milliseconds since the epoch. */
   readonly time: number
   /** The time buckets of each subject, the newest first. A subject without any is dropped. */
-  readonly stretches: ReadonlyMap<string, readonly TimeBucket[]>
+  readonly buckets: ReadonlyMap<string, readonly TimeBucket[]>
   /** The long-term history of each subject. A log derives it from its visits. */
   readonly pasts?: ReadonlyMap<string, readonly HistoryBucket[]>
   readonly own?: Own | undefined
@@ -118,18 +118,18 @@ export interface TrafficUpdate<Own> {
 /** Merges new traffic with the saved traffic, saves the result for the next run, and returns it. */
 export async function continueTraffic<Own>(
   memory: SavedTraffic<Own>,
-  { source, time, stretches: buckets, pasts, own }: TrafficUpdate<Own>,
+  { source, time, buckets, pasts, own }: TrafficUpdate<Own>,
 ): Promise<Map<string, Traffic>> {
   const pause: number = (time - (memory.time ?? time)) / 1000
   const all = [...buckets].map(([key, fresh]) => {
     const earlier: SavedSubjectTraffic | undefined = memory.subjects.get(key)
     const past = pasts?.get(key) ?? followPast(source, fresh, earlier, pause)
-    return { key, stretches: addEarlier(fresh, earlier?.stretches ?? [], pause), past, usual: earlier?.usual }
+    return { key, buckets: addEarlier(fresh, earlier?.buckets ?? [], pause), past, usual: earlier?.usual }
   })
   const subjects = all.map(({ key, ...each }): [string, SavedSubjectTraffic] => [
     key,
     {
-      stretches: joinCalm(each.stretches),
+      buckets: joinCalm(each.buckets),
       past: pasts ? undefined : each.past,
       usual: learnUsualValues(each, pause),
     },
@@ -144,7 +144,7 @@ export async function continueTraffic<Own>(
       {
         source,
         usual: each.usual,
-        stretches: restless.has(poolOf(key)) ? each.stretches : condense(each),
+        buckets: restless.has(poolOf(key)) ? each.buckets : condense(each),
         past: each.past && shortenPast(each.past, alarming.has(poolOf(key)) ? maxPastBuckets : calmBuckets),
       },
     ]),
@@ -162,7 +162,7 @@ function followPast(
   pause: number,
 ): TimeBucket[] | undefined {
   if (source !== 'counters' && source !== 'connections') return undefined
-  const past: TimeBucket[] = continuePast(fresh, earlier?.past ?? earlier?.stretches, pause)
+  const past: TimeBucket[] = continuePast(fresh, earlier?.past ?? earlier?.buckets, pause)
   return source === 'counters' || sumBuckets(past).failed >= minFailures ? past : undefined
 }
 
@@ -179,16 +179,16 @@ function addEarlier(
 }
 
 /** True if no threshold could turn this traffic into a fault. */
-function isCalm({ stretches: buckets }: SavedSubjectTraffic): boolean {
+function isCalm({ buckets }: SavedSubjectTraffic): boolean {
   const { failed, denied = 0 } = sumBuckets(buckets)
   const hasFailures: boolean = failed >= minFailures && buckets.some(bucket => shareOf(bucket) >= 0.005)
   return !hasFailures && denied < minFailures && buckets.every(({ ms = 0 }) => ms < slowMs)
 }
 
 /** Reduces about the last minute to one or two buckets. They still show whether the clients have stopped coming. */
-function condense({ stretches: buckets }: SavedSubjectTraffic): TimeBucket[] {
+function condense({ buckets }: SavedSubjectTraffic): TimeBucket[] {
   const measureRate = (part: readonly TimeBucket[]): number => {
-    const { requests, seconds } = sumPresent({ stretches: part })
+    const { requests, seconds } = sumPresent({ buckets: part })
     return requests / seconds
   }
   // With counters, the bucket since the last run may begin with some seconds of the usual traffic.
@@ -196,9 +196,9 @@ function condense({ stretches: buckets }: SavedSubjectTraffic): TimeBucket[] {
     Number(buckets[1]?.age) > freshSeconds &&
     Number(buckets[1]?.age) < presentSeconds &&
     measureRate(buckets.slice(0, 1)) < measureRate(buckets.slice(1)) / 2
-  const end: number = countIdle({ stretches: buckets }) || Number(hasDropped)
+  const end: number = countIdle({ buckets }) || Number(hasDropped)
   return (end > 0 ? [buckets.slice(0, end), buckets.slice(end)] : [buckets]).map(part =>
-    sumPresent({ stretches: part }),
+    sumPresent({ buckets: part }),
   )
 }
 
@@ -208,7 +208,7 @@ function joinCalm(all: readonly TimeBucket[]): TimeBucket[] {
   for (const bucket of all) {
     const pair: TimeBucket[] = [...joined.slice(-1), bucket]
     const sum: TimeBucket = sumBuckets(pair)
-    const isJoined: boolean = sum.failed === 0 && sum.seconds <= 30 && isCalm({ stretches: pair })
+    const isJoined: boolean = sum.failed === 0 && sum.seconds <= 30 && isCalm({ buckets: pair })
     if (isJoined) joined.splice(-1, 1, sum)
     else joined.push(bucket)
   }
@@ -220,10 +220,10 @@ function joinCalm(all: readonly TimeBucket[]): TimeBucket[] {
  * @param pause seconds since the last run
  */
 function learnUsualValues(
-  { stretches: buckets, past = [], usual }: SavedSubjectTraffic,
+  { buckets, past = [], usual }: SavedSubjectTraffic,
   pause: number,
 ): TrafficBaseline | undefined {
-  const present: TimeBucket = sumPresent({ stretches: buckets })
+  const present: TimeBucket = sumPresent({ buckets })
   if (shareOf(present) >= defaultFailureThreshold) return usual
   if (present.requests < minToLearn) {
     // Thin traffic never has enough requests in one minute.

@@ -5,7 +5,7 @@ import { type RequestSample, shareOf } from './traffic.ts'
  * The evidence that each decision requires. Chance produces the evidence n once in e^n trials.
  * An open alarm has a trial in each run, for hours.
  */
-export const evidence = { ofHarm: 6.5, ofVisitors: 8, ofEnd: 7, ofCritical: 2, ofOpenAlarm: 14 }
+export const evidence = { ofImpact: 6.5, ofVisitors: 8, ofEnd: 7, ofCritical: 2, ofOpenAlarm: 14 }
 /**
  * The bounds for the assumed failure share of a fault.
  * Even a total outage lets some requests succeed, and a tiny share must not need more requests than a host keeps.

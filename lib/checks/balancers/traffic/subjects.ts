@@ -32,7 +32,7 @@ export interface LogContext {
 }
 
 export interface SubjectSummary {
-  readonly stretches: readonly TimeBucket[]
+  readonly buckets: readonly TimeBucket[]
   readonly details: Pick<Traffic, 'lone' | 'rejected' | 'slowShare'>
 }
 
@@ -83,7 +83,7 @@ function summarizeSubject(
   const present = requests.filter(({ time }) => context.now - time < presentSeconds * 1000)
   const lone: number = isLone ? present.filter(request => request.failure).length : 0
   return {
-    stretches: listBuckets(isLone ? requests.filter(request => !request.failure) : requests, reach, context),
+    buckets: listBuckets(isLone ? requests.filter(request => !request.failure) : requests, reach, context),
     details: {
       lone: lone || undefined,
       rejected: summarizeRejected(present),

@@ -76,7 +76,7 @@ export interface VisitorCounts {
   readonly brokenPages?: RequestSample | undefined
   /**
    * The number of requests that the last fault could have affected. It omits the visitors that the fault has spared, such as
-   * monitors, and the 4xx of scanners. Absent if the history shows no impact. Agents up to 0.13.0 send none.
+   * monitors, and the 4xx of scanners. Absent if the history shows no impact.
    */
   readonly retried?: number | undefined
 }
@@ -104,8 +104,8 @@ export interface TrafficBaseline {
 export interface Traffic {
   readonly source: TrafficSource
   /** The time buckets of the last minutes, the newest first. They may have gaps. A healthy subject has only one or two. */
-  readonly stretches: readonly TimeBucket[]
-  /** The long-term history, the newest bucket first. With thin traffic, it reaches back for days. Agents up to 0.12.0 send none. */
+  readonly buckets: readonly TimeBucket[]
+  /** The long-term history, the newest bucket first. With thin traffic, it reaches back for days. */
   readonly past?: readonly HistoryBucket[] | undefined
   readonly usual?: TrafficBaseline | undefined
   /** The failures of one or two visitors among others. The buckets do not contain them. */
@@ -114,7 +114,7 @@ export interface Traffic {
   readonly rejected?:
     | { readonly code: number; readonly share: number; readonly isWide?: true | undefined }
     | undefined
-  /** The share of slow requests for pages that were fast before. Up to 0.12.0, the buckets then have the times of these alone. */
+  /** The share of slow requests for pages that were fast before. */
   readonly slowShare?: number | undefined
   /** Set if the numbers are an estimate: the source has only shown one of so many. */
   readonly oneIn?: number | undefined
@@ -194,10 +194,7 @@ function findMedianMs(all: readonly TimeBucket[]): number | undefined {
 }
 
 /** Sums the buckets of about the last minute. It stops at a gap, so that the seconds of the sum give a rate. */
-export function sumPresent(
-  { stretches: buckets }: Pick<Traffic, 'stretches'>,
-  seconds = presentSeconds,
-): TimeBucket {
+export function sumPresent({ buckets }: Pick<Traffic, 'buckets'>, seconds = presentSeconds): TimeBucket {
   const end: number = buckets.findIndex(({ age }, at) => {
     const newer: TimeBucket | undefined = buckets[at - 1]
     return newer !== undefined && (age >= seconds || age > newer.age + newer.seconds + 1.5)
@@ -206,8 +203,8 @@ export function sumPresent(
 }
 
 /** Counts the newest buckets that have hardly any of the usual requests. */
-export function countIdle({ stretches: buckets }: Pick<Traffic, 'stretches'>): number {
-  const { requests, seconds } = sumPresent({ stretches: buckets })
+export function countIdle({ buckets }: Pick<Traffic, 'buckets'>): number {
+  const { requests, seconds } = sumPresent({ buckets })
   const end: number = buckets.findIndex(
     bucket => bucket.requests > (0.1 * bucket.seconds * requests) / seconds,
   )

@@ -98,7 +98,7 @@ export function rateImpact(window: TrafficWindow): number {
  * Returns the buckets that may open an alarm.
  * Over hours, scanners leave many failed connections, so the history of connections only ends an alarm.
  */
-export function selectPast({ source, past, stretches: buckets }: Traffic): readonly HistoryBucket[] {
+export function selectPast({ source, past, buckets }: Traffic): readonly HistoryBucket[] {
   return source === 'connections' ? buckets : (past ?? buckets)
 }
 

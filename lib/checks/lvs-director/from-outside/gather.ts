@@ -48,7 +48,7 @@ export async function gatherRemote(
     return isAnswered(await pinged) ? undefined : connecting
   }
   const answers = Promise.all([pinged, options['ping-first'] ? connectUnlessUp() : connect()])
-  const look = prepareFirstHop(target, answers, probes, deadline)
+  const findFirstHop = prepareFirstHop(target, answers, probes, deadline)
   const [ping, tcp] = await answers
   const own = await findCheckedLocalVip(ping.ok ? ping.value.address : undefined, probes, deadline)
   if (tcp === undefined) return { ping, port, own }
@@ -56,7 +56,7 @@ export async function gatherRemote(
   const address = ping.ok && ping.value.received === 0 ? (ping.value.address ?? target) : undefined
   const isSilent = !tcp.ok && tcp.connection === undefined && tcp.kind !== 'refused'
   if (address === undefined || !isSilent || remaining(deadline) < looking) return facts
-  return { ...facts, firstHop: await look(address) }
+  return { ...facts, firstHop: await findFirstHop(address) }
 }
 
 function isAnswered(ping: RemoteDirectorFacts['ping']): boolean {

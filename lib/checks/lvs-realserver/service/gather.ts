@@ -167,7 +167,11 @@ async function watchQueues(
   deadline: Deadline,
 ): Promise<readonly Socket[]> {
   let sockets = first
-  for (let look = 1; look < queueSnapshots && sockets.some(({ waiting }) => waiting !== undefined); look++) {
+  for (
+    let reading = 1;
+    reading < queueSnapshots && sockets.some(({ waiting }) => waiting !== undefined);
+    reading++
+  ) {
     await pause((waitingSeconds * 1000) / (queueSnapshots - 1), deadline)
     const now = new Map((await again()).map(socket => [placeOf(socket), socket.waiting ?? 0]))
     sockets = sockets.map(socket =>

@@ -1,7 +1,7 @@
 /**
  * The zod schemas for the part of the keepalived.conf model that may leave a director. model.ts explains the keys.
  * Import only the types where zod is not needed: it is slow to load.
- * A key that is added here must be optional, because older agents do not send it.
+ * A key that is added here must be optional, or needs a migration: stored descriptions lack it.
  */
 import * as z from 'zod'
 import { parseAddress } from '#core/address.ts'
@@ -122,7 +122,7 @@ export const candidate = z.object({
 
 /**
  * The keys that only the simulation of elections needs.
- * They are absent before 0.10.0, and if the description would be too long.
+ * They are absent if the description would be too long.
  */
 export const elections = {
   global: z.object({
@@ -131,7 +131,7 @@ export const elections = {
   instance: z.object({
     strict: z.boolean().optional(),
     candidate: candidate.optional(),
-    /** Why the instance drops packets to its VIPs. Absent before 0.10.0, too. */
+    /** Why the instance drops packets to its VIPs. */
     drops: sourced(z.enum(['no_accept', 'strict mode'])).optional(),
   }),
 }
@@ -225,16 +225,16 @@ const checker = z.object({
   /** For HTTP_GET and SSL_GET: the number of pages, and whether one has a digest or a regular expression. */
   pageCount: amount.optional(),
   comparesPage: z.boolean().optional(),
-  /** The statuses from 400 on that the first page may have. Absent before 0.12.0. */
+  /** The statuses from 400 on that the first page may have. */
   acceptedErrors: z.array(amount).max(200).optional(),
-  /** The request of DNS_CHECK or UDP_CHECK. Absent before 0.10.0. A later agent may know other kinds. */
+  /** The request of DNS_CHECK or UDP_CHECK. A later agent may know other kinds. */
   publicQuestion: publicQuestion.optional().catch(undefined),
   ...balancing.checker.shape,
 })
 const realServer = server.extend({
   weight: amount,
   checkers: list(checker, 1_000),
-  /** The real server has notify_down. Absent before 0.11.0. */
+  /** The real server has notify_down. */
   notifiesDown: flag,
   ...balancing.realServer.shape,
 })
@@ -289,16 +289,16 @@ export const configurationSchema = z.object({
     nftablesIpvsStart: amount.optional(),
     netNamespace: word.optional(),
     ipvsNamespace: word.optional(),
-    /** Absent before 0.11.0: then it is unknown. */
+    /** Absent if it is unknown. */
     dynamicInterfaces: z.boolean().optional(),
     ...elections.global.shape,
   }),
   instances: list(instance, 5_000),
   syncGroups: list(z.object({ name: word, mark, members: list(sourced(word), 5_000), ...tracking }), 5_000),
   virtualServers: list(virtualServer, 20_000).refine(isWithinLimits, tooManyServices),
-  /** The virtual servers that a rules file or another program provides, not keepalived. Absent before 0.13.0. */
+  /** The virtual servers that a rules file or another program provides, not keepalived. */
   otherServers: list(otherServer, 20_000).refine(isWithinLimits, tooManyServices).optional(),
-  /** Optional keys are missing: the configuration comes from an agent before 0.10.0, or from a description that was too long. */
+  /** Optional keys are missing, because the description was too long. */
   isAbridged: flag,
 })
 

@@ -21,7 +21,7 @@ import {
   withStateLocation,
 } from './state-directory.ts'
 import { findReadingGroup, listMonitoringIds } from './state-users.ts'
-import { restrictLegacyFiles, writeStored } from './state-write.ts'
+import { restrictPublicFiles, writeStored } from './state-write.ts'
 
 /** Saves a shared text, and returns the path of its file. */
 export function writeCommon(name: string, text: string): Outcome<string> {
@@ -31,7 +31,7 @@ export function writeCommon(name: string, text: string): Outcome<string> {
   const { mode = 0, gid } = found?.about ?? {}
   const hasReaders: boolean =
     group === undefined ? (mode & 0o777) === 0o600 : (mode & 0o777) === 0o640 && gid === group
-  if (!hasReaders) restrictLegacyFiles([findCommonLocation(findOwnId()), ...listStateLocations()], group)
+  if (!hasReaders) restrictPublicFiles([findCommonLocation(findOwnId()), ...listStateLocations()], group)
   const renewed = found && hasReaders ? renew(name, text, found) : undefined
   return renewed ?? writeStored(name, text, { group, isDurable: true }, places)
 }
@@ -57,7 +57,6 @@ export function readCommon(name: string, limit: number): Outcome<StoredText> {
   const own: number = findOwnId()
   const monitoring: number[] = listMonitoringIds()
   const foreign: number[] = monitoring.includes(own) ? [] : monitoring
-  // Version 0.10.0 saved the texts of all users in the common directory.
   const places: StateLocation[] = [
     ...listStateLocations(),
     ...unique([own, 0, ...foreign]).map(findCommonLocation),

@@ -20,6 +20,7 @@ import {
 } from 'node:fs'
 import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
 import { fix, type Hint, inspect } from '#core/action.ts'
+import { wasPublic } from '#migrations/state-directory.ts'
 import { attempt } from '../attempt.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
@@ -120,7 +121,7 @@ function prepareCommonDirectory(): void {
   const directory: string = findCommonDirectory()
   if (mkdirSync(directory, { recursive: true, mode: 0o755 }) !== undefined) chmodSync(directory, 0o755)
   if (directory !== systemDirectory || findOwnId() !== 0) return
-  // Version 0.10.0 shared the directory with a group. With the sticky bit, its members cannot remove the files of others.
+  // If a group may write here, the sticky bit keeps its members from removing the files of others.
   const { mode } = statSync(directory)
   if ((mode & 0o022) !== 0 && (mode & 0o1000) === 0) chmodSync(directory, (mode & 0o7777) | 0o1000)
   for (const [place] of listMonitoringIds().map(id => listStateLocations(id)))
@@ -179,11 +180,8 @@ function setReaders(descriptor: number, group: number | undefined): void {
   })
 }
 
-/** The names that versions before 0.12.0 used. LVS_CHECKS_CACHE may name a directory that also has the files of other programs. */
-const legacyName: RegExp = /-[\da-f]{6,8}(?:-calls)?$|^(?:counters|keepalived-of|states-of-keepalived)-/
-
-/** Restricts the world-readable files that versions before 0.12.0 wrote. */
-export function restrictLegacyFiles(places: readonly StateLocation[], group: number | undefined): void {
+/** Takes from other users the right to read our files. */
+export function restrictPublicFiles(places: readonly StateLocation[], group: number | undefined): void {
   const close = (file: string): void => {
     const descriptor: number = openSync(
       file,
@@ -201,7 +199,7 @@ export function restrictLegacyFiles(places: readonly StateLocation[], group: num
     attempt(() =>
       withStateLocation(place, path => {
         for (const name of readdirSync(path))
-          if (!place.isCommon || legacyName.test(name)) attempt(() => close(`${path}/${name}`))
+          if (!place.isCommon || wasPublic(name)) attempt(() => close(`${path}/${name}`))
       }),
     )
 }

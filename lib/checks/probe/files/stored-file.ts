@@ -1,8 +1,10 @@
 import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
+import { fix } from '#core/action.ts'
+import { toFormat2 } from '#migrations/json.ts'
 import { type GapRecorder, noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome, valueIfOk } from '../outcome.ts'
-import type { StateArea, StateDirectory } from './state-directory.ts'
+import type { StateArea, StateDirectory, StoredText } from './state-directory.ts'
 import type { Shape, StateFileDeclaration } from './stored-files.ts'
 
 /**
@@ -55,6 +57,8 @@ export class StoredFile<Value> {
   /** The last failure. A missing file is not one, and neither is a state directory that the user has switched off. */
   failure: Failure | undefined
   #isForeign: boolean = false
+  /** True if a later release has written the file. undefined until it is read. */
+  #isLater: boolean | undefined
   readonly #declared: StateFileDeclaration
   readonly #name: string
   readonly #probes: StateFileProbes
@@ -69,7 +73,7 @@ export class StoredFile<Value> {
 
   /** Returns undefined if the file is missing, unreadable, damaged or untrusted. */
   async load(): Promise<Value | undefined> {
-    const read = await this.#probes.store.read(this.#name, this.#maxBytes, this.#area)
+    const read: Outcome<StoredText> = await this.#read()
     if (!read.ok) return this.#note(read)
     this.#isForeign = read.value.isForeign === true
     if (this.#isForeign && this.#declared.readers !== 'monitoring') return undefined
@@ -81,7 +85,14 @@ export class StoredFile<Value> {
 
   /** Saves the value. Returns whether a later run will find it. */
   async save(value: Value): Promise<boolean> {
-    const text: string = this.#declared.schema === 'text' ? `${value}` : JSON.stringify(value)
+    const read = this.#isLater === undefined ? await this.#read() : undefined
+    if (this.#isLater) {
+      if (read?.ok === false) this.#note(read)
+      return false
+    }
+    const { schema, format } = this.#declared
+    const text: string =
+      schema === 'text' ? `${value}` : JSON.stringify(format ? { format, ...value } : value)
     const written: Outcome<string> =
       Buffer.byteLength(text) > this.#maxBytes
         ? failure(
@@ -123,11 +134,21 @@ export class StoredFile<Value> {
     return this.#declared.readers === 'owner' ? 'private' : 'common'
   }
 
+  async #read(): Promise<Outcome<StoredText>> {
+    const read = await this.#probes.store.read(this.#name, this.#maxBytes, this.#area)
+    const format: number = Number(read.ok && /^\{\s*"format":\s*(\d{1,9})/.exec(read.value.text)?.[1])
+    this.#isLater = format > (this.#declared.format ?? 1)
+    if (!this.#isLater) return read
+    return failure('malformed', `a later version has saved the file ${this.#name}, in format ${format}`, [
+      fix('Upgrade nagios-plugins-lvs on this host, or remove that file from the state directory'),
+    ])
+  }
+
   #parse(text: string): Value | undefined {
-    const { schema } = this.#declared
+    const { schema, format } = this.#declared
     if (schema === 'text') return text as Value
     try {
-      const content: unknown = JSON.parse(text)
+      const content: unknown = format ? toFormat2(JSON.parse(text)) : JSON.parse(text)
       if (schema === 'wire') return this.#parser?.parse(content)
       return hasShape(content, schema) ? (content as Value) : undefined
     } catch {

@@ -17,6 +17,8 @@ export interface StateFileDeclaration<Schema = 'text' | 'wire' | Shape> {
   readonly name: string
   /** The format of the content. `text` is not JSON. For `wire`, the caller passes a parser. */
   readonly schema: Schema
+  /** The number in the key `format` of its JSON. The default is 1, which needs no such key. */
+  readonly format?: 2
   /**
    * `owner`: each user has a private file. `monitoring`: root and the monitoring system continue each other's file.
    * `not root`: the monitoring system loads the file of root, but no other user loads that of the monitoring system.
@@ -72,7 +74,7 @@ const bucket: Shape = {
 const traffic: Shape = {
   time: 'number',
   subjects: [
-    ['string', { stretches: [bucket], 'past?': [bucket], 'usual?': { 'share?': 'amount', 'ms?': 'amount' } }],
+    ['string', { buckets: [bucket], 'past?': [bucket], 'usual?': { 'share?': 'amount', 'ms?': 'amount' } }],
   ],
 }
 
@@ -133,7 +135,7 @@ export const storedFiles = {
   /** The pools of a proxy that have had a backend or a client. */
   usedPools: { name: 'own-pools-*', schema: ['string'], readers: 'owner' },
   takeover: { name: 'takeover-*', schema: takeover, readers: 'monitoring' },
-  traffic: { name: 'traffic-*', schema: traffic, readers: 'owner', maxBytes: 8 * MB },
+  traffic: { name: 'traffic-*', schema: traffic, format: 2, readers: 'owner', maxBytes: 8 * MB },
   visitors: { name: 'visitors-*', schema: visitors, readers: 'owner', maxBytes: 8 * MB },
   ipvsEntries: {
     name: 'ipvs-entries',

@@ -78,7 +78,7 @@ export async function readJournal(
   const isCut = keepalived.value.cut !== undefined
   const isEmpty = lines.length === 0 && others.length === 0 && !isCut
   const lacksStart = request.parent !== undefined && findLastStart(lines)?.pid !== request.parent
-  // Older rules for sudo do not allow this query, and sudo sends an e-mail for each refusal.
+  // The rules for sudo may lack this query, and sudo sends an e-mail for each refusal.
   const isAsked = request.matches === undefined && (isEmpty || (lacksStart && !isCut && !withSudo))
   const first = isAsked ? await readFirstTime(request, withSudo, probes, deadline) : undefined
   if (isEmpty && first?.ok !== true) return first ?? emptyJournal

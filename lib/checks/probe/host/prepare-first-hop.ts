@@ -20,12 +20,12 @@ export function prepareFirstHop(
   probes: Probes,
   deadline: Deadline,
 ): FindFirstHop {
-  const look = async (address: string) =>
+  const search = async (address: string) =>
     (await import('./first-hop.ts')).findFirstHop(address, probes, deadline)
   const known = deadline.isHurried && target !== undefined ? parseAddress(target)?.text : undefined
-  if (known === undefined) return look
-  const early = waitAtMost(searchMs, answer).then(ended => (ended === undefined ? look(known) : undefined))
+  if (known === undefined) return search
+  const early = waitAtMost(searchMs, answer).then(ended => (ended === undefined ? search(known) : undefined))
   // If the target responds late, the result stays unused.
   early.catch(() => undefined)
-  return async address => (await early) ?? look(address)
+  return async address => (await early) ?? search(address)
 }

@@ -4,6 +4,7 @@
  * A script that still fails would then look healthy.
  */
 
+import { findFormerLogKey } from '#migrations/state-directory.ts'
 import { isRejection, redactLogLine } from '#parsers/log/errors.ts'
 import type { LogLine, LogReadResult } from '#parsers/log/event.ts'
 import { reloadOf } from '#parsers/log/reloads.ts'
@@ -60,12 +61,12 @@ export async function addDeletedLines(
   probes: StateFileProbes & Pick<Probes, 'describeFile'>,
 ): Promise<LogReadResult> {
   const { running, now, instances } = keepalived
-  const open = (namespace?: number | string): StoredFile<SavedLogLines> =>
-    openStored(storedFiles.logLines, makeKey(keepalived, namespace), probes)
-  const file = open(valueIfOk(await probes.describeFile('/proc/self/ns/net'))?.inode)
+  const open = (key: string): StoredFile<SavedLogLines> => openStored(storedFiles.logLines, key, probes)
+  const namespace = valueIfOk(await probes.describeFile('/proc/self/ns/net'))?.inode
+  const key: string = makeKey(keepalived, namespace)
+  const file = open(key)
   const run = `${running.parent.pid} ${running.parent.started}`
-  // Before 0.15.0, the name had no namespace.
-  const loaded = (await file.load()) ?? (await open().load())
+  const loaded = (await file.load()) ?? (await open(findFormerLogKey(key, namespace)).load())
   const stored = loaded?.run === run ? loaded : undefined
   const whole = stored === undefined ? log : restoreLines(log, stored, keepalived)
   const since: number = Math.min(

@@ -15,9 +15,10 @@ import {
 } from 'node:tls'
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
-import { fix, type Hint, orElse } from '#core/action.ts'
+import { fix, type Hint, inspect, orElse } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { describeDays, months } from '#core/days.ts'
+import { formatEndpoint } from '#core/endpoint.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Connection, ConnectionFacts, TlsFacts } from './connection-facts.ts'
@@ -181,11 +182,6 @@ function problemCode(secured: TLSSocket): string {
   return typeof problem === 'string' ? problem : ''
 }
 
-/** OpenSSL's words for the problem. `authorizationError` only says UNSPECIFIED for some, such as a short key. */
-function describeFlaw(secured: TLSSocket & { ssl?: { verifyError?(): Error | null } }): string | undefined {
-  return secured.ssl?.verifyError?.()?.message
-}
-
 function describe(secured: TLSSocket, request: TlsRequest, deadline: Deadline): TlsFacts {
   const certificate = secured.getPeerCertificate(true)
   const expires = Date.parse(certificate.valid_to)
@@ -316,8 +312,15 @@ function explainProblem(
     }
     default:
       if (certificate.issuer === undefined) return { problem: 'the server has no certificate', hint: ca }
-      if (!issuerProblems.has(code))
-        return { problem: `${own} is invalid: ${describeFlaw(secured) ?? code}`, hint: ca.slice(0, 1) }
+      if (!issuerProblems.has(code)) {
+        // Node.js has no code for some reasons, such as a short key.
+        const reason: string = code === 'UNSPECIFIED' ? '' : `: ${code.toLowerCase().replaceAll('_', ' ')}`
+        const place: string = quoteWord(
+          formatEndpoint(`${secured.remoteAddress}`, Number(secured.remotePort)),
+        )
+        const command = `openssl s_client -brief -connect ${place} -servername ${quoteWord(request.serverName)}`
+        return { problem: `${own} is invalid${reason}`, hint: [inspect('See the reason', command)] }
+      }
       return {
         problem: `${own} is signed by ${quote(about.issuer)}, which this host does not trust`,
         hint: ca,

@@ -77,7 +77,7 @@ export function findDevice(
 
 /**
  * Returns the trackers of an instance.
- * The description of an old agent has no `candidate`, so they are then guessed from the names of the scripts and interfaces.
+ * A description that was too long has no `candidate`, so they are then guessed from the names of the scripts and interfaces.
  */
 export function listWatches(instance: DescribedInstance): readonly DetailedTracker[] {
   const { candidate, trackScripts, trackInterfaces, interface: own, mark } = instance

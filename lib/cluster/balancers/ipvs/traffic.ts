@@ -46,7 +46,7 @@ export async function followConnections(
   if (pools.length === 0) return []
   const buckets = countConnections(pools, oneIn === undefined)
   const memory = await loadTraffic('ipvs', probes, deadline)
-  const counted = await continueTraffic(memory, { source: 'connections', time, stretches: buckets })
+  const counted = await continueTraffic(memory, { source: 'connections', time, buckets })
   const scaled = [...counted, ...(await followHandshakes(pools, list, probes, deadline))].map(
     ([key, each]): [string, Traffic] => [
       key,
@@ -77,9 +77,9 @@ async function followHandshakes(
   const aged: readonly PoolEntries[] = mayLackNew
     ? groupConnectionsByServer(services, connections, times)
     : pools
-  const { stretches: buckets, rates } = findCutOff(aged, memory.own?.rates, time, oneIn)
+  const { buckets, rates } = findCutOff(aged, memory.own?.rates, time, oneIn)
   const own: KeptHandshakes = { rates, times: rates.length > 0 ? Object.fromEntries(times) : {} }
-  return continueTraffic(memory, { source: 'handshakes', time, stretches: buckets, own })
+  return continueTraffic(memory, { source: 'handshakes', time, buckets, own })
 }
 
 /**
@@ -118,7 +118,7 @@ async function followLifetimes(
     }
   }
   if (known.size + buckets.size === 0) return new Map()
-  return continueTraffic(memory, { source: 'lifetimes', time: deadline.today(), stretches: buckets })
+  return continueTraffic(memory, { source: 'lifetimes', time: deadline.today(), buckets })
 }
 
 /**
@@ -141,7 +141,7 @@ function findCutOff(
   stored: readonly UsualRate[] | undefined,
   now: number,
   oneIn: number = 1,
-): { readonly stretches: Map<string, TimeBucket[]>; readonly rates: UsualRate[] } {
+): { readonly buckets: Map<string, TimeBucket[]>; readonly rates: UsualRate[] } {
   const isRecent = (each: UsualRate): boolean => now - each?.[2] < maxRunIntervalSeconds * 1000
   const known = new Map((Array.isArray(stored) ? stored : []).filter(isRecent).map(each => [each[0], each]))
   const buckets = new Map<string, TimeBucket[]>()
@@ -157,7 +157,7 @@ function findCutOff(
     const rate: number | undefined = lost ?? findCalmRate(course)
     return rate === undefined ? [] : [[key, rate * oneIn, now]]
   })
-  return { stretches: buckets, rates }
+  return { buckets, rates }
 }
 
 function listConnectionBuckets(entries: readonly Entry[], reach: number): TimeBucket[] {

@@ -68,8 +68,8 @@ async function mayHaveProxy(probes: Probes): Promise<boolean> {
  * Whatever has failed behind the proxy, clients see the real server respond with this status.
  */
 function asStatusFailures(traffic: Traffic): Traffic {
-  const buckets = traffic.stretches.map(stretch =>
-    stretch.failure ? { ...stretch, failure: { ...stretch.failure, kind: 'status' as const } } : stretch,
+  const buckets = traffic.buckets.map(bucket =>
+    bucket.failure ? { ...bucket, failure: { ...bucket.failure, kind: 'status' as const } } : bucket,
   )
-  return { ...traffic, stretches: buckets }
+  return { ...traffic, buckets }
 }

@@ -81,14 +81,14 @@ export function judgePool(pool: Pool, question: TrafficQuestion): TrafficVerdict
   })
   const first: TrafficVerdict | undefined =
     verdicts.find(({ outliers }) => outliers.length > 0) ?? verdicts[0]
-  return first && { ...first, harm: roundCounts(first.harm) }
+  return first && { ...first, impact: roundCounts(first.impact) }
 }
 
 /**
  * True if no time bucket shows a failure, a delay or a denied request.
  * Most of a thousand virtual servers have none, and summing them would cost time.
  */
-function isHarmless({ stretches: buckets, past = [] }: Traffic): boolean {
+function isHarmless({ buckets, past = [] }: Traffic): boolean {
   return !buckets.some(bucket => hasImpact(bucket) || bucket.denied) && !past.some(hasImpact)
 }
 
@@ -110,8 +110,8 @@ function showPeak(
   whole: Traffic,
   { limits, since }: TrafficQuestion,
 ): TrafficVerdict {
-  if (verdict.kind === 'slow' || hasReached(verdict.harm, limits.critical)) return verdict
-  return { ...verdict, harm: { ...verdict.harm, ...findPeak(whole, limits.critical, since) } }
+  if (verdict.kind === 'slow' || hasReached(verdict.impact, limits.critical)) return verdict
+  return { ...verdict, impact: { ...verdict.impact, ...findPeak(whole, limits.critical, since) } }
 }
 
 function sinceChange({ seconds = Infinity }: Server): number {
@@ -154,7 +154,7 @@ export function showsStatus({ source }: Pick<Traffic, 'source'>): boolean {
 function judgeFailures(traffic: Traffic, { limits, since }: TrafficQuestion): TrafficVerdict | undefined {
   const isOfClients: boolean = showsStatus(traffic) || traffic.source === 'handshakes'
   const impact = isOfClients ? findImpact(traffic, { limit: limits.warning, since }) : undefined
-  return impact && { kind: 'failed', source: traffic.source, harm: impact, outliers: [], siblings: [] }
+  return impact && { kind: 'failed', source: traffic.source, impact, outliers: [], siblings: [] }
 }
 
 function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): TrafficVerdict | undefined {
@@ -172,7 +172,7 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Traffi
     impact && {
       kind: 'slow',
       source,
-      harm: impact,
+      impact,
       minMs,
       slowShare: impact.visitors ? shareOf(impact) : slowShare,
       outliers: [],
@@ -195,7 +195,7 @@ function compareFailures(
 ): TrafficVerdict | undefined {
   const find = ({ traffic, since }: ComparedServer, share?: number): TrafficImpact | undefined =>
     findImpact(traffic, { limit, share, since })
-  const { suspects, others, harm, siblings } = splitMembers(members, find)
+  const { suspects, others, impact, siblings } = splitMembers(members, find)
   const rest: TimeBucket = sumBuckets(siblings.map(({ seen }) => seen))
   // Siblings with few requests may fail as often.
   const share: number = (factors.failed * (rest.failed + 0.5)) / (rest.requests + 1)
@@ -205,7 +205,7 @@ function compareFailures(
   })
   // Each real server needs its own proof that a 4xx is a failure, and one of them has that proof before the others.
   const isShared = ({ traffic: { rejected } }: ComparedServer): boolean =>
-    rejected !== undefined && rejected.code === harm.failure?.code && rejected.share > shareOf(harm) / 2
+    rejected !== undefined && rejected.code === impact.failure?.code && rejected.share > shareOf(impact) / 2
   if (others.some(isShared)) return undefined
   const isClear: boolean = rest.requests >= min.ofSiblings && outliers.length === suspects.length
   return isClear ? describeOutliers('failed', whole, outliers, siblings) : undefined
@@ -216,15 +216,15 @@ function compareFailures(
  * All real servers get the same requests, so these are not mistakes of the clients.
  */
 function compareDenials(members: readonly ComparedServer[], limit: number): TrafficVerdict | undefined {
-  if (!members.some(({ traffic }) => traffic.stretches.some(({ denied }) => denied))) return undefined
+  if (!members.some(({ traffic }) => traffic.buckets.some(({ denied }) => denied))) return undefined
   const recounted = members.map(({ traffic, ...member }): ComparedServer => {
     const failure = { kind: 'status', code: traffic.rejected?.code } as const
-    const buckets = traffic.stretches.map(stretch => ({
-      ...stretch,
-      failed: Math.min(stretch.requests, stretch.denied ?? 0),
+    const buckets = traffic.buckets.map(bucket => ({
+      ...bucket,
+      failed: Math.min(bucket.requests, bucket.denied ?? 0),
       failure,
     }))
-    return { ...member, traffic: { ...traffic, stretches: buckets, past: undefined } }
+    return { ...member, traffic: { ...traffic, buckets, past: undefined } }
   })
   const verdict = compareFailures(
     recounted,
@@ -283,7 +283,7 @@ interface Split {
   readonly suspects: readonly ComparedServer[]
   readonly others: readonly ComparedServer[]
   /** The sum of the suspects. */
-  readonly harm: TimeBucket
+  readonly impact: TimeBucket
   /** The traffic of `others` within the same time. */
   readonly siblings: readonly MeasuredServer[]
 }
@@ -301,7 +301,7 @@ function splitMembers(
     server,
     seen: sumSibling(traffic, impact.age + impact.seconds),
   }))
-  return { suspects, others, harm: impact, siblings }
+  return { suspects, others, impact, siblings }
 }
 
 /**
@@ -338,13 +338,13 @@ function describeOutliers(
     lastSeen: Math.min(...outliers.map(({ seen }) => seen.lastSeen)),
     proof: sumWhole(outliers.map(({ seen }) => seen.proof)),
   }
-  return { kind, source: whole.source, harm: impact, outliers, siblings }
+  return { kind, source: whole.source, impact, outliers, siblings }
 }
 
 /** Sums the requests and failures of the last `seconds`. */
 function sumRecent(traffic: Traffic, seconds: number): TrafficWindow {
   const past: readonly HistoryBucket[] = selectPast(traffic)
-  if (past === traffic.stretches) return sumPresent(traffic, seconds)
+  if (past === traffic.buckets) return sumPresent(traffic, seconds)
   // The bucket of a single line has no length.
   const buckets: HistoryBucket[] = past.filter(bucket => bucket.age < seconds + (bucket.visitors ? 1 : 0))
   return { ...sumBuckets(buckets), visitors: buckets.at(-1)?.visitors }

@@ -19,12 +19,12 @@ export function listByServer(all: Iterable<readonly [key: string, Traffic]>): Se
 }
 
 export function scaleTraffic(traffic: Traffic, factor: number): Traffic {
-  const buckets: TimeBucket[] = traffic.stretches.map(stretch => ({
-    ...stretch,
-    requests: Math.round(stretch.requests * factor),
-    failed: Math.round(stretch.failed * factor),
+  const buckets: TimeBucket[] = traffic.buckets.map(bucket => ({
+    ...bucket,
+    requests: Math.round(bucket.requests * factor),
+    failed: Math.round(bucket.failed * factor),
   }))
-  return { ...traffic, stretches: buckets }
+  return { ...traffic, buckets }
 }
 
 /** Returns the traffic from the source that shows most about the requests. */

@@ -12,7 +12,7 @@ export interface TrafficVerdict {
   readonly kind: 'failed' | 'slow'
   readonly source: TrafficSource
   /** The impact on the whole pool, website or program. */
-  readonly harm: TrafficImpact
+  readonly impact: TrafficImpact
   /** A response counts as slow from so many milliseconds. */
   readonly minMs?: number | undefined
   /** Only this share of the requests is slow. */

@@ -10,7 +10,6 @@ import { AddressIndex, groupRequests } from '#site/plan/address-index.ts'
 import type { ClusterPlan } from '#site/plan/cluster-plan.ts'
 import { indexCalls } from '#site/plan/plan-layout.ts'
 import type { HostView, SentProblem } from '#wire/answer.ts'
-import { readTree } from '#wire/older-trees.ts'
 import type { SentProgram } from '#wire/program.ts'
 
 /** A port of a VIP that may have websites, with all that a run has learnt about it. */
@@ -87,7 +86,7 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: ClusterPlan, site:
     const isBroken: boolean = reports.some(
       report => report.host === holder?.host && report.problems.some(isOfVipOwner),
     )
-    const empty = (proxy ? readTree(proxy).pools : []).filter(pool => hasServer(pool) === 'no')
+    const empty = (proxy?.pools ?? []).filter(pool => hasServer(pool) === 'no')
     const asksStandbys: boolean =
       holder !== undefined && site.services[toSiteKey(service)]?.['ask-real-servers'] !== false
     return {

@@ -121,7 +121,7 @@ async function separateNames(
  */
 function toClusters(found: SavedSnapshot | string, names: readonly string[]): Cluster[] {
   if (typeof found === 'string') throw new UserError(found)
-  const all: Cluster[] = [found.look, ...(found.others ?? [])].map(snapshot => makeCluster(snapshot))
+  const all: Cluster[] = [found.snapshot, ...(found.others ?? [])].map(snapshot => makeCluster(snapshot))
   if (all.some(({ isOneHost, settings }) => isOneHost && settings.listHosts().length === 0))
     throw new UserError('one host alone has nothing to compare', [
       fix('Use --site FILE, or name the directors', 'lvs-checks diff lvs1 lvs2 --ssh'),

@@ -28,7 +28,6 @@ import { runInTurns } from '#probe/concurrency.ts'
 import type { ConfiguredDirector } from '#site/file/directors.ts'
 import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
 import { type LocalPort, listLocalPorts } from '#site/plan/listeners.ts'
-import { readTree } from '#wire/older-trees.ts'
 import { readAnswer } from '#wire/read-answer.ts'
 import { findOwnAddresses } from './directors.ts'
 import type { FoundService, SiteEntry } from './entry.ts'
@@ -223,10 +222,9 @@ async function askForTrees(
     ),
   )
   // A director that does not respond may be the one with the clients.
-  const programs = answers.every(({ ok }) => ok)
+  return answers.every(({ ok }) => ok)
     ? answers.flatMap(answer => (answer.ok && answer.value.view?.programs) || [])
     : []
-  return programs.map(program => readTree(program))
 }
 
 /** Returns the services whose requests a proxy does not read, but passes on to working backends: `192.0.2.10:443`. */

@@ -36,7 +36,7 @@ export function openTerminal(): Terminal {
   }
 }
 
-/** Sanitizes a line, which may come from another host. It keeps |, < and >, because those do no harm in a terminal. */
+/** Sanitizes a line, which may come from another host. It keeps |, < and >, because those are safe in a terminal. */
 function cleanLine(line: string): string {
   return line.replace(/[^|<>]+/g, clean)
 }

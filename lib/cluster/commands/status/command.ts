@@ -77,17 +77,17 @@ export async function runStatus(
     if (signal.aborted) break
     if (typeof found === 'string') return refuse(found)
     const taken = { ...found, since: values.since ?? found.since }
-    const { looks, failure } = values.save === undefined ? { looks: taken } : await save(values.save, taken)
+    const { saved, failure } = values.save === undefined ? { saved: taken } : await save(values.save, taken)
     const answer = makeStatusResult(
       values.certificates === undefined
-        ? looks
-        : { ...looks, look: ignoreExpiring(looks.look), others: looks.others?.map(ignoreExpiring) },
+        ? saved
+        : { ...saved, snapshot: ignoreExpiring(saved.snapshot), others: saved.others?.map(ignoreExpiring) },
     )
-    const failed = (values.html && replaceFile(values.html, renderNextPage(answer, looks.since))) ?? failure
+    const failed = (values.html && replaceFile(values.html, renderNextPage(answer, saved.since))) ?? failure
     const result = addFailure(
       mentionMoment(
         makeResult(answer.worst.state, render(answer, values, program)),
-        looks,
+        saved,
         { ...values, colour: program.colour },
         began,
       ),
@@ -157,12 +157,12 @@ function validatePast(values: StatusOptions): string | undefined {
 }
 
 /** Writes the file of --save. Returns the snapshots as --from will read them, so that both runs print the same. */
-async function save(path: string, taken: SavedSnapshot): Promise<{ looks: SavedSnapshot; failure?: string }> {
+async function save(path: string, taken: SavedSnapshot): Promise<{ saved: SavedSnapshot; failure?: string }> {
   const { readSavedSnapshot, writeSavedSnapshot } = await import('#wire/saved-snapshot.ts')
   const text = writeSavedSnapshot(taken)
   const read = readSavedSnapshot(text)
-  if (!read.ok) return { looks: taken, failure: `cannot write ${quote(path)}: ${read.text}` }
-  return { looks: read.value, failure: replaceFile(path, text, 'private') }
+  if (!read.ok) return { saved: taken, failure: `cannot write ${quote(path)}: ${read.text}` }
+  return { saved: read.value, failure: replaceFile(path, text, 'private') }
 }
 
 function render(

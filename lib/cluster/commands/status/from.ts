@@ -61,7 +61,7 @@ async function readSnapshots(path: string, options: ClusterOptions, probes: Prob
 }
 
 function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSnapshot {
-  const all = [saved.look, ...(saved.others ?? [])]
+  const all = [saved.snapshot, ...(saved.others ?? [])]
   const chosen = all.filter(({ layout }) => layout.name === (options.cluster ?? layout.name))
   const stranger = describeUnknownPlannedHost(options, chosen)
   const [snapshot, ...others] = chosen.map(snapshot => addOptions(snapshot, options))
@@ -71,7 +71,7 @@ function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSn
     throw new UserError(`--cluster: unknown cluster ${quote(options.cluster ?? '')}, ${advice}`)
   }
   if (stranger !== undefined) throw new UserError(stranger)
-  return { ...saved, look: snapshot, others: saved.others && others }
+  return { ...saved, snapshot, others: saved.others && others }
 }
 
 /**
@@ -80,16 +80,17 @@ function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSn
  */
 export function mentionMoment(
   result: Result,
-  { look, others }: SavedSnapshot,
+  { snapshot, others }: SavedSnapshot,
   { from, at, output, colour }: ReplayOptions & { readonly output: string; readonly colour: boolean },
   now: number,
 ): Result {
   const write = (time: string) => `This is the status at ${time}. No host was contacted.\n`
   if (at === undefined)
-    return { ...result, stderr: from !== undefined && colour ? write(formatTime(look.ended)) : undefined }
+    return { ...result, stderr: from !== undefined && colour ? write(formatTime(snapshot.ended)) : undefined }
   if (output !== 'text') return result
   const span = at(now)
-  const source = others || look.problem ? '' : `, from the snapshot of ${formatTime(look.ended, span.from)}`
+  const source =
+    others || snapshot.problem ? '' : `, from the snapshot of ${formatTime(snapshot.ended, span.from)}`
   return { ...result, stdout: write(formatSpan(span) + source) + result.stdout }
 }
 

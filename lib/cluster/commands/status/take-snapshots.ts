@@ -42,7 +42,7 @@ export async function takeSnapshots(
   const isForSites = options.ssh || options.cluster !== undefined
   if (!isForSites && (await hasOwnChecks(options, signal, context)))
     return takeSingleSnapshot(options, found.ok ? [mentionSiteFiles(found.value)] : [], signal, context)
-  if (!found.ok) return { look: describeUnreadable(found), others: [] }
+  if (!found.ok) return { snapshot: describeUnreadable(found), others: [] }
   const paths =
     options.cluster === undefined
       ? found.value
@@ -58,7 +58,7 @@ async function takeSingleSnapshot(
 ): Promise<SavedSnapshot | string> {
   const problem = validateCommon(options) ?? validateCluster(options)
   if (problem !== undefined) return problem
-  return { look: await gather(options, signal, context), remarks }
+  return { snapshot: await gather(options, signal, context), remarks }
 }
 
 async function takeSiteSnapshots(
@@ -75,7 +75,7 @@ async function takeSiteSnapshots(
   const stranger = describeUnknownPlannedHost(options, all)
   if (stranger !== undefined) return stranger
   const [snapshot, ...others] = nameClusters(all, paths)
-  return snapshot === undefined ? 'no site file is given' : { look: snapshot, others }
+  return snapshot === undefined ? 'no site file is given' : { snapshot, others }
 }
 
 /** Gives each cluster a distinct name. It is named after its file if it was not checked, or if another one has the same name. */

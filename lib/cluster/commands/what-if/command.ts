@@ -71,7 +71,7 @@ async function runPrediction(
   if (saved?.others?.length)
     refuseSeveral(
       values.at === undefined ? 'the file' : 'the history',
-      [saved.look, ...saved.others].map(({ layout }) => layout.name),
+      [saved.snapshot, ...saved.others].map(({ layout }) => layout.name),
     )
   const options: ClusterOptions =
     saved !== undefined || namesCluster(given)
@@ -84,7 +84,7 @@ async function runPrediction(
   const forecast = await withProgress(values.output, progress => {
     const context = { checks, probes, deadline, progress }
     return Promise.race([
-      saved ? predictFromSnapshot(values, saved.look, context) : askWhatIf(values, options, context),
+      saved ? predictFromSnapshot(values, saved.snapshot, context) : askWhatIf(values, options, context),
       deadline.overdue,
     ])
   })

@@ -29,16 +29,16 @@ export function judgeLostSources(facts: Facts): Problem[] {
   )
   const doubted: FailingSource[] = failing.filter(source => listUnproven(source, facts).length > 0)
   // One change often takes a source from all hosts. An older alarm must not end because of that.
-  const repeatsDoubt = ({ source, sighting }: FailingSource): boolean =>
+  const repeatsDoubt = ({ source, occurrence }: FailingSource): boolean =>
     doubted.some(
       failingSource =>
         failingSource.source.name === source.name &&
-        Number(failingSource.sighting.after) <= Number(sighting.after),
+        Number(failingSource.occurrence.after) <= Number(occurrence.after),
     )
   return groupAlike(failing, ({ source }) => source.host).flatMap(same => {
     const needed: FailingSource | undefined = same.find(source => doubted.includes(source))
     if (needed !== undefined) return reportDoubt(needed, facts)
-    const lost = same.find(({ isExcused, sighting: { misses = 0 } }) => !isExcused && misses >= minMisses)
+    const lost = same.find(({ isExcused, occurrence: { misses = 0 } }) => !isExcused && misses >= minMisses)
     return lost === undefined || repeatsDoubt(lost) ? [] : reportLoss(lost, facts)
   })
 }
@@ -53,7 +53,7 @@ export function listUnseenServices(facts: Facts): Set<string> {
 }
 
 /** Returns the services whose alarm was based on this source, unless their clients have left its host since. */
-function listUnproven({ source, sighting: { alarms = [] } }: FailingSource, facts: Facts): Service[] {
+function listUnproven({ source, occurrence: { alarms = [] } }: FailingSource, facts: Facts): Service[] {
   const host = facts.findDirector(source.host) ?? findNamed(facts.realServers, source.host)
   const isServer: boolean = facts.findDirector(source.host) === undefined
   if (!host?.isUp.or(true) || (isServer && host.isPlanned)) return []

@@ -55,16 +55,18 @@ export function identifySilence({ key }: Service): string {
 }
 
 /** Returns the rates that the last runs have saved, by the keys of their services. */
-export function loadClientRates({ sightings, ended }: Snapshot): Map<string, ClientRate> {
-  const recent = sightings?.rates?.filter(({ time }) => Math.abs(ended - time) < maxRunIntervalSeconds * 1000)
+export function loadClientRates({ occurrences, ended }: Snapshot): Map<string, ClientRate> {
+  const recent = occurrences?.rates?.filter(
+    ({ time }) => Math.abs(ended - time) < maxRunIntervalSeconds * 1000,
+  )
   return new Map(recent?.map(rate => [rate.service, rate]))
 }
 
 export function followClientRates(snapshot: Snapshot, parts: ClusterParts): ClientRates {
-  const { ended: now, trafficSettings, planned = [], sightings } = snapshot
+  const { ended: now, trafficSettings, planned = [], occurrences } = snapshot
   const saved: Map<string, ClientRate> = loadClientRates(snapshot)
   const alarms = new Map(
-    sightings?.list.filter(({ silence }) => silence).map(alarm => [alarm.subject, alarm]),
+    occurrences?.list.filter(({ silence }) => silence).map(alarm => [alarm.subject, alarm]),
   )
   const ofAll = indexTraffic(parts)
   const watched: Service[] = parts.services.filter(
@@ -157,10 +159,10 @@ function hasReturned(
   const countAnswered = ({ requests, failed }: TimeBucket): number => requests - failed
   const seconds: number = Math.min(measureReach(series), (now - since) / 1000)
   // An older bucket may contain the clients from before the silence.
-  const after: TimeBucket[] = series.flatMap(({ stretches }) =>
-    stretches.filter(bucket => bucket.age + bucket.seconds <= seconds + 0.5),
+  const after: TimeBucket[] = series.flatMap(({ buckets }) =>
+    buckets.filter(bucket => bucket.age + bucket.seconds <= seconds + 0.5),
   )
-  const newest: number = sumOf(series, ({ stretches: [first] }) =>
+  const newest: number = sumOf(series, ({ buckets: [first] }) =>
     first ? countAnswered(first) / Math.max(1, first.seconds) : 0,
   )
   // During an alarm, the retries and the admin open more connections than the two runs of `own`.

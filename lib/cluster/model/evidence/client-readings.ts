@@ -125,5 +125,5 @@ function readCounters(
 }
 
 function toSeries(requests: number, seconds: number): TimeSeries {
-  return { stretches: [{ age: 0, seconds, requests, failed: 0 }] }
+  return { buckets: [{ age: 0, seconds, requests, failed: 0 }] }
 }

@@ -65,7 +65,7 @@ function rateTraffic(
   context: TrafficContext,
   maxWindow: number,
 ): Pick<EvidenceEntry, 'result' | 'reason'> {
-  const { source, rejected, stretches: buckets } = traffic
+  const { source, rejected, buckets } = traffic
   const present: TimeBucket = sumPresent(traffic)
   if (present.age >= presentSeconds) return { result: 'unknown', reason: 'expired' }
   if (present.requests > testRequestsPerRun && isFailing(present)) return { result: 'fails' }
@@ -91,7 +91,7 @@ export function isFailing(bucket: TimeBucket): boolean {
 
 /** Sums the last minute, up to its last requests. */
 function sumBusy(traffic: Traffic): TimeBucket {
-  return sumPresent({ stretches: traffic.stretches.slice(countIdle(traffic)) })
+  return sumPresent({ buckets: traffic.buckets.slice(countIdle(traffic)) })
 }
 
 /**

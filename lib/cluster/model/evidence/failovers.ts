@@ -14,12 +14,12 @@ import type { Evidence, PastFailover, PossibleFailover } from './evidence.ts'
 
 const maxDays: number = 90
 
-export function isClockSetBack({ sightings, ended }: Snapshot): boolean {
-  return (sightings?.failovers?.last.time ?? 0) > ended + clusterFiles.sightings.maxAhead
+export function isClockSetBack({ occurrences, ended }: Snapshot): boolean {
+  return (occurrences?.failovers?.last.time ?? 0) > ended + clusterFiles.occurrences.maxAhead
 }
 
 export function indexFailovers(snapshot: Snapshot, parts: ClusterParts): Evidence['ofFailover'] {
-  const all: readonly Failover[] = snapshot.sightings?.failovers?.list ?? []
+  const all: readonly Failover[] = snapshot.occurrences?.failovers?.list ?? []
   let present: readonly HostSums[] | undefined
   const changes = new Map<Failover, Map<string, string | undefined>>()
   const findChange = (failover: Failover, host: string): string | undefined =>

@@ -13,7 +13,7 @@ import { clusterLimits } from '#core/limits.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 /** The time buckets of one source. */
-export type TimeSeries = Pick<Traffic, 'stretches'>
+export type TimeSeries = Pick<Traffic, 'buckets'>
 
 /** The newest period in which traffic has stopped or collapsed. Its rates are requests or connections per second. */
 export interface TrafficDrop {
@@ -35,9 +35,9 @@ export function countOwnRequests(source: Traffic['source'], visits: number): num
 }
 
 /** Returns when the runs of the last minute have ended, beginning with this one. */
-export function listRecentRuns({ sightings, ended }: Snapshot): number[] {
-  const earlier: number[] = sightings?.recentRuns?.filter(time => Math.abs(ended - time) < 60_000) ?? []
-  return [ended, ...earlier].slice(0, clusterLimits.sightings)
+export function listRecentRuns({ occurrences, ended }: Snapshot): number[] {
+  const earlier: number[] = occurrences?.recentRuns?.filter(time => Math.abs(ended - time) < 60_000) ?? []
+  return [ended, ...earlier].slice(0, clusterLimits.occurrences)
 }
 
 /** Counts the test requests to websites in about the last minute. */
@@ -60,7 +60,7 @@ export function measureRate(all: readonly TimeSeries[], own: number, skipped: nu
   // The buckets before a gap may come from before a reboot.
   const sums: TimeBucket[] = all.map(series => {
     const reach: number = measureReach([series])
-    return sumBuckets(series.stretches.filter(({ age }) => age >= skipped && age < reach))
+    return sumBuckets(series.buckets.filter(({ age }) => age >= skipped && age < reach))
   })
   return sumOf(sums, ({ requests }) => requests) > own
     ? sumOf(sums, ({ requests, seconds }) => requests / Math.max(1, seconds))
@@ -78,7 +78,7 @@ export function findDrop(
   maxSeconds: number = Infinity,
 ): TrafficDrop | undefined {
   const reach: number = Math.min(maxSeconds, measureReach(all))
-  const buckets: TimeBucket[] = all.flatMap(({ stretches }) => stretches)
+  const buckets: TimeBucket[] = all.flatMap(({ buckets }) => buckets)
   const drops = unique([reach, ...buckets.map(({ age }) => age)])
     .filter(seconds => seconds >= minSeconds && seconds <= reach)
     .map(seconds => {

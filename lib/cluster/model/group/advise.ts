@@ -109,7 +109,7 @@ const maxLeadSeconds: number = 90
  */
 function addProxyFix(problem: Problem, parts: ClusterParts): Problem {
   const { place, traffic, values, services: [service] = [] } = problem
-  const failure = traffic?.kind === 'failed' ? traffic.harm.failure : undefined
+  const failure = traffic?.kind === 'failed' ? traffic.impact.failure : undefined
   const status = values.defect === 'invalid answers' ? 502 : (failure?.code ?? values.status)
   // With `status`, the proxy has only passed on the response of a server.
   if (service === undefined || status === undefined || failure?.kind === 'status') return problem
@@ -141,7 +141,8 @@ function findOwnError(
   service: Service,
   { error }: OwnProgram,
 ): string | undefined {
-  if (error === undefined || error.seconds > (traffic?.harm.lastSeen ?? 0) + maxLeadSeconds) return undefined
+  if (error === undefined || error.seconds > (traffic?.impact.lastSeen ?? 0) + maxLeadSeconds)
+    return undefined
   const names: string[] = about.websites?.map(website => website.replace(/\/.*/, '')) ?? []
   const named = service.websites.filter(website => website.names.some(name => names.includes(name)))
   const pools = new Set(about.pools ?? listPoolNames(named.length > 0 ? named : service.websites))

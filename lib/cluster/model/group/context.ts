@@ -7,6 +7,6 @@ import type { GroupedProblems } from './group.ts'
 export interface FaultContext extends ClusterParts, GroupedProblems {
   readonly began: number
   readonly ended: number
-  readonly sightings: readonly Occurrence[]
+  readonly occurrences: readonly Occurrence[]
   readonly settings: ClusterSettings
 }

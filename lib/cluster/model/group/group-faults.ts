@@ -10,7 +10,7 @@ import { listImpacts } from './impacts.ts'
 import { traceOrigins } from './trace.ts'
 
 /** A fault without its impacts, which depend on the consequences that remain in the end. */
-type FaultDraft = Omit<Fault, 'harms'>
+type FaultDraft = Omit<Fault, 'impacts'>
 
 /**
  * Groups the problems into independent faults. Those that affect clients come first.
@@ -81,7 +81,7 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
     const consequences = draft.consequences.filter(consequence => !listed.has(consequence))
     for (const consequence of consequences) listed.add(consequence)
     const impacts = listImpacts({ ...draft, consequences }, parts)
-    return { ...draft, consequences, harms: impacts, state: stateOf(draft.cause, consequences) }
+    return { ...draft, consequences, impacts, state: stateOf(draft.cause, consequences) }
   })
 }
 

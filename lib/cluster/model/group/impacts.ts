@@ -6,7 +6,7 @@ import { listTestedServices } from '../services.ts'
 
 /** Lists the worst impact of a fault on each target. What a request has shown comes before what a check expects. */
 export function listImpacts(
-  { hurting: affecting, alike, consequences }: Omit<Fault, 'harms'>,
+  { hurting: affecting, alike, consequences }: Omit<Fault, 'impacts'>,
   parts: ClusterParts,
 ): ClientImpact[] {
   const { seen = [], expected = [] } = Object.groupBy(affecting, ({ place }) =>
@@ -20,9 +20,9 @@ export function listImpacts(
         ?.about ?? {}
     return (websites ?? pools) && { websites, pools }
   }
-  const add = (problem: Problem, state: ClientImpact['state'] = problem.harm?.state ?? 'WARNING'): void => {
+  const add = (problem: Problem, state: ClientImpact['state'] = problem.impact?.state ?? 'WARNING'): void => {
     const isSeen: boolean = problem.place === 'service'
-    for (const target of problem.harm?.targets ?? []) {
+    for (const target of problem.impact?.targets ?? []) {
       // If its failed request is not among those of this fault, another fault explains it.
       if (!isSeen && seen.length > 0 && typeof target !== 'string' && !target.answers.or(true)) continue
       const known: ClientImpact | undefined = impacts.get(target)

@@ -30,27 +30,28 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
   const effects = new Map<Problem, string[]>()
   const impacts = problems
     .flatMap(impact =>
-      impact.traffic && impact.place === 'service' ? { harm: impact, finding: impact.traffic } : [],
+      impact.traffic && impact.place === 'service' ? { impact, finding: impact.traffic } : [],
     )
-    .toSorted(orderBy(({ finding }) => -finding.harm.failed))
-  for (const { harm, finding } of impacts) {
+    .toSorted(orderBy(({ finding }) => -finding.impact.failed))
+  for (const { impact, finding } of impacts) {
     const others: Problem[] = [...kept]
-    const symptoms: Problem[] = others.filter(other => isOwnSymptom(other, finding, harm))
-    if (symptoms.some(symptom => showsMore(symptom, finding) && !isWorse(harm, symptom))) continue
+    const symptoms: Problem[] = others.filter(other => isOwnSymptom(other, finding, impact))
+    if (symptoms.some(symptom => showsMore(symptom, finding) && !isWorse(impact, symptom))) continue
     if (
       others.some(
-        other => hasFailingSibling(other, finding) || (namesWebsite(other, finding) && !isWorse(harm, other)),
+        other =>
+          hasFailingSibling(other, finding) || (namesWebsite(other, finding) && !isWorse(impact, other)),
       )
     )
       continue
-    for (const symptom of symptoms) if (isCovered(symptom, finding, harm)) kept.delete(symptom)
-    const known: Problem[] = others.filter(other => mayExplain(other, finding, harm))
-    const outliers: Problem[] = problems.filter(problem => problem.traffic === finding && problem !== harm)
+    for (const symptom of symptoms) if (isCovered(symptom, finding, impact)) kept.delete(symptom)
+    const known: Problem[] = others.filter(other => mayExplain(other, finding, impact))
+    const outliers: Problem[] = problems.filter(problem => problem.traffic === finding && problem !== impact)
     for (const cause of known.length > 0 ? known : outliers) {
       kept.add(cause)
-      effects.getOrInsert(cause, []).push(`${harm.rule}:${harm.variant}`)
+      effects.getOrInsert(cause, []).push(`${impact.rule}:${impact.variant}`)
     }
-    kept.add(harm)
+    kept.add(impact)
   }
   return { duplicates: new Set(problems).difference(kept), effects }
 }
@@ -85,8 +86,8 @@ function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, impa
 }
 
 /** True if the log only shows the whole program, but a test request has met the same status at a website. */
-function namesWebsite(problem: Problem, { pool, websites, harm }: TrafficFinding): boolean {
-  const { code } = harm.failure ?? {}
+function namesWebsite(problem: Problem, { pool, websites, impact }: TrafficFinding): boolean {
+  const { code } = impact.failure ?? {}
   return (
     !pool &&
     websites.length === 0 &&
@@ -106,15 +107,15 @@ function hasFailingSibling(problem: Problem, { source, siblings }: TrafficFindin
 }
 
 /** True if a failed test request shows more than the traffic: it names a server, or a fault that the traffic does not show. */
-function showsMore(symptom: Problem, { harm, kind }: TrafficFinding): boolean {
+function showsMore(symptom: Problem, { impact, kind }: TrafficFinding): boolean {
   const { servers, clients, rule, values } = symptom
   if (servers !== undefined || values.namesCause) return true
   const reason = values.reason ?? rule
   if (hasTrait(reason, 'wrong content')) return true
   // For a website, many failures of real clients show how its servers fail.
-  if (isOfWebsite(symptom) && kind === 'failed' && harm.failed > 3 * testRequestsPerRun) return false
+  if (isOfWebsite(symptom) && kind === 'failed' && impact.failed > 3 * testRequestsPerRun) return false
   const isAll: boolean = isOutage(symptom) || clients === 'all fail'
-  return isAll && (kind === 'slow' || shareOf(harm) >= nearlyAll || hasTrait(reason, 'no connection'))
+  return isAll && (kind === 'slow' || shareOf(impact) >= nearlyAll || hasTrait(reason, 'no connection'))
 }
 
 /** True if another problem affects the same clients, and is closer to the cause. */
@@ -142,6 +143,6 @@ function mayExplain(cause: Problem, finding: TrafficFinding, impact: Problem): b
   if (servers !== undefined) return suspects.some(isNamed)
   // A lost packet does not make a server respond with an error.
   const isOfPackets: boolean = tree.balancer.proxy === undefined || cause.shows === 'sole owner'
-  if (isOfPackets && finding.harm.failure?.kind === 'status') return false
+  if (isOfPackets && finding.impact.failure?.kind === 'status') return false
   return outliers.length === 0 && (place === 'VIP' || host === tree.director)
 }

@@ -1,7 +1,4 @@
-/**
- * Turns the collection errors of a snapshot into reports, which take the place of the results that the errors prevented.
- * Snapshots before 0.12.0 already contain these reports.
- */
+/** Turns the collection errors of a snapshot into reports, which take the place of the results that the errors prevented. */
 
 import { type Action, elsewhere, findNamed, fix, orElse, parseEndpoint, thisHost } from '@lvs/checks/core'
 import { count, joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
@@ -16,7 +13,7 @@ import type { Snapshot } from '#wire/snapshot.ts'
 type Of<Kind extends CollectionError['kind']> = Extract<CollectionError, { readonly kind: Kind }>
 
 export function readCollectionErrors(snapshot: Snapshot): Report[] {
-  return (snapshot.lapses ?? []).flatMap((collectionError): Report | [] => {
+  return (snapshot.collectionErrors ?? []).flatMap((collectionError): Report | [] => {
     const finding: Finding | undefined = judgeCollectionError(collectionError, snapshot)
     const isOfHost = collectionError.kind === 'silent agent' || collectionError.kind === 'no description'
     return finding === undefined
@@ -85,23 +82,27 @@ function judgeCollectionError(collectionError: CollectionError, snapshot: Snapsh
 
 /**
  * Reports a director that sends no description.
- * A copy of its file is enough for the other checks, so that an older agent causes no alert.
+ * A copy of its file is enough for the other checks.
  */
 function reportUndescribed(
   { host, isOld, usesSsh }: Of<'no description'>,
-  { sources = [], reports, lapses = [], isOnlyConfiguration }: Snapshot,
+  { sources = [], reports, collectionErrors = [], isOnlyConfiguration }: Snapshot,
 ): Finding | undefined {
   const { silence, copy } = findNamed(sources, host) ?? {}
   if (silence === undefined || (copy !== undefined && !isOnlyConfiguration)) return undefined
   const isExplained: boolean =
-    lapses.some(lapse => lapse.kind === 'silent agent' && lapse.host === host) ||
+    collectionErrors.some(
+      collectionError => collectionError.kind === 'silent agent' && collectionError.host === host,
+    ) ||
     reports.some(
       report =>
         report.host === host && report.problems.some(({ rule }) => hasTrait(rule, 'hides configuration')),
     )
   if (isExplained) return undefined
   const more: string = usesSsh ? '' : ', and its file from lvs-checks objects nrpe'
-  const upgrade: Action = fix(`Install the current package nagios-plugins-lvs there${more}`)
+  const upgrade: Action = fix(
+    `Upgrade this host: install the current package nagios-plugins-lvs there${more}`,
+  )
   const text = say`${thisHost} does not report its configuration: ${silence.text}`
   return report('description-missing', text, {
     values: { reason: silence.text },

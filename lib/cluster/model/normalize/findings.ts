@@ -1,11 +1,10 @@
-/** Converts the findings of the single checks, from old and new agents, into the problems of the cluster model. */
+/** Converts the findings of the single checks into the problems of the cluster model. */
 
-import { addressesOf, groupAlike, hasNamed } from '@lvs/checks/core'
+import { groupAlike, hasNamed } from '@lvs/checks/core'
 import type { Finding } from '#rules/findings.ts'
 import { findLinks, findRule, hasTrait } from '#rules/rule-index.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
 import type { ProblemData, Report, SentProblem } from '#wire/answer.ts'
-import { splitOlderHint } from '#wire/older-hint.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { ClusterParts, Service } from '../parts.ts'
 import type { Place, Problem } from '../problem.ts'
@@ -38,7 +37,7 @@ export function readSentProblem(sent: SentProblem, origin: Origin, parts: Cluste
   const { rule, state, phrase: text = sent.text } = sent
   // A cause can only name the reason of this rule as a variant.
   const variant: string | undefined = rule === 'standby-unready' ? sent.values?.reason : sent.variant
-  return locate({ rule, variant, state, text, ...readData(sent, origin.check, parts) }, origin, parts)
+  return locate({ rule, variant, state, text, ...readData(sent, origin.check) }, origin, parts)
 }
 
 /** Converts a finding about a host into a problem. `check` names the check whose rule table has the rule. */
@@ -94,44 +93,8 @@ function findPlace({ rule, state, values }: Content, { host, check }: Origin, pa
   return hasNamed(parts.realServers, host) ? 'real server' : 'monitoring host'
 }
 
-function readData(problem: SentProblem, check: string, cluster: ClusterParts): ProblemData {
-  const { about, clients = 'unknown', values = {}, actions = [] } = problem
-  return about === undefined ? adaptOlder(problem, check, cluster) : { about, clients, values, actions }
-}
-
-/**
- * Converts a problem from an agent of 0.2.0, which sends only a sentence and the addresses in it.
- * Only `completeVips` parses such sentences.
- */
-function adaptOlder(
-  { rule, state, text, hint, mentions = [] }: SentProblem,
-  check: string,
-  cluster: ClusterParts,
-): ProblemData {
-  const about = cluster.index.readMentions(mentions)
-  return {
-    about: { ...about, vips: completeVips(about.vips ?? [], text, cluster) },
-    clients: state === 'UNKNOWN' ? 'unknown' : (findRule(check, rule)?.clients ?? 'nothing yet'),
-    // Nothing else shows whether two hosts report the same.
-    values: { symptom: text },
-    actions: splitOlderHint(hint),
-  }
-}
-
-/**
- * Expands "and 2 more" in a sentence to the other VIPs with the same wrong owners.
- * Any other list stays incomplete, so that it hides no fault.
- */
-function completeVips(
-  named: readonly string[],
-  text: string,
-  { vips, findVip }: ClusterParts,
-): readonly string[] {
-  const vipOwnersOf = (vip: string) => {
-    const { instances, holders } = findVip(vip)
-    return instances.size > 0 && holders.length !== 1 ? holders.join() : undefined
-  }
-  const [wrong, ...others] = new Set(named.map(vipOwnersOf))
-  if (wrong === undefined || others.length > 0 || !/ and \d+ more/.test(text)) return named
-  return addressesOf(vips).filter(vip => vipOwnersOf(vip) === wrong)
+function readData(problem: SentProblem, check: string): ProblemData {
+  const { rule, state, about = {}, values = {}, actions = [] } = problem
+  const usual = state === 'UNKNOWN' ? 'unknown' : (findRule(check, rule)?.clients ?? 'nothing yet')
+  return { about, clients: problem.clients ?? usual, values, actions }
 }

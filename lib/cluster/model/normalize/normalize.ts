@@ -3,7 +3,6 @@
 import { findNamed } from '@lvs/checks/core'
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'
-import { upgradeReport } from '#wire/older-facts.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { collectEvidence } from '../evidence/collect.ts'
 import type { Evidence } from '../evidence/evidence.ts'
@@ -39,10 +38,7 @@ function readSnapshot(taken: Snapshot, roles: readonly FloatingRole[]): Snapshot
     ...taken,
     layout: readLayout(taken),
     views: taken.views.map(view => applyRoles(view, roles)),
-    reports: [
-      ...taken.reports.filter(report => !isOfAlias(report)).map(upgradeReport),
-      ...readCollectionErrors(taken),
-    ],
+    reports: [...taken.reports.filter(report => !isOfAlias(report)), ...readCollectionErrors(taken)],
   }
   return { ...snapshot, reports: replaceUnreachableReports(snapshot) }
 }

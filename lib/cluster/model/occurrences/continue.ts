@@ -7,7 +7,6 @@ import { mayBeTestRequests } from '#balancers/traffic/thresholds.ts'
 import { clusterLimits } from '#core/limits.ts'
 import { identifyOccurrence, identifyReplica, isCurrent, isWaitingReplica } from '#wire/occurrence-times.ts'
 import type { Occurrence, OccurrenceData, TrafficAlarm } from '#wire/occurrences.ts'
-import { readOlderOccurrences } from '#wire/older-occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listUnseenServices } from '../evaluate/lost-sources.ts'
 import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
@@ -28,9 +27,9 @@ interface CurrentRun extends Facts {
 }
 
 export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Occurrence[] {
-  const { sightings, began, ended: now } = snapshot
-  if (sightings === undefined) return readOlderOccurrences(snapshot)
-  const { run, list } = sightings
+  const { occurrences, began, ended: now } = snapshot
+  if (occurrences === undefined || occurrences.hasThisRun) return [...(occurrences?.list ?? [])]
+  const { run, list } = occurrences
   const present = new Map(listSeen(snapshot, cluster).map(data => [identifyOccurrence(data), data]))
   const isKept = (each: Occurrence): boolean => isCurrent(each, now, gracePeriods * cluster.grace * 1000)
   const known: Occurrence[] = list
@@ -59,7 +58,7 @@ export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Oc
     ...continueSources(cluster, cluster.faults),
   ]
   // Keep the oldest ones, because a problem that began again in each run would never trigger a notification.
-  return groupAlike(all, ({ kind }) => kind).flatMap(same => same.slice(0, clusterLimits.sightings))
+  return groupAlike(all, ({ kind }) => kind).flatMap(same => same.slice(0, clusterLimits.occurrences))
 }
 
 /**
@@ -104,22 +103,22 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
     problem => (problem.place === 'service' && !isBrief(problem) && problem.traffic) || [],
   )
   // Test requests show the end of an outage, so no real clients are needed for that.
-  const isOfOutage = ({ services, pool, harm }: TrafficFinding): boolean =>
+  const isOfOutage = ({ services, pool, impact }: TrafficFinding): boolean =>
     outages.some(
-      outage => isOutageOf(outage, services, pool) && (!outage.isOfPage || mayBeTestRequests(harm)),
+      outage => isOutageOf(outage, services, pool) && (!outage.isOfPage || mayBeTestRequests(impact)),
     )
   const open = findings
-    .filter(finding => finding.sighting !== undefined || (canProveRepair(finding) && !isOfOutage(finding)))
+    .filter(finding => finding.occurrence !== undefined || (canProveRepair(finding) && !isOfOutage(finding)))
     .map(
       (finding): Occurrence => ({
         kind: 'alarm',
         subject: finding.id,
-        first: finding.sighting?.first ?? now,
+        first: finding.occurrence?.first ?? now,
         last: now,
         alarm: finding.held ?? toAlarm(finding, now),
       }),
     )
-  const continued = new Set(findings.map(({ sighting }) => sighting))
+  const continued = new Set(findings.map(({ occurrence }) => occurrence))
   const others: Occurrence[] = listEarlierOccurrences(snapshot, 'alarm').filter(
     occurrence => !continued.has(occurrence) && occurrence.silence === undefined,
   )
@@ -137,17 +136,14 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
   ]
 }
 
-/**
- * True if the source of a finding can later prove a recovery.
- * Agents up to 0.12.0 send no history, and some sources only exist during a fault.
- */
+/** True if the source of a finding can later prove a recovery. Some sources only exist during a fault. */
 function canProveRepair(finding: TrafficFinding): boolean {
-  return finding.hasPast && (showsStatus(finding) || !mayBeTestRequests(finding.harm))
+  return finding.hasPast && (showsStatus(finding) || !mayBeTestRequests(finding.impact))
 }
 
 function toAlarm(finding: TrafficFinding, now: number): TrafficAlarm {
   const { kind, source, minMs, slowShare, isCritical, services, outliers } = finding
-  const { lasted, lastSeen, proof, ...shown } = finding.harm
+  const { lasted, lastSeen, proof, ...shown } = finding.impact
   return {
     kind,
     source,
@@ -157,7 +153,7 @@ function toAlarm(finding: TrafficFinding, now: number): TrafficAlarm {
     lasted,
     shown,
     proof,
-    lastHarm: Math.round(now - 1000 * lastSeen),
+    lastImpact: Math.round(now - 1000 * lastSeen),
     services: services.slice(0, clusterLimits.partsOfAlarm),
     outliers: outliers
       .slice(0, clusterLimits.partsOfAlarm)

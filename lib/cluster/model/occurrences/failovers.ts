@@ -20,7 +20,7 @@ const logPrecisionMs: number = 1_000
 
 export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failovers | undefined {
   const { began, directors, vips } = cluster
-  const saved: Failovers | undefined = snapshot.sightings?.failovers
+  const saved: Failovers | undefined = snapshot.occurrences?.failovers
   if (directors.length < 2) return saved
   const vipOwners = directors.map(({ name: host }) => ({
     host,
@@ -110,7 +110,7 @@ function updateFailover(failover: Failover, cluster: Cluster, isSettled: boolean
   const services: Service[] = cluster.services.filter(({ vip }) => vips.has(vip))
   const affecting: Problem[] = cluster.faults.flatMap(fault => [
     ...fault.hurting,
-    ...fault.harms.map(({ problem }) => problem),
+    ...fault.impacts.map(({ problem }) => problem),
   ])
   const fails = (service: Service): boolean =>
     !service.answers.or(true) ||

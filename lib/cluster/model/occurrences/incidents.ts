@@ -9,7 +9,7 @@ import type { Occurrence, OccurrenceData } from '#wire/occurrences.ts'
 import { doClientsNotice, type Problem } from '../problem.ts'
 
 interface OccurrenceHistory {
-  readonly sightings: readonly Occurrence[]
+  readonly occurrences: readonly Occurrence[]
   readonly hasNoStore?: true | undefined
   readonly grace: number
   readonly ended: number
@@ -58,7 +58,7 @@ export function listIncidents(problem: Problem): OccurrenceData[] {
 export function identifyProblem(problem: Problem): string {
   const { rule, host, about } = problem
   const subjects: string = `${rule} ${host} ${Object.values(about).flat().filter(Boolean).sort().slice(0, 20)}`
-  return `${doClientsNotice(problem) ? 'harm' : rule} ${checksum(subjects).toString(16)}`
+  return `${doClientsNotice(problem) ? 'impact' : rule} ${checksum(subjects).toString(16)}`
 }
 
 /** Returns the key of a failing page. It includes the HTTP status, because another status is another failure. */
@@ -73,11 +73,11 @@ export function findFamily({ subject }: OccurrenceData): string | undefined {
 /** True if a lost server is still within its grace period. False if it is unknown since when the server is lost. */
 export function isInGrace(
   server: string,
-  { sightings, hasNoStore, grace, ended }: OccurrenceHistory,
+  { occurrences, hasNoStore, grace, ended }: OccurrenceHistory,
 ): boolean {
   if (hasNoStore) return false
   const oldest: number = ended - gracePeriods * grace * 1000
-  const own: Occurrence[] = sightings.filter(
+  const own: Occurrence[] = occurrences.filter(
     ({ kind, subject }) => kind === 'lost server' && subject === server,
   )
   const lostMs: number = sumOf(own, ({ first, last, after = last }) =>
@@ -93,13 +93,13 @@ const slackMs: number = 30_000
 export function isExplained(
   host: string,
   secondsAgo: number,
-  { sightings, hasNoStore, ended }: OccurrenceHistory,
+  { occurrences, hasNoStore, ended }: OccurrenceHistory,
 ): boolean {
   if (hasNoStore) return false
   const time: number = ended - secondsAgo * 1000
   const isBetween = (from: number, until: number): boolean =>
     time >= from - slackMs && time <= until + slackMs
-  return sightings.some(({ kind, subject, first, before = first, last, after }) => {
+  return occurrences.some(({ kind, subject, first, before = first, last, after }) => {
     // A problem that only one run has seen has triggered no notification.
     const isNotified: boolean = (kind === 'fault' || kind === 'absence') && first !== last
     if (!isNotified && kind !== 'downtime') return false

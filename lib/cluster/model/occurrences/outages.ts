@@ -4,15 +4,14 @@
  */
 
 import { hasServer, type Pool } from '@lvs/checks/balancers'
+import { listPools } from '#wire/list-programs.ts'
 import { isCurrent } from '#wire/occurrence-times.ts'
 import type { Occurrence, OccurrenceData } from '#wire/occurrences.ts'
-import { readOlderOccurrences } from '#wire/older-occurrences.ts'
-import { listPools } from '#wire/older-trees.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 /** Returns the occurrences of one kind that earlier runs have saved. */
 export function listEarlierOccurrences(snapshot: Snapshot, kind: Occurrence['kind']): Occurrence[] {
-  return (snapshot.sightings?.list ?? readOlderOccurrences(snapshot)).filter(
+  return (snapshot.occurrences?.list ?? []).filter(
     each => each.kind === kind && isCurrent(each, snapshot.ended),
   )
 }

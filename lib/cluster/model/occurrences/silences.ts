@@ -19,7 +19,7 @@ export function continueSilences({ evidence, snapshot }: Facts, faults: readonly
   const { ended: now } = snapshot
   const silences = new Map(evidence.silences.map(silence => [silence.service, silence]))
   const rates = loadClientRates(snapshot)
-  const impacts = faults.flatMap(({ isPlanned, harms }) => (isPlanned ? [] : harms))
+  const impacts = faults.flatMap(({ isPlanned, impacts }) => (isPlanned ? [] : impacts))
   for (const { target: service, problem } of impacts) {
     if (typeof service === 'string' || problem.clients !== 'all fail' || problem.about.websites) continue
     const known: ClientSilence | undefined = silences.get(service)

@@ -21,7 +21,7 @@ export const minMisses: number = 3
 export interface FailingSource {
   readonly source: HostSource
   /** The saved occurrence of the source. Its `misses` include this run. */
-  readonly sighting: Occurrence
+  readonly occurrence: Occurrence
   /** True if a downtime explains the failure, or another rule reports it. */
   readonly isExcused: boolean
 }
@@ -33,13 +33,13 @@ export interface FailingSource {
  */
 export function listFailingSources(facts: Facts): FailingSource[] {
   const { snapshot, evidence, findings, planned } = facts
-  const { sightings, observer, ended } = snapshot
+  const { occurrences, observer, ended } = snapshot
   const reported = new Map(evidence.sources.map(source => [identifySource(source), source]))
   const reporting = new Set(evidence.sources.flatMap(source => (source.hasOwnAlarm ? [] : source.host)))
   const withoutHelper: string[] = findings.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
   const isBorrowed = (each: Occurrence): boolean =>
     !isService(observer) && isService(each.observer) && each.after !== undefined
-  return (sightings?.list ?? []).flatMap(earlier => {
+  return (occurrences?.list ?? []).flatMap(earlier => {
     const { kind, host = '', misses = 0, after = ended, alarms } = earlier
     const isOwn: boolean = earlier.observer === observer
     if (kind !== 'source' || !(isOwn || isBorrowed(earlier))) return []
@@ -54,7 +54,7 @@ export function listFailingSources(facts: Facts): FailingSource[] {
     return {
       source,
       isExcused,
-      sighting: { ...earlier, after, needsRequests, misses: misses + Number(isOwn && !isExcused) },
+      occurrence: { ...earlier, after, needsRequests, misses: misses + Number(isOwn && !isExcused) },
     }
   })
 }
@@ -92,9 +92,9 @@ function assumeStillLost({
 
 /** Returns the occurrences of all sources after this run. Those of other observers stay as they are. */
 export function continueSources(facts: Facts, faults: readonly Fault[]): Occurrence[] {
-  const { sightings, observer, ended: now } = facts.snapshot
+  const { occurrences, observer, ended: now } = facts.snapshot
   const hosts = new Set(namesOf([...facts.directors, ...facts.realServers]))
-  const earlier: Occurrence[] = (sightings?.list ?? []).filter(({ kind }) => kind === 'source')
+  const earlier: Occurrence[] = (occurrences?.list ?? []).filter(({ kind }) => kind === 'source')
   const { mine = [], others = [] } = Object.groupBy(earlier, each =>
     each.observer === observer ? 'mine' : 'others',
   )
@@ -103,10 +103,10 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
   const own = new Map(
     mine.filter(each => hosts.has(each.host ?? '') && isKept(each)).map(each => [identify(each), each]),
   )
-  for (const { sighting } of listFailingSources(facts))
-    if (sighting.observer === observer) own.set(identify(sighting), sighting)
+  for (const { occurrence } of listFailingSources(facts))
+    if (occurrence.observer === observer) own.set(identify(occurrence), occurrence)
   const impacts: Problem[] = unique(
-    faults.flatMap(fault => (fault.isPlanned ? [] : fault.harms.map(({ problem }) => problem))),
+    faults.flatMap(fault => (fault.isPlanned ? [] : fault.impacts.map(({ problem }) => problem))),
   )
   for (const source of facts.evidence.sources.filter(source => source.isReadable && !source.isPartial)) {
     const key: string = identifySource(source)

@@ -1,11 +1,10 @@
 /** Combines the changes to settings: over time for one host, and across hosts. */
 
 import { groupAlike, unique } from '@lvs/checks/core'
-import { updateName } from '#wire/settings/names.ts'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 
 export function identifySetting({ section, within, name }: SectionDifference): string {
-  return [updateName(section), ...within, name].join('\n')
+  return [section, ...within, name].join('\n')
 }
 
 /** Returns the net changes of one host. Two changes of a value become one, and a change that was undone disappears. */

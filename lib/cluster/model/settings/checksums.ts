@@ -3,7 +3,6 @@
 import { hasNamed, type Setting, type SettingKind, unique } from '@lvs/checks/core'
 import { healthCheckedSettings } from '#balancers/ipvs/settings.ts'
 import type { HostSums } from '#wire/failovers.ts'
-import { updateName } from '#wire/settings/names.ts'
 import { Unpacker } from '#wire/settings/pack.ts'
 import type { SettingsSection } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -12,8 +11,8 @@ import type { Snapshot } from '#wire/snapshot.ts'
 const unsteady: RegExp = /^max (?:processes|pending signals|locked memory)$|\.sync_qlen_max$|\.bpf_jit_/
 
 /** Returns the checksums of each host that has sent its settings. */
-export function checksumHosts({ views, sightings, layout }: Snapshot): HostSums[] {
-  const known = new Map(sightings?.failovers?.last.hosts.map(host => [host.host, host]))
+export function checksumHosts({ views, occurrences, layout }: Snapshot): HostSums[] {
+  const known = new Map(occurrences?.failovers?.last.hosts.map(host => [host.host, host]))
   const unpacker = new Unpacker()
   return views.flatMap(({ host, settings = [] }): HostSums | [] => {
     // The agent only sends the settings of a stopped proxy for an hour. Its files are a part of `scripts`.
@@ -43,10 +42,10 @@ export function checksumHosts({ views, sightings, layout }: Snapshot): HostSums[
 
 /** Returns the checksum of a section. It covers the pending settings too, because a notify script may load them. */
 export function checksumSection(
-  { name, kind, used, pending = used }: SettingsSection,
+  { kind, used, pending = used }: SettingsSection,
   unpacker: Unpacker,
 ): number | undefined {
-  if (used === undefined || pending === undefined || updateName(name) !== name) return undefined
+  if (used === undefined || pending === undefined) return undefined
   const both = [used, pending].map(each => unpacker.readSettings(each))
   return both.includes(undefined) ? undefined : sumUp(both.map(each => checksumBlock(each ?? [], kind)))
 }

@@ -20,9 +20,8 @@ import { markTime, withoutChecksum, wordOfSetting } from '#core/setting-values.t
 import { compareSettings, type Identities } from '#parsers/settings/compare.ts'
 import type { Certificate } from '#wire/certificate.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
-import { updateName } from '#wire/settings/names.ts'
 import { packSettings, type SectionDifference, type SettingChange, Unpacker } from '#wire/settings/pack.ts'
-import type { GoodSnapshot, HostSettingsHistory, SettingsSection } from '#wire/settings/schema.ts'
+import type { HostSettingsHistory, SettingsSection } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
 import { identifyProblem } from '../occurrences/incidents.ts'
@@ -64,19 +63,23 @@ const withInterfaces: readonly SettingKind[] = ['keepalived', 'filter', 'link', 
 
 const maxSubnets: number = 50
 
-const ofOlderAgent: string = 'version 0.12.0 has read it, which hides more words than later versions'
+export interface GoodSnapshot {
+  readonly time: number
+  /** The directors that had a VIP. */
+  readonly active: readonly string[]
+}
 
 export class ClusterSettings {
   readonly #sent: ReadonlyMap<string, readonly SettingsSection[]>
   readonly #pasts: ReadonlyMap<string, HostSettingsHistory>
-  readonly #goodLooks: ReadonlyMap<string, GoodSnapshot | undefined>
+  readonly #goodSnapshots: ReadonlyMap<string, GoodSnapshot | undefined>
   readonly #parts: ClusterParts
   readonly #certificates: readonly Certificate[]
   readonly #unpacker = new Unpacker()
   readonly #sections = new Map<string, readonly SettingsSection[]>()
   readonly #journals = new Map<string, SettingsJournal | undefined>()
   /** The remaining budget for comparisons. In a saved snapshot, thousands of hosts may share the same huge texts. */
-  #workLeft: number = 4 * clusterLimits.settingsOfLook
+  #workLeft: number = 4 * clusterLimits.settingsOfSnapshot
 
   constructor(
     { views, past }: Snapshot,
@@ -86,7 +89,7 @@ export class ClusterSettings {
   ) {
     this.#sent = new Map(views.flatMap(({ host, settings }) => (settings?.length ? [[host, settings]] : [])))
     this.#pasts = new Map(past?.hosts.map(host => [host.host, host]))
-    this.#goodLooks = new Map(
+    this.#goodSnapshots = new Map(
       occurrences
         .filter(({ kind }) => kind === 'problem')
         .map(({ subject, before, active = [] }) => [
@@ -168,18 +171,9 @@ export class ClusterSettings {
         ? pairInterfaces(this.#readInterfaces(before), this.#readInterfaces(after))
         : new Map<string, string>()
     const keptNames = new Map(names.values().map(name => [name, name]))
-    const kinds = new Map(
-      [...before.sections, ...after.sections].map(({ name, kind }) => [updateName(name), kind]),
-    )
-    const all = [...kinds].map(([title, kind]): SettingsComparison => {
-      const [one, other] = [before, after].map(({ sections }) =>
-        sections.find(({ name }) => updateName(name) === title),
-      )
-      const section: string = (other ?? one)?.name ?? title
-      if (one && other && one.name !== other.name) {
-        const { host } = one.name === title ? after : before
-        return { differences: [], compared: [], gaps: [{ host, section: title, reason: ofOlderAgent }] }
-      }
+    const kinds = new Map([...before.sections, ...after.sections].map(({ name, kind }) => [name, kind]))
+    const all = [...kinds].map(([section, kind]): SettingsComparison => {
+      const [one, other] = [before, after].map(({ sections }) => findNamed(sections, section))
       const renames: boolean = names.size > 0 && withInterfaces.includes(kind)
       if (!renames && one?.used !== undefined && one.used === other?.used)
         return { differences: [], compared: [section], gaps: [] }
@@ -243,9 +237,11 @@ export class ClusterSettings {
 
   /** Returns the last snapshot without any of these problems, or undefined if none is known. */
   findGoodSnapshot(problems: readonly Problem[]): GoodSnapshot | undefined {
-    const known = this.#goodLooks
-    const looks = problems.map(identifyProblem).flatMap(each => (known.has(each) ? [known.get(each)] : []))
-    return looks.includes(undefined) ? undefined : looks.sort(orderBy(each => Number(each?.time)))[0]
+    const known = this.#goodSnapshots
+    const snapshots = problems
+      .map(identifyProblem)
+      .flatMap(each => (known.has(each) ? [known.get(each)] : []))
+    return snapshots.includes(undefined) ? undefined : snapshots.sort(orderBy(each => Number(each?.time)))[0]
   }
 
   #readInterfaces({ sections }: HostSections): Interfaces {
@@ -339,7 +335,7 @@ function explainGap(section: SettingsSection | undefined): string {
   if (section === undefined) return 'its agent has not sent that'
   return (
     section.gap ??
-    `the text is damaged, or the snapshot exceeds the limit of ${formatCount(clusterLimits.settingsOfLook)} settings`
+    `the text is damaged, or the snapshot exceeds the limit of ${formatCount(clusterLimits.settingsOfSnapshot)} settings`
   )
 }
 

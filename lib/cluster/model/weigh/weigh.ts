@@ -50,7 +50,7 @@ export function weigh(
     const treated: Problem = treatments[treatment](problem, comparison, facts)
     if (treated.state === 'OK') return treated
     const final: Problem = { ...treated, state: chosen ?? treated.state }
-    return { ...final, harm: { state: rateImpact(final, basis, chosen), targets: comparison.targets } }
+    return { ...final, impact: { state: rateImpact(final, basis, chosen), targets: comparison.targets } }
   })
 }
 
@@ -97,7 +97,8 @@ const treatments: Readonly<Record<Treatment, Treat>> = {
 /** Lowers a problem to WARNING, shows both its claim and the evidence against it, and removes the commands that change a host. */
 function doubt(problem: Problem, { against, witness }: EvidenceComparison): Problem {
   const { rule, check, text } = problem
-  const { look: looks = [], fix: fixes = [] } = Object.groupBy(problem.actions, ({ kind }) => kind)
+  const fixes: Action[] = problem.actions.filter(isFix)
+  const inspections: Action[] = problem.actions.filter(each => !isFix(each))
   const edits: Action[] = fixes.filter(({ command }) => command === undefined)
   const doubted: Problem = { ...problem, state: 'WARNING', clients: 'some fail', isDoubted: true }
   if (witness) return { ...doubted, ...describeDifference(problem, witness), hasOwnFix: true }
@@ -107,12 +108,12 @@ function doubt(problem: Problem, { against, witness }: EvidenceComparison): Prob
       clients: 'nothing yet',
       variant: nextStart,
       text: describeRisk(text),
-      actions: [...edits, ...looks],
+      actions: [...edits, ...inspections],
     }
   const next: Action = inspect(
     `Test it from the network of your clients. If it works there too, add to the site file: options: { ${check}: { state: [${rule}=ok] } }`,
   )
-  return { ...doubted, text: showBoth(text, against), actions: [elsewhere(next), ...looks] }
+  return { ...doubted, text: showBoth(text, against), actions: [elsewhere(next), ...inspections] }
 }
 
 /** Says how a failed test request differs from the requests that work, and what to do about that. */
@@ -129,7 +130,7 @@ function describeDifference(
         text: showBoth(text, entry),
         actions: [
           elsewhere(fix((actions.find(({ kind, command }) => kind === 'fix' && !command) ?? giveUrl).text)),
-          ...actions.filter(({ kind }) => kind === 'look'),
+          ...actions.filter(each => !isFix(each)),
         ],
       }
     case 'host name':
@@ -211,4 +212,8 @@ function retire(problem: Problem, { targets }: EvidenceComparison): Problem {
     actions: [elsewhere(remove), ...actions],
     hasOwnFix: true,
   }
+}
+
+function isFix({ kind }: Action): boolean {
+  return kind === 'fix'
 }

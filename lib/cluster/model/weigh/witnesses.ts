@@ -212,7 +212,7 @@ function findOccurrence(
   subject: string,
   { snapshot }: Facts,
 ): Occurrence | undefined {
-  return snapshot.sightings?.list.find(
+  return snapshot.occurrences?.list.find(
     each => each.kind === kind && each.subject === subject && isCurrent(each, snapshot.ended),
   )
 }
@@ -224,7 +224,7 @@ function findOccurrence(
 function findLastSuccess(problem: Problem, facts: Facts): number | undefined {
   if (isOfWebsite(problem)) return undefined
   const own: Occurrence | undefined = findOccurrence('problem', identifyProblem(problem), facts)
-  return own ? own.before : facts.snapshot.sightings?.run?.ended
+  return own ? own.before : facts.snapshot.occurrences?.run?.ended
 }
 
 /**

@@ -204,7 +204,7 @@ function getsVips({ cluster, host }: Rebooted): boolean {
   return simulateEvents(cluster, events).vips.some(({ after }) => after.includes(host))
 }
 
-/** True if the file has, or may have, dynamic_interfaces. An agent before 0.11.0 does not report that. */
+/** True if the file has, or may have, dynamic_interfaces. */
 function mayWaitForInterfaces(model: Rebooted['model']): boolean {
   return model?.global.dynamicInterfaces !== false
 }

@@ -114,7 +114,7 @@ export function isBlindSpot({ rule, state }: Problem): boolean {
 export function listClientAlarms({ cluster, causes, planned, explain }: Summary): LevelsByCause {
   const alarms: LevelsByCause = dropEmpty(
     [...causes, ...planned].map(fault => {
-      const impacts: readonly ClientImpact[] = fault.isPlanned ? [] : fault.harms
+      const impacts: readonly ClientImpact[] = fault.isPlanned ? [] : fault.impacts
       return [fault, joinLevels([...impacts.map(levelsOfImpact), toLevels(listDoubtKeys(fault), 'UNKNOWN')])]
     }),
   )
@@ -151,7 +151,7 @@ export function listImpacts(
 ): ClientImpact[] {
   return [...alarms].flatMap(([cause, levels]) => {
     if (!isFault(cause) || cause.isPlanned) return []
-    const own = selectKeys(new Map(cause.harms.map(impact => [impact, levelsOfImpact(impact)])), levels)
+    const own = selectKeys(new Map(cause.impacts.map(impact => [impact, levelsOfImpact(impact)])), levels)
     return [...(notified ? rankByLevel(own, notified) : own).keys()]
   })
 }

@@ -14,13 +14,13 @@ import type { WebsiteAnswer, WebsiteRequest } from '#wire/websites.ts'
 /** Adds the line for the next node. A run without a snapshot repeats the last line. */
 export function handOver(finding: Finding, cluster: Cluster, { about, handover }: ClusterOptions): Finding {
   if (!handover || about === undefined) return finding
-  const { terms, observer, sightings, websites, usedPools = [], ended } = cluster
+  const { terms, observer, occurrences, websites, usedPools = [], ended } = cluster
   const term: number | undefined = terms?.[about]
   if (term === undefined) return addHandover(finding, handover)
   const visits: readonly WebsiteRequest[] = websites?.visits ?? []
   const packed: string = packHandover({
-    sightings: sightings
-      .filter(sighting => isNeeded(sighting, about) && (sighting.observer ?? observer) === observer)
+    occurrences: occurrences
+      .filter(occurrence => isNeeded(occurrence, about) && (occurrence.observer ?? observer) === observer)
       .toSorted((one, other) => other.last - one.last),
     answers: visits.filter(makeBadTest(visits, ended)).flatMap(toEntry),
     usedPools,

@@ -36,7 +36,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   const { cluster, causes, outlook, explain } = summary
   const { planned, failure, findDirector } = cluster
   const ofClients = listClientAlarms(summary)
-  const named = new Set<Cause>(causes.filter(({ harms }) => harms.length > 0))
+  const named = new Set<Cause>(causes.filter(({ impacts }) => impacts.length > 0))
   const lacksTakeover = causes.some(
     cause => named.has(cause) && cause.alike.some(({ rule }) => rule === 'no-takeover'),
   )
@@ -154,7 +154,7 @@ export function explainUnknownRedundancy(summary: Summary): string | undefined {
 function isBehindOutage(fault: Fault, all: readonly Fault[]): boolean {
   const { cause } = fault
   if (!emptiesPool(cause) && listLostServers(cause).length === 0) return false
-  const impacts = all.flatMap(fault => fault.harms)
+  const impacts = all.flatMap(fault => fault.impacts)
   const dead = new Set(
     impacts.flatMap(({ problem, part, target }) => (problem.clients === 'all fail' && !part ? target : [])),
   )
@@ -235,13 +235,10 @@ function isDue(key: string, outlook: FailoverRisks | undefined, notified: AlarmL
   return !outlook?.waiting?.has(key) || notified.has(ofFailoverRisk + key)
 }
 
-/**
- * Returns the alarm key of a lost server. Before 0.12.0, a drained server had the key of its rule.
- * An open alarm keeps that key, so that an upgrade sends no notification.
- */
+/** Returns the alarm key of a lost server. An open alarm about its weight continues if the server is drained. */
 function keyOfLoss(server: string, { host, rule }: Problem, notified: AlarmLevels): string {
-  const former: string = `${host}\t${rule} ${server}`
-  return notified.has(former) ? former : keyOfAbsence(server)
+  const ofRule: string = `${host}\t${rule} ${server}`
+  return notified.has(ofRule) ? ofRule : keyOfAbsence(server)
 }
 
 function keyOfAbsence(host: string): string {

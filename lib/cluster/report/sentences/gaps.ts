@@ -101,10 +101,9 @@ function describeUnprobedServices({ services, isOnlyConfiguration }: Cluster): s
   return [...Map.groupBy(services, ({ unasked }) => unasked)].flatMap(([why, own]) => {
     if (why === undefined) return []
     const names: string[] = own.map(nameService)
-    const remedy: string = why === 'older agent' ? 'Update the package there, or name' : 'Name'
     const [key = ''] = names
     const example: string = `services: { "${key}": ${suggestRequest(key)} }`
-    return `not checked: ${joinWords(names, 3)}, because ${whyUnasked[why]}. ${remedy} a test request in the site file: ${example}`
+    return `not checked: ${joinWords(names, 3)}, because ${whyUnasked[why]}. Name a test request in the site file: ${example}`
   })
 }
 

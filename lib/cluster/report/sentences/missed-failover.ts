@@ -68,5 +68,5 @@ function adviseReason(reason: NoFailoverReason, stay: MissedFailover): Action | 
       : undefined
   const [, action] = explain(reason, stay)
   // A standby with a fault has a finding of its own, which shows the cause.
-  return action.kind === 'look' && reason.kind !== 'not-run' ? undefined : action
+  return action.kind !== 'fix' && reason.kind !== 'not-run' ? undefined : action
 }

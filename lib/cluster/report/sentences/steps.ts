@@ -186,7 +186,7 @@ function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, clus
     return (actions.length > 0 ? actions : adviseOnPing(cause, cluster)).map((action, at) => {
       if (at > 0) return makeStep(labelLaterStep(action), action, false)
       const place = action.isElsewhere ? '' : where
-      return makeStep(`${action.kind === 'look' ? 'next step' : 'fix it'}${place}`, action, place !== '')
+      return makeStep(`${action.kind === 'fix' ? 'fix it' : 'next step'}${place}`, action, place !== '')
     })
   })
 }

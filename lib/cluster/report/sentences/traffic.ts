@@ -127,12 +127,12 @@ function sum(all: readonly ServiceTraffic[]): TimeBucket {
 function describeRequests(
   whole: TimeBucket,
   all: readonly ServiceTraffic[],
-  { sightings, ended }: Cluster,
+  { occurrences, ended }: Cluster,
 ): string[] {
   const { requests, failed, seconds } = whole
   const amount: string = `${formatCount(requests)} ${plural(requests, 'request', 'requests')} ${describeWindow(seconds)}`
   // Once a lost page works again, the agent no longer counts its earlier 4xx as failures. The RECOVERY must not deny them.
-  const followsAlarm: boolean = sightings.some(
+  const followsAlarm: boolean = occurrences.some(
     ({ alarm, after = ended }) => Number(alarm?.shown.failure?.code) < 500 && ended - after < seconds * 1000,
   )
   const rejected: string[] = followsAlarm ? [] : describeRejected(all, whole)
@@ -146,7 +146,7 @@ function describeRequests(
 }
 
 function describeLastFailure(all: readonly ServiceTraffic[]): string {
-  const ends = all.flatMap(({ traffic }) => traffic.stretches.find(stretch => stretch.failed > 0)?.age ?? [])
+  const ends = all.flatMap(({ traffic }) => traffic.buckets.find(bucket => bucket.failed > 0)?.age ?? [])
   const since: number = Math.min(...ends)
   return since >= 2 ? `, but none ${describeWindow(since)}` : ''
 }

@@ -75,25 +75,6 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     return this.findServices(`${protocol ?? 'TCP'} ${formatEndpoint(host, port)}`)[0]
   }
 
-  /**
-   * Finds the VIPs, services and real servers among the addresses that a finding mentions.
-   * Agents before 0.10.0 only send the addresses in their sentences.
-   */
-  readMentions(mentions: readonly string[]): ProblemSubjects {
-    const endpoints = mentions.map(mention => mention.split(' '))
-    const addresses = endpoints.map(([address = '']) => address)
-    const keys = endpoints.flatMap(([address = '', port], at) => {
-      if (address === 'FWM') return mentions.slice(at, at + 1)
-      if (port === undefined) return []
-      return ['TCP', 'UDP', 'SCTP'].map(protocol => `${protocol} ${formatEndpoint(address, Number(port))}`)
-    })
-    return {
-      vips: addresses.filter(address => this.isVip(address)),
-      services: keys.filter(key => this.findServices(key).length > 0),
-      realServers: addresses.filter(address => this.#names.has(address)),
-    }
-  }
-
   findSubjects(report: AskedEndpoint, about: ProblemSubjects): Subjects<Service> {
     const named = {
       servers: setOf(about.backEnds ?? about.realServers?.map(address => this.nameOf(address))),

@@ -46,11 +46,11 @@ export const sentSchema = z.object({
   addresses: list(address, maxListed.addresses),
   /** Its open TCP ports, except those of the loopback. `0.0.0.0` and `::` stand for all addresses. */
   listening: list(z.object({ address, port }), maxListed.listening),
-  /** The ports on all addresses that HAProxy or nginx leads to backends. Absent before 0.11.0. */
+  /** The ports on all addresses that HAProxy or nginx leads to backends. */
   proxied: list(port, maxListed.listening).optional(),
   /**
    * The ports at which its proxy has no website for a request without a name, each with the name or the path of one that it has.
-   * Without both, the port has no website at all, as one for statistics. Absent before 0.12.0.
+   * Without both, the port has no website at all, as one for statistics.
    */
   withoutDefault: lenient(
     list(
@@ -60,11 +60,11 @@ export const sentSchema = z.object({
   ),
   /** The parsed configuration, as withoutSecrets() returns it. `global.version` is the version of its keepalived. */
   model: configurationSchema,
-  /** The interfaces in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.10.0. */
+  /** The interfaces in the network namespace of its keepalived. Absent if they are unknown or too many. */
   interfaces: list(word, maxListed.interfaces).optional(),
-  /** The mistakes in its files. Absent before 0.10.0, and if the description would be too long. */
+  /** The mistakes in its files. Absent if the description would be too long. */
   mistakes: list(mistake, maxListed.mistakes).optional(),
-  /** The outline of its files, as packOutline() writes it. Absent before 0.10.0, and if the description would be too long. */
+  /** The outline of its files, as packOutline() writes it. Absent if the description would be too long. */
   outline: z.string().optional(),
 })
 

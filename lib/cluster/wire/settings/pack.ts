@@ -81,7 +81,7 @@ function packRows(rows: readonly Row[]): string | undefined {
  * Each result is undefined if its text is damaged, or beyond the limits.
  */
 export class Unpacker {
-  #rows: number = clusterLimits.settingsOfLook
+  #rows: number = clusterLimits.settingsOfSnapshot
   #bytes: number = 8 * clusterLimits.unpackedSettings
   readonly #known = new Map<string, Setting[] | undefined>()
 

@@ -26,7 +26,7 @@ const section = z.object({
   reload: optionalName,
   /** True if the proxy does not run, so `used` is what a start would load. */
   isStopped: optionalBoolean,
-  /** Of keepalived.conf: the result of sumScripts(). Absent if a script is unreadable, and from agents before 0.13.0. */
+  /** Of keepalived.conf: the result of sumScripts(). Absent if a script is unreadable. */
   scripts: z.int().min(0).optional(),
   /** Only for a section that the monitoring host has saved: when a snapshot has last had it. */
   seen: optionalTime,
@@ -50,18 +50,5 @@ export const hostPastSchema = z.object({
 })
 export type HostSettingsHistory = TypeOf<typeof hostPastSchema>
 
-export const goodSnapshotSchema = z.object({
-  time,
-  /** The directors that had a VIP. */
-  active: arrayOf(name, 100),
-})
-export type GoodSnapshot = TypeOf<typeof goodSnapshotSchema>
-
-export const onsetsSchema = arrayOf(z.object({ problem: name, before: goodSnapshotSchema.optional() }), 500)
-
-export const pastSchema = z.object({
-  hosts: z.array(hostPastSchema),
-  /** Each problem, with the last snapshot before it. Only 0.12.0 has filled this list. */
-  onsets: onsetsSchema.optional(),
-})
+export const pastSchema = z.object({ hosts: z.array(hostPastSchema) })
 export type SettingsHistory = TypeOf<typeof pastSchema>

@@ -37,13 +37,20 @@ describe('what real programs have written', () => {
     expect(parseText(read(name), clock).unclear).toBeDefined()
   })
 
+  const widespread =
+    /^(?:a[rz]_(?!IR)|(?:b[gn]|c[as]|d[ae]|e[lnstu]|f[aira]|h[eiruy]|i[dst]|ja|k[ako]|l[tv]|m[kns]|n[bl]|p[lt]|r[ou]|s[klqrvw]|t[ahr]|u[krz]|vi|zh)_)/
   test.each(Object.entries<string>(JSON.parse(read('months.json'))))('the months of %s', (locale, months) => {
     for (const [at, month] of months.split(';').entries()) {
       // June in Sesotho. hasOtherMonth notices that.
       if (locale === 'st_ZA' && month === 'Jan') continue
       const time = Date.UTC(2026, at, 5, 10)
-      const { lines } = parseText(`${month} 05 10:00:00 d1 Keepalived[1]: x`, { now: time + 1, offsets: [0] })
-      expect(lines, month).toMatchObject([{ time }])
+      const { lines, unclear } = parseText(`${month} 05 10:00:00 d1 Keepalived[1]: x`, {
+        now: time + 1,
+        offsets: [0],
+      })
+      // A rare language may be unknown, and the log is then unclear. No name may get a wrong month.
+      if (unclear === undefined || widespread.test(locale)) expect(lines, month).toMatchObject([{ time }])
+      else expect(lines.map(line => line.time).filter(Boolean), month).toEqual([])
     }
   })
 })

@@ -37,7 +37,7 @@ describe('the first snapshot finds a real server', () => {
   test.each(Object.entries(faults))('%s', async (_, [behave, expected, more]) => {
     const director: Director = makeDirector(behave, more)
     expect(describeVerdict(await director.lookAfter(40))).toBe(expected)
-    expect((await director.lookAfter(60))?.harm.lasted).toBeGreaterThanOrEqual(45)
+    expect((await director.lookAfter(60))?.impact.lasted).toBeGreaterThanOrEqual(45)
     director.behave = () => false
     expect(await director.lookAfter(40)).toBeUndefined()
   })
@@ -112,7 +112,7 @@ test('a healthy look does not wait, and sends one stretch for each server', asyn
   const director: Director = makeDirector(() => false)
   await director.lookAfter(100)
   expect(director.waited).toBe(0)
-  const buckets = director.sent.flatMap(({ traffic }) => traffic.flatMap(each => each.stretches))
+  const buckets = director.sent.flatMap(({ traffic }) => traffic.flatMap(each => each.buckets))
   expect(buckets.map(({ requests, seconds }) => Math.round(requests / seconds))).toEqual([4, 4])
 })
 
@@ -129,7 +129,7 @@ test('a sample gives the whole rate, but no more evidence than it has', async ()
     server === 1 && second > 50 && lost++ < 3 && { state: 'SYN_RECV', seconds: 0 }
   const director: Director = makeDirector(behave, { oneIn: 100 }, 2)
   expect(await director.lookAfter(60)).toBeUndefined()
-  expect(director.sent[1]?.traffic[0]?.stretches[0]?.failed).toBe(300)
+  expect(director.sent[1]?.traffic[0]?.buckets[0]?.failed).toBe(300)
 })
 
 test('neither the answer nor the store contains the address of a client', async () => {

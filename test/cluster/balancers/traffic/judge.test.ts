@@ -76,7 +76,7 @@ describe.each(takeSample<Source>(['counters', 'log'], 2))('the judge of %s', sou
     clients.wait(900)
     clients.behave = failing(0.5)
     clients.wait(10)
-    expect(shareOf((await clients.look())?.harm ?? { requests: 0, failed: 0 })).toBeGreaterThan(0.3)
+    expect(shareOf((await clients.look())?.impact ?? { requests: 0, failed: 0 })).toBeGreaterThan(0.3)
   })
 
   test('names the one server that fails', async () => {
@@ -85,7 +85,7 @@ describe.each(takeSample<Source>(['counters', 'log'], 2))('the judge of %s', sou
     for (const verdict of await clients.looks(3, 8)) {
       expect(verdict?.outliers.map(({ server }) => server.name)).toEqual(['app2'])
       expect(verdict?.siblings.map(({ seen }) => seen.failed)).toEqual([0])
-      expect(verdict && shareOf(verdict.harm)).toBeCloseTo(0.5, 0.5)
+      expect(verdict && shareOf(verdict.impact)).toBeCloseTo(0.5, 0.5)
     }
   })
 
@@ -101,7 +101,7 @@ describe.each(takeSample<Source>(['counters', 'log'], 2))('the judge of %s', sou
     await clients.looks(25, 280)
     expect(countAlarms(await clients.looks(5, 60))).toBe(5)
     clients.reload()
-    expect((await clients.looks(1, 1))[0]?.harm.lasted).toBeGreaterThan(200)
+    expect((await clients.looks(1, 1))[0]?.impact.lasted).toBeGreaterThan(200)
   })
 
   test('ends the alarm within seconds of a repair', async () => {
@@ -126,19 +126,19 @@ describe.each(takeSample<Source>(['counters', 'log'], 2))('the judge of %s', sou
     const [first] = await clients.looks(1, 15)
     clients.wait(15)
     clients.rate = 0.001
-    expect(first?.harm.lasted).toBeLessThan(20)
-    for (const each of await clients.looks(4, 20)) expect(each?.harm.lasted ?? 0).toBeLessThan(45)
+    expect(first?.impact.lasted).toBeLessThan(20)
+    for (const each of await clients.looks(4, 20)) expect(each?.impact.lasted ?? 0).toBeLessThan(45)
   })
 
   test('proves a long time for a fault at its second look', async () => {
     const clients = await start(source, 10)
     clients.behave = failing(0.2)
-    expect((await clients.looks(2, 60))[1]?.harm.lasted).toBeGreaterThanOrEqual(45)
+    expect((await clients.looks(2, 60))[1]?.impact.lasted).toBeGreaterThanOrEqual(45)
   })
 
   test.each([
     '{',
-    '{"time":1,"subjects":[["app",{"stretches":[{"age":"x"}]}]]}',
+    '{"time":1,"subjects":[["app",{"buckets":[{"age":"x"}]}]]}',
     'null',
     '{"time":1,"own":{"counts":[1]}}',
   ])('starts again if its memory is %s', async text => {
@@ -214,7 +214,7 @@ describe('a log', () => {
   test('that only reaches back for a second still proves how long a fault has lasted', async () => {
     const clients = new Clients('log', 2_000)
     clients.behave = failing(0.2)
-    expect((await clients.looks(2, 60))[1]?.harm.lasted).toBeGreaterThanOrEqual(45)
+    expect((await clients.looks(2, 60))[1]?.impact.lasted).toBeGreaterThanOrEqual(45)
   })
 
   test.each(
@@ -338,7 +338,7 @@ describe('a log', () => {
   test('names the newer of two faults', async () => {
     const clients = await start('log', 10)
     clients.behave = ({ second }) => (second < 160 ? error : { status: 504, failure: { kind: 'timeout' } })
-    expect((await clients.looks(1, 45))[0]?.harm.failure).toEqual({ kind: 'timeout' })
+    expect((await clients.looks(1, 45))[0]?.impact.failure).toEqual({ kind: 'timeout' })
   })
 
   test('leaves nothing of its clients in the memory', async () => {
@@ -358,7 +358,7 @@ describe('the logs of real servers', () => {
       chance(0.25) && { ...missing, status: server === 'app2' ? 404 : 200 }
     const all = await clients.looks(10, 60)
     expect(all.map(each => each?.outliers[0]?.server.name)).toEqual(Array(10).fill('app2'))
-    expect(all[1]?.harm.lasted).toBeGreaterThanOrEqual(45)
+    expect(all[1]?.impact.lasted).toBeGreaterThanOrEqual(45)
     clients.behave = () => false
     expect(countAlarms(await clients.looks(1, 30))).toBe(0)
   })

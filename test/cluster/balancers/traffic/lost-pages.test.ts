@@ -98,7 +98,7 @@ class Nginx {
     const deadline = { ...makeManualDeadline(), today: () => this.#now }
     const { pools, traffic = [] } = await addTraffic(request, ({ address }) => address, [], probes, deadline)
     const [shop, whole] = [pools.find(({ name }) => name === 'shop')?.traffic, traffic].map(each =>
-      sumPresent(each?.[0] ?? { stretches: [] }),
+      sumPresent(each?.[0] ?? { buckets: [] }),
     ) as [TimeBucket, TimeBucket]
     return shop.failed > 0 ? shop : whole
   }

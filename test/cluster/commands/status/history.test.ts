@@ -82,7 +82,7 @@ describe('recording', () => {
   test('keeps only the snapshots around each change, without secrets', async () => {
     const { files } = await makeHost().play('oooossssoooo')
     const texts = [...files.values()]
-    const minutes = texts.map(each => (JSON.parse(each).look.ended - night) / minute)
+    const minutes = texts.map(each => (JSON.parse(each).snapshot.ended - night) / minute)
     expect(minutes).toEqual([0, 3, 4, 7, 8, 11])
     expect(texts.join()).not.toContain('s3cr3t')
   })
@@ -113,7 +113,7 @@ describe('recording', () => {
   test('a flapping cluster keeps an older incident, its own start, and its newest looks', async () => {
     const host = await makeHost().play('oouuoo', night - 1440 * minute)
     await host.play('os'.repeat(130))
-    expect(host.files.size).toBe(historyLimits.looks)
+    expect(host.files.size).toBe(historyLimits.snapshots)
     const [{ incidents, gaps }] = await host.list()
     expect(incidents.slice(0, 2)).toMatchObject([
       { state: 'UNKNOWN', outcome: 'ended', mayBeOlder: false },
@@ -126,11 +126,11 @@ describe('recording', () => {
 
   test('large looks stay within the limit of bytes', async () => {
     const host = makeHost()
-    const text = 'x'.repeat(historyLimits.look)
+    const text = 'x'.repeat(historyLimits.bytesOfOne)
     for (const [at, letter] of [...'ososos'].entries())
       await host.add(snapshots[letter] as Snapshot, night + at * minute, siteFile, { text })
     await host.add(snapshots.o as Snapshot, night + 6 * minute, siteFile, { text: `${text}x` })
-    expect(host.files.size).toBe(historyLimits.bytes / historyLimits.look)
+    expect(host.files.size).toBe(historyLimits.bytes / historyLimits.bytesOfOne)
     expect([...host.files.keys()].at(-1)).toContain(`${night + 5 * minute}.json`)
   })
 

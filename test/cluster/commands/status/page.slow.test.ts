@@ -154,7 +154,9 @@ need('chromium')('the page of --html, in a browser', () => {
 
   test('shows markup of an agent as text', async () => {
     const attack = '"></h1><img src=x onerror="document.title=1"><script>document.title=1</script>'
-    const report = reportOf({ host: 'r1', check: 'check_lvs_realserver' }, 'load', attack, { hint: attack })
+    const report = reportOf({ host: 'r1', check: 'check_lvs_realserver' }, 'load', attack, {
+      actions: [{ kind: 'fix', text: attack }],
+    })
     const directors = [...healthy.layout.directors, { name: attack, addresses: [] }]
     await using page = await open(
       renderDetails(withReports({ ...healthy, layout: { ...healthy.layout, directors } }, report)),

@@ -10,7 +10,7 @@ import { readWallScene } from '../../../lab/wall/wall.ts'
 import { weak } from '../../metrics/scenes.ts'
 import { ask } from '../../pager/support.ts'
 import { makePair, virtualServer } from '../../predict/services/pair.ts'
-import { healthy, recorded, show, withReports } from '../../support.ts'
+import { healthy, recorded, show, withFacts, withReports } from '../../support.ts'
 import { boardOf, readTwoVips, renderClusters, renderRuns } from './pages.ts'
 import { addThirdDirector, makeLarge, rename } from './variants.ts'
 
@@ -137,7 +137,10 @@ test('a UDP service without an answer is never drawn as one that answers', () =>
     problems: [],
     metrics: [{ label: 'time', value: undefined, unit: 's' }],
   }
-  expect([silent, withReports(silent, sent)].map(findCard)).toEqual(['not checked', 'not confirmed'])
+  expect([silent, withReports(silent, withFacts(sent))].map(findCard)).toEqual([
+    'not checked',
+    'not confirmed',
+  ])
 })
 
 test('a fault moves no cluster on the first screen, but its full page comes first', () => {

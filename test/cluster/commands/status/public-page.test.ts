@@ -16,7 +16,7 @@ const marker: string = 'zq7marker'
 
 /** The keys under which a snapshot has free text. */
 const freeText =
-  /\.(?:text|hint|command|symptom|summary|comparison|change|numbers|error|logged|detail|problem|gap|parts|(?:unchecked|lapses|sources)\.reason|events\.subject)$/
+  /\.(?:text|hint|command|symptom|summary|comparison|change|numbers|error|logged|detail|problem|gap|parts|(?:unchecked|collectionErrors|sources)\.reason|events\.subject)$/
 
 /** Appends the marker to each sentence and each command. */
 function plant(value: unknown, path: string = ''): unknown {

@@ -27,7 +27,7 @@ export function listAlarms(recordings: readonly Recording[]): Alarm[] {
   const ofScenarios: Alarm[] = folders.flatMap(readWording)
   const checks = new Set(ofScenarios.map(({ check }) => check))
   const recorded: Alarm[] = recordings
-    .flatMap(({ text }): Report[] => JSON.parse(text).look.reports)
+    .flatMap(({ text }): Report[] => JSON.parse(text).snapshot.reports)
     .flatMap(({ check, problems }) => problems.map(problem => ({ check, problem })))
     .filter(({ check, problem }) => checks.has(check) && isAlarm(problem) && problem.about)
   const identify = ({ check, problem: { rule, variant, state, clients, values } }: Alarm): string =>
@@ -49,7 +49,6 @@ function readWording(folder: string): Alarm[] {
       state,
       text,
       clients,
-      mentions: [],
       about: readPairs(about, value => value.split(',')),
       values: readPairs(values, value =>
         /^(?:true|false|0|[1-9]\d*)$/.test(value) ? JSON.parse(value) : value,

@@ -185,7 +185,7 @@ export function ageAnswers(snapshot: Snapshot): Snapshot {
 export function ageTraffic(snapshot: Snapshot, seconds: number): Snapshot {
   const age = (buckets: readonly TimeBucket[]): TimeBucket[] =>
     buckets.map(bucket => ({ ...bucket, age: bucket.age + seconds }))
-  return { ...snapshot, views: replaceKey(snapshot.views, 'stretches', age) }
+  return { ...snapshot, views: replaceKey(snapshot.views, 'buckets', age) }
 }
 
 /** Reloads each proxy, after its last request and after the last answer of each website. */

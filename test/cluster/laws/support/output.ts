@@ -37,7 +37,7 @@ export class Output {
   readonly clients: Finding
   readonly redundancy: Finding
   /** What this run saves for the next one. */
-  readonly saved: Snapshot['sightings']
+  readonly saved: Snapshot['occurrences']
 
   /** @param previous the run before it, whose results the monitoring system passes on */
   constructor(snapshot: Snapshot, previous?: Output) {
@@ -46,7 +46,7 @@ export class Output {
     this.views = views
     this.status = JSON.parse(views.json)
     this.problems = this.status.causes.flatMap(each => [...each.statements, ...each.consequences])
-    this.saved = { list: [...views.cluster.sightings] }
+    this.saved = { list: [...views.cluster.occurrences] }
     this.clients = views.checkAfter('clients', previous?.clients)
     this.redundancy = views.checkAfter('redundancy', previous?.redundancy)
   }

@@ -26,7 +26,7 @@ export function changeView(snapshot: Snapshot, host: string, change: Partial<Hos
 }
 
 export function addCollectionError(snapshot: Snapshot, collectionError: CollectionError): Snapshot {
-  return { ...snapshot, lapses: [...(snapshot.lapses ?? []), collectionError] }
+  return { ...snapshot, collectionErrors: [...(snapshot.collectionErrors ?? []), collectionError] }
 }
 
 /** The monitoring host also checks each host from outside. The target of that report is an address of the host. */
@@ -63,5 +63,5 @@ export function makeProblem(
   more: Partial<SentProblem> = {},
 ): SentProblem {
   const clients = state === 'UNKNOWN' ? 'unknown' : 'nothing yet'
-  return { rule, state, text, clients, mentions: [], about: {}, values: {}, actions: [], ...more }
+  return { rule, state, text, clients, about: {}, values: {}, actions: [], ...more }
 }

@@ -141,7 +141,7 @@ describe('a saved snapshot', () => {
   const rise: Change = replace('weight 0', 'weight 1')
   const drained: Scene = { loaded: unweighted, table: tableOf({ 21: [0, 0], 22: [2, 0] }), confirmed: [] }
   const checked: CheckedVip = { method: 'DR', vip, ports: ['80'] }
-  const missing = { rule: 'vip-not-bound', state: 'CRITICAL', text: 'it is missing', mentions: [] } as const
+  const missing = { rule: 'vip-not-bound', state: 'CRITICAL', text: 'it is missing' } as const
   const ask = async (report: Report, more: Scene = {}): Promise<string[]> =>
     listConcerns(await predict({ d1: rise, d2: rise }, { ...drained, reports: [report], ...more })).filter(
       each => each.includes('new-server'),
@@ -169,7 +169,6 @@ describe('the return path with NAT', () => {
     state: 'WARNING',
     clients: 'unknown',
     text: 'unless it uses SNAT',
-    mentions: [],
   } as const
   const served: Report = {
     ...{ host: vip, port: 80, check: 'check_vip_service', target: `${vip} 80`, state: 'OK' },

@@ -34,7 +34,6 @@ describe('during an outage', () => {
     state: 'CRITICAL',
     text: 'no answer',
     clients: 'all fail',
-    mentions: [],
     about: {},
   } as const
   const report = { host: vip, port: 80, check: 'check_vip_service', target: `${vip} 80`, metrics: [] }

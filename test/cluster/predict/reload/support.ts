@@ -183,7 +183,7 @@ export async function predict(
     host,
     file: change === undefined ? undefined : `${host}.conf`,
   }))
-  const all = { ...context, asking, look, confirmed: scene.confirmed ?? added }
+  const all = { ...context, asking, snapshot: look, confirmed: scene.confirmed ?? added }
   return scene.isRestart ? [await askRestart(cluster, 'd2', all)] : askReload(cluster, requests, all)
 }
 

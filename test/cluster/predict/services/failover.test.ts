@@ -160,7 +160,7 @@ describe('open connections', () => {
     expect(failOver(makePair(synced, { ...active, settings: { sync_persist_mode: 1 } })).concerns).toEqual([])
   })
   test('the sync fails if a daemon does not run', () => {
-    const problems = [{ rule: 'sync-daemon-missing', state: 'WARNING', text: '', mentions: [] }] as const
+    const problems = [{ rule: 'sync-daemon-missing', state: 'WARNING', text: '' }] as const
     const report = {
       host: 'lvs2',
       check: 'check_lvs_director',

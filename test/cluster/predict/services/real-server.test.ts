@@ -4,6 +4,7 @@ import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure, predictServerStop } from '../../../../lib/cluster/predict/services/server.ts'
 import { describePersistentClients } from '../../../../lib/cluster/report/sentences/persistence.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
+import { withFacts } from '../../support.ts'
 import { findHost, format, makePair, type Side, virtualServer, web1, web2, web3 } from './pair.ts'
 
 const plain = virtualServer()
@@ -182,7 +183,16 @@ describe('may I stop a real server?', () => {
   const agent = (listening: number, bound: number): Report[] => {
     const values = { services: 1, services_listening: listening, vips: 1, vips_bound: bound }
     const metrics = Object.entries(values).map(([label, value]) => ({ label, value, unit: '' as const }))
-    return [{ host: 'web1', check: 'check_lvs_realserver', target: '', state: 'OK', problems: [], metrics }]
+    return [
+      withFacts({
+        host: 'web1',
+        check: 'check_lvs_realserver',
+        target: '',
+        state: 'OK',
+        problems: [],
+        metrics,
+      }),
+    ]
   }
   const [busy, gone] = [{ open: { [web1]: 2 } }, { weights: { [web2]: 1, [web3]: 1 } }]
 

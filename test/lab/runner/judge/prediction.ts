@@ -67,7 +67,7 @@ function* compareStop(scenario: Scenario, recording: Recording, predicted: Predi
   yield* compareLosses(scenario, recording, findGap(predicted), moves)
 }
 
-/** It counts the requests that fit into the gap, because a busy machine stretches each measured time. */
+/** It counts the requests that fit into the gap, because a busy machine buckets each measured time. */
 function* compareLosses(
   { topology }: Scenario,
   { clients }: Recording,

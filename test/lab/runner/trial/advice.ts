@@ -22,7 +22,7 @@ export async function listAdvice(
   const tasks = new Map<string, Task>()
   for (const words of questions) {
     const { predictions = [] }: Output = JSON.parse(
-      await askWhatIf(writeSavedSnapshot({ look: snapshot, remarks: [] }), [...words, '--output', 'json']),
+      await askWhatIf(writeSavedSnapshot({ snapshot, remarks: [] }), [...words, '--output', 'json']),
     )
     for (const { actions } of predictions.flatMap(({ concerns }) => concerns)) {
       const steps = actions.map(action => makeStep(action.isAlternative ? 'or' : 'fix it', action, false))

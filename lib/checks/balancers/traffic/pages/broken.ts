@@ -8,7 +8,7 @@ import { namePage } from './page.ts'
  * A page with failed or slow requests: the checksum of its name, the time of the last one in milliseconds since the epoch,
  * and their number.
  */
-export type AffectedPage = readonly [checksum: number, time: number, harms: number]
+export type AffectedPage = readonly [checksum: number, time: number, impacts: number]
 
 /** The number of failed or slow requests that makes a page broken. Nobody may ever again request a page with fewer. */
 const minImpacts: number = 3
@@ -23,9 +23,9 @@ export function countImpacts(
   const pages = [...Map.groupBy(affected, namePage)].sort(([, one], [, other]) => other.length - one.length)
   for (const [name, own] of pages.slice(0, maxPages)) {
     const id: number = checksum(name)
-    const [, counted = 0, harms = 0] = all.get(id) ?? []
+    const [, counted = 0, impacts = 0] = all.get(id) ?? []
     const last: number = own.reduce((max, { time }) => Math.max(max, time), counted)
-    all.set(id, [id, last, harms + own.filter(({ time }) => time > counted).length])
+    all.set(id, [id, last, impacts + own.filter(({ time }) => time > counted).length])
   }
   const newest: number = findLastBreak([...all.values()])
   return [...all.values()]
@@ -35,10 +35,10 @@ export function countImpacts(
 }
 
 export function findLastBreak(pages: readonly AffectedPage[]): number {
-  return pages.reduce((max, [, time, harms]) => Math.max(max, harms < minImpacts ? 0 : time), 0)
+  return pages.reduce((max, [, time, impacts]) => Math.max(max, impacts < minImpacts ? 0 : time), 0)
 }
 
 export function matchBroken(pages: readonly AffectedPage[]): (name: string) => boolean {
-  const broken = new Set(pages.flatMap(([id, , harms]) => (harms < minImpacts ? [] : id)))
+  const broken = new Set(pages.flatMap(([id, , impacts]) => (impacts < minImpacts ? [] : id)))
   return name => broken.size > 0 && broken.has(checksum(name))
 }

@@ -146,7 +146,7 @@ interface CountContext {
 /** The requests of one visitor. Each visitor has one vote, however many requests it sends. */
 interface Vote {
   requests: number
-  harmed: number
+  affected: number
   /** False for a visitor that only gets 4xx, because it shows nothing. */
   counts: boolean
 }
@@ -160,15 +160,15 @@ const sparedMs: number = 900_000
 
 /** Counts the visitors with one kind of impact, from the newest visit backwards. */
 class VisitorTally {
-  readonly #harm: VisitOutcome
+  readonly #outcome: VisitOutcome
   readonly #context: CountContext
   readonly #votes = new Map<number, Vote>()
   readonly #hurt: Vote[] = []
-  /** The most recently affected visitors, each with the number of its buckets. `#allHarms` is the sum of those. */
-  readonly #harms = new Map<number, number>()
-  #allHarms: number = 0
+  /** The most recently affected visitors, each with the number of its buckets. `#allImpacts` is the sum of those. */
+  readonly #impacts = new Map<number, number>()
+  #allImpacts: number = 0
   readonly #everHurt = new Set<number>()
-  readonly #returned = { requests: 0, failed: 0, harms: 0, regulars: 0 }
+  readonly #returned = { requests: 0, failed: 0, impacts: 0, regulars: 0 }
   readonly #brokenPages = { requests: 0, failed: 0 }
   readonly #spared: ReadonlySet<number>
   #retried: number = 0
@@ -177,26 +177,26 @@ class VisitorTally {
   #variance: number = 0
 
   constructor(impact: VisitOutcome, slots: readonly (readonly Visit[])[], context: CountContext) {
-    this.#harm = impact
+    this.#outcome = impact
     this.#context = context
     for (const slot of slots) {
       const affected = new Set(slot.filter(({ outcome }) => outcome === impact).map(({ visitor }) => visitor))
       for (const visitor of affected) this.#everHurt.add(visitor)
-      if (this.#allHarms >= lastImpacts) continue
-      for (const visitor of affected) this.#harms.set(visitor, (this.#harms.get(visitor) ?? 0) + 1)
-      this.#allHarms += affected.size
+      if (this.#allImpacts >= lastImpacts) continue
+      for (const visitor of affected) this.#impacts.set(visitor, (this.#impacts.get(visitor) ?? 0) + 1)
+      this.#allImpacts += affected.size
     }
-    this.#spared = findSpared(this.#allHarms > 0 ? slots.flat() : [], impact)
+    this.#spared = findSpared(this.#allImpacts > 0 ? slots.flat() : [], impact)
   }
 
   add({ visitor, outcome, requests, isOfBrokenPage }: Visit): void {
-    const vote: Vote = this.#votes.getOrInsert(visitor, { requests: 0, harmed: 0, counts: false })
-    const affected: number = outcome === this.#harm ? requests : 0
-    const earlier: number | undefined = this.#harms.get(visitor)
+    const vote: Vote = this.#votes.getOrInsert(visitor, { requests: 0, affected: 0, counts: false })
+    const affected: number = outcome === this.#outcome ? requests : 0
+    const earlier: number | undefined = this.#impacts.get(visitor)
     if (earlier !== undefined) {
       this.#returned.requests += requests
       this.#returned.failed += affected
-      if (vote.requests === 0) this.#returned.harms += earlier
+      if (vote.requests === 0) this.#returned.impacts += earlier
       if (vote.requests === 0 && earlier > 1) this.#returned.regulars++
     }
     if (!this.#spared.has(visitor) && (outcome !== 'rejected' || earlier)) this.#retried += requests
@@ -204,10 +204,10 @@ class VisitorTally {
       this.#brokenPages.requests += requests
       this.#brokenPages.failed += affected
     }
-    if (affected > 0 && vote.harmed === 0) this.#hurt.push(vote)
+    if (affected > 0 && vote.affected === 0) this.#hurt.push(vote)
     this.#weigh(vote, -1)
     vote.requests += requests
-    vote.harmed += affected
+    vote.affected += affected
     vote.counts ||= outcome !== 'rejected'
     this.#weigh(vote, 1)
   }
@@ -221,15 +221,15 @@ class VisitorTally {
   summarize(): VisitorCounts {
     const count: number = this.#count
     const affected: number = this.#hurt.length
-    if (this.#allHarms === 0)
+    if (this.#allImpacts === 0)
       return {
         count,
         hurt: affected,
         brokenPages: this.#context.hasBrokenPages ? { ...this.#brokenPages } : undefined,
       }
-    const { requests, failed, harms, regulars } = this.#returned
+    const { requests, failed, impacts, regulars } = this.#returned
     // Most affected visitors may never come again. Several that were affected repeatedly show as much.
-    const areBack: boolean = harms > this.#allHarms / 2 || regulars > maxLone
+    const areBack: boolean = impacts > this.#allImpacts / 2 || regulars > maxLone
     const returned = areBack ? { requests, failed } : { requests: 0, failed: 0 }
     const rejected: number | undefined = this.#votes.size - count || undefined
     return {
@@ -245,7 +245,7 @@ class VisitorTally {
   }
 
   #rateEqually(): VisitorCounts['equal'] {
-    const shares: number[] = this.#hurt.map(vote => vote.harmed / vote.requests)
+    const shares: number[] = this.#hurt.map(vote => vote.affected / vote.requests)
     const highest: number | undefined = new Float64Array(shares).sort().at(-1 - maxLone)
     if (highest === undefined) return undefined
     const sum: number = sumOf(shares, share => Math.min(share, highest))
@@ -253,18 +253,18 @@ class VisitorTally {
   }
 
   #rateMain(): VisitorCounts['main'] {
-    const sums = { ofHurt: 0, weight: 0, harm: 0, variance: 0 }
+    const sums = { ofHurt: 0, weight: 0, impact: 0, variance: 0 }
     for (const [visitor, weight] of this.#context.main) {
       const vote: Vote | undefined = this.#votes.get(visitor)
       if (vote === undefined || !this.#everHurt.has(visitor)) continue
-      if (vote.harmed > 0) sums.ofHurt += weight
+      if (vote.affected > 0) sums.ofHurt += weight
       sums.weight += weight
-      sums.harm += (weight * vote.harmed) / vote.requests
+      sums.impact += (weight * vote.affected) / vote.requests
       sums.variance += weight ** 2 / vote.requests
     }
     return (sums.ofHurt || sums.weight) < minMainShare
       ? undefined
-      : toSample(sums.harm, sums.weight, sums.variance)
+      : toSample(sums.impact, sums.weight, sums.variance)
   }
 }
 

@@ -28,8 +28,8 @@ function reportRejections(rejections: MtuRejections): Finding {
     2,
   )
   const isUpload: boolean = of === 'requests'
-  const [harm, senders] = isUpload ? ['uploads to', 'clients'] : ['downloads from', 'the real servers']
-  const text = say`${harm} ${names} hang: large packets exceed the MTU of ${nameBottleneck(rejections)} (${mtu}), but ${senders} do not send smaller ones`
+  const [transfers, senders] = isUpload ? ['uploads to', 'clients'] : ['downloads from', 'the real servers']
+  const text = say`${transfers} ${names} hang: large packets exceed the MTU of ${nameBottleneck(rejections)} (${mtu}), but ${senders} do not send smaller ones`
   const error: string = family === 6 ? 'ICMPv6 "packet too big"' : 'ICMP "fragmentation needed"'
   const mss: number = mtu - headers[family] - (setBy === 'tunnel' ? tunnelMarginBytes : 0)
   return report('large-packets-rejected', text, {

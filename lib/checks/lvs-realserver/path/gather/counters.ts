@@ -66,7 +66,7 @@ export async function findLostAnswers(
       )
     : undefined
   if (silent === undefined) return undefined
-  for (let look = 0; look < maxSnapshots && remaining(deadline) > interval + reserve; look++) {
+  for (let reading = 0; reading < maxSnapshots && remaining(deadline) > interval + reserve; reading++) {
     await pause(interval, deadline)
     const lost = countRefused(compareCounters(first, await readCounters(probes)))
     if (lost > 0) return { neighbour: silent.address, link: silent.device, connections: lost }

@@ -59,12 +59,16 @@ export async function countDropped(probes: Probes, deadline: Deadline): Promise<
     (values.InAddrErrors ?? 0) + (values.Ip6InAddrErrors ?? 0)
   const first = await readCounters(probes, counters)
   if (sum(Object.fromEntries(first)) === 0) return undefined
-  for (let look = 1; look <= dropSampling.most && remaining(deadline) > dropSampling.reserveMs; look++) {
+  for (
+    let reading = 1;
+    reading <= dropSampling.most && remaining(deadline) > dropSampling.reserveMs;
+    reading++
+  ) {
     await pause(dropSampling.intervalMs, deadline)
     const rises = compareCounters(first, await readCounters(probes, counters))
     // A rule does not redirect late packets of closed connections, so a busy host always drops some.
     if (sum(rises) > Math.max(1, (rises.PassiveOpens ?? 0) / 2)) return sum(rises)
-    if (look >= dropSampling.withoutLoss && sum(rises) === 0) break
+    if (reading >= dropSampling.withoutLoss && sum(rises) === 0) break
   }
   return undefined
 }

@@ -206,14 +206,14 @@ function findOverlaps(servers: readonly VirtualServer[]): [VirtualServer, Virtua
     .sort((a, b) => compare(a.line, b.line) || compare(a.first, b.first) || a.at - b.at)
   const found = new Map<number, [VirtualServer, VirtualServer]>()
   let widest = buckets[0]
-  for (const stretch of buckets.slice(1)) {
-    if (widest === undefined || stretch.line !== widest.line) widest = stretch
+  for (const range of buckets.slice(1)) {
+    if (widest === undefined || range.line !== widest.line) widest = range
     else {
-      if (stretch.first <= widest.last && stretch.at !== widest.at) {
-        const [first, second] = stretch.at < widest.at ? [stretch, widest] : [widest, stretch]
+      if (range.first <= widest.last && range.at !== widest.at) {
+        const [first, second] = range.at < widest.at ? [range, widest] : [widest, range]
         if (!found.has(second.at)) found.set(second.at, [first.server, second.server])
       }
-      if (stretch.last > widest.last) widest = stretch
+      if (range.last > widest.last) widest = range
     }
   }
   return [...found].sort(([a], [b]) => a - b).map(([, pair]) => pair)

@@ -121,7 +121,7 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Ch
 /**
  * Creates the offer, which the CheckCommands search for before each check: an empty file whose name is the password and
  * begins with the port.
- * Icinga 2.14 crashes if it cannot list the directory of the offer, and the CheckCommands before 0.12.0 always list it.
+ * Icinga 2.14 crashes if it cannot list the directory of the offer, and a CheckCommand may list it at any time.
  * So this directory is never missing, and it is only private while it contains an offer.
  * The offer gets a new directory, because any user could have opened the public one, and could still list it.
  */

@@ -62,7 +62,7 @@ export async function loadSnapshotsAt(
     else if (!isRetired(cluster)) snapshots.push(describeUncovered(cluster, span))
   const [snapshot, ...others] = snapshots
   if (snapshot === undefined) throw new UserError('no history was found on this host')
-  return { look: snapshot, others: undefinedIfEmpty(others), remarks }
+  return { snapshot, others: undefinedIfEmpty(others), remarks }
 }
 
 function listPlaced({ histories }: RecordedCluster): PeriodWithNeighbours[] {
@@ -79,7 +79,7 @@ function choosePeriod(
   const all = listPlaced(cluster)
   // --history names the exact second of a snapshot.
   const exact = all.filter(
-    ({ period }) => to - from <= 1000 && period.looks.some(({ time }) => time >= from && time < to),
+    ({ period }) => to - from <= 1000 && period.snapshots.some(({ time }) => time >= from && time < to),
   )
   const possible = all.filter(({ period, before, after }) => {
     const start = before && !findGap(before, period) ? Math.min(before.end + 1, period.start) : period.start

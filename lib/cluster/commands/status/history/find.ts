@@ -119,11 +119,11 @@ async function listHistories(store: StateDirectory): Promise<SnapshotHistory[]> 
   return groupAlike(all, period => `${period.key} ${period.recorder}`).map(periods => {
     // Two runs at once may exceed the limits for a moment.
     let bytes = 0
-    const beyond = periods.findLastIndex(({ looks }) => {
-      bytes += sumOf(looks, look => Math.min(look.bytes, historyLimits.look))
+    const beyond = periods.findLastIndex(({ snapshots }) => {
+      bytes += sumOf(snapshots, each => Math.min(each.bytes, historyLimits.bytesOfOne))
       return bytes > 2 * historyLimits.bytes
     })
-    const kept = periods.slice(beyond + 1).slice(-historyLimits.looks)
+    const kept = periods.slice(beyond + 1).slice(-historyLimits.snapshots)
     return { store, recorder: periods[0].recorder, periods: kept }
   })
 }
@@ -151,11 +151,11 @@ async function readName([history]: readonly SnapshotHistory[]): Promise<string |
 /** Returns the readable snapshot of a period that is nearest to this time, or else what is wrong with its file. */
 export async function readSnapshot(
   { store }: SnapshotHistory,
-  { looks }: HistoryPeriod,
+  { snapshots }: HistoryPeriod,
   time: number,
 ): Promise<Snapshot | string> {
   const problems: string[] = []
-  const nearest = looks.toSorted(orderBy(each => Math.abs(each.time - time)))
+  const nearest = snapshots.toSorted(orderBy(each => Math.abs(each.time - time)))
   for (const { name, time: own } of nearest.slice(0, 2)) {
     const text = await openStored(clusterFiles.history, name, { store }).load()
     const read =
@@ -163,9 +163,9 @@ export async function readSnapshot(
         ? readSavedSnapshot(text)
         : {
             ok: false as const,
-            text: `it is empty, unreadable, or longer than the limit of ${formatSize(historyLimits.look)}`,
+            text: `it is empty, unreadable, or longer than the limit of ${formatSize(historyLimits.bytesOfOne)}`,
           }
-    if (read.ok && Math.floor(read.value.look.ended) === own) return read.value.look
+    if (read.ok && Math.floor(read.value.snapshot.ended) === own) return read.value.snapshot
     problems.push(read.ok ? 'it contains the snapshot of another time' : read.text)
   }
   return problems[0] ?? ''
@@ -173,7 +173,7 @@ export async function readSnapshot(
 
 export function describeGap(gap: HistoryGapReason): string {
   if (gap === 'removed')
-    return `the history was full (${historyLimits.looks} snapshots or ${formatSize(historyLimits.bytes)}), so the snapshots of this time were removed`
+    return `the history was full (${historyLimits.snapshots} snapshots or ${formatSize(historyLimits.bytes)}), so the snapshots of this time were removed`
   return gap === 'clock'
     ? 'the clock of this host was set back'
     : 'the monitoring did not run, or could not store its snapshots'

@@ -21,7 +21,7 @@ export function renderStatusJson(worst: Status, others?: readonly Status[]): str
 }
 
 function describeStatus(status: Status): object {
-  const { look, cluster, state, sentence, causes, planned, alarms, remarks, picture, timeline } = status
+  const { snapshot, cluster, state, sentence, causes, planned, alarms, remarks, picture, timeline } = status
   const describe = (problem: Problem) => {
     const { rule, variant, state, host, peer, check, text, clients, values, actions } = problem
     const words = { text: formatPhrase(text), hint: formatHint(actions) }
@@ -66,7 +66,7 @@ function describeStatus(status: Status): object {
     evidence: publishEvidence(cluster),
     picture,
     timeline,
-    facts: look,
+    facts: snapshot,
   }
 }
 

@@ -13,7 +13,7 @@ import { drawPicture, type Picture } from '../picture/picture.ts'
 
 /** The result of `lvs-checks status` for one cluster, from which all output formats are rendered. */
 export interface Status extends Summary {
-  readonly look: Snapshot
+  readonly snapshot: Snapshot
   /** undefined if nothing was checked, or no part of a cluster is known. */
   readonly picture: Picture | undefined
   readonly timeline: Timeline | undefined
@@ -41,7 +41,7 @@ export function makeStatus(snapshot: Snapshot, since?: number): Status {
         cluster.notes.map(note => `note: ${note}`),
       ),
     ]),
-    look: snapshot,
+    snapshot,
     picture: isChecked && hasParts ? drawPicture(summary) : undefined,
     timeline: isChecked && since !== undefined ? makeTimeline(cluster, since) : undefined,
   }
@@ -57,8 +57,8 @@ export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
   return unique(problemsOf(fault).map(problem => describeProblem(problem, cluster)))
 }
 
-export function makeStatusResult({ look, others, remarks = [], since }: SavedSnapshot): StatusResult {
-  const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
+export function makeStatusResult({ snapshot, others, remarks = [], since }: SavedSnapshot): StatusResult {
+  const [first = makeStatus(snapshot, since), ...rest] = [snapshot, ...(others ?? [])]
     .map(snapshot => makeStatus(snapshot, since))
     .toSorted(orderBy(each => severity(each.state)))
   return { worst: addNotes(first, makeLines('notice', remarks)), others: others && rest }

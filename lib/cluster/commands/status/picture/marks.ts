@@ -46,8 +46,8 @@ export function placeMarks({ causes }: Summary): Marks {
   }
   for (const [at, { consequences }] of causes.entries()) add(consequences, at + 1, false)
   // A service must not look better than in the alarm about clients.
-  for (const [at, { harms }] of causes.entries()) {
-    for (const { target, state } of harms) {
+  for (const [at, { impacts }] of causes.entries()) {
+    for (const { target, state } of impacts) {
       if (typeof target === 'string') continue
       const known = marks.get(`service ${target.key}`) ?? { state, fault: at + 1, isCause: false }
       marks.set(`service ${target.key}`, { ...known, state: worst([known.state, state]) })

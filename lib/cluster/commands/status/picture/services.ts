@@ -147,7 +147,7 @@ function findOutlier({ name, traffic = [] }: Server, problems: readonly Problem[
   const has = (kind: string): boolean =>
     problems.some(problem => problem.variant === kind && problem.servers?.has(name))
   if (has('failed') && traffic.some(traffic => sumPresent(traffic).failed > 0)) return 'fails'
-  const isSlow: boolean = traffic.some(({ stretches: buckets }) => buckets.some(({ ms = 0 }) => ms >= slowMs))
+  const isSlow: boolean = traffic.some(({ buckets }) => buckets.some(({ ms = 0 }) => ms >= slowMs))
   return has('slow') && isSlow ? 'slow' : undefined
 }
 

@@ -23,9 +23,9 @@ export function adviseOnTraffic(
   all: readonly TrafficFinding[],
   parts: ClusterParts,
 ): Action[] {
-  const { tree, harm, outliers, source } = finding
+  const { tree, impact, outliers, source } = finding
   const { director, balancer } = tree
-  const { kind: failure, code, isMisrouted } = harm.failure ?? {}
+  const { kind: failure, code, isMisrouted } = impact.failure ?? {}
   const culprits: Server[] = listCulprits(finding)
   const names: string =
     joinWords(namesOf(culprits.length > 0 ? culprits : listCandidates(finding)), 3) ||
@@ -150,7 +150,7 @@ function canDrainEverywhere(key: string, leaving: readonly Server[], parts: Clus
     const own = { model, table: row && [row], kernel: kernel.or(undefined) }
     const pool: SimulatedPool | undefined = poolsOf(own).get(key)
     if (pool === undefined) return []
-    // An older agent does not send the thresholds.
+    // A description that was too long lacks the thresholds.
     return !model.isAbridged && canDrain(pool, server => addresses.has(server.address), own.kernel?.settings)
   })
   return verdicts.length > 0 && verdicts.every(Boolean)

@@ -10,17 +10,17 @@ export function listCandidates({ pool, part }: TrafficFinding): readonly Server[
 
 /** Returns the servers whose own traffic shows the impact, or the only server of the pool. */
 export function listCulprits(finding: TrafficFinding): Server[] {
-  const { kind, source, harm, outliers, pool, minMs = slowMs } = finding
+  const { kind, source, impact, outliers, pool, minMs = slowMs } = finding
   if (outliers.length > 0) return outliers.map(({ server }) => server)
-  const { kind: how, code } = harm.failure ?? {}
+  const { kind: how, code } = impact.failure ?? {}
   const showsImpact = ({ age, failure, late, ms = 0 }: TimeBucket): boolean =>
-    age <= harm.lastSeen + harm.seconds &&
+    age <= impact.lastSeen + impact.seconds &&
     (kind === 'slow'
       ? Boolean(late) || ms >= minMs
       : failure !== undefined && failure.kind === how && failure.code === code)
   // Each real server needs its own proof that a 4xx is a failure. Until then, it only reports the status.
-  const isAffected = ({ stretches, past = [], rejected }: Traffic): boolean =>
-    [...stretches, ...past].some(showsImpact) || (rejected !== undefined && rejected.code === code)
+  const isAffected = ({ buckets, past = [], rejected }: Traffic): boolean =>
+    [...buckets, ...past].some(showsImpact) || (rejected !== undefined && rejected.code === code)
   return listCandidates(finding).filter(
     ({ traffic }) =>
       pool?.servers.length === 1 || traffic?.some(own => own.source === source && isAffected(own)),
@@ -39,9 +39,9 @@ export function lacksServers({ pool, tree, source }: TrafficFinding): boolean {
  * For a 5xx of a pool, the error log shows that: the proxy logs its own errors there.
  */
 export function mayBeOfProxy(finding: TrafficFinding): boolean {
-  const { tree, pool, harm, outliers } = finding
-  if (!tree.balancer.proxy || harm.failure?.kind !== 'status' || outliers.length > 0) return false
-  return pool === undefined || (Number(harm.failure.code) < 500 && lacksServers(finding))
+  const { tree, pool, impact, outliers } = finding
+  if (!tree.balancer.proxy || impact.failure?.kind !== 'status' || outliers.length > 0) return false
+  return pool === undefined || (Number(impact.failure.code) < 500 && lacksServers(finding))
 }
 
 /**

@@ -20,7 +20,7 @@ import { findTrafficThresholds } from '../../traffic.ts'
 
 interface PacketLoss {
   readonly host: string
-  readonly harm: TrafficImpact
+  readonly impact: TrafficImpact
   /**
    * `link`: its pings to each neighbour get lost too. `server`: of all pings of another host, only those to this one get lost.
    * `way`: the loss may be anywhere on the path. `common`: all real servers behind this director have a loss.
@@ -114,13 +114,13 @@ function findLoss({ host, segments }: HostView, since: number, parts: ClusterPar
     const name: string = own[0]?.name ?? parts.index.nameOf(address)
     const text: string = `${name} loses packets: it has not answered ${ofPings} of ${host}`
     const isIdle: boolean = own.every(({ inUse }) => inUse === 'no')
-    return { host: name, harm: impact, place: 'server', text, numbers, isIdle }
+    return { host: name, impact, place: 'server', text, numbers, isIdle }
   }
   const isLink: boolean = lossy.length > 0 && lossy.length === pings.length
   const subject: string = isLink ? `${host} loses packets` : `packets between ${host} and others get lost`
   return {
     host,
-    harm: impact,
+    impact,
     place: isLink ? 'link' : 'way',
     text: `${subject}: it has resent ${Math.round(100 * shareOf(impact))} % of its TCP segments`,
     numbers: pings.length > 0 ? `${numbers}. ${ofPings} to its neighbours got lost` : numbers,
@@ -129,7 +129,7 @@ function findLoss({ host, segments }: HostView, since: number, parts: ClusterPar
 }
 
 function reportLoss(
-  { host, harm, place, text, numbers, isIdle }: PacketLoss,
+  { host, impact, place, text, numbers, isIdle }: PacketLoss,
   { findDirector }: ClusterParts,
 ): Problem {
   const isServer: boolean = place === 'server' || !findDirector(host)
@@ -147,7 +147,7 @@ function reportLoss(
     state: clusterRules['segments-resent'].state,
     text,
     clients: isIdle ? 'nothing yet' : 'slow',
-    values: { lasted: harm.lasted, symptom: text, numbers },
+    values: { lasted: impact.lasted, symptom: text, numbers },
     actions: [ofHost, ofPath].map(elsewhere),
     host,
     check: 'check_lvs_cluster',

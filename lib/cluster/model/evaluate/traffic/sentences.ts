@@ -11,21 +11,21 @@ const maxNamed: number = 3
 
 /** Describes the impact: `49 % of the requests for shop.example.com have failed in the last minute`. */
 export function describeImpact(finding: TrafficFinding): string {
-  const { kind, harm, source, outliers } = finding
+  const { kind, impact, source, outliers } = finding
   const seen: string[] = namesOf(finding.part?.servers ?? [])
   const subject: string = nameSubject(finding) + (seen.length > 0 ? ` on ${joinWords(seen, maxNamed)}` : '')
   const clients: string = outliers.length > 0 || isOfSomePages(finding) ? 'Some clients' : 'Clients'
-  const wait: string = `${describeWait(harm.ms ?? 0)} for ${subject}`
+  const wait: string = `${describeWait(impact.ms ?? 0)} for ${subject}`
   const isPresent: boolean = isSeenNow(finding)
-  const end: string = `until ${describeAge(harm.lastSeen)} ago, and a recovery is not confirmed`
+  const end: string = `until ${describeAge(impact.lastSeen)} ago, and a recovery is not confirmed`
   if (kind === 'slow') return isPresent ? `${clients} wait ${wait}` : `${clients} waited ${wait} ${end}`
-  const time: string = isPresent ? describeWindow(harm.age + harm.seconds) : end
-  const percent: number = Math.max(1, Math.round(100 * shareOf(harm)))
+  const time: string = isPresent ? describeWindow(impact.age + impact.seconds) : end
+  const percent: number = Math.max(1, Math.round(100 * shareOf(impact)))
   return `${percent} % of the ${describeUnit(source)}s for ${subject} ${isPresent ? 'have ' : ''}failed ${time}`
 }
 
-function isSeenNow({ held, harm }: TrafficFinding): boolean {
-  return held === undefined && harm.lastSeen < bucketRangeSeconds
+function isSeenNow({ held, impact }: TrafficFinding): boolean {
+  return held === undefined && impact.lastSeen < bucketRangeSeconds
 }
 
 function isOfSomePages({ slowShare = 1 }: TrafficFinding): boolean {
@@ -52,10 +52,10 @@ export function describeCause(finding: TrafficFinding): string {
 
 /** Returns the subject and the verb of a sentence about the servers, or the proxy. It only names what the traffic proves. */
 function blame(finding: TrafficFinding, one: string, several: string): string {
-  const { tree, harm } = finding
+  const { tree, impact } = finding
   const proxy: string = nameProxy(finding)
   // Behind IPVS, it is the proxy of a real server.
-  if (harm.failure?.kind === 'proxy' && tree.balancer.proxy) return `${proxy} itself ${one}`
+  if (impact.failure?.kind === 'proxy' && tree.balancer.proxy) return `${proxy} itself ${one}`
   if (mayBeOfProxy(finding)) return `${proxy} or a backend ${one}`
   const culprits: Server[] = listCulprits(finding)
   if (culprits.length > 0) return withVerb(namesOf(culprits), one, several, maxNamed)
@@ -73,9 +73,9 @@ function nameCandidates(finding: TrafficFinding): string {
 }
 
 function describeAnswers(finding: TrafficFinding): string {
-  const { kind, harm, tree, source, outliers } = finding
+  const { kind, impact, tree, source, outliers } = finding
   if (kind === 'slow') return describeWaits(finding)
-  const { kind: failure = 'status', code, isMisrouted } = harm.failure ?? {}
+  const { kind: failure = 'status', code, isMisrouted } = impact.failure ?? {}
   const { name, proxy, addHealthCheck } = tree.balancer
   const servers: string = nameCandidates(finding) || 'their servers'
   if (source === 'handshakes') return `The clients reach ${tree.director}, but get no answer from ${servers}`
@@ -107,7 +107,7 @@ const verbs = {
 } satisfies Record<string, [one: string, several: string]>
 
 function describeWaits(finding: TrafficFinding): string {
-  const wait: string = describeWait(finding.harm.ms ?? 0)
+  const wait: string = describeWait(finding.impact.ms ?? 0)
   // A long connection may also be a keep-alive, or the others may end theirs with an error.
   if (finding.source === 'lifetimes')
     return `${blame(finding, 'is', 'are')} probably slow: a connection lasts ${wait} there`
@@ -124,7 +124,7 @@ function describeTime(seen: TimeBucket | undefined, { source }: TrafficFinding):
 
 /** Returns the numbers behind a finding: `app2: 191 of 193 failed. app1: 0 of 195`. */
 export function describeNumbers(finding: TrafficFinding): string {
-  const { kind, harm, source, outliers, siblings } = finding
+  const { kind, impact, source, outliers, siblings } = finding
   const unit: string = describeUnit(source)
   const describe = (seen: TimeBucket): string =>
     kind === 'slow'
@@ -134,8 +134,8 @@ export function describeNumbers(finding: TrafficFinding): string {
     return `These pages get ${Math.round(100 * Number(finding.slowShare))} % of the requests`
   if (outliers.length === 0)
     return kind === 'slow'
-      ? describe(harm)
-      : `${describe(harm)} ${unit}s have failed${describeVisitors(harm)}`
+      ? describe(impact)
+      : `${describe(impact)} ${unit}s have failed${describeVisitors(impact)}`
   const busy = siblings.filter(
     ({ seen }) => seen.requests > 0 && (kind === 'failed' || seen.ms !== undefined),
   )
@@ -147,7 +147,7 @@ export function describeNumbers(finding: TrafficFinding): string {
     .join('. ')
 }
 
-function describeVisitors({ visitors }: TrafficFinding['harm']): string {
+function describeVisitors({ visitors }: TrafficFinding['impact']): string {
   if (visitors?.equal === undefined) return ''
   return `, for ${formatCount(visitors.hurt)} of ${formatCount(visitors.count)} visitors`
 }

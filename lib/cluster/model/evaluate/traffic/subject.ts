@@ -43,7 +43,7 @@ export interface TrafficFinding extends AlarmVerdict {
   /** The subject and the kind of impact. It is the same in each run, and on each director. */
   readonly id: string
   /** The occurrence of its open alarm. */
-  readonly sighting: Occurrence | undefined
+  readonly occurrence: Occurrence | undefined
   readonly hasPast: boolean
   readonly tree: DirectorTree
   readonly pool: Pool | undefined
@@ -127,18 +127,18 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
   const first: TrafficVerdict | undefined = ask(repairs)
   // One page that has failed is not an outage. It only explains the failures that test requests may have caused.
   const fresh =
-    first && failedPages.length > 0 && mayBeTestRequests(first.harm)
+    first && failedPages.length > 0 && mayBeTestRequests(first.impact)
       ? ask([...repairs, ...failedPages])
       : first
   const verdict = continueAlarm(occurrence?.alarm, fresh, { pool, traffic, limits }, snapshot.ended)
   if (verdict === undefined || (verdict.held && services.some(key => runs.unseen.has(key)))) return undefined
   // A short burst needs no proof of its end.
-  if (verdict.harm.lasted < minSecondsForNotification && verdict.harm.lastSeen >= presentSeconds)
+  if (verdict.impact.lasted < minSecondsForNotification && verdict.impact.lastSeen >= presentSeconds)
     return undefined
   const hasPast: boolean = all.some(
     traffic => traffic.source === verdict.source && traffic.past !== undefined,
   )
-  return { ...verdict, tree, pool, websites, services, id: identify(subject), sighting: occurrence, hasPast }
+  return { ...verdict, tree, pool, websites, services, id: identify(subject), occurrence, hasPast }
 }
 
 /** Returns the times up to which the requests are explained: by an outage, a downtime, or an alarm that has ended. */
@@ -200,12 +200,16 @@ function continueAlarm(
   now: number,
 ): AlarmVerdict | undefined {
   if (fresh === undefined) return open && holdAlarm(open, watched, now)
-  const addedMs: number = now - 1000 * fresh.harm.lastSeen - (open?.lastHarm ?? 0)
+  const addedMs: number = now - 1000 * fresh.impact.lastSeen - (open?.lastImpact ?? 0)
   // Without new failures, the requests after a repair would only dilute the proof.
-  if (open !== undefined && fresh.harm.lastSeen >= presentSeconds && addedMs < maxJitterMs)
+  if (open !== undefined && fresh.impact.lastSeen >= presentSeconds && addedMs < maxJitterMs)
     return holdAlarm(open, watched, now)
-  const lasted: number = open ? open.lasted + Math.max(0, Math.round(addedMs / 1000)) : fresh.harm.lasted
-  return { ...fresh, harm: { ...fresh.harm, lasted }, isCritical: isCritical(fresh, open, watched.limits) }
+  const lasted: number = open ? open.lasted + Math.max(0, Math.round(addedMs / 1000)) : fresh.impact.lasted
+  return {
+    ...fresh,
+    impact: { ...fresh.impact, lasted },
+    isCritical: isCritical(fresh, open, watched.limits),
+  }
 }
 
 /**
@@ -213,22 +217,22 @@ function continueAlarm(
  * Each change of the state sends a notification, so a share near the threshold keeps the state that it has.
  */
 function isCritical(
-  { kind, harm, part, outliers }: TrafficVerdict,
+  { kind, impact, part, outliers }: TrafficVerdict,
   open: TrafficAlarm | undefined,
   { critical }: TrafficLimits,
 ): boolean {
   if (kind === 'slow') return false
   const limit: number = critical / (part?.share ?? 1)
-  const windows = [harm, harm.proof]
+  const windows = [impact, impact.proof]
   // The requests before a fault dilute its share.
   if (open?.isCritical)
     return (
-      harm.seconds > open.lasted + bucketRangeSeconds ||
+      impact.seconds > open.lasted + bucketRangeSeconds ||
       windows.some(window => rateImpact(window) >= critical / 3) ||
-      evidenceBelowShare(harm.proof, critical) < evidence.ofOpenAlarm
+      evidenceBelowShare(impact.proof, critical) < evidence.ofOpenAlarm
     )
-  if (open === undefined) return outliers.length > 0 ? rateImpact(harm) >= limit : hasReached(harm, limit)
-  return windows.some(window => evidenceForThreshold(window, limit) >= evidence.ofHarm)
+  if (open === undefined) return outliers.length > 0 ? rateImpact(impact) >= limit : hasReached(impact, limit)
+  return windows.some(window => evidenceForThreshold(window, limit) >= evidence.ofImpact)
 }
 
 function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): AlarmVerdict | undefined {
@@ -237,7 +241,7 @@ function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): Alar
   // The user has raised the threshold.
   if (kind === 'slow' && open.outliers.length === 0 && Number(limits.slowMs) > Number(open.shown.ms))
     return undefined
-  const lastSeen: number = Math.max(0, (now - open.lastHarm) / 1000)
+  const lastSeen: number = Math.max(0, (now - open.lastImpact) / 1000)
   const impact = { ...open.shown, proof: open.proof, lasted, lastSeen }
   const judged: Server[] = pool ? listJudged(pool) : []
   // HAProxy shows the same requests in its counters and in its log.
@@ -265,7 +269,7 @@ function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): Alar
   })
   const isOpen: boolean = open.outliers.length > 0 ? outliers.length > 0 : lasts(whole, open.proof)
   return isOpen
-    ? { kind, source, harm: impact, minMs, slowShare, outliers, siblings: [], isCritical, held: open }
+    ? { kind, source, impact, minMs, slowShare, outliers, siblings: [], isCritical, held: open }
     : undefined
 }
 

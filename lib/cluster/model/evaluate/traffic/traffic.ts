@@ -49,8 +49,8 @@ export function judgeTraffic(facts: Facts): Problem[] {
   const findings: TrafficFinding[] = listFindings(facts, listUnseenServices(facts))
     .toSorted(
       orderBy(
-        ({ sighting }) => !sighting,
-        ({ harm }) => -harm.failed,
+        ({ occurrence }) => !occurrence,
+        ({ impact }) => -impact.failed,
       ),
     )
     .slice(0, maxFindings)
@@ -58,7 +58,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
     const advice: Action[] = adviseOnTraffic(traffic, findings, facts)
     // Without visitors, only a person can tell that a fault is fixed.
     const confirmation: Action | undefined =
-      traffic.sighting && traffic.harm.lastSeen >= bucketRangeSeconds
+      traffic.occurrence && traffic.impact.lastSeen >= bucketRangeSeconds
         ? adviseConfirmation('you have fixed and tested it', facts.snapshot)
         : undefined
     const actions: Action[] = confirmation ? [confirmation, ...advice.slice(0, 1)] : advice
@@ -70,7 +70,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
       confirmation,
       traffic,
     }
-    if (traffic.harm.lastSeen > maxUnprovenSeconds)
+    if (traffic.impact.lastSeen > maxUnprovenSeconds)
       return [
         {
           ...impact,
@@ -84,7 +84,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
 }
 
 function reportImpact(finding: TrafficFinding, parts: ClusterParts): Omit<Problem, 'actions'> {
-  const { kind, harm, isCritical, websites, pool, tree } = finding
+  const { kind, impact, isCritical, websites, pool, tree } = finding
   const services: Service[] = finding.services.flatMap(key => parts.index.findServices(key))
   const vips: string[] = listVipsOf(services)
   const about: ProblemSubjects = {
@@ -99,10 +99,10 @@ function reportImpact(finding: TrafficFinding, parts: ClusterParts): Omit<Proble
     text: describeImpact(finding),
     clients: kind === 'failed' ? 'some fail' : 'slow',
     values: {
-      requests: harm.requests,
-      failed: harm.failed,
-      seconds: harm.seconds,
-      lasted: harm.lasted,
+      requests: impact.requests,
+      failed: impact.failed,
+      seconds: impact.seconds,
+      lasted: impact.lasted,
       symptom: describeCause(finding) + quoteError(finding, parts),
       numbers: describeNumbers(finding),
     },
@@ -120,12 +120,12 @@ function reportImpact(finding: TrafficFinding, parts: ClusterParts): Omit<Proble
  * Returns a sentence with the proxy's last logged error, if it belongs to these failures.
  * A proxy logs no error if it only passes on the status of a server.
  */
-function quoteError({ tree, kind, harm }: TrafficFinding, parts: ClusterParts): string {
+function quoteError({ tree, kind, impact }: TrafficFinding, parts: ClusterParts): string {
   const { director, balancer } = tree
   const { error } = findProgramOfTree(tree, parts) ?? {}
-  if (error === undefined || kind === 'slow' || harm.failure?.kind === 'status') return ''
+  if (error === undefined || kind === 'slow' || impact.failure?.kind === 'status') return ''
   // An older error belongs to another fault, because these failures come more often.
-  const oldest: number = Math.min(presentSeconds, Math.max(10, (5 * harm.seconds) / harm.failed))
+  const oldest: number = Math.min(presentSeconds, Math.max(10, (5 * impact.seconds) / impact.failed))
   return error.seconds > oldest ? '' : `. ${balancer.name} on ${director} has logged: ${error.text}`
 }
 
@@ -155,8 +155,8 @@ function listFindings(facts: Facts, unseen: ReadonlySet<string>): TrafficFinding
   const trees: readonly DirectorTree[] = listActiveTrees(facts)
   const failed: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'failed', runs))
   // A short burst of failures must not end an alarm about slow responses.
-  const isShown = ({ tree, pool, sighting }: TrafficFinding): boolean =>
-    sighting !== undefined ||
+  const isShown = ({ tree, pool, occurrence }: TrafficFinding): boolean =>
+    occurrence !== undefined ||
     !failed.some(finding => finding.tree === tree && (pool === undefined || finding.pool === pool))
   const slow: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'slow', runs)).filter(isShown)
   return [failed, slow].flatMap(joinShared)
@@ -200,7 +200,7 @@ function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: Earli
     isSettled: boolean,
     exact: readonly TrafficFinding[],
   ): TrafficFinding[] => {
-    const isReplaced: boolean = exact.some(({ harm }) => harm.lasted >= minSecondsForNotification)
+    const isReplaced: boolean = exact.some(({ impact }) => impact.lasted >= minSecondsForNotification)
     return (findOpenAlarm(subject, runs) ? isReplaced : isSettled)
       ? []
       : [judgeSubject(subject, runs) ?? []].flat()
@@ -228,7 +228,7 @@ function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: Earli
     )
   }
   const mayHaveImpact = (part: Pool | Website): boolean =>
-    part.traffic?.some(traffic => traffic.stretches.some(hasImpact) || mayAlarm(traffic.past)) ?? true
+    part.traffic?.some(traffic => traffic.buckets.some(hasImpact) || mayAlarm(traffic.past)) ?? true
   const services: string[] = unique(tree.websites.flatMap(website => website.services))
   const program: TrafficSubject = {
     kind,

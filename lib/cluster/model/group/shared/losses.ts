@@ -91,12 +91,12 @@ function isDown(server: Server): boolean {
  */
 export function findOnset(
   { cause }: Fault,
-  { sightings, began, ended }: FaultContext,
+  { occurrences, began, ended }: FaultContext,
   servers: readonly Server[] = [],
 ): OnsetWindow {
   const id: string = identifyProblem(cause)
   const { before = -Infinity, first = ended } =
-    sightings.find(({ subject, after }) => subject === id && after === undefined) ?? {}
+    occurrences.find(({ subject, after }) => subject === id && after === undefined) ?? {}
   const ageMs: number = servers.reduce(
     (age, { seconds = Infinity }) => Math.min(age, seconds * 1000),
     Infinity,

@@ -39,8 +39,8 @@ export function mergeFaults(members: NonEmpty<Fault>, context: FaultContext): Fa
     hurting: unique(members.flatMap(({ hurting: affecting }) => affecting)),
     hurtsUsers: felt.length > 0,
     isUnproven: felt.length > 0 && felt.every(({ isUnproven }) => isUnproven),
-    harms: joinImpacts(
-      members.flatMap(({ harms }) => harms),
+    impacts: joinImpacts(
+      members.flatMap(({ impacts }) => impacts),
       context,
     ),
   }

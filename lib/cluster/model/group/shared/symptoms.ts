@@ -82,7 +82,7 @@ function findAnswer({ traffic, values, clients }: Problem): Symptom['answer'] | 
   if (values.namesCause || traffic?.held) return undefined
   if (clients === 'slow') return 'slow'
   if (traffic !== undefined) {
-    const { kind, code } = traffic.harm.failure ?? {}
+    const { kind, code } = traffic.impact.failure ?? {}
     return kind === 'timeout' ? 'none' : code
   }
   if (hasTrait(values.reason, 'error answer')) return Number(values.status) || undefined

@@ -2,10 +2,10 @@
 
 import { findRule } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
-import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'
+import type { GoodSnapshot } from '../../settings/settings.ts'
 import type { FaultContext } from '../context.ts'
 import { type FaultPath, isUnrelatedSetting, mentionsFailingPart } from './fault-path.ts'
 import { hasTakenOver, isCoveredByJournal } from './recent-changes.ts'

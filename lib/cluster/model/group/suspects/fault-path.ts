@@ -9,11 +9,11 @@ import type { ClusterComponent } from '@lvs/checks/rules'
 import { withoutChecksum, wordOfSetting } from '#core/setting-values.ts'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
-import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import { isFailing } from '../../evidence/clients.ts'
 import type { Fault } from '../../fault.ts'
 import type { Service } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
+import type { GoodSnapshot } from '../../settings/settings.ts'
 import type { FaultContext } from '../context.ts'
 import { hasTakenOver } from './recent-changes.ts'
 
@@ -155,7 +155,7 @@ function hasFailures({ traffic = [] }: Server): boolean {
 
 /** Returns the HTTP status of a wrong response, or 0 if the status is unknown. Returns undefined if clients get no response. */
 function findStatus({ rule, values, traffic }: Problem): number | undefined {
-  const { kind, code = 0 } = (traffic?.outliers[0]?.seen ?? traffic?.harm)?.failure ?? {}
+  const { kind, code = 0 } = (traffic?.outliers[0]?.seen ?? traffic?.impact)?.failure ?? {}
   if (kind === 'status' || kind === 'proxy' || code >= 500) return code
   const isAnswer: boolean = answers.some(trait => hasTrait(values.reason ?? rule, trait))
   return isAnswer ? Number(values.status) || 0 : undefined

@@ -4,8 +4,8 @@ import { groupAlike, namesOf, unique } from '@lvs/checks/core'
 import { healthCheckedSettings } from '#balancers/ipvs/settings.ts'
 import { findRule } from '#rules/rule-index.ts'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
-import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import { joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
+import type { GoodSnapshot } from '../../settings/settings.ts'
 import type { FaultContext } from '../context.ts'
 
 /**

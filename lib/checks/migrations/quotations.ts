@@ -1,8 +1,9 @@
-/**
- * Filters the responses and saved snapshots of versions before 0.12.0.
- * These quoted other programs, and that text is removed when they are read.
- */
-import { nameError, redactHttpStatus, redactKeepalivedMessage, redactText } from '@lvs/checks/parsers'
+/** Versions before 0.12.0 have quoted other programs, whose text may contain a password. This removes its unknown parts. */
+
+import { nameError } from '#parsers/redaction/errors.ts'
+import { redactKeepalivedMessage } from '#parsers/redaction/keepalived.ts'
+import { redactHttpStatus, redactText } from '#parsers/redaction/redact.ts'
+import type { Json } from './json.ts'
 
 /**
  * Patterns that capture the words of these versions before a quotation, and the quotation, each with its filter.
@@ -35,13 +36,13 @@ const unquoted: ReadonlySet<string> = new Set([
   'observed',
 ])
 
-export function isOlder(version: unknown): boolean {
-  return !/^(?:0\.(?:1[2-9]|[2-9]\d)|[1-9]\d*)\./.test(String(version))
-}
-
-/** Returns a response or a snapshot with only the known parts of its quotations. */
-export function filterOlderQuotations<Value>(value: Value): Value {
-  return visit(value, text => text) as Value
+/** Filters a response or a saved snapshot that this version has written. */
+export function removeQuotations(document: Json, version: unknown): void {
+  if (!/^(?:0\.(?:1[2-9]|[2-9]\d)|[1-9]\d*)\./.test(String(version)))
+    Object.assign(
+      document,
+      visit(document, text => text),
+    )
 }
 
 /** Filters the quotations in a value recursively. `replace` removes the quotation of the enclosing problem. */
