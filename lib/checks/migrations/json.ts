@@ -18,6 +18,7 @@ const terms: ReadonlyMap<string, string> = new Map([
   ['lapses', 'collectionErrors'],
   ['stretches', 'buckets'],
   ['lastHarm', 'lastImpact'],
+  ['terminalCommand', 'command'],
 ])
 
 function renameTerms(value: Json): void {

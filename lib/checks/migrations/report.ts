@@ -29,7 +29,6 @@ export function migrateReport(report: Json, known?: KnownAddresses): void {
 
 function migrateProblem(problem: Json, known: KnownAddresses | undefined): void {
   addActions(problem)
-  for (const action of problem.actions) moveKey(action, 'terminalCommand', 'command')
   if (problem.about === undefined) {
     problem.about = known && readMentions(problem.mentions ?? [], known)
     // Nothing else shows whether two hosts report the same.

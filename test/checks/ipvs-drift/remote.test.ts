@@ -126,3 +126,11 @@ test('the answer fits into NRPE if 1,000 pools have lost all of their 4,000 serv
 test.each(['{"pools":"AAAA"}', '{"pools":', '{}', 'null', ''])('the output %j is no answer', output => {
   expect(readPools(output).ok).toBe(false)
 })
+
+test.each(["IPVS DRIFT UNKNOWN - unknown option '--agent'", "NRPE: Command 'lvs_pools' not defined"])(
+  'a director that answers %j needs an upgrade',
+  output =>
+    expect(readPools(output)).toMatchObject({
+      hint: [{ text: expect.stringMatching(/^Upgrade this host/) }],
+    }),
+)

@@ -235,7 +235,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
   test('its shared snapshot and results open, but only the same version takes them instead of asking', async () => {
     using host = upgrade(release)
     const readShared = (name = '') => readFileSync(join(host.own, name), 'utf8').split('\n')
-    const [, , look = ''] = readShared(readdirSync(host.own).find(name => name.startsWith('look-')))
+    const [, , look = ''] = readShared(readdirSync(host.own).find(name => /^(?:look|snapshot)-/.test(name)))
     expect(openSnapshot(look.replace(/^\d+ /, '')).layout.name).toBe('shop')
 
     const options = readOptions('--shared', '70')

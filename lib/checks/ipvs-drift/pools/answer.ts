@@ -1,6 +1,7 @@
 /** Writes and reads the output of `check_ipvs_drift --agent`: one line of JSON, whose content is compressed. */
 
 import { deflateSync, inflateSync } from 'node:zlib'
+import { fix } from '#core/action.ts'
 import { readSummary } from '#core/summary.ts'
 import { hasShape } from '#probe/files/stored-file.ts'
 import type { Shape } from '#probe/files/stored-files.ts'
@@ -41,8 +42,11 @@ export function readPools(output: string): Outcome<DirectorPools> {
   } catch {
     // The next line names the reason.
   }
+  if (output.startsWith('{')) return failure('malformed', 'its answer is damaged or cut off')
+  const upgrade = [fix('Upgrade this host: install the current package and its NRPE file there')]
   return failure(
     'malformed',
-    output.startsWith('{') ? 'its answer is damaged or cut off' : readSummary(output),
+    readSummary(output),
+    /unknown option|not defined/.test(output) ? upgrade : undefined,
   )
 }

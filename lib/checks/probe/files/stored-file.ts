@@ -85,12 +85,12 @@ export class StoredFile<Value> {
 
   /** Saves the value. Returns whether a later run will find it. */
   async save(value: Value): Promise<boolean> {
-    const read = this.#isLater === undefined ? await this.#read() : undefined
+    const { schema, format } = this.#declared
+    const read = this.#isLater === undefined && schema !== 'text' ? await this.#read() : undefined
     if (this.#isLater) {
       if (read?.ok === false) this.#note(read)
       return false
     }
-    const { schema, format } = this.#declared
     const text: string =
       schema === 'text' ? `${value}` : JSON.stringify(format ? { format, ...value } : value)
     const written: Outcome<string> =
