@@ -41,7 +41,7 @@ function askBySsh(calls: readonly string[]): WarmCall {
   const reports: string[] = calls.map(each => `(?=.*"check":"${each.split(' ', 1)}")`)
   return call(
     `ssh-command --allow ${allowed.join(' --allow ')} < check_lvs_cluster --agent ${asked}`,
-    new RegExp(`^\\{"version"${reports.join('')}`),
+    new RegExp(`^\\{"format"${reports.join('')}`),
   )
 }
 
