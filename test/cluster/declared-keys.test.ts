@@ -22,7 +22,7 @@ test.each(takeSample(ofAgents, 6))(
     const words = ['check_lvs_cluster', '--agent', '-t', '600', '--call', call]
     const { stdout } = await replay(words, recordings.get(title) ?? {})
     // The monitoring host knows whom it has asked.
-    const { version: _, outputs, reports, view, ...rest } = JSON.parse(stdout)
+    const { version: _, outputs, results: reports, view, ...rest } = JSON.parse(stdout)
     const withoutHost = ({ host: _, ...each }: { host: string }) => each
     expect(reports[0].check).toBe(call.split(' ')[0])
     expect(findOutput(JSON.stringify(outputs), splitWords(call))?.[2]).toContain(` ${reports[0].state} - `)

@@ -132,7 +132,7 @@ test('a later agent may send more keys, checks and rules: its problem is shown',
     text: 'something new is wrong',
     later: 1,
   }
-  answer.reports.push({
+  answer.results.push({
     check: 'check_later',
     target: '',
     state: 'CRITICAL',

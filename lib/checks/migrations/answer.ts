@@ -1,6 +1,6 @@
 /** Migrates the responses of agents. The documented upgrade begins with the monitoring host, so it reads older ones. */
 
-import { type Json, toFormat2 } from './json.ts'
+import { type Json, moveKey, toFormat2 } from './json.ts'
 import { removeQuotations } from './quotations.ts'
 import { addActions, migrateReport } from './report.ts'
 import { migrateView } from './trees.ts'
@@ -8,10 +8,12 @@ import { migrateView } from './trees.ts'
 /** Converts the unpacked results of an agent. */
 export function migrateAnswer(answer: Json): unknown {
   return toFormat2(answer, () => {
+    // Without the old key, an older monitoring host refuses the whole response. It would misread its parts.
+    moveKey(answer, 'reports', 'results')
     removeQuotations(answer, answer.version)
     addActions(answer.problem)
-    for (const report of answer.reports) migrateReport(report)
-    migrateView(answer.view, answer.reports)
+    for (const report of answer.results) migrateReport(report)
+    migrateView(answer.view, answer.results)
   })
 }
 

@@ -10,15 +10,19 @@ import { answerFormat } from './write-answer.ts'
 
 export const answerSchema = snapshotSchema.pick({ problem: true, began: true, ended: true }).extend({
   format: z.literal(answerFormat),
-  reports: arrayOf(sentReport, 2_000),
+  results: arrayOf(sentReport, 2_000),
   view: sentView.optional(),
 })
-type AgentAnswer = TypeOf<typeof answerSchema>
+type SentAnswer = TypeOf<typeof answerSchema>
+type AgentAnswer = Omit<SentAnswer, 'results'> & { readonly reports: SentAnswer['results'] }
 
 /** Reads what writeAnswer() has written on another host. Returns undefined for anything else. */
 export function readAnswer(output: string): AgentAnswer | undefined {
   const sent = readEnvelope(output)
-  return sent?.ok ? answerSchema.safeParse(migrateAnswer(sent.value)).data : undefined
+  const data = sent?.ok ? answerSchema.safeParse(migrateAnswer(sent.value)).data : undefined
+  if (data === undefined) return undefined
+  const { results, ...rest } = data
+  return { ...rest, reports: results }
 }
 
 /** Why readAnswer() has refused an output, if a limit or a later format is the reason. */

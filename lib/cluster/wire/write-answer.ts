@@ -51,7 +51,7 @@ export function writeAnswer(
   { problem, began, ended, reports, views: [view] }: Snapshot,
   reserved: number = 0,
 ): string {
-  const whole = { format: answerFormat, version, problem, began, ended, reports, view }
+  const whole = { format: answerFormat, version, problem, began, ended, results: reports, view }
   const plain = renderFacts(whole)
   if (Buffer.byteLength(plain) + reserved < limit) return `${plain}\n`
   const kernel = view?.kernel && { settings: view.kernel.settings }
@@ -68,7 +68,7 @@ export function writeAnswer(
   const withoutTable = change({ kernel, counters: undefined, table: undefined, programs })
   const brief = (max: number, longest: number) => ({
     ...withoutTable,
-    reports: reports.map(report => ({
+    results: reports.map(report => ({
       ...report,
       problems: report.problems
         .slice(0, max)
@@ -107,7 +107,7 @@ export function writeAnswer(
     problem: { text: `its results are longer than the limit of ${limit} bytes` },
     began,
     ended,
-    reports: [],
+    results: [],
   }
   return `${JSON.stringify(packed === undefined ? tooLong : { packed })}\n`
 }
