@@ -72,13 +72,13 @@ describe('each recording', () => {
     expect(stepless.filter(({ top }) => !postponed.test(top.join('\n')))).toEqual([])
   })
 
-  test('a step that undoes a change has that change beside it', () => {
-    const answers: string[] = scenes.flatMap(({ top, mails }) => [top, ...mails]).map(each => each.join('\n'))
-    const undoing: string[] = answers.filter(each =>
-      /^(?:fix it|first step).*: (?:Undo th|Re\w+ this rule)/m.test(each),
+  test('no step undoes a change that no rule blames, and no fault lists more than two', () => {
+    const answers = scenes.flatMap(({ top, mails }) => [top, ...mails])
+    const counts: number[] = answers.map(
+      lines => lines.filter(line => /^ *changed (?:at|between)/.test(line)).length,
     )
-    expect(undoing.length).toBeGreaterThan(isSampling ? 0 : 5)
-    expect(undoing.filter(each => !/\bchanged (?:at|between)/.test(each))).toEqual([])
+    expect(Math.max(...counts)).toBe(2)
+    expect(answers.flat().filter(line => /Undo this change|probably its cause/.test(line))).toEqual([])
   })
 
   test('no line repeats a sentence, and a cut one is continued', () => {

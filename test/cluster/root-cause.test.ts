@@ -4,7 +4,6 @@ import { findRecordings, readSnapshot } from '../lab/runner/recorded.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { takeSample } from '../support/sweep.ts'
 import { explainAll } from './diagnose.ts'
-import { Monitor, section } from './settings/support.ts'
 import { show } from './support.ts'
 
 const open = (name: string) => openSnapshot(readSnapshot(`random-changes/${name}`))
@@ -16,8 +15,7 @@ test.each([
     'suspected',
     /Probably the cause: lvs1 answers ARP.*no check proves that it is the cause/s,
   ],
-  ['dr/proxy-pass', 'suspected', /^fix it on web1: Undo this change\. .* is probably its cause$/m],
-  ['nat/output-reject-2', 'unknown', /^first step on web1: Check this change, which may be the cause$/m],
+  ['dr/proxy-pass', 'unknown', /^ {2}changed at .* on web1: proxy_pass .*\n.*\nworkaround: /m],
 ])('%s: the cause is %s', (name, certainty, output) => {
   expect(explainAll(open(name))[0]?.rootCause.certainty).toBe(certainty)
   expect(show(open(name))).toMatch(output)
@@ -33,20 +31,6 @@ test('the fix of a minor fault waits while clients fail', () => {
   const output = show(open('dr/input-drop'))
   expect(output).toMatch(/^fault 2 is WARNING: lvs2 has a permanent neighbour entry/m)
   expect(output).not.toContain('ip neigh del')
-})
-
-test('only a change that came before the fault is undone', async () => {
-  const fault = 'real-server-broken-behind-healthy-vip'
-  const changed = { r4: [section('route', {})] }
-  const firstStep = async (before: typeof changed | undefined) => {
-    const monitor = new Monitor()
-    await monitor.look('reload')
-    await monitor.look(fault, before)
-    await monitor.look(fault, before)
-    return explainAll(await monitor.look(fault, changed))[0]?.steps[0]?.text
-  }
-  expect(await firstStep(changed)).toMatch(/^Undo this change/)
-  expect(await firstStep(undefined)).not.toMatch(/Undo/)
 })
 
 test('no command for the monitoring host stands in a step for another host', () => {

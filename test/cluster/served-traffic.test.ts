@@ -29,7 +29,7 @@ test('a real server is compared with its siblings', () => {
     "shop is CRITICAL: 50 % of the requests for 192.0.2.10:80 on r1 and r2 have failed in the last minute. r2 answers 502, although it passes its health check
       r2: 198 of 200 failed. r1: 0 of 200
       No check has found the cause
-    fix it: r1 will get twice the load. Set the weight of r2 for 192.0.2.10:80 to 0 in keepalived.conf of d1 and d2, then run there: systemctl reload keepalived
+    workaround: r1 will get twice the load. Set the weight of r2 for 192.0.2.10:80 to 0 in keepalived.conf of d1 and d2, then run there: systemctl reload keepalived
     also: On r2, read the log of the application. Check again after the drain, because other pools may fail too
     more: lvs-checks explain server-outlier"
   `)
@@ -41,7 +41,7 @@ test('two virtual servers with one log have one fault, and their requests count 
       r2 answers 502, although it passes its health check
       r2: 198 of 200 failed. r1: 0 of 200
       No check has found the cause
-    fix it: r1 will get twice the load. Set the weight of r2 for 192.0.2.10:80 and 192.0.2.10:443 to 0 in keepalived.conf of d1 and d2, then run there: systemctl reload keepalived
+    workaround: r1 will get twice the load. Set the weight of r2 for 192.0.2.10:80 and 192.0.2.10:443 to 0 in keepalived.conf of d1 and d2, then run there: systemctl reload keepalived
     also: On r2, read the log of the application. Check again after the drain, because other pools may fail too
     more: lvs-checks explain server-outlier"
   `)

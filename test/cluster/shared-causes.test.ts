@@ -31,14 +31,14 @@ describe('pools that fail together', () => {
     [
       'filter',
       'all 6 websites. d1 and d2 reach none of their backends since their firewall changed',
-      'Restore this rule',
+      'ACCEPT was removed',
     ],
     ['port', 'reach no backend on port 8080', 'blocks port 8080'],
-    ['subnet', 'reach no backend in 198.51.100.0/24 since their firewall changed', 'Remove this rule'],
-    ['route', 'reach no backend in 203.0.113.0/24 since their routes changed', 'Undo this change'],
+    ['subnet', 'reach no backend in 198.51.100.0/24 since their firewall changed', 'DROP was added'],
+    ['route', 'reach no backend in 203.0.113.0/24 since their routes changed', 'blackhole was added'],
     ['switch', 'reach no backend in 198.51.100.0/24: connection timed out', 'ip route get 198.51.100.33'],
     ['host', 'cannot reach backends shop1 and www2 on 192.0.2.32', 'ping -c 3 192.0.2.32'],
-  ])('have one cause and one step: %s', (name, cause, step) => {
+  ])('have one cause, and its change or step: %s', (name, cause, step) => {
     const { line, rest, mail } = ask(open(name), '--about', 'clients')
     expect(line).toContain(cause)
     expect([line, ...rest.slice(0, 2)].join()).toContain(step)
@@ -93,7 +93,7 @@ describe('pools that fail together', () => {
     const times = { from: snapshot.began - 30_000, until: Math.floor(snapshot.ended) }
     const change = { ...times, kind, section: kind, within: [], name, before: undefined, after }
     const changed: Snapshot = editJournals(snapshot, () => [change])
-    expect(ask(changed, '--about', 'clients').mail).not.toContain('changed')
+    expect(ask(changed, '--about', 'clients').line).not.toContain('changed')
     expect(listKinds(changed)).toEqual(listKinds(snapshot))
   })
 
@@ -190,6 +190,6 @@ it.each([
   ['random-changes/dr/lb-kind-3', /^(?:fault|fix).*ip_forward/m],
 ])('%s has no false second cause', (name, cause) => {
   const output: string = showStatus(openSnapshot(readSnapshot(name)))
-  expect(output).toContain('fault 2')
+  expect(output).toContain('CRITICAL')
   expect(output).not.toMatch(cause)
 })

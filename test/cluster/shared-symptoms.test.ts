@@ -5,7 +5,6 @@ import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { Monitor } from './pager/monitor.ts'
-import { ask } from './pager/support.ts'
 
 const open = (name: string): Snapshot => openSnapshot(readSnapshot(`random-changes/${name}`))
 const listCauses = (snapshot: Snapshot) =>
@@ -60,16 +59,4 @@ test('websites that join a fault still notify', () => {
     expect.stringContaining(':443'),
     expect.stringContaining('blog.example.com'),
   ])
-})
-
-test.each([
-  [
-    'dr/lb-kind-6',
-    /^Clients get no answer from \S+ Probably because a setting has changed on lvs1 and lvs2$/,
-  ],
-  ['nginx/server-name-4', /^Clients reject the certificate/],
-])('the step undoes a clear change: %s', (name, expected) => {
-  const { line, rest } = ask(open(name), '--about', 'clients')
-  expect(line).toMatch(expected)
-  expect(rest[1]).toContain('Undo this change')
 })

@@ -109,7 +109,7 @@ describe('one server that fails', () => {
       "shop is CRITICAL: 49 % of the requests for shop.example.com have failed in the last minute. shop2 answers 500, although it passes its health check
         shop2: 191 of 193 failed. shop1: 0 of 195
         No check has found the cause
-      fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root: echo 'set server shop/shop2 state drain' | socat - /run/haproxy/admin.sock
+      workaround: shop1 will get twice the load. On d1 and d2, drain shop2 as root: echo 'set server shop/shop2 state drain' | socat - /run/haproxy/admin.sock
       also: On shop2, read the log of the application
       more: lvs-checks explain server-outlier"
     `)
@@ -166,7 +166,7 @@ test('a slow server is named beside its sibling', () => {
     "shop is WARNING: some clients wait 4 s for shop.example.com. shop2 needs 4 s, but shop1 only 4 ms
       shop2: 4 s for 100 requests. shop1: 4 ms for 195 requests
       No check has found the cause
-    fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root: echo 'set server shop/shop2 state drain' | socat - /run/haproxy/admin.sock
+    workaround: shop1 will get twice the load. On d1 and d2, drain shop2 as root: echo 'set server shop/shop2 state drain' | socat - /run/haproxy/admin.sock
     also: On shop2, check the load, and what the application waits for
     more: lvs-checks explain server-outlier"
   `)
@@ -249,7 +249,7 @@ describe('a mail', () => {
     expect(askService(snapshot, 'clients').mail.split('\n').slice(0, -1).join('\n')).toMatchInlineSnapshot(`
       "49 % of the requests for shop.example.com have failed in the last minute. shop2 answers 500, although it passes its health check
       shop2: 191 of 193 failed. shop1: 0 of 195
-      fix it: shop1 will get twice the load. On d1 and d2, drain shop2 as root. For the command, run on the monitoring host: lvs-checks status --site /etc/lvs-checks/shop.yaml
+      workaround: shop1 will get twice the load. On d1 and d2, drain shop2 as root. For the command, run on the monitoring host: lvs-checks status --site /etc/lvs-checks/shop.yaml
       also: On shop2, read the log of the application
       more: lvs-checks explain server-outlier"
     `)

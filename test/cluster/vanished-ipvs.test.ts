@@ -55,7 +55,7 @@ const isQuiet = /^shop is OK(?!.*stopped)/
 
 test('an idle list of connections after a failover is an alarm', async () => {
   expect(await play(list(300), { takeover: 20 })).toMatch(
-    /is CRITICAL: .*of 192\.0\.2\.10:8000 stopped coming \d+ s ago\. Suspect: the failover to d1/,
+    /is CRITICAL: .*of 192\.0\.2\.10:8000 stopped coming \d+ s ago\. That began with the failover to d1/,
   )
 })
 
@@ -71,7 +71,7 @@ test('a new MASTER needs no connections from before its takeover', async () => {
 })
 
 test('a failover that was too recent for one run is the suspect of the next', async () => {
-  expect(await play(list(300), { takeover: 2 }, { takeover: 62 })).toContain('Suspect: the failover')
+  expect(await play(list(300), { takeover: 2 }, { takeover: 62 })).toContain('That began with the failover')
 })
 
 test('one busy minute is not steady', async () => {
@@ -95,7 +95,7 @@ test('the counter shows the clients of UDP', async () => {
 test('the end of a load test does not hide a later outage', async () => {
   const runs: Run[] = [list(12_000), list(120), list(120)]
   expect(await play(...runs)).toMatch(/is OK: .*most clients of \S+ stopped coming/)
-  expect(await play(...runs, { takeover: 50 })).toContain('Suspect: the failover')
+  expect(await play(...runs, { takeover: 50 })).toContain('That began with the failover')
 })
 
 test('open connections are no steady clients, because the list of a new MASTER lacks them', async () => {

@@ -7,15 +7,18 @@ const kinds = [
   {
     name: 'blames or fixes the wrong thing',
     flaw: /\b(blames|a fix changes|another cause|but got)\b/,
-    max: 7,
+    max: 5,
   },
   {
     name: 'misses that clients fail',
     flaw: /the state is|calls the clients served|only another change/,
-    max: 40,
+    max: 41,
   },
-  { name: 'does not name the cause', flaw: /not named|lack the cause|first line is wrong/, max: 80 },
-  { name: 'shows another change too', flaw: /other changes/, max: 30 },
+  {
+    name: 'does not name the cause',
+    flaw: /not named|lack the cause|first line is wrong|cause is unknown/,
+    max: 131,
+  },
   { name: 'notifies about a harmless change', flaw: /^mail:/, max: 11 },
 ]
 

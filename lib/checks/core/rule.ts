@@ -66,7 +66,6 @@ export type Trait =
   | 'contradicts role' // the director has other VIPs than the role of its instance says
   | 'caused by server' // a director reports it, but the next one sends clients to the same server
   | 'past event' // a log shows that it has happened. It only lasts if its values say so
-  | 'follows edit' // it only sees that a service or a certificate differs from what it was
   | 'lost packets' // packets do not reach a host that is running
   | 'of draining' // weight 0 in keepalived.conf can cause it
 
@@ -94,7 +93,7 @@ export interface Rule extends PluginRule, CausalLinks {
   /** From declareValues(). A rule needs that if other code reads its values. */
   readonly values?: object
   readonly traits?: readonly Trait[]
-  /** The kinds of host settings that the rule blames. Their changes then come first in an alarm. */
+  /** The kinds of host settings that the rule blames. An alarm then only lists their changes. */
   readonly blames?: readonly SettingKind[]
   /** Of all sysctls, the rule only blames those whose name contains this. */
   readonly sysctl?: string

@@ -15,7 +15,6 @@ export {
   rollOut,
   runAfter,
   runCommand,
-  splitWarning,
   untilReboot,
 } from '../core/action.ts'
 export {

@@ -1,4 +1,4 @@
-import type { SuspectSelection } from '#model/group/suspects/suspects.ts'
+import type { Inquiry } from '#model/group/changes/inquiry.ts'
 import type { Service } from '#model/parts.ts'
 import type { InstanceElectionState } from '#wire/answer.ts'
 import type { NoFailoverReason } from './missed-failover/reason.ts'
@@ -9,8 +9,8 @@ export interface FaultDetails {
   readonly stay?: MissedFailover
   readonly disagreement?: HealthCheckDisagreement
   readonly cutOff?: CutOff
-  /** The changes and differences that may explain the fault. */
-  readonly inquiry?: SuspectSelection
+  /** What has changed since the fault was absent, and how its host differs. */
+  readonly inquiry?: Inquiry
 }
 
 /** Hosts that are running, although one host gets no response from them. So the fault lies in the network between them. */

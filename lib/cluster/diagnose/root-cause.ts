@@ -2,27 +2,22 @@
 
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
-import type { Suspect } from '#model/group/suspects/ranking.ts'
-import type { SuspectSelection } from '#model/group/suspects/suspects.ts'
 import type { Problem } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
+import type { FaultDetails } from './details.ts'
 
 export type RootCause =
   /** A check has seen this on its host, and all that fails depends on it. Only such a cause gets the fix of its rule. */
   | { readonly certainty: 'proven'; readonly observation: Problem }
   /** A check has seen this on the path of the failing clients, but nothing links it to their failure. */
   | { readonly certainty: 'suspected'; readonly finding: Problem }
-  /** This change came before the fault and can explain it, and no other change can. */
-  | { readonly certainty: 'suspected'; readonly change: Suspect }
   /** The checks know what fails, but not why. */
   | { readonly certainty: 'unknown' }
 
-export function findRootCause(fault: Fault, inquiry: SuspectSelection | undefined): RootCause {
+export function findRootCause(fault: Fault, { inquiry, cutOff }: FaultDetails): RootCause {
   const { cause } = fault
   const isSymptom: boolean = isUnexplained(cause) || (hasTrait(cause.rule, 'of traffic') && !cause.hasOwnFix)
-  const [change] = inquiry?.isClear ? inquiry.suspects : []
-  if (change && (isSymptom || inquiry?.lacksFix)) return { certainty: 'suspected', change }
-  if (isSymptom || inquiry?.isWeak) return { certainty: 'unknown' }
+  if (isSymptom || inquiry?.doubt || cutOff) return { certainty: 'unknown' }
   return fault.isUnproven || (cause.isDoubted && fault.hurtsUsers)
     ? { certainty: 'suspected', finding: cause }
     : { certainty: 'proven', observation: cause }

@@ -1,4 +1,4 @@
-/** Writes the text for one fault: who is affected, the cause, its effects, the suspect changes and the next steps. */
+/** Writes the text for one fault: who is affected, the cause, its effects, the changes and the next steps. */
 
 import type { NonEmpty } from '@lvs/checks/core'
 import { type Folded, maxFirstLineLength } from '@lvs/plugin/text'
@@ -9,12 +9,10 @@ import { findMissedFailover } from '#diagnose/missed-failover/missed-failover.ts
 import { findRootCause, type RootCause } from '#diagnose/root-cause.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
-import { isUnexplained } from '#model/group/group-faults.ts'
-import { addStandbys } from '#model/group/suspects/standbys.ts'
-import { listCutOffHosts, selectSuspects } from '#model/group/suspects/suspects.ts'
+import { inquire, listCutOffHosts } from '#model/group/changes/inquiry.ts'
+import { addStandbys } from '#model/group/changes/standbys.ts'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
 import { lowerFirst } from '#predict/sentences.ts'
-import { isMistakeInFile } from '#rules/rule-index.ts'
 import { listTexts, makeCauseLines, makeLines, type OutputLine } from './sentences/budget.ts'
 import {
   describeCause,
@@ -22,6 +20,15 @@ import {
   describeFullDisks,
   describeMissingMaster,
 } from './sentences/cause-sentence.ts'
+import {
+  adviseOnConsole,
+  adviseOnMore,
+  adviseReload,
+  describeDoubt,
+  describeSettings,
+  describeUnchanged,
+  describeUnknownCause,
+} from './sentences/changes.ts'
 import { describeImpacts, isMeasured } from './sentences/clients.ts'
 import { type ConsequenceSummary, summarizeConsequences } from './sentences/consequences.ts'
 import { usualFreeLength, writeFirstLine } from './sentences/first-line.ts'
@@ -29,15 +36,6 @@ import { adviseHealthCheck, describeDisagreement } from './sentences/health-chec
 import { adviseStay, describeStay } from './sentences/missed-failover.ts'
 import { adviseOnShared, describeShared } from './sentences/shared-cause.ts'
 import { listSteps, listStepsForSymptoms, type NextStep } from './sentences/steps.ts'
-import {
-  adviseOnConsole,
-  adviseOnLead,
-  adviseOnMore,
-  describeLead,
-  describeSuspect,
-  describeUnchanged,
-  describeWeakSuspect,
-} from './sentences/suspects.ts'
 
 /** The text for one fault. */
 export interface FaultExplanation {
@@ -70,7 +68,7 @@ export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): 
     stay: findMissedFailover(fault, cluster),
     disagreement: findDisagreement(fault, cluster),
     cutOff: findCutOff(fault, cluster),
-    inquiry: inquires ? selectSuspects(fault, cluster) : undefined,
+    inquiry: inquires ? inquire(fault, cluster) : undefined,
   }
 }
 
@@ -86,7 +84,7 @@ export function explainFault(
 ): FaultExplanation {
   const { consequences, uncertain, impacts } = fault
   const { stay, disagreement, inquiry } = details
-  const rootCause: RootCause = findRootCause(fault, inquiry)
+  const rootCause: RootCause = findRootCause(fault, details)
   const isInFirstLine = (each: Problem): boolean =>
     isMeasured(each) && impacts.some(({ problem }) => problem === each)
   const [certain = [], possible = []] = [false, true].map(is =>
@@ -111,12 +109,11 @@ export function explainFault(
     impacts.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
   ).flatMap(({ text }) => (text === who?.text ? [] : text))
   const ofRule: NonEmpty<string> = describeShared(fault, inquiry) ?? describeCause(fault, cluster, stay)
-  const reason: NonEmpty<string> =
-    inquiry?.isWeak || ('change' in rootCause && namesNoPlace(fault))
-      ? [describeLead(rootCause, inquiry)]
-      : 'finding' in rootCause && fault.isUnproven
-        ? (ofRule.map(text => `Probably the cause: ${text}`) as [string])
-        : ofRule
+  const reason: NonEmpty<string> = inquiry?.doubt
+    ? [describeUnknownCause(inquiry)]
+    : 'finding' in rootCause && fault.isUnproven
+      ? (ofRule.map(text => `Probably the cause: ${text}`) as [string])
+      : ofRule
   const effects: OutputLine[] = [
     ...(result && isNew(result)
       ? [{ kind: 'effect' as const, text: `As a result, ${result.text}`, standalone: result.text }]
@@ -127,23 +124,20 @@ export function explainFault(
       : []),
   ]
   const mainSteps: NextStep[] = listMainSteps(fault, cluster, details, rootCause)
-  const suspects: OutputLine[] = (inquiry?.suspects ?? []).map((suspect, at) => ({
-    kind: 'change',
-    text: describeSuspect(suspect, cluster),
-    isForStep: at === 0 && mainSteps[0]?.isUndo,
-  }))
+  const changes: OutputLine[] = makeLines('change', inquiry ? describeSettings(inquiry, cluster) : [])
   // "As a result" must not seem to follow from a change.
-  const nearest: OutputLine[] = inquiry?.isWeak
-    ? [...suspects, ...makeLines('effect', describeWeakSuspect(inquiry, ofRule[0]))]
-    : [...effects, ...suspects]
+  const nearest: OutputLine[] = inquiry?.doubt
+    ? [...changes, ...makeLines('effect', describeDoubt(inquiry, ofRule[0]))]
+    : [...effects, ...changes]
   const further: OutputLine[] = [
     ...makeLines('evidence', describeEvidence(fault, cluster, rootCause)),
+    ...makeLines('reason', details.cutOff ? ['The cause is unknown'] : []),
     ...makeLines('reason', describeFullDisks(fault, cluster)),
     ...makeLines('reason', describeStay(stay)),
     ...makeLines('evidence', describeMissingMaster(fault, cluster)),
     ...makeLines('reason', disagreement ? [describeDisagreement(disagreement)] : []),
     ...makeLines(
-      suspects.length > 0 ? 'detail' : 'remark',
+      changes.length > 0 ? 'detail' : 'remark',
       inquiry ? describeUnchanged(inquiry, cluster) : [],
     ),
   ]
@@ -159,7 +153,7 @@ export function explainFault(
   const arrange = (end: string): { line: string; body: OutputLine[] } => {
     const { line, rest } = writeFirstLine(start, reason, [end], maxLength)
     const affected: OutputLine[] = makeLines('clients', others)
-    const middle: OutputLine[] = suspects.length > 0 ? [...nearest, ...affected] : [...affected, ...nearest]
+    const middle: OutputLine[] = changes.length > 0 ? [...nearest, ...affected] : [...affected, ...nearest]
     const whole: string = `${line}. ${relief}`
     if (relief && rest.length + effects.length === 0 && whole.length <= maxLength)
       return { line: whole, body: [...middle, ...further] }
@@ -203,51 +197,28 @@ export function explainFault(
   }
 }
 
-/** True if the sentence of the rule would only repeat that a service fails. */
-function namesNoPlace({ cause, shared }: Fault): boolean {
-  return (
-    isUnexplained(cause) && cause.place === 'service' && !(shared ?? cause.servers ?? cause.values.comparison)
-  )
-}
-
-/** Lists the main steps for a fault. Undoing a change comes first, but a known fix replaces that if the change is only a guess. */
+/** Lists the main steps for a fault. Only a proven cause gets the fix of its rule. */
 function listMainSteps(
   fault: Fault,
   cluster: Cluster,
   { cutOff, inquiry }: FaultDetails,
   rootCause: RootCause,
 ): NextStep[] {
-  const { cause } = fault
-  // The rule for a mistake in a file has the exact fix. But that need not restore a service that the same edit has cut off.
-  const hasCutOff: boolean = Boolean(inquiry?.isClear && fault.absorbed?.some(({ hurtsUsers }) => hurtsUsers))
-  const ofChange: NextStep[] =
-    inquiry && (inquiry.isWeak || hasCutOff || !isMistakeInFile(cause.check, cause.rule))
-      ? adviseOnLead(inquiry, rootCause, cluster)
-      : []
-  if (inquiry?.isWeak) return [...ofChange, ...listStepsForSymptoms(fault, cluster)]
-  const steps: NextStep[] =
-    adviseOnShared(fault, inquiry) ??
-    listSteps(addStandbys(fault, inquiry?.suspects[0], cluster), cluster, cutOff)
-  // A fix needs a proven cause. A workaround, such as a drain, is only offered if no change points to the cause.
-  const hasSuspect: boolean =
-    'finding' in rootCause || (rootCause.certainty !== 'proven' && ofChange.length > 0)
-  const safe: NextStep[] = hasSuspect ? steps.filter(({ kind }) => kind !== 'fix') : steps
-  if ('finding' in rootCause && !cause.isDoubted)
-    return [...ofChange, ...safe, ...listStepsForSymptoms(fault, cluster).slice(0, 1)]
-  const undoes: boolean = Boolean(inquiry?.isClear) && ofChange.length > 0 && !correctsHealthCheck(cause)
-  if (undoes) return [...ofChange, ...safe.map(asAlternative)]
-  if (!(cause.hasOwnFix ?? correctsHealthCheck(cause))) return [...ofChange, ...safe]
-  return [...steps, ...ofChange.filter(({ kind }) => kind === 'fix').map(asAlternative)]
+  if (inquiry?.doubt) return listStepsForSymptoms(fault, cluster)
+  const steps: NextStep[] = [
+    ...(inquiry ? adviseReload(inquiry, cluster) : []),
+    ...(adviseOnShared(fault) ??
+      listSteps(addStandbys(fault, inquiry?.changes ?? [], cluster), cluster, cutOff)),
+  ]
+  if (rootCause.certainty === 'proven') return steps
+  if (rootCause.certainty === 'unknown')
+    return steps.map(step => (fault.cause.traffic ? asWorkaround(step) : step))
+  const safe: NextStep[] = steps.filter(({ kind }) => kind !== 'fix')
+  if (!fault.cause.isDoubted) return [...safe, ...listStepsForSymptoms(fault, cluster).slice(0, 1)]
+  return fault.cause.hasOwnFix ? steps : safe
 }
 
-function asAlternative(step: NextStep): NextStep {
-  return step.label.startsWith('fix it') ? { ...step, label: `or ${step.label}` } : step
-}
-
-/**
- * True if the fix of a problem is known to be a correction of the health check, because a request that differs from it has
- * shown that.
- */
-function correctsHealthCheck({ values, actions }: Problem): boolean {
-  return actions[0]?.kind === 'fix' && (values.checkDiffers !== undefined || values.defect === 'status')
+/** A drain spares the clients of a failing server, but it repairs nothing. */
+function asWorkaround(step: NextStep): NextStep {
+  return { ...step, label: step.label.replace(/^fix it/, 'workaround') }
 }

@@ -44,7 +44,6 @@ export const clusterRules = {
   'site-outdated': {
     state: 'WARNING',
     basis: 'lint',
-    traits: ['follows edit'],
     when: 'the site file names a service, a VIP or a real server that no director has, or an option without effect',
     breaks: [],
     variants: {
@@ -57,7 +56,6 @@ export const clusterRules = {
   'not-monitored': {
     state: 'WARNING',
     basis: 'risk',
-    traits: ['follows edit'],
     when: 'the directors have other VIPs, services or real servers than the generated files monitor',
     breaks: [],
   },
@@ -66,7 +64,7 @@ export const clusterRules = {
     basis: 'risk',
     when: 'a program on a director serves a port of a VIP that the site file lacks, perhaps on only one director',
     breaks: [],
-    traits: ['follows edit', 'of monitoring', 'hides clients'],
+    traits: ['of monitoring', 'hides clients'],
   },
   'not-enabled': {
     state: 'WARNING',
@@ -95,7 +93,6 @@ export const clusterRules = {
     basis: 'observed',
     cases: { 'for 4xx at a URL of the site file, and for an untrusted certificate': 'WARNING' },
     clients: 'all fail',
-    traits: ['follows edit'],
     when: 'a website answers with 5xx, or has stopped answering, although its pool has a server; or it has lost its valid certificate',
     breaks: [],
   },

@@ -10,7 +10,7 @@ import { Monitor, readFilter, readKeepalived, section } from './support.ts'
 
 const tuned = [section('sysctl', { 'net.a': '2' })]
 const linesOf = (snapshot: Snapshot) =>
-  explainAll(snapshot)[0]?.lines.filter(each => /chang|difference|weak/.test(each))
+  explainAll(snapshot)[0]?.lines.filter(each => /chang|differ/.test(each))
 
 /** r4 passes its health check, but its clients get errors. */
 const fault = 'real-server-broken-behind-healthy-vip'
@@ -41,13 +41,13 @@ test('a source that the good snapshot lacked is not called unchanged', async () 
   ).toContain('not compared: filter')
 })
 
-test('a change raises no alarm, but a later alarm lists it', async () => {
+test('a change raises no alarm, and a later alarm omits it, because the service has worked with it', async () => {
   const monitor = new Monitor()
   await monitor.look('reload')
   const good = await monitor.look('reload', { r4: tuned })
   expect(makeStatus(good).state).toBe('OK')
   expect(show(good, 3_600)).toContain('03:11:02 r4: found a change: net.a from 1 to 2')
-  expect(linesOf(await monitor.look(fault, { r4: tuned }))?.[0]).toMatch(/^changed .* on r4: net.a/)
+  expect(linesOf(await monitor.look(fault, { r4: tuned }))?.[0]).toMatch(/^no setting has changed/)
 })
 
 test('a lasting warning does not hide the last good snapshot of a new fault', async () => {
@@ -58,21 +58,21 @@ test('a lasting warning does not hide the last good snapshot of a new fault', as
   ).toEqual([expect.stringMatching(/^changed at 03:11/)])
 })
 
-test('it only shows the change on the way, and the command for the others', async () => {
+test('it shows two changes on the path, and the command for the others', async () => {
   const monitor = new Monitor()
   await monitor.look('reload')
   const snapshot = await monitor.look(fault, {
     d2: tuned,
-    r4: [section('sysctl', { 'net.a': '3', 'net.igmp': '1' })],
+    r4: [section('sysctl', { 'net.a': '3', 'net.b': '1', 'net.c': '1' })],
   })
-  expect(linesOf(snapshot)?.map(each => /on (\w+)/.exec(each)?.[1])).toEqual(['r4'])
+  expect(linesOf(snapshot)?.map(each => /on (\w+)/.exec(each)?.[1])).toEqual(['r4', 'r4'])
   // The site file exists only on the monitoring host.
   expect(
     explainAll(snapshot)[0]?.steps.filter(({ command }) => command?.includes('lvs-checks diff')),
   ).toMatchObject([
     {
       label: 'also',
-      text: expect.stringMatching(/^On the monitoring host, see all changes: .*--since 03:11$/),
+      text: expect.stringMatching(/^On the monitoring host, see 1 more change: .*--since 03:10$/),
     },
   ])
 })
@@ -85,6 +85,13 @@ test('a real server is compared with its siblings, unless it has worked with tha
   await monitor.look('reload', { r4: tuned })
   expect(linesOf(await monitor.look(fault, { r4: tuned }))).toEqual([
     expect.stringMatching(/^no setting has changed/),
+  ])
+})
+
+test('of many differences, an alarm gives the number and the command', async () => {
+  const r4 = [section('sysctl', { 'net.a': '3', 'net.b': '1', 'net.c': '1' })]
+  expect(linesOf(await new Monitor().look(fault, { r4 }))).toEqual([
+    expect.stringMatching(/^r4 differs from r1 in 3 settings: lvs-checks diff .*r1 r4$/),
   ])
 })
 
@@ -124,18 +131,16 @@ describe('the gateway of a real server', () => {
     return show(await monitor.look('nat-gateway-wrong', { ...directors(lines), ...more }))
   }
 
-  test('is a weak suspect after a change of lb_kind', async () => {
+  test('is not the cause after a change of lb_kind', async () => {
     const output = await play('lb_kind NAT')
     expect(output.split('\n').slice(0, 3)).toEqual([
       expect.stringMatching(
-        /is CRITICAL: clients get no answer from 192.0.2.10:8081. Probably because a setting has changed on d1 and d2$/,
+        /is CRITICAL: clients get no answer from 192.0.2.10:8081. The cause is unknown, but a setting has changed on d1 and d2$/,
       ),
       '  changed at 03:11, on d1 and d2: lb_kind of 192.0.2.10:8081 from DR to NAT (keepalived.conf:2)',
-      expect.stringContaining('a weak suspect'),
+      expect.stringContaining('this setting was the same while it worked'),
     ])
-    expect(output.match(/^fix it.*/gm)).toEqual([
-      'fix it on d1 and d2: Undo this change. The change came before the fault, and is probably its cause',
-    ])
+    expect(output).not.toMatch(/^fix it/m)
   })
 
   test('stays the cause if it has changed too, or beside an unrelated change', async () => {
@@ -177,7 +182,7 @@ test.each([
   ['FORWARD -i br-3fa91c07be52 -j DROP', false],
   ['FORWARD -i br-lan -j DROP', true],
   ['INPUT -i br-3fa91c07be52 -j DROP', true],
-])('the new rule %s is a suspect: %s', async (rule, expected) => {
+])('the new rule %s is a change: %s', async (rule, expected) => {
   const describeHost = (line: string) => [
     makeSection('filter', 'filter', readFilter(`*filter\n:INPUT ACCEPT [0:0]\n:FORWARD ACCEPT [0:0]${line}`)),
   ]

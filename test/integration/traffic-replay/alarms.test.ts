@@ -305,7 +305,7 @@ describe('an alarm only claims what the log shows', () => {
 
   test('a server is drained if its sibling serves the broken page', async () => {
     const all = during(({ path, server }) => path === '/p0' && server === 1 && { status: 500 }, 20, steady)
-    expect(await showAt(startAlone(all), 14)).toMatch(/app2 answers 500.*fix it: app1 will get/s)
+    expect(await showAt(startAlone(all), 14)).toMatch(/app2 answers 500.*workaround: app1 will get/s)
   })
 
   test.each([403, 500])('no server is drained for %d if only one is asked for the page', async status => {
@@ -313,7 +313,7 @@ describe('an alarm only claims what the log shows', () => {
     const all = during(({ path }) => path === '/p0' && { status }, 20, byUrl)
     const text: string = await showAt(startAlone(all), 14)
     expect(text).toMatch(/app2 answers.*No other server was seen to serve these pages/s)
-    expect(text).not.toContain('fix it')
+    expect(text).not.toMatch(/fix it|workaround/)
   })
 
   test('a server with too few requests for a comparison is not blamed', async () => {

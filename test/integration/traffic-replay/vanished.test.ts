@@ -47,7 +47,9 @@ describe('clients that vanish with a failover', () => {
   test.each(sources)('are an alarm until they are back, with %s', async source => {
     const replay = await start(without(busy, end, 40 * minute), { source })
     failOver(replay)
-    expect(await firstLine(replay)).toMatch(/is CRITICAL: .* stopped coming .*Suspect: the failover to/)
+    expect(await firstLine(replay)).toMatch(
+      /is CRITICAL: .* stopped coming .*That began with the failover to/,
+    )
     expect(await play(replay, 23)).toBe('CRITICAL')
     expect(await play(replay, 40)).toBe('CRITICAL')
     expect(await play(replay, 43)).toBe('CRITICAL OK')

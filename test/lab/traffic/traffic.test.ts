@@ -77,7 +77,7 @@ describe('a slow real server', () => {
       "shop is WARNING: some clients wait 4 s for 192.0.2.10:80. web2 needs 4 s, but web1 only 4 ms
         web2: 4 s for 3 requests. web1: 4 ms for 3 requests
         No check has found the cause
-      fix it: web1 will get twice the load. Set the weight of web2 for 192.0.2.10:80 to 0 in keepalived.conf of lvs1 and lvs2, then run there: systemctl reload keepalived
+      workaround: web1 will get twice the load. Set the weight of web2 for 192.0.2.10:80 to 0 in keepalived.conf of lvs1 and lvs2, then run there: systemctl reload keepalived
       also: On web2, check the load, and what the application waits for
       more: lvs-checks explain server-outlier"
     `)

@@ -42,6 +42,7 @@ export const answerRules = {
     shows: 'address',
     breaks: ['VIP'],
     explains: ['vip-duplicate', 'log-errors:duplicate-address'],
+    blames: ['address'],
     when: 'a real server answers for the VIP, so clients bypass the director',
     reads: requests,
   },

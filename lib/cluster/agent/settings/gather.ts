@@ -56,10 +56,7 @@ export async function gatherSettings(
 ): Promise<SettingsSection[]> {
   const proxies: FoundProxy[] = await findProxies(context.probes, context.deadline)
   const ofProxies = proxies.map(async proxy => {
-    const isAlone: boolean = proxies.every(
-      foundProxy => foundProxy === proxy || foundProxy.name !== proxy.name,
-    )
-    const name: string = isAlone ? proxy.name : `${proxy.name} with ${proxy.paths[0]?.slice(-100)}`
+    const name: string = nameProxy(proxy.name, proxy.process, proxy.paths)
     const program: Program = {
       name,
       pid: proxy.family.pid,
@@ -78,6 +75,13 @@ export async function gatherSettings(
     gatherKernel(context),
   ])
   return all.flat()
+}
+
+/** Names a proxy by its main file. The name must not depend on the other proxies, or it would seem to stop with one of them. */
+function nameProxy(name: string, process: string, [path = '']: readonly string[]): string {
+  return path === '' || path.startsWith(`/etc/${process}/${process}.`)
+    ? name
+    : `${name} with ${path.slice(-100)}`
 }
 
 /** A notify script may load these files, or start a program that does. */
@@ -289,7 +293,7 @@ async function gatherStopped(
     if (!isRecent || !paths.every(path => usualPath.test(path))) return []
     const config = await readConfig(await proxy.loadReader(), paths, new ProxyFiles(context.probes))
     if (!config.ok) return []
-    return [{ ...describeConfig(name, config), isStopped: true }]
+    return [{ ...describeConfig(nameProxy(name, proxy.process, paths), config), isStopped: true }]
   })
   return joinLists(all)
 }

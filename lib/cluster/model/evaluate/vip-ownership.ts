@@ -42,7 +42,7 @@ export const ownershipHandlers: RuleHandlers = {
   },
   'split-brain': ofSecondOwner,
   'stale-neighbour': { interpret: interpretNeighbour },
-  'vip-unanswered': { interpret: interpretUnanswered },
+  'vip-unanswered': { interpret: interpretUnanswered, isDuplicate: isOnSilentLink },
 }
 
 /**
@@ -82,6 +82,16 @@ function interpretSecondVipOwner(finding: Problem, { findVip }: ClusterParts): P
  */
 function interpretUnanswered(finding: Problem, parts: ClusterParts): Problem {
   return hasManager(parts) ? { ...finding, actions: adviseStatus(parts) } : finding
+}
+
+/** True if the director that has asked receives nothing on that interface, so it cannot hear the VIP owner either. */
+function isOnSilentLink({ host, values }: Problem, all: readonly Problem[]): boolean {
+  return all.some(
+    other =>
+      other.breaks?.includes('interface') &&
+      other.host === host &&
+      other.interfaces?.has(`${values.interface}`),
+  )
 }
 
 function hasManager({ directors }: ClusterParts): boolean {

@@ -46,7 +46,7 @@ export function suspectFailover(
   return isAtOnset ? { text: `the failover to ${host}` } : undefined
 }
 
-/** Returns the likeliest change on the director or a real server, for a silence that has begun between two times. */
+/** Returns a change on the director or a real server, for a silence that has begun between two times. */
 export function suspectChange(
   { service, host = '' }: VipOwner & { readonly service: Service },
   from: number,
@@ -70,19 +70,13 @@ export function suspectChange(
       .filter(change => isAtOnset(change) && canStopClients(change, parts))
       .map(change => ({ ...change, hosts: [name] })),
   )
-  const [change] = joinHosts(changes)
-    .filter(({ hosts }) => hosts.some(name => onPath.includes(name)))
-    .sort((one, other) => rank(other) - rank(one))
+  const [change] = joinHosts(changes).filter(({ hosts }) => hosts.some(name => onPath.includes(name)))
   return (
     change && {
       text: `a change on ${joinWords(change.hosts, 3)}`,
       change: shorten(describeChange(change, snapshot.ended), 1_000),
     }
   )
-}
-
-function rank(change: SettingChange): number {
-  return 2 * Number(findSettingArea(change) === 'packets') + Number(findChangeSeverity(change) === 'drastic')
 }
 
 /**

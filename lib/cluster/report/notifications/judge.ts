@@ -161,15 +161,7 @@ function reportAlarms(
     const steps: NextStep[] = listOwnSteps(own, writer).filter(isNew)
     const finding: Finding = report(other, writer.stateOf(levels), text)
     if (!writer.isNotification) return { ...finding, actions: listHints(steps.slice(0, 1), writer) }
-    // Its step may speak of "this change".
-    const lead = own.background.find(({ kind }) => kind === 'change' && own.details.inquiry?.isLead)
-    const isShown: boolean = lead?.text === words.background.find(({ kind }) => kind === 'change')?.text
-    const change: string[] = lead === undefined || isShown ? [] : [sanitizeForNotification(lead.text)]
-    const isRepeated = ({ isUndo }: NextStep): boolean => Boolean(isUndo && words.steps[0]?.isUndo)
-    const needed: readonly NextStep[] =
-      change.length > 0 ? own.steps : steps.filter(step => !isRepeated(step))
-    const lines: OutputLine[] = writeStepLines(needed, writer.status)
-    return { ...finding, explanation: [...change, ...listTexts(lines.slice(0, 1))] }
+    return { ...finding, explanation: listTexts(writeStepLines(steps, writer.status).slice(0, 1)) }
   }
   const starts: string[] = [who.text, who.brief].flatMap(each => (each === undefined ? [] : begin(each)))
   const reason: NonEmpty<string> = writeReason(cause, words, writer)
@@ -179,7 +171,7 @@ function reportAlarms(
   const step: string | undefined = stepLines[0]?.text
   // The default notification of Nagios has only the first line.
   const whole: string | undefined = step && `${sanitizeForNotification(line)}. ${upperFirst(step)}`
-  const needsNextLine: boolean = Boolean(isContinuation(rest[0]) || words.details.inquiry?.isLead)
+  const needsNextLine: boolean = isContinuation(rest[0])
   const hasStep: boolean = whole !== undefined && whole.length <= usualFreeLength && !needsNextLine
   const head: Finding = report(
     cause,

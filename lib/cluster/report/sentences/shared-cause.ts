@@ -11,8 +11,8 @@ import {
 } from '@lvs/checks/core'
 import { count, joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
 import type { Fault, SharedCause } from '#model/fault.ts'
+import type { Inquiry } from '#model/group/changes/inquiry.ts'
 import { blamesDirector } from '#model/group/shared/losses.ts'
-import type { SuspectSelection } from '#model/group/suspects/suspects.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 const nouns: Partial<Record<SettingKind, string>> = {
@@ -28,12 +28,12 @@ const nouns: Partial<Record<SettingKind, string>> = {
  */
 export function describeShared(
   { shared, cause }: Fault,
-  inquiry: SuspectSelection | undefined,
+  inquiry: Inquiry | undefined,
 ): NonEmpty<string> | undefined {
   if (shared === undefined) return undefined
   const { directors, servers, cut, kind } = shared
   const [whole, brief] = describeLoss(shared, cause.values.role === undefined ? 'real server' : 'backend')
-  if (cut !== undefined && inquiry?.suspects[0]?.kind === cut.kind) {
+  if (cut !== undefined && inquiry?.changes[0]?.kind === cut.kind) {
     const since: string = ` since ${plural(directors.length, 'its', 'their')} ${nouns[cut.kind]} changed`
     return [whole + since, brief + since]
   }
@@ -72,12 +72,8 @@ function describeLoss(
 }
 
 /** Returns the steps for a shared cause, which replace those for single servers. Returns undefined if those are the right ones. */
-export function adviseOnShared(
-  { shared, cause }: Fault,
-  inquiry: SuspectSelection | undefined,
-): NextStep[] | undefined {
+export function adviseOnShared({ shared, cause }: Fault): NextStep[] | undefined {
   if (shared === undefined) return undefined
-  if (shared.cut !== undefined && inquiry?.isClear) return []
   if (shared.kind === 'servers' || blamesDirector(cause)) return undefined
   return [makeStep(`next step on ${joinWords(shared.directors, 3)}`, chooseAction(shared), true)]
 }

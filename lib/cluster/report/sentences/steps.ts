@@ -43,8 +43,6 @@ export interface NextStep extends Pick<Action, 'kind' | 'command' | 'isRollout'>
   readonly action: Action
   /** True if the step loads the file that an earlier step has changed. */
   readonly isLoading?: boolean
-  /** True if the step undoes the first change that the alarm shows. */
-  readonly isUndo?: boolean
 }
 
 export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undefined): NextStep[] {
@@ -90,7 +88,7 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   ]
 }
 
-/** Returns steps to inspect the failing services. They replace the steps for a cause that is only a weak suspect. */
+/** Returns steps to inspect the failing services. They replace the steps for a finding that is not proven to be the cause. */
 export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster): NextStep[] {
   const seen: Problem[] = consequences.filter(({ place }) => place === 'service')
   return seen.length === 0 ? [] : listPlacesToInspect(seen, cluster)

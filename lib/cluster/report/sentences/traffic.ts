@@ -18,7 +18,6 @@ import { describeSilences } from '#model/evaluate/traffic/silence.ts'
 import { listUnseenServers } from '#model/evidence/clients.ts'
 import { isSuspicious } from '#model/evidence/evidence.ts'
 import { findRecentDrop } from '#model/evidence/silence.ts'
-import { findUnprovenImpact } from '#model/group/suspects/suspected-impact.ts'
 import type { Service } from '#model/parts.ts'
 import { listTestedServices } from '#model/services.ts'
 import { listTargets } from '#model/target-names.ts'
@@ -100,9 +99,7 @@ export function mentionTrafficDoubt(cluster: Cluster): string {
   const hasErrors: boolean =
     failed > (requests * defaultFailureThreshold) / 2 &&
     cluster.services.some(({ key }) => cluster.evidence.ofService(key).some(isSuspicious))
-  return hasErrors || findUnprovenImpact(cluster)
-    ? '. Some requests of real clients got errors in the last minute'
-    : ''
+  return hasErrors ? '. Some requests of real clients got errors in the last minute' : ''
 }
 
 /** Describes a notable share of 4xx responses. They may come from scanners, or from a fault that the checks cannot prove. */

@@ -5,7 +5,7 @@ import { makeClusterDashboard } from '../../../../lib/cluster/commands/status/pa
 import { html } from '../../../../lib/cluster/commands/status/page/markup.ts'
 import { renderPage } from '../../../../lib/cluster/commands/status/page/page.ts'
 import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
-import { listAllChanges } from '../../../../lib/cluster/model/group/suspects/recent-changes.ts'
+import { listAllChanges } from '../../../../lib/cluster/model/group/changes/recent-changes.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { logNotes } from '../../../../lib/cluster/wire/write-answer.ts'
 import { findRecordings, readSnapshot, recorded } from '../../../lab/runner/recorded.ts'
@@ -84,6 +84,6 @@ test.each([
 test('the default page names the fault, its host, the change and the next step', () => {
   const status = makeStatus(openSnapshot(readSnapshot('random-changes/nat/output-drop')))
   expect(renderPage([makeClusterDashboard(status)])).toMatch(
-    /lvs1: a server that is in use fails.*\(web2; 192\.0\.2\.10:80\)\. A change may be the cause: firewall on web2.*sudo lvs-checks status/s,
+    /lvs1: a server that is in use fails.*\(web2; 192\.0\.2\.10:80\).*sudo lvs-checks status/s,
   )
 })

@@ -6,8 +6,6 @@ export function* compareChanges({ changes }: Expected, summary: Summary, output:
   if (changes === undefined) return
   const harmful: ChangedSetting | undefined = findHarmful(changes)
   if (harmful && findNamingLine(output, harmful) === undefined) yield 'not named'
-  const { others } = countShown(output, harmful)
-  if (others > 0) yield `other changes: ${others}`
   const fixes: string[] = listFixes(summary).filter(each => output.includes(each))
   const suspicions: string[] = listSuspicions(output, fixes, changes)
   // An output that sees no failing client blames nothing for them. It has found one of the harmless changes instead.
@@ -19,11 +17,11 @@ export function findHarmful<Change extends ChangedSetting>(changes: readonly Cha
   return changes.find(each => each.isHarmful)
 }
 
-/** Advice for a later failover claims no cause. */
+/** Advice for a later failover claims no cause, and neither does a workaround. */
 function listFixes({ causes, explain }: Summary): string[] {
   return causes
     .flatMap(cause => explain(cause).steps)
-    .filter(({ action, label }) => action.kind === 'fix' && !label.startsWith('for the next'))
+    .filter(({ action, label }) => action.kind === 'fix' && !/^(?:for the next|workaround)/.test(label))
     .map(({ label, text }) => `${label}: ${text}`)
 }
 

@@ -35,10 +35,13 @@ function* compareCauses(expect: Expected, summary: Summary, judging: Judging): G
   const has = (problems: readonly Problem[], cause: Cause): boolean =>
     problems.some(each => isCause(each, cause, judging))
   const candidates: readonly Fault[] = judging.isExact ? summary.causes : summary.causes.slice(0, 1)
+  const isUnknown = (fault: Fault | undefined): boolean =>
+    fault !== undefined && summary.explain(fault).rootCause.certainty === 'unknown'
   const found: Fault[] = []
   for (const cause of declared) {
     const fault = candidates.find(each => !found.includes(each) && has(each.alike, cause))
     if (fault !== undefined) found.push(fault)
+    else if (isUnknown(candidates[0])) yield 'the cause is unknown'
     else yield `expected ${describeCause(cause)}, but got ${describeFaults(candidates)}`
   }
   const [first] = found
@@ -48,7 +51,8 @@ function* compareCauses(expect: Expected, summary: Summary, judging: Judging): G
   const others: Fault[] = candidates.filter(
     each => !found.includes(each) && !besides.includes(each.cause.rule),
   )
-  if (others.length > 0) yield `another cause: ${describeFaults(others)}`
+  if (others.length > 0 && others.every(isUnknown)) yield 'the cause is unknown'
+  else if (others.length > 0) yield `another cause: ${describeFaults(others)}`
 }
 
 function isCause({ rule, host }: Problem, cause: Cause, { addresses = {} }: Judging): boolean {

@@ -23,5 +23,4 @@ export const scenario: LvsScenario = {
     },
   },
   repair: { lab: 'ip link set inner-d2 master inner', d2: 'ip neigh flush all', n1: 'ip neigh flush all' },
-  knownMiss: 'another cause: vip-unanswered on d2',
 }

@@ -36,5 +36,5 @@ export const scenario: LvsScenario = {
     },
   },
   repair: { d1: `${route} 192.0.2.2` },
-  knownMiss: 'another cause: no-real-server on d1',
+  knownMiss: 'the cause is unknown',
 }

@@ -45,5 +45,5 @@ until ip -6 address show dev eth0 | grep -q dadfailed; do sleep 0.2; done`,
 sysctl -qw net.ipv6.conf.eth0.accept_dad=0
 ip address add ${address} nodad`,
   },
-  knownMiss: 'the state is WARNING; expected address-twice on r2, but got real-server-missing on d1',
+  knownMiss: 'the state is WARNING; the cause is unknown',
 }

@@ -259,7 +259,6 @@ application-6:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: "other changes: 1"
 
 application-7:
   topology: dr
@@ -337,7 +336,6 @@ application-8:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: "other changes: 2"
 
 application-9:
   topology: dr
@@ -479,7 +477,6 @@ application-11:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: "other changes: 1"
 
 application-12:
   topology: dr

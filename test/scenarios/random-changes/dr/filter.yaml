@@ -856,6 +856,7 @@ postrouting-drop-4:
     state: CRITICAL
     rule: no-real-server
     on: lvs1
+  knownMiss: not named
 
 input-policy-3:
   topology: dr

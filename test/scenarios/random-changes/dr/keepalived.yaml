@@ -438,6 +438,7 @@ protocol:
     state: CRITICAL
     rule: no-protocol
     on: lvs2
+  knownMiss: the cause is unknown
 
 virtual-router-id-2:
   topology: dr
@@ -758,6 +759,7 @@ protocol-3:
     state: CRITICAL
     rule: no-protocol
     on: lvs2
+  knownMiss: the cause is unknown; not named
 
 virtual-router-id-3:
   topology: dr
@@ -960,6 +962,7 @@ protocol-4:
     state: CRITICAL
     rule: no-protocol
     on: lvs2
+  knownMiss: the cause is unknown
 
 virtual-server:
   topology: dr
@@ -1019,6 +1022,7 @@ virtual-server:
     state: CRITICAL
     rule: duplicate-virtual-server
     on: lvs1
+  knownMiss: the cause is unknown
 
 lb-kind-8:
   topology: dr

@@ -101,7 +101,7 @@ arp-2:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named; a fix changes lvs1; a fix changes lvs2
 
 state:
   topology: dr

@@ -52,7 +52,7 @@ nginx:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 keepalived:
   topology: dr
@@ -147,7 +147,7 @@ nginx-2:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 nofile-of-nginx-2:
   topology: dr

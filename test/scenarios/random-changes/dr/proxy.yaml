@@ -93,7 +93,7 @@ root:
   clients: fail
   expect:
     state: WARNING
-  knownMiss: "it calls the clients served; not named; other changes: 2; only another change is reported"
+  knownMiss: it calls the clients served; not named; only another change is reported
 
 client-max-body-size:
   topology: dr
@@ -338,7 +338,7 @@ client-max-body-size-2:
     state: WARNING
     rule: pair-setting
     on: lvs1
-  knownMiss: it calls the clients served; only another change is reported
+  knownMiss: it calls the clients served; not named; only another change is reported
 
 client-max-body-size-3:
   topology: dr
@@ -704,7 +704,6 @@ root-2:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: "other changes: 1"
 
 listen-2:
   topology: dr
@@ -853,6 +852,7 @@ root-3:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
+  knownMiss: not named
 
 listen-3:
   topology: dr

@@ -372,6 +372,7 @@ new-route:
     state: CRITICAL
     rule: log-errors
     on: lvs2
+  knownMiss: not named
 
 gateway-3:
   topology: dr

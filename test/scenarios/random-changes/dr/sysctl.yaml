@@ -43,6 +43,7 @@ ip-local-port-range:
     state: WARNING
     rule: requests-failing
     on: 192.0.2.10
+  knownMiss: not named
 
 tcp-notsent-lowat:
   topology: dr
@@ -85,7 +86,7 @@ tcp-notsent-lowat:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named; a fix changes lvs1; a fix changes lvs2
 
 arp-ignore:
   topology: dr
@@ -230,7 +231,7 @@ tcp-notsent-lowat-2:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 ip-local-port-range-2:
   topology: dr
@@ -428,7 +429,6 @@ arp-ignore-3:
     state: CRITICAL
     rule: arp-silent
     on: web1
-  knownMiss: "other changes: 1"
 
 ip-local-port-range-4:
   topology: dr
@@ -489,7 +489,7 @@ ip-local-port-range-4:
     state: WARNING
     rule: persistence-differs
     on: lvs1
-  knownMiss: it calls the clients served; only another change is reported
+  knownMiss: it calls the clients served; not named; only another change is reported
 
 ip-local-port-range-5:
   topology: dr
@@ -537,7 +537,6 @@ ip-local-port-range-5:
     state: WARNING
     rule: server-outlier
     on: lvs1
-  knownMiss: "other changes: 1"
 
 tcp-notsent-lowat-3:
   topology: dr
@@ -592,7 +591,6 @@ tcp-notsent-lowat-3:
     state: CRITICAL
     rule: vip-failed
     on: 192.0.2.10
-  knownMiss: "other changes: 2"
 
 arp-ignore-4:
   topology: dr

@@ -49,7 +49,7 @@ new-address-on-eth0:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 no-address-on-eth0:
   topology: haproxy
@@ -96,7 +96,7 @@ no-address-on-eth0:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 new-address-on-eth0-2:
   topology: haproxy
@@ -143,4 +143,4 @@ new-address-on-eth0-2:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 2"
+  knownMiss: not named

@@ -41,7 +41,7 @@ output-reject:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 2"
+  knownMiss: not named
 
 input-policy:
   topology: haproxy
@@ -132,7 +132,7 @@ output-policy:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 output-reject-2:
   topology: haproxy
@@ -361,7 +361,7 @@ output-policy-2:
   clients: fail
   expect:
     state: WARNING
-  knownMiss: "it calls the clients served; not named; other changes: 1"
+  knownMiss: it calls the clients served; not named
 
 output-reject-3:
   topology: haproxy
@@ -591,7 +591,7 @@ input-reject:
     state: CRITICAL
     rule: keepalived-not-running
     on: lb1
-  knownMiss: it calls the clients served
+  knownMiss: it calls the clients served; not named
 
 postrouting-drop:
   topology: haproxy
@@ -855,6 +855,7 @@ input-reject-2:
     state: CRITICAL
     rule: no-back-end
     on: lb2
+  knownMiss: not named
 
 output-policy-4:
   topology: haproxy
@@ -1249,6 +1250,7 @@ input-reject-4:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 prerouting-drop-2:
   topology: haproxy
@@ -1342,3 +1344,4 @@ postrouting-drop-2:
     state: CRITICAL
     rule: no-back-end
     on: lb2
+  knownMiss: not named

@@ -141,6 +141,7 @@ qdisc:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 arp-2:
   topology: haproxy

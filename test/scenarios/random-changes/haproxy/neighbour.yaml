@@ -44,7 +44,7 @@ neighbour-192-0-2:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 neighbour-192-0-2-2:
   topology: haproxy

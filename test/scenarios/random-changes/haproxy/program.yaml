@@ -491,7 +491,6 @@ haproxy-5:
     state: CRITICAL
     rule: script-failed
     on: lb1
-  knownMiss: "other changes: 1"
 
 keepalived-4:
   topology: haproxy

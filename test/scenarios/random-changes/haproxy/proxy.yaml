@@ -219,7 +219,6 @@ bind:
     state: CRITICAL
     rule: service-down
     on: lb1
-  knownMiss: "other changes: 1"
 
 mode:
   topology: haproxy
@@ -281,7 +280,6 @@ mode:
     state: CRITICAL
     rule: vrrp-value
     on: lb1
-  knownMiss: "other changes: 1"
 
 frontend:
   topology: haproxy
@@ -343,7 +341,7 @@ frontend:
     state: CRITICAL
     rule: keepalived-not-running
     on: lb1
-  knownMiss: "it calls the clients served; other changes: 1; only another change is reported"
+  knownMiss: it calls the clients served; not named; only another change is reported
 
 blog-example-com-2:
   topology: haproxy
@@ -396,7 +394,7 @@ blog-example-com-2:
   clients: fail
   expect:
     state: WARNING
-  knownMiss: "it calls the clients served; not named; other changes: 1; only another change is reported"
+  knownMiss: it calls the clients served; not named; only another change is reported
 
 backend:
   topology: haproxy
@@ -859,6 +857,7 @@ mode-2:
     state: CRITICAL
     rule: malformed
     on: 192.0.2.10
+  knownMiss: not named
 
 blog-example-com-5:
   topology: haproxy
@@ -1118,6 +1117,7 @@ mode-3:
     state: CRITICAL
     rule: malformed
     on: 192.0.2.10
+  knownMiss: not named
 
 mode-4:
   topology: haproxy

@@ -155,6 +155,7 @@ rule-to:
     state: CRITICAL
     rule: vrrp-value
     on: lb1
+  knownMiss: not named
 
 no-route-default-3:
   topology: haproxy
@@ -445,6 +446,7 @@ new-route:
     state: CRITICAL
     rule: read-only
     on: 192.0.2.10
+  knownMiss: not named
 
 no-route-default-5:
   topology: haproxy
@@ -624,7 +626,7 @@ new-route-2:
   clients: fail
   expect:
     state: WARNING
-  knownMiss: "it calls the clients served; not named; other changes: 1; only another change is reported"
+  knownMiss: it calls the clients served; not named; only another change is reported
 
 no-route-default-7:
   topology: haproxy

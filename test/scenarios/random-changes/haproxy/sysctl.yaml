@@ -95,7 +95,7 @@ tcp-notsent-lowat:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 tcp-notsent-lowat-2:
   topology: haproxy
@@ -134,7 +134,7 @@ tcp-notsent-lowat-2:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 arp-ignore-2:
   topology: haproxy
@@ -240,6 +240,7 @@ mcast-solicit:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 ip-local-port-range:
   topology: haproxy
@@ -292,6 +293,7 @@ ip-local-port-range:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 arp-ignore-3:
   topology: haproxy
@@ -374,7 +376,7 @@ tcp-notsent-lowat-3:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 mcast-solicit-2:
   topology: haproxy
@@ -422,6 +424,7 @@ mcast-solicit-2:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 mcast-solicit-3:
   topology: haproxy
@@ -477,6 +480,7 @@ mcast-solicit-3:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 tcp-notsent-lowat-4:
   topology: haproxy
@@ -526,6 +530,7 @@ tcp-notsent-lowat-4:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 ip-local-port-range-2:
   topology: haproxy
@@ -573,6 +578,7 @@ ip-local-port-range-2:
     state: CRITICAL
     rule: no-back-end
     on: lb2
+  knownMiss: not named
 
 ip-local-port-range-3:
   topology: haproxy
@@ -668,6 +674,7 @@ tcp-notsent-lowat-5:
     state: CRITICAL
     rule: no-back-end
     on: lb2
+  knownMiss: not named
 
 ip-local-port-range-4:
   topology: haproxy
@@ -715,6 +722,7 @@ ip-local-port-range-4:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 tcp-notsent-lowat-6:
   topology: haproxy

@@ -459,3 +459,4 @@ no-address-on-lo-6:
     state: CRITICAL
     rule: connections-failed
     on: 192.0.2.10
+  knownMiss: not named

@@ -54,7 +54,6 @@ application:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: "other changes: 1"
 
 application-2:
   topology: nat

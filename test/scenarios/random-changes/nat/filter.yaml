@@ -169,6 +169,7 @@ forward-drop:
     state: CRITICAL
     rule: clients-vanished
     on: 192.0.2.10
+  knownMiss: not named
 
 output-drop:
   topology: nat
@@ -343,7 +344,6 @@ output-policy-2:
     state: CRITICAL
     rule: real-server-filtered
     on: lvs1
-  knownMiss: "other changes: 1"
 
 input-policy:
   topology: nat
@@ -438,7 +438,6 @@ output-reject-2:
     state: CRITICAL
     rule: server-outlier
     on: lvs1
-  knownMiss: "other changes: 1"
 
 output-ttl:
   topology: nat

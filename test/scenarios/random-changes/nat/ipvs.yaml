@@ -100,7 +100,7 @@ method-tun:
     state: CRITICAL
     rule: forward-differs
     on: lvs2
-  knownMiss: "other changes: 1; blames qdisc"
+  knownMiss: blames qdisc
 
 new-server-2:
   topology: nat
@@ -451,7 +451,6 @@ service-3:
     state: CRITICAL
     rule: table-empty
     on: lvs1
-  knownMiss: "other changes: 1"
 
 method-dr-2:
   topology: nat
@@ -561,7 +560,6 @@ new-server-4:
     state: CRITICAL
     rule: real-server-stray
     on: lvs2
-  knownMiss: "other changes: 1"
 
 method-tun-3:
   topology: nat
@@ -925,6 +923,7 @@ service-5:
     state: CRITICAL
     rule: table-empty
     on: lvs2
+  knownMiss: not named
 
 method-tun-4:
   topology: nat

@@ -93,6 +93,7 @@ protocol:
     state: CRITICAL
     rule: no-protocol
     on: lvs1
+  knownMiss: the cause is unknown
 
 virtual-server:
   topology: nat
@@ -137,7 +138,6 @@ virtual-server:
     state: CRITICAL
     rule: refused
     on: 192.0.2.10
-  knownMiss: "other changes: 1"
 
 address:
   topology: nat
@@ -237,7 +237,6 @@ vrrp-instance:
     state: CRITICAL
     rule: sync-member-unknown
     on: lvs1
-  knownMiss: "other changes: 1"
 
 protocol-2:
   topology: nat
@@ -334,7 +333,6 @@ vrrp-instance-2:
     state: CRITICAL
     rule: sync-member-unknown
     on: lvs2
-  knownMiss: "other changes: 1"
 
 interface-2:
   topology: nat
@@ -432,7 +430,6 @@ virtual-server-2:
     state: CRITICAL
     rule: pair-virtual-server
     on: lvs1
-  knownMiss: "other changes: 1"
 
 protocol-3:
   topology: nat
@@ -485,6 +482,7 @@ protocol-3:
     state: CRITICAL
     rule: no-protocol
     on: lvs2
+  knownMiss: the cause is unknown; not named
 
 virtual-server-3:
   topology: nat
@@ -719,7 +717,6 @@ vrrp-instance-4:
     state: CRITICAL
     rule: vrrp-block-refused
     on: lvs1
-  knownMiss: "other changes: 1"
 
 address-3:
   topology: nat
@@ -875,7 +872,6 @@ vrrp-instance-5:
     state: CRITICAL
     rule: sync-member-unknown
     on: lvs2
-  knownMiss: "other changes: 1"
 
 address-4:
   topology: nat

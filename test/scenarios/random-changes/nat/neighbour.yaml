@@ -44,6 +44,7 @@ neighbour-192-0-2:
     state: CRITICAL
     rule: clients-vanished
     on: 192.0.2.10
+  knownMiss: not named
 
 neighbour-198-51-100:
   topology: nat
@@ -285,6 +286,7 @@ neighbour-192-0-2-3:
     state: CRITICAL
     rule: clients-unanswered
     on: lvs1
+  knownMiss: not named
 
 neighbour-192-0-2-4:
   topology: nat

@@ -89,7 +89,6 @@ proxy-pass:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: "other changes: 1"
 
 root-2:
   topology: nat
@@ -296,6 +295,7 @@ root-3:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
+  knownMiss: not named
 
 root-4:
   topology: nat

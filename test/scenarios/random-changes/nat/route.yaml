@@ -43,7 +43,7 @@ rule-from:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 dead-route:
   topology: nat
@@ -423,6 +423,7 @@ rule-from-2:
     state: CRITICAL
     rule: clients-unanswered
     on: lvs1
+  knownMiss: not named
 
 no-route-default-5:
   topology: nat
@@ -524,7 +525,6 @@ no-route-default-6:
     state: CRITICAL
     rule: nat-answers-lost
     on: lvs2
-  knownMiss: "other changes: 1"
 
 dead-route-3:
   topology: nat
@@ -572,7 +572,6 @@ dead-route-3:
     state: CRITICAL
     rule: nat-answers-lost
     on: lvs1
-  knownMiss: "other changes: 1"
 
 no-route-default-7:
   topology: nat

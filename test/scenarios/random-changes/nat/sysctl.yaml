@@ -135,6 +135,7 @@ ip-local-port-range:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
+  knownMiss: not named
 
 mcast-solicit:
   topology: nat
@@ -217,7 +218,7 @@ forwarding:
     state: CRITICAL
     rule: ip-forward-off
     on: lvs2
-  knownMiss: "other changes: 1; blames qdisc"
+  knownMiss: blames qdisc
 
 mcast-solicit-2:
   topology: nat
@@ -489,7 +490,7 @@ ip-local-port-range-2:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: "other changes: 2"
+  knownMiss: not named
 
 forwarding-2:
   topology: nat
@@ -633,6 +634,7 @@ tcp-notsent-lowat:
     state: CRITICAL
     rule: connections-failed
     on: 192.0.2.10
+  knownMiss: not named
 
 forwarding-3:
   topology: nat
@@ -736,7 +738,6 @@ mcast-solicit-3:
     state: CRITICAL
     rule: clients-unanswered
     on: lvs1
-  knownMiss: "other changes: 1"
 
 forwarding-4:
   topology: nat

@@ -620,6 +620,7 @@ prerouting-drop-2:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 prerouting-drop-3:
   topology: nginx

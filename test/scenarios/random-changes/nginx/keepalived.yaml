@@ -94,7 +94,7 @@ script:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 script-2:
   topology: nginx

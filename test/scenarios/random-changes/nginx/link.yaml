@@ -396,6 +396,7 @@ qdisc-2:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
+  knownMiss: not named
 
 arp-6:
   topology: nginx
@@ -487,7 +488,6 @@ qdisc-3:
     state: CRITICAL
     rule: no-answer
     on: 192.0.2.10
-  knownMiss: "other changes: 1"
 
 qdisc-4:
   topology: nginx
@@ -535,4 +535,3 @@ qdisc-4:
     state: CRITICAL
     rule: no-answer
     on: 192.0.2.10
-  knownMiss: "other changes: 1"

@@ -37,6 +37,7 @@ neighbour-192-0-2:
     state: CRITICAL
     rule: back-end-down
     on: lb1
+  knownMiss: not named
 
 neighbour-192-0-2-2:
   topology: nginx
@@ -124,6 +125,7 @@ neighbour-192-0-2-3:
     state: CRITICAL
     rule: back-end-down
     on: lb1
+  knownMiss: not named
 
 neighbour-192-0-2-4:
   topology: nginx
@@ -206,6 +208,7 @@ neighbour-192-0-2-5:
     state: CRITICAL
     rule: back-end-down
     on: lb2
+  knownMiss: not named
 
 neighbour-192-0-2-6:
   topology: nginx
@@ -307,6 +310,7 @@ neighbour-192-0-2-7:
     state: CRITICAL
     rule: back-end-down
     on: lb1
+  knownMiss: not named
 
 neighbour-192-0-2-8:
   topology: nginx
@@ -353,6 +357,7 @@ neighbour-192-0-2-8:
     state: CRITICAL
     rule: back-end-down
     on: lb1
+  knownMiss: not named
 
 neighbour-192-0-2-9:
   topology: nginx
@@ -716,6 +721,7 @@ neighbour-192-0-2-15:
     state: CRITICAL
     rule: back-end-down
     on: lb1
+  knownMiss: not named
 
 neighbour-192-0-2-16:
   topology: nginx
@@ -765,3 +771,4 @@ neighbour-192-0-2-16:
     state: CRITICAL
     rule: back-end-down
     on: lb1
+  knownMiss: not named

@@ -149,4 +149,3 @@ nginx-3:
     state: CRITICAL
     rule: no-takeover
     on: lb2
-  knownMiss: "other changes: 1"

@@ -44,7 +44,7 @@ client-max-body-size:
     state: CRITICAL
     rule: keepalived-not-running
     on: lb1
-  knownMiss: it calls the clients served
+  knownMiss: it calls the clients served; not named
 
 listen:
   topology: nginx
@@ -92,7 +92,7 @@ listen:
   expect:
     state: WARNING
     rule: port-not-monitored
-  knownMiss: "it calls the clients served; other changes: 1"
+  knownMiss: it calls the clients served; not named
 
 client-max-body-size-2:
   topology: nginx
@@ -292,7 +292,7 @@ listen-2:
   expect:
     state: WARNING
     rule: port-not-monitored
-  knownMiss: it calls the clients served; only another change is reported
+  knownMiss: it calls the clients served; not named; only another change is reported
 
 server-name:
   topology: nginx
@@ -347,7 +347,7 @@ server-name:
     state: CRITICAL
     rule: keepalived-not-running
     on: lb1
-  knownMiss: it calls the clients served
+  knownMiss: it calls the clients served; not named
 
 location:
   topology: nginx
@@ -494,7 +494,7 @@ location-2:
     state: CRITICAL
     rule: keepalived-not-running
     on: lb1
-  knownMiss: it calls the clients served
+  knownMiss: it calls the clients served; not named
 
 server-name-2:
   topology: nginx
@@ -702,7 +702,7 @@ server-name-3:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "it calls the clients served; not named; other changes: 1; only another change is reported"
+  knownMiss: it calls the clients served; not named; only another change is reported
 
 location-3:
   topology: nginx
@@ -1164,7 +1164,7 @@ return-2:
     state: CRITICAL
     rule: keepalived-not-running
     on: lb1
-  knownMiss: "it calls the clients served; other changes: 1"
+  knownMiss: it calls the clients served; not named
 
 client-max-body-size-7:
   topology: nginx
@@ -1400,7 +1400,7 @@ proxy-pass-3:
     state: CRITICAL
     rule: keepalived-not-running
     on: lb1
-  knownMiss: it calls the clients served
+  knownMiss: it calls the clients served; not named
 
 proxy-pass-4:
   topology: nginx
@@ -1729,4 +1729,3 @@ server-name-5:
     state: CRITICAL
     rule: [website-failed, clients-vanished]
     on: 192.0.2.10
-  knownMiss: "not named; other changes: 1"

@@ -38,7 +38,7 @@ gateway:
     state: CRITICAL
     rule: keepalived-not-running
     on: lb1
-  knownMiss: it calls the clients served
+  knownMiss: it calls the clients served; not named
 
 rule-from:
   topology: nginx
@@ -194,6 +194,7 @@ new-route:
     state: CRITICAL
     rule: back-end-down
     on: lb1
+  knownMiss: not named
 
 no-route-default:
   topology: nginx

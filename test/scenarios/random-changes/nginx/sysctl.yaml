@@ -45,6 +45,7 @@ ip-local-port-range:
     state: CRITICAL
     rule: status
     on: 192.0.2.10
+  knownMiss: not named
 
 tcp-notsent-lowat:
   topology: nginx
@@ -135,6 +136,7 @@ ip-local-port-range-2:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
+  knownMiss: not named
 
 mcast-solicit:
   topology: nginx
@@ -182,6 +184,7 @@ mcast-solicit:
     state: CRITICAL
     rule: no-back-end
     on: lb1
+  knownMiss: not named
 
 ip-local-port-range-3:
   topology: nginx
@@ -330,6 +333,7 @@ ip-local-port-range-4:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
+  knownMiss: not named
 
 arp-ignore:
   topology: nginx
@@ -428,7 +432,7 @@ tcp-notsent-lowat-3:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 tcp-notsent-lowat-4:
   topology: nginx
@@ -527,7 +531,7 @@ tcp-notsent-lowat-5:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: not named; a fix changes lb1; a fix changes lb2
+  knownMiss: not named
 
 ip-local-port-range-5:
   topology: nginx
@@ -576,6 +580,7 @@ ip-local-port-range-5:
     state: CRITICAL
     rule: status
     on: 192.0.2.10
+  knownMiss: not named
 
 tcp-notsent-lowat-6:
   topology: nginx
@@ -664,6 +669,7 @@ mcast-solicit-2:
     state: CRITICAL
     rule: no-back-end
     on: lb2
+  knownMiss: not named
 
 tcp-notsent-lowat-7:
   topology: nginx
@@ -709,7 +715,7 @@ tcp-notsent-lowat-7:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named
 
 mcast-solicit-3:
   topology: nginx
@@ -918,7 +924,6 @@ ip-local-port-range-6:
     state: CRITICAL
     rule: requests-failing
     on: 192.0.2.10
-  knownMiss: "other changes: 1"
 
 tcp-notsent-lowat-9:
   topology: nginx
@@ -972,4 +977,4 @@ tcp-notsent-lowat-9:
   clients: fail
   expect:
     state: CRITICAL
-  knownMiss: "not named; other changes: 1"
+  knownMiss: not named

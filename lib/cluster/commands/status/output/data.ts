@@ -42,8 +42,7 @@ function describeStatus(status: Status): object {
       clients: fault.clients,
       steps: steps.map(({ label, text, kind, command }) => ({ label, text, kind, command })),
       stay: stay && { ...stay, reason: stay.reason && describeReason(stay.reason) },
-      suspects: inquiry?.suspects.map(publishDifference),
-      isWeak: inquiry?.isWeak || undefined,
+      suspects: inquiry && [...inquiry.changes, ...inquiry.differences].map(publishDifference),
       statements: fault.alike.map(describe),
       consequences: fault.consequences.map(one => ({
         ...describe(one),

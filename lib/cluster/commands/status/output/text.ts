@@ -15,12 +15,12 @@ import {
 import { joinBlocks } from '#core/command.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
-import { findUnprovenImpact } from '#model/group/suspects/suspected-impact.ts'
+import { isUnexplained } from '#model/group/group-faults.ts'
 import { describeProblem } from '#model/names.ts'
 import { fitLines, makeLines, type OutputLine } from '#report/sentences/budget.ts'
+import { describeRecent } from '#report/sentences/changes.ts'
 import { listRateLines } from '#report/sentences/rates.ts'
 import { listStepLines } from '#report/sentences/steps.ts'
-import { describeRecent, describeUnprovenImpact } from '#report/sentences/suspects.ts'
 import { formatMoment } from '#report/sentences/timeline.ts'
 import { isMistakeInFile } from '#rules/rule-index.ts'
 import { renderTerminal } from '../picture/terminal.ts'
@@ -111,14 +111,17 @@ function renderFurther(status: Status, style: TextStyle): string[][] {
  * True for a fault that affects no client, while clients fail for another reason. Its fix, such as a reload, would only add a
  * risk. But a real server, or a director that is out of service, may be needed for the repair.
  */
-function canWait({ hurtsUsers, state, cause }: Fault, { causes, cluster }: Status): boolean {
+function canWait(fault: Fault, { causes, explain }: Status): boolean {
+  const { hurtsUsers, state, cause } = fault
+  // A new mistake in a virtual server may be the unknown cause of the outage.
+  const isNew: boolean =
+    isMistakeInFile(cause.check, cause.rule) &&
+    cause.services !== undefined &&
+    Boolean(explain(fault).details.inquiry?.blamed.length) &&
+    causes.some(other => other.hurtsUsers && isUnexplained(other.cause))
   const isMinor: boolean = !hurtsUsers && (state === 'WARNING' || isMistakeInFile(cause.check, cause.rule))
   const isOfServer: boolean = cause.place === 'real server' || cause.shows === 'member'
-  return (
-    isMinor &&
-    !isOfServer &&
-    (causes.some(fault => fault.hurtsUsers) || findUnprovenImpact(cluster) !== undefined)
-  )
+  return isMinor && !isOfServer && !isNew && causes.some(other => other.hurtsUsers)
 }
 
 /** Renders at most `maxLines` lines. If some are left out, the last one says so. */
@@ -163,17 +166,8 @@ function renderHeadline(fault: Fault | undefined, status: Status, style: TextSty
 
 /** Lists the lines below a headline. With `-v` they omit the effects, which are listed in full elsewhere. */
 function listLines(fault: Fault | undefined, status: Status, isVerbose = false): OutputLine[] {
-  const { cluster, causes, basis, explain } = status
-  const traffic: OutputLine[] =
-    fault === causes[0]
-      ? [
-          ...makeLines(
-            'change',
-            describeUnprovenImpact(cluster, status.state === 'OK' && !isVerbose).map(indent),
-          ),
-          ...makeLines('evidence', basis.map(indent)),
-        ]
-      : []
+  const { causes, basis, explain } = status
+  const traffic: OutputLine[] = makeLines('evidence', fault === causes[0] ? basis.map(indent) : [])
   if (fault === undefined) return traffic
   const { body, steps, follows } = explain(fault)
   const rest: number = follows.length - max.follows
@@ -188,9 +182,9 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
   ]
 }
 
-/** Returns the command that explains a fault. There is none if the suspected cause is weak, because its remedy would mislead. */
+/** Returns the command that explains a fault. There is none if its finding is not the cause, because its remedy would mislead. */
 function findExplainCommand(fault: Fault | undefined, { explain }: Status): string | undefined {
-  if (fault === undefined || explain(fault).details.inquiry?.isWeak) return undefined
+  if (fault === undefined || explain(fault).details.inquiry?.doubt) return undefined
   return clean(`lvs-checks explain ${fault.cause.rule}`)
 }
 

@@ -8,7 +8,7 @@ import { aboutAll, type ProblemSubjects, shortenKey, unique } from '@lvs/checks/
 import { count, joinWords, listSome, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
-import type { Suspect } from '#model/group/suspects/ranking.ts'
+import type { ListedSetting } from '#model/group/changes/inquiry.ts'
 import { type Concern, hostsOf, type Problem } from '#model/problem.ts'
 import { formatSection } from '#model/settings/sentences.ts'
 import { isFault } from '#report/notifications/causes.ts'
@@ -42,8 +42,8 @@ export function makePublicTexts(status: Status, since: number): PageTexts {
         : ''
     return `${hosts && `${hosts}: `}${describeConcern({ rule, about }, check)}`
   }
-  const listSuspects = (fault: Fault): string[] =>
-    unique(status.explain(fault).details.inquiry?.suspects.map(describeSuspect) ?? [])
+  const listChanges = (fault: Fault): string[] =>
+    unique(status.explain(fault).details.inquiry?.changes.map(describeChange) ?? [])
   const { length: remarks } = status.remarks
   return {
     showsSettings: false,
@@ -56,14 +56,11 @@ export function makePublicTexts(status: Status, since: number): PageTexts {
     describeVerdict: ({ text }) => hidePaths(text),
     describeCause(cause) {
       if (!isFault(cause)) return { summary: describeConcern(cause), step }
-      const lead: string[] = status.explain(cause).details.inquiry?.isLead
-        ? listSuspects(cause).slice(0, 1)
-        : []
-      return { summary: [describeProblems(cause.alike, cause.cause), ...lead].join('. '), step }
+      return { summary: describeProblems(cause.alike, cause.cause), step }
     },
     describeFault: fault => ({
       sentence: describeProblems(fault.alike, fault.cause),
-      lines: listSuspects(fault),
+      lines: listChanges(fault),
       steps: [],
       follows: [...Map.groupBy(fault.consequences, ({ rule }) => rule).values()]
         .slice(0, maxEffects)
@@ -98,9 +95,8 @@ function mentionSubjects(about: ProblemSubjects, { index }: Cluster): string {
   return lists.length === 0 ? '' : ` (${lists.join('; ')})`
 }
 
-function describeSuspect({ hosts, section, found }: Suspect): string {
-  const subject: string = `${formatSection(section)} on ${joinWords(hosts, maxNames)}`
-  return `${found === 'differs' ? 'A difference' : 'A change'} may be the cause: ${subject}`
+function describeChange({ hosts, section }: ListedSetting): string {
+  return `Changed on ${joinWords(hosts, maxNames)}: ${formatSection(section)}`
 }
 
 /** Returns a function for texts that name a website with a path. That path is the value of a setting of the proxy. */

@@ -6,7 +6,6 @@ import { type Cause, explainCause } from '#report/notifications/causes.ts'
 import type { Verdict } from '#report/notifications/verdicts.ts'
 import { describeStay } from '#report/sentences/missed-failover.ts'
 import type { NextStep } from '#report/sentences/steps.ts'
-import { describeSuspect } from '#report/sentences/suspects.ts'
 import { makeTimeline, type Timeline } from '#report/sentences/timeline.ts'
 import { listEvidence, type Status } from '../output/status.ts'
 
@@ -45,14 +44,11 @@ export function makeDetailedTexts(status: Status, since: number): PageTexts {
     describeVerdict: ({ text }) => text,
     describeCause(cause) {
       const { reason, details, steps } = explainCause(cause, status)
-      const { stay, inquiry } = details
-      const lead = inquiry?.isLead ? inquiry.suspects.slice(0, 1) : []
-      const changes: string[] = lead.map(suspect => describeSuspect(suspect, status.cluster))
-      return { summary: [reason[0], ...changes, ...describeStay(stay)].join('. '), step: steps[0] }
+      return { summary: [reason[0], ...describeStay(details.stay)].join('. '), step: steps[0] }
     },
     describeFault(fault) {
       const explanation = status.explain(fault)
-      const namesRule: boolean = !explanation.details.inquiry?.isWeak
+      const namesRule: boolean = !explanation.details.inquiry?.doubt
       return { ...explanation, evidence: listEvidence(fault, status), namesRule }
     },
     describeForecast: ({ result }) => result,

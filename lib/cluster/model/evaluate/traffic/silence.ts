@@ -26,7 +26,7 @@ export function judgeSilences(facts: Facts): Problem[] {
     const step: string =
       suspect && !suspect.change
         ? `On the router, check that the ARP entry or the route of ${joinWords(vips, 2)} leads to the new MASTER`
-        : `Test the service from the network of your clients${suspect ? '. If it fails, undo the change' : ''}`
+        : 'Test the service from the network of your clients'
     return {
       rule: 'clients-vanished',
       state: isUnseen ? 'UNKNOWN' : 'CRITICAL',
@@ -38,7 +38,7 @@ export function judgeSilences(facts: Facts): Problem[] {
         lasted: Math.round((now - since) / 1000),
         symptom: isUnseen
           ? describeSilences(same, now)
-          : `Suspect: ${suspect?.text ?? 'the outage before it'}`,
+          : `That began with ${suspect?.text ?? 'the outage before it'}`,
       },
       actions: [elsewhere(inspect(step)), confirmation],
       hasOwnFix: true,

@@ -1,37 +1,23 @@
-/** Joins the faults that the same change of a setting has triggered. */
+/** Joins the faults that one changed setting has caused. Only a rule that blames this setting proves that. */
 
+import { type NonEmpty, orderBy } from '@lvs/checks/core'
+import { findRule } from '#rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
+import { problemsOf } from '../../problem.ts'
 import { identifySetting } from '../../settings/changes.ts'
+import { type Inquiry, inquire } from '../changes/inquiry.ts'
 import type { FaultContext } from '../context.ts'
-import type { FaultPath } from '../suspects/fault-path.ts'
-import { type RatedSuspect, rankSuspects, type SuspectRanking } from '../suspects/ranking.ts'
-import { isBlamed } from '../suspects/rate.ts'
-import { isAtReportedLine, listTriggers } from '../suspects/triggers.ts'
+import { findOnset } from './losses.ts'
 import { absorbFaults } from './merge.ts'
 
-interface Candidate {
+interface Candidate extends Inquiry {
   readonly fault: Fault
-  readonly way: FaultPath
-  readonly triggers: ReadonlySet<string>
-  /** The higher it is, the more its rule knows about the first trigger. */
-  readonly rank: number
 }
 
-interface Group {
-  readonly members: [Fault, ...Fault[]]
-  /** The path of its first member. */
-  readonly way: FaultPath
-  /** The triggers that all members have. */
-  triggers: ReadonlySet<string>
-}
-
-/** The maximum number of faults that are examined. The search for suspects takes long, so further faults stay apart. */
+/** The maximum number of faults that are examined. Comparing settings takes long, so further faults stay apart. */
 const maxFaults: number = 10
 
-/**
- * Joins the faults with a common trigger. The one that knows the change best gives the cause and the next step.
- * The others become its consequences.
- */
+/** The fault whose rule knows the setting best gives the cause and the next step. The others become its consequences. */
 export function joinByChange(context: FaultContext): readonly Fault[] {
   const open: Fault[] = context.faults.filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
   const { settings } = context
@@ -39,67 +25,52 @@ export function joinByChange(context: FaultContext): readonly Fault[] {
   if (open.length < 2 || !settings.listHosts().some(hasChanges)) return context.faults
   const candidates: Candidate[] = open
     .slice(0, maxFaults)
-    .flatMap(fault => describeFault(rankSuspects(fault, context)) ?? [])
-    .sort((one, other) => other.rank - one.rank)
-  const groups: Group[] = []
-  for (const { fault, way: path, triggers } of candidates) {
-    const group: Group | undefined = groups.find(
-      group => !group.triggers.isDisjointFrom(triggers) && mayShareCause(group.way, path),
+    .flatMap(fault => {
+      const inquiry: Inquiry | undefined = inquire(fault, context)
+      return inquiry?.good === undefined ? [] : { ...inquiry, fault }
+    })
+    .sort(
+      orderBy(
+        ({ blamed, isOpen }) => isOpen || blamed.length === 0,
+        // A comparison of two directors does not know which one is wrong.
+        ({ fault }) => fault.cause.peer !== undefined,
+        ({ fault }) => fault.state !== 'CRITICAL',
+        candidate => !isAtReportedLine(candidate),
+      ),
     )
-    if (group === undefined) groups.push({ members: [fault], way: path, triggers })
-    else {
-      group.members.push(fault)
-      group.triggers = group.triggers.intersection(triggers)
-    }
+  const groups = new Map<Candidate, NonEmpty<Fault>>()
+  for (const candidate of candidates) {
+    const leader: Candidate = groups.keys().find(other => follows(candidate, other, context)) ?? candidate
+    groups.set(leader, [...(groups.get(leader) ?? []), candidate.fault])
   }
-  return absorbFaults(
-    groups.map(({ members }) => members),
-    context,
-  )
+  return absorbFaults([...groups.values()], context)
 }
 
-/**
- * True if two faults may have one cause. Lost packets hit many services.
- * But a wrong response comes from one program, which need not serve the other clients.
- */
-function mayShareCause(one: FaultPath, other: FaultPath): boolean {
-  if ([one, other].every(({ isAnswered, defect }) => !isAnswered || defect === 'way')) return true
+function isAtReportedLine({ blamed, fault: { cause } }: Candidate): boolean {
+  return blamed.some(({ place }) => place === `${cause.values.file}:${cause.values.line}`)
+}
+
+/** True if the rules of both blame the same setting, or if the rule of the leader says that these clients fail. */
+function follows(candidate: Candidate, leader: Candidate, context: FaultContext): boolean {
+  if (leader.isOpen || leader.blamed.length === 0) return false
+  const settings = new Set(leader.blamed.map(identifySetting))
+  // Of several changes, only the line of a mistake shows which one has caused it.
+  if (candidate.blamed.length > 0)
+    return (
+      (settings.size === 1 || [candidate, leader].every(isAtReportedLine)) &&
+      candidate.blamed.every(each => settings.has(identifySetting(each)))
+    )
+  const services = new Set(problemsOf(leader.fault).flatMap(problem => [...(problem.services ?? [])]))
+  const { cause, hurtsUsers } = candidate.fault
+  // It only sees that packets get lost, or the setting that its rule blames has not changed.
+  const isEffect: boolean = cause.shows === 'way' || findRule(cause.check, cause.rule)?.blames !== undefined
+  const lacksCause: boolean = candidate.isOpen || (hurtsUsers && isEffect)
+  const isForeseen: boolean =
+    leader.fault.state === 'CRITICAL' && cause.services?.isSubsetOf(services) === true
   return (
-    !listProxies(one).isDisjointFrom(listProxies(other)) ||
-    one.services.some(service => other.services.includes(service)) ||
-    one.failingServers.some(server => other.failingServers.includes(server))
+    lacksCause &&
+    (leader.fault.hurtsUsers || isForeseen) &&
+    leader.blamed.some(({ hosts }) => hosts.some(host => candidate.hosts.has(host))) &&
+    findOnset(leader.fault, context).from < findOnset(candidate.fault, context).until
   )
-}
-
-/** The names of the proxies that serve the clients of a path. One edit of their file may hit the VIPs of several directors. */
-function listProxies({ services }: FaultPath): Set<string> {
-  const balancers = services.flatMap(({ branches }) => branches.map(({ balancer }) => balancer))
-  return new Set(balancers.flatMap(({ name, proxy }) => (proxy ? name : [])))
-}
-
-function describeFault(ranking: SuspectRanking | undefined): Candidate | undefined {
-  const triggers: RatedSuspect[] = ranking === undefined ? [] : listTriggers(ranking)
-  const [first] = triggers
-  if (ranking === undefined || first === undefined) return undefined
-  const { fault, way: path } = ranking.own
-  const merits: boolean[] = [
-    isBlamed(first.suspect, ranking.own),
-    // A comparison of two directors does not know which one is wrong.
-    fault.cause.peer === undefined,
-    fault.state === 'CRITICAL',
-    isAtReportedLine(first, fault.cause),
-    fault.hurtsUsers,
-    fault.cause.servers !== undefined,
-  ]
-  return {
-    fault,
-    way: path,
-    triggers: new Set(triggers.map(identify)),
-    rank: Number(merits.map(Number).join('')),
-  }
-}
-
-/** Returns the key of a change. It omits the host, because the same edit of several hosts is one change. */
-function identify({ suspect }: RatedSuspect): string {
-  return `${identifySetting(suspect)}\n${suspect.before}\n${suspect.after}`
 }

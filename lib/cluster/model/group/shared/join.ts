@@ -16,7 +16,6 @@ import type { Fault, SharedPart } from '../../fault.ts'
 import { sumChanges } from '../../settings/changes.ts'
 import { findChangeSeverity } from '../../settings/effect.ts'
 import type { FaultContext } from '../context.ts'
-import { isInRange, isRouteBypassed } from '../suspects/packets.ts'
 import {
   doCoincide,
   findCauseWindow,
@@ -148,8 +147,32 @@ function mayCause(
   // Health checks are not forwarded, and nearly all use TCP.
   const isAside: boolean = /\b(?:forward|lo)\b|(?<![,\w-])(?:udp|icmp|vrrp|112) /i.test(setting)
   const hosts: string[] = servers.map(({ address }) => splitAddress(address).host ?? '')
-  if (isRouteBypassed({ ...change, hosts: directors }, hosts, context)) return false
+  if (isRouteBypassed(change, directors, hosts, context)) return false
   return fits && !isAside && servers.every(server => concerns(setting, splitAddress(server.address)))
+}
+
+/**
+ * True if a route does not carry the packets to these addresses: it leads to a wider network, and the directors reach the
+ * addresses in their own subnets.
+ */
+function isRouteBypassed(
+  { name, before, after }: SettingChange,
+  hosts: readonly string[],
+  addresses: readonly string[],
+  { settings }: FaultContext,
+): boolean {
+  const [route, length = 0] = /^route (?:default|\S+\/(\d+))$/.exec(name) ?? []
+  const isNearer = (address: string): boolean =>
+    hosts.every(host => Number(settings.findOwnSubnet(host, address)?.prefix) > Number(length))
+  // A routing rule may prefer another table.
+  const isMain: boolean = !/\btable\b/.test(`${before} ${after}`)
+  return route !== undefined && isMain && addresses.length > 0 && unique(addresses).every(isNearer)
+}
+
+/** True if a port is in a range of a firewall rule: `80`, `8000:8080` or `8000-8080`. */
+function isInRange(port: number, range: string): boolean {
+  const [from = 0, to = from] = range.split(/[:-]/).map(Number)
+  return from <= port && port <= to
 }
 
 /** True unless a setting names only other addresses or ports. */

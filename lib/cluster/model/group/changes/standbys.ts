@@ -6,16 +6,17 @@
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { FaultContext } from '../context.ts'
-import type { Suspect } from './ranking.ts'
+import type { ListedSetting } from './inquiry.ts'
 
 /** Repeats the cause of a fault for each standby that has the change which the fix undoes. */
-export function addStandbys(fault: Fault, change: Suspect | undefined, context: FaultContext): Fault {
+export function addStandbys(fault: Fault, changes: readonly ListedSetting[], context: FaultContext): Fault {
   const { cause, alike } = fault
   const { findDirector, problems, services, index } = context
   const [step] = cause.actions
+  const change = changes.find(each => isCause(each, cause))
   if (change?.found !== 'changed' || !change.hosts.includes(cause.host) || !findDirector(cause.host))
     return fault
-  if (step?.kind !== 'fix' || !isCause(change, cause)) return fault
+  if (step?.kind !== 'fix') return fault
   const standbys: string[] = change.hosts.filter(
     name =>
       findDirector(name)?.isActive === false &&
@@ -26,8 +27,8 @@ export function addStandbys(fault: Fault, change: Suspect | undefined, context: 
   return { ...fault, alike: [...alike, ...standbys.map(host => ({ ...cause, host }))] }
 }
 
-/** True if the suspect is exactly the setting that the rule has found. */
-function isCause({ kind, name, within, before }: Suspect, { values }: Problem): boolean {
+/** True if the change is exactly the setting that the rule has found. */
+function isCause({ kind, name, within, before }: ListedSetting, { values }: Problem): boolean {
   const { cause, interface: device } = values
   if (kind === 'sysctl') return ['all', device].some(each => name === `net.ipv4.conf.${each}.${cause}`)
   if (kind === 'link') return name === 'ARP' && cause === 'ARP off' && within[0] === device

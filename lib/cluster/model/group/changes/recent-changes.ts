@@ -8,12 +8,6 @@ import { joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
 import type { GoodSnapshot } from '../../settings/settings.ts'
 import type { FaultContext } from '../context.ts'
 
-/**
- * How long a change may take to show its impact, in milliseconds.
- * Health checks, caches and timeouts may hide it from some snapshots.
- */
-export const maxImpactDelayMs: number = 15 * 60_000
-
 /** True if the journal of a host has all changes since the last good snapshot. */
 export function isCoveredByJournal(
   host: string,

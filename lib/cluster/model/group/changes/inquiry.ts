@@ -1,0 +1,204 @@
+/**
+ * Lists the facts about settings that the alarm of a fault shows: what has changed since it last worked, and how the
+ * failing host differs from the others. None of them is called the cause, unless the rule of the fault blames that setting.
+ */
+
+import { namesOf, orderBy } from '@lvs/checks/core'
+import { findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
+import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
+import type { Fault } from '../../fault.ts'
+import { hostsOf, type Problem } from '../../problem.ts'
+import { identifySetting, joinHosts, type OnHosts } from '../../settings/changes.ts'
+import type { GoodSnapshot } from '../../settings/settings.ts'
+import type { FaultContext } from '../context.ts'
+import { isDoubt } from '../impacts.ts'
+import { type FaultHosts, findFaultHosts } from './fault-hosts.ts'
+import {
+  hasTakenOver,
+  isCoveredByJournal,
+  listChanges,
+  withoutKeepalivedIpvsChanges,
+} from './recent-changes.ts'
+
+export type ListedSetting =
+  | (OnHosts<SettingChange> & { readonly found: 'changed' })
+  | (OnHosts<SectionDifference> & { readonly found: 'not loaded' })
+  | (OnHosts<SectionDifference> & { readonly found: 'differs'; readonly other: string })
+
+export interface Inquiry {
+  /** The last snapshot in which the fault was absent. */
+  readonly good: GoodSnapshot | undefined
+  /** The changes that the alarm lists. */
+  readonly changes: readonly ListedSetting[]
+  /** The number of further changes since that snapshot. */
+  readonly omitted: number
+  /** All settings in which the failing host differs from one that works. */
+  readonly differences: readonly (ListedSetting & { readonly found: 'differs' })[]
+  /** The changes and differences that the rule of the fault blames. */
+  readonly blamed: readonly ListedSetting[]
+  /** The hosts that the clients of the fault pass through. */
+  readonly hosts: ReadonlySet<string>
+  /** True if no rule knows the cause. */
+  readonly isOpen: boolean
+  /** The hosts whose journals show no change since that snapshot. Empty if something has changed, or if the cause is known. */
+  readonly unchanged: readonly string[]
+  /** Why the finding of the rule is not the cause. */
+  readonly doubt: 'unchanged' | 'unlinked' | undefined
+}
+
+export const maxListed: number = 2
+
+/** Returns undefined for planned work, for a test request that this host could not judge, and if no host has sent settings. */
+export function inquire(fault: Fault, context: FaultContext): Inquiry | undefined {
+  const { cause, hurtsUsers } = fault
+  const known: string[] = context.settings.listHosts()
+  // With `change`, the rule has found the change itself.
+  if (known.length === 0 || fault.isPlanned || isDoubt(cause) || cause.values.change) return undefined
+  const good: GoodSnapshot | undefined = findLastGood(fault, context)
+  const path: FaultHosts = findFaultHosts(fault, good, context)
+  const hosts: string[] = known.filter(host => path.all.has(host))
+  const isOn = (some: ReadonlySet<string>, setting: ListedSetting) =>
+    setting.hosts.some(host => some.has(host))
+  const all: ListedSetting[] = [
+    ...(good ? listChanges(known, good.time, context).sort(orderBy(({ until }) => until)) : []),
+    ...listPending(known, context),
+  ].filter(setting => isOn(path.all, setting))
+  const isBlamed = (setting: ListedSetting): boolean => isOn(path.failing, setting) && blames(fault, setting)
+  const doubt = findDoubt(fault, good, all, context)
+  const isOpen: boolean = doubt !== undefined || fault.isUnproven || showsOnlySymptom(cause)
+  const blamed: ListedSetting[] = doubt ? [] : all.filter(isBlamed)
+  const isProven: boolean = blamed.length > 0 && cause.shows !== 'member' && cause.shows !== 'pool'
+  const relevant: ListedSetting[] = !isProven && (isOpen || hurtsUsers) ? all : blamed
+  const isCalm: boolean =
+    isOpen && all.length === 0 && [...path.all].every(host => context.settings.hasSent(host))
+  const differences = listDifferences(hosts, path, good, context).filter(each => isOpen || isBlamed(each))
+  // The kind that the sentence of the fault refers to comes first, and then the changes of the failing host.
+  const named = doubt === 'unchanged' ? 'keepalived' : fault.shared?.cut?.kind
+  const byPlace = orderBy<ListedSetting>(
+    ({ kind }) => kind !== named,
+    setting => !isOn(path.servers, setting),
+    setting => !isOn(path.failing, setting),
+    setting => setting.hosts.some(host => !path.failing.has(host)),
+    setting => !isBlamed(setting),
+  )
+  return {
+    good,
+    doubt,
+    isOpen,
+    hosts: path.all,
+    changes: relevant.toSorted(byPlace).slice(0, maxListed),
+    omitted: Math.max(0, relevant.length - maxListed),
+    differences,
+    blamed: doubt ? [] : [...blamed, ...differences.filter(isBlamed)],
+    unchanged: isCalm ? hosts.filter(host => isCoveredByJournal(host, good, context)) : [],
+  }
+}
+
+/** Returns when the fault was last absent. A rule may see its cause earlier than its clients fail, and their traffic shows it later. */
+function findLastGood(
+  { alike, hurting }: Fault,
+  { settings, ended }: FaultContext,
+): GoodSnapshot | undefined {
+  const seen: Problem[] = hurting.filter(({ place }) => place === 'service')
+  const good = settings.findGoodSnapshot([...alike, ...seen]) ?? settings.findGoodSnapshot(seen)
+  const began: number = ended - 1000 * Math.max(0, ...hurting.map(({ values }) => values.lasted ?? 0))
+  return good && { ...good, time: Math.min(good.time, began) }
+}
+
+/** True if the rule of the cause says that a setting of this kind is wrong. */
+function blames({ cause, shared }: Fault, { kind, name }: SectionDifference): boolean {
+  const { check, rule, values } = cause
+  if (kind === shared?.cut?.kind) return true
+  if (hasTrait(values.reason ?? rule, 'certificate')) return kind === 'certificate'
+  if (isMistakeInFile(check, rule)) return kind === 'keepalived'
+  const { blames = [], sysctl = '' } = findRule(check, `${values.reason}`) ?? findRule(check, rule) ?? {}
+  if (kind === 'program' && name === 'state') return blames.includes('listener')
+  return blames.includes(kind) && (kind !== 'sysctl' || name.includes(sysctl))
+}
+
+/** True if the rule only says what fails. For a silent host, a stopped program or lost packets, it knows the next step. */
+function showsOnlySymptom({ check, rule, shows, place, values }: Problem): boolean {
+  if (findRule(check, rule)?.blames || (hasTrait(rule, 'silent host') && place !== 'VIP')) return false
+  if (shows === 'keepalived' || shows === 'way' || values.program !== undefined) return false
+  return shows !== undefined || place === 'service' || hasTrait(rule, 'of traffic')
+}
+
+/** The keywords of keepalived.conf from which the checks derive what the other settings must be. */
+const requirements: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
+
+/** These can fail although no setting has changed. */
+const unsteadyKinds: readonly string[] = ['ipvs', 'certificate', 'program']
+
+/** Detects that a rule blames a setting with which the cluster has worked. Its fix would change healthy hosts. */
+function findDoubt(
+  fault: Fault,
+  good: GoodSnapshot | undefined,
+  changes: readonly ListedSetting[],
+  context: FaultContext,
+): Inquiry['doubt'] {
+  const { check, rule } = fault.cause
+  // keepalived runs with most mistakes in its file, and the rules know the effects of the others.
+  if (fault.isUnproven && isMistakeInFile(check, rule)) return 'unlinked'
+  const kinds = findRule(check, rule)?.blames ?? []
+  if (good === undefined || kinds.length === 0 || kinds.some(kind => unsteadyKinds.includes(kind)))
+    return undefined
+  // A failover brings other settings into play.
+  if (context.directors.some(({ name }) => hasTakenOver(name, good, context))) return undefined
+  const isSame = (host: string): boolean =>
+    isCoveredByJournal(host, good, context) &&
+    !context.settings.listUncovered(host, good.time).some(({ kind }) => kinds.includes(kind)) &&
+    !changes.some(change => change.hosts.includes(host) && blames(fault, change))
+  // A new server has never worked.
+  const isNewDemand = ({ kind, name, before }: ListedSetting): boolean =>
+    kind === 'keepalived' && requirements.test(name) && (before !== undefined || !name.endsWith('_server'))
+  return changes.some(isNewDemand) && hostsOf(fault.alike).every(isSame) ? 'unchanged' : undefined
+}
+
+/** An edit of a proxy has no effect without a reload. But the rules read keepalived.conf, and an old address or certificate may fail. */
+function listPending(hosts: readonly string[], context: FaultContext): ListedSetting[] {
+  const all = hosts.flatMap(host =>
+    withoutKeepalivedIpvsChanges(context.settings.comparePending(host).differences, host, context),
+  )
+  return joinHosts(all).flatMap(each => (each.kind === 'proxy' ? [] : { ...each, found: 'not loaded' }))
+}
+
+const maxCompared: number = 3
+
+/** Returns the settings in which the first failing host differs from all working hosts that it is compared with. */
+function listDifferences(
+  hosts: readonly string[],
+  { failing, siblings }: FaultHosts,
+  good: GoodSnapshot | undefined,
+  context: FaultContext,
+): Inquiry['differences'] {
+  const { settings, directors, findDirector } = context
+  // A host has worked with its old differences, and the newer ones are among the changes.
+  const host: string | undefined = hosts.find(each =>
+    good && hasTakenOver(each, good, context)
+      ? true
+      : failing.has(each) && !isCoveredByJournal(each, good, context),
+  )
+  if (host === undefined) return []
+  const [other, ...rest] = (findDirector(host) ? namesOf(directors) : [...siblings])
+    .filter(twin => twin !== host && !failing.has(twin) && settings.of(twin).sections.length > 0)
+    .slice(0, maxCompared)
+  if (other === undefined) return []
+  const compareWith = (twin: string) => settings.compare(settings.of(twin), settings.of(host)).differences
+  const confirmed = rest.map(twin => new Set(compareWith(twin).map(identifySetting)))
+  const differences = compareWith(other).filter(each =>
+    confirmed.every(keys => keys.has(identifySetting(each))),
+  )
+  // A stopped keepalived has emptied its table.
+  const hasTable: boolean = findDirector(other)?.keepalived.or(true) === true
+  return withoutKeepalivedIpvsChanges(differences, host, context).flatMap(each =>
+    each.kind === 'ipvs' && !hasTable ? [] : { ...each, other, found: 'differs' },
+  )
+}
+
+/** Returns the hosts of a fault that have sent their settings before, but do not respond. Only their console shows what has changed. */
+export function listCutOffHosts({ alike }: Fault, { settings }: FaultContext): string[] {
+  const silent = hostsOf(
+    alike.filter(({ rule, shows }) => shows === 'agent' || hasTrait(rule, 'silent host')),
+  )
+  return silent.filter(host => settings.readJournal(host) !== undefined && !settings.hasSent(host))
+}
