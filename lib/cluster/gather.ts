@@ -7,6 +7,7 @@ import { type Probes, shareSources } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { defaultClusterOptions } from '#site/options/options.ts'
 import type { CheckLoaders, Context } from './agent/run-check.ts'
+import type { TakenSnapshot } from './model/cluster.ts'
 import type { FailoverOptions } from './site/options/failover-options.ts'
 import { type ClusterOptions, namesCluster } from './site/options/options.ts'
 import { emptyLayout } from './site/plan/layout.ts'
@@ -19,7 +20,17 @@ export async function gatherCluster(
   probes: Probes,
   deadline: Deadline,
   more?: Pick<Context, 'progress' | 'isForPage'>,
-): Promise<Snapshot> {
+): Promise<TakenSnapshot> {
+  const context: Context = { checks, probes: shareSources(probes, deadline), deadline, ...more }
+  const { alarm, describe, boot, readiness, agent } = options
+  if (alarm === undefined && !describe && !boot && !readiness && !agent && namesCluster(options))
+    return (await import('./take-snapshot.ts')).takeSnapshot(options, context)
+  return { snapshot: await gatherHere(options, probes, context) }
+}
+
+/** Collects what needs no other host. `probes` share nothing, unlike those of the context. */
+async function gatherHere(options: ClusterOptions, probes: Probes, context: Context): Promise<Snapshot> {
+  const { deadline } = context
   const began = deadline.today()
   const nothing = { layout: emptyLayout(''), reports: [], views: [], began, ended: began }
   if (options.alarm !== undefined) return nothing
@@ -31,14 +42,11 @@ export async function gatherCluster(
     const { answerBoot } = await import('./agent/boot/answer.ts')
     return { ...nothing, description: await answerBoot(options.call, probes, deadline) }
   }
-
-  const context: Context = { checks, probes: shareSources(probes, deadline), deadline, ...more }
   if (options.readiness) {
     const { answerReadiness } = await import('./agent/readiness.ts')
     return { ...nothing, description: await answerReadiness(context) }
   }
   if (options.agent) return (await import('./agent/answer.ts')).answerAll(options, context)
-  if (namesCluster(options)) return (await import('./take-snapshot.ts')).takeSnapshot(options, context)
   return (await import('./collect-own-host.ts')).collectOwnHost(options, context)
 }
 
@@ -48,7 +56,7 @@ export async function gatherFailover(
   given: FailoverOptions,
   probes: Probes,
   deadline: Deadline,
-): Promise<Snapshot> {
+): Promise<TakenSnapshot> {
   // --state and --strict are about the rules of this check.
   const options: ClusterOptions = {
     ...defaultClusterOptions(),

@@ -8,7 +8,7 @@ import { worst } from '@lvs/plugin'
 import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { nameInCache } from './collect/cluster-keys.ts'
 import { belongsToEarlierIncident } from './diagnose/earlier-incident.ts'
-import { makeCluster } from './model/cluster.ts'
+import { type Cluster, makeCluster, type TakenSnapshot } from './model/cluster.ts'
 import { hostsOf } from './model/problem.ts'
 import { clusterFiles, listKeys } from './probe/stored-files.ts'
 import type { DirectorsOptions } from './site/options/directors-options.ts'
@@ -22,7 +22,6 @@ import {
   type PeriodHeader,
   type Recorder,
 } from './wire/history.ts'
-import type { Snapshot } from './wire/snapshot.ts'
 
 type HistoryOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh-option'>
 
@@ -42,10 +41,10 @@ export function nameHistory(options: HistoryOptions): string {
 
 /**
  * Adds a snapshot to the history of its cluster. It never throws, because the verdict of this run matters more.
- * @param snapshot of the whole cluster, with its hosts in maintenance
+ * The snapshot is that of the whole cluster, with its hosts in maintenance.
  */
 export async function recordSnapshot(
-  snapshot: Snapshot,
+  { snapshot, cluster }: TakenSnapshot,
   options: HistoryOptions,
   probes: Probes,
   { text, interval = 60, recorder = 'check' }: RecordOptions = {},
@@ -56,7 +55,14 @@ export async function recordSnapshot(
     const periods = listPeriods(await listKeys(clusterFiles.history, `${key}.${recorder}.`, probes))
     const last = periods.at(-1)
     const number = (last?.number ?? 0) + 1
-    const own = { key, recorder, number, start: time, interval: Math.ceil(interval), ...summarize(snapshot) }
+    const own = {
+      key,
+      recorder,
+      number,
+      start: time,
+      interval: Math.ceil(interval),
+      ...summarize(cluster ?? makeCluster(snapshot)),
+    }
     const continues =
       last?.verdict === own.verdict && last.interval >= own.interval && isOnSchedule(last, time)
     if (continues && time <= last.end) return
@@ -80,8 +86,7 @@ export async function recordSnapshot(
  * period, so the checksum covers all that must not differ within a period, but no measured value.
  * It covers the configuration instead of the predictions, which would cost too much here.
  */
-function summarize(snapshot: Snapshot): Pick<PeriodHeader, 'state' | 'verdict'> {
-  const cluster = makeCluster(snapshot)
+function summarize(cluster: Cluster): Pick<PeriodHeader, 'state' | 'verdict'> {
   const { faults } = cluster
   const state = worst(['OK', ...faults.flatMap(({ isPlanned, state }) => (isPlanned ? [] : state))])
   const essence = [

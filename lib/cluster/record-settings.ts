@@ -4,10 +4,13 @@
  */
 
 import { findNamed } from '@lvs/checks/core'
-import { openStored, type Probes } from '@lvs/checks/probe'
+import { openStored, type Probes, type StoredFile } from '@lvs/checks/probe'
 import { type ClusterKey, makeKey } from './collect/cluster-keys.ts'
 import { clusterLimits } from './core/limits.ts'
-import { buildAndCacheCluster, type Cluster } from './model/cluster.ts'
+import { listAllCertificates } from './model/certificates.ts'
+import { readParts } from './model/normalize/normalize.ts'
+import type { ClusterParts } from './model/parts.ts'
+import { ClusterSettings } from './model/settings/settings.ts'
 import { listStops } from './model/settings/stops.ts'
 import { clusterFiles } from './probe/stored-files.ts'
 import { readStored } from './wire/fields.ts'
@@ -20,14 +23,27 @@ import {
 } from './wire/settings/schema.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
-/** Adds the journals of changed settings to the snapshot of a cluster, and saves the current settings for the next run. */
-export async function recordSettings(
+/** The settings that the hosts have in one snapshot. */
+interface PresentSettings extends ClusterParts {
+  readonly settings: ClusterSettings
+  readonly ended: number
+}
+
+function readPresent(snapshot: Snapshot): PresentSettings {
+  const parts: ClusterParts = readParts(snapshot)
+  const settings = new ClusterSettings(snapshot, parts, listAllCertificates(snapshot), [])
+  return { ...parts, settings, ended: snapshot.ended }
+}
+
+/** Loads the journals of changed settings, and adds the changes of this snapshot. `save` stores them for the next run. */
+export async function loadJournals(
   snapshot: Snapshot,
   key: ClusterKey,
   probes: Probes,
-  cluster: Cluster,
-): Promise<Snapshot> {
-  const { directors, realServers, began } = cluster
+): Promise<Pick<Snapshot, 'past'> & { save(): Promise<void> }> {
+  const present: PresentSettings = readPresent(snapshot)
+  const { directors, realServers } = present
+  const { began } = snapshot
   const last = snapshot.occurrences?.run
   const named = new Map(
     [...realServers.filter(({ agent }) => agent.or(undefined) !== undefined), ...directors].map(server => [
@@ -36,6 +52,7 @@ export async function recordSettings(
     ]),
   )
   const hosts: HostSettingsHistory[] = []
+  const updated = new Map<StoredFile<HostSettingsHistory>, HostSettingsHistory>()
   for (const [host, { addresses }] of named) {
     const file = openStored<HostSettingsHistory>(
       clusterFiles.settings,
@@ -46,14 +63,19 @@ export async function recordSettings(
     const stored: HostSettingsHistory | undefined = await file.load()
     // If the settings are unchanged, a run only updates the time of the file, when the run ends.
     const known = stored && markSeen(stored, Math.min(file.savedAt ?? began, last?.began ?? began, began))
-    if (cluster.settings.hasSent(host)) {
-      const { sections, ...past } = updateSettingsJournal(host, known, cluster)
-      await file.save({ ...past, sections })
+    if (present.settings.hasSent(host)) {
+      const { sections, ...past } = updateSettingsJournal(host, known, present)
+      updated.set(file, { ...past, sections })
       hosts.push(past)
     } else if (known !== undefined)
-      hosts.push(cluster.findDirector(host) ? known : { ...known, sections: undefined })
+      hosts.push(present.findDirector(host) ? known : { ...known, sections: undefined })
   }
-  return hosts.length === 0 ? snapshot : { ...snapshot, past: { hosts } }
+  return {
+    past: hosts.length === 0 ? snapshot.past : { hosts },
+    async save() {
+      for (const [file, content] of updated) await file.save(content)
+    },
+  }
 }
 
 /** An agent does not know whether the responses that it sent within this time have arrived. */
@@ -73,7 +95,7 @@ export function addOwnPast(snapshot: Snapshot, sent: readonly string[]): Snapsho
   const { sections: _, ...past } = updateSettingsJournal(
     last.host,
     markSeen(last, last.since),
-    buildAndCacheCluster(snapshot),
+    readPresent(snapshot),
   )
   return { ...snapshot, past: { hosts: [past] } }
 }
@@ -86,10 +108,9 @@ function markSeen(past: HostSettingsHistory, seen: number): HostSettingsHistory 
 function updateSettingsJournal(
   host: string,
   known: HostSettingsHistory | undefined,
-  cluster: Cluster,
+  { settings, findDirector, ended }: PresentSettings,
 ): HostSettingsHistory {
-  const { settings, findDirector } = cluster
-  const until: number = Math.floor(cluster.ended)
+  const until: number = Math.floor(ended)
   const present: SettingsSection[] = settings.of(host).sections.filter(({ used }) => used !== undefined)
   const old: readonly SettingsSection[] = known?.sections ?? []
   const { differences, compared } = settings.compareForJournal(

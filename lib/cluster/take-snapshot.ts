@@ -10,7 +10,7 @@ import {
   type SharedFile,
   share,
 } from './collect/shared.ts'
-import { buildAndCacheCluster } from './model/cluster.ts'
+import type { TakenSnapshot } from './model/cluster.ts'
 import { type ClusterOptions, collectionOptions, isService } from './site/options/options.ts'
 import { expandWords } from './site/options/positional-arguments.ts'
 import { hasTakenOver } from './wire/handover.ts'
@@ -19,7 +19,7 @@ import type { Snapshot } from './wire/snapshot.ts'
 /** The options that change what a run queries or finds. Services with other values get a snapshot of their own. */
 const snapshotKeyOptions = ['config', 'config-id', 'skip-copy', 'cluster', ...collectionOptions] as const
 
-export async function takeSnapshot(given: ClusterOptions, context: Context): Promise<Snapshot> {
+export async function takeSnapshot(given: ClusterOptions, context: Context): Promise<TakenSnapshot> {
   const options: ClusterOptions = await expandWords(given, context.probes)
   const declared: string[] = options['no-keepalived'] ? ['no keepalived'] : []
   const place: SharedFile = locateSharedFile(
@@ -28,16 +28,21 @@ export async function takeSnapshot(given: ClusterOptions, context: Context): Pro
     ...snapshotKeyOptions.map(name => options[name]),
     ...declared,
   )
-  const snapshot =
-    (await readSnapshot(place, options, context)) ?? (await takeAndStoreSnapshot(place, options, context))
-  if (options.certificates === 'only')
-    return (await import('./saved-certificates.ts')).addSavedCertificates(snapshot, options, context.probes)
-  if (options.generated === undefined || snapshot.problem !== undefined) return snapshot
+  const shared: Snapshot | undefined = await readSnapshot(place, options, context)
+  const taken: TakenSnapshot = shared
+    ? { snapshot: shared }
+    : await takeAndStoreSnapshot(place, options, context)
+  const { snapshot } = taken
+  if (options.certificates === 'only') {
+    const { addSavedCertificates } = await import('./saved-certificates.ts')
+    return { snapshot: await addSavedCertificates(snapshot, options, context.probes) }
+  }
+  if (options.generated === undefined || snapshot.problem !== undefined) return taken
   const { checkGenerated } = await import('./collect/generated.ts')
-  const collectionErrors = await checkGenerated(snapshot, options, context.probes)
-  return collectionErrors.length === 0
-    ? snapshot
-    : { ...snapshot, collectionErrors: [...(snapshot.collectionErrors ?? []), ...collectionErrors] }
+  const errors = await checkGenerated(snapshot, options, context.probes)
+  return errors.length === 0
+    ? taken
+    : { snapshot: { ...snapshot, collectionErrors: [...(snapshot.collectionErrors ?? []), ...errors] } }
 }
 
 /** Marks the hosts in maintenance. Each service applies its own current downtimes, also to a shared snapshot. */
@@ -106,24 +111,18 @@ async function takeAndStoreSnapshot(
   place: SharedFile,
   options: ClusterOptions,
   context: Context,
-): Promise<Snapshot> {
+): Promise<TakenSnapshot> {
   const { watchStateDirectory } = await import('./collect/watch-state-directory.ts')
   return watchStateDirectory(context.probes, isService(options), probes =>
     retakeSnapshot(place, options, { ...context, probes }),
   )
 }
 
-async function addPast(snapshot: Snapshot, options: ClusterOptions, { probes }: Context): Promise<Snapshot> {
-  if (options.standby || snapshot.problem !== undefined || snapshot.isOnlyConfiguration) return snapshot
-  const { savePast } = await import('./save-occurrences.ts')
-  return savePast(snapshot, buildAndCacheCluster(addDowntimes(snapshot, options)), options, probes)
-}
-
 async function retakeSnapshot(
   place: SharedFile,
   options: ClusterOptions,
   context: Context,
-): Promise<Snapshot> {
+): Promise<TakenSnapshot> {
   const { probes, deadline } = context
   const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
   const moment = isShared ? await readMoment(probes, deadline) : undefined
@@ -132,10 +131,14 @@ async function retakeSnapshot(
     { ...options, downtimes: undefined },
     { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
   )
-  const snapshot: Snapshot = await addPast(present, options, context)
-  const own: Snapshot = addDowntimes(snapshot, options)
-  if (moment === undefined) return own
-  const text: string = (await import('./wire/saved-snapshot.ts')).writeSavedSnapshot({ snapshot })
+  const own: Snapshot = addDowntimes(present, options)
+  const isPartial: boolean = options.standby || own.problem !== undefined || own.isOnlyConfiguration === true
+  const taken: TakenSnapshot = isPartial
+    ? { snapshot: own }
+    : await (await import('./evaluate-run.ts')).evaluateRun(own, options, probes)
+  if (moment === undefined) return taken
+  const { writeSavedSnapshot } = await import('./wire/saved-snapshot.ts')
+  const text: string = writeSavedSnapshot({ snapshot: { ...taken.snapshot, planned: present.planned } })
   await Promise.all([
     share(place, `${compared} ${text.trimEnd()}`, moment, probes),
     // An agent that does not respond must not keep its last outputs.
@@ -144,6 +147,6 @@ async function retakeSnapshot(
     ),
   ])
   const { recordSnapshot } = await import('./history.ts')
-  await recordSnapshot(own, options, probes, { text, interval: options.shared?.seconds })
-  return own
+  await recordSnapshot(taken, options, probes, { text, interval: options.shared?.seconds })
+  return taken
 }

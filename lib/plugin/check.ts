@@ -61,6 +61,8 @@ export interface Mode<T extends OptionTable = OptionTable, Facts = unknown, Prob
   judgeOverload?(finding: Finding, options: Given<T>): Finding
   /** Returns a response for another program, which replaces the usual output. */
   answer?(facts: Facts, options: Given<T>): string | undefined
+  /** The part of the facts that -vvv prints. By default, it prints all. */
+  selectFacts?(facts: Facts): unknown
 }
 
 /** A Nagios plugin: its name, the problems that it can report, and its ways to run. */

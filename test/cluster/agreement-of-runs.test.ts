@@ -45,7 +45,9 @@ function makeMonitor(directors: readonly Director[]) {
   const run = async (): Promise<Snapshot> => {
     const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: siteFile, timeout: 600 }
     const deadline = startDeadline(options.timeout, signal)
-    return gatherCluster(parts, options, probes, deadline).finally(() => deadline.stop())
+    return gatherCluster(parts, options, probes, deadline)
+      .then(({ snapshot }) => snapshot)
+      .finally(() => deadline.stop())
   }
   return { probes, stored, run }
 }

@@ -31,7 +31,11 @@ async function gather(directors: readonly Director[], site = ''): Promise<Cluste
   if ('exitCode' in call) throw new Error(call.stdout)
   const probes = probesOf(directors, site)
   return makeCluster(
-    (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot,
+    (
+      (await examine(call, new AbortController().signal, { probes, colour: false })).facts as {
+        snapshot: Snapshot
+      }
+    ).snapshot,
   )
 }
 

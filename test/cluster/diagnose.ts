@@ -1,24 +1,25 @@
-import { buildAndCacheCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { type Cluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import type { FaultExplanation } from '../../lib/cluster/report/explanation.ts'
 import { type Summary, summarizeCluster } from '../../lib/cluster/report/summary.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 
-/** Returns a copy whose model is built only once, as in a real run. Use it to ask many questions about one snapshot. */
+/** The models of the snapshots about which a test asks many questions. */
+export const models = new WeakMap<Snapshot, Cluster>()
+
+/** Builds the model of a snapshot only once, as a real run does. */
 export function withModel(snapshot: Snapshot): Snapshot {
-  // The product finds the model by this list, and other tests may have the same recording.
-  const copy: Snapshot = { ...snapshot, views: [...snapshot.views] }
-  buildAndCacheCluster(copy)
-  return copy
+  models.getOrInsertComputed(snapshot, makeCluster)
+  return snapshot
 }
 
 /** What `status` tells about a look. */
 export function diagnose(snapshot: Snapshot): Summary {
-  return summarizeCluster(makeCluster(snapshot))
+  return summarizeCluster(models.get(snapshot) ?? makeCluster(snapshot))
 }
 
 /** The same without the predictions, which cost more than the rest. */
 export function diagnoseFaults(snapshot: Snapshot): Summary {
-  return summarizeCluster(makeCluster(snapshot), false)
+  return summarizeCluster(models.get(snapshot) ?? makeCluster(snapshot), false)
 }
 
 /** The words for each fault that is not planned. */

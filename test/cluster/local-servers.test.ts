@@ -32,7 +32,7 @@ async function gather(
   if ('exitCode' in call) throw new Error(call.stdout)
   const probes = probesOf([1, 2].map(last => ({ config: makeConfig(last), ...changes[last - 1] })))
   const { facts } = await examine(call, new AbortController().signal, { probes, colour: false })
-  return makeCluster(facts as Snapshot)
+  return makeCluster((facts as { snapshot: Snapshot }).snapshot)
 }
 
 const listRules = ({ concerns }: Prediction) => concerns.map(({ rule }) => rule)

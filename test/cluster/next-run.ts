@@ -1,12 +1,12 @@
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { loadOccurrences, type OccurrenceOptions } from '../../lib/cluster/collect/occurrences.ts'
 import { takeOver } from '../../lib/cluster/collect/whole-cluster.ts'
-import { buildAndCacheCluster } from '../../lib/cluster/model/cluster.ts'
-import { savePast } from '../../lib/cluster/save-occurrences.ts'
+import { evaluateRun } from '../../lib/cluster/evaluate-run.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
+import { models } from './diagnose.ts'
 
 /** Treats a recording as the next run of a monitoring host: it gets the stored past, and continues it. */
 export async function playRun(
@@ -20,6 +20,7 @@ export async function playRun(
     options,
     taken.began,
   )
-  const snapshot: Snapshot = { ...taken, ...earlier }
-  return savePast(snapshot, buildAndCacheCluster(snapshot), options, probes)
+  const { snapshot, cluster } = await evaluateRun({ ...taken, ...earlier }, options, probes)
+  if (cluster) models.set(snapshot, cluster)
+  return snapshot
 }

@@ -25,7 +25,7 @@ const missing = failure('missing', 'it does not exist')
 
 function gather(options: Partial<ClusterOptions>, probes: Probes): Promise<Snapshot> {
   const all = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...options } as ClusterOptions
-  return gatherCluster(parts, all, probes, makeManualDeadline(undefined, 30))
+  return gatherCluster(parts, all, probes, makeManualDeadline(undefined, 30)).then(({ snapshot }) => snapshot)
 }
 
 afterEach(() => vi.useRealTimers())

@@ -59,7 +59,8 @@ async function takeSnapshot(
       }),
     store: makeStateDirectory(store),
   }
-  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot
+  const { facts } = await examine(call, new AbortController().signal, { probes, colour: false })
+  return (facts as { snapshot: Snapshot }).snapshot
 }
 
 const listRules = (snapshot: Snapshot): string[] => diagnose(snapshot).causes.map(({ cause }) => cause.rule)

@@ -49,8 +49,9 @@ services: { "127.0.0.10:${port}": { check: http } }
   }
   const call = await loadCall(check, ['--site', site, '-t', '60'], probes)
   if ('exitCode' in call) throw new Error(call.stdout)
-  const { timings = [] } = (await examine(call, new AbortableSignal(), { probes, colour: false }))
-    .facts as Snapshot
+  const {
+    snapshot: { timings = [] },
+  } = (await examine(call, new AbortableSignal(), { probes, colour: false })).facts as { snapshot: Snapshot }
   return Object.fromEntries(
     timings.map(({ server, traffic }) => {
       const { requests = 0, ms = 0 } = traffic[0]?.buckets[0] ?? {}

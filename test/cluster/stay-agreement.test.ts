@@ -51,7 +51,9 @@ async function run(directors: readonly Director[]) {
 
 /** The service is dead on lvs1, and its script fails there. */
 async function askStatus(config: Config, standby: Partial<Director>) {
-  const snapshot = (await run(pair(config, { failing: [tracker.name] }, standby))).facts as Snapshot
+  const { snapshot } = (await run(pair(config, { failing: [tracker.name] }, standby))).facts as {
+    snapshot: Snapshot
+  }
   const affected = { about: { vips: [vip], services: [`TCP ${vip}:80`] }, clients: 'all fail' } as const
   const dead = [
     reportOf({ host: vip, check: 'check_vip_service', port: 80 }, 'refused', 'refused', affected),
@@ -74,7 +76,9 @@ async function askStatus(config: Config, standby: Partial<Director>) {
 /** All is well on lvs1. */
 async function askPredictions(config: Config, standby: Partial<Director>) {
   const { facts, finding } = await run(pair(config, {}, standby))
-  const { concerns } = predictFailure(makeCluster(facts as Snapshot), [{ host: 'lvs1', tracker }])
+  const { concerns } = predictFailure(makeCluster((facts as { snapshot: Snapshot }).snapshot), [
+    { host: 'lvs1', tracker },
+  ])
   return { whatIf: concerns[0] ?? expect.fail(), failover: JSON.stringify(finding) }
 }
 

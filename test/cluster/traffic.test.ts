@@ -90,7 +90,7 @@ test.each([
     const ended: number = saved.snapshot.ended + at * 60_000
     const snapshot = lookWith([pool('shop', servers)], { began: ended - 1_000, ended })
     await recordSnapshot(
-      snapshot,
+      { snapshot },
       { site: '/shop.yaml', config: [], 'ssh-option': [] },
       { ...nothing, store },
     )

@@ -29,7 +29,7 @@ import { reportOf, withReports } from './support.ts'
 
 const recorded: Snapshot = JSON.parse(
   readFileSync(`${import.meta.dirname}/../fixtures/proxy/look-both-up.json`, 'utf8'),
-).look
+).snapshot
 const [vip, standby, service] = ['192.0.2.10', '192.0.2.3', 'TCP 192.0.2.10:443']
 const [shop, blog] = ['shop.example.com', 'blog.example.com']
 const minuteMs = 60_000
@@ -63,6 +63,7 @@ async function start(names: readonly string[] = [shop, blog]) {
     hasProxy: true,
     program: {} as Partial<OwnProgram>,
     minutes: 0,
+    confirmed: 0,
     reloads: 0,
     refusesTls: false,
     handover: '',
@@ -168,7 +169,11 @@ async function start(names: readonly string[] = [shop, blog]) {
       site: siteSchema.parse(own.site),
       options: { shared: isService || undefined, handover: handoverLine.parse(own.handover) },
     }
-    const asked = await askWebsites({ ...recorded, views }, plan as never, asking as never)
+    const asked = await askWebsites(
+      { ...recorded, views, occurrences: { list: [], confirmed: own.confirmed } },
+      plan as never,
+      asking as never,
+    )
     return { ...recorded, views, websites: asked, began, ended: deadline.today() }
   }
   return own
@@ -283,7 +288,7 @@ test.each<[string, Life, string]>([
   ['for its name', { ...usual, names: [blog] }, 'CRITICAL,OK'],
   ['from a trusted issuer', { ...usual, issuer: undefined }, 'WARNING,OK'],
 ])(
-  'a website that loses its certificate %s alarms until the repair, or for a day',
+  'a website that loses its certificate %s alarms until the repair, or until the user accepts it',
   async (_, life, states) => {
     const own = await start()
     await own.look()
@@ -292,7 +297,13 @@ test.each<[string, Life, string]>([
     expect(await lookWith({ [shop]: life }, 6)).toBe(states)
     expect(await lookWith({}, 7)).toBe('OK,OK')
     expect(await lookWith({ [shop]: life }, 1_400)).toBe(states)
-    expect(await lookWith({ [shop]: life }, 1_500)).toBe('OK,OK')
+    expect(await lookWith({ [shop]: life }, 1_500)).toBe(states)
+    // The saved responses of working websites have expired by then.
+    expect(await lookWith({ [shop]: life }, 10_000)).toBe(states)
+    own.confirmed = Date.now() + 10_001 * minuteMs
+    expect(await lookWith({ [shop]: life }, 10_002)).toBe('OK,OK')
+    expect(await lookWith({}, 10_010)).toBe('OK,OK')
+    expect(await lookWith({ [shop]: life }, 10_020)).toBe(states)
   },
 )
 

@@ -81,7 +81,10 @@ describe.each(promisedReleases)('%s', release => {
   )
 
   test.each(Object.entries(answers))('this monitoring host loses nothing of its %s', (_, text) => {
-    const { problem, began, ended, reports, view } = unpack(text)
+    // These keys repeat `actions` and `phrase` for still older monitoring hosts.
+    const { problem, began, ended, reports, view } = JSON.parse(JSON.stringify(unpack(text)), (key, value) =>
+      key === 'hint' || key === 'mentions' ? undefined : value,
+    )
     // The monitoring host adds these keys itself.
     const { host: _host, clock: _clock, time: _time, ...ownView } = view ?? {}
     expect(readAnswer(text)).toMatchObject({

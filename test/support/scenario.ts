@@ -192,7 +192,11 @@ export async function runScenario(
     (mode): AnyMode => ({
       ...mode,
       validate: facts === undefined ? mode.validate : undefined,
-      gather: async (...given) => (gathered = facts ?? (await mode.gather(...given))),
+      gather: async (...given) => {
+        if (facts === undefined) gathered = await mode.gather(...given)
+        else gathered = mode.selectFacts ? { snapshot: facts } : facts
+        return gathered
+      },
     }),
   ) as unknown as Check['modes']
   const words = [...argv, '--output', 'json']

@@ -50,7 +50,7 @@ export {
 export { joinTraffic } from '../balancers/traffic/join.ts'
 export { hasImpact, mayAlarm, shortenPast } from '../balancers/traffic/past.ts'
 export { isRepaired } from '../balancers/traffic/repair.ts'
-export { continueTraffic, keyOfServer, loadTraffic } from '../balancers/traffic/saved-traffic.ts'
+export { continueTraffic, keyOfServer, loadTraffic, poolOf } from '../balancers/traffic/saved-traffic.ts'
 export { evidence, evidenceBelowShare, klDivergence } from '../balancers/traffic/significance.ts'
 export {
   bucketRangeSeconds,
@@ -82,6 +82,7 @@ export {
   trafficSources,
   type VisitorCounts,
 } from '../balancers/traffic/traffic.ts'
+export { listRemoteAges, remoteClients } from '../balancers/traffic/visitors/remote.ts'
 export { rateImpact, selectPast, type TrafficWindow } from '../balancers/traffic/windows.ts'
 export {
   hasDetour,

@@ -100,7 +100,7 @@ export interface HealthFact {
   readonly isOnce?: true
   /** Set if the result contradicts the table, but a second test needs a deadline of so many seconds. */
   readonly needs?: number
-  /** Set if the real server has weight 0, but UDP flows still send datagrams to it. */
+  /** Set if the real server has weight 0 or has left the table, but UDP flows still lead to it. */
   readonly hasFlows?: true
   /** A request like that of a client, which succeeds although the health check fails. */
   readonly client?: ClientFact

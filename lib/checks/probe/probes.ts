@@ -6,6 +6,7 @@ import type { DiskSpace } from './files/disk-space.ts'
 import type { FileEnd } from './files/file-end.ts'
 import type { FileFacts } from './files/file-facts.ts'
 import type { StateDirectory } from './files/state-directory.ts'
+import type { AttachedNetwork } from './host/attached-networks.ts'
 import type { FirewallSnapshot } from './host/firewall-reading.ts'
 import type { HttpReply } from './http/http.ts'
 import type { HttpRequest } from './http/request.ts'
@@ -63,6 +64,7 @@ export interface Probes {
   ): Promise<Outcome<ConfigFiles>>
   /** All sysctls of the network, with those of these interfaces. Half of them only matter with IPv6. */
   readSysctls?(links: readonly string[], usesIpv6: boolean): Promise<ReadonlyMap<string, string>>
+  attachedNetworks?(): Promise<readonly AttachedNetwork[] | undefined>
   /** Type, permissions and age of a file. */
   describeFile(path: string): Promise<Outcome<FileFacts>>
   /** The free space of the file system of a file or directory. */

@@ -49,30 +49,29 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
         gather: async (options, probes, deadline) => {
           const { gatherCluster } = await import('#gather.ts')
           const memory: string | undefined = await loadAlarmState(options, probes)
-          const snapshot: Snapshot = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
-          return memory === undefined ? snapshot : { ...snapshot, memory }
+          return { ...(await gatherCluster(parts, withMemory(options, memory), probes, deadline)), memory }
         },
         isLight: ({ alarm }) => alarm !== undefined,
         // Without the snapshot of this service, a dozen other services query the cluster themselves, and the queue only
         // grows.
         isUrgent: ({ about }) => about === 'clients',
-        judge: (snapshot, given) => {
-          const options = withMemory(given, snapshot.memory)
+        judge: ({ snapshot, cluster: known, memory }, given) => {
+          const options = withMemory(given, memory)
           const { alarm, previous, state, certificates } = options
           if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous)
           // The caller of --with only reads the response, so a diagnosis would cost each director time in vain.
           if (options.agent && options.with.length > 0) return judgeReports(snapshot)
           const states = new Map(state.map(each => [each.rule, each.state]))
-          const cluster = code.makeCluster(
-            certificates === 'ignore' ? ignoreExpiring(snapshot) : snapshot,
-            states,
-          )
+          const judged: Snapshot = certificates === 'ignore' ? ignoreExpiring(snapshot) : snapshot
+          const cluster = known && judged === snapshot ? known : code.makeCluster(judged, states)
           return certificates === 'only' ? judgeCertificates(cluster) : code.judgeCluster(cluster, options)
         },
+        selectFacts: ({ snapshot }) => snapshot,
         listLabels: listClusterLabels,
         judgeOverload,
         store: saveAlarmState,
-        answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
+        answer: ({ snapshot }, { agent }) =>
+          agent ? (snapshot.description ?? writeAnswer(snapshot)) : undefined,
       }),
       defineMode({
         flag: 'relay',

@@ -25,8 +25,9 @@ export const check: Check = defineCheck({
       validate: validateFailover,
       idle: failoverIdle,
       gather: async (...given) => (await import('#gather.ts')).gatherFailover(parts, ...given),
+      selectFacts: ({ snapshot }) => snapshot,
       listLabels: listFailoverLabels,
-      judge: snapshot => judgeFailover(makeCluster(snapshot)),
+      judge: ({ snapshot, cluster }) => judgeFailover(cluster ?? makeCluster(snapshot)),
     }),
   ],
 })

@@ -44,7 +44,11 @@ export async function loadOccurrences(
   const kept: Occurrence[] = (options['forget-sources'] ? forgetSources(list) : list).map(each =>
     followClock(each, now),
   )
-  const change = options['confirm-repair'] ? { list: kept.map(endAlarm), confirmed: now } : { list: kept }
+  // After a clock was set back, an old confirmation must not cover the coming faults.
+  const confirmed: number | undefined = rest.confirmed && Math.min(rest.confirmed, now)
+  const change = options['confirm-repair']
+    ? { list: kept.map(endAlarm), confirmed: now }
+    : { list: kept, confirmed }
   return { observer, occurrences: { ...rest, ...change } }
 }
 

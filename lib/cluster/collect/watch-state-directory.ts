@@ -2,7 +2,7 @@ import type { Failure, Outcome, Probes } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
 import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { formatHint } from '@lvs/plugin/text'
-import type { Snapshot } from '#wire/snapshot.ts'
+import type { TakenSnapshot } from '#model/cluster.ts'
 
 /**
  * Takes a snapshot, and adds the first failure of the state directory to it.
@@ -12,8 +12,8 @@ import type { Snapshot } from '#wire/snapshot.ts'
 export async function watchStateDirectory(
   probes: Probes,
   isService: boolean,
-  takeSnapshot: (probes: Probes) => Promise<Snapshot>,
-): Promise<Snapshot> {
+  takeSnapshot: (probes: Probes) => Promise<TakenSnapshot>,
+): Promise<TakenSnapshot> {
   const gaps: Gap[] = []
   let refusal: Failure | undefined
   const write: Probes['store']['write'] = async (...asked) => {
@@ -21,19 +21,22 @@ export async function watchStateDirectory(
     if (!written.ok && written.kind === 'denied') refusal ??= written
     return written
   }
-  const snapshot: Snapshot = await takeSnapshot({
+  const taken: TakenSnapshot = await takeSnapshot({
     ...probes,
     store: { ...probes.store, write },
     noteGap: gap => (gap.kind === stateDirectoryGap.kind ? gaps.push(gap) : probes.noteGap?.(gap)),
   })
-  const addNote = (note: string): Snapshot => ({ ...snapshot, notes: [...new Set(snapshot.notes).add(note)] })
-  if (refusal === undefined) return gaps[0] === undefined ? snapshot : addNote(gaps[0].reason)
+  const { snapshot } = taken
+  const addNote = (note: string): TakenSnapshot => ({
+    snapshot: { ...snapshot, notes: [...new Set(snapshot.notes).add(note)] },
+  })
+  if (refusal === undefined) return gaps[0] === undefined ? taken : addNote(gaps[0].reason)
   const { text: reason, hint: actions = [] } = refusal
-  if (isService)
-    return {
-      ...snapshot,
-      collectionErrors: [...(snapshot.collectionErrors ?? []), { kind: 'no store', reason, actions }],
-    }
+  const collectionErrors = [
+    ...(snapshot.collectionErrors ?? []),
+    { kind: 'no store', reason, actions } as const,
+  ]
+  if (isService) return { snapshot: { ...snapshot, collectionErrors } }
   return addNote(
     [`the monitoring host cannot write to its state directory: ${reason}`, formatHint(actions) ?? []]
       .flat()

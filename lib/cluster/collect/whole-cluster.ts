@@ -106,7 +106,12 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       return {
         snapshot: finish({ problem, layout: emptyLayout(ofChecks.layout.name), reports: [], views: [] }),
       }
-    const gathered: UntimedSnapshot = await addWebsites(ofChecks, plan, neededProbes)
+    const earlier = takeOver(
+      await loadOccurrences(ofChecks.layout, given, context.probes, began),
+      given,
+      began,
+    )
+    const gathered: UntimedSnapshot = await addWebsites({ ...ofChecks, ...earlier }, plan, neededProbes)
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources)
     const found: AskedCluster = { directors, plan, asking: neededProbes }
@@ -116,11 +121,6 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
     const traffic = placeTrafficSettings(site, gathered)
     const notes: string[] = [...plan.notes, ...traffic.notes]
-    const earlier = takeOver(
-      await loadOccurrences(gathered.layout, given, context.probes, began),
-      given,
-      began,
-    )
     const snapshot = finish({
       ...gathered,
       reports: [...gathered.reports, ...compared],
@@ -134,7 +134,6 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       unusedPools: site['unused-pools'],
       trafficSettings: traffic.settings,
       usedPools: await loadUsedPools(gathered, options, context.probes),
-      ...earlier,
       replicas: findReplicas(gathered, earlier.occurrences, deadline.today()),
       ...(leaderScripts.length > 0 && { leaderScripts }),
       accepted: failoverStates.flatMap(([rule, state]) => (state === 'OK' ? rule : [])),

@@ -18,7 +18,7 @@ export function findRootCause(fault: Fault, { inquiry, cutOff }: FaultDetails): 
   const { cause } = fault
   const isSymptom: boolean = isUnexplained(cause) || (hasTrait(cause.rule, 'of traffic') && !cause.hasOwnFix)
   if (isSymptom || inquiry?.doubt || cutOff) return { certainty: 'unknown' }
-  return fault.isUnproven || (cause.isDoubted && fault.hurtsUsers)
+  return fault.isUnproven || ((cause.isDoubted || cause.hasRival) && fault.hurtsUsers)
     ? { certainty: 'suspected', finding: cause }
     : { certainty: 'proven', observation: cause }
 }

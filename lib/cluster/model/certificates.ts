@@ -52,8 +52,12 @@ export function listCertificates(snapshot: Snapshot, chosen?: State): Certificat
   })
 }
 
+export function listAllCertificates(snapshot: Snapshot, chosen?: State): Certificate[] {
+  return [...listCertificates(snapshot, chosen), ...listWebsiteCertificates(snapshot, chosen)]
+}
+
 /** Lists each certificate of the websites once for each place, with the first name that it serves. */
-export function listWebsiteCertificates({ websites, ended }: Snapshot, chosen?: State): Certificate[] {
+function listWebsiteCertificates({ websites, ended }: Snapshot, chosen?: State): Certificate[] {
   const all = (websites?.visits ?? []).flatMap(({ service, standby, name, answer }): Certificate | [] => {
     if (answer?.certificate === undefined || answer.certificate.isForeign) return []
     // Its issuer may have renewed it since.
@@ -86,7 +90,10 @@ function listOnDirectors(
   })
 }
 
-/** Returns the snapshot as it would be if no certificate were about to expire. One that has expired stays a fault. */
+/**
+ * Returns the snapshot as it would be if no certificate were about to expire. One that has expired stays a fault.
+ * It is the same object if there is none.
+ */
 export function ignoreExpiring(snapshot: Snapshot): Snapshot {
   const forgiveReport = (each: Report): Report => {
     const rest = each.certificates?.withoutWarning
@@ -99,8 +106,11 @@ export function ignoreExpiring(snapshot: Snapshot): Snapshot {
     return isWarning && each.certificateEnd !== undefined ? well : each
   }
   const { websites } = snapshot
-  // The judge can only use the model of its run while the snapshot is unchanged.
   const hasExpiring = websites?.visits.some(({ answer }) => answer && isExpiring(answer, answer.time))
+  const hasWarning: boolean =
+    snapshot.reports.some(each => forgiveReport(each) !== each) ||
+    snapshot.direct?.some(each => forgiveAnswer(each) !== each) === true
+  if (!hasExpiring && !hasWarning) return snapshot
   return {
     ...snapshot,
     reports: snapshot.reports.map(forgiveReport),

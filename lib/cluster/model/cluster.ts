@@ -3,7 +3,6 @@
  * evidence, and groups them by cause.
  */
 
-import { isDeepStrictEqual } from 'node:util'
 import { unique } from '@lvs/checks/core'
 import { type SimulatedCluster, simulateHealthyStart } from '@lvs/checks/simulation'
 import { toSiteKey } from '@lvs/objects/site'
@@ -13,7 +12,7 @@ import type { Report } from '#wire/answer.ts'
 import type { Certificate } from '#wire/certificate.ts'
 import type { Occurrence, TakeoverTimes } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import { listCertificates, listWebsiteCertificates } from './certificates.ts'
+import { listAllCertificates } from './certificates.ts'
 import { evaluate } from './evaluate/rules.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import type { Facts } from './facts.ts'
@@ -85,70 +84,24 @@ export interface Cluster
 /** The default grace period in seconds: enough for the reboot of a server. */
 const usualGrace: number = 300
 
-/**
- * Caches the model of a run, because only a snapshot passes from gathering to judging.
- * The key is the `views` of the snapshot, which its copies share.
- */
-const kept = new WeakMap<Snapshot['views'], { readonly from: Snapshot; readonly cluster: Cluster }>()
-
-/** The keys that a run adds to the snapshot after it has built the model. Of the stages, only `withSharedCauses` reads one. */
-const lateKeys: readonly (keyof Snapshot)[] = ['past', 'hasNoStore', 'savedState', 'notes', 'memory']
-
-/** Builds the model of a new snapshot, and caches it for the history and the judge. */
-export function buildAndCacheCluster(from: Snapshot): Cluster {
-  const cluster: Cluster = buildCluster(from, readStates(from))
-  if (cluster.failure === undefined) kept.set(from.views, { from, cluster })
-  return cluster
+/** A snapshot, with its model if the run has needed that to save its state. Whoever changes the snapshot drops the model. */
+export interface TakenSnapshot {
+  readonly snapshot: Snapshot
+  readonly cluster?: Cluster | undefined
 }
 
-/**
- * Returns the model of this run with the changes of the settings, which a run only knows after it has saved them.
- * It is only built again if clients have just vanished, because a change may be their suspect.
- */
-export function addChanges(cluster: Cluster, { views, past }: Snapshot): Cluster {
-  const from: Snapshot | undefined = kept.get(views)?.from
-  const isNew: boolean = cluster.evidence.silences.some(silence => silence.isNew)
-  return from && isNew ? buildAndCacheCluster({ ...from, past }) : cluster
-}
-
-/**
- * Returns the model of a snapshot: the cached one of this run, unless the caller has other facts. All services share the
- * occurrences and the history, so their model lacks the outdated objects and the ignored certificates of one service, and
- * the failure to save them. `states` come from --state.
- */
+/** Builds the model of a snapshot. `states` come from --state. */
 export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> = new Map()): Cluster {
-  const chosen = new Map([...readStates(taken), ...states])
-  const known = kept.get(taken.views)
-  if (
-    known === undefined ||
-    !hasSameFacts(known.from, taken) ||
-    !isDeepStrictEqual(chosen, readStates(taken))
-  )
-    return withSharedCauses(buildCluster(taken, chosen))
-  const { cluster } = known
-  const settings = new ClusterSettings(taken, cluster, cluster.certificates, cluster.occurrences)
-  const { hasNoStore, savedState, notes = [] } = taken
-  return withSharedCauses({ ...cluster, settings, hasNoStore, savedState, notes })
+  const saved = (taken.states ?? []).map(({ rule, state }) => [rule, state] as const)
+  return withSharedCauses(buildCluster(taken, new Map([...saved, ...states])))
 }
 
-/**
- * Joins the faults that share a cause, a symptom or a change.
- * This last step of grouping needs the changes of the settings, which a run only knows after it has saved them.
- */
+/** Joins the faults that share a cause, a symptom or a change. This last step of grouping reads the whole model. */
 function withSharedCauses(cluster: Cluster): Cluster {
   let joined: Cluster = cluster
   for (const join of [joinSharedCauses, joinSymptoms, joinByChange])
     joined = { ...joined, faults: join(joined) }
   return joined
-}
-
-function hasSameFacts(one: Snapshot, other: Snapshot): boolean {
-  const keys = Object.keys({ ...one, ...other }) as (keyof Snapshot)[]
-  return keys.every(key => lateKeys.includes(key) || isDeepStrictEqual(one[key], other[key]))
-}
-
-function readStates({ states = [] }: Snapshot): Map<string, State> {
-  return new Map(states.map(({ rule, state }) => [rule, state]))
 }
 
 function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Cluster {
@@ -159,9 +112,7 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
   const vouched = new Set<string | undefined>(snapshot.failoverTested)
   const evaluated: Problem[] = evaluate(facts)
   const weighed: Problem[] = weigh(evaluated, facts, chosen)
-  const certificates = [listCertificates, listWebsiteCertificates].flatMap(list =>
-    list(snapshot, chosen.get('certificate-expires')),
-  )
+  const certificates: Certificate[] = listAllCertificates(snapshot, chosen.get('certificate-expires'))
   const grouped: GroupedProblems = groupByCause(weighed, parts)
   const grace: number = snapshot.grace ?? usualGrace
   const occurrences: Occurrence[] = continueOccurrences(taken, { ...facts, ...grouped, evaluated, grace })

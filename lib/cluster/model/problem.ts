@@ -47,6 +47,8 @@ export interface Problem
   readonly reportedRule?: RuleId
   /** True if it also rests on an assumption, so one response is enough to dismiss it. */
   readonly isAssumed?: boolean
+  /** True if another cause fits as well, and no agent could read the fact that decides. */
+  readonly hasRival?: true
   /** Evidence contradicts it, so nobody should change a host because of it. */
   readonly isDoubted?: true
   /** Its first action ends it, so nobody needs to search for its cause. */

@@ -1,7 +1,7 @@
 /** Predicts the effect of unplanned failures: the death of a director or a server, or a failing tracker. */
 
-import { elsewhere, familyOf, fix, isLoopbackAddress, keysOf, namesOf, unique } from '@lvs/checks/core'
-import type { DescribedInstance, DetailedTracker } from '@lvs/checks/parsers'
+import { elsewhere, familyOf, isLoopbackAddress, keysOf, namesOf, unique } from '@lvs/checks/core'
+import type { DescribedInstance } from '@lvs/checks/parsers'
 import {
   type Event,
   isSameTracker,
@@ -10,24 +10,18 @@ import {
   type SimulatedDirector,
   type TrackerRef,
 } from '@lvs/checks/simulation'
-import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { addDirectors, addServers, assess } from './assess.ts'
 import { explainByProblem, findBrokenScript, isCertain } from './broken.ts'
+import { playScripts } from './failed-scripts.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, listVipAddresses, makeIdleEvent } from './moves.ts'
 import { explainStay } from './no-failover.ts'
-import {
-  describeQuestion,
-  type Prediction,
-  type SimulatedPrediction,
-  sortConcerns,
-  stateOf,
-} from './prediction.ts'
+import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
 import { listKnownPrograms, listSelfFinding, predictUntracked } from './programs.ts'
-import { cannotPredict, describeUnknownVipOwner, joinServices, unpredictable } from './sentences.ts'
+import { cannotPredict, joinServices, unpredictable } from './sentences.ts'
 import { findServerOn, findUsedServer, listPrograms } from './services/places.ts'
 import { predictLoss, predictServerFailure } from './services/server.ts'
 import { listSubjects } from './services/subjects.ts'
@@ -95,13 +89,8 @@ export function predictFailure(
     return [{ kind: isUnnoticed ? 'recovers' : 'fails', director, tracker }]
   })
   const promotions = listPromotions(cluster, events)
-  const played = assess(cluster, { kind: 'fail', ...failures[0] }, [
-    ...events.map(event => applyStoppingScript(event, cluster)),
-    ...promotions,
-  ])
-  const { after, ...prediction } = events.reduce(
-    (earlier, event) => qualifyScript(earlier, event, cluster),
-    played,
+  const { after, ...prediction } = playScripts(events, cluster, some =>
+    assess(cluster, { kind: 'fail', ...failures[0] }, [...some, ...promotions]),
   )
   const condition = joinWords(failures.map(failure => describeQuestion({ kind: 'fail', ...failure })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
@@ -231,76 +220,5 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
     because,
     actions: [elsewhere(action)],
     about: { host, instances, services: keysOf(services) },
-  }
-}
-
-/** Returns the tracked script that fails in this event. keepalived does not run a script that every instance ignores. */
-function findFailedScript(event: Event, { situation }: Cluster): DetailedTracker | undefined {
-  if (event.kind !== 'fails' || event.tracker.kind !== 'script') return undefined
-  return findSimulated(situation, event.director)
-    ?.model.instances.flatMap(listWatches)
-    .find(tracker => isSameTracker(tracker, event.tracker) && !tracker.ignoredFor)
-}
-
-/**
- * Turns the failure of a script that stops keepalived into that stop.
- * All VIPs of the director then move, whatever the weight of the script. It acts in its first run, so `fall` has no effect.
- */
-function applyStoppingScript(event: Event, cluster: Cluster): Event {
-  const script: DetailedTracker | undefined = findFailedScript(event, cluster)
-  const { director } = event
-  return script && cluster.findDirector(director)?.stoppers.get(script.name) === 'yes'
-    ? { kind: 'stops', director, delay: { least: 0, most: script.interval ?? 1 } }
-    : event
-}
-
-/** Names what a prediction has assumed about a failed script. One that stops keepalived moves all VIPs, whatever its weight is. */
-function qualifyScript(played: SimulatedPrediction, event: Event, cluster: Cluster): SimulatedPrediction {
-  const script: DetailedTracker | undefined = findFailedScript(event, cluster)
-  if (script === undefined) return played
-  const { name, looksFor } = script
-  const assume = (subject: string, reason: string): Gap[] => [
-    ...played.unseen,
-    { subject, reason, actions: [] },
-  ]
-  const isStay = ({ rule, about }: Concern): boolean =>
-    rule === 'vip-would-stay' && about.trackers?.includes(name) === true
-  switch (cluster.findDirector(event.director)?.stoppers.get(name)) {
-    case 'yes':
-      return {
-        ...played,
-        outcome: `the script stops keepalived: ${played.outcome}`,
-        unseen: assume(
-          `whether ${name} stops keepalived at each failure`,
-          'it has such a command, so the prediction assumes that',
-        ),
-      }
-    case 'maybe':
-      return {
-        ...played,
-        concerns: played.concerns.map(concern => (isStay(concern) ? doubtStay(concern, name) : concern)),
-      }
-    case 'no':
-      return played
-    default:
-      if (looksFor !== undefined || !played.concerns.some(isStay)) return played
-      return {
-        ...played,
-        unseen: assume(
-          `whether ${name} stops keepalived itself`,
-          'the prediction assumes that it only returns an exit code',
-        ),
-      }
-  }
-}
-
-function doubtStay(concern: Concern, script: string): Concern {
-  return {
-    ...concern,
-    ...unpredictable,
-    text: describeUnknownVipOwner(joinWords(concern.about.vips ?? [], 3) || 'the role MASTER'),
-    because: `${script} tries to stop keepalived, but that may fail or leave the VIPs there`,
-    actions: [elsewhere(fix('Use exit 1 instead, and track the script without weight'))],
-    isByDesign: true,
   }
 }

@@ -155,6 +155,11 @@ function describeDeafness({
       `a firewall keeps the adverts of ${sender} from ${director}`,
       inspect('Find its rule on the directors', 'lvs-checks status'),
     ]
+  if (reason === 'unheard')
+    return [
+      `${director} does not seem to get the adverts of ${sender}, and no check has found out why`,
+      inspect('Watch where they get lost, on both directors', 'sudo tcpdump -ni any vrrp'),
+    ]
   if (reason === 'unicast_peer')
     return [
       `${director} gets no adverts from ${sender}: their unicast peers do not match`,

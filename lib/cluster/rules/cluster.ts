@@ -187,6 +187,13 @@ export const clusterRules = {
     when: 'NAT: a service does not answer, and the director with its VIP lacks the gateway of the real servers',
     breaks: ['NAT'],
   },
+  'snat-without-conntrack': {
+    state: 'CRITICAL',
+    basis: 'inferred',
+    clients: 'all fail',
+    when: 'NAT: a service fails, and the SNAT rule of its director does nothing because net.ipv4.vs.conntrack is 0',
+    breaks: ['NAT'],
+  },
   'short-split-brain': {
     state: 'WARNING',
     basis: 'inferred',

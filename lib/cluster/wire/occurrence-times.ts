@@ -15,6 +15,8 @@ export function isCurrent(
   minKeptMs: number = 0,
 ): boolean {
   const { lifetime, maxAhead } = clusterFiles.occurrences
+  // Neither time nor a moved clock ends an alarm.
+  if (kind === 'alarm' && after === undefined) return true
   if (first > now + maxAhead || now - last > lifetime) return false
   switch (kind) {
     case 'outage':

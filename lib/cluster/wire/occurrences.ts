@@ -65,6 +65,8 @@ const silenceSchema = z.object({
   suspect: z.object({ text, change: optionalText }).optional(),
   /** The last run that has seen an outage of the service. */
   outageEnd: optionalTime,
+  /** Set if no run has seen it begin. */
+  isAfterPause: flag,
 })
 export type SavedSilence = TypeOf<typeof silenceSchema>
 
@@ -77,6 +79,8 @@ const clientRateSchema = z.object({
   /** The lowest rate of the last five to ten minutes, and that of the present period. */
   steady: optionalAmount,
   period: z.object({ since: time, lowest: amount }).optional(),
+  /** The last run that has seen regular clients from other networks. */
+  regular: optionalTime,
   /** The VIP owner, and when it has taken over. */
   host: optionalName,
   takeover: optionalTime,

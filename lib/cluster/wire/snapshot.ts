@@ -176,8 +176,6 @@ export interface Snapshot extends TypeOf<typeof snapshotSchema> {
   readonly description?: string
   /** Only in a snapshot that another service has taken: its age in seconds. */
   readonly age?: number
-  /** With --memory: the line that the last result has saved. */
-  readonly memory?: string
   /** With --certificates only: the certificates that earlier runs have seen. */
   readonly lastCertificates?: readonly Certificate[]
 }

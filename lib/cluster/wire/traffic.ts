@@ -7,6 +7,7 @@ import {
   maxPastBuckets,
   maxSources,
   type RequestFailure,
+  remoteClients,
   type TrafficSample as Sample,
   type SourceReport,
   type TimeBucket,
@@ -94,6 +95,7 @@ const traffic = z.object({
   lone: optionalAmount,
   rejected: z.object({ code, share, isWide: flag }).optional(),
   slowShare: share.optional(),
+  remote: arrayOf(seconds, remoteClients.regular).optional(),
   oneIn: amount.min(1).optional(),
 } satisfies KeysOf<Traffic>)
 

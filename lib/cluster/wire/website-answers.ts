@@ -33,18 +33,30 @@ export function isExpiring({ certificate }: Pick<WebsiteAnswer, 'certificate'>, 
 }
 
 /**
- * Returns what the certificate of a website has lost within the last day: its matching name, or trust.
- * Some websites never have a valid certificate. So only a loss counts, and after a day it seems to be meant.
+ * Returns what the certificate of a website has lost: its matching name, or trust.
+ * Some websites never have a valid certificate, so only a loss counts.
  */
-export function findCertificateLoss({ standby, answer }: WebsiteRequest): 'name' | 'trust' | undefined {
+export function findCertificateLoss({
+  standby,
+  answer,
+}: Pick<WebsiteRequest, 'standby' | 'answer'>): 'name' | 'trust' | undefined {
   if (standby !== undefined || answer?.certificate === undefined) return undefined
-  const { time, certificate, named = 0, trusted = 0 } = answer
-  if (certificate.isForeign) return time - named < dayMs ? 'name' : undefined
-  return certificate.problem && certificate.end > time && time - trusted < dayMs ? 'trust' : undefined
+  const { time, certificate, named, trusted } = answer
+  if (certificate.isForeign) return named ? 'name' : undefined
+  return certificate.problem && certificate.end > time && trusted ? 'trust' : undefined
+}
+
+/** Forgets the better certificate of a website, if --confirm-repair came after the response that shows its loss. */
+export function acceptCertificate(answer: WebsiteAnswer, confirmed: number): WebsiteAnswer {
+  const isAccepted: boolean = answer.time <= confirmed && findCertificateLoss({ answer }) !== undefined
+  return isAccepted ? { ...answer, named: undefined, trusted: undefined } : answer
 }
 
 /** Rates the response to a request. `unproven`: it has never worked, and the proxy may refuse the monitoring host on purpose. */
-export function ratePage({ kind, answer }: WebsiteRequest): 'good' | 'bad' | 'unproven' | undefined {
+export function ratePage({
+  kind,
+  answer,
+}: Pick<WebsiteRequest, 'kind' | 'answer'>): 'good' | 'bad' | 'unproven' | undefined {
   if (answer === undefined) return undefined
   const { status = 0, failure, isProven } = answer
   if (failure === undefined && status < (kind === 'listed' ? 400 : 500)) return 'good'

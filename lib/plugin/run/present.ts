@@ -48,7 +48,8 @@ export function present(call: Call, examined: UnrenderedResult, surroundings?: R
     const samples = listSamples(prefix, measured, { check: name, target: suite.describeTarget?.(call) ?? '' })
     return { exitCode, stdout: renderPrometheus(samples, describeFamilies(prefix)) }
   }
-  const facts = values.verbose > 2 ? examined.facts : undefined
+  const all = values.verbose > 2 ? examined.facts : undefined
+  const facts = all !== undefined && mode.selectFacts ? mode.selectFacts(all) : all
   const perfdata = mode.listLabels && fillLabels(mode.listLabels(values, examined.facts), metricsOf(finding))
   if (values.output === 'json') {
     // Not imported: it would slow down each start.

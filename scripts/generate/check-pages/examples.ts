@@ -241,7 +241,9 @@ export async function replayRun(command: string, run: Run): Promise<string> {
   if (call === undefined || 'exitCode' in call) throw new Error(`invalid call: ${command}`)
   const isOfCluster: boolean = examplesOfCluster.some(example => example.command === command)
   const answer: Answer | undefined = isOfCluster ? undefined : readRun(command, run)
-  const facts: unknown = answer?.facts ?? readSnapshot(run.scene, call.values as unknown as ClusterOptions)
+  const facts: unknown = answer?.facts ?? {
+    snapshot: readSnapshot(run.scene, call.values as unknown as ClusterOptions),
+  }
   const judged = applyStates(call, call.mode.judge(facts, call.values))
   // The runner adds what a check has not checked, so the facts lack it.
   const finding = answer === undefined ? judged : { ...judged, unchecked: answer.finding.unchecked }

@@ -89,6 +89,20 @@ const askAboutFlow = (...seconds: number[]) =>
     seconds.map(left => `UDP CB007105 9000 C000020A 0202 C000020C 0202 UDP         LOCAL      ${left}\n`),
   )
 
+function askAboutRemoved(expires: string, ...clients: string[]) {
+  const flows = clients.map(
+    each => `UDP ${each} 9000 C000020A 0202 C000020C 0202 UDP         LOCAL      250\n`,
+  )
+  const files = {
+    '/proc/net/ip_vs': titles,
+    '/proc/net/ip_vs_conn_sync': withTitle(flows.join('')),
+    '/proc/sys/net/ipv4/vs/expire_nodest_conn': `${expires}\n`,
+  }
+  const config = virtual('192.0.2.10 514', 'protocol UDP', real('192.0.2.11 514'), real('192.0.2.12 514'))
+  const commands = { 'ipvsadm -Sn': { stdout: kernel('-u 192.0.2.10:514 -s rr', '192.0.2.11:514') } }
+  return onHost({ config, files, commands, answers: { '192.0.2.11:514': '' } }, '--ipvsadm', '-t', '30')
+}
+
 /** The repeated health checks name the cause. */
 export const health: Scenarios = {
   'the health page has moved': {
@@ -303,6 +317,25 @@ export const health: Scenarios = {
     rules: ['udp-clients-stay', 'real-server-inhibited'],
     names: ['192.0.2.12:514', 'weight 0', 'connection refused'],
     hints: ['inhibit_on_failure', 'expire_nodest_conn=1'],
+  },
+  'a removed real server still has UDP flows': {
+    ...askAboutRemoved('0', 'CB007105', 'CB007106'),
+    state: 'WARNING',
+    rules: ['udp-clients-stay', 'real-server-missing'],
+    names: ['192.0.2.12:514', 'expire_nodest_conn is 0'],
+    hints: ['expire_nodest_conn=1'],
+  },
+  'IPVS ends the UDP flows of a removed real server': {
+    ...askAboutRemoved('1', 'CB007105', 'CB007106'),
+    state: 'WARNING',
+    rules: ['real-server-missing'],
+    names: ['192.0.2.12:514'],
+  },
+  'a removed real server only has the UDP flow of one client': {
+    ...askAboutRemoved('0', 'CB007105'),
+    state: 'WARNING',
+    rules: ['real-server-missing'],
+    names: ['192.0.2.12:514'],
   },
   'a failed real server only has an idle UDP flow': {
     ...askAboutFlow(299, 299, 297),

@@ -18,9 +18,9 @@ export function nameQuestion(probe: string, [first, second]: readonly unknown[])
 
 /** Probes that all call one function. ping runs through `command`, so that its output is a text like all others. */
 export function routeProbes(all: Probes, ask: (probe: string, asked: readonly unknown[]) => unknown): Probes {
-  // The memory of sudo only changes the order of two questions. No recorded host has the rules of --no-door.
+  // The memory of sudo only changes the order of two questions. No recorded host has the rules of --no-door, or remote clients.
   const routed = Object.keys(all)
-    .filter(probe => probe !== 'hasUsedSudo' && probe !== 'hasSudoRules')
+    .filter(probe => !['hasUsedSudo', 'hasSudoRules', 'attachedNetworks'].includes(probe))
     .map(probe => [probe, (...asked: unknown[]) => ask(probe, asked)])
   const probes: Probes = Object.fromEntries(routed)
   return {

@@ -12,6 +12,7 @@ import { order } from './5-order.ts'
 import { worseTraffic } from './6-worse-traffic.ts'
 import { wording } from './7-wording.ts'
 import { knownRisks } from './8-known-risks.ts'
+import { noRepair } from './9-no-repair.ts'
 import { describeViolations, type Law, type Result, tryLaws } from './support/law.ts'
 
 const { LAW, RECORDING } = process.env
@@ -24,6 +25,7 @@ const laws: Law[] = [
   worseTraffic,
   wording,
   knownRisks,
+  noRepair,
 ].filter(({ title }) => title.startsWith(LAW ?? ''))
 const isSample: boolean = bySweep(RECORDING === undefined, false)
 let results: Result[] = []

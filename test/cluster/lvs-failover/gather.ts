@@ -12,5 +12,6 @@ export async function gather(
   const call = readCall(check, ['--site', siteFile, '-t', '600', ...words])
   if ('exitCode' in call) throw new Error(call.stdout)
   const probes = probesOf(directors, site, asked)
-  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot
+  const { facts } = await examine(call, new AbortController().signal, { probes, colour: false })
+  return (facts as { snapshot: Snapshot }).snapshot
 }

@@ -48,9 +48,12 @@ class Host {
   collect(taken: Snapshot, options: Partial<OccurrenceOptions> = {}): Promise<Snapshot> {
     this.#now += 60_000
     const times = { began: this.#now - 2_000, ended: this.#now }
-    return watchStateDirectory(this.#probes, true, probes =>
-      playRun({ ...taken, ...times }, probes, { shared: { seconds: 70, isNew: true }, ...options }),
-    )
+    return watchStateDirectory(this.#probes, true, async probes => ({
+      snapshot: await playRun({ ...taken, ...times }, probes, {
+        shared: { seconds: 70, isNew: true },
+        ...options,
+      }),
+    })).then(({ snapshot }) => snapshot)
   }
 
   /** Runs the services in this order, several times. Returns the kinds and the states of the new notifications. */
@@ -71,7 +74,7 @@ class Host {
       previous: previousResults.parse(previous),
     } as ClusterOptions
     const memory: string | undefined = await loadAlarmState(options, this.#probes)
-    const snapshot: Snapshot = { ...(at === 1 ? await this.collect(taken) : taken), memory }
+    const snapshot = { ...(at === 1 ? await this.collect(taken) : taken), memory }
     const words: string[] = at === 1 ? [] : ['--alarm', `${at}`]
     const result = ask(snapshot, '--about', this.#about, '--previous', previous, ...words)
     const line: string | undefined = result.rest.find(each => each.startsWith(memoryLabel))

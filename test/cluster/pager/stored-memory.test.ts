@@ -28,7 +28,7 @@ async function alarm(words: readonly string[], files?: Map<string, string>, now 
     list: async () => [...(files?.keys() ?? [])].map(name => ({ name, bytes: 1 })),
     remove: async name => void files?.delete(name),
   }
-  const finding = call.mode.judge(withPorts({ 80: 'refused' }), call.values)
+  const finding = call.mode.judge({ snapshot: withPorts({ 80: 'refused' }) }, call.values)
   return (await call.mode.store?.(finding, call.values, { ...deafProbes, store }, now))?.memory
 }
 

@@ -5,14 +5,20 @@ import type { ClusterOptions } from '../../../lib/cluster/site/options/options.t
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { renderText } from '../../../lib/plugin/output/render.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
+import { models } from '../diagnose.ts'
 import { healthy, reportOf, withReports } from '../support.ts'
 
 /** What check_lvs_cluster prints about these facts. `line` is its first line, without state and perfdata. */
-export function ask(facts: Snapshot, ...words: readonly string[]) {
+export function ask(facts: Snapshot & { memory?: string }, ...words: readonly string[]) {
   const call = readCall(check, ['--site', '/etc/lvs-checks/shop.yaml', ...words])
   if ('exitCode' in call) throw new Error(call.stdout)
   const planned = findPlannedHosts(call.values as unknown as ClusterOptions, facts)
-  const finding = call.mode.judge({ ...facts, ...planned }, call.values)
+  const isSame = Object.keys(planned).length === 0 && !words.includes('--state')
+  const cluster = isSame ? models.get(facts) : undefined
+  const finding = call.mode.judge(
+    { snapshot: { ...facts, ...planned }, cluster, memory: facts.memory },
+    call.values,
+  )
   const output = renderText(finding, { service: check.service, verbosity: 0, colour: false, explainCommand })
   const [first = '', ...rest] = output.trimEnd().split('\n')
   const line = first.replace(/^.*? - | \| .*$/g, '')

@@ -22,7 +22,7 @@ const stop: string = 'systemctl stop keepalived'
 /** A pair whose script has too small a weight. */
 async function see(
   command: string,
-  { line = path, user = 'root', mode = 0o755 } = {},
+  { line = path, user = 'root', mode = 0o755, isTested = false } = {},
 ): Promise<{ config: Finding; look: Snapshot; answer: string }> {
   const write = (priority: number): string =>
     `vrrp_script chk {\nscript "${line}"\nuser ${user}\ninterval 5\nweight 2\n}\n${instance(priority, 'track_script {\nchk\n}')}`
@@ -44,7 +44,10 @@ async function see(
     state: 'OK',
     problems: [],
   } as const
-  const snapshot: Snapshot = await lookAt(pair(write, { reports: [report] }, { reports: [report] }))
+  const snapshot: Snapshot = {
+    ...(await lookAt(pair(write, { reports: [report] }, { reports: [report] }))),
+    failoverTested: isTested ? ['192.0.2.10'] : [],
+  }
   return {
     config,
     look: snapshot,
@@ -54,8 +57,8 @@ async function see(
 
 const listRules = (finding: Finding): unknown[] => statementsOf(finding).map(({ rule }) => rule)
 
-test('a script that stops keepalived moves the VIP, and no view blames its weight', async () => {
-  const { config, look, answer } = await see(stop)
+test('a script that stops keepalived moves a tested VIP, and no view blames its weight', async () => {
+  const { config, look, answer } = await see(stop, { isTested: true })
   expect(answer).toMatch(/^safe: .*the script stops keepalived: 192.0.2.10 moves to lvs2.* up to 5\.6 s/)
   expect(answer).toContain('not seen: whether chk stops keepalived at each failure')
   const views = new Views(look)
@@ -68,6 +71,7 @@ test('a script that stops keepalived moves the VIP, and no view blames its weigh
 })
 
 test.each([
+  [stop, 'root', /^cannot tell.*failover-tested/s],
   ['killall -9 keepalived', 'root', /^cannot tell/],
   [`{ ${stop}; systemctl start keepalived; }`, 'root', /^cannot tell/],
   [`sudo ${stop}`, 'nobody', /^cannot tell/],

@@ -121,6 +121,8 @@ export class Director {
       describeFile: async () => success({ inode: 1 }),
       describeSpace: async () => success({ total: 1e9, available: 1e9 }),
       listDirectory: async () => missing,
+      // The visitors from 65,536 on are neighbours.
+      attachedNetworks: async () => [{ address: '10.1.0.1', prefix: 16 }],
       store: makeStateDirectory(this.files),
       readFileEnd: async (path: string, max: number) => {
         const { bytes, time } = this.#flushed

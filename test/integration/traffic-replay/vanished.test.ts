@@ -10,6 +10,15 @@ import { Replay, type ReplayOptions } from './replay.ts'
 const end = 20 * minute
 const busy = generate({ seed: 1, hours: 1, visitsPerHour: 1_500 })
 const thin = generate({ seed: 2, hours: 1, visitsPerHour: 40 })
+/** Six requests a minute. */
+const quiet: Request[] = Array.from({ length: 360 }, (_, at) => ({
+  time: 10_000 * at,
+  visitor: 1 + (at % 19),
+  path: '/',
+  status: 200,
+  ms: 5,
+  server: at % 2,
+}))
 const sources = ['nginx', 'haproxy', 'counters'] as const
 
 const without = (all: readonly Request[], from = end, until = 60 * minute) =>
@@ -160,8 +169,8 @@ describe('after an outage', () => {
   const breakService = (snapshot: Snapshot) =>
     withReports(snapshot, { ...refusal, observed: { requests: [{ answers: false, servers: [] }] } })
 
-  async function playOutage(requests: readonly Request[]): Promise<Replay> {
-    const replay = await start(requests)
+  async function playOutage(requests: readonly Request[], options?: ReplayOptions): Promise<Replay> {
+    const replay = await start(requests, options)
     replay.edit = breakService
     expect(await play(replay, 25)).toBe('CRITICAL')
     replay.edit = snapshot => snapshot
@@ -185,6 +194,21 @@ describe('after an outage', () => {
     expect(await play(replay, 43)).toMatch(/OK$/)
   })
 
+  test.each(['nginx', 'haproxy'] as const)(
+    'it waits for the few regular clients of a quiet site, with %s',
+    async source => {
+      const neighbours = quiet
+        .slice(0, 200)
+        .map((each, at) => ({ ...each, time: end + 20_000 * at, visitor: 65_536 + (at % 5) }))
+      const all = [...without(quiet, end, 45 * minute), ...neighbours].sort(
+        (one, other) => one.time - other.time,
+      )
+      const replay = await playOutage(all, { source })
+      expect(await play(replay, 44)).toBe('CRITICAL')
+      expect(await play(replay, 47)).toBe('CRITICAL OK')
+    },
+  )
+
   test('it comes at once if they are back', async () => {
     expect(await play(await playOutage(without(busy, end, 24.5 * minute)), 26.5)).toBe('CRITICAL OK')
   })
@@ -195,5 +219,40 @@ describe('after an outage', () => {
 
   test('test requests are enough for a website without steady clients', async () => {
     expect(await play(await playOutage(without(thin)), 26.5)).toBe('CRITICAL OK')
+  })
+})
+
+describe('after an UNKNOWN', () => {
+  async function playPause(requests: readonly Request[], until: number): Promise<Replay> {
+    const replay = await start(requests)
+    const problem = { text: 'the monitoring host is cut off', actions: [] }
+    replay.edit = snapshot => ({ ...snapshot, problem, layout: emptyLayout('shop'), reports: [], views: [] })
+    expect(await play(replay, until)).toBe('UNKNOWN')
+    replay.edit = snapshot => snapshot
+    return replay
+  }
+
+  test.each([
+    ['busy', busy, 25],
+    ['busy', busy, 35],
+    ['quiet', quiet, 35],
+  ])('a RECOVERY waits for the clients of a %s site', async (_, requests, until) => {
+    const replay = await playPause(without(requests, end + minute, 45 * minute), until)
+    expect(await play(replay, 44)).toBe('UNKNOWN')
+    expect(await play(replay, 47)).toBe('UNKNOWN OK')
+  })
+
+  test('--confirm-repair ends it', async () => {
+    const replay = await playPause(without(busy), 35)
+    expect(await play(replay, 38)).toBe('UNKNOWN')
+    await replay.takeSnapshot({ 'confirm-repair': true })
+    expect(await play(replay, 40)).toBe('UNKNOWN OK')
+  })
+
+  test.each([
+    ['the clients are there', busy],
+    ['the site has had no regular clients', without(thin)],
+  ])('it ends at once if %s', async (_, requests) => {
+    expect(await play(await playPause(requests, 35), 36.5)).toBe('UNKNOWN OK')
   })
 })

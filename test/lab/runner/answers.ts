@@ -29,7 +29,8 @@ export async function judgeAgain(recorded: Answer): Promise<Answer & { readonly 
   const call = check && readCall(check, words)
   if (call === undefined || 'exitCode' in call) throw new Error(`invalid call: ${recorded.words.join(' ')}`)
   if (recorded.facts === undefined) return { ...recorded, text: `${recorded.finding.text}\n` }
-  const judged = applyStates(call, call.mode.judge(recorded.facts, call.values)) as Finding
+  const facts: unknown = call.mode.selectFacts ? { snapshot: recorded.facts } : recorded.facts
+  const judged = applyStates(call, call.mode.judge(facts, call.values)) as Finding
   const finding: Finding = { ...judged, unchecked: recorded.finding.unchecked }
   return {
     ...recorded,

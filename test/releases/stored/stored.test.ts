@@ -216,7 +216,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
     expect([exitCode, stdout]).toEqual([2, expect.stringContaining('port 80 of 192.0.2.10')])
 
     const again = { ...snapshotOf(release, 'one-outage'), began: time - 1_000, ended: time }
-    await recordSnapshot(again, readOptions(), host.probes)
+    await recordSnapshot({ snapshot: again }, readOptions(), host.probes)
     expect(await list()).toMatchObject([{ incidents: { length: incidents.length + 1 } }])
   })
 

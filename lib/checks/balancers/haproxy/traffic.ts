@@ -148,7 +148,8 @@ export async function followLogAlone(
   const logged: Traffics = await followLog(request, pools, log, probes, deadline)
   const shown = pools.flatMap(keys => {
     const isHttp = log.byPool.get(keys[0])?.some(({ status }) => status !== undefined) ?? true
-    return (showsClients(logged.get(keys[0])) ? keys : []).flatMap((key): [[string, Traffic]] | [] => {
+    const whole: Traffic | undefined = logged.get(keys[0])
+    return (showsClients(whole) || whole?.remote ? keys : []).flatMap((key): [[string, Traffic]] | [] => {
       const traffic: Traffic | undefined = logged.get(key)
       return traffic === undefined ? [] : [[key, isHttp ? traffic : { ...traffic, source: 'connections' }]]
     })
@@ -227,7 +228,7 @@ function addDetails(counted: Traffic, logged: Traffic): Traffic {
   const buckets = counted.buckets.map(bucket =>
     fits(bucket.failure?.kind) ? { ...bucket, failure } : bucket,
   )
-  return { ...counted, buckets, rejected: logged.rejected }
+  return { ...counted, buckets, rejected: logged.rejected, remote: logged.remote }
 }
 
 /** The number of successful requests that the counters must have, to show that a filtered log has them too. */

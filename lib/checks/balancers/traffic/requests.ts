@@ -72,7 +72,8 @@ export async function followRequests(
     time,
   )
   const regulars = collectClients(isOfRealServer ? pages.flatMap(({ served }) => served) : [])
-  const summaries = summarizeSubjects(requests, { since, pasts, slow, slowed, regulars, now: time })
+  const networks = await probes.attachedNetworks?.()
+  const summaries = summarizeSubjects(requests, { since, pasts, slow, slowed, regulars, networks, now: time })
   const buckets = new Map([...summaries].map(([key, each]) => [key, each.buckets]))
   const slowPages: LoggedPage[] =
     slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(request => slowed.has(request)))

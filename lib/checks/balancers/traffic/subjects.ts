@@ -1,6 +1,7 @@
 /** Sums the last minutes of a log for each subject: a program, a website, a pool or a server. */
 
 import { groupAlike } from '#core/group-alike.ts'
+import type { AttachedNetwork } from '#probe/host/attached-networks.ts'
 import type { LoggedRequest } from './logged-request.ts'
 import { memoizeByItems } from './memoize-lists.ts'
 import { sumPast } from './past.ts'
@@ -18,6 +19,7 @@ import {
   type TimeBucket,
   type Traffic,
 } from './traffic.ts'
+import { listRemoteAges, type ServedClient } from './visitors/remote.ts'
 
 export interface LogContext {
   /** For each subject, the time since which none of its requests is missing. */
@@ -28,12 +30,13 @@ export interface LogContext {
   readonly slowed: ReadonlySet<LoggedRequest>
   /** The clients that get pages successfully. */
   readonly regulars: ReadonlySet<string | undefined>
+  readonly networks: readonly AttachedNetwork[] | undefined
   readonly now: number
 }
 
 export interface SubjectSummary {
   readonly buckets: readonly TimeBucket[]
-  readonly details: Pick<Traffic, 'lone' | 'rejected' | 'slowShare'>
+  readonly details: Pick<Traffic, 'lone' | 'rejected' | 'slowShare' | 'remote'>
 }
 
 export function summarizeSubjects(
@@ -88,8 +91,16 @@ function summarizeSubject(
       lone: lone || undefined,
       rejected: summarizeRejected(present),
       slowShare: measureSlowShare(requests, context.slowed),
+      remote: listRemoteAges(listServed(requests, context.now), context.networks),
     },
   }
+}
+
+function* listServed(requests: readonly LoggedRequest[], now: number): Generator<ServedClient> {
+  for (const { client, time, failure, status = 0 } of requests.toSorted(
+    (one, other) => other.time - one.time,
+  ))
+    if (client !== undefined && !failure && status < 400) yield { client, age: (now - time) / 1000 }
 }
 
 /** True if all failures of the last minutes belong to one or two visitors, such as a crawler. */

@@ -116,6 +116,8 @@ export interface Traffic {
     | undefined
   /** The share of slow requests for pages that were fast before. */
   readonly slowShare?: number | undefined
+  /** The seconds since each of the last clients from other networks has got a response, the newest first. */
+  readonly remote?: readonly number[] | undefined
   /** Set if the numbers are an estimate: the source has only shown one of so many. */
   readonly oneIn?: number | undefined
 }

@@ -40,11 +40,12 @@ export const healthRules = {
   'udp-clients-stay': {
     ...inferredOutage,
     values: declareValues<HealthValues>(),
+    cases: { 'if it has left the table, and their flows have not yet expired': 'WARNING' },
     clients: 'some fail',
     shows: 'member',
     explains: ['real-server-inhibited'],
     when: 'a real server fails its health check and has weight 0, but UDP clients that keep their port still send to it',
-    reads: ['keepalived.conf', 'ip_vs table', 'ip_vs connections', 'connections'],
+    reads: ['keepalived.conf', 'ip_vs table', 'ip_vs connections', 'sysctls', 'connections'],
   },
   'real-server-missing': {
     ...serverDown,

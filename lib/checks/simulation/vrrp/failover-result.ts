@@ -90,6 +90,7 @@ export type AdvertRefusalReason =
   | 'unicast_peer'
   | 'multicast group'
   | 'packet filter'
+  | 'unheard' // the roles show that the adverts do not arrive, but nothing shows why
 
 /** Why the result of a simulation is uncertain. */
 export interface Doubt {

@@ -6,7 +6,7 @@ import type { DetailedTracker } from '#parsers/keepalived/election-settings.ts'
 import type { InstanceState, SecondsRange, TrackerRef } from '../cluster-state.ts'
 import { findRefusal } from './adverts.ts'
 import { assembleMachine } from './assemble.ts'
-import { type AssumedState, stateOf } from './assumed-state.ts'
+import { type AssumedState, reportOf, stateOf } from './assumed-state.ts'
 import {
   findEarlyReturn,
   findReplay,
@@ -242,15 +242,17 @@ function explainSplit(vipOwners: readonly SimulatedInstance[], { before }: Final
     const refusal =
       link === undefined ? findRefusal(sender.member, receiver.member, before.world.assumption) : link.refusal
     if (refusal === undefined) return undefined
-    const { reason, own, theirs, mark, blamesSender } = refusal
+    const { own, theirs, mark, blamesSender } = refusal
+    const { deafTo = [] } = reportOf(before.world.reports, receiver.member).director
+    const isLost: boolean = refusal.reason === 'packet filter'
+    const reason = isLost && !deafTo.includes(sender.member.director) ? 'unheard' : refusal.reason
     // A reload has brought the difference.
     const isNew = sender.member.isNext && !blamesSender
     const newMark = isNew
       ? findRefusal(receiver.member, sender.member, before.world.assumption)?.mark
       : undefined
     const blamed = blamesSender || isNew ? sender.member : receiver.member
-    const place =
-      reason === 'packet filter' ? {} : at(blamed, (isNew ? newMark : mark) ?? blamed.instance.mark)
+    const place = isLost ? {} : at(blamed, (isNew ? newMark : mark) ?? blamed.instance.mark)
     return {
       kind: 'deaf',
       director: receiver.member.director,

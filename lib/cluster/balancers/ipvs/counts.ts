@@ -20,11 +20,18 @@ export const ownConnections: number = 4
 /**
  * Returns the time buckets of each real server. An idle virtual server has none.
  * @param isWhole the list is complete. A sample rarely contains a client twice
+ * @param hasRemote true for the key of a virtual server that is not idle, however few connections it has
  */
-export function countConnections(pools: readonly PoolEntries[], isWhole: boolean): Map<string, TimeBucket[]> {
+export function countConnections(
+  pools: readonly PoolEntries[],
+  isWhole: boolean,
+  hasRemote?: (key: string) => boolean,
+): Map<string, TimeBucket[]> {
   const counted = pools.flatMap(({ key, isPinned, reach, servers }) => {
     const answered: Entry[] = servers.flatMap(({ entries }) => entries.filter(entry => !isUnanswered(entry)))
-    if (answered.filter(({ age }) => age < reach).length <= ownConnections * servers.length) return []
+    const isThin: boolean =
+      answered.filter(({ age }) => age < reach).length <= ownConnections * servers.length
+    if (isThin && !hasRemote?.(key)) return []
     const hasUnanswered: boolean = servers.some(({ entries }) => entries.some(isUnanswered))
     // With lc and wlc, all the forged addresses of a short flood may reach the same server.
     const clients = new Set(hasUnanswered ? answered.map(({ client }) => client) : [])

@@ -3,15 +3,22 @@
 import {
   continueTraffic,
   keyOfServer,
+  listRemoteAges,
   loadTraffic,
   maxRunIntervalSeconds,
   minFailures,
+  poolOf,
   shareOf,
   sumBuckets,
   type TimeBucket,
   type Traffic,
 } from '@lvs/checks/balancers'
-import { estimateStateTimeouts, type IpvsConnection, type TableService } from '@lvs/checks/parsers'
+import {
+  estimateStateTimeouts,
+  formatHexEndpoint,
+  type IpvsConnection,
+  type TableService,
+} from '@lvs/checks/parsers'
 import { type Probes, pause } from '@lvs/checks/probe'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { listByServer, type ServerTraffic, scaleTraffic } from '../traffic/select.ts'
@@ -44,9 +51,12 @@ export async function followConnections(
   const { services, connections, time, oneIn } = list
   const pools: PoolEntries[] = groupConnectionsByServer(services, connections)
   if (pools.length === 0) return []
-  const buckets = countConnections(pools, oneIn === undefined)
+  const networks = await probes.attachedNetworks?.()
+  const remote = new Map(pools.map(pool => [pool.key, listRemoteAges(listAnswered(pool), networks)]))
+  const buckets = countConnections(pools, oneIn === undefined, key => remote.get(key) !== undefined)
   const memory = await loadTraffic('ipvs', probes, deadline)
   const counted = await continueTraffic(memory, { source: 'connections', time, buckets })
+  for (const [key, each] of counted) counted.set(key, { ...each, remote: remote.get(poolOf(key)) })
   const scaled = [...counted, ...(await followHandshakes(pools, list, probes, deadline))].map(
     ([key, each]): [string, Traffic] => [
       key,
@@ -54,6 +64,12 @@ export async function followConnections(
     ],
   )
   return listByServer([...scaled, ...(await followLifetimes(pools, list, probes, deadline))])
+}
+
+function* listAnswered({ servers }: PoolEntries): Generator<{ client: string; age: number }> {
+  const answered: Entry[] = servers.flatMap(({ entries }) => entries.filter(entry => !isUnanswered(entry)))
+  for (const { client, age } of answered.sort((one, other) => one.age - other.age))
+    yield { client: formatHexEndpoint(client), age }
 }
 
 interface KeptHandshakes {
@@ -93,7 +109,7 @@ async function followLifetimes(
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
   const memory = await loadTraffic('ipvs-lifetimes', probes, deadline)
-  const known = new Set(memory.subjects.keys().map(key => key.split('\n', 1)[0]))
+  const known = new Set(memory.subjects.keys().map(poolOf))
   const watched = new Map<string, ConnectionListSample[]>(
     pools.filter(pool => known.has(pool.key) || isSuspicious(pool)).map(({ key }) => [key, []]),
   )

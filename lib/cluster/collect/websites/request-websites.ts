@@ -26,6 +26,7 @@ import { isService } from '#site/options/options.ts'
 import type { ClusterPlan } from '#site/plan/cluster-plan.ts'
 import { unpackHandover } from '#wire/handover-content.ts'
 import {
+  acceptCertificate,
   findCertificateLoss,
   identifyVisit,
   intervals,
@@ -68,7 +69,15 @@ export async function askWebsites(
   )
   // Another node may have seen a failure since the last good response on this one.
   const known = [...((await file.load()) ?? []), ...unpackHandover(options.handover?.packed).answers]
-  const answers: Answers = new Map(known.filter(([, { time }]) => file.isFresh(time, deadline.today())))
+  const { confirmed = 0 } = gathered.occurrences ?? {}
+  // However long a pause is, a website that has failed must not start again as a new one.
+  const isKept = (answer: WebsiteAnswer): boolean =>
+    file.isFresh(answer.time, deadline.today()) || isFailing(answer)
+  const answers: Answers = new Map(
+    known
+      .filter(([, answer]) => isKept(answer))
+      .map(([key, answer]) => [key, acceptCertificate(answer, confirmed)]),
+  )
   // A website that has worked is still tested while any director has it.
   const lost: PlannedVisit[] = missing.filter(({ visit }) => answers.get(identifyVisit(visit))?.isProven)
   const planned: PlannedVisit[] = [...offered, ...lost].slice(0, clusterLimits.visits)
@@ -81,6 +90,10 @@ export async function askWebsites(
     visits: planned.map(visit => addAnswer(visit, answers).visit),
     unreached: [...rest.unreached, ...failed],
   }
+}
+
+function isFailing(answer: WebsiteAnswer): boolean {
+  return ratePage({ kind: 'doubtful', answer }) === 'bad' || findCertificateLoss({ answer }) !== undefined
 }
 
 function addAnswer(planned: PlannedVisit, answers: Answers): PlannedVisit {

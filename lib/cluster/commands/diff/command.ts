@@ -21,11 +21,10 @@ import {
 import { type ClusterOptions, defaultClusterOptions } from '#site/options/options.ts'
 import { expandWords } from '#site/options/positional-arguments.ts'
 import { joinMoment } from '#site/options/time-option.ts'
-import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { formatRefusal, loadSnapshots } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { listSiteFiles } from '../status/site-files.ts'
-import { type StatusContext, takeSnapshots } from '../status/take-snapshots.ts'
+import { type StatusContext, type TakenSnapshots, takeSnapshots } from '../status/take-snapshots.ts'
 import { compareHosts, compareWithDisk, compareWithSnapshot, compareWithTime, type Diff } from './compare.ts'
 import { type DiffOptions, diffHelp, diffOptions } from './options.ts'
 
@@ -119,9 +118,11 @@ async function separateNames(
  * Returns the clusters that have all these hosts.
  * @throws UserError
  */
-function toClusters(found: SavedSnapshot | string, names: readonly string[]): Cluster[] {
+function toClusters(found: TakenSnapshots | string, names: readonly string[]): Cluster[] {
   if (typeof found === 'string') throw new UserError(found)
-  const all: Cluster[] = [found.snapshot, ...(found.others ?? [])].map(snapshot => makeCluster(snapshot))
+  const all: Cluster[] = [found.snapshot, ...(found.others ?? [])].map(
+    (snapshot, at) => found.clusters?.[at] ?? makeCluster(snapshot),
+  )
   if (all.some(({ isOneHost, settings }) => isOneHost && settings.listHosts().length === 0))
     throw new UserError('one host alone has nothing to compare', [
       fix('Use --site FILE, or name the directors', 'lvs-checks diff lvs1 lvs2 --ssh'),

@@ -33,7 +33,7 @@ import { renderStatusText } from './output/text.ts'
 import { addRuns, type ChartSamples, makeClusterDashboard } from './page/board.ts'
 import { renderPage } from './page/page.ts'
 import { withProgress } from './progress.ts'
-import { type StatusContext, takeSnapshots } from './take-snapshots.ts'
+import { type StatusContext, type TakenSnapshots, takeSnapshots } from './take-snapshots.ts'
 
 export interface CommandContext extends StatusContext {
   /** Whether stdout is a terminal with colours. */
@@ -81,7 +81,12 @@ export async function runStatus(
     const answer = makeStatusResult(
       values.certificates === undefined
         ? saved
-        : { ...saved, snapshot: ignoreExpiring(saved.snapshot), others: saved.others?.map(ignoreExpiring) },
+        : {
+            ...saved,
+            snapshot: ignoreExpiring(saved.snapshot),
+            others: saved.others?.map(ignoreExpiring),
+            clusters: undefined,
+          },
     )
     const failed = (values.html && replaceFile(values.html, renderNextPage(answer, saved.since))) ?? failure
     const result = addFailure(
@@ -122,7 +127,7 @@ async function findSnapshots(
   signal: AbortSignal,
   context: StatusContext,
   now: number,
-): Promise<SavedSnapshot | string> {
+): Promise<TakenSnapshots | string> {
   return (
     (await loadSnapshots(values, options, context, now).catch(formatRefusal)) ??
     withProgress(values.output, progress => takeSnapshots(options, signal, { ...context, progress }))

@@ -8,6 +8,7 @@ import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
 import type { CheckLoaders, Progress } from '#agent/run-check.ts'
 import { describeFailure } from '#agent/summarize.ts'
 import { gatherCluster } from '#gather.ts'
+import type { Cluster, TakenSnapshot } from '#model/cluster.ts'
 import { makeFailedSnapshot } from '#model/normalize/layout.ts'
 import { type ClusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
@@ -24,6 +25,11 @@ export interface StatusContext extends MonitoringHostContext {
   readonly recording?: { readonly interval: number | undefined } | undefined
 }
 
+export interface TakenSnapshots extends SavedSnapshot {
+  /** The models that the run has built already: that of `snapshot`, then those of `others`. */
+  readonly clusters?: readonly (Cluster | undefined)[]
+}
+
 /**
  * Takes snapshots of what the options name.
  * If they name nothing: of this host if it is a director or a real server, otherwise of the clusters of all site files.
@@ -33,7 +39,7 @@ export async function takeSnapshots(
   options: ClusterOptions,
   signal: AbortSignal,
   context: StatusContext,
-): Promise<SavedSnapshot | string> {
+): Promise<TakenSnapshots | string> {
   const isNamed = namesCluster(options) || options.call.length > 0
   const found = isNamed ? undefined : await listSiteFiles(context.siteDirectory, context.probes)
   if (found === undefined || (found.ok && found.value.length === 0))
@@ -55,10 +61,11 @@ async function takeSingleSnapshot(
   remarks: readonly string[],
   signal: AbortSignal,
   context: StatusContext,
-): Promise<SavedSnapshot | string> {
+): Promise<TakenSnapshots | string> {
   const problem = validateCommon(options) ?? validateCluster(options)
   if (problem !== undefined) return problem
-  return { snapshot: await gather(options, signal, context), remarks }
+  const { snapshot, cluster } = await gather(options, signal, context)
+  return { snapshot, remarks, clusters: [cluster] }
 }
 
 async function takeSiteSnapshots(
@@ -66,27 +73,35 @@ async function takeSiteSnapshots(
   options: ClusterOptions,
   signal: AbortSignal,
   context: StatusContext,
-): Promise<SavedSnapshot | string> {
+): Promise<TakenSnapshots | string> {
   const problem = validateCommon(options) ?? validateCluster({ ...options, site: paths[0] })
   if (problem !== undefined) return problem
   // Each cluster takes its own hosts from a list of downtimes, but would refuse the others in --planned.
   const shared = { ...options, cluster: undefined, planned: [], downtimes: options.planned }
   const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, context)))
-  const stranger = describeUnknownPlannedHost(options, all)
+  const stranger = describeUnknownPlannedHost(
+    options,
+    all.map(({ snapshot }) => snapshot),
+  )
   if (stranger !== undefined) return stranger
-  const [snapshot, ...others] = nameClusters(all, paths)
-  return snapshot === undefined ? 'no site file is given' : { snapshot, others }
+  const named: TakenSnapshot[] = nameClusters(all, paths)
+  const [snapshot, ...others] = named.map(each => each.snapshot)
+  if (snapshot === undefined) return 'no site file is given'
+  return { snapshot, others, clusters: named.map(({ cluster }) => cluster) }
 }
 
 /** Gives each cluster a distinct name. It is named after its file if it was not checked, or if another one has the same name. */
-function nameClusters(all: readonly Snapshot[], paths: readonly string[]): Snapshot[] {
-  const names = all.map(({ problem, layout }, at) =>
+function nameClusters(all: readonly TakenSnapshot[], paths: readonly string[]): TakenSnapshot[] {
+  const names = all.map(({ snapshot: { problem, layout } }, at) =>
     problem === undefined ? layout.name : nameAfterFile(paths[at] ?? ''),
   )
-  return all.map((facts, at) => {
+  return all.map((taken, at) => {
+    const { snapshot } = taken
     const usual = names[at] ?? ''
     const name = names.indexOf(usual) === names.lastIndexOf(usual) ? usual : basename(paths[at] ?? '')
-    return { ...facts, layout: { ...facts.layout, name } }
+    return name === snapshot.layout.name
+      ? taken
+      : { snapshot: { ...snapshot, layout: { ...snapshot.layout, name } } }
   })
 }
 
@@ -114,19 +129,19 @@ async function gather(
   options: ClusterOptions,
   signal: AbortSignal,
   context: StatusContext,
-): Promise<Snapshot> {
-  const snapshot = await gatherInTime(options, signal, context)
+): Promise<TakenSnapshot> {
+  const taken: TakenSnapshot = await gatherInTime(options, signal, context)
   const { recording, probes } = context
-  if (recording === undefined || signal.aborted || !namesCluster(options)) return snapshot
+  if (recording === undefined || signal.aborted || !namesCluster(options)) return taken
   const { recordSnapshot } = await import('#history.ts')
   const pause = recording.interval ?? (await findTimerInterval(options, probes))
   const { watchStateDirectory } = await import('#collect/watch-state-directory.ts')
   return watchStateDirectory(probes, false, async watched => {
-    await recordSnapshot(snapshot, options, watched, {
+    await recordSnapshot(taken, options, watched, {
       recorder: 'status',
       interval: Math.max(pause, options.timeout),
     })
-    return snapshot
+    return taken
   })
 }
 
@@ -145,7 +160,7 @@ async function gatherInTime(
   options: ClusterOptions,
   signal: AbortSignal,
   { checks, probes, progress, isForPage }: StatusContext,
-): Promise<Snapshot> {
+): Promise<TakenSnapshot> {
   using deadline = startDeadline(options.timeout, signal)
   const began = deadline.today()
   const facts = await Promise.race([
@@ -155,5 +170,5 @@ async function gatherInTime(
   const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [
     fix('Use a larger -t'),
   ])
-  return facts ?? makeFailedSnapshot(options.cluster ?? 'lvs', problem, began, deadline.today())
+  return facts ?? { snapshot: makeFailedSnapshot(options.cluster ?? 'lvs', problem, began, deadline.today()) }
 }

@@ -11,8 +11,11 @@ import type { RuleHandlers } from '../handlers.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
+import { doubtGateway, isMeantForSnat } from './snat.ts'
 
-export const gatewayHandlers: RuleHandlers = { gateway: { isUsual: isAnswerToDirector } }
+export const gatewayHandlers: RuleHandlers = {
+  gateway: { isUsual: isAnswerToDirector, interpret: doubtGateway, isDuplicate: isMeantForSnat },
+}
 
 /** Reports the gateways that are not on the director with the VIP. A service that responds needs none, as with SNAT. */
 export function judgeGateways(parts: ClusterParts): Problem[] {

@@ -11,6 +11,7 @@ import { routeHandlers } from './moved-addresses.ts'
 import { tableHandlers } from './other-servers.ts'
 import { standbyHandlers } from './standbys.ts'
 import { stopHandlers } from './stopping-scripts.ts'
+import { silenceHandlers } from './traffic/silence.ts'
 import { ownershipHandlers } from './vip-ownership.ts'
 
 export const handlerTables: readonly RuleHandlers[] = [
@@ -22,6 +23,7 @@ export const handlerTables: readonly RuleHandlers[] = [
   leaderHandlers,
   ownershipHandlers,
   routeHandlers,
+  silenceHandlers,
   sourceHandlers,
   standbyHandlers,
   stopHandlers,

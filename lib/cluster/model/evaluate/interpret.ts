@@ -12,6 +12,7 @@ import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { findFloatingRole, interpretForRole } from './floating-roles.ts'
 import { findHandler } from './handler-index.ts'
+import { limitToOwnServer } from './pinned-clients.ts'
 
 /** Returns what a finding means for the cluster; undefined if it is the usual state of this cluster. */
 export function interpretFinding(finding: Problem, facts: Facts): Problem | undefined {
@@ -20,7 +21,9 @@ export function interpretFinding(finding: Problem, facts: Facts): Problem | unde
   const role: FloatingRole | undefined = findFloatingRole(finding, facts)
   if (role !== undefined) return interpretForRole(finding, role)
   const { isUsual, interpret } = findHandler(finding.rule)
-  return isUsual?.(finding, facts) ? undefined : (interpret?.(finding, facts) ?? finding)
+  return isUsual?.(finding, facts)
+    ? undefined
+    : limitToOwnServer(interpret?.(finding, facts) ?? finding, facts)
 }
 
 /**

@@ -19,6 +19,7 @@ import { judgeLeaderships } from './leaders.ts'
 import { judgeLostSources } from './lost-sources.ts'
 import { judgeMovedAddresses } from './moved-addresses.ts'
 import { judgeReplicas } from './replicas.ts'
+import { judgeSnat } from './snat.ts'
 import { judgeStandbys } from './standbys.ts'
 import { judgePacketLoss } from './traffic/segments.ts'
 import { judgeSilences } from './traffic/silence.ts'
@@ -45,6 +46,7 @@ export const rules: readonly ClusterRule[] = [
   judgeOwnership,
   judgeReplicas,
   judgeSilences,
+  judgeSnat,
   judgeStandbys,
   judgeTraffic,
   judgeTrees,

@@ -35,6 +35,7 @@ import type { Facts } from '../facts.ts'
 import { findProgram } from '../hosts.ts'
 import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
+import { adviseConfirmation } from './traffic/actions.ts'
 
 type Group = NonEmpty<WebsiteRequest>
 type SeenCertificate = NonNullable<WebsiteAnswer['certificate']>
@@ -201,7 +202,7 @@ function reportFailure(own: Group, parts: ClusterParts): Problem {
   }
 }
 
-function reportLoss(own: Group, parts: ClusterParts): Problem {
+function reportLoss(own: Group, facts: Facts): Problem {
   const [first] = own
   const { subject, problem } = first.answer?.certificate ?? {}
   const isForeign: boolean = findCertificateLoss(first) === 'name'
@@ -211,7 +212,7 @@ function reportLoss(own: Group, parts: ClusterParts): Problem {
     ? 'a certificate with this name'
     : 'a trusted certificate with its whole chain'
   return {
-    ...locate(own, names, parts),
+    ...locate(own, names, facts),
     rule: 'website-failed',
     variant: findCertificateLoss(first),
     // Browsers fetch a missing intermediate certificate, and a CDN may trust other issuers.
@@ -223,7 +224,7 @@ function reportLoss(own: Group, parts: ClusterParts): Problem {
     values: { reason: 'certificate-untrusted' },
     actions: [
       fix(`Install ${install}, and reload the service`),
-      orElse(fix(`If clients accept it, give ${first.name} a downtime. This alarm ends after a day`)),
+      orElse(adviseConfirmation('this certificate is meant', facts.snapshot)),
     ],
   }
 }

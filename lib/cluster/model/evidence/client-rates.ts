@@ -3,14 +3,21 @@
  * A fault in front of the balancer leaves no error anywhere, and test requests may take another path than the clients.
  */
 
-import { maxRunIntervalSeconds, type TimeBucket, type Traffic } from '@lvs/checks/balancers'
+import { maxRunIntervalSeconds, remoteClients, type TimeBucket, type Traffic } from '@lvs/checks/balancers'
 import { namesOf, sumOf, unique } from '@lvs/checks/core'
 import type { ClientRate, Occurrence, SavedSilence } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import type { ClusterParts, Service } from '../parts.ts'
+import type { ClusterParts, DirectorTree, Service } from '../parts.ts'
 import { findTrafficThresholds, listActiveTrees, listTreeTraffic, mergeServiceTraffic } from '../traffic.ts'
-import { type ClientReading, readClients } from './client-readings.ts'
-import { findDrop, findRecentDrop, measureRate, measureReach } from './silence.ts'
+import { type ClientReading, measureRemoteClients, readClients } from './client-readings.ts'
+import {
+  findDrop,
+  findRecentDrop,
+  measureRate,
+  measureReach,
+  minMissing,
+  type TimeSeries,
+} from './silence.ts'
 import { findOwner, suspectChange, suspectFailover, type VipOwner } from './silence-suspects.ts'
 
 /** The clients of a service have vanished, or have not been seen since an outage. */
@@ -35,15 +42,22 @@ interface ServiceRun extends VipOwner {
   readonly service: Service
   readonly now: number
   readonly reading: ClientReading | undefined
+  /** The saved rate, however old it is. */
+  readonly saved: ClientRate | undefined
+  /** The saved rate, if it is recent enough for a comparison. */
   readonly last: ClientRate | undefined
+  /** Returns the seconds within which so many remote clients have got a response. */
+  readonly measureRemote: (count: number) => number
 }
 
 /** The steady rate is the lowest one of the last two periods of this length. So a burst does not count as usual. */
 const periodMs: number = 300_000
 /** A shorter reading says too little to change the steady rate. */
 const minReadingSeconds: number = 30
-/** How long a silence without a suspect is mentioned: if steady clients remain, and if none do. */
-const maxSilenceMs = { partial: 3_600_000, total: 86_400_000 }
+/** How long a silence without a suspect is mentioned while other steady clients are served. */
+const maxPartialMs: number = 3_600_000
+/** A longer time without a reading is a pause. With the default intervals, an UNKNOWN needs longer to notify. */
+const minPauseMs: number = 90_000
 
 /** True if an event or an outage explains a silence, so that only real clients end it. */
 export function isExplained({ suspect, outageEnd }: SavedSilence): boolean {
@@ -54,17 +68,31 @@ export function identifySilence({ key }: Service): string {
   return `silence ${key}`
 }
 
-/** Returns the rates that the last runs have saved, by the keys of their services. */
+/** Returns the rates that earlier runs have saved, by the keys of their services. Only --confirm-repair removes an old one. */
 export function loadClientRates({ occurrences, ended }: Snapshot): Map<string, ClientRate> {
-  const recent = occurrences?.rates?.filter(
-    ({ time }) => Math.abs(ended - time) < maxRunIntervalSeconds * 1000,
-  )
-  return new Map(recent?.map(rate => [rate.service, rate]))
+  const { rates = [], confirmed = 0 } = occurrences ?? {}
+  const kept: ClientRate[] = rates.filter(rate => isRecent(rate, ended) || rate.time > confirmed)
+  return new Map(kept.map(rate => [rate.service, rate]))
+}
+
+function isRecent({ time }: ClientRate, now: number): boolean {
+  return Math.abs(now - time) < maxRunIntervalSeconds * 1000
+}
+
+/** True if a rate is high enough to notice within a minute that its clients are gone. */
+export function isSteady(perSecond: number = 0): boolean {
+  return 60 * perSecond >= minMissing
+}
+
+/** True if a service had clients that would soon show a repair. */
+export function hasRegularClients({ steady, regular = 0, time }: ClientRate): boolean {
+  return isSteady(steady) || time - regular < periodMs
 }
 
 export function followClientRates(snapshot: Snapshot, parts: ClusterParts): ClientRates {
   const { ended: now, trafficSettings, planned = [], occurrences } = snapshot
-  const saved: Map<string, ClientRate> = loadClientRates(snapshot)
+  const rates: Map<string, ClientRate> = loadClientRates(snapshot)
+  const trees: readonly DirectorTree[] = listActiveTrees(parts)
   const alarms = new Map(
     occurrences?.list.filter(({ silence }) => silence).map(alarm => [alarm.subject, alarm]),
   )
@@ -73,9 +101,17 @@ export function followClientRates(snapshot: Snapshot, parts: ClusterParts): Clie
     ({ key }) => !parts.isOneHost && findTrafficThresholds(trafficSettings, [key]),
   )
   const all = watched.map(service => {
-    const last: ClientRate | undefined = saved.get(service.key)
-    const reading: ClientReading | undefined = readClients(service, listActiveTrees(parts), last, snapshot)
-    const run: ServiceRun = { service, now, reading, last, ...findOwner(service, last, parts, now) }
+    const saved: ClientRate | undefined = rates.get(service.key)
+    const last: ClientRate | undefined = saved && isRecent(saved, now) ? saved : undefined
+    const run: ServiceRun = {
+      service,
+      now,
+      saved,
+      last,
+      reading: readClients(service, trees, last, snapshot),
+      measureRemote: count => measureRemoteClients(service, trees, count),
+      ...findOwner(service, last, parts, now),
+    }
     const alarm: Occurrence | undefined = alarms.get(identifySilence(service))
     const open: ClientSilence | undefined = alarm && continueSilence(alarm, run)
     // A website in a downtime may have had most of the clients.
@@ -83,8 +119,10 @@ export function followClientRates(snapshot: Snapshot, parts: ClusterParts): Clie
     if (planned.some(name => names.includes(name))) return { silence: open }
     // The clients that remain after a batch job may vanish too.
     const wasAlarm: boolean = alarm?.silence !== undefined && isExplained(alarm.silence)
-    const silence = wasAlarm ? open : (findSilence(run, ofAll(service), snapshot, parts) ?? open)
-    return { silence, rate: continueRate(run, silence) }
+    const found = wasAlarm ? undefined : findSilence(run, ofAll(service), snapshot, parts)
+    const silence = wasAlarm ? open : found?.suspect ? found : (findAbsence(run) ?? found ?? open)
+    const rate: ClientRate | undefined = continueRate(run, silence)
+    return { silence, rate: rate && { ...rate, regular: continueRegular(run) } }
   })
   return {
     rates: all.flatMap(({ rate }) => rate ?? []),
@@ -134,15 +172,35 @@ function findSilence(
   return { ...rates, unit, service, since, suspect, isNew: true }
 }
 
+/** Returns a silence if the regular clients from before a pause are missing. Their rate may have changed for many reasons. */
+function findAbsence(run: ServiceRun): ClientSilence | undefined {
+  const { service, now, reading, saved } = run
+  if (!reading || !saved || !hasRegularClients(saved) || Math.abs(now - saved.time) < minPauseMs)
+    return undefined
+  const { time, steady: usual = 0, unit } = saved
+  // After a clock was set back, the requests of the last minute count.
+  const since: number = Math.min(time, now - minPauseMs)
+  const absence: ClientSilence = { service, since, usual, remaining: 0, unit, isNew: true }
+  return hasReturned(absence, run) ? undefined : { ...absence, isAfterPause: true }
+}
+
 /** Returns a saved silence, unless real clients or --confirm-repair have ended it. A later event is no suspect. */
 function continueSilence({ silence, first, after }: Occurrence, run: ServiceRun): ClientSilence | undefined {
   const { service, now, reading } = run
   if (silence === undefined || after !== undefined) return undefined
-  const open: ClientSilence = { ...silence, service, since: Math.min(first, now), isUnseen: !reading }
-  if (reading && hasReturned(open, reading, now)) return undefined
-  const { outageEnd, suspect } = silence
-  const maxMs: number = maxSilenceMs[findSteadyRate(run) ? 'partial' : 'total']
-  if (outageEnd === undefined) return suspect || (reading && now - first < maxMs) ? open : undefined
+  // The clock may have been set back.
+  const outageEnd: number | undefined = silence.outageEnd && Math.min(silence.outageEnd, now)
+  const open: ClientSilence = {
+    ...silence,
+    service,
+    since: Math.min(first, now),
+    outageEnd,
+    isUnseen: !reading,
+  }
+  if (hasReturned(open, run)) return undefined
+  const { suspect, isAfterPause } = silence
+  const isOver: boolean = findSteadyRate(run) ? now - first > maxPartialMs : !reading && !isAfterPause
+  if (outageEnd === undefined) return suspect || !isOver ? open : undefined
   // The repair of an outage is often a failover, at some time before the next run.
   return { ...open, suspect: suspectFailover(run, first, outageEnd + 60_000) ?? suspect }
 }
@@ -151,11 +209,14 @@ function continueSilence({ silence, first, after }: Occurrence, run: ServiceRun)
  * True if real clients get responses again. It needs not the usual rate, because the repair may come at night.
  * It only needs clearly more than the test requests, and than what has remained during the silence.
  */
-function hasReturned(
-  { since, usual, remaining }: ClientSilence,
-  { series, own, unit }: ClientReading,
-  now: number,
-): boolean {
+function hasReturned(silence: ClientSilence, { reading, now, measureRemote }: ServiceRun): boolean {
+  const { since, usual, remaining, suspect, outageEnd = since } = silence
+  // A few remote clients prove nothing if some have never left, or if a change may spare them.
+  const wasTotal: boolean = remaining === 0 && suspect?.change === undefined
+  if (wasTotal && measureRemote(remoteClients.ofRepair) < (now - outageEnd) / 1000) return true
+  if (reading === undefined) return false
+  const { own, unit } = reading
+  const series: readonly TimeSeries[] = reading.answered ?? reading.series
   const countAnswered = ({ requests, failed }: TimeBucket): number => requests - failed
   const seconds: number = Math.min(measureReach(series), (now - since) / 1000)
   // An older bucket may contain the clients from before the silence.
@@ -170,10 +231,16 @@ function hasReturned(
   return sumOf(after, countAnswered) > noise || (newest >= usual / 2 && measureRate(series, own) > 0)
 }
 
+/** Returns when a run has last seen regular clients, unless they have left since. */
+function continueRegular({ now, reading, saved, measureRemote }: ServiceRun): number | undefined {
+  if (measureRemote(remoteClients.regular) <= remoteClients.seconds) return now
+  return reading && measureRemote(remoteClients.ofRepair) === Infinity ? undefined : saved?.regular
+}
+
 /** Returns the rate for the next run. */
 function continueRate(run: ServiceRun, silence: ClientSilence | undefined): ClientRate | undefined {
-  const { service, now, reading, last, host, takeover } = run
-  if (reading === undefined) return last && { ...last, host, takeover }
+  const { service, now, reading, saved, last, host, takeover } = run
+  if (reading === undefined) return saved && { ...saved, host, takeover }
   const { unit, shared, totals, series, own } = reading
   const reach: number = measureReach(series)
   const known: ClientRate | undefined = findSteadyRate(run) === undefined ? undefined : last

@@ -1,11 +1,13 @@
 /** Selects the source that shows how many clients a service has: the log or the counters of a proxy, or IPVS. */
 
 import {
+  type Pool,
   type Server,
   type SourceReport,
   sumPresent,
   type Traffic,
   testRequestsPerRun,
+  type Website,
 } from '@lvs/checks/balancers'
 import { findNamed, sumOf, unique } from '@lvs/checks/core'
 import { ownConnections } from '#balancers/ipvs/counts.ts'
@@ -22,6 +24,8 @@ export interface ClientReading extends Pick<ClientRate, 'unit' | 'shared' | 'tot
   readonly series: readonly TimeSeries[]
   /** How many test requests one minute of it may contain. */
   readonly own: number
+  /** Set if `series` also counts the connections that get no answer. This shows which have got one. */
+  readonly answered?: readonly TimeSeries[] | undefined
 }
 
 /** Returns what shows the clients of a service, or undefined if no source does. `trees` only have the parts with clients. */
@@ -43,9 +47,24 @@ export function readClients(
   const servers: Server[] = branch.pools.flatMap(pool => pool.servers)
   const own: number = ownConnections * servers.length * Math.max(1, listRecentRuns(snapshot).length / 2)
   const counted: ClientReading | undefined = readCounters(service.branches, view, own, last, snapshot.ended)
-  const series =
-    service.key.startsWith('TCP') && !counted?.series.length && readConnectionList(servers, view, own)
-  return series ? { ...counted, unit: 'connection', series, own } : counted
+  const listed = service.key.startsWith('TCP') ? readConnectionList(servers, view, own) : undefined
+  if (counted?.series.length) return { ...counted, answered: listed }
+  return listed ? { ...counted, unit: 'connection', series: listed, own } : counted
+}
+
+/** Returns the seconds within which so many clients from other networks have got a response. Infinity if no source shows them. */
+export function measureRemoteClients(
+  { key }: Service,
+  trees: readonly DirectorTree[],
+  count: number,
+): number {
+  const all: Traffic[] = trees.flatMap(({ pools, websites, traffic = [] }) => {
+    const isOwn = ({ services }: Pool | Website): boolean => services.includes(key)
+    const parts = [...pools.filter(isOwn).flatMap(pool => [pool, ...pool.servers]), ...websites.filter(isOwn)]
+    const ofParts: Traffic[] = parts.flatMap(part => part.traffic ?? [])
+    return parts.length > 0 && ofParts.length === 0 ? traffic : ofParts
+  })
+  return all.reduce((min, { remote }) => Math.min(min, remote?.[count - 1] ?? min), Infinity)
 }
 
 /** Reads the list of TCP connections of IPVS. It needs neither root nor an earlier run. */
@@ -102,7 +121,9 @@ function readProxy(
     return { unit: 'request', series, own, shared: unique(parts.flatMap(({ services }) => services)).length }
   // The agent omits what has no line in a readable log.
   const isIdle: boolean =
-    !hasCounters && sources.length > 0 && sources.every(({ reason }) => reason === undefined)
+    !hasCounters &&
+    sources.length > 0 &&
+    [...ofProgram, ...sources].every(({ reason }) => reason === undefined)
   return isIdle ? { unit: 'request', series: [toSeries(0, 60)], own, shared: last?.shared } : undefined
 }
 

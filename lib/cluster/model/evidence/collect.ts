@@ -59,7 +59,9 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     list: (tree: DirectorTree, context: TrafficContext) => KeyedEntry[],
   ): KeyedEntry[] => trees.flatMap(tree => list(tree, makeContext(tree, snapshot, parts)))
   const clients: ClientRates = followClientRates(snapshot, parts)
-  const silent = new Set(clients.silences.map(({ service }) => service))
+  const silent = new Set(
+    clients.silences.flatMap(({ service, isAfterPause }) => (isAfterPause ? [] : service)),
+  )
   const readService = (service: Service): KeyedEntry[] => {
     const { key, vip } = service
     const place = { director: findVipOwner(vip), time }

@@ -1,4 +1,4 @@
-/** Turns the responses of old and new agents into facts and evidence. This is the first stage of the cluster model. */
+/** Turns the responses of the agents into facts and evidence. This is the first stage of the cluster model. */
 
 import { findNamed } from '@lvs/checks/core'
 import { AddressIndex } from '#site/plan/address-index.ts'
@@ -24,6 +24,11 @@ export function normalize(taken: Snapshot): Facts {
   const parts: ClusterParts = makeParts(snapshot)
   const evidence: Evidence = collectEvidence(snapshot, parts)
   return { ...parts, snapshot, roles, evidence, findings: readFindings(snapshot, parts) }
+}
+
+/** Returns only the hosts, VIPs and services of a snapshot. */
+export function readParts(taken: Snapshot): ClusterParts {
+  return makeParts(readSnapshot(taken, listFloatingRoles(taken)))
 }
 
 function readSnapshot(taken: Snapshot, roles: readonly FloatingRole[]): Snapshot {

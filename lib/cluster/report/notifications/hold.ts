@@ -7,6 +7,7 @@ import { type Action, inspect } from '@lvs/checks/core'
 import { state } from '@lvs/plugin'
 import { formatPhrase, type Phrase } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
+import { adviseConfirmation } from '#model/evaluate/traffic/actions.ts'
 import { describeSilences } from '#model/evaluate/traffic/silence.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
@@ -31,22 +32,27 @@ export function holdState(previous: PreviousResults, reason: string): Finding {
 
 /**
  * Keeps the alarm if clients are affected by a failure that is too new for a PROBLEM. That still forbids a RECOVERY.
- * So do the steady clients of a service, if none has been seen since its outage.
+ * So do the regular clients of a service, if none has been seen since its outage, or since the pause of an UNKNOWN.
  * `status` is the command that shows it.
  */
 export function holdAlarm(
   previous: PreviousResults,
-  { brief = [], evidence, ended }: Cluster,
+  { brief = [], evidence, ended, naming }: Cluster,
   status: string,
 ): Finding | undefined {
   const [last = 'OK'] = previous.states
   const impact = brief.find(({ place }) => place === 'service')
-  const awaited = evidence.silences.filter(({ outageEnd }) => outageEnd !== undefined)
+  const awaited = evidence.silences.filter(
+    ({ outageEnd, isAfterPause }) => outageEnd !== undefined || (isAfterPause && last === 'UNKNOWN'),
+  )
   const reason: Phrase | undefined =
     impact?.text ?? (awaited.length > 0 ? describeSilences(awaited, ended) : undefined)
   if (reason === undefined || !previous.isHard || last === 'OK') return undefined
   const text: string = `${beginSentence(formatPhrase(reason))}, so the alarm stays`
-  const actions: Action[] = [inspect('Next step on the monitoring host', status)]
+  const actions: Action[] = [
+    inspect('Next step on the monitoring host', status),
+    ...(impact ? [] : [adviseConfirmation('the service works for your clients', { naming })]),
+  ]
   return { ...state(last, sanitizeForNotification(text), { actions }), memory: repeatMemory(previous) }
 }
 

@@ -61,6 +61,11 @@ const headlines: readonly ConsequenceKind[] = [
     say: all => sayOfServices(all, 'gives wrong answers', 'give wrong answers'),
   },
   {
+    is: ({ rule }) => rule === 'udp-clients-stay',
+    say: all =>
+      `UDP clients stay with ${joinWords(listServers(all), 3)}, ${all[0].values.missing ? 'because net.ipv4.vs.expire_nodest_conn is 0' : 'despite weight 0'}`,
+  },
+  {
     is: ({ shows }) => shows === 'member',
     say: all => `${sayOf(listServers(all), 'fails', 'fail')} the health checks of ${listHosts(all)}`,
   },

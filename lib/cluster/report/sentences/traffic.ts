@@ -15,6 +15,7 @@ import { formatCount, joinWords, plural, upperFirst } from '@lvs/plugin/text'
 import { describeWindow } from '#balancers/traffic/sentences.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { describeSilences } from '#model/evaluate/traffic/silence.ts'
+import type { ClientSilence } from '#model/evidence/client-rates.ts'
 import { listUnseenServers } from '#model/evidence/clients.ts'
 import { isSuspicious } from '#model/evidence/evidence.ts'
 import { findRecentDrop } from '#model/evidence/silence.ts'
@@ -63,7 +64,7 @@ export function describeTrafficEvidence(
     hasClients && servers.length > 0
       ? `No log or counter shows the responses of ${joinWords(servers, 3)}`
       : [],
-    unseen.length === 0 || cluster.evidence.silences.length > 0 || (isLimitKnown && !hasClients)
+    unseen.length === 0 || listSeenSilences(cluster).length > 0 || (isLimitKnown && !hasClients)
       ? []
       : `${hasClients ? `For ${listTargets(unseen)}, only` : 'Only'} ${plural(unseen.length, 'the test request was', 'test requests were')} seen`,
     connections.requests > testRequestsPerRun
@@ -74,9 +75,15 @@ export function describeTrafficEvidence(
   return sentences.length === 0 ? [] : [sentences.join('. ')]
 }
 
+/** Omits the silences that follow a pause, because nobody has seen these clients stop. */
+function listSeenSilences({ evidence }: Cluster): ClientSilence[] {
+  return evidence.silences.filter(({ isAfterPause }) => !isAfterPause)
+}
+
 /** Says that the clients of some services or websites have stopped coming. Their work may be done, but a fault looks the same. */
 function describeSilence(cluster: Cluster): string | undefined {
-  const { silences, rates } = cluster.evidence
+  const { rates } = cluster.evidence
+  const silences: ClientSilence[] = listSeenSilences(cluster)
   if (silences.length > 0) return describeSilences(silences, cluster.ended)
   const steady = new Set(rates.flatMap(({ service, steady }) => (steady ? service : [])))
   const isIdle = (pool: Pool): boolean =>

@@ -315,7 +315,7 @@ export const statusOptions = {
   }),
   ...inSection('Alarms', {
     'confirm-repair': flag({
-      help: 'End the alarms about real clients. Use it after a repair, if too few visitors come to prove it.',
+      help: 'End the alarms about real clients and replaced certificates. Use it after a repair, if too few visitors come to prove it.',
     }),
     'forget-sources': flag({
       help: 'Forget which logs and statistics the hosts have had. Use it after you have removed one on purpose.',

@@ -54,7 +54,7 @@ function makeHost(files: Map<string, string> = new Map()) {
   const root: Probes = { ...nothing, monitoringStateDirectories: async () => [store] }
   const add = (snapshot: Snapshot, time: number, site = siteFile, recording?: RecordOptions) =>
     recordSnapshot(
-      { ...snapshot, began: time - 1000, ended: time },
+      { snapshot: { ...snapshot, began: time - 1000, ended: time } },
       { site, config: [], 'ssh-option': [] },
       { ...nothing, store },
       recording,
@@ -102,7 +102,7 @@ describe('recording', () => {
     const store = { ...nothing.store, list: () => Promise.reject(new Error('broken')) }
     const naming = { site: siteFile, config: [], 'ssh-option': [] }
     const gaps: unknown[] = []
-    await recordSnapshot(snapshots.o as Snapshot, naming, {
+    await recordSnapshot({ snapshot: snapshots.o as Snapshot }, naming, {
       ...nothing,
       store,
       noteGap: gap => gaps.push(gap.reason),

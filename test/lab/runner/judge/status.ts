@@ -1,22 +1,20 @@
 /** Compares the answer of `lvs-checks status` for one look with a scenario. */
 
 import { check } from '../../../../lib/cluster/checks/lvs-cluster.ts'
-import { makeStatus } from '../../../../lib/cluster/commands/status/output/status.ts'
+import { makeStatus, type Status } from '../../../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../../../lib/cluster/commands/status/output/text.ts'
 import type { Fault } from '../../../../lib/cluster/model/fault.ts'
 import type { Problem } from '../../../../lib/cluster/model/problem.ts'
 import type { Summary } from '../../../../lib/cluster/report/summary.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { readCall } from '../../../../lib/plugin/run/call.ts'
-import { withModel } from '../../../cluster/diagnose.ts'
 import type { Clients } from '../recordings.ts'
 import { type Cause, type Expected, listChoices, type Scenario } from '../scenario.ts'
 import type { Judging } from '../topology.ts'
 import { compareChanges } from './changes.ts'
 import type { Flaw } from './flaw.ts'
 
-export function compareStatus({ expect, topology }: Scenario, saved: Snapshot, clients?: Clients): Flaw[] {
-  const snapshot: Snapshot = withModel(saved)
+export function compareStatus({ expect, topology }: Scenario, snapshot: Snapshot, clients?: Clients): Flaw[] {
   const status = makeStatus(snapshot)
   const output: string = renderStatus(status, { colour: false, isVerbose: false })
   const texts: string[] = [
@@ -24,7 +22,7 @@ export function compareStatus({ expect, topology }: Scenario, saved: Snapshot, c
     ...compareCauses(expect, status, topology.judging ?? {}),
     ...compareWords(expect, output, clients),
     ...compareChanges(expect, status, output),
-    ...(expect.mails === 'none' ? listMails(snapshot) : []),
+    ...(expect.mails === 'none' ? listMails(status) : []),
   ]
   return texts.map(text => ({ text, detail: output }))
 }
@@ -94,11 +92,11 @@ export function* compareWords(
   if (failOften && callsServed.test(head)) yield 'it calls the clients served'
 }
 
-function listMails(snapshot: Snapshot): string[] {
+function listMails({ snapshot, cluster }: Status): string[] {
   return ['clients', 'redundancy'].flatMap(about => {
     const call = readCall(check, ['--site', 'shop.yaml', '--about', about])
     if ('exitCode' in call) throw new Error(call.stdout)
-    const { state, rule = 'no rule' } = call.mode.judge(snapshot, call.values)
+    const { state, rule = 'no rule' } = call.mode.judge({ snapshot, cluster }, call.values)
     return state === 'OK' ? [] : `mail: ${about} is ${state} (${rule})`
   })
 }

@@ -1,10 +1,14 @@
-/** Finds UDP clients that stay with a failed real server. Weight 0 does not end a flow, and each datagram renews it. */
+/**
+ * Finds UDP clients that stay with a failed real server. Weight 0 does not end a flow, and each datagram renews it.
+ * The flows of a removed server stay until they expire.
+ */
 
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatService } from '#core/service.ts'
-import { formatHexEndpoint } from '#parsers/ipvs/connections.ts'
+import { formatHexEndpoint, type IpvsConnection } from '#parsers/ipvs/connections.ts'
 import { noteTimeoutGap } from '#probe/gaps.ts'
 import { readConnections } from '#probe/host/ipvs.ts'
+import { readSysctl } from '#probe/host/sysctl.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -14,7 +18,7 @@ import type { DriftFacts, HealthFact } from '../../facts.ts'
 /** Milliseconds between the two readings. The timer of an idle flow then falls by at least two seconds. */
 const interval: number = 2_500
 
-/** Sets `hasFlows` in the failed health checks of the real servers with weight 0 that still get datagrams. */
+/** Sets `hasFlows` in the failed health checks of the real servers that keep their UDP clients. */
 export async function markKeptFlows(
   facts: DriftFacts,
   probes: Probes,
@@ -23,43 +27,76 @@ export async function markKeptFlows(
   const { health = [], table } = facts
   const failed = health.filter(({ service, verdict }) => verdict.result === 'failed' && /^UDP /.test(service))
   if (failed.length === 0 || !table.ok) return facts
-  const drained = new Set(
-    listServers(compareFacts(facts)).flatMap(({ drift, pair: { found, expected } }) =>
-      found?.weight === 0 && found.inactive !== 0
-        ? `${formatService(drift.expected.service)} ${expected.name}`
-        : [],
-    ),
+  const pairs = new Map(
+    listServers(compareFacts(facts)).map(({ drift, pair }) => [
+      `${formatService(drift.expected.service)} ${pair.expected.name}`,
+      pair,
+    ]),
   )
-  if (!failed.some(fact => drained.has(keyOf(fact)))) return facts
-  if (remaining(deadline) < interval + 1_000) {
-    noteTimeoutGap('the UDP flows of failed real servers', probes)
-    return facts
-  }
-  const before: Map<string, number> = await readTimers(table.value.pid, probes)
-  await pause(interval, deadline)
-  const after: Map<string, number> = await readTimers(table.value.pid, probes)
-  const isRenewed = (key: string): boolean =>
-    drained.has(key) && Number(after.get(key)) > Number(before.get(key)) - 2
+  const keys: string[] = failed.map(keyOf).filter(key => pairs.has(key))
+  const drained: string[] = keys.filter(key => {
+    const { weight, inactive } = pairs.get(key)?.found ?? {}
+    return weight === 0 && inactive !== 0
+  })
+  // A resolver takes a new port for each query.
+  const removed: string[] = keys.filter(key => !pairs.get(key)?.found && !key.includes(':53 '))
+  const { pid } = table.value
+  const kept: string[] = [
+    ...(await listRenewed(drained, pid, probes, deadline)),
+    ...(await listStranded(removed, pid, probes)),
+  ]
+  if (kept.length === 0) return facts
   return {
     ...facts,
     health: health.map(fact =>
-      failed.includes(fact) && isRenewed(keyOf(fact)) ? { ...fact, hasFlows: true } : fact,
+      failed.includes(fact) && kept.includes(keyOf(fact)) ? { ...fact, hasFlows: true } : fact,
     ),
   }
+}
+
+/** Returns those of the real servers with weight 0 that still get datagrams. */
+async function listRenewed(
+  keys: readonly string[],
+  pid: number | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string[]> {
+  if (keys.length === 0) return []
+  if (remaining(deadline) < interval + 1_000) {
+    noteTimeoutGap('the UDP flows of failed real servers', probes)
+    return []
+  }
+  const before: FlowsByServer = await readFlows(pid, probes)
+  await pause(interval, deadline)
+  const after: FlowsByServer = await readFlows(pid, probes)
+  const readTimer = (flows: readonly IpvsConnection[] | undefined): number =>
+    flows ? Math.max(...flows.map(({ left }) => left)) : Number.NaN
+  return keys.filter(key => readTimer(after.get(key)) > readTimer(before.get(key)) - 2)
+}
+
+/** Returns those of the removed real servers whose datagrams IPVS drops. The flows of one client may be test requests. */
+async function listStranded(
+  keys: readonly string[],
+  pid: number | undefined,
+  probes: Probes,
+): Promise<string[]> {
+  if (keys.length === 0) return []
+  const flows: FlowsByServer = await readFlows(pid, probes)
+  const used: string[] = keys.filter(key => new Set(flows.get(key)?.map(({ client }) => client)).size > 1)
+  const expires = used.length > 0 && (await readSysctl(['net', 'ipv4', 'vs', 'expire_nodest_conn'], probes))
+  return expires && valueIfOk(expires) === 0 ? used : []
 }
 
 function keyOf({ service, server }: HealthFact): string {
   return `${service} ${server}`
 }
 
-/** Returns the remaining seconds of the youngest flow of each real server. */
-async function readTimers(pid: number | undefined, probes: Probes): Promise<Map<string, number>> {
+type FlowsByServer = ReadonlyMap<string, readonly IpvsConnection[]>
+
+async function readFlows(pid: number | undefined, probes: Probes): Promise<FlowsByServer> {
   const flows = valueIfOk(await readConnections(pid, probes, undefined, 'UDP')) ?? []
   const groups = Map.groupBy(flows, ({ virtual, server, serverPort }) => `${virtual},${server} ${serverPort}`)
   return new Map(
-    [...groups].map(([key, own]) => [
-      `UDP ${key.split(',').map(formatHexEndpoint).join(' ')}`,
-      Math.max(...own.map(({ left }) => left)),
-    ]),
+    [...groups].map(([key, own]) => [`UDP ${key.split(',').map(formatHexEndpoint).join(' ')}`, own]),
   )
 }

@@ -46,25 +46,28 @@ export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
   ]
 }
 
-/** Judges the failed real servers that keep their UDP clients despite weight 0. */
+/** Judges the failed real servers that keep their UDP clients, despite weight 0 or their removal. */
 export function judgeKeptFlows(services: readonly ServiceDrift[]): Finding[] {
-  const kept = listServers(services).filter(({ pair }) => pair.health?.hasFlows)
-  if (kept.length === 0) return []
-  const pairs = kept.map(({ pair }) => pair)
-  const text = say`UDP clients stay with ${nameHosts(pairs)} despite weight 0, although the health check fails: ${listReasons(pairs) ?? ''}`
-  return [
-    report('udp-clients-stay', text, {
-      about: aboutServers(kept),
-      values: valuesOf(pairs),
-      actions: [
-        fix('Remove inhibit_on_failure from its virtual server, and reload keepalived'),
-        setSysctls(
-          [['net.ipv4.vs.expire_nodest_conn', 1]],
-          'Let IPVS end the flows of a removed real server',
-        ),
-      ],
-    }),
-  ]
+  const all = listServers(services).filter(({ pair }) => pair.health?.hasFlows)
+  const expire = setSysctls(
+    [['net.ipv4.vs.expire_nodest_conn', 1]],
+    'Let IPVS end the flows of a removed real server',
+  )
+  return groupAlike(all, ({ pair }) => pair.found === undefined).map(kept => {
+    const pairs = kept.map(({ pair }) => pair)
+    const facts = { about: aboutServers(kept), values: valuesOf(pairs) }
+    if (kept[0].pair.found === undefined) {
+      const text = say`UDP clients of ${nameHosts(pairs)} that keep their port get no answer: keepalived has removed it, but net.ipv4.vs.expire_nodest_conn is 0`
+      return report('udp-clients-stay', text, {
+        ...facts,
+        case: 'if it has left the table, and their flows have not yet expired',
+        actions: [expire],
+      })
+    }
+    const text = say`UDP clients stay with ${nameHosts(pairs)} despite weight 0, although the health check fails: ${listReasons(pairs) ?? ''}`
+    const remove = fix('Remove inhibit_on_failure from its virtual server, and reload keepalived')
+    return report('udp-clients-stay', text, { ...facts, actions: [remove, expire] })
+  })
 }
 
 /** Judges the failing real servers that keepalived checks so rarely that this check cannot wait for their removal. */

@@ -1,15 +1,15 @@
 import { orderBy, unique } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
-import { makeCluster } from '#model/cluster.ts'
+import { type Cluster, makeCluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { describeProblem } from '#model/names.ts'
 import { problemsOf } from '#model/problem.ts'
 import { listTexts, makeLines, type OutputLine } from '#report/sentences/budget.ts'
 import { makeTimeline, type Timeline } from '#report/sentences/timeline.ts'
 import { type Summary, summarizeCluster } from '#report/summary.ts'
-import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { drawPicture, type Picture } from '../picture/picture.ts'
+import type { TakenSnapshots } from '../take-snapshots.ts'
 
 /** The result of `lvs-checks status` for one cluster, from which all output formats are rendered. */
 export interface Status extends Summary {
@@ -27,8 +27,11 @@ export interface StatusResult {
 }
 
 /** Builds the status of a cluster from its snapshot. `since` is the length of the timeline, in seconds. */
-export function makeStatus(snapshot: Snapshot, since?: number): Status {
-  const cluster = makeCluster(snapshot)
+export function makeStatus(
+  snapshot: Snapshot,
+  since?: number,
+  cluster: Cluster = makeCluster(snapshot),
+): Status {
   const summary = summarizeCluster(cluster)
   const isChecked = cluster.failure === undefined
   const { directors, vips, services } = cluster
@@ -57,9 +60,15 @@ export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
   return unique(problemsOf(fault).map(problem => describeProblem(problem, cluster)))
 }
 
-export function makeStatusResult({ snapshot, others, remarks = [], since }: SavedSnapshot): StatusResult {
+export function makeStatusResult({
+  snapshot,
+  others,
+  remarks = [],
+  since,
+  clusters,
+}: TakenSnapshots): StatusResult {
   const [first = makeStatus(snapshot, since), ...rest] = [snapshot, ...(others ?? [])]
-    .map(snapshot => makeStatus(snapshot, since))
+    .map((snapshot, at) => makeStatus(snapshot, since, clusters?.[at]))
     .toSorted(orderBy(each => severity(each.state)))
   return { worst: addNotes(first, makeLines('notice', remarks)), others: others && rest }
 }

@@ -75,7 +75,7 @@ export function adviseOnTraffic(
 }
 
 /** Returns the action with which a person ends an alarm that no traffic can end. */
-export function adviseConfirmation(condition: string, { naming = [] }: Snapshot): Action {
+export function adviseConfirmation(condition: string, { naming = [] }: Pick<Snapshot, 'naming'>): Action {
   const command: string = `${writeCommandLine('status', naming)} --confirm-repair`
   return elsewhere(fix(`If ${condition}, run on the monitoring host`, command))
 }

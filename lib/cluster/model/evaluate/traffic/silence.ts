@@ -3,18 +3,25 @@
 import { type Action, describeAge, elsewhere, groupAlike, inspect, keysOf } from '@lvs/checks/core'
 import { count, joinWords } from '@lvs/plugin/text'
 import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
-import type { ClientSilence } from '../../evidence/client-rates.ts'
+import { type ClientSilence, isSteady } from '../../evidence/client-rates.ts'
 import type { Facts } from '../../facts.ts'
+import type { RuleHandlers } from '../../handlers.ts'
 import { listVipsOf, type Problem } from '../../problem.ts'
 import { listTargets } from '../../target-names.ts'
 import { adviseConfirmation } from './actions.ts'
 
+export const silenceHandlers: RuleHandlers = { 'clients-vanished': { isDuplicate: areRequestsFailing } }
+
+/** The seconds that a few clients may need to come back after a repair. */
+const quietSeconds: number = 600
+
 export function judgeSilences(facts: Facts): Problem[] {
   const { ended: now } = facts.snapshot
   // A failed test request has an alarm of its own, and after its repair the clients need a moment.
-  const isAlarm = ({ service, suspect, outageEnd }: ClientSilence): boolean =>
-    service.answers.or(true) &&
-    (outageEnd === undefined ? suspect !== undefined : now - outageEnd >= minSecondsForNotification * 1000)
+  const isAlarm = ({ service, suspect, outageEnd, usual }: ClientSilence): boolean => {
+    const waitMs: number = 1000 * (isSteady(usual) ? minSecondsForNotification : quietSeconds)
+    return service.answers.or(true) && (outageEnd === undefined ? !!suspect : now - outageEnd >= waitMs)
+  }
   const confirmation: Action = adviseConfirmation('the clients have left on purpose', facts.snapshot)
   return groupAlike(
     facts.evidence.silences.filter(isAlarm),
@@ -34,7 +41,7 @@ export function judgeSilences(facts: Facts): Problem[] {
       clients: isUnseen ? 'unknown' : 'some fail',
       values: {
         change: suspect?.change,
-        numbers: `The service had ${count(Math.round(60 * usual), unit)} a minute before`,
+        numbers: `The service had ${isSteady(usual) ? `${count(Math.round(60 * usual), unit)} a minute` : 'regular clients'} before`,
         lasted: Math.round((now - since) / 1000),
         symptom: isUnseen
           ? describeSilences(same, now)
@@ -54,13 +61,22 @@ export function judgeSilences(facts: Facts): Problem[] {
   })
 }
 
+/** True if the clients are only awaited because of failed requests, and these still show. */
+function areRequestsFailing({ services = new Set(), values }: Problem, all: readonly Problem[]): boolean {
+  const failing = new Set(
+    all.flatMap(({ traffic, services = [] }) => (traffic?.hasPast === false ? [...services] : [])),
+  )
+  return values.change === undefined && services.isSubsetOf(failing)
+}
+
 /** Describes vanished clients: `the clients of 192.0.2.10:80 stopped coming 2 min ago`. */
 export function describeSilences(all: readonly ClientSilence[], now: number): string {
-  const { usual, remaining, since, isUnseen } = all.reduce((one, other) =>
+  const { usual, remaining, since, isUnseen, isAfterPause } = all.reduce((one, other) =>
     other.usual > one.usual ? other : one,
   )
   const names: string = listTargets(all.map(({ service }) => service))
   if (isUnseen) return `no log or counter shows whether the clients of ${names} are back`
+  if (isAfterPause) return `no client of ${names} has been seen since the checks work again`
   const who: string = remaining > Math.min(1, usual / 10) ? 'most clients' : 'the clients'
   return `${who} of ${names} stopped coming ${describeAge((now - since) / 1000)} ago`
 }

@@ -1,0 +1,128 @@
+/** Predicts the failure of a tracked script. It may do more than return an exit code: some scripts stop keepalived. */
+
+import { elsewhere, fix, orElse } from '@lvs/checks/core'
+import type { DetailedTracker } from '@lvs/checks/parsers'
+import { type Event, isSameTracker, keyOf, listWatches } from '@lvs/checks/simulation'
+import type { Gap } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import type { Cluster } from '#model/cluster.ts'
+import type { Concern } from '#model/problem.ts'
+import { findSimulated } from './moves.ts'
+import type { SimulatedPrediction } from './prediction.ts'
+import { describeUnknownVipOwner, unpredictable } from './sentences.ts'
+
+/**
+ * Plays these events. A script that stops keepalived moves all VIPs of its director, in its first run.
+ * But it may fail to, so a VIP that its weight cannot move needs a proof.
+ */
+export function playScripts(
+  events: readonly Event[],
+  cluster: Cluster,
+  play: (events: readonly Event[]) => SimulatedPrediction,
+): SimulatedPrediction {
+  const plain: SimulatedPrediction = play(events)
+  const actual: Event[] = events.map(event => {
+    const script: DetailedTracker | undefined = findFailedScript(event, cluster)
+    const { director } = event
+    if (!script || cluster.findDirector(director)?.stoppers.get(script.name) !== 'yes') return event
+    const kept: string[] = plain.concerns.flatMap(each => (isStay(each, script) && each.about.vips) || [])
+    return kept.every(vip => hasMoved(vip, director, script, cluster))
+      ? { kind: 'stops', director, delay: { least: 0, most: script.interval ?? 1 } }
+      : event
+  })
+  const played: SimulatedPrediction = actual.every((event, at) => event === events[at]) ? plain : play(actual)
+  return events.reduce(
+    (earlier, event, at) => qualifyScript(earlier, event, actual[at] !== event, cluster),
+    played,
+  )
+}
+
+function isStay({ rule, about }: Concern, { name }: DetailedTracker): boolean {
+  return rule === 'vip-would-stay' && about.trackers?.includes(name) === true
+}
+
+/** True if the user has tested the failover of this VIP, or a run has seen this script move it. */
+function hasMoved(vip: string, from: string, script: DetailedTracker, cluster: Cluster): boolean {
+  const { services, directors, evidence, isVouched, findVip } = cluster
+  const vips = new Set(
+    cluster.vips.flatMap(({ address }) => (findVip(address).holders.includes(from) ? address : [])),
+  )
+  const failovers = directors.map(({ name: to }) => ({ from, to, event: keyOf(script), vips }))
+  return (
+    isVouched(vip) ||
+    services.some(
+      service =>
+        service.vip === vip &&
+        (isVouched(service) ||
+          failovers.flatMap(each => evidence.ofFailover(service, each) ?? []).some(({ flaw }) => !flaw)),
+    )
+  )
+}
+
+/** Returns the tracked script that fails in this event. keepalived does not run a script that every instance ignores. */
+function findFailedScript(event: Event, { situation }: Cluster): DetailedTracker | undefined {
+  if (event.kind !== 'fails' || event.tracker.kind !== 'script') return undefined
+  return findSimulated(situation, event.director)
+    ?.model.instances.flatMap(listWatches)
+    .find(tracker => isSameTracker(tracker, event.tracker) && !tracker.ignoredFor)
+}
+
+/** Names what a prediction has assumed about a failed script. */
+function qualifyScript(
+  played: SimulatedPrediction,
+  event: Event,
+  hasStopped: boolean,
+  cluster: Cluster,
+): SimulatedPrediction {
+  const script: DetailedTracker | undefined = findFailedScript(event, cluster)
+  if (script === undefined) return played
+  const { name, looksFor } = script
+  const assume = (subject: string, reason: string): Gap[] => [
+    ...played.unseen,
+    { subject, reason, actions: [] },
+  ]
+  if (hasStopped)
+    return {
+      ...played,
+      outcome: `the script stops keepalived: ${played.outcome}`,
+      unseen: assume(
+        `whether ${name} stops keepalived at each failure`,
+        'it has such a command, so the prediction assumes that',
+      ),
+    }
+  switch (cluster.findDirector(event.director)?.stoppers.get(name)) {
+    case 'yes':
+    case 'maybe':
+      return {
+        ...played,
+        concerns: played.concerns.map(concern =>
+          isStay(concern, script) ? doubtStay(concern, name) : concern,
+        ),
+      }
+    case 'no':
+      return played
+    default:
+      if (looksFor !== undefined || !played.concerns.some(each => isStay(each, script))) return played
+      return {
+        ...played,
+        unseen: assume(
+          `whether ${name} stops keepalived itself`,
+          'the prediction assumes that it only returns an exit code',
+        ),
+      }
+  }
+}
+
+function doubtStay(concern: Concern, script: string): Concern {
+  return {
+    ...concern,
+    ...unpredictable,
+    text: describeUnknownVipOwner(joinWords(concern.about.vips ?? [], 3) || 'the role MASTER'),
+    because: `${script} tries to stop keepalived, but that may fail or leave the VIPs there`,
+    actions: [
+      fix('Use exit 1 instead, and track the script without weight'),
+      orElse(fix('If you have seen it move the VIP, list that under failover-tested in the site file')),
+    ].map(elsewhere),
+    isByDesign: true,
+  }
+}
