@@ -36,8 +36,6 @@ const allowed = [
   "text.replaceAll(';', ',')",
   ".split(' | ').map(clean)",
   'command?.split(/; | && /)',
-  // Agents before 0.10.0 send only sentences.
-  String.raw`/ and \d+ more/.test(text)`,
 ]
 
 const readsWords = (line: string): boolean => readers.some(reader => reader.test(line))

@@ -35,8 +35,7 @@ test.each([
 })
 
 test('the cluster package rarely tests for a rule by its id', () => {
-  // These files convert the responses of released agents, whose rules cannot get new fields.
-  const exclude: string[] = ['lib/cluster/wire/older-*.ts', '**/node_modules']
+  const exclude: string[] = ['**/node_modules']
   const counts = globSync('lib/cluster/**/*.ts', { cwd: root, exclude })
     .map(file => ({ file, count: listRuleIdUses(read(file), ids).length }))
     .filter(({ count }) => count > 0)

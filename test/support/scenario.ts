@@ -182,6 +182,11 @@ export interface JsonResult {
   readonly omitted?: readonly string[]
 }
 
+/** Turns the facts that -vvv prints into those that the judge reads. */
+export function wrapFacts(mode: AnyMode, facts: unknown): unknown {
+  return mode.selectFacts ? { snapshot: facts } : facts
+}
+
 /** The result of a check for a scenario. The check parses its real command line. */
 export async function runScenario(
   check: Check,
@@ -193,9 +198,9 @@ export async function runScenario(
       ...mode,
       validate: facts === undefined ? mode.validate : undefined,
       gather: async (...given) => {
-        if (facts === undefined) gathered = await mode.gather(...given)
-        else gathered = mode.selectFacts ? { snapshot: facts } : facts
-        return gathered
+        const all = facts === undefined ? await mode.gather(...given) : wrapFacts(mode, facts)
+        gathered = mode.selectFacts?.(all) ?? all
+        return all
       },
     }),
   ) as unknown as Check['modes']

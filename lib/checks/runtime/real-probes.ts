@@ -46,7 +46,7 @@ export const realProbes: Probes = {
   listDirectory: async (...asked) => (await import('#probe/files/directory.ts')).listDirectory(...asked),
   readSysctls: async (...asked) =>
     (await import('#probe/files/network-sysctls.ts')).readNetworkSysctls(...asked),
-  attachedNetworks: async () => (await import('#probe/host/attached-networks.ts')).listAttachedNetworks(),
+  attachedNetworks: async () => (await import('#probe/net/attached-networks.ts')).listAttachedNetworks(),
   configFiles: async (...asked) => (await import('#probe/files/config-files.ts')).readConfigFiles(...asked),
   describeFile: async path => (await import('#probe/files/file-facts.ts')).describeFile(path),
   describeSpace: async (...asked) => (await import('#probe/files/disk-space.ts')).describeSpace(...asked),

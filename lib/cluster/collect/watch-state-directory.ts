@@ -2,18 +2,22 @@ import type { Failure, Outcome, Probes } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
 import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { formatHint } from '@lvs/plugin/text'
-import type { TakenSnapshot } from '#model/cluster.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
+
+interface WithSnapshot {
+  readonly snapshot: Snapshot
+}
 
 /**
- * Takes a snapshot, and adds the first failure of the state directory to it.
+ * Takes a snapshot, and adds the first failure of the state directory to it. Then it drops what was derived from the snapshot.
  * Only a refused write alarms, because the next write replaces a damaged file.
  * @param isService false for a call by hand, which only gets a note, so that it keeps its exit code on a read-only system
  */
-export async function watchStateDirectory(
+export async function watchStateDirectory<Taken extends WithSnapshot>(
   probes: Probes,
   isService: boolean,
-  takeSnapshot: (probes: Probes) => Promise<TakenSnapshot>,
-): Promise<TakenSnapshot> {
+  takeSnapshot: (probes: Probes) => Promise<Taken>,
+): Promise<Taken | WithSnapshot> {
   const gaps: Gap[] = []
   let refusal: Failure | undefined
   const write: Probes['store']['write'] = async (...asked) => {
@@ -21,13 +25,13 @@ export async function watchStateDirectory(
     if (!written.ok && written.kind === 'denied') refusal ??= written
     return written
   }
-  const taken: TakenSnapshot = await takeSnapshot({
+  const taken: Taken = await takeSnapshot({
     ...probes,
     store: { ...probes.store, write },
     noteGap: gap => (gap.kind === stateDirectoryGap.kind ? gaps.push(gap) : probes.noteGap?.(gap)),
   })
   const { snapshot } = taken
-  const addNote = (note: string): TakenSnapshot => ({
+  const addNote = (note: string): WithSnapshot => ({
     snapshot: { ...snapshot, notes: [...new Set(snapshot.notes).add(note)] },
   })
   if (refusal === undefined) return gaps[0] === undefined ? taken : addNote(gaps[0].reason)

@@ -167,3 +167,11 @@ export function problemsOf({
 export function listVipsOf(services: readonly Service[]): string[] {
   return unique(services.flatMap(({ vip }) => vip ?? []))
 }
+
+/** True if nothing has answered the connection of a test request. */
+export function isUnanswered({ rule, values }: Problem): boolean {
+  return (values.reason ?? rule) === 'no-answer' && values.isConnected !== true
+}
+
+/** An action with the label that says where to take it, such as `then on lvs1`. */
+export type PlacedAction = readonly [label: string, action: Action]

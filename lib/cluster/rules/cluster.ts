@@ -192,6 +192,7 @@ export const clusterRules = {
     basis: 'inferred',
     clients: 'all fail',
     when: 'NAT: a service fails, and the SNAT rule of its director does nothing because net.ipv4.vs.conntrack is 0',
+    explains: ['gateway'],
     breaks: ['NAT'],
   },
   'short-split-brain': {

@@ -19,6 +19,7 @@ import {
 } from '../../support/contract.ts'
 import { type Output, parseOutput } from '../../support/output.ts'
 import { deafProbes, probesThat, probesThatAnswer } from '../../support/probes.ts'
+import { wrapFacts } from '../../support/scenario.ts'
 import { simulateClock } from '../../support/simulated-clock.ts'
 import { takeSample } from '../../support/sweep.ts'
 
@@ -268,7 +269,7 @@ describe.each(takeSample(examples, 6))('$title', example => {
       )
       const gathered = await mode.gather(read.values, probesThatAnswer(given), deadline)
       deadline.stop()
-      expect(mode.judge(facts, read.values)).toEqual(mode.judge(gathered, read.values))
+      expect(mode.judge(wrapFacts(mode, facts), read.values)).toEqual(mode.judge(gathered, read.values))
     }
   })
 

@@ -1,7 +1,7 @@
 /** Sums the last minutes of a log for each subject: a program, a website, a pool or a server. */
 
 import { groupAlike } from '#core/group-alike.ts'
-import type { AttachedNetwork } from '#probe/host/attached-networks.ts'
+import type { AttachedNetwork } from '#probe/net/attached-networks.ts'
 import type { LoggedRequest } from './logged-request.ts'
 import { memoizeByItems } from './memoize-lists.ts'
 import { sumPast } from './past.ts'

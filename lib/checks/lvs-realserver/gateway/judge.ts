@@ -222,7 +222,7 @@ function reportRoute(subject: NatServices, route: DefaultRoute | undefined, isSe
   return report('gateway', text, {
     about: aboutTargets(served),
     clients: isSeen ? 'some fail' : 'unknown',
-    values: { family, gateway, interface: device },
+    values: { family, gateway, interface: device, mayUseSnat: !hasOwnGateway(subject) || undefined },
     actions: hasOwnGateway(subject) ? [change] : [checkSnat, orElse(change)],
   })
 }

@@ -12,6 +12,7 @@ export const gatewayRules = {
       client?: string
       family?: number
       mac?: string
+      mayUseSnat?: boolean
     }>(),
     clients: 'some fail',
     breaks: ['gateway', 'reach'],

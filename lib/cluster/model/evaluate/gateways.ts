@@ -3,14 +3,14 @@
  * Only the whole cluster shows whether they do.
  */
 
-import { fitToDirectors } from '@lvs/checks/advice'
+import { fitToDirectors, showSnat } from '@lvs/checks/advice'
 import { daemon, elsewhere, fix, groupAlike, inspect, thisHost, unique } from '@lvs/checks/core'
 import { joinWords, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import type { RuleHandlers } from '../handlers.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { ClusterParts } from '../parts.ts'
-import type { Problem } from '../problem.ts'
+import { isUnanswered, type PlacedAction, type Problem } from '../problem.ts'
 import { doubtGateway, isMeantForSnat } from './snat.ts'
 
 export const gatewayHandlers: RuleHandlers = {
@@ -60,4 +60,27 @@ function isAnswerToDirector({ values }: Problem, { directors }: ClusterParts): b
   return (
     values.gateway === undefined && directors.some(({ addresses }) => addresses.includes(`${values.client}`))
   )
+}
+
+/**
+ * Returns the steps to check the return path of a NAT service. Health checks pass without a return path.
+ * The agents behind NAT are often out of reach.
+ */
+export function adviseOnNat(problem: Problem, cluster: ClusterParts): PlacedAction[] {
+  const { rule, shows, values, services, servers: named } = problem
+  const [service] = services ?? []
+  const servers = service?.servers.filter(({ method, isSorry }) => method === 'NAT' && !isSorry) ?? []
+  const [holder] = cluster.findVip(service?.vip).holders
+  // If only the port of the response is wrong, the problem names no server.
+  const isUnheard: boolean =
+    shows === 'answers' || (rule === 'wrong-source' && named !== undefined) || isUnanswered(problem)
+  // A real server that fails a direct connection has no problem with its return path.
+  if (servers.length === 0 || holder === undefined || !isUnheard || values.direct) return []
+  const hosts: string[] = [...(named ?? new Set(servers.map(({ address }) => cluster.index.nameOf(address))))]
+  const route = inspect(`With NAT, the answers must pass ${holder}. Check the gateway`, 'ip route')
+  const snat = inspect('If it should use SNAT or MASQUERADE, check both settings', showSnat)
+  return [
+    [`next step on ${joinWords(hosts, 3)}`, route],
+    [`then on ${holder}, as root`, snat],
+  ]
 }

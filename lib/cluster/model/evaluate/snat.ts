@@ -1,8 +1,9 @@
 /** Real servers behind NAT need the director as their gateway, or SNAT. The settings of the director show which is meant. */
 
-import { setSysctls, showSnat } from '@lvs/checks/advice'
+import { setSysctls } from '@lvs/checks/advice'
 import { type Action, findNamed, fix, groupAlike, keysOf, type Setting, thisHost } from '@lvs/checks/core'
 import { contains, readAddressRange } from '@lvs/checks/parsers'
+import { isListedInExplains } from '@lvs/checks/rules'
 import { say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import type { Facts } from '../facts.ts'
@@ -61,9 +62,11 @@ function translates(rule: Setting, { vip, servers }: Service): boolean {
 }
 
 /** True if the directors are meant to use SNAT, so that the routes of the real servers are right. */
-export function isMeantForSnat({ vips = new Set() }: Problem, all: readonly Problem[]): boolean {
-  const covered = all.flatMap(({ rule, vips = [] }) => (rule === 'snat-without-conntrack' ? [...vips] : []))
-  return covered.length > 0 && vips.isSubsetOf(new Set(covered))
+export function isMeantForSnat(problem: Problem, all: readonly Problem[]): boolean {
+  const covered = all.flatMap(each =>
+    each.breaks?.includes('NAT') && isListedInExplains(each, problem) ? [...(each.vips ?? [])] : [],
+  )
+  return covered.length > 0 && (problem.vips?.isSubsetOf(new Set(covered)) ?? true)
 }
 
 /** Marks a route that may be right with SNAT, unless the firewall of each active director is known. */
@@ -73,7 +76,7 @@ export function doubtGateway(finding: Problem, { directors, snapshot }: Facts): 
       ({ host, settings }) => host === name && settings?.some(({ kind, used }) => kind === 'filter' && used),
     )
   const isOpen: boolean =
-    finding.actions.some(({ command }) => command === showSnat) &&
+    finding.values.mayUseSnat === true &&
     !directors.every(({ name, isActive }) => !isActive || showsFirewall(name))
   return isOpen ? { ...finding, hasRival: true } : finding
 }

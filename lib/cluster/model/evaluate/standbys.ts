@@ -1,7 +1,8 @@
 /** Reports the standbys that fail a request for a service which the directors serve themselves. */
 
+import { adviseNonlocalBind } from '@lvs/checks/advice'
 import { formatLogCommand } from '@lvs/checks/balancers'
-import { elsewhere, fix, inspect, thisHost } from '@lvs/checks/core'
+import { addLastingSteps, elsewhere, familyOf, fix, type Hint, inspect, thisHost } from '@lvs/checks/core'
 import { say } from '@lvs/plugin/text'
 import { clusterRules } from '#rules/cluster.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -9,8 +10,9 @@ import type { Facts } from '../facts.ts'
 import type { RuleHandlers } from '../handlers.ts'
 import { findProgram } from '../hosts.ts'
 import { chooseSsCommand, nameService } from '../names.ts'
-import type { Service, Vip } from '../parts.ts'
+import type { ClusterParts, Service, Vip } from '../parts.ts'
 import { isOfWebsite, type Problem, shareService } from '../problem.ts'
+import type { ClusterSettings } from '../settings/settings.ts'
 
 export const standbyHandlers: RuleHandlers = { 'standby-failed': { isDuplicate: isExplainedByAgent } }
 
@@ -73,4 +75,26 @@ function isExplainedByAgent(problem: Problem, all: readonly Problem[]): boolean 
     !isOfWebsite(problem) &&
     all.some(other => other.host === problem.host && isCause(other) && shareService(problem, other))
   )
+}
+
+/**
+ * Advises ip_nonlocal_bind if the service of a standby is down, and the VIP owner shows that it listens on the VIP itself.
+ * The standby cannot find the files of every program that has failed to start.
+ */
+export function adviseOnAbsentVip(
+  problem: Problem,
+  { findVip, findDirector, settings }: ClusterParts & { readonly settings: ClusterSettings },
+): Hint | undefined {
+  const { host, values, actions, services = [] } = problem
+  if (values.role !== 'standby' || !hasTrait(values.reason, 'no socket')) return undefined
+  if (values.unit !== undefined || 'listensOn' in values || actions[0]?.command !== undefined)
+    return undefined
+  const sysctls = settings.read(settings.of(host).sections.find(({ kind }) => kind === 'sysctl')) ?? []
+  const isForbidden = (vip: string): boolean =>
+    sysctls.some(({ name, value }) => name === `net.ipv${familyOf(vip)}.ip_nonlocal_bind` && value === '0')
+  const vips: string[] = [...services].flatMap(({ key, vip }) => {
+    const held = findDirector(findVip(vip).holders[0])?.sockets.find(socket => socket.key === key)
+    return vip !== undefined && held?.socket === 'VIP only' && isForbidden(vip) ? vip : []
+  })
+  return vips.length === 0 ? undefined : addLastingSteps([adviseNonlocalBind(vips, undefined)])
 }

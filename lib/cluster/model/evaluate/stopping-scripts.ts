@@ -1,9 +1,11 @@
 /** Names the tracked script that may have stopped keepalived. Until keepalived has ended, such a script is only advice. */
 
 import { inspect } from '@lvs/checks/core'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
+import type { Fault } from '../fault.ts'
 import type { RuleHandlers } from '../handlers.ts'
-import type { Problem } from '../problem.ts'
+import type { PlacedAction, Problem } from '../problem.ts'
 
 export const stopHandlers: RuleHandlers = { 'keepalived-not-running': { interpret: addStoppingScript } }
 
@@ -20,4 +22,14 @@ function addStoppingScript(finding: Problem, { snapshot }: Facts): Problem {
     values: { ...values, stopper: /\/(?:ba|da)?sh$/.test(script) ? '' : script },
     actions: actions.toSpliced(1, 0, check),
   }
+}
+
+/** Returns the start of each keepalived that a dead service has stopped. It does not return with the service. */
+export function adviseOnStepDown({ cause, consequences }: Fault): PlacedAction[] {
+  if (!hasTrait(cause.rule, 'no socket')) return []
+  return consequences.flatMap(({ rule, shows, host, actions: [start] }) =>
+    shows === 'keepalived' && hasTrait(rule, 'absence') && start !== undefined
+      ? [[`then on ${host}`, start] as const]
+      : [],
+  )
 }

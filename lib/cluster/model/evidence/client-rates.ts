@@ -122,7 +122,7 @@ export function followClientRates(snapshot: Snapshot, parts: ClusterParts): Clie
     const found = wasAlarm ? undefined : findSilence(run, ofAll(service), snapshot, parts)
     const silence = wasAlarm ? open : found?.suspect ? found : (findAbsence(run) ?? found ?? open)
     const rate: ClientRate | undefined = continueRate(run, silence)
-    return { silence, rate: rate && { ...rate, regular: continueRegular(run) } }
+    return { silence, rate: rate && { ...rate, regular: continueRegular(run, silence) } }
   })
   return {
     rates: all.flatMap(({ rate }) => rate ?? []),
@@ -232,7 +232,11 @@ function hasReturned(silence: ClientSilence, { reading, now, measureRemote }: Se
 }
 
 /** Returns when a run has last seen regular clients, unless they have left since. */
-function continueRegular({ now, reading, saved, measureRemote }: ServiceRun): number | undefined {
+function continueRegular(
+  { now, reading, saved, measureRemote }: ServiceRun,
+  silence: ClientSilence | undefined,
+): number | undefined {
+  if (silence !== undefined) return undefined
   if (measureRemote(remoteClients.regular) <= remoteClients.seconds) return now
   return reading && measureRemote(remoteClients.ofRepair) === Infinity ? undefined : saved?.regular
 }

@@ -9,7 +9,7 @@ import type { SettingChange } from '#wire/settings/pack.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { ClusterParts, Service } from '../parts.ts'
 import { joinHosts } from '../settings/changes.ts'
-import { findChangeSeverity, findSettingArea } from '../settings/effect.ts'
+import { allowsMore, isOfNetwork, isOfRouting } from '../settings/effect.ts'
 import { describeChange } from '../settings/sentences.ts'
 import { ClusterSettings } from '../settings/settings.ts'
 
@@ -85,10 +85,12 @@ export function suspectChange(
  */
 function canStopClients(change: SettingChange, parts: ClusterParts): boolean {
   const { kind, name, before, after } = change
-  const [area, severity] = [findSettingArea(change), findChangeSeverity(change)]
-  if (area === 'requests') return severity === 'drastic'
-  if (area !== 'packets' || severity === 'mild') return false
-  if (kind === 'sysctl' || kind === 'link') return /rp_filter|default_ttl/.test(name)
+  if (isOfRouting(change)) return true
+  if (!isOfNetwork(change) || allowsMore(change)) return false
+  if (kind === 'sysctl' || kind === 'link')
+    return (
+      /(?<!\.lo\.)rp_filter/.test(name) || (name.endsWith('default_ttl') && Number(after) < Number(before))
+    )
   if (name === 'route default' || (kind === 'filter' && after === undefined)) return true
   const own: string[] = ['127.0.0.1', ...listAllHosts(parts).flatMap(({ addresses }) => addresses)]
   const words: string[] = `${name} ${after ?? before}`.match(wordOfSetting) ?? []

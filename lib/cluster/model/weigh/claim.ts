@@ -8,7 +8,7 @@ import { type EvidenceEntry, isSuspicious } from '../evidence/evidence.ts'
 import type { ClientTarget } from '../fault.ts'
 import type { Service } from '../parts.ts'
 import { isLeftOver, listTestedServices } from '../services.ts'
-import { findChangeSeverity, findSettingArea } from '../settings/effect.ts'
+import { allowsMore, isOfNetwork, isOfRouting } from '../settings/effect.ts'
 
 /** The most that any output may say while no alert is about clients. */
 export interface HealthClaim {
@@ -56,8 +56,7 @@ export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = 
 function mayHideClients({ problems, directors, settings, ended }: Cluster): boolean {
   const isRisky = (change: SettingChange): boolean =>
     ended - change.until < recentChangeMs &&
-    ['requests', 'packets'].includes(findSettingArea(change)) &&
-    findChangeSeverity(change) !== 'mild'
+    (isOfRouting(change) || (isOfNetwork(change) && !allowsMore(change)))
   return (
     problems.some(({ rule }) => hasTrait(rule, 'hides clients')) ||
     directors.some(({ name, isActive }) => isActive && settings.readChanges(name).some(isRisky))

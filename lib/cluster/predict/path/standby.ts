@@ -8,7 +8,7 @@ import { findScript, readAddressRange } from '@lvs/checks/parsers'
 import { findDevice } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
-import { findChangeSeverity } from '#model/settings/effect.ts'
+import { allowsMore } from '#model/settings/effect.ts'
 import { describeDifference } from '#model/settings/sentences.ts'
 import type { ClusterSettings } from '#model/settings/settings.ts'
 import { overlaps } from '#parsers/span.ts'
@@ -185,7 +185,7 @@ function findEffect(difference: SectionDifference, path: PathRequirements): Effe
     case 'sysctl':
       return judgeSysctl(difference, path)
     case 'filter':
-      return findChangeSeverity(difference) !== 'mild' && mayMatch(difference, path) ? mayStop : undefined
+      return !allowsMore(difference) && mayMatch(difference, path) ? mayStop : undefined
     default:
       return undefined
   }
@@ -237,7 +237,7 @@ function judgeRoute(difference: SectionDifference, path: PathRequirements): Effe
 }
 
 function judgeSysctl(difference: SectionDifference, path: PathRequirements): Effect | undefined {
-  const { name, after } = difference
+  const { name, before, after } = difference
   const [, device = 'all'] = /\.(?:conf|neigh)\.(.+)\.\w+$/.exec(name) ?? []
   const isOtherFamily: boolean =
     name.startsWith(familyOf(path.vip) === 4 ? 'net.ipv6.' : 'net.ipv4.conf.') ||
@@ -253,7 +253,13 @@ function judgeSysctl(difference: SectionDifference, path: PathRequirements): Eff
     !path.isServer
   )
     return undefined
-  return findChangeSeverity(difference) === 'drastic' && !name.endsWith('nonlocal_bind') ? mayStop : undefined
+  const ratio: number = Number(after?.split(' ').at(-1)) / Number(before?.split(' ').at(-1))
+  const isTiny: boolean =
+    ratio <= 0.01 && /(?:max|limit|size|mem|lowat|established)$/.test(name) && !name.endsWith('ratelimit')
+  const isLower: boolean = ratio < 1 && /mcast_solicit$|default_ttl$/.test(name)
+  return isTiny || isLower || /app_solicit|port_range|disable_ipv6|vs\.conntrack/.test(name)
+    ? mayStop
+    : undefined
 }
 
 /**

@@ -3,7 +3,7 @@
 import { hasServer } from '@lvs/checks/balancers'
 import { joinAbout, sumOf, unique } from '@lvs/checks/core'
 import type { State } from '@lvs/plugin'
-import { count, withVerb } from '@lvs/plugin/text'
+import { count, joinWords, withVerb } from '@lvs/plugin/text'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
 import type { ClientImpact } from '#model/fault.ts'
 import { findRole } from '#model/hosts.ts'
@@ -114,7 +114,11 @@ function judgeRedundancy(
       ? say('Redundancy is not tested', 'This run has not seen all directors')
       : say('Redundancy is reduced', `This run has found ${faults}`)
   const standbys = listStandbys(cluster)
-  const standing = `${withVerb(standbys, 'stands', 'stand', 3)} by`
+  const areActive: boolean =
+    standbys.length > 1 && standbys.every(name => cluster.findDirector(name)?.isActive)
+  const standing: string = areActive
+    ? `${joinWords(standbys, 3)} back each other up`
+    : `${withVerb(standbys, 'stands', 'stand', 3)} by`
   const isPair = directors.length > 1
   const noStandby: Verdict = say('No redundancy', 'No other director is ready to take over')
   if (state !== 'OK') {

@@ -61,7 +61,8 @@ const headlines: readonly ConsequenceKind[] = [
     say: all => sayOfServices(all, 'gives wrong answers', 'give wrong answers'),
   },
   {
-    is: ({ rule }) => rule === 'udp-clients-stay',
+    is: ({ shows, check, clients }) =>
+      shows === 'member' && check === 'check_ipvs_drift' && clients === 'some fail',
     say: all =>
       `UDP clients stay with ${joinWords(listServers(all), 3)}, ${all[0].values.missing ? 'because net.ipv4.vs.expire_nodest_conn is 0' : 'despite weight 0'}`,
   },

@@ -1,33 +1,20 @@
 /** Builds the next steps of a fault from the actions of its checks: what to inspect or fix, and on which host. */
 
-import { adviseNonlocalBind, fitToDirectors, showSnat } from '@lvs/checks/advice'
-import { formatLogCommand } from '@lvs/checks/balancers'
-import {
-  type Action,
-  addLastingSteps,
-  daemon,
-  familyOf,
-  fix,
-  groupAlike,
-  type Hint,
-  inspect,
-  mergeHints,
-  namesOf,
-  orderBy,
-  type ProblemSubjects,
-  repeatFor,
-  shortenKey,
-  unique,
-} from '@lvs/checks/core'
-import { formatHint, joinWords, quoteWord, upperFirst } from '@lvs/plugin/text'
+import { type Action, groupAlike, type Hint, mergeHints } from '@lvs/checks/core'
+import { joinWords, upperFirst } from '@lvs/plugin/text'
 import type { CutOff } from '#diagnose/details.ts'
+import { adviseLoading, fitRollout } from '#diagnose/loading.ts'
+import { adviseOnPing, adviseOnProxy, listPlacesToInspect } from '#diagnose/places-to-inspect.ts'
 import type { Cluster } from '#model/cluster.ts'
+import { adviseOnNat } from '#model/evaluate/gateways.ts'
+import { adviseOnStaleArp, adviseOnStaleNdp } from '#model/evaluate/stale-neighbours.ts'
+import { adviseOnAbsentVip } from '#model/evaluate/standbys.ts'
+import { adviseOnStepDown } from '#model/evaluate/stopping-scripts.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
-import { chooseSsCommand } from '#model/names.ts'
-import type { Problem } from '#model/problem.ts'
+import { isUnanswered, type PlacedAction, type Problem } from '#model/problem.ts'
 import { lowerFirst } from '#predict/sentences.ts'
-import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { OutputLine } from './budget.ts'
 import { adviseCutOff } from './cut-off.ts'
 
@@ -53,13 +40,16 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   const { isOneHost } = cluster
   const lacksHint = cause.shows === 'content' && cause.actions.length === 0
   if ((isUnexplained(cause) || lacksHint) && !isOneHost) {
-    const ofNat: NextStep[] = adviseOnNat(cause, cluster)
-    const places: NextStep[] = listPlacesToInspect(alike, cluster, ofNat.length > 0 ? 'then' : 'next step')
-    return [...ofNat, ...places, ...adviseOnProxy(cause)]
+    const ofNat: PlacedAction[] = adviseOnNat(cause, cluster)
+    const places = listPlacesToInspect(alike, cluster, ofNat.length > 0 ? 'then' : 'next step')
+    return [
+      ...toSteps([...ofNat, ...places]),
+      ...adviseOnProxy(cause).map(action => makeStep('or', action, false)),
+    ]
   }
   // A server that is known to be silent has no problem with its return path.
-  const isExplained: boolean = cause.shows !== 'answers' && isSilence(cause)
-  const ofReturnPath: NextStep[] = isOneHost || isExplained ? [] : adviseOnNat(cause, cluster)
+  const isExplained: boolean = cause.shows !== 'answers' && isUnanswered(cause)
+  const ofReturnPath: NextStep[] = isOneHost || isExplained ? [] : toSteps(adviseOnNat(cause, cluster))
   // Its own step for the real server would lack the port, or assume direct routing.
   if (ofReturnPath.length > 0) {
     const own = {
@@ -75,69 +65,25 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
     consequence =>
       uncertain.has(consequence) && (consequence.place === 'service' || consequence.place === 'VIP'),
   )
+  const loading: Action[] = steps.some(({ isRollout }) => isRollout) ? [] : adviseLoading(fault, cluster)
+  const further: PlacedAction[] =
+    open.length === 0 || isOneHost ? [] : listPlacesToInspect(open, cluster, 'if that does not help,')
   return [
     ...steps,
-    ...[...adviseOnStaleArp(fault, cluster), ...adviseOnStepDown(fault)].map(([host, action]) =>
-      makeStep(`then on ${host}`, action, true),
-    ),
-    ...adviseOnStaleNdp(fault),
-    ...(steps.some(({ isRollout }) => isRollout) ? [] : adviseLoading(fault, cluster)),
-    ...(open.length === 0 || isOneHost
-      ? []
-      : listPlacesToInspect(open, cluster, 'if that does not help,').slice(0, 1)),
+    ...toSteps([...adviseOnStaleArp(fault, cluster), ...adviseOnStepDown(fault), ...adviseOnStaleNdp(fault)]),
+    ...loading.map(action => ({ ...makeStep('then', action, false), isLoading: true })),
+    ...toSteps(further.slice(0, 1)),
   ]
+}
+
+function toSteps(all: readonly PlacedAction[]): NextStep[] {
+  return all.map(([label, action]) => makeStep(label, action, true))
 }
 
 /** Returns steps to inspect the failing services. They replace the steps for a finding that is not proven to be the cause. */
 export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster): NextStep[] {
   const seen: Problem[] = consequences.filter(({ place }) => place === 'service')
-  return seen.length === 0 ? [] : listPlacesToInspect(seen, cluster)
-}
-
-/**
- * Joins the order of `rollOut` with the fix before it, because a notification or the page may show only one step.
- * Omits the order if the directors disagree already, or if only one of them runs keepalived.
- */
-function fitRollout(hint: Hint, { vips }: ProblemSubjects, { faults, directors, isOneHost }: Cluster): Hint {
-  const [first, second, ...others] = hint
-  if (first === undefined || !second?.isRollout) return hint
-  const isSplit: boolean = faults
-    .flatMap(({ cause, consequences }) => [cause, ...consequences])
-    // A log can also show a split brain that has ended.
-    .filter(
-      ({ shows, breaks, state }) => shows === 'sole owner' && breaks?.includes('VIP') && state !== 'UNKNOWN',
-    )
-    .some(({ about }) => vips?.some(vip => about.vips?.includes(vip)) ?? true)
-  const isAlone: boolean = !isOneHost && directors.filter(({ keepalived }) => keepalived.or(true)).length < 2
-  if (isSplit || isAlone) return [first, ...others]
-  if (first.command !== undefined) return hint
-  return [{ ...first, text: formatHint([first, second]) ?? '', isRollout: true }, ...others]
-}
-
-/**
- * Returns the step that loads a corrected keepalived.conf.
- * keepalived reads its file and tests its scripts only at a start or a reload.
- */
-function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextStep[] {
-  const { check, rule, state, actions } = cause
-  const isChange: boolean = isMistakeInFile(check, rule) && state !== 'UNKNOWN' && actions[0]?.kind === 'fix'
-  // A later command among its own actions loads the file. For a difference of two directors, any command does.
-  if (
-    !isChange ||
-    actions.slice(cause.peer === undefined ? 1 : 0).some(({ kind, command }) => kind === 'fix' && command)
-  )
-    return []
-  const hosts: string[] = alike.flatMap(({ host, peer }) => [host, peer ?? []].flat())
-  // A running keepalived has the clients, so its step comes first.
-  const changed = directors
-    .filter(({ name }) => hosts.includes(name))
-    .toSorted(orderBy(each => !each.keepalived.or(true)))
-  return [...Map.groupBy(changed, ({ keepalived }) => keepalived.or(true))].flatMap(([isRunning, same]) =>
-    fitToDirectors(
-      same.map(({ name, manager }) => ({ host: name, manager })),
-      names => fix(`Load the change on ${names}`, isRunning ? daemon.reload : daemon.start),
-    ).map(action => ({ ...makeStep('then', action, false), isLoading: true })),
-  )
+  return seen.length === 0 ? [] : toSteps(listPlacesToInspect(seen, cluster))
 }
 
 const maxGroups = 4
@@ -245,187 +191,4 @@ function isOnItsHost({ rule, place, host, peer, about, check }: Problem, { index
   const isOfCluster: boolean = check === 'check_lvs_cluster' && !hasTrait(rule, 'of own host')
   const isOutside = place === 'service' || place === 'monitoring host' || isOfCluster
   return !isOutside && !index.isVip(host) && peer === undefined && about.host === undefined
-}
-
-/** True if nothing has answered the connection of a test request. */
-function isSilence({ rule, values }: Problem): boolean {
-  return (values.reason ?? rule) === 'no-answer' && values.isConnected !== true
-}
-
-/**
- * Returns the steps to check the return path of a NAT service. Health checks pass without a return path.
- * No agent can see SNAT, and the agents behind NAT are often out of reach.
- */
-function adviseOnNat(problem: Problem, cluster: Cluster): NextStep[] {
-  const { rule, shows, values, services, servers: named } = problem
-  const [service] = services ?? []
-  const servers = service?.servers.filter(({ method, isSorry }) => method === 'NAT' && !isSorry) ?? []
-  const [holder] = cluster.findVip(service?.vip).holders
-  // If only the port of the response is wrong, the problem names no server.
-  const isUnheard: boolean =
-    shows === 'answers' || (rule === 'wrong-source' && named !== undefined) || isSilence(problem)
-  // A real server that fails a direct connection has no problem with its return path.
-  if (servers.length === 0 || holder === undefined || !isUnheard || values.direct) return []
-  const hosts: string[] = [...(named ?? new Set(servers.map(({ address }) => cluster.index.nameOf(address))))]
-  const route = inspect(`With NAT, the answers must pass ${holder}. Check the gateway`, 'ip route')
-  const snat = inspect('If it should use SNAT or MASQUERADE, check both settings', showSnat)
-  return [
-    makeStep(`next step on ${joinWords(hosts, 3)}`, route, true),
-    makeStep(`then on ${holder}, as root`, snat, true),
-  ]
-}
-
-/**
- * Suggests the option for the PROXY protocol if all connections break off.
- * A server closes each connection that lacks the header it expects, and keepalived cannot send the header either.
- */
-function adviseOnProxy({ clients, rule, values, services }: Problem): NextStep[] {
-  const [service] = services ?? []
-  if (service === undefined || service.sendsProxyHeader || service.question !== undefined) return []
-  const asksForPage = service.servers.some(({ port, checks = [] }) =>
-    checks.some(check => check.page !== undefined && (check.port || port) === port),
-  )
-  if (asksForPage || clients !== 'all fail' || (values.reason ?? rule) !== 'broken-off') return []
-  const text: string =
-    'If its clients send the PROXY protocol, add proxy-protocol: 1 to its options in the site file'
-  return [makeStep('or', inspect(text), false)]
-}
-
-/** Returns an action for a real server whose finding has none, as with a host that is slow, or behind a router. */
-function adviseOnPing({ place, host }: Problem, { realServers }: Cluster): Action[] {
-  if (place !== 'real server') return []
-  const address = realServers.find(({ name }) => name === host)?.addresses[0] ?? host
-  return [
-    inspect(`Check whether ${host} is running, and how fast a director reaches it`, `ping -c 5 ${address}`),
-  ]
-}
-
-type PlaceToInspect = readonly [where: string, command: string, words?: string]
-
-/** Lists the steps for a failure without a known cause. Each step shows something that this run has not seen. */
-function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, first = 'next step'): NextStep[] {
-  const { index, findVip } = cluster
-  // On these hosts, root would see more.
-  const unexamined = new Set(
-    [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, filterGrant }) =>
-      agent.or(false) && filterGrant === undefined ? [] : name,
-    ),
-  )
-  const [vip = failing[0]?.host ?? ''] = failing[0]?.vips ?? []
-  const [service] = failing[0]?.services ?? []
-  const holding = findVip(vip).holders
-  const directors = holding.length > 0 ? holding : namesOf(cluster.directors)
-  const servers = unique(
-    failing.flatMap(({ services = [] }) => [...services].flatMap(service => index.serversOf(service))),
-  )
-  const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`
-  const isLocal = service !== undefined && service.scheduler === undefined
-  // The program of a real server that answers a direct request is not the cause of silence.
-  const isCleared = (name: string): boolean =>
-    failing.slice(0, 1).some(isSilence) &&
-    service?.servers.some(
-      server => index.nameOf(server.address) === name && service.findDirect(server)?.answers,
-    ) === true
-  const serving = isLocal ? directors : servers.filter(name => !isCleared(name))
-  const sockets = service && chooseSsCommand(service) + (isLocal ? ` sport = :${service.port}` : '')
-  const own = cluster
-    .findDirector(directors[0])
-    ?.programs.find(program => service && program.services.includes(service.key))
-  const log: string | undefined = own && formatLogCommand(own)
-  const program: PlaceToInspect[] =
-    log !== undefined
-      ? [[on(serving), log, `Read the log of ${own?.name}`]]
-      : sockets && serving.length > 0
-        ? [[on(serving), sockets, 'Find the program, and read its log']]
-        : []
-  // A wrong response proves that the network path works.
-  if (failing[0]?.shows === 'content' && program.length > 0) return makeSteps(program, first)
-  const examine = isLocal
-    ? `lvs-checks check_lvs_realserver --local-service ${quoteWord(shortenKey(service.key))} --firewall`
-    : 'lvs-checks status'
-  const unseen = [directors, servers]
-    .map(hosts => hosts.filter(name => unexamined.has(name)))
-    .flatMap((hosts): PlaceToInspect[] => (hosts.length === 0 ? [] : [[on(hosts), examine]]))
-  const packets = `host ${vip}${service?.port === undefined ? '' : ` and port ${service.port}`}`
-  const watch: PlaceToInspect = [
-    on(directors),
-    `tcpdump -ni any ${packets}`,
-    'Watch whether requests arrive and answers leave',
-  ]
-  // With IPVS, a refusal may come from the director or from a real server.
-  return makeSteps([...unseen, ...(isLocal ? [...program, watch] : [watch, ...program])], first)
-}
-
-function makeSteps(places: readonly PlaceToInspect[], first: string): NextStep[] {
-  return places.map(([where, command, words], at) =>
-    makeStep(
-      `${at === 0 ? first : 'then'} ${where}`,
-      words === undefined ? { ...inspect('Run', command), isSelfEvident: true } : inspect(words, command),
-      true,
-    ),
-  )
-}
-
-/**
- * Advises ip_nonlocal_bind if the service of a standby is down, and the VIP owner shows that it listens on the VIP itself.
- * The standby cannot find the files of every program that has failed to start.
- */
-function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }: Cluster): Hint | undefined {
-  const { host, values, actions, services = [] } = problem
-  if (values.role !== 'standby' || !hasTrait(values.reason, 'no socket')) return undefined
-  if (values.unit !== undefined || 'listensOn' in values || actions[0]?.command !== undefined)
-    return undefined
-  const sysctls = settings.read(settings.of(host).sections.find(({ kind }) => kind === 'sysctl')) ?? []
-  const isForbidden = (vip: string): boolean =>
-    sysctls.some(({ name, value }) => name === `net.ipv${familyOf(vip)}.ip_nonlocal_bind` && value === '0')
-  const vips: string[] = [...services].flatMap(({ key, vip }) => {
-    const held = findDirector(findVip(vip).holders[0])?.sockets.find(socket => socket.key === key)
-    return vip !== undefined && held?.socket === 'VIP only' && isForbidden(vip) ? vip : []
-  })
-  return vips.length === 0 ? undefined : addLastingSteps([adviseNonlocalBind(vips, undefined)])
-}
-
-/** Returns the start of each keepalived that a dead service has stopped. It does not return with the service. */
-function adviseOnStepDown({ cause, consequences }: Fault): [host: string, action: Action][] {
-  if (!hasTrait(cause.rule, 'no socket')) return []
-  return consequences.flatMap(({ rule, shows, host, actions: [start] }) =>
-    shows === 'keepalived' && hasTrait(rule, 'absence') && start !== undefined ? [[host, start]] : [],
-  )
-}
-
-/**
- * Returns an arping action for each VIP owner.
- * Routers and clients keep the MAC of a real server that has answered for a VIP, also after its fix.
- */
-function adviseOnStaleArp(
-  { cause, consequences }: Fault,
-  { findVip }: Cluster,
-): [host: string, action: Action][] {
-  if (cause.place !== 'real server' || !cause.breaks?.includes('sole owner')) return []
-  const taken = consequences
-    .filter(({ shows }) => shows === 'address' || shows === 'sole owner')
-    .flatMap(({ host, vips = [], values: { interface: device } }) =>
-      device === undefined ? [] : [...vips].map(vip => ({ host, vip, device: `${device}` })),
-    )
-    .filter(({ host, vip }) => familyOf(vip) === 4 && findVip(vip).holders.includes(host))
-  return [...Map.groupBy(taken, ({ host }) => host)].map(([host, own]) => {
-    const commands: string[] = [...Map.groupBy(own, ({ device }) => device)].map(([device, same]) =>
-      repeatFor(
-        unique(same.map(({ vip }) => quoteWord(vip))),
-        vip => `arping -U -c 2 -I ${quoteWord(device)} ${vip}`,
-      ),
-    )
-    return [host, fix('Correct the ARP caches of routers and clients', commands.join('; '))]
-  })
-}
-
-/** Returns the same step for IPv6. No usual program sends an unsolicited neighbour advertisement. */
-function adviseOnStaleNdp({ cause: { place, breaks, about } }: Fault): NextStep[] {
-  const vips: string[] = about.vips?.filter(vip => familyOf(vip) === 6) ?? []
-  if (place !== 'real server' || !breaks?.includes('sole owner') || vips.length === 0) return []
-  const action = fix(
-    'Remove the old entry',
-    repeatFor(vips.map(quoteWord), vip => `ip neigh flush to ${vip}`),
-  )
-  return [makeStep('then on routers and clients', action, true)]
 }

@@ -4,7 +4,7 @@
  */
 
 import { bytesOf, isInSubnet } from '#core/subnet.ts'
-import type { AttachedNetwork } from '#probe/host/attached-networks.ts'
+import type { AttachedNetwork } from '#probe/net/attached-networks.ts'
 
 export interface ServedClient {
   readonly client: string

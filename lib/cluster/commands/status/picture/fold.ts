@@ -146,6 +146,9 @@ function foldServers(
   noun: string,
 ): Pick<FoldedService, 'servers' | 'moreServers'> {
   const byUrgency = servers.toSorted(orderBy(each => -urgencyOf(each)))
+  // The last server that works has all clients.
+  const [last, other] = servers.filter(server => !isNoteworthy(server))
+  if (last && !other) byUrgency.splice(1, 0, last)
   const kept = new Set(servers.length <= max ? servers : byUrgency.slice(0, max - 1))
   const rest = servers.filter(server => !kept.has(server))
   const withProblems = rest.filter(isNoteworthy).length

@@ -61,8 +61,9 @@ function listPlaces(problem: Problem, isCause: boolean): string[] {
   const { vips = [], services = [], servers = new Set() } = problem
   if (place === 'VIP') return [...vips].map(vip => `vip ${vip}`)
   if (place === 'monitoring host' && check === 'check_keepalived_config') return ['directors']
-  if (place === 'real server') return [`server ${host}`]
   const keys = keysOf([...services])
+  if (place === 'real server')
+    return keys.length === 0 ? [`server ${host}`] : keys.map(key => `server ${host} ${key}`)
   const ofServers = [...servers].flatMap(name =>
     keys.length === 0 ? `server ${name}` : keys.map(key => `server ${name} ${key}`),
   )

@@ -71,7 +71,8 @@ function renderOne(prediction: Prediction, cluster: Cluster, style: WhatIfStyle)
   const { condition, outcome, broken, notes, concerns } = prediction
   const state = stateOf(prediction)
   const isBlind = concerns.some(({ rule, about }) => rule === 'cannot-predict' && about.vips === undefined)
-  const connections = broken === undefined ? [] : [describeBroken(broken)]
+  const breaksFlows: boolean = concerns.some(({ values }) => Number(values?.flows) > 0)
+  const connections = broken === undefined || (broken === 0 && breaksFlows) ? [] : [describeBroken(broken)]
   return [
     state === 'OK'
       ? [label(state, `if ${condition}, ${outcome}`, style), ...renderPastFailovers([prediction])]

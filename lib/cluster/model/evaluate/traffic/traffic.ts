@@ -1,39 +1,15 @@
 /** Reports failed and slow requests of real clients, and the servers that do worse than the others of their pool. */
 
-import {
-  bucketRangeSeconds,
-  hasImpact,
-  hasServer,
-  joinTraffic,
-  listPoolNames,
-  mayAlarm,
-  nameWebsites,
-  type Pool,
-  presentSeconds,
-  type Website,
-} from '@lvs/checks/balancers'
-import { type Action, orderBy, type ProblemSubjects, unique } from '@lvs/checks/core'
-import { showsStatus } from '#balancers/traffic/judge.ts'
-import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
-import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
+import { bucketRangeSeconds, presentSeconds } from '@lvs/checks/balancers'
+import { type Action, orderBy, type ProblemSubjects } from '@lvs/checks/core'
 import type { Facts } from '../../facts.ts'
 import { findProgramOfTree } from '../../hosts.ts'
-import type { ClusterParts, DirectorTree, Service } from '../../parts.ts'
+import type { ClusterParts, Service } from '../../parts.ts'
 import { listVipsOf, type Problem } from '../../problem.ts'
-import { findOutliers, listActiveTrees } from '../../traffic.ts'
-import { listUnseenServices } from '../lost-sources.ts'
 import { adviseConfirmation, adviseOnTraffic } from './actions.ts'
+import { listFindings } from './findings.ts'
 import { describeCause, describeImpact, describeNumbers } from './sentences.ts'
-import {
-  type EarlierRuns,
-  findOpenAlarm,
-  isTrafficIgnored,
-  judgeSubject,
-  readEarlierRuns,
-  sharesClients,
-  type TrafficFinding,
-  type TrafficSubject,
-} from './subject.ts'
+import type { TrafficFinding } from './subject.ts'
 
 /**
  * The maximum number of findings, so that a broken agent cannot keep the judge busy.
@@ -45,8 +21,9 @@ const maxFindings: number = 50
  * It outlasts a night without visitors, but after a day nobody knows whether its fault still exists.
  */
 const maxUnprovenSeconds: number = 86_400
+
 export function judgeTraffic(facts: Facts): Problem[] {
-  const findings: TrafficFinding[] = listFindings(facts, listUnseenServices(facts))
+  const findings: TrafficFinding[] = listFindings(facts)
     .toSorted(
       orderBy(
         ({ occurrence }) => !occurrence,
@@ -54,7 +31,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
       ),
     )
     .slice(0, maxFindings)
-  return findings.flatMap((traffic, at) => {
+  return findings.flatMap(traffic => {
     const advice: Action[] = adviseOnTraffic(traffic, findings, facts)
     // Without visitors, only a person can tell that a fault is fixed.
     const confirmation: Action | undefined =
@@ -65,7 +42,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
     // The variant lets a cause name this problem, and no other.
     const impact: Problem = {
       ...reportImpact(traffic, facts),
-      variant: `${at}`,
+      variant: `${traffic.id} for ${traffic.services} on ${traffic.tree.director}`,
       actions,
       confirmation,
       traffic,
@@ -144,133 +121,4 @@ function reportOutliers(finding: TrafficFinding, impact: Problem): Problem {
     about: { vips, services, [tree.balancer.proxy ? 'backEnds' : 'realServers']: names },
     servers: new Set(names),
   }
-}
-
-/**
- * Judges each pool, and the websites and programs whose failures no pool shows.
- * `unseen` are the services whose alarm has lost its source.
- */
-function listFindings(facts: Facts, unseen: ReadonlySet<string>): TrafficFinding[] {
-  const runs: EarlierRuns = readEarlierRuns(facts.snapshot, unseen)
-  const trees: readonly DirectorTree[] = listActiveTrees(facts)
-  const failed: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'failed', runs))
-  // A short burst of failures must not end an alarm about slow responses.
-  const isShown = ({ tree, pool, occurrence }: TrafficFinding): boolean =>
-    occurrence !== undefined ||
-    !failed.some(finding => finding.tree === tree && (pool === undefined || finding.pool === pool))
-  const slow: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'slow', runs)).filter(isShown)
-  return [failed, slow].flatMap(joinShared)
-}
-
-function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: EarlierRuns): TrafficFinding[] {
-  const { snapshot } = runs
-  const byPool = Map.groupBy(
-    tree.websites.flatMap(website => listPoolNames([website]).map(pool => ({ pool, website }))),
-    ({ pool }) => pool,
-  )
-  // The pools that are judged already, or skipped.
-  // Their failures would count again for their websites, and for the whole program.
-  const settled = new Set<string>()
-  const ofPools = tree.pools.flatMap(pool => {
-    const { name, services } = pool
-    const websites: Website[] = name === '' ? [] : (byPool.get(name)?.map(({ website }) => website) ?? [])
-    const names: string[] = [name, ...websites.flatMap(website => website.names)]
-    const subject: TrafficSubject = {
-      kind,
-      tree,
-      pool,
-      services,
-      websites: nameWebsites(websites, new Set([name])),
-      names,
-      label: `pool ${name}`,
-    }
-    // An empty pool has an alarm of its own.
-    const isSkipped: boolean = hasServer(pool) === 'no' || isTrafficIgnored(names, services, snapshot)
-    const finding: TrafficFinding | undefined = isSkipped ? undefined : judgeSubject(subject, runs)
-    if (isSkipped || finding || findOpenAlarm(subject, runs)) settled.add(name)
-    return finding ?? []
-  })
-  const found: TrafficFinding[] = [...ofPools]
-  /**
-   * Judges a website or the program, unless its pools explain it.
-   * An open alarm only gives way to a more exact one that has lasted.
-   */
-  const judgeRest = (
-    subject: TrafficSubject,
-    isSettled: boolean,
-    exact: readonly TrafficFinding[],
-  ): TrafficFinding[] => {
-    const isReplaced: boolean = exact.some(({ impact }) => impact.lasted >= minSecondsForNotification)
-    return (findOpenAlarm(subject, runs) ? isReplaced : isSettled)
-      ? []
-      : [judgeSubject(subject, runs) ?? []].flat()
-  }
-  for (const website of tree.websites) {
-    const { names, services, traffic } = website
-    const pools: string[] = listPoolNames([website])
-    const subject: TrafficSubject = {
-      kind,
-      tree,
-      pool: undefined,
-      services,
-      websites: names.slice(0, 1),
-      names,
-      traffic,
-      label: `website ${names[0]}`,
-    }
-    const exact: TrafficFinding[] = ofPools.filter(({ pool }) => pools.includes(pool?.name ?? ''))
-    found.push(
-      ...judgeRest(
-        subject,
-        pools.some(name => settled.has(name)),
-        exact,
-      ),
-    )
-  }
-  const mayHaveImpact = (part: Pool | Website): boolean =>
-    part.traffic?.some(traffic => traffic.buckets.some(hasImpact) || mayAlarm(traffic.past)) ?? true
-  const services: string[] = unique(tree.websites.flatMap(website => website.services))
-  const program: TrafficSubject = {
-    kind,
-    tree,
-    pool: undefined,
-    services,
-    websites: [],
-    names: [],
-    label: 'program',
-  }
-  const isSettled: boolean =
-    found.length > 0 ||
-    runs.alarms.some(alarm => alarm.after === undefined && sharesClients(alarm, program)) ||
-    tree.pools.some(pool => settled.has(pool.name) && mayHaveImpact(pool)) ||
-    tree.websites.some(
-      website => isTrafficIgnored(website.names, website.services, snapshot) && mayHaveImpact(website),
-    )
-  // HAProxy only sends its sum while that has failures outside of all pools. Afterwards, the pools show the repair.
-  const traffic =
-    tree.traffic ??
-    (findOpenAlarm(program, runs) && [
-      joinTraffic('log', tree.pools.flatMap(pool => pool.traffic ?? []).filter(showsStatus)),
-    ])
-  return [...found, ...judgeRest({ ...program, traffic }, isSettled, found)]
-}
-
-/**
- * Merges the findings that come from the same log.
- * The log of a real server may not tell its virtual servers apart, so they all have the same finding.
- */
-function joinShared(findings: readonly TrafficFinding[]): TrafficFinding[] {
-  const groups = Map.groupBy(findings, finding => {
-    const { pool, source, part } = finding
-    const servers = findOutliers(finding) ?? part?.servers ?? pool?.servers
-    const own = pool?.traffic
-      ? []
-      : servers?.flatMap(({ traffic = [] }) => traffic.filter(traffic => traffic.source === source))
-    return finding.held ?? own?.[0] ?? finding
-  })
-  return [...groups.values()].flatMap(([first, ...others]) => {
-    if (first?.pool === undefined || others.length === 0) return first ?? []
-    const services: string[] = [first, ...others].flatMap(finding => finding.services)
-    return { ...first, services, pool: { ...first.pool, services } }
-  })
 }

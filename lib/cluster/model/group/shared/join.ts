@@ -1,20 +1,13 @@
 /** Joins the pools that fail together and in the same way into one fault, if they share something that the working ones do not. */
 
 import { isPaused, locateDefect, type Server, splitAddress } from '@lvs/checks/balancers'
-import {
-  groupAlike,
-  type NonEmpty,
-  networkOf,
-  parseAddress,
-  type SettingKind,
-  unique,
-} from '@lvs/checks/core'
+import { groupAlike, type NonEmpty, networkOf, parseAddress, unique } from '@lvs/checks/core'
 import { contains, readAddressRange } from '@lvs/checks/parsers'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { SettingChange } from '#wire/settings/pack.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
 import { sumChanges } from '../../settings/changes.ts'
-import { findChangeSeverity } from '../../settings/effect.ts'
+import { blocksPackets } from '../../settings/effect.ts'
 import type { FaultContext } from '../context.ts'
 import {
   doCoincide,
@@ -103,11 +96,6 @@ function merge({ losses, part, cut }: Group, effects: readonly Fault[], context:
   }
 }
 
-/**
- * The kinds of setting that belong to the network of a director.
- * A change there is common to all servers whose packets it may block.
- */
-const ofNetwork: readonly SettingKind[] = ['filter', 'link', 'address', 'route']
 const maxCuts: number = 50
 
 /** Finds a change that may block all these servers, and that each of their directors has had just before. */
@@ -117,9 +105,7 @@ function indexCuts(context: FaultContext): FindBlockingChange {
   const { settings } = context
   const known = new Map<string, SettingChange[]>()
   const listCuts = (host: string): SettingChange[] =>
-    sumChanges(settings.readChanges(host))
-      .filter(each => ofNetwork.includes(each.kind) && findChangeSeverity(each) === 'drastic')
-      .slice(-maxCuts)
+    sumChanges(settings.readChanges(host)).filter(blocksPackets).slice(-maxCuts)
   return losses => {
     const [first = [], ...others] = losses[0].directors.map(host =>
       known

@@ -112,8 +112,10 @@ function* draftDrain(
   mayHaveClients: (use: PoolUse) => boolean,
 ): Generator<Draft> {
   const { host, uses, shares, serving, open } = progress
-  const { active = [], standby = [] } = Object.groupBy(shares, share =>
-    share.isActive ? 'active' : 'standby',
+  // A director with the VIP of one service may be the standby of another.
+  const busy = new Set(shares.flatMap(({ director, isActive }) => (isActive ? director.name : [])))
+  const { active = [], standby = [] } = Object.groupBy(shares, ({ director }) =>
+    busy.has(director.name) ? 'active' : 'standby',
   )
   yield* drain(standby, host.name)
   yield* drain(active, host.name)
