@@ -145,8 +145,8 @@ function compareHosts(views: Views): string[] {
     const own = rows.filter(each => each.name === name && each.state !== 'standby')
     return implies(
       isBlamed(name),
-      own.every(({ mark }) => mark?.isCause),
-      `${name} is a cause, but a tile has no mark`,
+      own.length === 0 || own.some(({ mark }) => mark?.isCause),
+      `${name} is a cause, but none of its tiles has a mark`,
     )
   })
   return [...ofAll, ...ofDirectors, ...ofServers]

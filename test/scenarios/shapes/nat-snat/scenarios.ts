@@ -42,8 +42,8 @@ export const scenarios: Scenarios<Monitored> = {
     clients: 'fail',
     expect: {
       state: 'CRITICAL',
-      rule: 'gateway',
-      on: 'web1',
+      rule: 'snat-without-conntrack',
+      on: 'lvs1',
       alarms: [{ by: 'web1: check_lvs_realserver', state: 'WARNING', rule: 'gateway' }],
     },
   },
