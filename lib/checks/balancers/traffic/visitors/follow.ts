@@ -163,7 +163,7 @@ class VisitorTally {
   readonly #outcome: VisitOutcome
   readonly #context: CountContext
   readonly #votes = new Map<number, Vote>()
-  readonly #hurt: Vote[] = []
+  readonly #affectedVotes: Vote[] = []
   /** The most recently affected visitors, each with the number of its buckets. `#allImpacts` is the sum of those. */
   readonly #impacts = new Map<number, number>()
   #allImpacts: number = 0
@@ -204,7 +204,7 @@ class VisitorTally {
       this.#brokenPages.requests += requests
       this.#brokenPages.failed += affected
     }
-    if (affected > 0 && vote.affected === 0) this.#hurt.push(vote)
+    if (affected > 0 && vote.affected === 0) this.#affectedVotes.push(vote)
     this.#weigh(vote, -1)
     vote.requests += requests
     vote.affected += affected
@@ -220,7 +220,7 @@ class VisitorTally {
 
   summarize(): VisitorCounts {
     const count: number = this.#count
-    const affected: number = this.#hurt.length
+    const affected: number = this.#affectedVotes.length
     if (this.#allImpacts === 0)
       return {
         count,
@@ -245,7 +245,7 @@ class VisitorTally {
   }
 
   #rateEqually(): VisitorCounts['equal'] {
-    const shares: number[] = this.#hurt.map(vote => vote.affected / vote.requests)
+    const shares: number[] = this.#affectedVotes.map(vote => vote.affected / vote.requests)
     const highest: number | undefined = new Float64Array(shares).sort().at(-1 - maxLone)
     if (highest === undefined) return undefined
     const sum: number = sumOf(shares, share => Math.min(share, highest))
