@@ -81,7 +81,7 @@ describe('--certificates only', () => {
     expect(read.ok && tell(read.value.snapshot)).toBe(tell(snapshot))
   })
 
-  test('an outage neither begins nor ends the alarm, until the last sight is three days old', async () => {
+  test('an outage neither begins nor ends the alarm, but a confirmation ends it', async () => {
     const files = new Map<string, string>()
     const probes = { store: makeStateDirectory(files) } as Probes
     const options = { site: '/etc/shop.yaml', config: [], 'ssh-option': [] } as unknown as ClusterOptions
@@ -100,9 +100,11 @@ describe('--certificates only', () => {
     )
     const withoutR2 = { ...all(80.5), r2: 'refused' } as const
     expect(await run(withCertificates(withoutR2, later(2)))).toMatch(/^WARNING/)
-    expect(await run(withCertificates(withoutR2, later(3)))).toMatch(/^OK - .*not checked: r2/)
+    expect(await run(withCertificates(withoutR2, later(9)))).toMatch(/^CRITICAL - .* as seen 9 days ago/)
+    const confirmed = { ...later(10), occurrences: { list: [], confirmed: later(10).ended } }
+    expect(await run(withCertificates(withoutR2, confirmed))).toMatch(/^OK - .*not checked: r2/)
     for (const name of files.keys()) files.set(name, '[{')
-    expect(await run(withCertificates(outage, later(3)))).toMatch(/^UNKNOWN/)
+    expect(await run(withCertificates(outage, later(10)))).toMatch(/^UNKNOWN/)
   })
 })
 

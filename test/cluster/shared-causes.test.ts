@@ -1,7 +1,6 @@
 /** record-shared-causes.ts has saved these snapshots, and describes their pair. In `blog`, its back end refuses connections. */
 
 import { describe, expect, it } from 'vitest'
-import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { readMemory, type SavedAlarmState, writeMemory } from '../../lib/cluster/wire/alarm-state.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
@@ -10,7 +9,6 @@ import { readSnapshot } from '../lab/runner/recorded.ts'
 import { openSnapshot, readTexts } from '../lab/runner/snapshot-files.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
-import { editJournals } from './settings/journals.ts'
 import { reportOf, withReports } from './support.ts'
 
 const texts = readTexts(new URL('../fixtures/saved-looks/shared-causes.txt.zst', import.meta.url))
@@ -30,12 +28,12 @@ describe('pools that fail together', () => {
   it.each([
     [
       'filter',
-      'all 6 websites. d1 and d2 reach none of their backends since their firewall changed',
+      'all 6 websites. d1 and d2 reach none of their backends: connection timed out',
       'ACCEPT was removed',
     ],
     ['port', 'reach no backend on port 8080', 'blocks port 8080'],
-    ['subnet', 'reach no backend in 198.51.100.0/24 since their firewall changed', 'DROP was added'],
-    ['route', 'reach no backend in 203.0.113.0/24 since their routes changed', 'blackhole was added'],
+    ['subnet', 'reach no backend in 198.51.100.0/24', 'DROP was added'],
+    ['route', 'reach no backend in 203.0.113.0/24', 'blackhole was added'],
     ['switch', 'reach no backend in 198.51.100.0/24: connection timed out', 'ip route get 198.51.100.33'],
     ['host', 'cannot reach backends shop1 and www2 on 192.0.2.32', 'ping -c 3 192.0.2.32'],
   ])('have one cause, and its change or step: %s', (name, cause, step) => {
@@ -49,7 +47,7 @@ describe('pools that fail together', () => {
     const snapshot: Snapshot = openSnapshot(readSnapshot('random-changes/dr/output-policy-2'))
     expect(listKinds(snapshot)).toEqual(['all'])
     expect(ask(snapshot, '--about', 'clients').line).toContain(
-      'none of their real servers since their firewall',
+      'none of their real servers',
     )
   })
 
@@ -63,21 +61,9 @@ describe('pools that fail together', () => {
     expect(ask(open('standby'), '--about', 'redundancy').line).toContain('d2 reaches none of its backends')
   })
 
-  it('mark the directors in the picture, but only if these have changed', () => {
-    const listMarks = (name: string) =>
-      makeStatus(open(name)).picture?.directors.map(({ mark }) => mark?.isCause)
-    expect(listMarks('filter')).toEqual([true, true])
-    expect(listMarks('switch')).toEqual([undefined, undefined])
-  })
-
   it('share the resolver', () => {
     const { mail } = ask(withoutPast(open('resolver')), '--about', 'clients')
     expect(mail).toMatch(/cannot resolve the names of 3 backends\n.*Check the name servers/)
-  })
-
-  it('blame no change without a past', () => {
-    const { line } = ask(withoutPast(open('filter')), '--about', 'clients')
-    expect(line).toContain('none of their backends: connection timed out')
   })
 
   it('stay apart if only two hosts die, although that empties a subnet, or if they fail in different ways', () => {
@@ -85,28 +71,13 @@ describe('pools that fail together', () => {
     expect(listKinds(open('subnet-and-blog'))).toEqual(['subnet', undefined])
   })
 
-  it.each([
-    ['two silent hosts', 'two-hosts', 'route', 'route default', 'via 192.0.2.100 dev eth0'],
-    ['a closed port', 'blog', 'filter', 'iptables INPUT policy', 'DROP'],
-  ] as const)('do not blame a change that cannot explain %s', (_, scene, kind, name, after) => {
-    const snapshot: Snapshot = open(scene)
-    const times = { from: snapshot.began - 30_000, until: Math.floor(snapshot.ended) }
-    const change = { ...times, kind, section: kind, within: [], name, before: undefined, after }
-    const changed: Snapshot = editJournals(snapshot, () => [change])
-    expect(ask(changed, '--about', 'clients').line).not.toContain('changed')
-    expect(listKinds(changed)).toEqual(listKinds(snapshot))
-  })
-
-  it('do not count a network fault of the monitoring host among their causes after a link change', () => {
+  it('do not count a network fault of the monitoring host among their causes', () => {
     const snapshot: Snapshot = open('filter')
-    const times = { from: snapshot.began - 30_000, until: Math.floor(snapshot.ended) }
-    const link = { kind: 'link', section: 'link', name: 'state', before: 'up', after: 'down' } as const
-    const changed: Snapshot = editJournals(snapshot, () => [{ ...times, ...link, within: ['eth1'] }])
     const ping = reportOf({ host: '192.0.2.10', check: 'check_vip_ping' }, 'own-network', 'no route', {
       state: 'UNKNOWN',
     })
-    const { faults } = makeCluster(withReports(changed, ping))
-    expect(faults[0]?.shared?.cut?.kind).toBe('link')
+    const { faults } = makeCluster(withReports(snapshot, ping))
+    expect(faults[0]?.shared?.kind).toBe('all')
     expect(faults[0]?.alike.map(({ rule }) => rule)).not.toContain('own-network')
   })
 

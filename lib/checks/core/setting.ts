@@ -22,7 +22,10 @@ export type SettingKind = (typeof settingKinds)[number]
 export interface Setting {
   /** `lb_kind`, `MTU`. Several settings of a block may share it. */
   readonly name: string
+  /** Comparisons and the checksums of recorded failovers use this, so it must stay the same in later versions. */
   readonly value: string
+  /** The value in the output, if that may show more. */
+  readonly shown?: string | undefined
   /** Distinguishes the setting from others with its name, also after a change of its value. The output names a block by it. */
   readonly label?: string | undefined
   readonly block?: readonly Setting[] | undefined

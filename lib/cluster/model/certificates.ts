@@ -12,10 +12,7 @@ import type { VirtualService } from '#wire/layout.ts'
 import type { DirectAnswer, Snapshot } from '#wire/snapshot.ts'
 import { findLimits, isExpiring } from '#wire/website-answers.ts'
 
-/**
- * For this many days, a certificate that cannot be seen still counts.
- * An outage must not end its alarm, but somebody may renew it unseen.
- */
+/** For this many days, a certificate that cannot be seen still counts. Somebody may renew it unseen. */
 export const savedDays: number = 3
 export const dayMs: number = 86_400_000
 
@@ -25,9 +22,7 @@ export const dayMs: number = 86_400_000
  */
 export function listCertificates(snapshot: Snapshot, chosen?: State): Certificate[] {
   const { layout, reports, ended, lastCertificates = [] } = snapshot
-  const last = lastCertificates.filter(
-    ({ chain, time }) => chain !== undefined && Math.abs(ended - time) < savedDays * dayMs,
-  )
+  const last: Certificate[] = lastCertificates.filter(each => stillCounts(each, snapshot))
   if (snapshot.problem !== undefined) return last
   const requests = reports.filter(({ check }) => check === 'check_vip_service')
   if (last.length === 0 && !requests.some(({ certificates }) => certificates)) return []
@@ -50,6 +45,13 @@ export function listCertificates(snapshot: Snapshot, chosen?: State): Certificat
       return { service: service.key, host, chain, time: ended, ...known, limits }
     })
   })
+}
+
+/** True if a saved certificate stands in for one that cannot be seen. One that alarms does so until --confirm-repair. */
+function stillCounts({ chain, time, limits }: Certificate, { ended, occurrences }: Snapshot): boolean {
+  if (chain === undefined) return false
+  const alarms: boolean = chain.end - time < (limits.warning + savedDays) * dayMs
+  return alarms ? time > (occurrences?.confirmed ?? 0) : Math.abs(ended - time) < savedDays * dayMs
 }
 
 export function listAllCertificates(snapshot: Snapshot, chosen?: State): Certificate[] {

@@ -2,7 +2,6 @@ import type { locateDefect, Server } from '@lvs/checks/balancers'
 import type { ProblemSubjects } from '@lvs/checks/core'
 import type { Impact } from '@lvs/checks/rules'
 import type { State } from '@lvs/plugin'
-import type { SettingChange } from '#wire/settings/pack.ts'
 import type { Service } from './parts.ts'
 import type { Problem } from './problem.ts'
 
@@ -46,8 +45,6 @@ export interface SharedCause extends SharedPart {
   readonly location: FailureLocation
   readonly directors: readonly string[]
   readonly servers: readonly Server[]
-  /** A change on these directors that may block them all, and that came just before. */
-  readonly cut: SettingChange | undefined
 }
 
 /** What clients use: a service, or a VIP without any. */

@@ -49,6 +49,8 @@ export interface Problem
   readonly isAssumed?: boolean
   /** True if another cause fits as well, and no agent could read the fact that decides. */
   readonly hasRival?: true
+  /** All test requests have failed, but they only reach one of the real servers. */
+  readonly isOfOneServer?: true
   /** Evidence contradicts it, so nobody should change a host because of it. */
   readonly isDoubted?: true
   /** Its first action ends it, so nobody needs to search for its cause. */

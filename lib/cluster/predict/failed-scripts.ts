@@ -6,10 +6,12 @@ import { type Event, isSameTracker, keyOf, listWatches } from '@lvs/checks/simul
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
+import type { Director } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
 import { findSimulated } from './moves.ts'
 import type { SimulatedPrediction } from './prediction.ts'
-import { describeUnknownVipOwner, unpredictable } from './sentences.ts'
+import { cannotPredict, describeUnknownVipOwner, unpredictable } from './sentences.ts'
+import type { ServerOrHost } from './services/subjects.ts'
 
 /**
  * Plays these events. A script that stops keepalived moves all VIPs of its director, in its first run.
@@ -125,4 +127,18 @@ function doubtStay(concern: Concern, script: string): Concern {
     ].map(elsewhere),
     isByDesign: true,
   }
+}
+
+/** Returns a doubt if the scripts of all directors name this server. Its loss may then take the VIPs from each of them. */
+export function doubtScripts(
+  { directors, settings, findDirector }: Cluster,
+  server: ServerOrHost,
+): Concern[] {
+  const namesServer = ({ name }: Director): boolean =>
+    settings.of(name).sections.some(({ tested }) => tested?.some(each => server.addresses.includes(each)))
+  if (findDirector(server.host ?? server.name) || directors.length === 0 || !directors.every(namesServer))
+    return []
+  const because: string = `a vrrp_script names ${server.name}, so it may fail on all directors`
+  const action = fix('Let the script test only the director itself')
+  return [cannotPredict(because, [action], { isByDesign: true })]
 }

@@ -40,8 +40,8 @@ export const clusterFiles = {
     readers: 'monitoring',
     lifetime: clusterLimits.journalDays * day,
   },
-  /** The responses of the websites. An agent may be silent for a while, so a response outlasts its request. */
-  websites: { name: 'websites-*', schema: 'wire', readers: 'owner', lifetime: 3 * day, maxBytes: 16 * MB },
+  /** The responses of the websites. Some failures only count after a request has worked, so they last as long as the occurrences. */
+  websites: { name: 'websites-*', schema: 'wire', readers: 'owner', lifetime: 30 * day, maxBytes: 16 * MB },
   certificates: { name: 'certificates-*', schema: 'wire', readers: 'owner', maxBytes: 16 * MB },
   /** Snapshots and outputs for the other services. Each reader limits their age with --shared. */
   shared: { name: '*', schema: 'text', readers: 'owner', maxBytes: 64 * MB },

@@ -16,6 +16,7 @@ import { type State, severity, state } from '@lvs/plugin'
 import { joinWords, mentionGaps } from '@lvs/plugin/text'
 import { dayMs } from '#model/certificates.ts'
 import type { Cluster } from '#model/cluster.ts'
+import { adviseConfirmation } from '#model/evaluate/traffic/actions.ts'
 import { adviseReload } from '#model/group/renewals.ts'
 import { castToKnownValues, type Finding } from '#rules/findings.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
@@ -112,7 +113,10 @@ function reportExpiring(certificates: NonEmpty<RatedCertificate>, cluster: Clust
   const text: string = `The ${name} ${describeEnd(latest, cluster)}${more}. ${action.text}`
   return {
     ...state(worst.state, sanitizeForNotification(text)),
-    ...(reload?.command && { actions: [runCommand(reload.command)] }),
+    actions: [
+      ...(reload?.command ? [runCommand(reload.command)] : []),
+      ...(latest.time === cluster.ended ? [] : [adviseConfirmation('you have renewed it', cluster)]),
+    ],
     rule: 'certificate-expires',
     about: { services: [worst.service], ...(worst.website && { websites: [worst.website] }) },
     clients: worst.days < 0 ? 'unknown' : 'nothing yet',

@@ -108,7 +108,7 @@ export function explainFault(
   const others: string[] = describeImpacts(
     impacts.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
   ).flatMap(({ text }) => (text === who?.text ? [] : text))
-  const ofRule: NonEmpty<string> = describeShared(fault, inquiry) ?? describeCause(fault, cluster, stay)
+  const ofRule: NonEmpty<string> = describeShared(fault) ?? describeCause(fault, cluster, stay)
   const reason: NonEmpty<string> = inquiry?.doubt
     ? [describeUnknownCause(inquiry)]
     : 'finding' in rootCause && fault.isUnproven

@@ -21,6 +21,8 @@ const vocabulary: Vocabulary = {
     del-header set-path replace-path set-var connection content session inspect-delay expect send connect meth hdr string rstatus
     GET HEAD POST OPTIONS path path_beg path_end path_reg src ssl_fc safe never always aggressive socket enable timeout
     sessions size expire Host X-Forwarded-For X-Forwarded-Proto`),
+  plainPlace:
+    /^(?:(?:bind|server) .* (?:alpn|verify)|stats timeout|http-\w+ (?:set|add|del)-header|mode|balance) [\w./,-]{1,40}$/,
 }
 
 const ordered: RegExp = /^(?:use_backend|redirect|(?:http|tcp)-(?:request|response|check))$/
@@ -35,6 +37,7 @@ export function listHaproxySettings(
 ): Setting[] {
   const sections: Setting[] = []
   const acls = new Set<string>()
+  const routes: string[] = []
   let block: Setting[] = sections
   for (const [file, text] of files)
     for (const [at, row] of text.split('\n').entries()) {
@@ -42,13 +45,23 @@ export function listHaproxySettings(
       const [keyword, name = ''] = words
       if (keyword === undefined) continue
       if (keyword === 'acl') acls.add(name)
+      if (keyword === 'use_backend') routes.push(name)
       const place = { file, line: at + 1 }
       if (sectionKinds.test(keyword)) {
         block = words.length > 2 ? [{ ...describeUnknown(words.slice(2)), ...place }] : []
         sections.push({ name: keyword, value: name, block, ...place })
       } else block.push({ ...describeSetting(words, acls), ...place })
     }
-  return [...sections, ...[...lists].map(([file, text]) => describeList(file, text))]
+  return [
+    ...sections,
+    ...[...lists].map(([file, text]) =>
+      describeList(
+        file,
+        text,
+        routes.some(each => each.includes(file)),
+      ),
+    ),
+  ]
 }
 
 function describeSetting(words: HaproxyLine, acls: ReadonlySet<string>): Setting {
@@ -110,15 +123,19 @@ function countNaming(words: HaproxyLine): number {
   return ['timeout', 'option', 'acl'].includes(words[0] ?? '') ? 2 : 1
 }
 
-/** Converts a map or a list to a setting. It shows only the names of websites. */
-function describeList(file: string, text: string): Setting {
+/** Converts a map or a list to a setting. It shows only the names of websites, and their backends. */
+function describeList(file: string, text: string, hasBackends: boolean): Setting {
   const block = text.split('\n').flatMap((row, at): Setting | [] => {
     const words: HaproxyLine = splitLine(row)
     const [key, ...rest] = words
     if (key === undefined) return []
     const value: string = rest.length === 0 ? '' : withChecksum(omission, rest.join(' '))
     const isName: boolean = /^[a-z\d*.-]{1,100}\.[a-z]{2,20}$/.test(key)
-    return { ...(isName ? { name: key, value } : describeUnknown(words)), file, line: at + 1 }
+    return {
+      ...(isName ? { name: key, value, shown: hasBackends ? rest[0] : undefined } : describeUnknown(words)),
+      file,
+      line: at + 1,
+    }
   })
   return { name: 'list', value: file, label: basename(file), block }
 }

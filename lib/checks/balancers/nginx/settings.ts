@@ -16,6 +16,8 @@ const vocabulary: Vocabulary = {
     resolve error timeout invalid_header non_idempotent http_500 http_502 http_503 http_504 http_404 1.0 1.1 TLSv1 TLSv1.1 TLSv1.2
     TLSv1.3 nodelay optional permanent redirect break last always consistent =404 GET POST PUT Host Connection Upgrade X-Real-IP
     X-Forwarded-For X-Forwarded-Proto $host $http_host $proxy_host $remote_addr $scheme $uri $uri/ $proxy_add_x_forwarded_for`),
+  plainPlace:
+    /^(?:(?:\w+_set|add)_header [\w-]+|default_type \S+|return \d+|\w+_pass \w+:\/\/[\w.:-]+|\w+_cache_path .+)$/,
 }
 
 /** The blocks that contain directives. Any other block contains data or code. */
@@ -31,13 +33,14 @@ export function listNginxSettings(directives: readonly Directive[], isKnown: boo
     if (keyword === 'geo' || (hasBans && keyword === 'deny' && words[1] !== 'all')) return []
     // Nearly everything is in this block, so its name would tell nothing.
     if (keyword === 'http' && block !== undefined) return listNginxSettings(block, isKnown)
-    const { name, value } = isKnown
+    const { name, value, shown }: Setting = isKnown
       ? describeLine(words, vocabulary, markDeclared(words))
       : describeUnknown(words)
     return [
       {
         name,
         value,
+        shown,
         label: name !== 'server' ? undefined : block ? nameServerBlock(block) : value.split(' ', 1)[0],
         block: block && listNginxSettings(block, isKnown && withDirectives.test(keyword)),
         file,

@@ -15,12 +15,15 @@ export interface Vocabulary {
   /** All other known keywords. They only show fixed words, and the status of a response. */
   readonly withSecrets: RegExp
   readonly fixedWords: ReadonlySet<string>
+  /** Matches a line up to a word whose place holds no secret, such as the name of a header. So a typo in it shows. */
+  readonly plainPlace: RegExp
 }
 
 export function listWords(text: string): ReadonlySet<string> {
   return new Set(text.trim().split(/\s+/))
 }
 
+const maxPlainWords: number = 20
 const amount: RegExp = /^(?:[a-z_]{1,20}=)?\d{1,10}(?:[kmgshd]|[mu]s|r\/[sm])?$/i
 const endpoint: RegExp = /^(?:(?:\d{1,3}\.){3}\d{1,3}|\[[\da-f:]{2,40}\]|\*|::)?(?:[:/]\d{1,5})?$/
 const hostOrName: RegExp = /^(?:(?:https?|grpcs?):\/\/)?(?:\[[\da-f:]{2,40}\]|[\w.*-]{1,100})?(?::\d{1,5})?/
@@ -32,33 +35,43 @@ const hostOrName: RegExp = /^(?:(?:https?|grpcs?):\/\/)?(?:\[[\da-f:]{2,40}\]|[\
  */
 export function describeLine(
   [keyword = '', ...words]: readonly string[],
-  { withNames, withNumbers, withSecrets, fixedWords }: Vocabulary,
+  { withNames, withNumbers, withSecrets, fixedWords, plainPlace }: Vocabulary,
   declared: readonly boolean[] = [],
-): Pick<Setting, 'name' | 'value'> {
-  const whole: string = words.join(' ')
+): Pick<Setting, 'name' | 'value' | 'shown'> {
   const takesSecrets: boolean = withSecrets.test(keyword)
   const takesNames: boolean = withNames.test(keyword)
   const takesNumbers: boolean = withNumbers.test(keyword) && !/passw|secret/.test(keyword)
   if (!takesSecrets && !takesNames && !takesNumbers) return describeUnknown([keyword, ...words])
-  const kept: string[] = []
-  const isPublic = (word: string, at: number): boolean => {
+  const isKnown: IsPublic = (word, at, before) => {
     if (fixedWords.has(word) || declared[at]) return true
     if (takesSecrets && !takesNames) return /^[1-5]\d\d$/.test(word)
     // A number after an unknown option may be a password.
-    if (amount.test(word) || endpoint.test(word)) return word.includes('=') || kept.at(-1) !== omission
+    if (amount.test(word) || endpoint.test(word)) return word.includes('=') || before !== omission
     return takesNames && at < 2 && isPlainTarget(word.replace(hostOrName, ''))
   }
-  for (const [at, word] of words.entries())
-    if (isPublic(word, at)) kept.push(word)
-    else if (kept.at(-1) !== omission) kept.push(omission)
-  const shown: string = kept.join(' ')
-  return { name: keyword, value: shown === whole ? shown : withChecksum(shown, whole) }
+  const value: string = redact(words, isKnown)
+  const shown: string = redact(
+    words,
+    (word, at, before) =>
+      isKnown(word, at, before) ||
+      (at < maxPlainWords && plainPlace.test([keyword, ...words.slice(0, at + 1)].join(' '))),
+  )
+  return { name: keyword, value, ...(shown !== value && { shown }) }
 }
 
-/**
- * True if a host or a name is followed by nothing, or by a plain path in lower case.
- * Recorded failovers have checksums of the lines as they are shown, so a line must not begin to show more.
- */
+/** `before` is the last word that the line shows so far. */
+type IsPublic = (word: string, at: number, before: string | undefined) => boolean
+
+function redact(words: readonly string[], isPublic: IsPublic): string {
+  const kept: string[] = []
+  for (const [at, word] of words.entries())
+    if (isPublic(word, at, kept.at(-1))) kept.push(word)
+    else if (kept.at(-1) !== omission) kept.push(omission)
+  const [shown, whole] = [kept.join(' '), words.join(' ')]
+  return shown === whole ? shown : withChecksum(shown, whole)
+}
+
+/** True if a host or a name is followed by nothing, or by a plain path in lower case. */
 function isPlainTarget(rest: string): boolean {
   return /^(?:\/(?:[a-z_.-]{1,15}\d?)?){0,6}$/.test(rest) && isPlainPath(rest)
 }

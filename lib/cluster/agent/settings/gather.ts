@@ -31,7 +31,7 @@ import {
 } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { listTableSettings } from '#balancers/ipvs/settings.ts'
-import { joinLists } from '#core/lists.ts'
+import { joinLists, undefinedIfEmpty } from '#core/lists.ts'
 import { markTime } from '#core/setting-values.ts'
 import { listKeepalivedSettings } from '#parsers/settings/keepalived.ts'
 import { parseLimitSettings } from '#parsers/settings/limits.ts'
@@ -40,7 +40,7 @@ import { readComplete } from '../describe/describe-self.ts'
 import { type CheckRun, factsOf, listRealServerFacts } from '../run-check.ts'
 import { gatherNetwork } from './network.ts'
 import type { ProbeRecorder } from './probe-recorder.ts'
-import { sumScripts } from './scripts.ts'
+import { listTestedAddresses, sumScripts } from './scripts.ts'
 import {
   addLoaded,
   type LoadedSettingsSource,
@@ -127,6 +127,7 @@ async function gatherKeepalived(
           filesOf(sources).map(({ path }) => path),
           probes,
         ),
+    tested: undefinedIfEmpty(await listTestedAddresses(scripts, probes)),
   }
   const running = valueIfOk(facts.keepalived)?.running
   if (running === undefined) return [section]

@@ -1,15 +1,17 @@
-/** Computes one checksum over the scripts of keepalived, and over the files that they may load at a failover. */
+/** Reads the scripts of keepalived: one checksum over them and the files that they may load, and the addresses that they name. */
 
 import { dirname, join } from 'node:path'
-import { checksum, checksumOfSecret, unique } from '@lvs/checks/core'
+import { checksum, checksumOfSecret, parseAddress, unique } from '@lvs/checks/core'
 import type { Script } from '@lvs/checks/parsers'
 import { listNames, type Probes, searchProgram } from '@lvs/checks/probe'
 import { joinLists } from '#core/lists.ts'
+import { maxTested } from '#wire/settings/schema.ts'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | 'helper'>
 
 const maxFiles: number = 500
 const maxBytes: number = 262_144
+const address: RegExp = /\b\d{1,3}(?:\.\d{1,3}){3}\b|\b[\da-f]{4}:[\da-f:]{2,34}/gi
 const ofKernel: RegExp = /^\/(?:proc|sys|dev)(?:\/|$)/
 const ofSystem: RegExp = /^(?:\/usr)?\/(?:s?bin|lib\w*)(?:\/|$)/
 /** Files whose changes are ignored: scripts write them, editors leave them behind, or they are certificates that get renewed. */
@@ -73,6 +75,19 @@ export async function sumScripts(
     for (const each of await listUsed(path, text, probes)) paths.add(each)
   }
   return checksum(lines.join('\n'))
+}
+
+/** Lists the IP addresses in the commands of vrrp_script, and in the scripts that they run. */
+export async function listTestedAddresses(scripts: readonly Script[], probes: FileProbes): Promise<string[]> {
+  const words: string[] = scripts.flatMap(({ keyword, words }) => (keyword === 'script' ? words : []))
+  const texts = unique(words).map(async word => {
+    const about = word.startsWith('/') ? await probes.describeFile(word) : undefined
+    const isTrusted = about?.ok && !(probes.helper && about.value.changeable.length > 0)
+    const isScript = isTrusted && (about.value.firstLine?.startsWith('#!') || word.endsWith('.sh'))
+    const content = isScript ? await probes.readFile(word, maxBytes) : undefined
+    return (content?.ok ? content.value.toString().replace(/^[ \t]*#.*/gm, '') : word).match(address) ?? []
+  })
+  return unique((await joinLists(texts)).flatMap(each => parseAddress(each)?.text ?? [])).slice(0, maxTested)
 }
 
 /** The files that a script names: by their path, or by their name if they are beside it or in /usr/local. */

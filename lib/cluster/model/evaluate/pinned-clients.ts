@@ -12,7 +12,7 @@ export function limitToOwnServer(finding: Problem, facts: Facts): Problem {
   const isTotal: boolean = finding.check === 'check_vip_service' && finding.clients === 'all fail'
   if (!isTotal || service === undefined || !servesOthers(service, facts) || !isPinned(service, facts))
     return finding
-  return { ...finding, clients: 'some fail' }
+  return { ...finding, clients: 'some fail', isOfOneServer: true }
 }
 
 /** True if real clients are served, or if only a part of the real servers fails a direct request. */

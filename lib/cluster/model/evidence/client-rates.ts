@@ -117,10 +117,10 @@ export function followClientRates(snapshot: Snapshot, parts: ClusterParts): Clie
     // A website in a downtime may have had most of the clients.
     const names: string[] = [...service.websites.flatMap(({ names }) => names), ...namesOf(service.pools)]
     if (planned.some(name => names.includes(name))) return { silence: open }
-    // The clients that remain after a batch job may vanish too.
-    const wasAlarm: boolean = alarm?.silence !== undefined && isExplained(alarm.silence)
-    const found = wasAlarm ? undefined : findSilence(run, ofAll(service), snapshot, parts)
-    const silence = wasAlarm ? open : found?.suspect ? found : (findAbsence(run) ?? found ?? open)
+    const silence: ClientSilence | undefined =
+      alarm?.silence && isExplained(alarm.silence)
+        ? open
+        : chooseSilence(findSilence(run, ofAll(service), snapshot, parts), open, run)
     const rate: ClientRate | undefined = continueRate(run, silence)
     return { silence, rate: rate && { ...rate, regular: continueRegular(run, silence) } }
   })
@@ -128,6 +128,18 @@ export function followClientRates(snapshot: Snapshot, parts: ClusterParts): Clie
     rates: all.flatMap(({ rate }) => rate ?? []),
     silences: all.flatMap(({ silence }) => silence ?? []),
   }
+}
+
+/**
+ * Chooses the silence of a service without an alarm. A drop with a suspect alarms, so it comes first.
+ * A new drop replaces an `open` one, because the clients that remain after a batch job may vanish too.
+ */
+function chooseSilence(
+  drop: ClientSilence | undefined,
+  open: ClientSilence | undefined,
+  run: ServiceRun,
+): ClientSilence | undefined {
+  return drop?.suspect ? drop : (findAbsence(run) ?? drop ?? open)
 }
 
 /** Indexes the traffic of all directors. It omits a log that belongs to a failing service too, because that explains its silence. */

@@ -55,7 +55,10 @@ export function continueSilences({ evidence, snapshot }: Facts, faults: readonly
   }))
 }
 
-/** True for an outage of a whole service, and for failures whose traces vanish once the clients give up. */
-function needsClients({ clients, about, traffic }: Problem): boolean {
-  return traffic ? !traffic.hasPast : clients === 'all fail' && !about.websites
+/**
+ * True for an outage of a whole service, and for failures whose traces vanish once the clients give up.
+ * A failed test request of a hashing service counts too: when an outage begins, the last minute still shows served clients.
+ */
+function needsClients({ clients, about, traffic, isOfOneServer }: Problem): boolean {
+  return traffic ? !traffic.hasPast : (clients === 'all fail' || isOfOneServer === true) && !about.websites
 }

@@ -23,24 +23,3 @@ export function allowsMore({ kind, name, before, after }: SectionDifference): bo
   if (/\b(?:drop|reject)\b/i.test(rule)) return !after
   return /\b(?:accept|return)\b/i.test(rule) ? !!after : /\b(?:nf)?log\b/i.test(rule)
 }
-
-/** True if a change of the network drops packets, or sends them elsewhere. */
-export function blocksPackets(change: SectionDifference): boolean {
-  const { kind, name, before, after } = change
-  switch (kind) {
-    case 'filter':
-      if (allowsMore(change) || name.startsWith('position of ') || (before && after)) return false
-      return !after || /\b(?:drop|reject|redirect|dnat)\b/i.test(after)
-    case 'route':
-      // An option such as initcwnd keeps the next hop.
-      return !before || !after?.startsWith(before)
-    case 'address':
-      return after === undefined
-    case 'link':
-      return /^(?:\w+ down|ARP off|interface undefined)$|^qdisc .*(?:loss|blackhole|rate \d+K?bit)/.test(
-        `${name} ${after}`,
-      )
-    default:
-      return false
-  }
-}

@@ -59,7 +59,9 @@ export function compareSettings(
       (old.block ?? present.block)
         ? compareSettings(old.block ?? [], present.block ?? [], hosts, [...within, nameBlock(present)])
         : []
-    return isSame ? inner : [describe(present, old.value, present.value), ...inner]
+    return isSame
+      ? inner
+      : [describe(present, old.shown ?? old.value, present.shown ?? present.value), ...inner]
   }
   const listSingle = (side: Side): Setting[] => [...left[side]].filter(({ isOptional }) => !isOptional)
   return [
@@ -114,8 +116,8 @@ function formatSetting(setting: Setting): string {
  * So a block that comes back with other content counts as changed.
  */
 function summarize(setting: Setting): string {
-  const { name, value, label = '', block } = setting
-  return block ? withChecksum(value || label.replace(`${name} `, ''), formatSetting(setting)) : value
+  const { name, value, shown = value, label = '', block } = setting
+  return block ? withChecksum(value || label.replace(`${name} `, ''), formatSetting(setting)) : shown
 }
 
 function nameBlock({ name, value, label }: Setting): string {

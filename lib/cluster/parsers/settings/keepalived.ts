@@ -6,6 +6,10 @@ import { listPublicLines, type PublicLine } from '../keepalived/public-lines.ts'
 const ofOneDirector: RegExp =
   /^(?:priority|state|nopreempt|preempt_delay|router_id|notification_email_from|smtp_helo_name)$/
 
+/** The arguments of a script may be secrets, but not the name of a process or a unit. */
+const testsProcess: RegExp =
+  /^[a-z/]*\b(?:killall|pkill|pgrep|pidof|systemctl is-active)(?: -[\w-]{1,10})* [\w.-]+$/
+
 export function listKeepalivedSettings({ parsed }: ReadConfig, sources: Sources): Setting[] {
   return [...listPublicLines(parsed.trees).flatMap(toSettings), ...listUnknownLines(parsed, sources)]
 }
@@ -20,6 +24,7 @@ function toSettings(line: PublicLine): Setting[] {
     {
       name,
       value,
+      shown: name === 'script' && testsProcess.test(whole) ? whole : undefined,
       label: name === 'virtual_server' ? value + describeProtocol(line) : undefined,
       block: block?.flatMap(toSettings),
       file: mark.file,

@@ -11,6 +11,7 @@ import type { Concern } from '#model/problem.ts'
 import { isDnsServiceKey, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import type { PlacedPool } from '#simulation/ipvs/vip-owners.ts'
+import { doubtScripts } from '../failed-scripts.ts'
 import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
 import {
   type Assumption,
@@ -71,6 +72,7 @@ export function predictLoss(cluster: Cluster, host: ServerOrHost): Prediction {
       ...judgeOutcomes(cluster, services, host.name),
       ...ofReplicas.concerns,
       ...judgeFlows(services, host.name),
+      ...doubtScripts(cluster, host),
     ],
     services,
     broken: cluster.isFilesOnly || ofOthers.length > 0 ? undefined : countBroken(services),

@@ -1,42 +1,20 @@
 /** Writes the sentence and the next step for several pools that fail for one cause. */
 
 import { describeDefect, splitAddress } from '@lvs/checks/balancers'
-import {
-  type Action,
-  inspect,
-  type NonEmpty,
-  namesOf,
-  parseAddress,
-  type SettingKind,
-} from '@lvs/checks/core'
+import { type Action, inspect, type NonEmpty, namesOf, parseAddress } from '@lvs/checks/core'
 import { count, joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
 import type { Fault, SharedCause } from '#model/fault.ts'
-import type { Inquiry } from '#model/group/changes/inquiry.ts'
 import { blamesDirector } from '#model/group/shared/losses.ts'
 import { makeStep, type NextStep } from './steps.ts'
-
-const nouns: Partial<Record<SettingKind, string>> = {
-  filter: 'firewall',
-  route: 'routes',
-  link: 'interfaces',
-  address: 'addresses',
-}
 
 /**
  * Describes a shared cause in a long and a short form.
  * Returns undefined if the fault has none, or if only its rule knows the setting.
  */
-export function describeShared(
-  { shared, cause }: Fault,
-  inquiry: Inquiry | undefined,
-): NonEmpty<string> | undefined {
+export function describeShared({ shared, cause }: Fault): NonEmpty<string> | undefined {
   if (shared === undefined) return undefined
-  const { directors, servers, cut, kind } = shared
+  const { servers, kind } = shared
   const [whole, brief] = describeLoss(shared, cause.values.role === undefined ? 'real server' : 'backend')
-  if (cut !== undefined && inquiry?.changes[0]?.kind === cut.kind) {
-    const since: string = ` since ${plural(directors.length, 'its', 'their')} ${nouns[cut.kind]} changed`
-    return [whole + since, brief + since]
-  }
   if (blamesDirector(cause)) return undefined
   const defect = servers.find(server => server.defect?.kind === cause.values.defect)?.defect
   const reason: string = defect && kind !== 'resolver' ? `: ${describeDefect(defect)}` : ''

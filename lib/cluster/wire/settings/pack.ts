@@ -37,9 +37,10 @@ export function packSettings(settings: readonly Setting[]): string | undefined {
   let lastFile: string | undefined
   let lastLine: number = 0
   const add = (setting: Setting, depth: number): void => {
-    const { name, value, label, block = [], file, line } = setting
+    const { name, value, shown, label, block = [], file, line } = setting
     const bits: number = flags.reduce((sum, flag, at) => sum + (setting[flag] ? 2 ** at : 0), 0)
-    rows.push([depth, name, value, label, bits, line && line - lastLine, file === lastFile ? '' : file])
+    const row: Row = [depth, name, value, label, bits, line && line - lastLine, file === lastFile ? '' : file]
+    rows.push(shown ? [...row, shown] : row)
     lastFile = file ?? lastFile
     lastLine = line ?? lastLine
     for (const each of block) add(each, depth + 1)
@@ -125,12 +126,12 @@ function toSettings(rows: readonly string[][]): Setting[] {
   const open: { block?: Setting[] }[] = [{ block: top }]
   let file: string | undefined
   let line: number = 0
-  for (const [depth, name = '', value = '', label, bits, distance, ownFile] of rows) {
+  for (const [depth, name = '', value = '', label, bits, distance, ownFile, shown] of rows) {
     file = ownFile || file
     line += Number(distance) | 0
     const [isOwn, isItem, isOrdered, isOptional] = flags.map((_, at) => (Number(bits) & (2 ** at)) > 0)
     const setting: Setting & { block?: Setting[] } = {
-      ...{ name, value, label: label || undefined, isOwn, isItem, isOrdered, isOptional },
+      ...{ name, value, shown, label: label || undefined, isOwn, isItem, isOrdered, isOptional },
       ...(distance && { file, line }),
     }
     open.length = Math.min(open.length, deepest, 1 + (Number(depth) >>> 0))

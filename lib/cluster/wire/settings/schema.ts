@@ -10,6 +10,8 @@ import { arrayOf, name, optionalBoolean, optionalName, optionalText, optionalTim
 
 const packed = z.string().max(1_000_000)
 
+export const maxTested: number = 50
+
 const section = z.object({
   /** For example `keepalived.conf` or `routes`. */
   name,
@@ -28,6 +30,8 @@ const section = z.object({
   isStopped: optionalBoolean,
   /** Of keepalived.conf: the result of sumScripts(). Absent if a script is unreadable. */
   scripts: z.int().min(0).optional(),
+  /** Of keepalived.conf: the IP addresses that the scripts of vrrp_script name. */
+  tested: arrayOf(name, maxTested).optional(),
   /** Only for a section that the monitoring host has saved: when a snapshot has last had it. */
   seen: optionalTime,
 })

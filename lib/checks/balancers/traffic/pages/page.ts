@@ -47,12 +47,12 @@ export const minClients: number = 3
 /** A busy page has so many requests in a minute. */
 export const minRequestsOfBusyPage: number = 10
 const max = { pages: 300, scopes: 20 }
-/** How long a page is saved. After that, it counts as changed on purpose. */
+/** How long a page is saved after its last success. A lost page stays until it works again, or its alarm would end without a repair. */
 const keptMs: number = 86_400_000
 
 export function selectValidSavedPages(stored: readonly SavedPage[] | undefined, now: number): SavedPage[] {
   return (Array.isArray(stored) ? stored : []).filter(
-    each => Array.isArray(each?.scopes) && Math.abs(now - each.time) < keptMs,
+    each => Array.isArray(each?.scopes) && (each.isLost || Math.abs(now - each.time) < keptMs),
   )
 }
 

@@ -32,10 +32,7 @@ export function placeMarks({ causes }: Summary): Marks {
         marks.getOrInsert(key, { state: problem.state, fault, isCause })
   }
   // A director must not look better than the outage that it causes.
-  for (const [at, { cause, alike, state, shared }] of causes.entries()) {
-    // The problems name only the backends that a change on these directors has cut off.
-    for (const host of shared?.cut ? shared.directors : [])
-      marks.getOrInsert(`host ${host}`, { state, fault: at + 1, isCause: true })
+  for (const [at, { cause, alike, state }] of causes.entries()) {
     add(
       alike.map(problem =>
         problem.place === 'director' && problem.state === cause.state ? { ...problem, state } : problem,

@@ -9,6 +9,7 @@ import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import { hostsOf, type Problem } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts } from '../../settings/changes.ts'
+import { isOfNetwork } from '../../settings/effect.ts'
 import type { GoodSnapshot } from '../../settings/settings.ts'
 import type { FaultContext } from '../context.ts'
 import { isDoubt } from '../impacts.ts'
@@ -73,9 +74,11 @@ export function inquire(fault: Fault, context: FaultContext): Inquiry | undefine
     isOpen && all.length === 0 && [...path.all].every(host => context.settings.hasSent(host))
   const differences = listDifferences(hosts, path, good, context).filter(each => isOpen || isBlamed(each))
   // The kind that the sentence of the fault refers to comes first, and then the changes of the failing host.
-  const named = doubt === 'unchanged' ? 'keepalived' : fault.shared?.cut?.kind
   const byPlace = orderBy<ListedSetting>(
-    ({ kind }) => kind !== named,
+    setting =>
+      doubt === 'unchanged'
+        ? setting.kind !== 'keepalived'
+        : fault.shared?.location === 'way' && !isOfNetwork(setting),
     setting => !isOn(path.servers, setting),
     setting => !isOn(path.failing, setting),
     setting => setting.hosts.some(host => !path.failing.has(host)),
@@ -106,9 +109,8 @@ function findLastGood(
 }
 
 /** True if the rule of the cause says that a setting of this kind is wrong. */
-function blames({ cause, shared }: Fault, { kind, name }: SectionDifference): boolean {
+function blames({ cause }: Fault, { kind, name }: SectionDifference): boolean {
   const { check, rule, values } = cause
-  if (kind === shared?.cut?.kind) return true
   if (hasTrait(values.reason ?? rule, 'certificate')) return kind === 'certificate'
   if (isMistakeInFile(check, rule)) return kind === 'keepalived'
   const { blames = [], sysctl = '' } = findRule(check, `${values.reason}`) ?? findRule(check, rule) ?? {}
