@@ -129,7 +129,7 @@ test.each([
   ],
   ['pairs/notify-did-not-start-proxy', 'clients', /cannot load certificate/],
   ['pairs/default-zone-blocks-adverts', 'clients', /^d1 and d2 both answer/m],
-  ['random-changes/nginx/arp-3', 'clients', /ARP of eth0 from on to off/],
+  ['random-changes/haproxy/arp-4', 'clients', /ARP of eth0 from on to off/],
   ['random-changes/nat/application', 'clients', /so clients get 502/],
 ])('the mail keeps what the repair needs: %s', (scene, about, expected) => {
   expect(ask(openSnapshot(readSnapshot(scene)), '--about', about).mail).toMatch(expected)

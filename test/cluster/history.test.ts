@@ -69,7 +69,7 @@ describe('a role that comes and goes', () => {
         ...master.map(text => text.replace(/^\d+/, more => `${at + 36 + Number(more)}`)),
       ]),
       'd1',
-      'keepalived was stopped 3 times on d1',
+      'keepalived stopped 3 times on d1',
     ],
     [
       'stalls, which are logged at their end',
@@ -123,19 +123,19 @@ describe('no director is MASTER', () => {
 
   test('since the last one gave up', () => {
     expect(ending({ d1, d2: [...start, '61 (X) Entering MASTER STATE', '420 Stopping'] })).toBe(
-      'No director has been MASTER for 3 min: keepalived was stopped on d1 9 min ago, and keepalived was stopped on d2 3 min ago',
+      'No director has been MASTER for 3 min: keepalived stopped on d1 9 min ago, and keepalived stopped on d2 3 min ago',
     )
   })
 
   test('after the same cause on both', () => {
     expect(ending({ d1, d2: [...start, '60 Stopping'] })).toBe(
-      'No director has been MASTER for 9 min: keepalived was stopped on d1 and d2 9 min ago',
+      'No director has been MASTER for 9 min: keepalived stopped on d1 and d2 9 min ago',
     )
   })
 
   test('a director that was killed has not logged when', () => {
     expect(ending({ d1, d2: [...start, '61 (X) Entering MASTER STATE'] })).toBe(
-      'According to the log, keepalived was stopped on d1 9 min ago',
+      'According to the log, keepalived stopped on d1 9 min ago',
     )
   })
 })

@@ -36,3 +36,10 @@ test.each([
 ])('with %s and the direct results %j, a refused test request means: %s', (scheduler, answers, clients) => {
   expect(makeCluster(refuse(scheduler, ...answers)).faults[0]).toMatchObject({ state: 'CRITICAL', clients })
 })
+
+test('the RECOVERY waits for the regular clients, although the test request only speaks for one server', () => {
+  const snapshot: Snapshot = refuse('sh', false)
+  const rates = [{ service: key, unit: 'connection' as const, steady: 5, time: snapshot.ended - 60_000 }]
+  const { occurrences } = makeCluster({ ...snapshot, occurrences: { list: [], rates } })
+  expect(occurrences.flatMap(({ silence }) => silence?.outageEnd ?? [])).toEqual([snapshot.ended])
+})

@@ -33,7 +33,6 @@ describe('pools that fail together', () => {
     ],
     ['port', 'reach no backend on port 8080', 'blocks port 8080'],
     ['subnet', 'reach no backend in 198.51.100.0/24', 'DROP was added'],
-    ['route', 'reach no backend in 203.0.113.0/24', 'blackhole was added'],
     ['switch', 'reach no backend in 198.51.100.0/24: connection timed out', 'ip route get 198.51.100.33'],
     ['host', 'cannot reach backends shop1 and www2 on 192.0.2.32', 'ping -c 3 192.0.2.32'],
   ])('have one cause, and its change or step: %s', (name, cause, step) => {
@@ -68,6 +67,7 @@ describe('pools that fail together', () => {
 
   it('stay apart if only two hosts die, although that empties a subnet, or if they fail in different ways', () => {
     expect(listKinds(open('two-hosts'))).toEqual([undefined, undefined])
+    expect(listKinds(open('route'))).toEqual([undefined, undefined])
     expect(listKinds(open('subnet-and-blog'))).toEqual(['subnet', undefined])
   })
 

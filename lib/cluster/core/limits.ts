@@ -24,4 +24,6 @@ export const clusterLimits = {
   journalDays: 30,
   changesOfDirector: 3_000,
   changesOfServer: 300,
+  /** The addresses in the tracked scripts of one director. */
+  testedAddresses: 50,
 } as const

@@ -1,4 +1,4 @@
-/** Without a repair, no RECOVERY follows an outage: not after a long time, a moved clock or a pause of the runs. */
+/** Without a repair, no RECOVERY follows an alarm: not after a long time, a moved clock or a pause of the runs. */
 
 import { listNextOccurrences } from '../../../lib/cluster/evaluate-run.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
@@ -30,30 +30,33 @@ const ordeals: Readonly<Record<string, readonly Step[]>> = {
   ],
 }
 
+const services = ['clients', 'redundancy'] as const
+
 export const noRepair: Law = {
   title: '9: no RECOVERY without a repair',
   needs: ['"source":"handshakes"', '"isForeign":true', '"failure":{"kind":"status"'],
-  minTrials: { '': [3, 1_500] },
-  *tryOn({ snapshot, clients }) {
+  minTrials: { '': [3, 3_000] },
+  *tryOn(output) {
     // The snapshot of one host has no saved state.
-    if (!isAlarm(clients) || snapshot.layout.isOneHost) return
-    for (const [kind, steps] of Object.entries(ordeals)) {
-      const mails: string[] = play(snapshot, steps)
-      // Failures that are too brief for a notification have no RECOVERY either.
-      if (mails.length === 0) continue
-      const recovery: string | undefined = mails.find(mail => mail.startsWith('RECOVERY 1'))
-      const subject: string = `${mails[0]?.slice(0, 200)} -> ${recovery?.slice(0, 100)}`
-      yield { kind, subject, demands: { 'Clients sends no RECOVERY': recovery === undefined } }
-    }
+    if (output.snapshot.layout.isOneHost) return
+    for (const about of services.filter(each => isAlarm(output[each])))
+      for (const [kind, steps] of Object.entries(ordeals)) {
+        const mails: string[] = play(output.snapshot, about, steps)
+        // Failures that are too brief for a notification have no RECOVERY either.
+        if (mails.length === 0) continue
+        const recovery: string | undefined = mails.find(mail => mail.startsWith('RECOVERY 1'))
+        const subject: string = `${mails[0]?.slice(0, 200)} -> ${recovery?.slice(0, 100)}`
+        yield { kind, subject, demands: { [`${about} sends no RECOVERY`]: recovery === undefined } }
+      }
   },
 }
 
 /** Returns the mails of the recorded run, and of the runs after each step. */
-function play(recorded: Snapshot, steps: readonly Step[]): string[] {
-  const monitor = new Monitor('clients', 1)
+function play(recorded: Snapshot, about: string, steps: readonly Step[]): string[] {
+  const monitor = new Monitor(about, 1)
   let occurrences: Snapshot['occurrences'] = { list: [], ...recorded.occurrences, hasThisRun: undefined }
   const run = (taken: Snapshot): void => {
-    const snapshot: Snapshot = { ...taken, occurrences, observer: recorded.observer ?? 'service clients' }
+    const snapshot: Snapshot = { ...taken, occurrences, observer: recorded.observer ?? `service ${about}` }
     const cluster = models.getOrInsertComputed(snapshot, makeCluster)
     if (cluster.failure === undefined) occurrences = listNextOccurrences(snapshot, cluster)
     monitor.run(snapshot, [2, 3])

@@ -6,7 +6,7 @@ import { withProcessRoot } from '../../../lib/checks/probe/host/container.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
-import { sumScripts } from '../../../lib/cluster/agent/settings/scripts.ts'
+import { listTestedAddresses, sumScripts } from '../../../lib/cluster/agent/settings/scripts.ts'
 import { modelOf } from '../description/support.ts'
 import { instance } from '../lvs-failover/cluster.ts'
 
@@ -59,4 +59,13 @@ test('an unreadable script has no sum', async () => {
 test('the privileged helper follows no script that another user may change', async () => {
   chmodSync(`${root}/opt/lb/notify`, 0o777)
   expect(await sum({ helper: {} as NonNullable<Probes['helper']> })).toBeUndefined()
+})
+
+test('the addresses of a vrrp_script come from its command and its text, without comments', async () => {
+  write('/opt/lb/check', '#!/bin/sh\n# 192.0.2.9\ncurl -f http://192.0.2.21:80/ "http://[2001:db8::21]/"\n')
+  write('/opt/lb/notify', '#!/bin/sh\nping 192.0.2.8\n')
+  const script = 'vrrp_script chk {\nscript "/opt/lb/check 192.0.2.22"\n}\n'
+  const { scripts } = modelOf(script + instance(100, 'notify_master /opt/lb/notify\ntrack_script {\nchk\n}'))
+  const found = await listTestedAddresses(scripts, withProcessRoot(root, realProbes))
+  expect(found).toEqual(['192.0.2.21', '2001:db8::21', '192.0.2.22'])
 })

@@ -176,6 +176,31 @@ test.each([
   expect(`${setting?.name} ${setting?.value}`).toBe(line)
 })
 
+test.each([
+  [readNginx, 'proxy_set_header X-Real-PI $remote_addr;', 'X-Real-PI $remote_addr'],
+  [readNginx, 'proxy_pass http://127.0.0.1:80x0;', 'http://127.0.0.1:80x0'],
+  [readNginx, 'default_type text/hmtl;', 'text/hmtl'],
+  [readNginx, 'return 30 sesame;', 'return 30 …'],
+  [readHaproxy, 'bind :443 ssl alpn h2,htpp/1.1', 'alpn h2,htpp/1.1'],
+  [readHaproxy, 'stats timeout 30s', 'stats timeout 30s'],
+  [readHaproxy, 'http-request set-header X-Tokne sesame', 'set-header X-Tokne …'],
+])('a typo shows where no secret can stand: %#', (read, line, shown) => {
+  expect(compare([], read(line)).join()).toContain(shown)
+})
+
+test('a typo shows in the name of a tracked process, and in a map of backends', () => {
+  const script = (name: string) => readKeepalived(`vrrp_script a {\nscript "/usr/bin/killall -0 ${name}"\n}\n`)
+  expect(compare(script('haproxy'), script('haprxoy')).join()).toContain('to /usr/bin/killall -0 haprxoy')
+  const config = new Map([['haproxy.cfg', 'frontend f\n use_backend %[req.hdr(host),map(/etc/hosts.map)]']])
+  const map = (name: string) => listHaproxySettings(config, new Map([['/etc/hosts.map', `a.example ${name}`]]))
+  expect(compare(map('shop'), map('shpo')).join()).toContain('from shop to shpo')
+})
+
+test('settings that were stored without their shown value are no change', () => {
+  const present: Setting[] = readNginx('default_type text/html;')
+  expect(compare(present.map(({ shown, ...stored }) => stored), present)).toEqual([])
+})
+
 describe.each(['sesame', 'open.simsim', '73519046', 'Xy7.k-9_Q'])(
   'the secret %s only shows that it differs',
   secret => {

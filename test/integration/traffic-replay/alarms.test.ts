@@ -160,6 +160,14 @@ describe('on a quiet website', () => {
   )
 })
 
+test('pages that have been lost for a day still alarm', async () => {
+  const tomorrow = visitors.map(each => ({ ...each, time: each.time + 24 * hour }))
+  const replay = start(during(() => ({ status: 404 }), 26 * 60, [...visitors, ...tomorrow]))
+  expect(await play(replay, 20)).toBe('CRITICAL')
+  replay.director.advance(24 * hour)
+  expect(await play(replay, 25 * 60)).toBe('CRITICAL')
+})
+
 describe('without visitors', () => {
   const requests = withSilence(during(faults['all fail']), 16)
 

@@ -153,7 +153,7 @@ const rows: readonly RoleEventPattern[] = [
   ],
   ['group', /^VRRP_Group\([^()]{1,200}\):? Syncing /, () => ['its sync group changed its role']],
   ['start', /^Starting Keepalived v/, () => ['keepalived started']],
-  ['stop', /^Stopping$|^Stopp(?:ed|ing) Keepalived v/, () => ['keepalived was stopped']],
+  ['stop', /^Stopping$|^Stopp(?:ed|ing) Keepalived v/, () => ['keepalived stopped']],
   ['reload', /^Reloading \.\.\.$/, () => ['keepalived was reloaded']],
   ['crash', /^VRRP child process\(\d+\) died/, () => ['the VRRP process of keepalived died']],
 ]

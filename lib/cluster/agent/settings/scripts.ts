@@ -5,7 +5,7 @@ import { checksum, checksumOfSecret, parseAddress, unique } from '@lvs/checks/co
 import type { Script } from '@lvs/checks/parsers'
 import { listNames, type Probes, searchProgram } from '@lvs/checks/probe'
 import { joinLists } from '#core/lists.ts'
-import { maxTested } from '#wire/settings/schema.ts'
+import { clusterLimits } from '#core/limits.ts'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | 'helper'>
 
@@ -87,7 +87,7 @@ export async function listTestedAddresses(scripts: readonly Script[], probes: Fi
     const content = isScript ? await probes.readFile(word, maxBytes) : undefined
     return (content?.ok ? content.value.toString().replace(/^[ \t]*#.*/gm, '') : word).match(address) ?? []
   })
-  return unique((await joinLists(texts)).flatMap(each => parseAddress(each)?.text ?? [])).slice(0, maxTested)
+  return unique((await joinLists(texts)).flatMap(each => parseAddress(each)?.text ?? [])).slice(0, clusterLimits.testedAddresses)
 }
 
 /** The files that a script names: by their path, or by their name if they are beside it or in /usr/local. */

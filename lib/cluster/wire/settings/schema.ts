@@ -6,11 +6,10 @@
 import { settingKinds } from '@lvs/checks/core'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
+import { clusterLimits } from '#core/limits.ts'
 import { arrayOf, name, optionalBoolean, optionalName, optionalText, optionalTime, time } from '../fields.ts'
 
 const packed = z.string().max(1_000_000)
-
-export const maxTested: number = 50
 
 const section = z.object({
   /** For example `keepalived.conf` or `routes`. */
@@ -31,7 +30,7 @@ const section = z.object({
   /** Of keepalived.conf: the result of sumScripts(). Absent if a script is unreadable. */
   scripts: z.int().min(0).optional(),
   /** Of keepalived.conf: the IP addresses that the scripts of vrrp_script name. */
-  tested: arrayOf(name, maxTested).optional(),
+  tested: arrayOf(name, clusterLimits.testedAddresses).optional(),
   /** Only for a section that the monitoring host has saved: when a snapshot has last had it. */
   seen: optionalTime,
 })

@@ -21,7 +21,7 @@ function tell(lines: readonly LogLine[], instance = 'VI_1'): string[] {
 
 describe.each(versions)('the logs of keepalived %s', version => {
   test.each([
-    ['healthy-brief', 'd1', ['! stopped: keepalived was stopped', '! stopped: keepalived was stopped']],
+    ['healthy-brief', 'd1', ['! stopped: keepalived stopped', '! stopped: keepalived stopped']],
     [
       'script-succeeds-again',
       'd1',
@@ -97,7 +97,7 @@ test.each([
     ['60 A thread timer expired 0.9 seconds ago', '90 A thread timer expired 4.775263 seconds ago'],
     ['! stays: keepalived stalled (its timer was 4.8 s late)'],
   ],
-  ['a stop', ['60 Stopping', '61 Stopped Keepalived v2.2.7'], ['! stopped: keepalived was stopped']],
+  ['a stop', ['60 Stopping', '61 Stopped Keepalived v2.2.7'], ['! stopped: keepalived stopped']],
   [
     'a reload with another priority',
     ['60 Reloading ...', ...outranked(63)],

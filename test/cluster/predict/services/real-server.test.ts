@@ -14,6 +14,12 @@ const sorry = 'sorry_server 192.0.2.29 80'
 describe('a real server dies', () => {
   const fail = (cluster: Cluster, name = 'web1') => predictServerFailure(cluster, findHost(cluster, name))
 
+  test('it is unknown what happens if the tracked scripts of all directors name it', () => {
+    const cluster: Cluster = makePair(plain)
+    const settings = { of: () => ({ sections: [{ tested: [web1] }] }) } as unknown as Cluster['settings']
+    expect(format(fail({ ...cluster, settings }).concerns).join()).toMatch(/^UNKNOWN .* a vrrp_script names web1/)
+    expect(fail({ ...cluster, settings }, 'web2').concerns).toEqual([])
+  })
   test('the others get its clients', () => {
     expect(fail(makePair(plain, { open: { [web1]: 4, [web2]: 9 } }, { open: { [web1]: 3 } }))).toMatchObject({
       outcome:

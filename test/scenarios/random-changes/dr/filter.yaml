@@ -404,7 +404,7 @@ output-drop:
   clients: fail
   expect:
     state: CRITICAL
-    rule: no-real-server
+    rule: firewall-refuses
     on: lvs1
 
 prerouting-ttl:

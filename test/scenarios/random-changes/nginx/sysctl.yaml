@@ -184,7 +184,6 @@ mcast-solicit:
     state: CRITICAL
     rule: no-back-end
     on: lb1
-  knownMiss: not named
 
 ip-local-port-range-3:
   topology: nginx

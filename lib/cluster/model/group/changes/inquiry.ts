@@ -7,7 +7,8 @@ import { namesOf, orderBy } from '@lvs/checks/core'
 import { findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
-import { hostsOf, type Problem } from '../../problem.ts'
+import type { Service } from '../../parts.ts'
+import { hostsOf, type Problem, problemsOf } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts } from '../../settings/changes.ts'
 import { isOfNetwork } from '../../settings/effect.ts'
 import type { GoodSnapshot } from '../../settings/settings.ts'
@@ -72,7 +73,7 @@ export function inquire(fault: Fault, context: FaultContext): Inquiry | undefine
   const relevant: ListedSetting[] = !isProven && (isOpen || hurtsUsers) ? all : blamed
   const isCalm: boolean =
     isOpen && all.length === 0 && [...path.all].every(host => context.settings.hasSent(host))
-  const differences = listDifferences(hosts, path, good, context).filter(each => isOpen || isBlamed(each))
+  const differences = listDifferences(hosts, path, good, context).filter(each => (isOpen || isBlamed(each)) && !isOtherListener(each, fault))
   // The kind that the sentence of the fault refers to comes first, and then the changes of the failing host.
   const byPlace = orderBy<ListedSetting>(
     setting =>
@@ -116,6 +117,13 @@ function blames({ cause }: Fault, { kind, name }: SectionDifference): boolean {
   const { blames = [], sysctl = '' } = findRule(check, `${values.reason}`) ?? findRule(check, rule) ?? {}
   if (kind === 'program' && name === 'state') return blames.includes('listener')
   return blames.includes(kind) && (kind !== 'sysctl' || name.includes(sysctl))
+}
+
+/** True for a listener on a port that no service of the fault uses. */
+function isOtherListener({ kind, before, after = before }: SectionDifference, fault: Fault): boolean {
+  const services: Service[] = problemsOf(fault).flatMap(({ services = [] }) => [...services])
+  const used = services.flatMap(service => [service, ...service.servers])
+  return kind === 'listener' && used.length > 0 && !used.some(({ port }) => after?.endsWith(`:${port}`))
 }
 
 /** True if the rule only says what fails. For a silent host, a stopped program or lost packets, it knows the next step. */
