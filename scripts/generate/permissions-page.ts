@@ -1,10 +1,10 @@
 import { type FactSource, factSources } from '../../lib/checks/core/permissions.ts'
+import { openSources } from './open-sources.ts'
 
 /** docs/reference/permissions.md: ACLs and sudo, and the sources that may need a permission. */
 export function renderPermissionsPage(): string {
   // The pages of the cluster tool explain its site file.
   const all = Object.values<FactSource>(factSources).filter(source => source !== factSources['site file'])
-  const open = all.filter(({ why }) => why === undefined)
   const lines = [
     '# Permissions',
     '',
@@ -55,11 +55,11 @@ export function renderPermissionsPage(): string {
     '',
     '| source | without it, the checks do not see | who may read it |',
     '|---|---|---|',
-    ...all.flatMap(({ what, why, who = '' }) => (why === undefined ? [] : [row(what, why, who)])),
+    ...all.map(({ what, why, who }) => row(what, why, who)),
     '',
     '## What every user may read',
     '',
-    ...open.map(({ what }) => `- ${what}`),
+    ...Object.values(openSources).map(what => `- ${what}`),
   ]
   return `${lines.join('\n')}\n`
 }

@@ -4,29 +4,10 @@ import { type FactSource, factSources } from '../../lib/checks/core/permissions.
 import { readRecordings } from '../checks/readers/recording.ts'
 import { checks } from '../support/contract.ts'
 
-const rules = checks.flatMap(check =>
-  Object.entries(check.rules).map(([id, rule]) => ({
-    title: `${check.name}: ${id}`,
-    reads: rule.reads ?? check.reads,
-  })),
-)
-
-test('every rule of every check declares what it reads', () => {
-  expect(rules.filter(({ reads }) => reads === undefined).map(({ title }) => title)).toEqual([])
+test('the checks name exactly the sources that have commands for sudo', () => {
+  const withSudo = Object.entries<FactSource>(factSources).flatMap(([id, { sudo }]) => (sudo ? id : []))
+  expect(new Set(checks.flatMap(({ sudo = [] }) => sudo))).toEqual(new Set(withSudo))
 })
-
-test('at least one rule reads each source in the table', () => {
-  const read = new Set<string>(rules.flatMap(({ reads = [] }) => reads))
-  expect(Object.keys(factSources).filter(id => !read.has(id))).toEqual([])
-})
-
-test.each(Object.entries<FactSource>(factSources).filter(([, { restricted }]) => restricted))(
-  '%s is not readable for everybody: the table shows who may read it, and why it matters',
-  (_, { why, who }) => {
-    expect(why).toBeDefined()
-    expect(who).toBeDefined()
-  },
-)
 
 describe('the calls that the checks have made on real hosts', () => {
   const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')

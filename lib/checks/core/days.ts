@@ -16,3 +16,8 @@ export function describeAge(seconds: number): string {
   if (whole < 172_800) return `${Math.round(whole / 3_600)} h`
   return `${Math.floor(whole / 86_400)} days`
 }
+
+/** Describes the end of a certificate: `expired 3 days ago`, `expires in 4 days`. */
+export function describeDaysLeft(days: number): string {
+  return days < 0 ? `expired ${describeDays(-days)} ago` : `expires in ${describeDays(days)}`
+}

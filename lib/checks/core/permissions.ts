@@ -1,13 +1,13 @@
-/** A source of facts, and who may read it. `lvs-checks permissions`, the sudoers file and the docs use this table. */
+/** A source of facts that may need a permission, and who may read it. `lvs-checks permissions`, the sudoers file and the docs use this table. */
 export interface FactSource {
   /** The files, or the call of a program. */
   readonly what: string
   /** Set unless every user may usually read it. A test reads the other sources as nobody. */
   readonly restricted?: true
-  /** What the checks do not see without it. Only for sources that may need a permission. */
-  readonly why?: string
+  /** What the checks do not see without it. */
+  readonly why: string
   /** Who may read the source on a host that closes it. */
-  readonly who?: string
+  readonly who: string
   /** The commands with which the checks read it through sudo. */
   readonly sudo?: readonly string[]
 }
@@ -31,7 +31,6 @@ export const factSources = {
     why: 'whether VIPs and hosts answer',
     who: 'Every user on Debian. Elsewhere this depends on net.ipv4.ping_group_range.',
   },
-  connections: { what: 'its own connections, with TCP and TLS' },
   secrets: {
     what: 'files named by options: passwords, keys, certificates',
     restricted: true,
@@ -56,9 +55,6 @@ export const factSources = {
     why: 'whether the script of a real server can run, and whether its backup is up to date',
     who: 'This depends on their mode.',
   },
-  'keepalived -t': {
-    what: 'keepalived -t, with --keepalived-test only',
-  },
   'ipvsadm -Sn': {
     what: 'ipvsadm -Sn, as root or with --ipvsadm',
     restricted: true,
@@ -78,9 +74,6 @@ export const factSources = {
       '/usr/sbin/ipvsadm -Ln --stats --exact',
     ],
   },
-  'ip_vs table': { what: '/proc/net/ip_vs' },
-  'ip_vs connections': { what: '/proc/net/ip_vs_conn_sync, ip_vs_stats_percpu' },
-  routes: { what: '/proc/net/route, ipv6_route, fib_triestat' },
   processes: {
     what: '/run/keepalived.pid and similar files; stat, status, cmdline, mountinfo and net/dev of /proc/PID; /proc/uptime; the files of keepalived.service',
     why: 'whether keepalived and the programs that it tracks run',
@@ -95,9 +88,6 @@ export const factSources = {
       '/usr/bin/journalctl --no-pager SYSLOG_IDENTIFIER=Keepalived SYSLOG_IDENTIFIER=Keepalived_vrrp SYSLOG_IDENTIFIER=Keepalived_healthcheckers SYSLOG_IDENTIFIER=Keepalived_bfd SYSLOG_IDENTIFIER=keepalived _UID=0 + _SYSTEMD_UNIT=keepalived.service + UNIT=keepalived.service _PID=1 --output=json --reverse --lines=2000 --output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT',
       '/usr/bin/journalctl --no-pager --system --boot --output=json --lines=1 --output-fields=PRIORITY --cursor=t=0',
     ],
-  },
-  'journald settings': {
-    what: 'journald.conf with its drop-in files, /proc/cmdline, and the links in /run/systemd/units with readlink',
   },
   'log file': {
     what: '/var/log/keepalived.log, /var/log/syslog or /var/log/messages with their rotated files (and olddir of logrotate), or the file of --log; only if the journal has no messages of keepalived',
@@ -114,35 +104,12 @@ export const factSources = {
       '/usr/bin/journalctl --no-pager _TRANSPORT=kernel --output=json --reverse --lines=2000 --output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT',
     ],
   },
-  'raw sockets': { what: '/proc/net/raw, raw6' },
-  'udp sockets': { what: '/proc/net/udp, udp6' },
-  'systemctl show': {
-    what: 'systemctl show, for keepalived and for a service that a failed script tracks',
-  },
-  accounts: { what: '/etc/passwd and /etc/group; getent for other accounts' },
-  interfaces: { what: '/proc/self/net/dev' },
-  'ip address': { what: 'ip -j -d address show' },
-  'ip fou': { what: 'ip -j fou show, on a real server behind a tunnel' },
-  'ip route': {
-    what: 'ip -j route show table local type local, ip -j route show default, for each family',
-  },
-  'ip route get': {
-    what: 'ip -j route get, for a VIP, or for a real server that may be behind a router or unreachable',
-  },
-  clients: {
-    what: 'ss -Hton state syn-recv, ip tcp_metrics show',
-  },
-  'link speed': {
-    what: '/sys/class/net/*/duplex, speed, mtu and statistics; tc qdisc show, tc class show',
-  },
   'open files': {
     what: 'ss -Hlntp; the files in /proc/PID/fd',
     restricted: true,
     why: 'whether a service can still accept connections',
     who: 'Only root.',
   },
-  counters: { what: '/proc/net/snmp, netstat, snmp6 and stat/nf_conntrack' },
-  'ip neighbour': { what: 'ip -j neigh show' },
   arping: {
     what: 'arping (of iputils, Thomas Habets or BusyBox): ARP requests for an IPv4 VIP',
     restricted: true,
@@ -164,26 +131,11 @@ export const factSources = {
     who: 'Only root.',
     sudo: ['/usr/bin/timeout 5 /usr/bin/tcpdump -n -l -e -t -v -i eth0 (ip proto 112 or ip6 proto 112)'],
   },
-  sysctls: { what: '/proc/sys/net' },
-  sockets: {
-    what: 'ss -Hlntu, or else netstat -lntuW, or else /proc/net/tcp, udp, tcp6 and udp6; /proc/net/sctp/eps; ss -Htn state established, or /proc/net/tcp and tcp6',
-  },
-  units: {
-    what: 'if a port has a problem: ss -Hlntp, systemctl show, and the files in /etc of services that do not run',
-  },
-  proxy: {
-    what: 'the processes of HAProxy and nginx, their configuration, and the age of the files that it names',
-  },
   'proxy state': {
     what: 'the statistics of HAProxy, and its log; the error and access logs of nginx; the journal of any other program; a connection to each other backend',
     restricted: true,
     why: 'the health checks, queues, errors and traffic of a proxy, also on a real server',
     who: 'The statistics: only root, unless HAProxy has a stats page without a login. The logs: as for the journal.',
-  },
-  'proxy test': { what: 'haproxy -c or nginx -t, if a file is newer than the proxy' },
-  load: { what: '/proc/loadavg, /sys/devices/system/cpu/online' },
-  'filter signs': {
-    what: '/proc/modules, ip -j route show table all type local; only if a real server seems to lack a VIP, a port or its ARP settings',
   },
   firewall: {
     what: 'nft -j list of the chains, a table or the ruleset; iptables-save and ip6tables-save of each variant where the kernel has their tables; arptables -L -n if the settings do not keep ARP quiet; tc filter show; ip xfrm policy if IPsec has dropped packets',

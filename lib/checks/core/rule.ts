@@ -1,7 +1,6 @@
 import type { Rule as PluginRule } from '@lvs/plugin'
 import type { Action } from './action.ts'
 import type { ClusterComponent } from './part.ts'
-import type { SourceId } from './permissions.ts'
 import type { SettingKind } from './setting.ts'
 
 /** What a problem means for the clients of the services that it is about. */
@@ -38,6 +37,9 @@ export type Trait =
   | 'absence' // it is normal for a while when a host shuts down or starts
   | 'cannot take over' // this director is not a standby
   | 'hides configuration' // it explains why a director does not describe itself
+  | 'unread log' // the check has not read the log of keepalived
+  | 'unread table' // the check has not read the IPVS table
+  | 'unread firewall'
   | 'no result' // a host has sent no result, and the value `reason` says why
   | 'nothing checked' // the run could check nothing in the cluster
   | 'unexpected role' // planned work on any director explains it
@@ -83,7 +85,7 @@ export interface Refutation {
   readonly although: (values: FindingValues) => string
 }
 
-/** A problem that a check can report, with what is known about its impact, its causes and its sources. */
+/** A problem that a check can report, with what is known about its impact and its causes. */
 export interface Rule extends PluginRule, CausalLinks {
   readonly basis: EvidenceBasis
   /** The impact on clients, unless a finding sets its own. Default: `nothing yet`. */
@@ -109,8 +111,6 @@ export interface Rule extends PluginRule, CausalLinks {
   readonly variants?: Readonly<Record<string, CausalLinks>>
   /** Why it matters although keepalived itself does not report it, as a sentence for the docs. */
   readonly silence?: string
-  /** What the check must read for it (docs/reference/permissions.md). */
-  readonly reads?: readonly SourceId[]
 }
 
 export type Rules = Readonly<Record<string, Rule>>

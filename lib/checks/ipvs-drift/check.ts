@@ -13,7 +13,7 @@ export const check: Check = defineCheck({
   name: 'check_ipvs_drift',
   service: 'IPVS DRIFT',
   summary: "The kernel's IPVS table matches keepalived.conf, and all real servers are up",
-  reads: ['keepalived.conf', 'ip_vs table'],
+  sudo: ['ipvsadm -Sn', 'ipvs limits', 'journal', 'arping', 'ndisc6'],
   rules: driftRules,
   config: { reportsIncludes: true },
   modes: [

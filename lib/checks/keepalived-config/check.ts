@@ -10,7 +10,6 @@ export const check: Check = defineCheck({
   name: 'check_keepalived_config',
   service: 'KEEPALIVED CONFIG',
   summary: 'Mistakes in keepalived.conf, also those that keepalived does not report',
-  reads: ['keepalived.conf', 'processes'],
   rules,
   config: { isSubject: true },
   modes: [

@@ -32,6 +32,7 @@ export const check: Check = defineCheck({
   service: 'LVS DIRECTOR',
   summary: 'Health of a director: keepalived, its VIPs, the IPVS table, kernel settings and the log',
   rules: directorRules,
+  sudo: ['ipvs limits', 'journal', 'kernel log', 'arping', 'firewall'],
   config: { isNeverCopy: true },
   modes: [
     defineMode({

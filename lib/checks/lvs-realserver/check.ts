@@ -37,7 +37,7 @@ export const check: Check = defineCheck({
   name: 'check_lvs_realserver',
   service: 'LVS REALSERVER',
   summary: 'A real server serves its VIPs, does not answer ARP for them, and is not overloaded',
-  reads: ['ping', 'connections'],
+  sudo: ['firewall'],
   rules: realServerRules,
   modes: [
     defineMode({

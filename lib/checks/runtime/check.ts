@@ -27,8 +27,8 @@ export type AnyMode = Mode<OptionTable, unknown>
 
 export interface Check extends PluginCheck {
   readonly rules: Rules
-  /** The data sources of those rules that do not name their own. */
-  readonly reads?: readonly SourceId[]
+  /** The sources that it reads through sudo if its user may not. */
+  readonly sudo?: readonly SourceId[]
   /** How the check uses keepalived.conf. Without this, it only takes values from the file, which may be a copy. */
   readonly config?: {
     /** The file always belongs to this host, even if a stopped container shows no keepalived. */

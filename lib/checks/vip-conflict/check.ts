@@ -29,6 +29,7 @@ export const check: Check = defineCheck({
   service: 'VIP CONFLICT',
   summary: 'Exactly one director holds each VIP: no split brain, no other host that answers for it',
   rules: conflictRules,
+  sudo: ['arping', 'ndisc6', 'tcpdump'],
   modes: [
     defineMode({
       options: conflictOptions,

@@ -10,7 +10,7 @@ export const check: Check = defineCheck({
   name: 'check_vip_ping',
   service: 'VIP PING',
   summary: 'VIPs answer ping: packet loss, round trip time and duplicate answers',
-  reads: ['ping'],
+  sudo: ['arping', 'ndisc6'],
   rules: pingRules,
   modes: [
     defineMode({

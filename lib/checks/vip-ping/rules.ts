@@ -52,19 +52,16 @@ export const pingRules = {
   'asked-itself': {
     ...unknownRuleDefaults,
     when: 'this host has the VIP itself, so the ping did not leave it',
-    reads: ['ping', 'ip address'],
   },
   'own-network': {
     ...unknownRuleDefaults,
     when: 'the VIP does not answer, because of this host: its route, its router, its neighbour entry or its firewall',
-    reads: ['connections', 'ping', 'ip route get', 'ip address', 'ip neighbour', 'arping', 'ndisc6'],
     shows: 'holder',
     breaks: [],
   },
   'no-targets': {
     ...unknownRuleDefaults,
     when: 'keepalived.conf cannot be read or contains no VIP, or the deadline is too short for all VIPs',
-    reads: ['keepalived.conf'],
   },
 } as const satisfies Rules
 

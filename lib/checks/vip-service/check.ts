@@ -77,7 +77,7 @@ export const check: Check = defineCheck({
   name: 'check_vip_service',
   service: 'VIP SERVICE',
   summary: 'An HTTP(S), TCP, DNS or UDP service answers through the VIP and on each real server',
-  reads: ['connections', 'secrets'],
+  sudo: ['arping', 'ndisc6'],
   rules: serviceRules,
   modes: [
     defineMode({

@@ -30,7 +30,6 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
     name: 'check_lvs_cluster',
     service: 'LVS CLUSTER',
     summary: 'One alarm for a whole cluster: runs all other checks, and names the cause and its fix',
-    reads: ['site file', 'connections', 'ping'],
     rules: clusterRules,
     modes: [
       defineMode({

@@ -11,7 +11,6 @@ export const check: Check = defineCheck({
   name: 'check_lvs_failover',
   service: 'LVS FAILOVER',
   summary: 'Predicts whether clients would be served after each single failure',
-  reads: ['site file', 'connections', 'ping'],
   rules: failoverRules,
   modes: [
     defineMode({

@@ -4,11 +4,11 @@
  */
 
 import type { Action } from '@lvs/checks/core'
-import { type ClusterComponent, isListedInExplains, type Rule } from '@lvs/checks/rules'
+import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
 import type { Concern, Problem } from '#model/problem.ts'
-import { findRule, hasTrait } from '#rules/rule-index.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import type { SimulatedServer } from '#simulation/ipvs/pool.ts'
 import { addHost } from './sentences.ts'
 
@@ -115,10 +115,4 @@ export function explainByProblem(
 ): Pick<Concern, 'because' | 'actions' | 'values'> {
   const actions: Action[] = problem.actions.map(action => addHost(action, problem.host))
   return { because: describeProblem(problem, cluster, 'short'), actions, values: { reason: problem.rule } }
-}
-
-/** True if a problem says that a check cannot read this source. */
-export function lacksSource({ check, rule }: Problem, source: NonNullable<Rule['reads']>[number]): boolean {
-  const { state, reads = [] } = findRule(check, rule) ?? {}
-  return state === 'UNKNOWN' && reads.includes(source)
 }

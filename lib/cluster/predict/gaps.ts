@@ -19,7 +19,6 @@ import { describeProblem } from '#model/names.ts'
 import { hostsOf, type Problem } from '#model/problem.ts'
 import { listUnloggedTrackers } from '#model/situation.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { lacksSource } from './broken.ts'
 import { findCause, fitToHost, makeGap } from './sentences.ts'
 
 /** Caches the gaps, because each simulated failure needs them. */
@@ -90,7 +89,9 @@ function* listLostSources(cluster: Cluster): Generator<Gap> {
 /** Advises a reload if the log of a director works, but has lost its old lines. A reload logs the state of each script again. */
 export function adviseReload(host: string, cluster: Cluster): Action | undefined {
   const instances = cluster.findDirector(host)?.instances.or([]) ?? []
-  const hasNoLog = cluster.problems.some(problem => problem.host === host && lacksSource(problem, 'journal'))
+  const hasNoLog = cluster.problems.some(
+    problem => problem.host === host && hasTrait(problem.rule, 'unread log'),
+  )
   if (hasNoLog || !instances.flatMap(listUnloggedTrackers).some(({ kind }) => kind === 'script'))
     return undefined
   return fitToHost(cluster, host, fix(`Make keepalived on ${host} log its scripts again`, daemon.reload))

@@ -1,7 +1,7 @@
 import {
   type Action,
   describeAge,
-  describeDays,
+  describeDaysLeft,
   fix,
   formatEndpoint,
   groupAlike,
@@ -146,6 +146,6 @@ function namePlace({ service }: Certificate, { index }: Cluster): string {
 }
 
 function describeEnd({ days, time }: RatedCertificate, { ended }: Cluster): string {
-  const end: string = days < 0 ? `expired ${describeDays(-days)} ago` : `expires in ${describeDays(days)}`
+  const end: string = describeDaysLeft(days)
   return time === ended ? end : `${end}, as seen ${describeAge((ended - time) / 1000)} ago`
 }

@@ -177,7 +177,6 @@ export const clusterRules = {
     clients: 'some fail',
     when: 'a VIP fails, and the ARP entry of the monitoring host (IPv6: its neighbour entry) points to a director that does not have it',
     breaks: ['VIP'],
-    reads: ['ip neighbour'],
   },
   'gateway-apart': {
     state: 'CRITICAL',

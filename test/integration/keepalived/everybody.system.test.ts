@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { factSources } from '../../../lib/checks/core/permissions.ts'
 import { registry } from '../../../lib/cluster/registry.ts'
+import type { openSources } from '../../../scripts/generate/open-sources.ts'
 import { type HostName, hosts, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { allOptions, type Expected, expectVerdict, sceneNeeds } from '../../support/scene.ts'
@@ -8,10 +9,12 @@ import { ask, type Verdict } from '../../support/verdict.ts'
 import { startPair } from '../../support/vrrp.ts'
 
 type Sources = typeof factSources
-/** The sources that every user may read, according to lib/checks/core/permissions.ts and docs/reference/permissions.md. */
-type OpenSource = {
-  [Id in keyof Sources]: Sources[Id] extends { restricted: true } ? never : Id
-}[keyof Sources]
+/** The sources that every user may read, according to docs/reference/permissions.md. */
+type OpenSource =
+  | keyof typeof openSources
+  | {
+      [Id in keyof Sources]: Sources[Id] extends { restricted: true } ? never : Id
+    }[keyof Sources]
 
 const site = 'echo OK > /run/index.html; busybox httpd -p 80 -h /run'
 const keepalivedFile = '/etc/keepalived/keepalived.conf'

@@ -69,7 +69,6 @@ export const differenceRules = {
     ...ofLoadedFile,
     ...setByHand('the limit of connections'),
     when: 'uthreshold or lthreshold of a real server differs from the configuration',
-    reads: ['ipvs limits'],
   },
   'sorry-server-differs': {
     ...ofLoadedFile,
@@ -79,11 +78,9 @@ export const differenceRules = {
   'timeouts-differ': {
     ...ofLoadedFile,
     when: 'a timeout of IPVS differs from lvs_timeouts',
-    reads: ['ipvs limits'],
   },
   'sync-daemon-differs': {
     ...ofLoadedFile,
     when: 'the IPVS sync daemon runs with other options than lvs_sync_daemon sets',
-    reads: ['ipvs limits'],
   },
 } as const satisfies Rules

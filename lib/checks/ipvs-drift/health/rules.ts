@@ -35,7 +35,6 @@ export const healthRules = {
     breaks: ['choice'],
     explains: ['failure-would-go-unnoticed'],
     when: 'a real server fails its health check, but keepalived still sends clients to it',
-    reads: ['keepalived.conf', 'ip_vs table', 'connections'],
   },
   'udp-clients-stay': {
     ...inferredOutage,
@@ -45,7 +44,6 @@ export const healthRules = {
     shows: 'member',
     explains: ['real-server-inhibited'],
     when: 'a real server fails its health check and has weight 0, but UDP clients that keep their port still send to it',
-    reads: ['keepalived.conf', 'ip_vs table', 'ip_vs connections', 'sysctls', 'connections'],
   },
   'real-server-missing': {
     ...serverDown,

@@ -5,7 +5,6 @@ const unusableFile = {
   ...unknownRuleDefaults,
   shows: 'file',
   breaks: [],
-  reads: ['keepalived.conf'],
 } as const
 
 /** The rules for inputs that keep the check from comparing the configuration with the table. */
@@ -20,7 +19,6 @@ export const inputRules = {
     basis: 'risk',
     breaks: ['loaded file'],
     when: 'a change of keepalived.conf or an included file waits for its reload, which would change a virtual server',
-    reads: ['keepalived.conf', 'ip_vs table', 'processes', 'journal', 'log file', 'systemctl show'],
   },
   'config-error': {
     ...unusableFile,
@@ -37,6 +35,5 @@ export const inputRules = {
   'table-unreadable': {
     ...unknownRuleDefaults,
     when: 'the check cannot read the IPVS table, or only a part of it',
-    reads: ['ip_vs table', 'ipvsadm -Sn'],
   },
 } as const satisfies Rules

@@ -29,7 +29,6 @@ export const outageRules = {
     breaks: ['forwarding', 'pool'],
     explains: serversDown,
     when: 'a virtual server has no usable real server: all are missing or have weight 0',
-    reads: ['keepalived.conf', 'ip_vs table', 'connections', 'ip neighbour', 'arping', 'ndisc6'],
   },
   'sorry-server-active': {
     state: 'CRITICAL',

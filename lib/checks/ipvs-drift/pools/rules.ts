@@ -2,24 +2,19 @@ import { majorRisk, minorRisk, type Rules, unknownRuleDefaults } from '#core/rul
 
 export const ifNoDirectorAnswers: string = 'if no director answers'
 
-const reads = ['connections'] as const
-
 /** The rules that only `--remote` reports. */
 export const remoteRules = {
   'health-check-fails': {
     ...majorRisk,
     cases: { [ifNoDirectorAnswers]: 'WARNING' },
     when: 'with --remote: a real server fails a health check of the monitoring host, and no director is known to have removed it',
-    reads,
   },
   'not-in-cluster': {
     ...minorRisk,
     when: 'with --remote: no director has this pool or this real server in its configuration',
-    reads,
   },
   'pools-unknown': {
     ...unknownRuleDefaults,
     when: 'with --remote: no director reports its pools, and no health check shows the state',
-    reads,
   },
 } as const satisfies Rules

@@ -9,7 +9,6 @@ export const shareRules = {
     ...minorRisk,
     cases: { [ifSettingExplains]: 'advice' },
     when: 'one real server has nearly all connections, although the scheduler should share them',
-    reads: ['keepalived.conf', 'ip_vs table', 'ip_vs connections'],
   },
   'drained-for-long': {
     ...lintAdvice,

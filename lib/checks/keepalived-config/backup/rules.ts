@@ -1,38 +1,31 @@
 import { makeReporter } from '#core/finding.ts'
 import { minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
-const bothFiles = ['keepalived.conf', 'peer and backups'] as const
-
 /** The rules for a backup that does not match the files in use. */
 export const backupRules = {
   'backup-missing': {
     ...minorRisk,
     when: 'a file has no backup, or its backup is only a link to it',
-    reads: bothFiles,
   },
   'backup-unreadable': {
     ...unknownRuleDefaults,
     when: 'a backup cannot be read',
-    reads: ['peer and backups'],
   },
   'backup-differs': {
     ...minorRisk,
     when: 'a backup differs from the file in use',
-    reads: bothFiles,
   },
   'backup-line-ends': {
     state: 'WARNING',
     basis: 'lint',
     breaks: [],
     when: 'a backup differs only in line ends or a byte order mark: an editor on another system has changed it',
-    reads: bothFiles,
   },
   'backup-age': {
     state: 'range',
     basis: 'risk',
     breaks: [],
     when: 'a backup is older than --backup-age allows',
-    reads: ['peer and backups'],
   },
 } as const satisfies Rules
 

@@ -4,8 +4,6 @@ import { declareValues } from '#core/values.ts'
 import type { ConfigRule } from '#parsers/keepalived/config-rule.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 
-const addresses = ['keepalived.conf', 'ip address'] as const
-
 const runsNoScript = 'keepalived -t reports this for a vrrp_script only.'
 
 const unreadScript = 'keepalived does not look into scripts.'
@@ -17,8 +15,6 @@ const cannotRun = {
 } as const
 
 const failsAlways = { ...majorRisk, breaks: ['tracker'], traits: ['script misleads'] } as const
-
-const accounts = ['keepalived.conf', 'accounts'] as const
 
 /** The rules for things that a configuration names, but this host does not have. */
 export const hostRules = {
@@ -44,7 +40,6 @@ export const hostRules = {
     refusal: 'not executable',
     when: 'a script has no path and does not run as root: keepalived 2.2.5 and later do not run the script',
     silence: runsNoScript,
-    reads: accounts,
   },
   'script-interpreter': {
     ...cannotRun,
@@ -69,7 +64,6 @@ export const hostRules = {
     cases: { 'if it works on this MASTER': 'advice' },
     when: 'a checking script only sends the signal 0, as killall -0 does, but runs as keepalived_script or nobody',
     silence: 'keepalived does not look into scripts. The same command works for root.',
-    reads: accounts,
   },
   'script-command-lost': {
     ...minorRisk,
@@ -102,12 +96,10 @@ export const hostRules = {
     ...minorRisk,
     values: declareValues<{ script?: string }>(),
     when: 'keepalived runs a script as root, but another user can change it or a directory above it, and enable_script_security is not set',
-    reads: accounts,
   },
   'start-script-security': {
     ...minorRisk,
     when: 'the same, for startup_script or shutdown_script',
-    reads: accounts,
   },
   'script-unseen': {
     state: 'OK',
@@ -120,14 +112,12 @@ export const hostRules = {
     when: 'the user or group for scripts does not exist: keepalived runs none of these scripts',
     silence:
       'keepalived -t names no line for a notify script, and does not report the lost health checks and tracking.',
-    reads: accounts,
   },
   'script-user-unseen': {
     state: 'OK',
     basis: 'lint',
     when: 'the check could not find out whether the user or group for scripts exists',
     silence: 'keepalived asks the system itself: only this check could not.',
-    reads: accounts,
   },
   'hmac-key-missing': {
     ...majorRisk,
@@ -144,7 +134,6 @@ export const hostRules = {
     breaks: ['interface', 'instance', 'keepalived', 'adverts'],
     leavesBlock: true,
     when: 'a configured interface does not exist on this host, and dynamic_interfaces is not set: VRRP ends or crashes at the next start or reload',
-    reads: ['keepalived.conf', 'interfaces'],
   },
   'interface-made-later': {
     ...minorRisk,
@@ -158,7 +147,6 @@ export const hostRules = {
     explains: ['sync-would-not-help'],
     when: 'the interface of lvs_sync_daemon does not exist on this host: a failover breaks all connections',
     silence: 'keepalived -t does not look for it: the kernel refuses it when keepalived runs.',
-    reads: ['keepalived.conf', 'interfaces'],
   },
   'unicast-source-elsewhere': {
     ...majorRisk,
@@ -166,7 +154,6 @@ export const hostRules = {
     explains: ['unicast-peer-here'],
     when: 'unicast_src_ip of a VRRP instance is not an address of this host: the instance receives no adverts',
     silence: 'keepalived -t does not compare addresses.',
-    reads: addresses,
   },
   'bind-address-missing': {
     ...majorRisk,
@@ -174,21 +161,18 @@ export const hostRules = {
     explains: ['log-errors:no-sockets'],
     when: 'health checks connect from an address that this host does not have (bindto): they fail',
     silence: 'keepalived reports it only when it runs.',
-    reads: addresses,
   },
   'unicast-peer-here': {
     ...majorRisk,
     breaks: ['adverts'],
     when: 'all unicast peers of a VRRP instance are addresses of this host: both directors become MASTER',
     silence: 'keepalived -t does not compare addresses.',
-    reads: addresses,
   },
   'interface-unseen': {
     state: 'OK',
     basis: 'lint',
     when: 'the check could not read the interfaces or addresses of this host, and did not test them',
     silence: 'keepalived asks the kernel itself: only this check cannot.',
-    reads: ['keepalived.conf', 'interfaces', 'ip address'],
   },
 } as const satisfies Readonly<Record<string, Rule & ConfigRule>>
 

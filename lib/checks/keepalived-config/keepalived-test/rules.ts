@@ -6,12 +6,10 @@ export const testRules = {
     basis: 'lint',
     breaks: [],
     when: 'keepalived -t reports something that no other rule reports',
-    reads: ['keepalived -t'],
   },
   'keepalived-test-failed': {
     state: 'UNKNOWN',
     basis: 'lint',
     when: 'keepalived -t could not run or did not end',
-    reads: ['keepalived -t'],
   },
 } as const satisfies Rules

@@ -21,7 +21,6 @@ const differing = <S extends Level>(state: S, when: string, links: CausalLinks =
     values: declareValues<DifferenceValues>(),
     when,
     silence: 'keepalived knows the configuration of one director only.',
-    reads: ['keepalived.conf', 'peer and backups'],
   }) as const
 
 const ofAdverts: CausalLinks = { breaks: ['adverts'] }
@@ -138,11 +137,9 @@ export const peerRules = {
   'peer-unreadable': {
     ...unknownRuleDefaults,
     when: 'the file of --peer does not exist or cannot be read',
-    reads: ['peer and backups'],
   },
   'peer-same': {
     ...unknownRuleDefaults,
     when: '--peer is the same file, read with the same id',
-    reads: ['keepalived.conf', 'peer and backups'],
   },
 } as const satisfies Rules

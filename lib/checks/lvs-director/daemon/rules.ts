@@ -18,12 +18,10 @@ export const daemonRules = {
     shows: 'keepalived',
     traits: ['absence', 'cannot take over'],
     when: 'keepalived is not running: neither its pid files nor the processes of this host show it',
-    reads: ['processes'],
   },
   'keepalived-unknown': {
     ...unknownRuleDefaults,
     when: 'the check cannot see the processes of this host, so it cannot tell whether keepalived is running',
-    reads: ['processes'],
   },
   'keepalived-stopped': {
     ...majorRisk,
@@ -31,7 +29,6 @@ export const daemonRules = {
     explains: ['failed-server-used'],
     traits: ['cannot take over'],
     when: 'a process of keepalived is suspended by a signal: it exists but does nothing',
-    reads: ['processes'],
   },
   'started-twice': {
     state: 'WARNING',
@@ -49,7 +46,6 @@ export const daemonRules = {
       'failed-server-used',
     ],
     when: 'two keepaliveds in one network namespace manage the same VIPs or virtual servers',
-    reads: ['processes', 'keepalived.conf'],
   },
   'child-missing': {
     ...majorRisk,
@@ -58,7 +54,6 @@ export const daemonRules = {
     breaks: ['keepalived', 'sole owner'],
     explains: ['failed-server-used'],
     when: 'virtual servers are configured but keepalived has no checkers process, or instances but no VRRP process',
-    reads: ['processes', 'keepalived.conf'],
   },
   'child-respawning': {
     state: 'WARNING',
@@ -66,7 +61,6 @@ export const daemonRules = {
     shows: 'keepalived',
     explains: ['log-errors:two-masters'],
     when: 'keepalived restarted one of its processes within --since',
-    reads: ['processes', 'journal', 'log file'],
   },
   'config-unreadable': {
     ...unknownRuleDefaults,
@@ -74,7 +68,6 @@ export const daemonRules = {
     breaks: [],
     traits: ['hides configuration'],
     when: 'the check cannot read keepalived.conf',
-    reads: ['keepalived.conf'],
   },
   'nothing-configured': {
     ...unknownRuleDefaults,
@@ -82,7 +75,6 @@ export const daemonRules = {
     breaks: [],
     traits: ['hides configuration'],
     when: 'keepalived.conf contains neither an instance nor a virtual server, or a director without keepalived has no virtual server',
-    reads: ['keepalived.conf'],
   },
   'config-elsewhere': {
     state: 'WARNING',
@@ -90,14 +82,12 @@ export const daemonRules = {
     breaks: ['loaded file'],
     traits: ['hides configuration'],
     when: 'the file of the running keepalived differs from that of --config or of its service, or looks like an old copy',
-    reads: ['keepalived.conf', 'processes'],
   },
   'config-not-loaded': {
     state: 'WARNING',
     basis: 'risk',
     breaks: ['loaded file'],
     when: 'keepalived.conf or an included file was changed, but keepalived has not loaded it within --loaded-within',
-    reads: ['keepalived.conf', 'processes', 'journal', 'log file', 'systemctl show'],
   },
 } as const satisfies Rules
 

@@ -34,8 +34,6 @@ const blocking = {
   },
 } as const
 
-const reads = ['firewall', 'keepalived.conf'] as const
-
 /** The rules for what the firewall of a director does to clients, health checks and adverts. */
 export const filterRules = {
   ...firewallRules,
@@ -47,13 +45,11 @@ export const filterRules = {
     ...minorRisk,
     blames: ['filter'],
     when: 'the firewall drops the FIN of each client as invalid, so connections through IPVS stay open',
-    reads,
   },
   'adverts-only-as-answers': {
     ...lintAdvice,
     breaks: [],
     when: 'the firewall lets in unicast adverts only after this director has sent one itself',
-    reads,
   },
   'mark-missing': {
     ...inferredOutage,
@@ -63,7 +59,6 @@ export const filterRules = {
     blames: ['filter'],
     refutedBy: { of: 'services', although: () => 'the check finds no rule of the firewall that marks them' },
     when: 'no rule of the firewall sets the firewall mark of a virtual server, or only for a wrong interface, address or port',
-    reads,
   },
   'real-server-filtered': {
     state: 'WARNING',
@@ -72,7 +67,6 @@ export const filterRules = {
     blames: ['filter'],
     traits: ['blocks servers'],
     when: 'the firewall drops the health checks of a real server',
-    reads,
   },
 } as const satisfies Rules
 

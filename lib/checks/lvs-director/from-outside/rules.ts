@@ -2,7 +2,6 @@ import { makeReporter } from '#core/finding.ts'
 import { majorRisk, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { askedItselfAsHost } from '#vip-ping/rules.ts'
 
-const reads = ['ping', 'connections'] as const
 const silentHost = {
   ...majorRisk,
   shows: 'reach',
@@ -15,30 +14,25 @@ export const fromOutsideRules = {
   'host-down': {
     ...silentHost,
     when: 'with -H: the host answers neither ping nor the TCP port',
-    reads,
   },
   'host-silent': {
     ...silentHost,
     when: 'with -H: the host answers ARP, but neither ping nor the TCP port',
-    reads: ['ping', 'connections', 'arping'],
   },
   'no-ping-reply': {
     ...minorRisk,
     traits: ['lost packets'],
     when: 'with -H: the host answers on the TCP port but not ping',
-    reads,
   },
   'port-closed': {
     ...minorRisk,
     when: 'with -H: the host answers ping but not on the TCP port',
-    reads,
   },
   'asked-itself': { ...askedItselfAsHost, when: `with -H: ${askedItselfAsHost.when}` },
   'cannot-ask': {
     ...unknownRuleDefaults,
     variants: { 'own-network': { breaks: ['reach'] } },
     when: 'with -H: the name has no address, or this host has no route or cannot run ping',
-    reads,
   },
 } as const satisfies Rules
 

@@ -13,7 +13,6 @@ export const ipvsRules = {
     clients: 'all fail',
     breaks: ['keepalived', 'table', 'forwarding'],
     when: 'virtual servers are configured, but the kernel module ip_vs is not loaded',
-    reads: ['ip_vs table', 'keepalived.conf'],
   },
   'table-empty': {
     ...inferredOutage,
@@ -22,12 +21,11 @@ export const ipvsRules = {
     shows: 'table',
     breaks: ['table', 'forwarding'],
     when: 'virtual servers are configured, but the IPVS table is empty',
-    reads: ['ip_vs table', 'keepalived.conf'],
   },
   'table-unreadable': {
     ...unknownRuleDefaults,
+    traits: ['unread table'],
     when: 'the check cannot read the IPVS table',
-    reads: ['ip_vs table'],
   },
   'ip-forward-off': {
     ...inferredOutage,
@@ -43,14 +41,12 @@ export const ipvsRules = {
     refutedBy: { of: 'realServers', method: 'NAT', although: ({ setting }) => `${setting} is 0` },
     ifOtherMethod: 'would use NAT, but the kernel does not forward packets',
     when: 'real servers use NAT, but the kernel does not forward packets of their address family',
-    reads: ['sysctls', 'keepalived.conf'],
   },
   'sync-daemon-missing': {
     ...minorRisk,
     cases: { [ifValueUnknown]: 'UNKNOWN', ...softerCases },
     explains: ['sync-daemon-differs', 'sync-would-not-help'],
     when: 'lvs_sync_daemon is configured, but the IPVS sync daemon does not run in the expected role, or has another interface or ID',
-    reads: ['udp sockets', 'ip address', 'keepalived.conf'],
   },
   'quiescent-template': {
     state: 'WARNING',
@@ -58,7 +54,6 @@ export const ipvsRules = {
     blames: ['sysctl'],
     explains: ['clients-would-stay:persistence'],
     when: 'a virtual server uses persistence and inhibit_on_failure, but net.ipv4.vs.expire_quiescent_template is 0: clients stay on a failed real server',
-    reads: ['keepalived.conf', 'sysctls'],
   },
   'conntrack-full': {
     ...kernelRules['conntrack-full'],

@@ -65,8 +65,6 @@ const logErrorLinks: Readonly<Record<string, CausalLinks>> = {
 /** The name of a case that a judge selects. */
 export const ifRemovedRarely = 'if the real server was removed fewer than four times'
 
-const logs = ['journal', 'log file'] as const
-
 /** The rules for what only the log of keepalived and the kernel shows. */
 export const logRules = {
   'real-server-restless': {
@@ -77,7 +75,6 @@ export const logRules = {
     shows: 'member',
     explains: ['real-server-missing', 'real-server-inhibited'],
     when: 'a real server was removed from the table at least four times within --since, and came back in between',
-    reads: logs,
   },
   'nodest-blackhole': {
     state: 'WARNING',
@@ -88,7 +85,6 @@ export const logRules = {
     breaks: [],
     blames: ['sysctl'],
     when: 'real servers come and go, and their clients hang because net.ipv4.vs.expire_nodest_conn is 0',
-    reads: ['sysctls', ...logs],
   },
   'log-errors': {
     state: 'range',
@@ -104,7 +100,6 @@ export const logRules = {
     variants: logErrorLinks,
     traits: ['past event'],
     when: 'keepalived or the kernel has logged an error within --since, or an older fault that lasts. A failed e-mail is only advice',
-    reads: [...logs, 'kernel log'],
   },
   flapping: {
     state: 'range',
@@ -121,7 +116,6 @@ export const logRules = {
       'stale-neighbour',
     ],
     when: 'an instance changes its role too often within --since. The check names what came before the changes',
-    reads: logs,
   },
   'priority-lowered': {
     state: 'WARNING',
@@ -135,22 +129,20 @@ export const logRules = {
     }>(),
     shows: 'tracker',
     when: 'a tracked process, file, interface or BFD session with a weight has lowered the priority of an instance',
-    reads: [...logs, 'keepalived.conf'],
   },
   'log-repeats': {
     ...lintAdvice,
     when: 'keepalived logs a message that the check does not know, at least 20 times and in 10 different seconds within --since',
-    reads: logs,
   },
   'log-unreadable': {
     ...unknownRuleDefaults,
+    traits: ['unread log'],
     when: 'the check cannot read or understand the log or a part of it (--no-log ignores the log)',
-    reads: [...logs, 'kernel log'],
   },
   'log-silent': {
     ...unknownRuleDefaults,
+    traits: ['unread log'],
     when: 'nobody writes the log any more: its disk is full or read-only, the syslog daemon is not running, or journald drops the messages of keepalived',
-    reads: [...logs, 'processes', 'systemctl show', 'journald settings'],
   },
 } as const satisfies Rules
 

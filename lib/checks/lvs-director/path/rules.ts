@@ -6,7 +6,6 @@ import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
 const hiddenCauses = mayBeFirewall('check_lvs_director --firewall')
-const vipSettings = ['ip address', 'keepalived.conf', 'sysctls'] as const
 
 // The names of cases that a judge selects.
 export const ifServesAllItself = 'if backup_only makes this director serve all clients itself'
@@ -22,7 +21,6 @@ export const pathRules = {
     explains: ['real-server-unroutable', 'off-link'],
     blames: ['sysctl', 'link'],
     when: 'an interface that needs IPv6 VIPs has no IPv6: it is switched off, or the MTU is below 1280',
-    reads: vipSettings,
   },
   'vip-misplaced': {
     ...inferredOutage,
@@ -34,7 +32,6 @@ export const pathRules = {
       although: values => `the VIP is on ${values.interface}, and its network on ${values.expected}`,
     },
     when: 'an IPv6 VIP is on another interface than its network, so clients do not find it',
-    reads: ['ip address', 'keepalived.conf'],
   },
   'clients-unanswered': {
     state: 'CRITICAL',
@@ -46,7 +43,6 @@ export const pathRules = {
     hiddenCauses,
     when: 'clients get no answer from a real server although others answer, from a dead one that stays in use, or from a whole virtual server',
     silence: 'Health checks go to the address of the real server, not to the VIP.',
-    reads: ['ip_vs connections', 'ip_vs table', 'keepalived.conf', 'sysctls', 'ip neighbour', 'connections'],
   },
   'packets-for-former-vip': {
     state: 'WARNING',
@@ -56,7 +52,6 @@ export const pathRules = {
     values: declareValues<{ perSecond: number }>(),
     when: 'this director has been dropping packets for a foreign address since it gave up a VIP: a router probably keeps its MAC address',
     silence: 'The new MASTER works, and test requests from its own subnet succeed.',
-    reads: ['ip address', 'keepalived.conf', 'counters', 'journal', 'log file'],
   },
   'vip-without-arp': {
     ...inferredOutage,
@@ -64,7 +59,6 @@ export const pathRules = {
     breaks: ['holder'],
     blames: ['sysctl', 'link'],
     when: 'this host has a VIP but does not answer ARP requests for it, because of arp_ignore or a missing local route',
-    reads: vipSettings,
   },
   'vmac-setting': {
     ...inferredOutage,
@@ -80,18 +74,15 @@ export const pathRules = {
         `rp_filter is 1 on the vmac ${values.interface}: it may drop those of other networks`,
     },
     when: 'rp_filter, arp_filter or arp_ignore keeps clients or adverts away from a vmac',
-    reads: vipSettings,
   },
   'vmac-arp-mixed': {
     ...minorRisk,
     cases: { 'if the interface below answers for the VIPs': 'advice' },
     when: 'a vmac answers ARP requests for the addresses of the interface below it, or that interface answers for the VIPs',
-    reads: ['keepalived.conf', 'sysctls'],
   },
   'pings-ignored': {
     ...lintAdvice,
     when: 'net.ipv4.icmp_echo_ignore_all is 1, so VIPs do not answer ping',
-    reads: ['sysctls'],
   },
   'clients-filtered': {
     ...inferredOutage,
@@ -103,7 +94,6 @@ export const pathRules = {
     breaks: ['arrival'],
     blames: ['sysctl', 'route'],
     when: 'the kernel drops packets of clients, because the route back to them leads through another interface (rp_filter)',
-    reads: ['ip address', 'routes', 'sysctls'],
   },
   'real-server-off-link': {
     ...inferredOutage,
@@ -123,7 +113,6 @@ export const pathRules = {
     },
     ifOtherMethod: 'would use DR behind a router',
     when: 'a real server with DR is behind a router: its clients get no answer, although its health checks succeed',
-    reads: ['keepalived.conf', 'ip address', 'ip route get'],
   },
   'real-server-unroutable': {
     ...inferredOutage,
@@ -133,7 +122,6 @@ export const pathRules = {
     blames: ['route'],
     traits: ['blocks servers'],
     when: 'this host has no route to a real server, or one that drops its packets or leads to the wrong interface',
-    reads: ['keepalived.conf', 'ip_vs table', 'routes', 'ip route get', 'ip neighbour'],
   },
   'real-server-neighbour': {
     state: 'WARNING',
@@ -143,7 +131,6 @@ export const pathRules = {
     breaks: ['way'],
     blames: ['route', 'link'],
     when: 'a real server does not answer, and somebody has set its MAC address on this host by hand',
-    reads: ['keepalived.conf', 'ip_vs table', 'ip neighbour', 'ping'],
   },
   'slow-link': { ...kernelRules['slow-link'], breaks: ['forwarding', 'way'] },
   'packets-lost': {
@@ -153,13 +140,11 @@ export const pathRules = {
     shows: 'way',
     hiddenCauses,
     when: 'some pings to a real server get lost, others arrive: a bad cable or port, or too much traffic',
-    reads: ['ip_vs table', 'ip neighbour', 'ping'],
   },
   'link-silent': {
     ...majorRisk,
     breaks: ['interface', 'way', 'reach', 'sole owner'],
     when: 'an interface has a carrier but receives no packet, although a MASTER or several real servers should send some',
-    reads: ['ip_vs table', 'routes', 'link speed', 'arping'],
   },
   'nat-answers-lost': {
     state: 'CRITICAL',
@@ -169,7 +154,6 @@ export const pathRules = {
     breaks: ['NAT'],
     explains: ['clients-unanswered'],
     when: 'clients of a virtual server with NAT get no answer, and the return path through this director is broken',
-    reads: ['ip_vs connections', 'routes', 'ip route get', 'ip neighbour'],
   },
   'packets-delayed': {
     state: 'WARNING',
@@ -178,7 +162,6 @@ export const pathRules = {
     shows: 'way',
     hiddenCauses,
     when: 'all pings to a real server in a network of this host need 150 ms or more',
-    reads: ['ip_vs table', 'routes', 'ping'],
   },
   'large-packets-lost': {
     state: 'WARNING',
@@ -189,7 +172,6 @@ export const pathRules = {
     explains: ['large-packets-rejected'],
     hiddenCauses,
     when: 'a real server answers small pings, but none of 1500 bytes: an MTU on the path is too small',
-    reads: ['ip_vs table', 'routes', 'ping', 'link speed'],
   },
   'large-packets-rejected': {
     state: 'CRITICAL',
@@ -199,7 +181,6 @@ export const pathRules = {
     blames: ['link', 'route'],
     when: 'this director rejects packets that exceed the MTU of a tunnel, a route or an interface, and their senders do not send smaller ones',
     silence: 'Health checks and short requests fit into small packets.',
-    reads: ['ip_vs table', 'ip_vs connections', 'counters', 'ip route get', 'link speed'],
   },
   'ipvs-drops': {
     state: 'WARNING',
@@ -212,7 +193,6 @@ export const pathRules = {
     breaks: ['forwarding'],
     blames: ['sysctl'],
     when: 'IPVS drops connections on purpose, because of net.ipv4.vs.drop_packet, drop_entry or backup_only',
-    reads: ['sysctls'],
   },
   'real-servers-full': {
     ...inferredOutage,
@@ -224,7 +204,6 @@ export const pathRules = {
     breaks: ['forwarding'],
     blames: ['ipvs'],
     when: 'the real servers of a virtual server have reached their uthreshold, so IPVS refuses new clients',
-    reads: ['keepalived.conf', 'ip_vs table', 'ipvs limits'],
   },
   'ipvs-timeout': {
     state: 'WARNING',
@@ -232,7 +211,6 @@ export const pathRules = {
     clients: 'some fail',
     blames: ['ipvs'],
     when: 'IPVS forgets TCP connections after a few seconds without a packet',
-    reads: ['ipvs limits'],
   },
   'few-local-ports': {
     ...majorRisk,
@@ -240,14 +218,12 @@ export const pathRules = {
     breaks: ['health check'],
     blames: ['sysctl'],
     when: 'this host may use so few ports for its own connections that health checks fail',
-    reads: ['sysctls', 'journal', 'log file'],
   },
   'director-address-twice': {
     ...majorRisk,
     breaks: ['health check'],
     explains: ['packets-lost'],
     when: 'real servers fail, and another host answers for the address from which this director checks them',
-    reads: ['ip address', 'ip route get', 'ip neighbour', 'arping'],
   },
 } as const satisfies Rules
 

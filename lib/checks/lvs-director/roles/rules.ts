@@ -19,11 +19,6 @@ interface ScriptValues {
   readonly holder?: 'nobody' | 'this host' | 'another host'
 }
 
-/** The data sources that show which VIPs this director has. */
-const vipSources = ['ip address', 'keepalived.conf'] as const
-/** The data sources that show why another director should have the VIPs, and whether it answers. */
-const takeoverSources = ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'] as const
-
 /** The rules about VRRP instances, their VIPs and their tracked scripts. */
 export const rolesRules = {
   'vip-bound-without-keepalived': {
@@ -33,7 +28,6 @@ export const rolesRules = {
     explains: ['failed-server-used'],
     traits: ['absence'],
     when: 'keepalived is not running, but this host still has a VIP, which the other director takes too',
-    reads: ['processes', 'keepalived.conf', 'ip address'],
   },
   'interface-down': {
     ...majorRisk,
@@ -43,7 +37,6 @@ export const rolesRules = {
     explains: ['no-link-to-vip', 'off-link'],
     blames: ['link'],
     when: 'an interface that an instance uses or tracks does not exist, is down or has no carrier',
-    reads: vipSources,
   },
   'vip-partly-bound': {
     ...inferredOutage,
@@ -52,7 +45,6 @@ export const rolesRules = {
     clients: 'all fail',
     breaks: ['holder'],
     when: 'this host has only some of the VIPs of an instance',
-    reads: vipSources,
   },
   'sync-group-torn': {
     ...majorRisk,
@@ -60,7 +52,6 @@ export const rolesRules = {
     shows: 'roles',
     breaks: ['NAT'],
     when: 'some instances of a vrrp_sync_group are MASTER here and others are BACKUP',
-    reads: vipSources,
   },
   'vip-missing-on-master': {
     ...inferredOutage,
@@ -68,7 +59,6 @@ export const rolesRules = {
     clients: 'all fail',
     breaks: ['holder'],
     when: 'an instance is MASTER according to the log, but all of its VIPs are missing',
-    reads: [...vipSources, 'journal', 'log file'],
   },
   'vip-missing': {
     ...inferredOutage,
@@ -78,7 +68,6 @@ export const rolesRules = {
     variants: { quorum: { shows: 'pool', breaks: ['arrival', 'holder'] } },
     when: 'keepalived.conf has no VRRP instance, and the address of a virtual server is neither on an interface nor in a local route',
     silence: 'keepalived fills the table and checks the real servers, whether the VIP is here or not.',
-    reads: ['ip address', 'ip route get', 'keepalived.conf'],
   },
   'vip-bound-on-backup': {
     ...inferredOutage,
@@ -87,26 +76,22 @@ export const rolesRules = {
     breaks: ['sole owner', 'health check'],
     explains: ['real-server-unroutable'],
     when: 'an instance is not MASTER according to the log, but this host still has some of its VIPs',
-    reads: [...vipSources, 'journal', 'log file'],
   },
   'vip-duplicate': {
     ...inferredOutage,
     clients: 'all fail',
     breaks: ['holder'],
     when: 'the kernel has disabled an IPv6 VIP, because another host uses it',
-    reads: vipSources,
   },
   'vrid-taken': {
     ...inferredOutage,
     clients: 'all fail',
     breaks: ['instance'],
     when: 'another host is MASTER with the virtual_router_id of an instance, but no host answers for its VIPs',
-    reads: takeoverSources,
   },
   'vips-differ': {
     ...lintAdvice,
     when: 'the MASTER of an instance has sent adverts with other VIPs than this director has, but no VIP is known to be lost',
-    reads: takeoverSources,
   },
   'no-takeover': {
     ...inferredOutage,
@@ -114,7 +99,6 @@ export const rolesRules = {
     clients: 'all fail',
     shows: 'tracker',
     when: 'a tracked script fails here, but no other director has taken over: either the VIPs are still here, or they do not answer',
-    reads: [...takeoverSources, 'processes', 'systemctl show'],
   },
   'script-failed': {
     state: 'WARNING',
@@ -122,13 +106,11 @@ export const rolesRules = {
     values: declareValues<ScriptValues>(),
     shows: 'tracker',
     when: 'a tracked script has failed and not succeeded since',
-    reads: [...takeoverSources, 'processes', 'systemctl show'],
   },
   'instance-fault': {
     ...majorRisk,
     shows: 'instance',
     when: 'an instance is in FAULT state according to the log, and neither an interface nor a tracked script is the cause',
-    reads: ['journal', 'log file', 'ip address', 'keepalived.conf'],
   },
   'instance-stuck': {
     ...majorRisk,
@@ -137,24 +119,20 @@ export const rolesRules = {
     traits: ['cannot take over'],
     when: 'the interface of an instance was deleted and created again, and keepalived has no socket for adverts on the new one',
     silence: 'keepalived logs that the instance is BACKUP, but it never becomes MASTER.',
-    reads: ['journal', 'log file', 'raw sockets', 'keepalived.conf'],
   },
   'addresses-unreadable': {
     ...unknownRuleDefaults,
     when: 'the check cannot read the addresses of this host',
-    reads: ['ip address'],
   },
   'role-unexpected': {
     ...minorRisk,
     shows: 'roles',
     traits: ['unexpected role'],
     when: 'an instance has a different role than --role expects, according to its VIPs',
-    reads: vipSources,
   },
   'no-such-instance': {
     ...unknownRuleDefaults,
     when: '--role names an instance that is not configured, or one without VIPs whose role is unknown',
-    reads: ['keepalived.conf'],
   },
 } as const satisfies Rules
 

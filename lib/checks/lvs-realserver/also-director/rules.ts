@@ -8,7 +8,6 @@ export const alsoDirectorRules = {
     cases: { 'if requests loop': 'CRITICAL' },
     breaks: ['delivery'],
     when: 'this host is also a backup director, and sends or may send requests back to the active one',
-    reads: ['ip_vs table', 'ip_vs connections', 'udp sockets', 'sysctls', 'ip neighbour'],
   },
 } as const satisfies Rules
 

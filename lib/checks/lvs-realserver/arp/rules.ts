@@ -16,7 +16,6 @@ export const arpRules = {
     blames: ['sysctl', 'address'],
     sysctl: '.arp_',
     when: 'this host answers ARP or NDP for a VIP, or announces it: arp_ignore or arp_announce is wrong, or the VIP is not on lo, and no rule of arptables or nft prevents it',
-    reads: ['ip address', 'sysctls', 'firewall', 'filter signs'],
   },
   'arp-silent': {
     state: 'WARNING',
@@ -24,7 +23,6 @@ export const arpRules = {
     breaks: ['host'],
     blames: ['sysctl'],
     when: 'arp_ignore is 8: this host does not answer ARP, not even for its own address',
-    reads: ['sysctls'],
   },
 } as const satisfies Rules
 

@@ -5,22 +5,18 @@ export const expectedRules = {
   'no-entry': {
     ...unknownRuleDefaults,
     when: 'keepalived.conf has no real server with an address of this host',
-    reads: ['keepalived.conf', 'ip address'],
   },
   'mark-without-vip': {
     ...unknownRuleDefaults,
     when: 'keepalived.conf uses a firewall mark for this host, and neither --vip nor the addresses of this host show its VIPs',
-    reads: ['keepalived.conf'],
   },
   'too-many': {
     ...unknownRuleDefaults,
     when: 'this host has too many services, so the check skips some',
-    reads: ['keepalived.conf'],
   },
   'config-unreadable': {
     ...unknownRuleDefaults,
     when: 'the check cannot read keepalived.conf',
-    reads: ['keepalived.conf'],
   },
 } as const satisfies Rules
 

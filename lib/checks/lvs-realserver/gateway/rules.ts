@@ -18,7 +18,6 @@ export const gatewayRules = {
     breaks: ['gateway', 'reach'],
     blames: ['route'],
     when: 'NAT without SNAT: no route leads the answers to the director, or the route does not follow a failover',
-    reads: ['ip route', 'ip neighbour', 'clients', 'ping', 'connections'],
   },
 } as const satisfies Rules
 

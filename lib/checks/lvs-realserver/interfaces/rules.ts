@@ -7,18 +7,15 @@ export const interfaceRules = {
     breaks: ['host'],
     blames: ['link'],
     when: 'the interface to the directors is down or has no link or no ARP, or lo is down',
-    reads: ['ip address'],
   },
   'address-twice': {
     ...majorRisk,
     breaks: ['host'],
     when: 'another host has the IPv6 address of this real server too',
-    reads: ['ip address'],
   },
   'addresses-unreadable': {
     ...unknownRuleDefaults,
     when: 'the check cannot read the addresses or routes of this host',
-    reads: ['ip address', 'ip route'],
   },
 } as const satisfies Rules
 

@@ -6,12 +6,10 @@ export const loadRules = {
     state: 'range',
     basis: 'risk',
     when: 'the load average per core is outside the range of -w or -c',
-    reads: ['load'],
   },
   'load-unreadable': {
     ...unknownRuleDefaults,
     when: 'with -w or -c: the check cannot read the load',
-    reads: ['load'],
   },
 } as const satisfies Rules
 

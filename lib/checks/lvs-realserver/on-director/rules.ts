@@ -6,7 +6,6 @@ export const onDirectorRules = {
     ...minorRisk,
     traits: ['cannot take over'],
     when: 'with --local-service: this director does not have the VIP, and could not serve its clients after a failover',
-    reads: ['sockets', 'ip address', 'keepalived.conf'],
   },
 } as const satisfies Rules
 

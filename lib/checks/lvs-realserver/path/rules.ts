@@ -41,7 +41,6 @@ export const pathRules = {
         `rp_filter is ${values.rpFilter} on ${values.interface}: the directors may not use this tunnel`,
     },
     when: 'rp_filter drops packets from clients, because the route to them leads to another interface (TUN: because they come from the tunnel)',
-    reads: ['ip address', 'sysctls', 'routes', 'ip route get', 'clients'],
   },
   'short-ttl': {
     ...inferredOutage,
@@ -49,7 +48,6 @@ export const pathRules = {
     breaks: ['delivery'],
     blames: ['sysctl'],
     when: 'the TTL of this host is so low that its answers do not reach clients',
-    reads: ['sysctls'],
   },
   'no-route-back': {
     ...inferredOutage,
@@ -64,7 +62,6 @@ export const pathRules = {
     blames: ['route'],
     variants: { unconfirmed: { breaks: ['host'], hiddenCauses: mayBeFirewall() } },
     when: 'DR, TUN: answers do not reach clients, because a route, a rule or a gateway leads nowhere',
-    reads: ['routes', 'ip route get', 'ip neighbour', 'clients', 'counters'],
   },
   vrf: {
     ...inferredOutage,
@@ -74,7 +71,6 @@ export const pathRules = {
     traits: ['way back'],
     blames: ['link'],
     when: 'the interface to the directors belongs to a VRF, but the VIP does not',
-    reads: ['ip address', 'ip route get', 'clients'],
   },
   'ipv6-off': {
     ...inferredOutage,
@@ -82,7 +78,6 @@ export const pathRules = {
     breaks: ['program'],
     blames: ['sysctl', 'link'],
     when: 'IPv6 is disabled on this host, or the MTU is too small for it, but services need it',
-    reads: ['keepalived.conf', 'ip address', 'sysctls'],
   },
   'slow-link': { ...kernelRules['slow-link'], breaks: ['delivery'] },
   'no-files': {
@@ -93,13 +88,11 @@ export const pathRules = {
     traits: ['of program'],
     blames: ['program'],
     when: 'a process of the service has fewer than 10 % of its file descriptors free; only root can see this',
-    reads: ['open files'],
   },
   'conntrack-full': {
     ...kernelRules['conntrack-full'],
     breaks: ['host'],
     when: `the connection tracking table is fuller than ${conntrackLimits.warning} % (${conntrackLimits.critical} %: CRITICAL)`,
-    reads: ['sysctls', 'counters'],
   },
   'conntrack-drops': kernelRules['conntrack-drops'],
   'bond-link-lost': kernelRules['bond-link-lost'],

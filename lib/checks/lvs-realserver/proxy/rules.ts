@@ -11,7 +11,6 @@ export const ifOthersAreBackups = 'on a standby, or if all but one are backup se
  * The proxy takes the place of the program of a real server, and chooses among the servers as an IPVS table does.
  */
 const breaks = ['program', 'choice'] as const
-const reads = ['proxy', 'proxy state'] as const
 
 export interface PoolValues {
   /** `standby`: this director would not serve what the MASTER serves. */
@@ -38,7 +37,6 @@ export const proxyRules = {
     variants: { 'gets-clients': { shows: 'member', breaks } },
     traits: ['of backend'],
     when: 'with --local-service: a backend of HAProxy or nginx is down, but its pool has others',
-    reads,
   },
   'no-back-end': {
     state: 'CRITICAL',
@@ -52,7 +50,6 @@ export const proxyRules = {
     variants: { unasked: { shows: 'member', breaks: [] } },
     traits: ['of backend'],
     when: 'with --local-service: a website of HAProxy or nginx leads to a pool in which no backend can take clients',
-    reads,
   },
   'several-leaders': {
     state: 'CRITICAL',
@@ -64,7 +61,6 @@ export const proxyRules = {
     breaks: [],
     traits: ['of backend'],
     when: 'several servers of a pool pass a health check that asks for the leader of a database',
-    reads,
   },
   'proxy-full': {
     state: 'WARNING',
@@ -73,29 +69,24 @@ export const proxyRules = {
     breaks,
     explains: ['not-accepted'],
     when: 'with --local-service: clients wait, because HAProxy or its backends have reached their limit of connections',
-    reads,
   },
   'proxy-nearly-full': {
     ...minorRisk,
     when: 'with --local-service: HAProxy, a frontend, or all backends of a pool use 90 % of their limit of connections',
-    reads,
   },
   'proxy-runs-twice': {
     state: 'WARNING',
     basis: 'risk',
     breaks,
     when: 'with --local-service: two instances of HAProxy or nginx listen on the same address and port, so each gets some of the clients',
-    reads: ['proxy'],
   },
   'proxy-would-not-start': {
     ...minorRisk,
     when: 'with --local-service: HAProxy or nginx runs, but does not accept the files on its disk',
-    reads: ['proxy', 'proxy test'],
   },
   'proxy-reload-failed': {
     ...minorRisk,
     when: 'with --local-service: the last reload of HAProxy or nginx has failed, so it still uses its earlier files',
-    reads: ['proxy', 'systemctl show'],
   },
 } as const satisfies Rules
 

@@ -3,8 +3,6 @@ import { inferredOutage, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { ifRedirectUnknown } from '../vips/rules.ts'
 
-const reads = ['sockets', 'units'] as const
-
 export const serviceRules = {
   'service-down': {
     ...inferredOutage,
@@ -14,7 +12,6 @@ export const serviceRules = {
     traits: ['absence', 'no socket', 'of program'],
     blames: ['listener', 'proxy'],
     when: 'nothing listens on a port of the service, or on the port to which the firewall redirects it',
-    reads,
   },
   'not-accepted': {
     state: 'WARNING',
@@ -24,7 +21,6 @@ export const serviceRules = {
     breaks: ['program'],
     traits: ['of program'],
     when: 'connections to the service wait for two seconds or longer because it hangs or is overloaded, or half-open ones fill its backlog',
-    reads,
   },
   'service-not-on-vip': {
     ...inferredOutage,
@@ -33,19 +29,16 @@ export const serviceRules = {
     traits: ['no socket', 'of program'],
     blames: ['listener', 'proxy'],
     when: 'the service listens on other addresses, but not on the VIP (NAT: not on the address of the real server)',
-    reads,
   },
   'health-port-closed': {
     ...inferredOutage,
     breaks: ['program'],
     blames: ['listener'],
     when: 'the service listens for clients, but nothing listens where the health checks of the directors connect',
-    reads,
   },
   'sockets-unreadable': {
     ...unknownRuleDefaults,
     when: 'the check cannot read which ports are open',
-    reads: ['sockets'],
   },
 } as const satisfies Rules
 

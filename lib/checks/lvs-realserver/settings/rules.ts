@@ -6,7 +6,6 @@ export const settingsRules = {
   'settings-unreadable': {
     ...unknownRuleDefaults,
     when: 'the check cannot read a kernel setting or the default route, or --interface names a missing interface',
-    reads: ['sysctls', 'ip route'],
   },
 } as const satisfies Rules
 

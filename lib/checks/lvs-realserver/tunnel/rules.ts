@@ -16,7 +16,6 @@ export const tunnelRules = {
         `${values.interface} cannot unpack their packets (${values.status}): the directors may not use this tunnel`,
     },
     when: 'TUN: the interface for this type of tunnel is missing or down, or its mode or its GRE checksum does not fit',
-    reads: ['ip address'],
   },
   'gue-port-missing': {
     ...inferredOutage,
@@ -30,14 +29,12 @@ export const tunnelRules = {
       although: ({ port }) => `UDP port ${port} does not unpack GUE: the directors may not use this tunnel`,
     },
     when: 'TUN with GUE: the kernel does not unpack GUE on the UDP port that the directors send to',
-    reads: ['keepalived.conf', 'ip fou'],
   },
   mtu: {
     state: 'WARNING',
     basis: 'risk',
     blames: ['link'],
     when: 'TUN: the MTU of the tunnel interface leaves no room for the tunnel header',
-    reads: ['ip address'],
   },
 } as const satisfies Rules
 

@@ -12,7 +12,6 @@ export const vipRules = {
     breaks: ['delivery'],
     blames: ['address'],
     when: 'DR, TUN: the VIP is missing from this host and no rule redirects it, but the service runs or its port is unknown',
-    reads: ['ip address', 'ip route', 'sockets', 'firewall', 'filter signs'],
   },
   drained: {
     state: 'WARNING',
@@ -21,7 +20,6 @@ export const vipRules = {
     explains: ['service-down'],
     traits: ['absence'],
     when: 'DR, TUN: the service is stopped and the VIP is missing, as after a planned removal',
-    reads: ['ip address', 'ip route', 'sockets'],
   },
   'vip-netmask': {
     state: 'WARNING',
@@ -30,7 +28,6 @@ export const vipRules = {
     breaks: ['host'],
     blames: ['address'],
     when: 'the VIP on lo has a prefix length from 1 to 31 (IPv6: below 128)',
-    reads: ['ip address', 'ip route get', 'clients'],
   },
 } as const satisfies Rules
 

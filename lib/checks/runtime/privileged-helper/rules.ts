@@ -24,7 +24,6 @@ export const helperRules = {
     basis: 'risk',
     when: 'the check needs the privileged helper, but the helper is stopped, frozen or busy, or distrusts a file',
     traits: ['hides configuration', 'no result'],
-    reads: [],
     breaks: [],
     explains: lackingRights,
   },

@@ -1,8 +1,6 @@
 import { type Refutation, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
-const reads = ['firewall'] as const
-
 /** Where and how the firewall stops a packet. */
 interface StopValues {
   readonly filterRule?: string
@@ -37,12 +35,10 @@ export const firewallRules = {
   'firewall-refuses': {
     ...blocking,
     when: 'a rule of the firewall drops packets of the service or VRRP adverts, or sends them elsewhere',
-    reads,
   },
   firewall: {
     ...blocking,
     when: 'the firewall drops everything that no rule allows, and has no rule for packets of the service or for VRRP adverts',
-    reads,
   },
   'firewall-limit': {
     state: 'WARNING',
@@ -50,7 +46,6 @@ export const firewallRules = {
     clients: 'some fail',
     blames: ['filter'],
     when: 'the firewall drops a part of what ordinary clients send: because of a low limit, the size of packets, or by chance',
-    reads,
   },
   'firewall-allowlist': {
     state: 'WARNING',
@@ -58,11 +53,10 @@ export const firewallRules = {
     clients: 'unknown',
     blames: ['filter'],
     when: 'the firewall drops all clients except those in an ipset or in a list of recent, which the check cannot read',
-    reads,
   },
   'firewall-unreadable': {
     ...unknownRuleDefaults,
+    traits: ['unread firewall'],
     when: 'with --firewall: the check cannot read the rules of the firewall',
-    reads,
   },
 } as const satisfies Rules

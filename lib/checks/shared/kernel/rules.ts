@@ -8,13 +8,11 @@ export const kernelRules = {
     clients: 'slow',
     blames: ['link'],
     when: 'an interface of the service has half duplex, or somebody has limited it with tc',
-    reads: ['ip address', 'link speed'],
   },
   'conntrack-full': {
     state: 'range',
     basis: 'inferred',
     when: 'the connection tracking table is nearly full',
-    reads: ['sysctls'],
   },
   'conntrack-drops': {
     state: 'WARNING',
@@ -22,13 +20,11 @@ export const kernelRules = {
     explains: ['log-errors:conntrack-full'],
     traits: ['of traffic'],
     when: 'the connection tracking table has dropped connections between two runs, within the last 15 minutes',
-    reads: ['sysctls', 'counters'],
   },
   'bond-link-lost': {
     ...minorRisk,
     cases: { 'if the link has never been up': 'advice' },
     when: 'a link of a bond is down, or has gone down between two runs, within the last 15 minutes',
     silence: 'The bond stays up with its other link, so keepalived notices nothing.',
-    reads: ['ip address'],
   },
 } as const satisfies Rules

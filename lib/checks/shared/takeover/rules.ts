@@ -4,7 +4,6 @@ export const takeoverRules = {
   'takeover-unproven': {
     ...minorRisk,
     when: 'this standby lacks something that it needs as MASTER, and no run has seen its notify script set that up',
-    reads: ['keepalived.conf', 'ip address'],
   },
 } as const satisfies Rules
 

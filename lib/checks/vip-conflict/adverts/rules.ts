@@ -7,12 +7,10 @@ export const advertRules = {
     breaks: [],
     explains: ['vrid-taken', 'log-errors:vrid-taken'],
     when: 'two clusters use the same VRID in one network, according to their adverts or to the file of --neighbour',
-    reads: ['keepalived.conf', 'tcpdump'],
   },
   'no-adverts': {
     ...minorRisk,
     shows: 'holder',
     when: 'with --listen: no multicast advert for the VIP arrives within three intervals',
-    reads: ['tcpdump', 'keepalived.conf'],
   },
 } as const satisfies Rules

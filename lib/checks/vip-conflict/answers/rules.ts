@@ -12,8 +12,6 @@ interface DuplicateValues {
   readonly isRealServer?: boolean
 }
 
-const requests = ['ip address', 'ip route get', 'arping', 'ndisc6', 'ip neighbour'] as const
-
 /** The rules about which hosts respond for a VIP. */
 export const answerRules = {
   'vip-unanswered': {
@@ -22,7 +20,6 @@ export const answerRules = {
     shows: 'holder',
     breaks: ['VIP'],
     when: 'no host answers for the VIP, in two rounds of requests: no director is MASTER',
-    reads: requests,
   },
   'split-brain': {
     state: 'CRITICAL',
@@ -33,7 +30,6 @@ export const answerRules = {
     breaks: ['VIP', 'roles'],
     explains: ['log-errors:two-masters', 'log-errors:equal-priority', 'log-errors:two-owners'],
     when: 'two directors answer for a VIP, or both keep sending VRRP adverts for it. Without --director: two hosts answer',
-    reads: [...requests, 'tcpdump'],
   },
   'realserver-answers': {
     state: 'CRITICAL',
@@ -44,7 +40,6 @@ export const answerRules = {
     explains: ['vip-duplicate', 'log-errors:duplicate-address'],
     blames: ['address'],
     when: 'a real server answers for the VIP, so clients bypass the director',
-    reads: requests,
   },
   'address-conflict': {
     state: 'CRITICAL',
@@ -54,7 +49,6 @@ export const answerRules = {
     breaks: ['VIP', 'content'],
     explains: ['vip-duplicate', 'log-errors:duplicate-address'],
     when: 'a host answers for the VIP that is neither a director nor a real server',
-    reads: requests,
   },
   'duplicate-on-holder': {
     state: 'CRITICAL',
@@ -65,7 +59,6 @@ export const answerRules = {
     shows: 'sole owner',
     breaks: ['VIP', 'content'],
     when: 'this host holds the VIP, but another host answers for it too, or the kernel found a duplicate (IPv6)',
-    reads: requests,
   },
   'stale-neighbour': {
     state: 'WARNING',
@@ -73,30 +66,25 @@ export const answerRules = {
     breaks: ['VIP'],
     values: declareValues<{ entry: string; oldMac: string; macs: string; interface: string }>(),
     when: 'this host sent packets for the VIP to a wrong MAC: it missed the gratuitous ARP of a failover (IPv6: the unsolicited neighbour advertisement), or a wrong host answered before',
-    reads: ['ip neighbour', 'arping', 'ndisc6'],
   },
   'unexpected-owner': {
     ...minorRisk,
     shows: 'roles',
     traits: ['unexpected role'],
     when: 'another director than that of --owner holds the VIP',
-    reads: requests,
   },
   'hand-over': {
     ...unknownRuleDefaults,
     shows: 'sole owner',
     breaks: ['VIP'],
     when: 'two hosts answer one after the other, as in a failover, and a second round of requests is unclear too or does not fit into the time limit',
-    reads: requests,
   },
   'director-unknown': {
     ...unknownRuleDefaults,
     when: 'a host answers that may be a director whose MAC is unknown. With --owner: all directors share a virtual MAC, and no adverts show which one is MASTER',
-    reads: requests,
   },
   'no-such-director': {
     ...unknownRuleDefaults,
     when: '--owner names a director that the check does not know',
-    reads: ['keepalived.conf'],
   },
 } as const satisfies Rules

@@ -30,7 +30,6 @@ export const vipRules = {
   'asked-itself': {
     ...unknownRuleDefaults,
     when: 'this host has the VIP itself, so its own connections do not show what clients get',
-    reads: ['connections', 'ip address', 'ip_vs table'],
   },
   'own-network': { ...pingRules['own-network'], explains: ['agent-silent', 'cannot-ask'] },
 } as const satisfies Rules

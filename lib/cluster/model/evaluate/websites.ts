@@ -6,7 +6,7 @@
 import { formatLogCommand, listServing } from '@lvs/checks/balancers'
 import {
   type Action,
-  describeDays,
+  describeDaysLeft,
   elsewhere,
   fix,
   formatEndpoint,
@@ -234,7 +234,7 @@ function describeExpiry(own: Group): string {
   const [{ answer }] = own
   const days: number = (endOf(own[0]) - (answer?.time ?? 0)) / dayMs
   const issuer: string = answer?.certificate?.issuer ? `${answer.certificate.issuer} ` : ''
-  const end: string = days < 0 ? `expired ${describeDays(-days)} ago` : `expires in ${describeDays(days)}`
+  const end: string = describeDaysLeft(days)
   return `the ${issuer}certificate of ${joinWords(listNames(own), 2)} ${end}`
 }
 

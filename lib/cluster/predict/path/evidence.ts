@@ -11,11 +11,12 @@ import { describeProblem } from '#model/names.ts'
 import type { Director, Service } from '#model/parts.ts'
 import { findTableScript } from '#model/table-scripts.ts'
 import type { ReasonId } from '#rules/concerns.ts'
+import { hasTrait } from '#rules/rule-index.ts'
 import { translateKey } from '#simulation/ipvs/matching-marks.ts'
 import { predictOutcome } from '#simulation/ipvs/outcome.ts'
 import { hasHealthCheck, isServing, poolsOf, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import type { PredictedServiceImpact, ServiceOutcome } from '#simulation/ipvs/service-impact.ts'
-import { findBrokenCheck, lacksSource } from '../broken.ts'
+import { findBrokenCheck } from '../broken.ts'
 import { describeSilence } from '../doubts.ts'
 import { findProxyGap } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'
@@ -64,7 +65,7 @@ export function checkFiles(cluster: Cluster, after: SimulatedCluster): Hop {
 }
 
 /** The sources that other code handles: the election judges the log, and `checkService` the table. */
-const judgedElsewhere = ['journal', 'ip_vs table'] as const
+const judgedElsewhere = ['unread log', 'unread table'] as const
 const ofHost: ReadonlySet<string> = new Set(['check_lvs_director', 'check_lvs_realserver'])
 
 /** Caches the hops of each director, because each simulated failure needs them. */
@@ -81,10 +82,10 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
       problem.host === name &&
       problem.state === 'UNKNOWN' &&
       ofHost.has(problem.check) &&
-      !judgedElsewhere.some(source => lacksSource(problem, source)),
+      !judgedElsewhere.some(trait => hasTrait(problem.rule, trait)),
   )
   const findUnread = (isFilter: boolean): Hop | undefined => {
-    const first = unread.find(problem => lacksSource(problem, 'firewall') === isFilter)
+    const first = unread.find(problem => hasTrait(problem.rule, 'unread firewall') === isFilter)
     return (
       first &&
       makeUnknownHop(name, first.rule, describeProblem(first, cluster, 'short'), { actions: first.actions })

@@ -240,7 +240,6 @@ mcast-solicit:
     state: CRITICAL
     rule: no-back-end
     on: lb1
-  knownMiss: not named
 
 ip-local-port-range:
   topology: haproxy
@@ -293,7 +292,6 @@ ip-local-port-range:
     state: CRITICAL
     rule: no-back-end
     on: lb1
-  knownMiss: not named
 
 arp-ignore-3:
   topology: haproxy
@@ -424,7 +422,6 @@ mcast-solicit-2:
     state: CRITICAL
     rule: no-back-end
     on: lb1
-  knownMiss: not named
 
 mcast-solicit-3:
   topology: haproxy
@@ -480,7 +477,6 @@ mcast-solicit-3:
     state: CRITICAL
     rule: no-back-end
     on: lb1
-  knownMiss: not named
 
 tcp-notsent-lowat-4:
   topology: haproxy

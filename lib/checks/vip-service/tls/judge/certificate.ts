@@ -1,7 +1,7 @@
 import { judgeMetric, type Metric } from '@lvs/plugin'
 import { describeRange, quote, say } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
-import { describeDays } from '#core/days.ts'
+import { describeDaysLeft } from '#core/days.ts'
 import type { TlsFacts } from '#probe/net/connection-facts.ts'
 import { findEarliestExpiry } from '#probe/net/connection-facts.ts'
 import type { AttemptVerdict, ProbedServer } from '../../connection/judge.ts'
@@ -47,10 +47,6 @@ export function judgeCertificate(
 export function describeEnd(tls: TlsFacts): string {
   const issuer = tls.expiringIssuer && ` with its issuer ${quote(tls.expiringIssuer.subject)}`
   return `${describeDaysLeft(findEarliestExpiry(tls).daysLeft)}${issuer ?? ''}`
-}
-
-function describeDaysLeft(daysLeft: number): string {
-  return daysLeft < 0 ? `expired ${describeDays(-daysLeft)} ago` : `expires in ${describeDays(daysLeft)}`
 }
 
 const rules = ['certificate-expires', 'certificate-untrusted']

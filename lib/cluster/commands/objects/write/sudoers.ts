@@ -64,12 +64,7 @@ ${isQuiet ? `Defaults!${alias} !syslog, !pam_session\n` : ''}${sudoersUser(user)
 }
 
 function listSources(checks: readonly Check[], unused: readonly SourceId[]): FactSource[] {
-  const used = new Set<SourceId>(
-    checks.flatMap(({ rules, reads = [] }) => [
-      ...reads,
-      ...Object.values(rules).flatMap(rule => rule.reads ?? []),
-    ]),
-  )
+  const used = new Set<SourceId>(checks.flatMap(({ sudo = [] }) => sudo))
   return Object.entries<FactSource>(factSources)
     .filter(([id]) => used.has(id as SourceId) && !unused.includes(id as SourceId))
     .map(([, source]) => source)
