@@ -160,6 +160,15 @@ describe('on a quiet website', () => {
   )
 })
 
+test('the alarm about one page only ends when that page works again', async () => {
+  const others = generate({ seed: 1, hours: 3, visitsPerHour: 60 })
+  const checkout = repeat(5, at => ({ path: '/checkout', visitor: 500 + at, status: 500 })).slice(0, 60)
+  const repaired = checkout.map(each => ({ ...each, time: each.time + 70 * minute, status: 200 }))
+  const replay = startAlone([...others, ...checkout, ...repaired])
+  expect(await play(replay, 79)).not.toContain('OK')
+  expect(await play(replay, 90)).toMatch(/ OK$/)
+})
+
 test('pages that have been lost for a day still alarm', async () => {
   const tomorrow = visitors.map(each => ({ ...each, time: each.time + 24 * hour }))
   const replay = start(during(() => ({ status: 404 }), 26 * 60, [...visitors, ...tomorrow]))

@@ -47,6 +47,7 @@ export function isRepaired(
     return (
       (calmSeconds >= recovery.seconds &&
         retried >= recovery.requests &&
+        !lacksBrokenPages(window, proof) &&
         window.failed <= maxShare * retried) ||
       (calmSeconds >= Math.min(lasted / 2, maxEarlySeconds) &&
         weighRepair(window, retried, proof, rateFault(proof)) >= evidence.ofOpenAlarm)
@@ -87,6 +88,13 @@ function estimateRetried({ requests, seconds, visitors }: TrafficWindow, fault: 
   if (visitors && visitors.count <= Math.min(count - hurt, maxMonitors)) return 0
   const spared: number = (fault.requests - fault.failed) / Math.max(1, fault.seconds)
   return requests - 1.5 * seconds * Math.min(testRequestsPerRun / 60, spared)
+}
+
+/** True if only a few pages have failed, and nobody has requested them since. The other pages have worked all the time. */
+function lacksBrokenPages({ visitors }: TrafficWindow, fault: TrafficWindow): boolean {
+  const broken = fault.visitors?.brokenPages
+  if (broken === undefined || visitors?.brokenPages?.requests !== 0) return false
+  return broken.failed > 0.9 * fault.failed && shareOf(broken) > 2 * shareOf(fault)
 }
 
 function rateFault(fault: TrafficWindow): number {
