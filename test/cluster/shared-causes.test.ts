@@ -45,9 +45,7 @@ describe('pools that fail together', () => {
   it('are one fault with IPVS too, together with the lost pings', () => {
     const snapshot: Snapshot = openSnapshot(readSnapshot('random-changes/dr/output-policy-2'))
     expect(listKinds(snapshot)).toEqual(['all'])
-    expect(ask(snapshot, '--about', 'clients').line).toContain(
-      'none of their real servers',
-    )
+    expect(ask(snapshot, '--about', 'clients').line).toContain('none of their real servers')
   })
 
   it('are one fault if their certificate has expired on two VIPs', () => {

@@ -17,7 +17,7 @@ const kinds = [
   {
     name: 'does not name the cause',
     flaw: /not named|lack the cause|first line is wrong|cause is unknown/,
-    max: 130,
+    max: 126,
   },
   { name: 'notifies about a harmless change', flaw: /^mail:/, max: 11 },
 ]

@@ -28,7 +28,7 @@ export {
 export { decodeBytes } from '../core/bytes.ts'
 export { checksum, checksumOfSecret } from '../core/checksum.ts'
 export { countColumns } from '../core/columns.ts'
-export { describeAge, describeDays, describeDaysLeft } from '../core/days.ts'
+export { describeAge, describeDaysLeft } from '../core/days.ts'
 export {
   type Endpoint,
   explainLongName,

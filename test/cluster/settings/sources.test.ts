@@ -189,16 +189,23 @@ test.each([
 })
 
 test('a typo shows in the name of a tracked process, and in a map of backends', () => {
-  const script = (name: string) => readKeepalived(`vrrp_script a {\nscript "/usr/bin/killall -0 ${name}"\n}\n`)
+  const script = (name: string) =>
+    readKeepalived(`vrrp_script a {\nscript "/usr/bin/killall -0 ${name}"\n}\n`)
   expect(compare(script('haproxy'), script('haprxoy')).join()).toContain('to /usr/bin/killall -0 haprxoy')
   const config = new Map([['haproxy.cfg', 'frontend f\n use_backend %[req.hdr(host),map(/etc/hosts.map)]']])
-  const map = (name: string) => listHaproxySettings(config, new Map([['/etc/hosts.map', `a.example ${name}`]]))
+  const map = (name: string) =>
+    listHaproxySettings(config, new Map([['/etc/hosts.map', `a.example ${name}`]]))
   expect(compare(map('shop'), map('shpo')).join()).toContain('from shop to shpo')
 })
 
 test('settings that were stored without their shown value are no change', () => {
   const present: Setting[] = readNginx('default_type text/html;')
-  expect(compare(present.map(({ shown, ...stored }) => stored), present)).toEqual([])
+  expect(
+    compare(
+      present.map(({ shown, ...stored }) => stored),
+      present,
+    ),
+  ).toEqual([])
 })
 
 describe.each(['sesame', 'open.simsim', '73519046', 'Xy7.k-9_Q'])(
@@ -260,7 +267,11 @@ describe.each(['sesame', 'open.simsim', '73519046', 'Xy7.k-9_Q'])(
         'return 200 @;',
         'ssl_password @;',
       ),
-      ...lines(readKeepalived, 'vrrp_script a {\n script "/bin/a @"\n}'),
+      ...lines(
+        readKeepalived,
+        'vrrp_script a {\n script "/bin/a @"\n}',
+        'vrrp_script a {\n script "/bin/pgrep -f @"\n}',
+      ),
       ...lines(readFilter, `${filter}\n-A INPUT -m string --string "@" --algo bm -j ACCEPT`),
     ])('%s', (line, read) => {
       const [one = [], other = []] = [secret, `${secret}1`].map(each =>

@@ -37,7 +37,7 @@ export function listHaproxySettings(
 ): Setting[] {
   const sections: Setting[] = []
   const acls = new Set<string>()
-  const routes: string[] = []
+  const routeWords: string[] = []
   let block: Setting[] = sections
   for (const [file, text] of files)
     for (const [at, row] of text.split('\n').entries()) {
@@ -45,7 +45,7 @@ export function listHaproxySettings(
       const [keyword, name = ''] = words
       if (keyword === undefined) continue
       if (keyword === 'acl') acls.add(name)
-      if (keyword === 'use_backend') routes.push(name)
+      if (keyword === 'use_backend') routeWords.push(...name.split(/[(,)]/))
       const place = { file, line: at + 1 }
       if (sectionKinds.test(keyword)) {
         block = words.length > 2 ? [{ ...describeUnknown(words.slice(2)), ...place }] : []
@@ -54,13 +54,7 @@ export function listHaproxySettings(
     }
   return [
     ...sections,
-    ...[...lists].map(([file, text]) =>
-      describeList(
-        file,
-        text,
-        routes.some(each => each.includes(file)),
-      ),
-    ),
+    ...[...lists].map(([file, text]) => describeList(file, text, routeWords.includes(file))),
   ]
 }
 

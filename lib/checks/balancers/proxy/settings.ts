@@ -50,6 +50,7 @@ export function describeLine(
     return takesNames && at < 2 && isPlainTarget(word.replace(hostOrName, ''))
   }
   const value: string = redact(words, isKnown)
+  if (!value.includes(omission)) return { name: keyword, value }
   const shown: string = redact(
     words,
     (word, at, before) =>

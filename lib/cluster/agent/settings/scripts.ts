@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path'
 import { checksum, checksumOfSecret, parseAddress, unique } from '@lvs/checks/core'
 import type { Script } from '@lvs/checks/parsers'
 import { listNames, type Probes, searchProgram } from '@lvs/checks/probe'
-import { joinLists } from '#core/lists.ts'
 import { clusterLimits } from '#core/limits.ts'
+import { joinLists } from '#core/lists.ts'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | 'helper'>
 
@@ -87,7 +87,10 @@ export async function listTestedAddresses(scripts: readonly Script[], probes: Fi
     const content = isScript ? await probes.readFile(word, maxBytes) : undefined
     return (content?.ok ? content.value.toString().replace(/^[ \t]*#.*/gm, '') : word).match(address) ?? []
   })
-  return unique((await joinLists(texts)).flatMap(each => parseAddress(each)?.text ?? [])).slice(0, clusterLimits.testedAddresses)
+  return unique((await joinLists(texts)).flatMap(each => parseAddress(each)?.text ?? [])).slice(
+    0,
+    clusterLimits.testedAddresses,
+  )
 }
 
 /** The files that a script names: by their path, or by their name if they are beside it or in /usr/local. */

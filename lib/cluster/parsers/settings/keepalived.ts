@@ -8,7 +8,7 @@ const ofOneDirector: RegExp =
 
 /** The arguments of a script may be secrets, but not the name of a process or a unit. */
 const testsProcess: RegExp =
-  /^[a-z/]*\b(?:killall|pkill|pgrep|pidof|systemctl is-active)(?: -[\w-]{1,10})* [\w.-]+$/
+  /^[a-z/]*\b(?:killall|pkill|pgrep|pidof|systemctl is-active)(?: -(?:[0qx]|-quiet))* [\w.-]+$/
 
 export function listKeepalivedSettings({ parsed }: ReadConfig, sources: Sources): Setting[] {
   return [...listPublicLines(parsed.trees).flatMap(toSettings), ...listUnknownLines(parsed, sources)]

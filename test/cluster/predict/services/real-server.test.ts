@@ -17,7 +17,9 @@ describe('a real server dies', () => {
   test('it is unknown what happens if the tracked scripts of all directors name it', () => {
     const cluster: Cluster = makePair(plain)
     const settings = { of: () => ({ sections: [{ tested: [web1] }] }) } as unknown as Cluster['settings']
-    expect(format(fail({ ...cluster, settings }).concerns).join()).toMatch(/^UNKNOWN .* a vrrp_script names web1/)
+    expect(format(fail({ ...cluster, settings }).concerns).join()).toMatch(
+      /^UNKNOWN .* a vrrp_script names web1/,
+    )
     expect(fail({ ...cluster, settings }, 'web2').concerns).toEqual([])
   })
   test('the others get its clients', () => {

@@ -73,7 +73,9 @@ export function inquire(fault: Fault, context: FaultContext): Inquiry | undefine
   const relevant: ListedSetting[] = !isProven && (isOpen || hurtsUsers) ? all : blamed
   const isCalm: boolean =
     isOpen && all.length === 0 && [...path.all].every(host => context.settings.hasSent(host))
-  const differences = listDifferences(hosts, path, good, context).filter(each => (isOpen || isBlamed(each)) && !isOtherListener(each, fault))
+  const differences = listDifferences(hosts, path, good, context).filter(
+    each => (isOpen || isBlamed(each)) && !isOtherListener(each, fault),
+  )
   // The kind that the sentence of the fault refers to comes first, and then the changes of the failing host.
   const byPlace = orderBy<ListedSetting>(
     setting =>
