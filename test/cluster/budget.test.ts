@@ -55,7 +55,7 @@ describe('each recording', () => {
       // A weakness of the next failover is a second fault.
       .filter(mail => !isOk(mail) && !/and \d+ more fault/.test(mail[0] ?? ''))
     const hasStep = (mail: readonly string[]): boolean =>
-      /(?:^|\. )(?:fix it|next step|first step)\b.*: /im.test(mail.slice(0, 3).join('\n'))
+      /(?:^|\. )(?:fix it|next step|first step|workaround)\b.*: /im.test(mail.slice(0, 3).join('\n'))
 
     expect(mails.length).toBeGreaterThan(isSampling ? 2 : bySweep(20, 450))
     expect(mails.filter(({ length }) => length > 6)).toEqual([])
