@@ -20,7 +20,7 @@ need('lab', 'binaries')('changes in a cluster with direct routing', () => {
     await setUpMonitoring(cluster)
     const ask = (words: string): Promise<string> =>
       cluster.host('monitor').shell(`lvs-checks ${words} -t 70 2>/dev/null || :`)
-    const beginOf = (output: string): string => output.split('\n', 5).join('\n')
+    const beginOf = (output: string): string => output.split('\n\n', 1).join()
     expect(await ask('diff lvs1 lvs2')).toBe('')
 
     await perform(cluster, { lvs1: `${edit('s/wrr/wlc/')}; ${reload('wlc')}`, lvs2: edit('s/wrr/wlc/') })
