@@ -52,7 +52,11 @@ function isAtReportedLine({ blamed, fault: { cause } }: Candidate): boolean {
 
 /** True if the rules of both blame the same setting, or if the rule of the leader says that these clients fail. */
 function follows(candidate: Candidate, leader: Candidate, context: FaultContext): boolean {
-  if (leader.isOpen || leader.blamed.length === 0) return false
+  if (leader.isOpen || leader.blamed.length === 0 || candidate.doubt === 'unlinked') return false
+  const { cause, hurtsUsers } = candidate.fault
+  const { values, services: ofLeader } = leader.fault.cause
+  // A mistake outside of the virtual servers only explains why two directors differ if its own line has changed.
+  if (cause.peer && values.line && !ofLeader?.size && !isAtReportedLine(leader)) return false
   const settings = new Set(leader.blamed.map(identifySetting))
   // Of several changes, only the line of a mistake shows which one has caused it.
   if (candidate.blamed.length > 0)
@@ -61,7 +65,6 @@ function follows(candidate: Candidate, leader: Candidate, context: FaultContext)
       candidate.blamed.every(each => settings.has(identifySetting(each)))
     )
   const services = new Set(problemsOf(leader.fault).flatMap(problem => [...(problem.services ?? [])]))
-  const { cause, hurtsUsers } = candidate.fault
   // It only sees that packets get lost, or the setting that its rule blames has not changed.
   const isEffect: boolean = cause.shows === 'way' || findRule(cause.check, cause.rule)?.blames !== undefined
   const lacksCause: boolean = candidate.isOpen || (hurtsUsers && isEffect)
