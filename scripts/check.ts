@@ -5,7 +5,7 @@ import { readOptions } from './options.ts'
 const steps: readonly (readonly [what: string, ...command: string[]])[] = [
   ['format and lint', 'biome', 'ci', '--colors=off', '.'],
   ['types', 'tsc', '--noEmit'],
-  ...['plugin', 'checks', 'objects', 'cluster'].map(
+  ...['plugin', 'host', 'balancers', 'checks', 'objects', 'cluster'].map(
     name => [`types of lib/${name} alone`, 'tsc', '-p', `lib/${name}`] as const,
   ),
   ['generated files are current', process.execPath, 'scripts/generate.ts', '--check'],

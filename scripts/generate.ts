@@ -51,7 +51,7 @@ export async function generateFromTables(): Promise<Map<string, string>> {
   const reference: [name: string, source: string, page: string][] = [
     ['peers', 'test/integration/other-plugins/ and test/oracle/curl/', renderPeersPage()],
     ['keepalived', 'test/oracle/differences.ts and the keywords', renderKeepalivedPage()],
-    ['permissions', 'lib/checks/core/permissions.ts', renderPermissionsPage()],
+    ['permissions', 'lib/checks/runtime/permissions.ts', renderPermissionsPage()],
   ]
   for (const [name, source, page] of reference) files.set(`docs/reference/${name}.md`, mark(source, page))
   files.set('docs/rules.md', mark('the rules', renderRuleIndex(checks)))

@@ -1,7 +1,7 @@
 /** `npm run test:prepare [-- TIER...]` installs and downloads everything that these tiers of tests need. Default: all. */
 
 import { execFileSync, spawnSync } from 'node:child_process'
-import { findProgram } from '../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../lib/host/probes/programs/command.ts'
 import { type Requirement, requirements, requirementsOfTier } from '../test/support/requirements.ts'
 import { readOptions } from './options.ts'
 

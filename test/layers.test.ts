@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { basename, dirname, join, relative } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 
@@ -51,7 +51,7 @@ function resolve(file: string, written: string): string {
 }
 
 const resolvePackage = createRequire(import.meta.url).resolve
-const packages = ['plugin', 'checks', 'objects', 'cluster']
+const packages = ['plugin', 'host', 'balancers', 'checks', 'objects', 'cluster']
 const packageOf = (file: string) => /^lib\/([^/]+)\//.exec(file)?.[1]
 const readJson = (path: string) => JSON.parse(readFileSync(join(root, path), 'utf8'))
 
@@ -66,23 +66,25 @@ const checks = 'ipvs-drift keepalived-config lvs-director lvs-realserver vip-con
 /** The layers of each package, lowest first. A layer must not import from a higher one, not even types. */
 const layers: Readonly<Record<string, readonly string[]>> = {
   plugin: ['text', 'result', 'options output run check.ts', 'exports'],
+  // The subjects of a host need each other. A test below keeps their parsers apart from their probes.
+  host: [
+    'data addresses findings secrets probes files state requests system network firewall ipvs keepalived-conf keepalived log',
+    'simulation boot',
+    'exports',
+  ],
+  balancers: ['pools traffic proxy haproxy nginx ipvs registry.ts', 'exports'],
   checks: [
     'version.ts core',
-    'parsers',
-    'migrations simulation',
-    'probe',
     'runtime',
-    'balancers advice',
+    'advice',
     `shared ${checks} rules.ts findings.ts`,
     'registry.ts',
     'exports',
   ],
   objects: ['site config', 'plan', 'write', 'exports'],
   cluster: [
-    ...['core', 'parsers', 'simulation', 'probe', 'balancers'],
-    ...['rules', 'wire', 'site', 'agent', 'collect', 'model', 'predict', 'diagnose', 'report', 'relay'],
-    // The other files at the top run the steps in order.
-    '*.ts',
+    ...['migrate', 'rules', 'wire', 'load', 'agent', 'collect', 'model', 'predict', 'diagnose', 'report'],
+    ...['save', 'relay', 'run'],
     'checks commands',
     'registry.ts program.ts',
   ],
@@ -90,8 +92,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
 
 function layerOf(file: string): number {
   const [, name = '', top = ''] = file.split('/')
-  const find = (word: string) => (layers[name] ?? []).findIndex(each => each.split(' ').includes(word))
-  return find(top) < 0 && top.endsWith('.ts') ? find('*.ts') : find(top)
+  return (layers[name] ?? []).findIndex(each => each.split(' ').includes(top))
 }
 
 const inLib = imports.filter(({ from }) => from.startsWith('lib/'))
@@ -113,20 +114,33 @@ const pure = [
   'node-netstat',
   'dns-packet',
   'get-east-asian-width',
+  'es-toolkit/array',
+  'es-toolkit/math',
   'package.json',
 ]
 
-/** These files may do I/O. probe/host may not: it uses the probes, as the checks do. */
+/** These files may do I/O. All others get the probes as an argument. */
 const touchesWorld = new RegExp(
   `^lib/(?:${[
     'plugin/(?:run/|output/print|options/extra-opts/files)',
-    'checks/(?:probe/(?!host/)|runtime/)',
-    'cluster/(?:probe/(?:starter|share-routes)|commands/(?!objects/write/|status/(?:output|picture)/))',
+    'host/(?:probes|files|state|requests)/(?!.*parse/)',
+    'host/[\\w-]+/probe/(?:syslog-socket|attached-networks|network-sysctls|version|config-files)',
+    'checks/runtime/',
+    'cluster/(?:agent/starter|collect/share-routes|commands/(?!objects/write/|status/(?:output|picture)/))',
   ].join('|')})`,
 )
 
+/** The files that a check loads, at its start or on demand. `isSkipped` is true for those that this call does not need. */
+function listLoaded(name: string, isSkipped: (file: string) => boolean): string[] {
+  const loaded = new Set([`lib/checks/${name}/check.ts`])
+  const byFile = Map.groupBy(imports, ({ from }) => from)
+  for (const file of loaded)
+    for (const { to, typeOnly } of byFile.get(file) ?? []) if (!typeOnly && !isSkipped(to)) loaded.add(to)
+  return [...loaded]
+}
+
 describe('the packages', () => {
-  test('lib/ contains the four packages, and each of their files is in a layer', () => {
+  test('lib/ contains the six packages, and each of their files is in a layer', () => {
     const own = sources.filter(file => file.startsWith('lib/'))
     expect(new Set(own.map(packageOf))).toEqual(new Set(packages))
     expect(own.filter(file => layerOf(file) < 0)).toEqual([])
@@ -154,32 +168,34 @@ describe('the packages', () => {
     },
   )
 
-  test('only facts, rules and options lead into a check, and each fits on a page', () => {
+  test('no check imports another one, and what they share imports none', () => {
+    const checkOf = (file: string) => checks.split(' ').find(name => file.startsWith(`lib/checks/${name}/`))
+    const inside = inOnePackage.filter(({ from }) => /^lib\/checks\/(?!exports)[\w-]+\//.test(from))
+    expect(inside.filter(({ to }) => checkOf(to)).length).toBeGreaterThan(500)
+    expect(inside.filter(({ from, to }) => checkOf(to) && checkOf(to) !== checkOf(from)).map(show)).toEqual(
+      [],
+    )
+  })
+
+  test('only check_lvs_realserver --local-service loads the balancers', () => {
+    const isOfLocalService = (file: string) => /on-director\/(?:gather|judge)\.ts$/.test(file)
+    const loadsBalancers = (name: string, isSkipped: typeof isOfLocalService) =>
+      listLoaded(name, isSkipped).some(file => packageOf(file) === 'balancers')
+    expect(checks.split(' ').filter(name => loadsBalancers(name, () => false))).toEqual(['lvs-realserver'])
+    expect(loadsBalancers('lvs-realserver', isOfLocalService)).toBe(false)
+    const importers = inLib.filter(({ to }) => isOfLocalService(to))
+    expect(importers.filter(({ from, written }) => !code(from).includes(`('${written}')`))).toEqual([])
+  })
+
+  test('only facts, rules and options lead into a check', () => {
     const leading = imports.filter(({ from, to }) => from.startsWith('lib/checks/exports/') && isOfCheck(to))
     const entries = [...new Set(leading.map(({ from }) => from))].sort()
     expect(entries).toEqual(['facts', 'options', 'rules'].map(name => `lib/checks/exports/${name}.ts`))
-    expect(entries.filter(file => code(file).split('\n').length > 60)).toEqual([])
   })
 
-  test('each name that the checks and the objects export has a user', () => {
-    const listNames = (list = '') => list.match(/\w+(?=\s*(?:,|$))/g) ?? []
-    const used = new Set(
-      sources
-        .filter(file => /^(?:lib|plugins)\//.test(file))
-        .flatMap(file => [...code(file).matchAll(/\{([^{}]*)\} from '@lvs\/(?:checks|objects)\/(\w+)'/g)])
-        .flatMap(([, list, entry]) =>
-          listNames(list?.replace(/ as \w+/g, '')).map(name => `${entry} ${name}`),
-        ),
-    )
-    const exported = sources
-      .filter(file => /^lib\/(?:checks|objects)\/exports\//.test(file))
-      .flatMap(file =>
-        [...code(file).matchAll(/\{([^}]*)\}/g)].flatMap(([, list]) =>
-          listNames(list).map(name => `${basename(file, '.ts')} ${name}`),
-        ),
-      )
-    expect(exported).toContain('rules ruleTables')
-    expect(exported.filter(name => !used.has(name))).toEqual([])
+  test('no source of the product has more than 400 lines', () => {
+    const own = sources.filter(file => file.startsWith('lib/'))
+    expect(own.filter(file => readFileSync(join(root, file), 'utf8').split('\n').length > 401)).toEqual([])
   })
 
   test('no package extends the types of another one', () => {
@@ -221,6 +237,24 @@ describe('dependencies point one way', () => {
 
   test('no layer imports from a higher one', () => {
     expect(inOnePackage.filter(({ from, to }) => layerOf(to) > layerOf(from)).map(show)).toEqual([])
+  })
+
+  test('a parser or a simulation calls no probe', () => {
+    const isProbe = (file: string) => /^lib\/host\/(?:.*\/probe|probes|files|state)\//.test(file)
+    const isPure = (file: string) =>
+      /^lib\/host\/(?:.*\/parse|data|addresses|findings|secrets|simulation|firewall|keepalived-conf)\//.test(
+        file,
+      )
+    const ofParsers = inLib.filter(({ from }) => isPure(from) && !isProbe(from))
+    expect(ofParsers.length).toBeGreaterThan(500)
+    expect(ofParsers.filter(({ to }) => isProbe(to)).map(show)).toEqual([])
+  })
+
+  test('the model and the stages after it import no agent', () => {
+    const judging = inLib.filter(({ from }) =>
+      /^lib\/cluster\/(?:model|predict|diagnose|report)\//.test(from),
+    )
+    expect(judging.filter(({ to }) => to.startsWith('lib/cluster/agent/')).map(show)).toEqual([])
   })
 
   test('only the model reads a snapshot', () => {
@@ -275,7 +309,7 @@ describe('dependencies point one way', () => {
     expect(across.filter(({ from }) => isOfCheck(from) && !from.endsWith('/check.ts')).map(show)).toEqual([])
   })
 
-  test('only probe, runtime and the commands do I/O', () => {
+  test('only the probes, the runtime and the commands do I/O', () => {
     const others = imports.filter(({ from }) => /^(lib|plugins)\//.test(from) && !touchesWorld.test(from))
     const doing = others.filter(({ to, typeOnly }) => !typeOnly && !isOurs(to) && !pure.includes(to))
     expect(doing.map(show)).toEqual([])

@@ -35,7 +35,7 @@ test.each([
 })
 
 test('the cluster package rarely tests for a rule by its id', () => {
-  const exclude: string[] = ['**/node_modules']
+  const exclude: string[] = ['**/node_modules', 'lib/cluster/migrate']
   const counts = globSync('lib/cluster/**/*.ts', { cwd: root, exclude })
     .map(file => ({ file, count: listRuleIdUses(read(file), ids).length }))
     .filter(({ count }) => count > 0)

@@ -1,10 +1,10 @@
 import { driftRules } from './ipvs-drift/rules.ts'
-import { rules as configRules } from './keepalived-config/rules.ts'
+import { configRules } from './keepalived-config/rules.ts'
 import { directorRules } from './lvs-director/rules.ts'
 import { realServerRules } from './lvs-realserver/rules.ts'
+import { pingRules } from './shared/ping/rules.ts'
+import { serviceRules } from './shared/requests/rules.ts'
 import { conflictRules } from './vip-conflict/rules.ts'
-import { pingRules } from './vip-ping/rules.ts'
-import { serviceRules } from './vip-service/rules.ts'
 
 /** The rules of each check, by its name. */
 export const ruleTables = {

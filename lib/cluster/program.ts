@@ -1,11 +1,12 @@
 /** The dispatcher of `lvs-checks`: selects a check or a command from the command line, and loads it on demand. */
 
 import { basename } from 'node:path'
-import { type Check, ownProcess, parts, realProbes } from '@lvs/checks/runtime'
-import { siteDirectory } from '@lvs/objects/site'
+import { type Check, ownProcess, parts } from '@lvs/checks/runtime'
+import { realProbes } from '@lvs/host/probes'
 import { mayColour, type Result } from '@lvs/plugin/runner'
 import type { CommandContext } from './commands/status/command.ts'
-import { unknownCheck } from './core/command.ts'
+import { siteDirectory } from './load/file/site-directory.ts'
+import { unknownCheck } from './load/options/command.ts'
 import { registry, runCheck } from './registry.ts'
 
 type Command = (words: readonly string[], signal: AbortSignal) => Promise<Result>

@@ -1,7 +1,8 @@
-import { type Check, type CheckEnvironment, parts, realProbes } from '@lvs/checks/runtime'
+import { type Check, type CheckEnvironment, parts } from '@lvs/checks/runtime'
+import { realProbes } from '@lvs/host/probes'
 import type { Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
-import { unknownCheck } from './core/command.ts'
+import { unknownCheck } from './load/options/command.ts'
 
 /** All checks by name, loaded on demand. */
 export const registry: Readonly<Record<string, () => Promise<Check>>> = {

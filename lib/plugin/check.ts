@@ -49,8 +49,8 @@ export interface Mode<T extends OptionTable = OptionTable, Facts = unknown, Prob
   isAboutItsHost?(options: Given<T>): boolean
   /** Collects facts as plain JSON, without evaluating them. `probes` come from the `RunEnvironment` in which the check runs. */
   gather(options: Given<T>, probes: Probes, deadline: Deadline): Promise<Facts>
-  /** Judges the facts, without a clock or I/O. */
-  judge(facts: Facts, options: Given<T>): Finding
+  /** Judges the facts, without a clock or I/O. It may only wait for code that it loads on demand. */
+  judge(facts: Facts, options: Given<T>): Finding | Promise<Finding>
   /**
    * Returns the labels of the perfdata, in their order. The metrics of the finding only fill in the values. PNP4Nagios
    * stores values by position, so only the options and the configuration may decide, and a new label goes to the end.

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { findProgram } from '../../lib/checks/probe/programs/command.ts'
 import { registry } from '../../lib/cluster/registry.ts'
+import { findProgram } from '../../lib/host/probes/programs/command.ts'
 import type { BenchCommand } from './launch.ts'
 import type { Ports } from './servers.ts'
 

@@ -1,7 +1,7 @@
-import { compare, isAsConfigured } from '../../lib/checks/ipvs-drift/compare/compare.ts'
-import { parseTable } from '../../lib/checks/parsers/ipvs/parse-table.ts'
-import { readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
-import type { Sources } from '../../lib/checks/parsers/keepalived/sources.ts'
+import { compare, isAsConfigured } from '../../lib/checks/shared/drift/compare.ts'
+import { parseTable } from '../../lib/host/ipvs/parse/parse-table.ts'
+import { readConfig } from '../../lib/host/keepalived-conf/read.ts'
+import type { Sources } from '../../lib/host/keepalived-conf/sources.ts'
 import { writeConfig, writeTable } from './cluster.ts'
 import { median } from './statistics.ts'
 

@@ -3,14 +3,14 @@
  * `check_lvs_cluster --agent` behind NRPE. This script has only its code.
  */
 
-import { delegateCommands } from '../../lib/checks/probe/programs/command.ts'
-import { guardSelf } from '../../lib/checks/probe/programs/kill-children.ts'
 import { parts } from '../../lib/checks/registry.ts'
 import type { Check } from '../../lib/checks/runtime/check.ts'
 import { main, mainOf, ownProcess } from '../../lib/checks/runtime/main.ts'
+import { Starter } from '../../lib/cluster/agent/starter.ts'
 import type { AllowedChecks } from '../../lib/cluster/commands/ssh/allowed.ts'
 import { runSshCommand } from '../../lib/cluster/commands/ssh/command.ts'
-import { Starter } from '../../lib/cluster/probe/starter.ts'
+import { delegateCommands } from '../../lib/host/probes/programs/command.ts'
+import { guardSelf } from '../../lib/host/probes/programs/kill-children.ts'
 
 /** sea-main.ts passes the name of the check that was called. */
 declare const calledCheck: string | undefined

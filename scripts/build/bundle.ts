@@ -96,7 +96,7 @@ export async function bundleScripts(): Promise<Map<string, string>> {
   for (const [name, file] of entries)
     scripts.set(name, await bundle({ ...asFunction, entryPoints: [file], external }))
   // An agent asks no other host.
-  const plugins: Plugin[] = [omitImports(file => file !== 'lib/cluster/take-snapshot.ts')]
+  const plugins: Plugin[] = [omitImports(file => file !== 'lib/cluster/run/take-snapshot.ts')]
   const entryPoints: string[] = ['scripts/build/agent-main.ts']
   scripts.set('agent', await bundle({ ...asFunction, entryPoints, external, plugins }))
   for (const [name, allowed] of Object.entries(quickScripts))
@@ -109,9 +109,9 @@ export async function bundleScripts(): Promise<Map<string, string>> {
 }
 
 const reading: readonly string[] = [
-  'lib/cluster/gather.ts',
-  'lib/checks/probe/files/file.ts',
-  'lib/checks/probe/files/state-directory.ts',
+  'lib/cluster/run/gather.ts',
+  'lib/host/files/file.ts',
+  'lib/host/state/state-directory.ts',
 ]
 
 /**
@@ -120,7 +120,7 @@ const reading: readonly string[] = [
  */
 export const quickScripts = {
   'quick-result': [...reading, 'lib/cluster/relay/gather.ts'],
-  'quick-snapshot': [...reading, 'lib/cluster/take-snapshot.ts', 'lib/cluster/collect/generated.ts'],
+  'quick-snapshot': [...reading, 'lib/cluster/run/take-snapshot.ts', 'lib/cluster/collect/generated.ts'],
 } as const satisfies Record<string, readonly string[]>
 
 export function bundleQuick(name: string, allowed: readonly string[]): Promise<string> {

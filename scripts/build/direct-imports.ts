@@ -11,8 +11,11 @@ interface Origin {
 
 const originsByEntry = new Map<string, ReadonlyMap<string, Origin>>()
 
+/** `(await import(ENTRY)).name`, or `{ names } = await import(ENTRY)`. The names of one such import come from one file. */
+const lazyImport = /(?:\{\s*(\w+)[^{}]*\} = )?await import\(\s*'(@lvs\/[^']*)'\s*\)(?:\)\.(\w+))?/g
+
 /**
- * Replaces each import from an entry point such as `@lvs/checks/probe` with imports from the files behind it.
+ * Replaces each import from an entry point such as `@lvs/host/network` with imports from the files behind it.
  * Otherwise one import would initialize all files of that entry point, also those that a check only loads on demand.
  */
 export const importDirectly: Plugin = {
@@ -20,23 +23,35 @@ export const importDirectly: Plugin = {
   setup({ onLoad }) {
     onLoad({ filter: /\.ts$/, namespace: 'file' }, ({ path }) => ({
       loader: 'ts',
-      contents: readFileSync(path, 'utf8').replace(
-        /^import \{([^}]*)\} from '(@lvs\/[^']*)'/gm,
-        (statement, list: string, specifier: string) => {
-          const entry = createRequire(path).resolve(specifier)
-          if (!entry.includes('/exports/')) return statement
-          const origins = originsByEntry.getOrInsertComputed(entry, readOrigins)
-          return splitNames(list)
-            .map(([exported, local]) => {
-              const origin = origins.get(exported)
-              if (origin === undefined) throw new Error(`${specifier} does not export ${exported}`)
-              return `import { ${origin.name} as ${local} } from ${JSON.stringify(origin.file)}`
-            })
-            .join('\n')
-        },
-      ),
+      contents: resolveEntries(path),
     }))
   },
+}
+
+/** Returns the source of a file, in which no import leads to a list of exports. */
+function resolveEntries(path: string): string {
+  const { resolve } = createRequire(path)
+  const isList = (specifier: string): boolean => resolve(specifier).includes('/exports/')
+  const findOrigin = (specifier: string, name: string): Origin => {
+    const origin = originsByEntry.getOrInsertComputed(resolve(specifier), readOrigins).get(name)
+    if (origin === undefined) throw new Error(`${path}: ${specifier} does not export '${name}'`)
+    return origin
+  }
+  return readFileSync(path, 'utf8')
+    .replace(/^import \{([^}]*)\} from '(@lvs\/[^']*)'/gm, (statement, list: string, specifier: string) => {
+      if (!isList(specifier)) return statement
+      return splitNames(list)
+        .map(([exported, local]) => {
+          const { name, file } = findOrigin(specifier, exported)
+          return `import { ${name} as ${local} } from ${JSON.stringify(file)}`
+        })
+        .join('\n')
+    })
+    .replace(lazyImport, (expression, first: string | undefined, specifier: string, member?: string) => {
+      if (!isList(specifier)) return expression
+      const { file } = findOrigin(specifier, member ?? first ?? '')
+      return expression.replace(`'${specifier}'`, JSON.stringify(file))
+    })
 }
 
 function readOrigins(entry: string): Map<string, Origin> {

@@ -1,7 +1,7 @@
 /** `lvs-checks ssh-command` begins with this small script. It only loads that of the agent if the privileged helper does not answer the call. */
 
-import { programService } from '../../lib/checks/core/program.ts'
 import type { FailedHelperCall } from '../../lib/checks/runtime/privileged-helper/helper-client.ts'
+import { programService } from '../../lib/checks/runtime/program.ts'
 import { forwardCalls } from '../../lib/cluster/commands/ssh/persistent-session.ts'
 import { printResult } from '../../lib/plugin/output/print.ts'
 import { AbortableSignal } from '../../lib/plugin/run/signal.ts'

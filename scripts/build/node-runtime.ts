@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { findProgram } from '../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../lib/host/probes/programs/command.ts'
 import { root } from './bundle.ts'
 
 export const architectures = ['x64', 'arm64'] as const

@@ -6,7 +6,7 @@ import fs, { mkdtempSync, type PathLike, readFileSync, writeFileSync } from 'nod
 import { createServer } from 'node:http'
 import { type AddressInfo, createServer as createTcpServer } from 'node:net'
 import { join, relative } from 'node:path'
-import { attempt } from '../../lib/checks/probe/attempt.ts'
+import { attempt } from '../../lib/host/probes/attempt.ts'
 import { quoteWord, quoteWords } from '../../lib/plugin/text/shell-word.ts'
 
 const logged: readonly string[] = [

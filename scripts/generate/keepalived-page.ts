@@ -1,12 +1,7 @@
-import { schedulers } from '../../lib/checks/parsers/ipvs/schedulers.ts'
-import type { Keyword, Keywords } from '../../lib/checks/parsers/keepalived/keyword.ts'
-import { rootKeywords } from '../../lib/checks/parsers/keepalived/keywords/root.ts'
-import {
-  changes,
-  isNewer,
-  newestVersion,
-  oldestVersion,
-} from '../../lib/checks/parsers/keepalived/version.ts'
+import { schedulers } from '../../lib/host/ipvs/parse/schedulers.ts'
+import type { Keyword, Keywords } from '../../lib/host/keepalived-conf/keyword.ts'
+import { rootKeywords } from '../../lib/host/keepalived-conf/keywords/root.ts'
+import { changes, isNewer, newestVersion, oldestVersion } from '../../lib/host/keepalived-conf/version.ts'
 import { type Difference, differences } from '../../test/oracle/differences.ts'
 
 interface Row {

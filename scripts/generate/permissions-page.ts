@@ -1,4 +1,4 @@
-import { type FactSource, factSources } from '../../lib/checks/core/permissions.ts'
+import { type FactSource, factSources } from '../../lib/checks/runtime/permissions.ts'
 import { openSources } from './open-sources.ts'
 
 /** docs/reference/permissions.md: ACLs and sudo, and the sources that may need a permission. */

@@ -1,4 +1,3 @@
-import type { Rule } from '../../lib/checks/core/rule.ts'
 import type { Check } from '../../lib/checks/runtime/check.ts'
 import type { Pages } from '../../lib/cluster/commands/explain/pages.ts'
 import {
@@ -12,6 +11,7 @@ import {
 } from '../../lib/cluster/commands/explain/remedy.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/cluster/commands/explain/render.ts'
 import { guideNames } from '../../lib/cluster/commands/explain/troubleshooting-guides.ts'
+import type { Rule } from '../../lib/host/findings/rule.ts'
 
 /** A rule of one check. Several checks may have a rule with the same id. */
 interface Entry {

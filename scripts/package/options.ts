@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { findProgram } from '../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../lib/host/probes/programs/command.ts'
 import { type Architecture, BuildProblem } from '../build/node-runtime.ts'
 import type { Release } from './release.ts'
 

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { systems } from '../../lib/checks/core/systems.ts'
+import { systems } from '../../lib/host/system/systems.ts'
 import { root } from '../build/bundle.ts'
 import { machines } from '../build/node-runtime.ts'
 import { type Content, docs, listContent, type Places, readText } from './content.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { indexCalls } from '../../lib/cluster/site/plan/plan-layout.ts'
+import { indexCalls } from '../../lib/cluster/load/plan/plan-layout.ts'
 import { directorConfig } from '../lab/topologies/lvs/config.ts'
 import { addressOf, directors } from '../lab/topologies/lvs/network.ts'
 import { planOf, sourceOf } from '../support/plan.ts'

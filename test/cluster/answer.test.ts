@@ -1,12 +1,12 @@
 import { randomBytes, randomInt } from 'node:crypto'
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { bucketBorders, type Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
-import type { TableRow } from '../../lib/checks/simulation/cluster-state.ts'
+import { bucketBorders, type Traffic } from '../../lib/balancers/traffic/traffic.ts'
 import { explainRefusal, readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
-import { makePool } from '../checks/balancers/trees.ts'
+import type { TableRow } from '../../lib/host/simulation/cluster-state.ts'
+import { makePool } from '../balancers/trees.ts'
 import { recorded } from './support.ts'
 
 const whole = recorded('keepalived-killed')

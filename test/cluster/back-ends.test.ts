@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parts } from '../../lib/checks/registry.ts'
-import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { readSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
+import { realProbes } from '../../lib/host/probes/real-probes.ts'
 import { pairRecordings } from '../lab/runner/recorded.ts'
 import { ask } from './pager/support.ts'
 

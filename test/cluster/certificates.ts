@@ -1,6 +1,6 @@
-import { failure } from '../../lib/checks/probe/outcome.ts'
-import type { HttpAttempt } from '../../lib/checks/vip-service/facts.ts'
+import type { HttpAttempt } from '../../lib/checks/shared/requests/facts.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
+import { failure } from '../../lib/host/probes/outcome.ts'
 import { judgeAll } from './generated/judge.ts'
 import { healthy } from './support.ts'
 

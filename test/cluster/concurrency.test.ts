@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { waitUntilIdle } from '../../lib/checks/probe/pause.ts'
-import { runInTurns } from '../../lib/cluster/probe/concurrency.ts'
+import { runInTurns } from '../../lib/cluster/agent/concurrency.ts'
+import { waitUntilIdle } from '../../lib/host/probes/pause.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
 
 const never = new Promise<object>(() => undefined)

@@ -35,7 +35,7 @@ test.each(takeSample(ofAgents, 6))(
 )
 
 test('the results of an agent do not need zod', async () => {
-  const first = ['plugins/check_lvs_cluster.ts', 'lib/cluster/gather.ts', 'lib/cluster/agent/answer.ts']
+  const first = ['plugins/check_lvs_cluster.ts', 'lib/cluster/run/gather.ts', 'lib/cluster/agent/answer.ts']
   const loaded = await listBundled(first, 'at the start')
   expect(loaded).toContain('lib/cluster/wire/write-answer.ts')
   expect(loaded.filter(file => file.includes('/zod/'))).toEqual([])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { DirectorView } from '../../lib/checks/lvs-director/director-view.ts'
 import { judgeFullServices } from '../../lib/checks/lvs-director/path/judge/settings.ts'
-import { summarize } from '../../lib/cluster/agent/summarize.ts'
+import { summarize } from '../../lib/cluster/wire/summarize.ts'
 import { group } from '../../lib/plugin/result/finding.ts'
 import { recorded } from '../lab/runner/recorded.ts'
 import { Views } from './agreement/views.ts'

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import type { LocalFacts } from '../../lib/checks/lvs-director/facts.ts'
+import type { LocalDirectorFacts } from '../../lib/checks/lvs-director/facts.ts'
 import { summarizeDirectorLog } from '../../lib/checks/lvs-director/log/gather.ts'
-import { success } from '../../lib/checks/probe/outcome.ts'
 import { describePast } from '../../lib/cluster/agent/history.ts'
-import type { Report } from '../../lib/cluster/wire/answer.ts'
+import type { Report } from '../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
-import { clock, timed } from '../checks/parsers/log/support.ts'
+import { success } from '../../lib/host/probes/outcome.ts'
+import { clock, timed } from '../host/log/parse/support.ts'
 import { describeFirst, diagnose } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 
@@ -27,7 +27,7 @@ function withLogs(facts: Snapshot, logs: Logs): Snapshot {
     }
     const log = success(summarizeDirectorLog(reading, now - 900_000, clock.now, { now }))
     const keepalived = success({ running: view.instances?.[0]?.role === 'stopped' ? undefined : {} })
-    const past = describePast('X', { now, log, keepalived } as LocalFacts)
+    const past = describePast('X', { now, log, keepalived } as LocalDirectorFacts)
     return { ...view, instances: view.instances?.map(each => ({ ...each, past })) }
   })
   return { ...facts, views }

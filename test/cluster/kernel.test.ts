@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { DriftFacts } from '../../lib/checks/ipvs-drift/facts.ts'
-import { parseTable } from '../../lib/checks/parsers/ipvs/parse-table.ts'
-import { failure, success } from '../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { describeKernel, readKernel } from '../../lib/cluster/agent/kernel.ts'
-import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
+import { emptyLayout } from '../../lib/cluster/load/plan/layout.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
+import { parseTable } from '../../lib/host/ipvs/parse/parse-table.ts'
+import { failure, success } from '../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../lib/host/probes/probes.ts'
 import { probesThat } from '../support/probes.ts'
 
 const table = `IP Virtual Server version 1.2.1 (size=4096)

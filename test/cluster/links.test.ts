@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { ClusterComponent } from '../../lib/checks/core/part.ts'
-import { logErrorKinds } from '../../lib/checks/parsers/log/errors.ts'
 import { dependencies, linksOf } from '../../lib/checks/shared/dependencies.ts'
+import type { ClusterComponent } from '../../lib/host/findings/part.ts'
+import { logErrorKinds } from '../../lib/host/log/parse/errors.ts'
 import { checks } from '../support/contract.ts'
 
 const rules = checks.flatMap(check => Object.entries(check.rules))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { SentProblem } from '../../lib/cluster/wire/answer.ts'
+import type { SentProblem } from '../../lib/cluster/wire/report.ts'
 import { diagnose } from './diagnose.ts'
 import { healthy, reportOf, withReports } from './support.ts'
 

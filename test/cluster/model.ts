@@ -1,6 +1,6 @@
 import { toSource } from '../../lib/cluster/collect/origins.ts'
+import type { DirectorSource } from '../../lib/cluster/load/file/directors.ts'
 import { type Cluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
-import type { DirectorSource } from '../../lib/cluster/site/file/directors.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { nameDirectors } from '../../lib/objects/plan/directors.ts'
 

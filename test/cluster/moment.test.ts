@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { joinMoment, moment, writeMoment } from '../../lib/cluster/site/options/time-option.ts'
+import { joinMoment, moment, writeMoment } from '../../lib/cluster/load/options/time-option.ts'
 
 beforeAll(() => void vi.stubEnv('TZ', 'Europe/Berlin'))
 afterAll(() => void vi.unstubAllEnvs())

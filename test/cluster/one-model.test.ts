@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest'
-import { success } from '../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { normalize } from '../../lib/cluster/model/normalize/normalize.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
+import { success } from '../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../lib/host/probes/probes.ts'
 import { makeStateDirectory } from '../support/probes.ts'
 import { balancing, pair, probesOf, siteFile } from './lvs-failover/cluster.ts'
 

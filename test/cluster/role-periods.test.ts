@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { emptyLayout } from '../../lib/cluster/load/plan/layout.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { listRolePeriods } from '../../lib/cluster/report/sentences/role-periods.ts'
-import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
 import type { HostView, Instance, LogEvent, LogHistory } from '../../lib/cluster/wire/answer.ts'
 import { logNotes } from '../../lib/cluster/wire/write-answer.ts'
 

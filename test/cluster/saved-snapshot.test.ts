@@ -1,13 +1,12 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { fix } from '../../lib/checks/core/action.ts'
-import { migrateSavedSnapshot } from '../../lib/checks/migrations/snapshot.ts'
 import { version } from '../../lib/checks/version.ts'
 import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
+import { emptyLayout } from '../../lib/cluster/load/plan/layout.ts'
+import { migrateSavedSnapshot } from '../../lib/cluster/migrate/snapshot.ts'
 import { castToKnownValues } from '../../lib/cluster/rules/findings.ts'
-import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import {
   readSavedSnapshot,
@@ -16,6 +15,7 @@ import {
   writeSavedSnapshot,
 } from '../../lib/cluster/wire/saved-snapshot.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
+import { fix } from '../../lib/host/findings/action.ts'
 import { directorConfig } from '../lab/topologies/lvs/config.ts'
 import { largeConfig } from '../support/large-cluster.ts'
 import { bySweep } from '../support/sweep.ts'

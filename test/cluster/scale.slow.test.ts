@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { parseCounters } from '../../lib/checks/parsers/host/counters.ts'
+import { parseCounters } from '../../lib/host/network/parse/counters.ts'
 import { builtChecks } from '../integration/monitoring-systems/nagios.ts'
 import { need } from '../support/need.ts'
 import { makeLargeSite } from './large-site.ts'

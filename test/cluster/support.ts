@@ -1,12 +1,12 @@
-import { inferFacts } from '../../lib/checks/migrations/facts.ts'
-import { summarize } from '../../lib/cluster/agent/summarize.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/cluster/commands/status/output/text.ts'
+import { inferFacts } from '../../lib/cluster/migrate/facts.ts'
 import { report } from '../../lib/cluster/rules/cluster.ts'
 import type { RuleId } from '../../lib/cluster/rules/findings.ts'
 import { findRule } from '../../lib/cluster/rules/rule-index.ts'
-import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
+import type { Report, SentProblem } from '../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
+import { summarize } from '../../lib/cluster/wire/summarize.ts'
 import { recorded } from '../lab/runner/recorded.ts'
 
 export { recorded }

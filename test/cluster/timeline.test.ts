@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { LogLine } from '../../lib/checks/parsers/log/event.ts'
 import { listLogged } from '../../lib/cluster/agent/history.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { makeTimeline } from '../../lib/cluster/report/sentences/timeline.ts'
 import type { HostView } from '../../lib/cluster/wire/answer.ts'
+import type { LogLine } from '../../lib/host/log/parse/event.ts'
 import { healthy } from './support.ts'
 
 const start = healthy.began - 600_000

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { fix } from '../../lib/checks/core/action.ts'
-import { type Failure, failure, success } from '../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
+import { fix } from '../../lib/host/findings/action.ts'
+import { type Failure, failure, success } from '../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../lib/host/probes/probes.ts'
 import { balancing, pair, probesOf, siteFile, tracking } from './lvs-failover/cluster.ts'
 
 const refused = failure('denied', 'cannot write to /store: permission denied', [

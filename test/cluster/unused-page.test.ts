@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
-import { makePool } from '../checks/balancers/trees.ts'
+import { makePool } from '../balancers/trees.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { deafProbes, makeStateDirectory } from '../support/probes.ts'
 import { Views } from './agreement/views.ts'

@@ -1,9 +1,9 @@
 /** Looks at a recorded pair, with other sources and other traffic. */
 import { readFileSync } from 'node:fs'
-import type { SourceReport } from '../../lib/checks/balancers/source.ts'
-import { fix } from '../../lib/checks/core/action.ts'
+import type { SourceReport } from '../../lib/balancers/pools/source.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
-import { makePool } from '../checks/balancers/trees.ts'
+import { fix } from '../../lib/host/findings/action.ts'
+import { makePool } from '../balancers/trees.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 
 export const pair: Snapshot = openSnapshot(

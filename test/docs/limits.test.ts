@@ -2,17 +2,17 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
-import { limits, outputLimits } from '../../lib/checks/core/limits.ts'
-import { httpOptions } from '../../lib/checks/vip-service/http/options.ts'
-import { tcpOptions } from '../../lib/checks/vip-service/tcp/options.ts'
-import { clusterLimits } from '../../lib/cluster/core/limits.ts'
-import { clusterFiles } from '../../lib/cluster/probe/stored-files.ts'
+import { httpOptions } from '../../lib/checks/shared/requests/http/options.ts'
+import { tcpOptions } from '../../lib/checks/shared/requests/tcp/options.ts'
+import { clusterLimits } from '../../lib/cluster/wire/limits.ts'
+import { clusterFiles } from '../../lib/cluster/wire/stored-files.ts'
+import { limits, outputLimits } from '../../lib/host/data/limits.ts'
 import { formatCount, formatSize } from '../../lib/plugin/text/numbers.ts'
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '../..', path), 'utf8')
 const rows = read('docs/reference/limits.md').split('\n')
 
-/** The numbers of a constant in lib/, which need not be exported: `checks/probe/host/ipvs tableLimit`. */
+/** The numbers of a constant in lib/, which need not be exported: `host/ipvs/probe/table tableLimit`. */
 function findNumbers(place: string): number[] {
   const [file, name] = place.split(' ')
   const [, code] =
@@ -27,32 +27,32 @@ const pick = (place: string, ...at: number[]) => findNumbers(place).filter((_, e
 test.each<[row: string, ...values: (string | number)[]]>([
   [
     'keepalived.conf',
-    'checks/probe/files/config-files fileLimit',
-    'checks/parsers/keepalived/syntax/budget configLimits',
+    'host/keepalived-conf/probe/config-files fileLimit',
+    'host/keepalived-conf/syntax/budget configLimits',
   ],
   [
     'includes',
-    'checks/probe/files/config-files includedFilesLimit',
-    'checks/probe/files/config-files namesLimit',
-    'checks/parsers/keepalived/syntax/frames depthLimit',
-    'checks/core/brace-list alternativeLimit',
+    'host/keepalived-conf/probe/config-files includedFilesLimit',
+    'host/keepalived-conf/probe/config-files namesLimit',
+    'host/keepalived-conf/syntax/frames depthLimit',
+    'host/data/brace-list alternativeLimit',
   ],
   [
     'services in keepalived.conf',
-    'checks/ipvs-drift/compare/expected serviceLimit',
-    'checks/ipvs-drift/compare/expected serverLimit',
+    'checks/shared/drift/expected serviceLimit',
+    'checks/shared/drift/expected serverLimit',
     'checks/lvs-realserver/expected/targets targetLimit',
     limits.followedServices,
   ],
   ['files of a proxy', limits.proxyConfig, limits.proxyFiles],
   ['backends', limits.backEnds, limits.askedBackEnds, limits.statistics],
-  ['the log of HAProxy', limits.requestLog, limits.proxyLog, 'checks/balancers/haproxy/log bytesOfEntry'],
+  ['the log of HAProxy', limits.requestLog, limits.proxyLog, 'balancers/haproxy/log bytesOfEntry'],
   ['websites', limits.websites, limits.choices],
   ['trackers', 'checks/keepalived-config/pair/gather/simulate-failures maxWork'],
   ['output of nft', outputLimits.nft],
   ['output of iptables-save', outputLimits.iptables],
   ['the path of one packet', limits.metRules],
-  ['filters of tc', 'checks/probe/host/traffic-control maxFilteredInterfaces'],
+  ['filters of tc', 'host/network/probe/traffic-control maxFilteredInterfaces'],
   ['output of `ip -j` and tc', outputLimits.network],
   ['output of other programs', outputLimits.other],
   [
@@ -72,18 +72,18 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['routes', limits.routes],
   [
     'other lists of the kernel',
-    'checks/probe/host/ipvs tableLimit',
-    'checks/probe/host/sockets procLimit',
-    'checks/probe/host/devices limit',
-    'checks/probe/host/local-addresses limit',
-    'checks/probe/host/processes processLimit',
+    'host/ipvs/probe/table tableLimit',
+    'host/network/probe/sockets procLimit',
+    'host/network/probe/devices limit',
+    'host/network/probe/local-addresses limit',
+    'host/system/probe/processes processLimit',
   ],
   [
     'the boot',
-    ...pick('cluster/probe/boot/files max', 0, 1),
-    'cluster/probe/boot/units maxUnits',
-    'cluster/probe/boot/programs maxSteps',
-    'cluster/probe/boot/network maxProfiles',
+    ...pick('host/boot/probe/files max', 0, 1),
+    'host/boot/probe/units maxUnits',
+    'host/boot/probe/programs maxSteps',
+    'host/boot/probe/network maxProfiles',
     'cluster/agent/boot/find/services maxPorts',
   ],
   [
@@ -95,7 +95,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   [
     'descriptions of directors',
     'cluster/wire/description/pack limits',
-    'checks/parsers/keepalived/configuration max',
+    'host/keepalived-conf/configuration max',
   ],
   [
     'saved snapshots',
@@ -104,7 +104,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'cluster/wire/saved-snapshot maxPairs',
   ],
   ['the history', 'cluster/wire/history historyLimits', 'cluster/commands/status/history/find maxHistories'],
-  ['the site file', 'cluster/site/file/read-cluster siteLimit', 'objects/site/parse-site limits'],
+  ['the site file', 'cluster/load/file/read-cluster siteLimit', 'objects/site/parse-site limits'],
   [
     'the file of `--extra-opts`',
     'plugin/options/extra-opts/section sizeLimit',
@@ -113,24 +113,24 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ],
   [
     'other files',
-    'checks/keepalived-config/backup/gather backupLimit',
+    'checks/shared/backup/gather backupLimit',
     'checks/keepalived-config/host/gather/accounts fileLimit',
-    'checks/vip-service/tls/gather pemLimit',
-    'checks/vip-service/http/gather/secrets secretLimit',
+    'checks/shared/requests/tls/gather pemLimit',
+    'checks/shared/requests/http/gather/secrets secretLimit',
   ],
   [
     'headers of web pages',
-    'checks/probe/http/answer usualLimits',
-    'checks/probe/http/http2 maxHttp2Headers',
-    'checks/vip-service/http/gather/gather maxUrl',
+    'host/requests/http/answer usualLimits',
+    'host/requests/http/http2 maxHttp2Headers',
+    'checks/shared/requests/http/gather/gather maxUrl',
   ],
   ['web pages', httpOptions['max-body'].fallback],
   ['answers with `--tcp`', tcpOptions.maxbytes.fallback],
-  ['pages of health checks', 'checks/probe/host/health/http maxResponseBytes'],
+  ['pages of health checks', 'host/keepalived/health/http maxResponseBytes'],
   [
     'protocol handshakes',
-    'checks/probe/net/handshake/handshake-connection maxBytes',
-    'checks/probe/net/handshake/handshake-connection maxConditionBytes',
+    'host/requests/handshake/handshake-connection maxBytes',
+    'host/requests/handshake/handshake-connection maxConditionBytes',
   ],
   ['the journal', limits.journalLines, limits.journalLines * limits.journalCalls],
   ['log files', limits.logFiles],
@@ -138,12 +138,12 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'access logs of nginx',
     limits.proxyLog,
     limits.requestLog,
-    'checks/balancers/nginx/logs/ends maxLogs',
-    'checks/balancers/nginx/logs/ends minBytes',
+    'balancers/nginx/logs/ends maxLogs',
+    'balancers/nginx/logs/ends minBytes',
   ],
-  ['DNS answers', 'checks/parsers/dns/message maxRecords', 'checks/parsers/dns/message maxBytes'],
-  ['UDP datagrams', 'checks/probe/net/udp-exchange maxIgnored'],
-  ['connections of IPVS', 'checks/probe/host/ipvs sampleSize'],
+  ['DNS answers', 'host/requests/dns-message maxRecords', 'host/requests/dns-message maxBytes'],
+  ['UDP datagrams', 'host/requests/udp-exchange maxIgnored'],
+  ['connections of IPVS', 'host/ipvs/probe/table sampleSize'],
   ['lists in a description', ...pick('cluster/wire/description/list-limits maxListed', 0, 1, 2)],
   ['alarm state for another satellite', clusterLimits.handover],
   ['peers in keepalived.conf', 'cluster/collect/survey maxDirectors'],

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { type BySystem, systems } from '../../lib/checks/core/systems.ts'
 import { validatePlan } from '../../lib/cluster/commands/objects/validate-plan.ts'
+import { type BySystem, systems } from '../../lib/host/system/systems.ts'
 import { checks, pair, planOf, siteOf } from '../support/plan.ts'
 
 const read = (name: string): string => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8')

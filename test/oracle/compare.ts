@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../lib/checks/parsers/keepalived/diagnostic.ts'
+import type { Diagnostic } from '../../lib/host/keepalived-conf/diagnostic.ts'
 import type { ConfigCase, Judged, Message } from './keepalived.ts'
 import { kindOf } from './kinds.ts'
 

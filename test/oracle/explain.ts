@@ -1,4 +1,4 @@
-import { isNewer } from '../../lib/checks/parsers/keepalived/version.ts'
+import { isNewer } from '../../lib/host/keepalived-conf/version.ts'
 import type { Discrepancy } from './compare.ts'
 import { type Difference, differences } from './differences.ts'
 

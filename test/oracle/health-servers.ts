@@ -6,7 +6,7 @@
 import { createServer, type Socket } from 'node:net'
 import { setTimeout } from 'node:timers/promises'
 import { createSecureContext, createServer as createTlsServer, type TlsOptions } from 'node:tls'
-import { answer, digest, page } from '../checks/probe/host/health-page.ts'
+import { answer, digest, page } from '../host/keepalived/health/health-page.ts'
 import { makeIdentity } from '../support/certificate.ts'
 import { listen, type RunningServer } from '../support/servers.ts'
 import { type Behaviour, behaviours, startTcp } from '../support/tcp-server.ts'

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { formatEndpoint } from '../../lib/checks/core/endpoint.ts'
-import { formatService } from '../../lib/checks/core/service.ts'
-import { parseTable } from '../../lib/checks/parsers/ipvs/parse-table.ts'
+import { formatEndpoint } from '../../lib/host/addresses/endpoint.ts'
+import { formatService } from '../../lib/host/addresses/service.ts'
+import { parseTable } from '../../lib/host/ipvs/parse/parse-table.ts'
 import type {
   Checker,
   Model,
@@ -12,8 +12,8 @@ import type {
   VirtualServer,
   VirtualServerTarget,
   VrrpInstance,
-} from '../../lib/checks/parsers/keepalived/model.ts'
-import { granularityOf, servicesOf } from '../../lib/checks/parsers/keepalived/services.ts'
+} from '../../lib/host/keepalived-conf/model.ts'
+import { granularityOf, servicesOf } from '../../lib/host/keepalived-conf/services.ts'
 import {
   type DumpedChecker,
   type DumpedInstance,

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
-import type { Rules } from '../../lib/checks/core/rule.ts'
-import { rules } from '../../lib/checks/keepalived-config/rules.ts'
-import { lintFiles } from '../../lib/checks/parsers/keepalived/file/lint.ts'
-import { type ReadConfig, readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
-import { readConfigFiles } from '../../lib/checks/probe/files/config-files.ts'
+import { configRules } from '../../lib/checks/keepalived-config/rules.ts'
+import type { Rules } from '../../lib/host/findings/rule.ts'
+import { lintFiles } from '../../lib/host/keepalived-conf/file/lint.ts'
+import { readConfigFiles } from '../../lib/host/keepalived-conf/probe/config-files.ts'
+import { type ReadConfig, readConfig } from '../../lib/host/keepalived-conf/read.ts'
 import type { Ours } from './compare.ts'
 import { configId } from './keepalived.ts'
 
@@ -22,7 +22,7 @@ export function readOurs(
     config,
     diagnostics: [...files.value.diagnostics, ...lintFiles(sources, version), ...config.diagnostics],
     isSilent: rule => {
-      const table: Rules = rules
+      const table: Rules = configRules
       const known = Object.hasOwn(table, rule) ? table[rule] : undefined
       if (known === undefined) throw new Error(`${rule} is not in the table of rules`)
       return known.silence !== undefined

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { isNewer } from '../../lib/checks/parsers/keepalived/version.ts'
+import { isNewer } from '../../lib/host/keepalived-conf/version.ts'
 import { makeDirectory } from '../support/temporary.ts'
 import { probeCases, validCases } from './configurations.ts'
 import {

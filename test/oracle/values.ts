@@ -1,6 +1,6 @@
-import type { Keywords } from '../../lib/checks/parsers/keepalived/keyword.ts'
-import { rootKeywords } from '../../lib/checks/parsers/keepalived/keywords/root.ts'
-import { isNewer } from '../../lib/checks/parsers/keepalived/version.ts'
+import type { Keywords } from '../../lib/host/keepalived-conf/keyword.ts'
+import { rootKeywords } from '../../lib/host/keepalived-conf/keywords/root.ts'
+import { isNewer } from '../../lib/host/keepalived-conf/version.ts'
 import type { ConfigCase } from './keepalived.ts'
 
 /** Correct and wrong values of a keyword. */

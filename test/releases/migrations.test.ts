@@ -116,7 +116,7 @@ test('a node with 0.14.0 hands its occurrences over', () => {
 test('only the migrations and the undo of old setups name a release', () => {
   const root = join(import.meta.dirname, '../../lib')
   const release = /(?<![\d.])0\.(?:[12]|1\d)\.0(?![.\d/])/
-  const naming = globSync('**/*.ts', { cwd: root, exclude: ['**/node_modules', 'checks/migrations'] }).filter(
+  const naming = globSync('**/*.ts', { cwd: root, exclude: ['**/node_modules', '**/migrate{,.ts}'] }).filter(
     path => release.test(readFileSync(join(root, path), 'utf8')),
   )
   expect(naming.toSorted()).toEqual(

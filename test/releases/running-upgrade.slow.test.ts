@@ -1,7 +1,7 @@
 /** Follows docs/upgrade.md on booted hosts that run the package of an earlier release. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { helperWorkerStateDirectory } from '../../lib/checks/core/privileged-helper.ts'
+import { helperWorkerStateDirectory } from '../../lib/host/system/privileged-helper.ts'
 import { type BootedHost, bootNeeds } from '../support/hosts/systemd.ts'
 import { need } from '../support/need.ts'
 import { until } from '../support/until.ts'

@@ -4,11 +4,11 @@ import { spawnSync } from 'node:child_process'
 import { chmodSync, cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { openStored } from '../../lib/checks/probe/files/stored-file.ts'
-import { storedFiles } from '../../lib/checks/probe/files/stored-files.ts'
-import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
-import { clusterFiles } from '../../lib/cluster/probe/stored-files.ts'
 import { occurrencesSchema } from '../../lib/cluster/wire/occurrences.ts'
+import { clusterFiles } from '../../lib/cluster/wire/stored-files.ts'
+import { realProbes } from '../../lib/host/probes/real-probes.ts'
+import { openStored } from '../../lib/host/state/stored-file.ts'
+import { storedFiles } from '../../lib/host/state/stored-files.ts'
 import { makeDirectory } from '../support/temporary.ts'
 import { listReleasesSince } from './fixtures.ts'
 import { locateStored } from './stored/scene.ts'
@@ -57,10 +57,10 @@ function dieIn(step: string, kind: string, key: string) {
       if ('${step}' === 'writeFileSync') write(file, text.slice(0, text.length / 2))
       process.kill(process.pid, 'SIGKILL')
     }
-    const { openStored } = require('${lib}/checks/probe/files/stored-file.ts')
-    const { storedFiles } = require('${lib}/checks/probe/files/stored-files.ts')
-    const { clusterFiles } = require('${lib}/cluster/probe/stored-files.ts')
-    const { diskStateDirectory: store } = require('${lib}/checks/probe/files/state-on-disk.ts')
+    const { openStored } = require('${lib}/host/state/stored-file.ts')
+    const { storedFiles } = require('${lib}/host/state/stored-files.ts')
+    const { clusterFiles } = require('${lib}/cluster/wire/stored-files.ts')
+    const { diskStateDirectory: store } = require('${lib}/host/state/on-disk.ts')
     const file = openStored(${kind}, '${key}', { store }, { parse: content => content })
     file.load().then(content => file.save(content))`
   return spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' })

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { type FactSource, factSources } from '../../lib/checks/core/permissions.ts'
+import { type FactSource, factSources } from '../../lib/checks/runtime/permissions.ts'
 import { readRecordings } from '../checks/readers/recording.ts'
 import { checks } from '../support/contract.ts'
 

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { findProgram } from '../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../lib/host/probes/programs/command.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const usualSeconds = 100

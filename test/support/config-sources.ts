@@ -1,4 +1,4 @@
-import { includeKey, type SourceFile, type Sources } from '../../lib/checks/parsers/keepalived/sources.ts'
+import { includeKey, type SourceFile, type Sources } from '../../lib/host/keepalived-conf/sources.ts'
 
 /** A file that was read, in the folder /etc/keepalived. */
 export function sourceFile(path: string, text: string, status: SourceFile['status'] = 'read'): SourceFile {

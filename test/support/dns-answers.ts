@@ -1,5 +1,5 @@
 import { type Answer, encode } from 'dns-packet'
-import type { DnsQuestion } from '../../lib/checks/parsers/dns/message.ts'
+import type { DnsQuestion } from '../../lib/host/requests/dns-message.ts'
 
 export const question: DnsQuestion = { name: 'www.example.com', type: 'ANY' }
 const { name } = question

@@ -1,4 +1,4 @@
-import type { Hint } from '../../lib/checks/core/action.ts'
+import type { Hint } from '../../lib/host/findings/action.ts'
 import { cleanCommand } from '../../lib/plugin/output/show-command.ts'
 import { formatHint } from '../../lib/plugin/result/action.ts'
 

@@ -1,4 +1,4 @@
-import type { HttpViolation } from '../../lib/checks/parsers/http/flaws.ts'
+import type { HttpViolation } from '../../lib/host/requests/http/parse/flaws.ts'
 
 const status = 'HTTP/1.1 200 OK\r\n'
 const rest = 'Content-Length: 2\r\n\r\nok'

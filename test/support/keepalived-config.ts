@@ -1,15 +1,15 @@
 import { type ConfigGiven, configOptions } from '../../lib/checks/keepalived-config/options.ts'
-import { readFiles } from '../../lib/checks/parsers/keepalived/read-config.ts'
+import type { FileFacts } from '../../lib/host/files/file-facts.ts'
+import { readFiles } from '../../lib/host/keepalived-conf/read-config.ts'
 import {
   type ConfigFiles,
   includeKey,
   type SourceFile,
   type Sources,
-} from '../../lib/checks/parsers/keepalived/sources.ts'
-import { newestVersion } from '../../lib/checks/parsers/keepalived/version.ts'
-import type { FileFacts } from '../../lib/checks/probe/files/file-facts.ts'
-import { type Failure, failure, type Outcome, success } from '../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../lib/checks/probe/probes.ts'
+} from '../../lib/host/keepalived-conf/sources.ts'
+import { newestVersion } from '../../lib/host/keepalived-conf/version.ts'
+import { type Failure, failure, type Outcome, success } from '../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../lib/host/probes/probes.ts'
 import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { parseOptions } from '../../lib/plugin/options/parse.ts'
 import { sourceFile as fileOf } from './config-sources.ts'

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { findProgram } from '../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../lib/host/probes/programs/command.ts'
 import { buildFolder } from '../lab/machine/build.ts'
 import type { Host } from './hosts/host.ts'
 

@@ -1,6 +1,6 @@
-import type { StateDirectory, StoredText } from '../../lib/checks/probe/files/state-directory.ts'
-import { type Outcome, success } from '../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../lib/checks/probe/probes.ts'
+import { type Outcome, success } from '../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../lib/host/probes/probes.ts'
+import type { StateDirectory, StoredText } from '../../lib/host/state/state-directory.ts'
 
 /** A Debian host, whatever system runs the tests. */
 export const onDebian: Probes['thisHost'] = async () => ({ family: 'debian', user: 'nagios' })

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib'
-import { failure, type Outcome, success } from '../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../lib/checks/probe/probes.ts'
+import { failure, type Outcome, success } from '../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../lib/host/probes/probes.ts'
 import { deafProbes } from './probes.ts'
 
 /** A process of a simulated /proc. */

@@ -1,7 +1,7 @@
-import { failure } from '../../lib/checks/probe/outcome.ts'
 import { type AgentCall, authorizeCall } from '../../lib/cluster/commands/ssh/allowed.ts'
 import { splitCommand } from '../../lib/cluster/commands/ssh/forward.ts'
 import { registry } from '../../lib/cluster/registry.ts'
+import { failure } from '../../lib/host/probes/outcome.ts'
 import { probesThatAnswer } from './probes.ts'
 
 /** What the restricted key makes of a command, on a host without keepalived. */

@@ -9,7 +9,7 @@ const longest: readonly string[] = [
     // The setup keeps the processors busy, so the files beside it mostly wait.
     'integration/monitoring-systems/pager',
     'integration/binary/build',
-    'checks/probe/host/arp',
+    'host/network/arp/arp',
     'integration/binary/vip-ping',
     'oracle/predictions/predictions',
     'integration/keepalived/vmac',
@@ -40,10 +40,10 @@ const longest: readonly string[] = [
   // These files of `npm test` are small, so Vitest would start them last.
   ...[
     'cluster/laws/laws',
-    'cluster/balancers/traffic/judge',
+    'balancers/traffic/judge',
     'cluster/one-model',
-    'checks/probe/host/health-check',
-    'checks/probe/net/hang-up',
+    'host/keepalived/health/health-check',
+    'host/requests/hang-up',
     'cluster/commands/objects/wording',
     'integration/binary/each-check',
   ].map(name => `/test/${name}.test.ts`),

@@ -1,6 +1,6 @@
 import type { Server, Socket } from 'node:net'
 import type { TlsOptions } from 'node:tls'
-import { formatEndpoint } from '../../lib/checks/core/endpoint.ts'
+import { formatEndpoint } from '../../lib/host/addresses/endpoint.ts'
 import type { Identity } from './certificate.ts'
 
 /** The address and the TLS settings of a test server. */

@@ -1,9 +1,9 @@
-import type { Diagnostic } from '../../lib/checks/parsers/keepalived/diagnostic.ts'
-import { parse } from '../../lib/checks/parsers/keepalived/parse.ts'
+import type { Diagnostic } from '../../lib/host/keepalived-conf/diagnostic.ts'
+import { parse } from '../../lib/host/keepalived-conf/parse.ts'
 import {
   readVirtualServers,
   type VirtualServers,
-} from '../../lib/checks/parsers/keepalived/virtual-server/virtual-servers.ts'
+} from '../../lib/host/keepalived-conf/virtual-server/virtual-servers.ts'
 import { sourcesOf } from './config-sources.ts'
 
 /** The virtual servers that keepalived's checker reads from a text. The diagnostics of the parser come first. */

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { findProgram } from '../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../lib/host/probes/programs/command.ts'
 import { buildFolder } from '../lab/machine/build.ts'
 
 /** Debian has no actionlint, so both linters come from conda-forge. */

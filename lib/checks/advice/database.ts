@@ -1,7 +1,6 @@
+import { type Action, fix, inspect, orElse } from '@lvs/host/findings'
+import type { CommitStall, Replication } from '@lvs/host/requests'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, fix, inspect, orElse } from '#core/action.ts'
-import type { Replication } from '#core/replication.ts'
-import type { CommitStall } from '#parsers/handshake/condition.ts'
 
 /** Returns the next step for the replica `name`, which has stopped replicating or is behind. */
 export function adviseOnReplication(
@@ -40,6 +39,7 @@ export function adviseOnStall(protocol: string, cause: CommitStall['cause']): Ac
   ]
 }
 
+/** Returns the privilege that the account of the check needs to see the replication. */
 export function adviseGrant(protocol: string): Action {
   return fix(
     protocol === 'mysql'
@@ -48,6 +48,7 @@ export function adviseGrant(protocol: string): Action {
   )
 }
 
+/** Says how to declare a tracked script that only the leader of a database passes. */
 export function describeLeaderHint(script: string): string {
   return `If only a database leader passes ${quoteWord(script)}, add it to leader-scripts: in the site file, or use --leader-script`
 }

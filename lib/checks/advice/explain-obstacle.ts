@@ -1,10 +1,10 @@
 /** Explains why a standby does not take over, in the same words for --peer, status, what-if and check_lvs_failover. */
 
+import { describeAge } from '@lvs/host/data'
+import type { FailoverObstacle, TrackerRef } from '@lvs/host/simulation'
 import { joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
-import { describeAge } from '#core/days.ts'
-import type { TrackerRef } from '#simulation/cluster-state.ts'
-import type { FailoverObstacle } from '#simulation/vrrp/failover-result.ts'
 
+/** A failover that should happen when these trackers fail. */
 export interface ExpectedFailover {
   readonly instance: string
   readonly vips: readonly string[]
@@ -17,9 +17,11 @@ export interface ExpectedFailover {
 /** The reason and its fix. Without a fix, the standby has a fault of its own, whose cause is still to find. */
 export type ObstacleExplanation = readonly [because: Phrase, fix?: Phrase]
 
+/** The fix for VIPs that vanish together with the first address of their network. */
 export const promoteSecondaries =
   'On all directors, add promote_secondaries to the instances of these VIPs, and reload keepalived'
 
+/** Says why a standby does not take over, and how to fix that. */
 export function explainObstacle(
   obstacle: Exclude<FailoverObstacle, { kind: 'deaf' }>,
   { instance, vips, trackers, isForeseen }: ExpectedFailover,

@@ -1,6 +1,5 @@
 /** Adapts the commands in hints to how keepalived is run on a host: in a container, by another unit, or by hand. */
 
-import { joinWords, quoteWord } from '@lvs/plugin/text'
 import {
   type Action,
   addWarning,
@@ -11,9 +10,10 @@ import {
   intent,
   type Steps,
   type SystemctlVerb,
-} from '#core/action.ts'
+} from '@lvs/host/findings'
+import type { KeepalivedManager } from '@lvs/host/keepalived'
+import { joinWords, quoteWord } from '@lvs/plugin/text'
 import type { FindingOf } from '#core/finding.ts'
-import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
 import { commandToStart } from './persistent-fixes.ts'
 
 /** Rewrites the keepalived commands in a finding and its children for its container or unit. */

@@ -3,8 +3,8 @@
  * The cluster check removes or postpones it if the evidence contradicts it.
  */
 
+import { partsOf, placeholder } from '@lvs/host/findings'
 import { findLeadingPlace, joinPhrases, type Phrase, say } from '@lvs/plugin/text'
-import { partsOf, placeholder } from '#core/phrase.ts'
 
 /**
  * Returns the end of a sentence that says what the problem means for clients.

@@ -1,11 +1,18 @@
 /** Commands and hints about kernel settings, links and routes that several checks share. */
 
+import { familyOf } from '@lvs/host/addresses'
+import {
+  type Action,
+  type Command,
+  changedAddresses,
+  daemon,
+  disruptiveStep,
+  fix,
+  inspect,
+} from '@lvs/host/findings'
+import { sysctlName } from '@lvs/host/network'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, type Command, daemon, disruptiveStep, fix, inspect } from '#core/action.ts'
-import { familyOf } from '#core/address.ts'
-import { sysctlName } from '#parsers/host/arp-settings.ts'
-import type { SysctlSetting } from './persistent-fixes.ts'
-import { commandToSet, keepSysctls } from './persistent-fixes.ts'
+import { commandToSet, keepSysctls, type SysctlSetting } from './persistent-fixes.ts'
 
 export function largerConntrack(limit: number): SysctlSetting {
   return ['net.netfilter.nf_conntrack_max', limit * 2]
@@ -80,3 +87,15 @@ export const restoreTable: Action = fix(
 )
 
 export const checkTableOwner: Action = inspect('Check the program that fills the table, such as ldirectord')
+
+/**
+ * Returns the fix for something that a file names, but a host lacks. Nothing shows which of the two is wrong.
+ * Restoring comes first, because an edit of a correct file ends the alarm and keeps the fault.
+ */
+export function restoreOr(lost: string, otherwise: string): Action {
+  return fix(`Restore ${lost} if it was lost. Otherwise ${otherwise}`)
+}
+
+export function changing(addresses: readonly string[], action: Action): Action {
+  return { ...action, [changedAddresses]: addresses }
+}

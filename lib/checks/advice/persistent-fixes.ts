@@ -1,8 +1,8 @@
 /** Fixes that the next boot undoes, each with the step that makes it last. */
 
+import { type Action, fix, inspect, runCommand, untilReboot } from '@lvs/host/findings'
+import type { BootStartBlocker } from '@lvs/host/system'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, fix, inspect, runCommand, untilReboot } from '#core/action.ts'
-import type { BootStartBlocker } from '#probe/host/systemd.ts'
 
 /** A name for sysctl, and its value. */
 export type SysctlSetting = readonly [name: string, value: string | number]
@@ -12,6 +12,7 @@ export function commandToSet(settings: readonly SysctlSetting[]): string {
   return `sysctl -w ${words.join(' ')}`
 }
 
+/** Returns the fix that sets these sysctls, with the step that makes them last. */
 export function setSysctls(settings: readonly SysctlSetting[], text?: string): Action {
   const command: string = commandToSet(settings)
   return keepSysctls(text === undefined ? runCommand(command) : fix(text, command), settings)
@@ -55,6 +56,7 @@ export function raiseFileLimit(pid: number | string, limit: number): string {
 /** The sysctl prefixes of modules. At a boot, these settings only exist if their module is loaded first. */
 const moduleSettings = { ip_vs: 'net.ipv4.vs.', nf_conntrack: 'net.netfilter.nf_conntrack_' } as const
 
+/** Returns a shell command that makes each boot set these sysctls. */
 export function writeSettings(settings: readonly SysctlSetting[]): string {
   // These names sort after 99-sysctl.conf, so their lines win.
   const files = settings.map(
@@ -66,6 +68,7 @@ export function writeSettings(settings: readonly SysctlSetting[]): string {
   return writeFiles(...files, ...modules.map(([name]) => listModule(name)))
 }
 
+/** Returns a shell command that makes each boot load these kernel modules. */
 export function writeModules(names: readonly string[]): string {
   return writeFiles(...names.map(listModule))
 }
@@ -74,8 +77,10 @@ function listModule(name: string): File {
   return [`/etc/modules-load.d/${toFileName(name)}.conf`, name]
 }
 
+/** The path of a file to write, followed by its lines. */
 export type File = readonly [path: string, ...lines: string[]]
 
+/** Returns a shell command that writes these files. */
 export function writeFiles(...files: readonly File[]): string {
   const commands: string[] = files.map(([path, ...lines]) => {
     // The echo of some shells reads options and backslashes.
@@ -85,6 +90,7 @@ export function writeFiles(...files: readonly File[]): string {
   return commands.join(' && ')
 }
 
+/** Replaces each character that is not safe in the name of a file. */
 export function toFileName(name: string): string {
   return name.replace(/[^\w.-]/g, '-')
 }

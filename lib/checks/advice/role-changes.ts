@@ -1,9 +1,9 @@
 /** Counts and describes the causes of VRRP role changes, and gives the next step for each. */
 
+import { groupAlike } from '@lvs/host/data'
+import { type Action, daemon, elsewhere, fix, inspect } from '@lvs/host/findings'
+import type { LoggedCause } from '@lvs/host/log'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, daemon, elsewhere, fix, inspect } from '#core/action.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import type { LoggedCause } from '#parsers/log/event.ts'
 import { checkCable } from './kernel.ts'
 
 /** A cause with its newest detail, and how often it happened. */
@@ -46,6 +46,7 @@ export function checkAdverts(device = 'any'): Action {
   return inspect('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device)} vrrp`)
 }
 
+/** Returns the next steps for one cause of a VRRP role change. */
 export function adviseOnCause(
   { kind, name = '' }: Pick<LoggedCause, 'kind' | 'name'>,
   device?: string,

@@ -1,6 +1,6 @@
+import { type Action, fix, runCommand } from '@lvs/host/findings'
+import type { ScriptDefect } from '@lvs/host/keepalived'
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { type Action, fix, runCommand } from '#core/action.ts'
-import type { ScriptDefect } from '#parsers/host/script/script-flaw.ts'
 
 /** Says why a script cannot run. The text follows the name of the script. */
 export function describeFlaw({ reason, line = 1, interpreter = '' }: ScriptDefect): string {
@@ -17,6 +17,7 @@ export function describeFlaw({ reason, line = 1, interpreter = '' }: ScriptDefec
   return texts[reason]
 }
 
+/** Returns the fix for a script that cannot run. */
 export function fixFlaw({ reason, interpreter }: ScriptDefect, path: string): Action {
   const word: string = quoteWord(path)
   // Without this option, sed would replace a link such as /etc/rc.local with a file.

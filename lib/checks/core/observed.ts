@@ -1,4 +1,4 @@
-import type { ReplicaSeenByPrimary, Replication } from './replication.ts'
+import type { DirectResult, ReplicaSeenByPrimary, Replication } from '@lvs/host/requests'
 
 /** The facts that the cluster model needs from a check. Unlike a problem, they depend on no rule, state or sentence. */
 export interface ObservedFacts {
@@ -42,6 +42,7 @@ export interface ObservedFacts {
   readonly databases?: readonly DatabaseResult[]
 }
 
+/** A VIP and its ports, as check_lvs_realserver has checked them. With NAT, a real server has no VIP. */
 export interface CheckedVip {
   readonly method: 'DR' | 'NAT' | 'TUN'
   /** Absent for NAT. */
@@ -53,6 +54,7 @@ export interface CheckedVip {
 /** The maximum length of `checked`. The list must fit into the response of an agent. */
 export const maxChecked: number = 100
 
+/** What the protocol handshake with a database has shown about its role and its replication. */
 export interface DatabaseResult {
   readonly protocol: string
   /** Absent for the VIP. */
@@ -66,6 +68,7 @@ export interface DatabaseResult {
   readonly hidden?: Replication['reason']
 }
 
+/** A tracked script or interface that fails, and the VRRP instances that track it. */
 export interface FailingTracker {
   readonly kind: 'script' | 'interface'
   readonly name: string
@@ -85,14 +88,6 @@ export interface RequestResult {
   readonly network?: string
   /** The real servers that have a result. */
   readonly servers: readonly DirectResult[]
-}
-
-/** The result of a test request to a real server, bypassing the director. */
-export interface DirectResult {
-  readonly address: string
-  readonly port?: number
-  readonly answers: boolean
-  readonly seconds?: number
 }
 
 export interface OwnEndpoint {

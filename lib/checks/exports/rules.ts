@@ -1,8 +1,34 @@
 /** `@lvs/checks/rules` has the rules of the checks, and the functions that apply one to facts. */
 
-export type { ClusterComponent } from '../core/part.ts'
-export type { CausalLinks, EvidenceBasis, Impact, Rule, RuleIdOf, Rules, Trait } from '../core/rule.ts'
-export { declareValues, type Values, type ValuesOf } from '../core/values.ts'
+export { adviseGrant, adviseOnReplication, describeLeaderHint } from '../advice/database.ts'
+export {
+  type ExpectedFailover,
+  explainObstacle,
+  nameTrackers,
+  promoteSecondaries,
+} from '../advice/explain-obstacle.ts'
+export { fitToDirectors } from '../advice/fit-hints.ts'
+export { describeRisk, nextStart, withoutForecast } from '../advice/forecast.ts'
+export { adviseNonlocalBind, showSnat } from '../advice/kernel.ts'
+export {
+  type File,
+  raiseFileLimit,
+  type SysctlSetting,
+  setSysctls,
+  toFileName,
+  writeFiles,
+  writeModules,
+  writeSettings,
+} from '../advice/persistent-fixes.ts'
+export {
+  adviseOnCause,
+  type Counted,
+  countCauses,
+  describeCause,
+  joinClauses,
+} from '../advice/role-changes.ts'
+export { describeFlaw, fixFlaw } from '../advice/script-flaw.ts'
+export { type FindingOf, listLimit, makeReporter, worstImpact } from '../core/finding.ts'
 export type { Finding } from '../findings.ts'
 export { report as reportDrift } from '../ipvs-drift/rules.ts'
 export { shareRules } from '../ipvs-drift/shares/rules.ts'
@@ -15,7 +41,7 @@ export { type HostDiagnostic, hostRules } from '../keepalived-config/host/rules.
 export { compareModels } from '../keepalived-config/pair/gather/compare.ts'
 export type { PeerDifference } from '../keepalived-config/pair/gather/difference.ts'
 export { joinDifferences } from '../keepalived-config/pair/judge.ts'
-export { checkRules, rules as configRules, stateOf } from '../keepalived-config/rules.ts'
+export { checkRules, configRules, stateOf } from '../keepalived-config/rules.ts'
 export { judgeSenders } from '../lvs-director/firewall/judge/adverts.ts'
 export { report as reportDirector } from '../lvs-director/from-outside/rules.ts'
 export { remoteRules } from '../lvs-realserver/from-outside/rules.ts'

@@ -1,9 +1,9 @@
 /** Fits the hints of a finding to the way in which this director runs keepalived, and fills its table. */
 
+import { formatService } from '@lvs/host/addresses'
 import { fitHints } from '#advice/fit-hints.ts'
-import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import type { ServiceDrift } from './compare/compare.ts'
+import type { ServiceDrift } from '#shared/drift/compare.ts'
 import type { DriftFacts } from './facts.ts'
 import { enterNamespace } from './undo.ts'
 import { fitToOrigin } from './without-keepalived.ts'

@@ -1,21 +1,19 @@
-import type { Deadline } from '@lvs/plugin'
-import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
-import { readFiles } from '#parsers/keepalived/read-config.ts'
-import { findOtherOwner, type OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
-import { findRulesText, type RulesText, readRules } from '#probe/host/ipvs-rules.ts'
+import { findOtherOwner, findRulesText, type OtherIpvsOwner, type RulesText, readRules } from '@lvs/host/ipvs'
+import { defaultConfigs } from '@lvs/host/keepalived'
 import {
   type ConfigLocation,
   findKeepalivedOf,
   findManager,
   locateConfig,
+  readFiles,
   readLocated,
-} from '#probe/host/keepalived-config.ts'
-import { readLocalAddresses } from '#probe/host/local-addresses.ts'
-import { compareNetworkNamespace } from '#probe/host/processes.ts'
-import { netDirectory } from '#probe/host/sources.ts'
-import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import { readSettled } from '#probe/read-settled.ts'
+} from '@lvs/host/keepalived-conf'
+import { readLocalAddresses } from '@lvs/host/network'
+import { netDirectory, type Outcome, type Probes, success, valueIfOk } from '@lvs/host/probes'
+import { compareNetworkNamespace } from '@lvs/host/system'
+import type { Deadline } from '@lvs/plugin'
+import { compare, isAsConfigured } from '#shared/drift/compare.ts'
+import type { ExpectedTableFacts } from '#shared/drift/facts.ts'
 import { findLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import {
   kernelTable,
@@ -24,8 +22,8 @@ import {
   noKeepalived,
 } from '#shared/other-servers/find.ts'
 import { findOtherKeepalived } from '#shared/other-servers/other-keepalived.ts'
-import { compare, isAsConfigured } from './compare/compare.ts'
-import type { DriftFacts, ExpectedTableFacts } from './facts.ts'
+import { readSettled } from '#shared/read-settled.ts'
+import type { DriftFacts } from './facts.ts'
 import { markKeptFlows } from './health/gather/kept-flows.ts'
 import { repeatChecks } from './health/gather/repeat-checks.ts'
 import { concealChecks, readExpected } from './inputs/gather/config.ts'

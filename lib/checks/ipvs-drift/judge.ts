@@ -1,14 +1,11 @@
+import { formatEndpoint, formatService, isLoopbackAddress } from '@lvs/host/addresses'
+import { failure } from '@lvs/host/probes'
 import { group, state } from '@lvs/plugin'
 import { canAlert, describeUnmatched } from '@lvs/plugin/runner'
 import { count } from '@lvs/plugin/text'
-import { isLoopbackAddress } from '#core/address.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { sumOf } from '#core/lists.ts'
+import { sumBy } from 'es-toolkit/math'
 import type { ObservedFacts } from '#core/observed.ts'
-import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import { failure } from '#probe/outcome.ts'
-import { mayBeSetUp, reportAwaited } from '#shared/takeover/judge.ts'
 import {
   compare,
   countUp,
@@ -19,7 +16,9 @@ import {
   listServers,
   type ServerPair,
   type ServiceDrift,
-} from './compare/compare.ts'
+} from '#shared/drift/compare.ts'
+import type { TableFacts } from '#shared/drift/facts.ts'
+import { mayBeSetUp, reportAwaited } from '#shared/takeover/judge.ts'
 import { judgeServers } from './differences/judge/real-servers.ts'
 import {
   blameOwner,
@@ -31,7 +30,7 @@ import {
   removeOwnedByOthers,
 } from './differences/judge/virtual-servers.ts'
 import { judgeGlobals } from './differences/judge/whole-kernel.ts'
-import type { DriftFacts, TableFacts } from './facts.ts'
+import type { DriftFacts } from './facts.ts'
 import { fitToHost, fitToSource } from './fit-findings.ts'
 import { findFailedHosts, judgeHosts } from './health/judge/failed-hosts.ts'
 import { attachHealth } from './health/judge/reasons.ts'
@@ -234,7 +233,7 @@ function summarize(
   table: TableFacts,
 ): Finding {
   const source = describeSource(table)
-  const servers = sumOf(services, countServers)
+  const servers = sumBy(services, countServers)
   const all = `${count(services.length, 'virtual server')} with ${count(servers, 'real server')}`
   const overview = services.flatMap(describeService)
   const details = [source, ...overview]
@@ -250,7 +249,7 @@ function summarize(
     details: overview,
   })
   const up: string =
-    servers === 0 ? '' : `, ${sumOf(services, countUp)} of ${count(servers, 'real server')} up`
+    servers === 0 ? '' : `, ${sumBy(services, countUp)} of ${count(servers, 'real server')} up`
   const text = `${count(services.length, 'virtual server')} in ${config ?? 'the IPVS table'}${up}`
   return group(text, services.length === 0 ? findings : [...findings, rest], { details: [source] })
 }

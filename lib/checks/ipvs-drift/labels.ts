@@ -1,6 +1,7 @@
-import { unique } from '#core/lists.ts'
-import { compare, type ServiceDrift } from './compare/compare.ts'
-import type { DriftFacts, TableFacts } from './facts.ts'
+import { uniq } from 'es-toolkit/array'
+import { compare, type ServiceDrift } from '#shared/drift/compare.ts'
+import type { TableFacts } from '#shared/drift/facts.ts'
+import type { DriftFacts } from './facts.ts'
 import { measureLoad } from './load/metrics.ts'
 import { listLoadMeasurements } from './load/readings.ts'
 import { loadThresholdsOf } from './load/thresholds.ts'
@@ -27,7 +28,7 @@ export function listDriftLabels(options: DriftOptions, facts?: DriftFacts): stri
   )
   // The labels of a sorry server come last, unless a healthy table has it too.
   const withSorry = services.filter(({ expected }) => expected.sorry !== undefined)
-  return unique([...list(services.map(asHealthy)), ...list(withSorry)])
+  return uniq([...list(services.map(asHealthy)), ...list(withSorry)])
 }
 
 /** True if the labels name virtual servers or real servers. */

@@ -1,7 +1,7 @@
 import { countMetric, type Metric } from '@lvs/plugin'
-import { sumOf } from '#core/lists.ts'
-import { countPairs, countUp, type Drift, isHealthy, type ServiceDrift } from './compare/compare.ts'
-import type { TableFacts } from './facts.ts'
+import { sumBy } from 'es-toolkit/math'
+import { countPairs, countUp, type Drift, isHealthy, type ServiceDrift } from '#shared/drift/compare.ts'
+import type { TableFacts } from '#shared/drift/facts.ts'
 import { nameService } from './names.ts'
 import { type DriftOptions, driftOptions } from './options.ts'
 
@@ -15,12 +15,12 @@ export function metricsOf(
   globals: number,
   options: DriftOptions,
 ): Metric[] {
-  const servers = sumOf(services, countServers)
+  const servers = sumBy(services, countServers)
   const connectionsOf = (drifts: readonly ServiceDrift[], prefix = '') => {
     // ipvsadm -Sn shows no connections.
     if (table.source === 'save') return []
     const found = drifts.flatMap(drift => drift.found?.servers ?? [])
-    const total = (kind: 'active' | 'inactive') => sumOf(found, server => server[kind] ?? 0)
+    const total = (kind: 'active' | 'inactive') => sumBy(found, server => server[kind] ?? 0)
     return (['active', 'inactive'] as const).map(kind =>
       countMetric(`${prefix}${kind}_connections`, total(kind)),
     )
@@ -28,8 +28,8 @@ export function metricsOf(
   return [
     countMetric('virtual_servers', services.length),
     countMetric('real_servers', servers),
-    { ...countMetric('real_servers_up', sumOf(services, countUp)), max: servers },
-    countMetric('differences', sumOf(services, countDifferences) + strays.length + globals),
+    { ...countMetric('real_servers_up', sumBy(services, countUp)), max: servers },
+    countMetric('differences', sumBy(services, countDifferences) + strays.length + globals),
     ...connectionsOf(services),
     ...(options['per-service'] ? services : []).flatMap(drift => {
       const name = nameService(drift.expected.service)
@@ -63,5 +63,5 @@ function countDifferences(drift: ServiceDrift): number {
   if (found === undefined) return 1
   const isSorry = sorry !== undefined && sorry.weight > 0
   const ofSorry = sorryDifferences.length + (isSorry ? 1 : 0)
-  return sumOf(pairs, pair => pair.differences.length) + strays.length + differences.length + ofSorry
+  return sumBy(pairs, pair => pair.differences.length) + strays.length + differences.length + ofSorry
 }

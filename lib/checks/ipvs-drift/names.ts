@@ -1,13 +1,12 @@
 /** Formats the names of virtual servers and real servers for the findings of check_ipvs_drift. */
 
+import { formatEndpoint, formatService, type ServiceId } from '@lvs/host/addresses'
+import type { LineMark } from '@lvs/host/data'
+import { hostAt, type ProblemSubjects } from '@lvs/host/findings'
 import { count, type Phrase, plural, say } from '@lvs/plugin/text'
-import { formatEndpoint } from '#core/endpoint.ts'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { unique } from '#core/lists.ts'
-import type { LineMark } from '#core/mark.ts'
-import { hostAt, listPhrases } from '#core/phrase.ts'
-import { formatService, type ServiceId } from '#core/service.ts'
-import { countUp, type ServerInService, type ServerPair, type ServiceDrift } from './compare/compare.ts'
+import { uniq } from 'es-toolkit/array'
+import { listPhrases } from '#core/phrase.ts'
+import { countUp, type ServerInService, type ServerPair, type ServiceDrift } from '#shared/drift/compare.ts'
 
 /** `192.0.2.10:80 TCP`, `FWM 5`, `FWM 5 IPv6`. The address comes first, because readers search for it. */
 export function nameService(service: ServiceId): string {
@@ -17,7 +16,7 @@ export function nameService(service: ServiceId): string {
 
 /** Each virtual server once. */
 export function nameServices(drifts: readonly ServiceDrift[]): string[] {
-  return unique(drifts).map(({ expected }) => nameService(expected.service))
+  return uniq(drifts).map(({ expected }) => nameService(expected.service))
 }
 
 export function hostOf({ expected }: ServerPair): string {
@@ -57,8 +56,8 @@ export function aboutServices(
   drifts: readonly ServiceDrift[],
   addresses: readonly string[] = [],
 ): ProblemSubjects {
-  const services = unique(drifts).map(({ expected }) => formatService(expected.service))
-  return addresses.length === 0 ? { services } : { services, realServers: unique(addresses) }
+  const services = uniq(drifts).map(({ expected }) => formatService(expected.service))
+  return addresses.length === 0 ? { services } : { services, realServers: uniq(addresses) }
 }
 
 export function aboutServers(servers: readonly ServerInService[]): ProblemSubjects {

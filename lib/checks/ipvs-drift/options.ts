@@ -1,4 +1,12 @@
 import {
+  type Endpoint,
+  isInSubnet,
+  parseAddress,
+  parseEndpoint,
+  parseNetwork,
+  type ServiceId,
+} from '@lvs/host/addresses'
+import {
   alerts,
   file,
   flag,
@@ -15,10 +23,6 @@ import {
   withDefault,
 } from '@lvs/plugin'
 import { parseDecimal } from '@lvs/plugin/text'
-import { parseAddress, parseNetwork } from '#core/address.ts'
-import { type Endpoint, parseEndpoint } from '#core/endpoint.ts'
-import type { ServiceId } from '#core/service.ts'
-import { isInSubnet } from '#core/subnet.ts'
 import { address } from '#runtime/address-kinds.ts'
 import { familyIdle } from '#runtime/families.ts'
 import {
@@ -39,6 +43,7 @@ export type ServiceFilter =
   | { readonly network: string; readonly prefix: number }
   | Endpoint
 
+/** The value of an option that selects virtual servers. */
 export const serviceFilter: OptionValueType<ServiceFilter> = {
   placeholder: 'VIP[:PORT]',
   expected:
@@ -94,6 +99,7 @@ export function serverShare(example: string): OptionValueType<Range> {
 
 const tableFile: OptionValueType<string> = { ...file, example: '/var/tmp/ip_vs' }
 
+/** The option table of check_ipvs_drift. */
 export const driftOptions = {
   config: single(configFile, {
     short: 'f',

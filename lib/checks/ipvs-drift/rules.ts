@@ -1,5 +1,5 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
 import { helperRules } from '#runtime/privileged-helper/rules.ts'
 import { takeoverRules } from '#shared/takeover/rules.ts'
 import { differenceRules } from './differences/rules.ts'
@@ -25,4 +25,5 @@ export const driftRules = {
 
 export type DriftRule = keyof typeof driftRules
 
+/** Makes a finding of a rule of check_ipvs_drift. */
 export const report = makeReporter(driftRules)

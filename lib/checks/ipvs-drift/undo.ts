@@ -1,6 +1,6 @@
 /** Builds the hints that bring the IPVS table back to its configuration, with ipvsadm or with a reload of keepalived. */
 
-import { quoteWord } from '@lvs/plugin/text'
+import { formatService } from '@lvs/host/addresses'
 import {
   type Action,
   daemon,
@@ -12,11 +12,9 @@ import {
   runAfter,
   type Steps,
   splitWarning,
-} from '#core/action.ts'
-import { formatService } from '#core/service.ts'
+} from '@lvs/host/findings'
+import { quoteWord } from '@lvs/plugin/text'
 import type { Finding } from '#findings.ts'
-import { putServer, removeServer } from '#shared/ipvs-commands.ts'
-import type { PendingEdit } from '#shared/loaded-config/pending-edit.ts'
 import {
   countPairs,
   hasQuorum,
@@ -24,8 +22,10 @@ import {
   type ServerInService,
   type ServerPair,
   type ServiceDrift,
-} from './compare/compare.ts'
-import { isPossibleWeight } from './compare/differences.ts'
+} from '#shared/drift/compare.ts'
+import { isPossibleWeight } from '#shared/drift/differences.ts'
+import { putServer, removeServer } from '#shared/ipvs-commands.ts'
+import type { PendingEdit } from '#shared/loaded-config/pending-edit.ts'
 
 /** Returns the commands that restore all settings that keepalived gave a real server. */
 export function restoreServer({ drift, pair: { expected, found, status } }: ServerInService): Steps {

@@ -3,11 +3,11 @@
  * alone.
  */
 
+import { type Action, elsewhere, fix, inspect } from '@lvs/host/findings'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
+import type { ServiceDrift } from '#shared/drift/compare.ts'
 import { addService, putServer } from '#shared/ipvs-commands.ts'
-import type { ServiceDrift } from './compare/compare.ts'
 import { commandLimit } from './undo.ts'
 
 /** Virtual servers by the name that formatService() gives them. */

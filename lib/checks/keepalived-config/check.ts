@@ -3,14 +3,14 @@ import { familyIdle } from '#runtime/families.ts'
 import { defineCheck } from '#runtime/suite.ts'
 import { judgeConfig, listConfigLabels } from './judge.ts'
 import { configOptions, validateConfig } from './options.ts'
-import { rules } from './rules.ts'
+import { configRules } from './rules.ts'
 
 /** check_keepalived_config: does keepalived.conf work as it looks, and does it fit that of the other director? */
 export const check: Check = defineCheck({
   name: 'check_keepalived_config',
   service: 'KEEPALIVED CONFIG',
   summary: 'Mistakes in keepalived.conf, also those that keepalived does not report',
-  rules,
+  rules: configRules,
   config: { isSubject: true },
   modes: [
     defineMode({

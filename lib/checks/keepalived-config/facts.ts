@@ -1,8 +1,9 @@
-import type { Outcome } from '#probe/outcome.ts'
-import type { Backups } from './backup/facts.ts'
+import type { Outcome } from '@lvs/host/probes'
+import type { Backups } from '#shared/backup/facts.ts'
 import type { ConfigAnalysis, ConfigRemark } from './file/facts.ts'
 import type { LoadedConfigFacts } from './running/facts.ts'
 
+/** What check_keepalived_config has read, as plain JSON. */
 export interface ConfigFacts {
   readonly path: string
   /** The id that was given, or that of keepalived. undefined for the name of this host. */

@@ -1,13 +1,17 @@
+import { defaultConfigs } from '@lvs/host/keepalived'
+import {
+  type ConfigLocation,
+  filesOf,
+  locateConfig,
+  readFiles,
+  readLocated,
+  unknownVersion,
+} from '@lvs/host/keepalived-conf'
+import { type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
-import { filesOf, readFiles } from '#parsers/keepalived/read-config.ts'
-import { unknownVersion } from '#parsers/keepalived/version.ts'
-import { type ConfigLocation, locateConfig, readLocated } from '#probe/host/keepalived-config.ts'
-import { type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import type { Backups } from './backup/facts.ts'
-import { listScripts } from './backup/files.ts'
-import { compareWithBackup } from './backup/gather.ts'
+import type { Backups } from '#shared/backup/facts.ts'
+import { listScripts } from '#shared/backup/files.ts'
+import { compareWithBackup } from '#shared/backup/gather.ts'
 import type { ConfigFacts } from './facts.ts'
 import { toReading } from './file/gather/remarks.ts'
 import { allowForUnknownFiles } from './file/gather/unknown-files.ts'

@@ -1,9 +1,9 @@
 import { countMetric, group, type Level, type Metric, state } from '@lvs/plugin'
 import { describeUnmatched, levelOf } from '@lvs/plugin/runner'
 import { count } from '@lvs/plugin/text'
-import { sumOf } from '#core/lists.ts'
+import { sumBy } from 'es-toolkit/math'
 import type { Finding } from '#findings.ts'
-import { judgeBackup } from './backup/judge.ts'
+import { judgeBackup } from '#shared/backup/judge.ts'
 import type { ConfigFacts } from './facts.ts'
 import type { ConfigAnalysis } from './file/facts.ts'
 import { judgeId, judgeOmitted, judgeUnnamedCopy, judgeUnreadable, toFinding } from './file/judge.ts'
@@ -56,7 +56,7 @@ function metricsOf(reading: ConfigAnalysis, findings: readonly Finding[]): Metri
   // One finding stands for all omitted remarks of a rule.
   const countOf = (expected: Level) =>
     findings.filter(finding => levelOf(finding) === expected).length +
-    sumOf(Object.entries(reading.omitted), ([rule, number]) =>
+    sumBy(Object.entries(reading.omitted), ([rule, number]) =>
       stateOf(rule as ConfigRuleId) === expected ? number - 1 : 0,
     )
   const { files, lines, instances, virtualServers, realServers } = reading

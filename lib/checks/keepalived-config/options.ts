@@ -1,17 +1,6 @@
-import {
-  file,
-  flag,
-  type Given,
-  inSection,
-  many,
-  type OptionValueType,
-  parseRange,
-  type Range,
-  single,
-  text,
-} from '@lvs/plugin'
-import { whyRangeNeverTriggers } from '@lvs/plugin/runner'
-import { newestVersion } from '#parsers/keepalived/version.ts'
+import { newestVersion } from '@lvs/host/keepalived-conf'
+import { file, flag, type Given, inSection, many, type OptionValueType, single, text } from '@lvs/plugin'
+import { backupAgeOption, backupPath } from '#shared/backup/options.ts'
 import {
   configDefault,
   configFile,
@@ -22,40 +11,8 @@ import {
 } from '#shared/config-options.ts'
 
 const peerFile: OptionValueType<string> = { ...file, example: '/var/backups/lvs2/keepalived.conf' }
-const backupPath: OptionValueType<string> = {
-  ...file,
-  placeholder: 'FILE|DIR',
-  expected: 'a file name or a directory',
-  example: '/var/backups/keepalived.conf',
-}
 
-/** A range of ages, in the unit that it was given in. */
-export interface AgeRange {
-  readonly range: Range
-  readonly unit: 'days' | 'hours'
-}
-
-const secondsOf = { days: 86_400, hours: 3600 } as const
-
-/** `7`, `7d`, `12h`, `1:7d`: a range, followed by its unit. */
-const ageRange: OptionValueType<AgeRange> = {
-  placeholder: 'RANGE',
-  expected: 'a range of days or hours, such as 7, 7d, 12h or 1:26h',
-  example: '26h',
-  parse: value => {
-    const [, body = '', letter = 'd'] = /^([^dh]{1,40})([dh])?$/.exec(value) ?? []
-    const found = parseRange(body)
-    if (found === undefined) return undefined
-    return { range: found, unit: letter === 'h' ? 'hours' : 'days' }
-  },
-  whyNeverTriggers: ({ range }) => whyRangeNeverTriggers(range),
-}
-
-/** The range in seconds, for the performance data. */
-export function toSeconds({ range, unit }: AgeRange): Range {
-  return { ...range, start: range.start * secondsOf[unit], end: range.end * secondsOf[unit] }
-}
-
+/** The option table of check_keepalived_config. */
 export const configOptions = {
   config: single(configFile, {
     short: 'f',
@@ -95,10 +52,7 @@ export const configOptions = {
       help: 'A directory with identical copies of the file, its includes and its scripts. Or a copy of the file, with the others beside it.',
       main: true,
     }),
-    'backup-age': single(ageRange, {
-      help: 'WARNING if the backup is older: 7 means 7 days, 26h means 26 hours.',
-      main: true,
-    }),
+    'backup-age': { ...backupAgeOption, main: true },
   }),
   'service-of': serviceOfOption,
 } as const

@@ -1,8 +1,8 @@
+import { parserRules } from '@lvs/host/keepalived-conf'
 import type { Level } from '@lvs/plugin'
 import { makeReporter } from '#core/finding.ts'
-import { parserRules } from '#parsers/keepalived/rules.ts'
 import { helperRules } from '#runtime/privileged-helper/rules.ts'
-import { backupRules } from './backup/rules.ts'
+import { backupRules } from '#shared/backup/rules.ts'
 import { readingRules } from './file/rules.ts'
 import { hostRules } from './host/rules.ts'
 import { testRules } from './keepalived-test/rules.ts'
@@ -17,14 +17,15 @@ export const checkRules = {
   ...helperRules,
 } as const
 
-export const rules = { ...checkRules, ...parserRules, ...hostRules, ...differenceRules } as const
+/** All rules of check_keepalived_config. */
+export const configRules = { ...checkRules, ...parserRules, ...hostRules, ...differenceRules } as const
 
-export type ConfigRuleId = keyof typeof rules
+export type ConfigRuleId = keyof typeof configRules
 
-export const report = makeReporter(rules)
+export const report = makeReporter(configRules)
 
 /** Returns the state of a rule. Thresholds of `backup-age` only give a WARNING. */
 export function stateOf(rule: ConfigRuleId): Level {
-  const { state } = rules[rule]
+  const { state } = configRules[rule]
   return state === 'range' ? 'WARNING' : state
 }

@@ -1,18 +1,21 @@
+import { addressesOf, familyOf, isInSubnet, isLoopbackAddress, vipsOf } from '@lvs/host/addresses'
+import { describeAge } from '@lvs/host/data'
+import {
+  type Action,
+  type Impact,
+  inspect,
+  joinAbout,
+  type ProblemSubjects,
+  type Values,
+} from '@lvs/host/findings'
+import type { Keepalived } from '@lvs/host/keepalived'
+import type { LogError } from '@lvs/host/log'
+import { valueIfOk } from '@lvs/host/probes'
 import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
-import { type Action, inspect } from '#core/action.ts'
-import { addressesOf, familyOf, isLoopbackAddress, vipsOf } from '#core/address.ts'
-import { describeAge } from '#core/days.ts'
-import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
-import { unique } from '#core/lists.ts'
-import type { Impact } from '#core/rule.ts'
-import { isInSubnet } from '#core/subnet.ts'
-import type { Values } from '#core/values.ts'
-import type { LogError } from '#parsers/log/event.ts'
-import type { Keepalived } from '#probe/host/keepalived-process.ts'
-import { valueIfOk } from '#probe/outcome.ts'
-import { type ConfigLoadState, findLoaded, findStartTime } from './daemon/config-loaded.ts'
+import { uniq } from 'es-toolkit/array'
+import { type ConfigLoadState, findLoaded, findStartTime } from '#shared/loaded-config/config-loaded.ts'
 import { ifNotLoadedYet, type softerCases } from './downgrade-cases.ts'
-import type { ExpectedFacts, ExpectedInstance, LocalFacts, NetworkFacts } from './facts.ts'
+import type { ExpectedFacts, ExpectedInstance, LocalDirectorFacts, NetworkFacts } from './facts.ts'
 import type { InstanceLog, LogFacts } from './log/facts.ts'
 import { type DirectorOptions, directorDefaults } from './options.ts'
 import type { Ipv6Loss } from './path/facts.ts'
@@ -28,7 +31,7 @@ import type { LastRole } from './sentences.ts'
 
 /** The facts, and what several rules conclude from them. */
 export interface DirectorView {
-  readonly facts: LocalFacts
+  readonly facts: LocalDirectorFacts
   readonly options: DirectorOptions
   readonly expected: ExpectedFacts | undefined
   readonly keepalived: Keepalived | undefined
@@ -61,7 +64,7 @@ export interface InstanceView {
   readonly lastRole: LastRole | undefined
 }
 
-export function viewDirector(facts: LocalFacts, options: DirectorOptions): DirectorView {
+export function viewDirector(facts: LocalDirectorFacts, options: DirectorOptions): DirectorView {
   const expected = valueIfOk(facts.expected)
   const keepalived = valueIfOk(facts.keepalived)?.running
   const network = valueIfOk(facts.network)
@@ -123,7 +126,7 @@ function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts 
     // keepalived creates it again if it is missing. Without the interface below, it has no carrier.
     return vmac !== undefined && stateOf(vmac) === 'down' ? [...down, vmac] : down
   })
-  return unique(found.flatMap(name => name ?? []))
+  return uniq(found.flatMap(name => name ?? []))
 }
 
 /**
@@ -132,7 +135,10 @@ function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts 
  */
 const settling = 10
 
-function findLastRole({ now, keepalived }: LocalFacts, log: InstanceLog | undefined): LastRole | undefined {
+function findLastRole(
+  { now, keepalived }: LocalDirectorFacts,
+  log: InstanceLog | undefined,
+): LastRole | undefined {
   if (log?.last === undefined || !keepalived.ok || keepalived.value.running === undefined) return undefined
   const seconds = (now - log.last.time) / 1000
   return seconds > settling ? { role: log.last.to, seconds } : undefined

@@ -1,11 +1,8 @@
-import type { BondedLink } from '#parsers/host/interface.ts'
-import type { SyncRole } from '#parsers/host/sync-sockets.ts'
-import type { ElectionSettings } from '#parsers/keepalived/election-settings.ts'
-import type { GlobalModel, SyncDaemon } from '#parsers/keepalived/model.ts'
-import type { KeepalivedSearchResult } from '#probe/host/keepalived.ts'
-import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
-import type { KeepalivedLaunch } from '#probe/host/second-keepalived.ts'
-import type { Outcome } from '#probe/outcome.ts'
+import type { SyncRole } from '@lvs/host/ipvs'
+import type { KeepalivedLaunch, KeepalivedManager, KeepalivedSearchResult } from '@lvs/host/keepalived'
+import type { ElectionSettings, GlobalModel, SyncDaemon } from '@lvs/host/keepalived-conf'
+import type { BondedLink } from '@lvs/host/network'
+import type { Outcome } from '@lvs/host/probes'
 import type { KernelLosses } from '#shared/kernel/facts.ts'
 import type { TakeoverEvidence } from '#shared/takeover/facts.ts'
 import type { BalancedService, DirectorFirewallFacts } from './firewall/facts.ts'
@@ -28,11 +25,12 @@ import type { RunningFacts } from './running/facts.ts'
  * So the facts of an incident can become a test.
  */
 export interface DirectorFacts {
-  readonly local?: LocalFacts
+  readonly local?: LocalDirectorFacts
   readonly remote?: RemoteDirectorFacts
 }
 
-export interface LocalFacts {
+/** What check_lvs_director has read on the director itself, as plain JSON. */
+export interface LocalDirectorFacts {
   /** When the facts were read, in milliseconds since the epoch. */
   readonly now: number
   /** Seconds from the start of the host to `now`. */

@@ -1,27 +1,23 @@
-import type { Deadline } from '@lvs/plugin'
-import { addressesOf } from '#core/address.ts'
-import { listDroppableScripts } from '#parsers/keepalived/vrrp/dropped-scripts.ts'
-import { unavailableConfig } from '#parsers/log/complaints.ts'
-import type { LogLine } from '#parsers/log/event.ts'
-import { withProcessRoot } from '#probe/host/container.ts'
-import { findKeepalived } from '#probe/host/keepalived.ts'
+import { addressesOf } from '@lvs/host/addresses'
+import { findKeepalived, type KeepalivedManager } from '@lvs/host/keepalived'
 import {
   findConfigAtBoot,
   findKeepalivedOf,
   findManager,
+  listDroppableScripts,
   locateConfig,
-} from '#probe/host/keepalived-config.ts'
-import { addUnstarted } from '#probe/host/keepalived-manager.ts'
-import { readUptime } from '#probe/host/processes.ts'
-import { readLastReload } from '#probe/host/systemd.ts'
-import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import { readSettled } from '#probe/read-settled.ts'
+  withProcessRoot,
+} from '@lvs/host/keepalived-conf'
+import { type LogLine, unavailableConfig } from '@lvs/host/log'
+import { type Outcome, type Probes, success, valueIfOk } from '@lvs/host/probes'
+import { findBootStartBlocker, keepalivedUnit, readLastReload, readUptime } from '@lvs/host/system'
+import type { Deadline } from '@lvs/plugin'
 import type { FirewallFacts } from '#shared/firewall/facts.ts'
 import { mayReadFirewall, readFirewallState } from '#shared/firewall/gather.ts'
 import { findLosses } from '#shared/kernel/losses.ts'
+import { findStartTime } from '#shared/loaded-config/config-loaded.ts'
 import { lacksKeepalived } from '#shared/other-servers/find.ts'
-import { findStartTime } from './daemon/config-loaded.ts'
+import { readSettled } from '#shared/read-settled.ts'
 import {
   findOriginal,
   findOtherConfig,
@@ -30,7 +26,7 @@ import {
 } from './daemon/gather/expected.ts'
 import { findNamespace, findTable } from './daemon/gather/namespace.ts'
 import { findSecondKeepalived } from './daemon/gather/second-keepalived.ts'
-import type { LocalFacts } from './facts.ts'
+import type { LocalDirectorFacts } from './facts.ts'
 import { selectFirewall, usesIpv6 } from './firewall/gather/gather.ts'
 import { gatherTakeover } from './gather-takeover.ts'
 import { gatherSettings, gatherTable } from './ipvs/gather.ts'
@@ -61,7 +57,7 @@ export async function gatherLocal(
   options: DirectorOptions,
   probes: Probes,
   deadline: Deadline,
-): Promise<LocalFacts> {
+): Promise<LocalDirectorFacts> {
   // Watching takes seconds, so it runs beside all the rest.
   const rejections = watchRejections(probes, deadline)
   const read = () => readLocal(options, rejections, probes, deadline)
@@ -69,7 +65,7 @@ export async function gatherLocal(
   return facts
 }
 
-function mayBeEnding({ expected, keepalived, ipvs }: LocalFacts): boolean {
+function mayBeEnding({ expected, keepalived, ipvs }: LocalDirectorFacts): boolean {
   const isConfigured = expected.ok && expected.value.virtualServers > 0
   const isRunning = keepalived.ok && keepalived.value.running !== undefined
   const isEmpty = ipvs?.ok === true && !ipvs.value.noModule && ipvs.value.services === 0
@@ -81,7 +77,7 @@ async function readLocal(
   rejections: Promise<MtuRejections[]>,
   probes: Probes,
   deadline: Deadline,
-): Promise<LocalFacts> {
+): Promise<LocalDirectorFacts> {
   const pidFile = options['pid-file']
   const given = { config: options.config, configId: options['config-id'], pidFile }
   const located = await locateConfig(given, probes)
@@ -201,7 +197,7 @@ async function readLocal(
   const late = await watching
   const settings = await gatherSettings(known, table, probes)
   const isFollowed = located.ok && located.value.origin === 'process'
-  const facts: LocalFacts = {
+  const facts: LocalDirectorFacts = {
     now,
     uptime,
     config,
@@ -234,11 +230,22 @@ async function readLocal(
     reloaded,
   }
   const takeover = await gatherTakeover(facts, probes)
-  const current: LocalFacts = withoutRepaired(
+  const current: LocalDirectorFacts = withoutRepaired(
     { ...facts, takeover },
     found,
     model,
     options['ignore-empty-pools'],
   )
   return addRunningFacts(current, table === undefined ? found : undefined, probes, deadline)
+}
+
+/** For a keepalived that does not run, sets `unstarted` if its unit is not started at boot. */
+async function addUnstarted(
+  manager: KeepalivedManager | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<KeepalivedManager | undefined> {
+  const { unit } = manager ?? { unit: keepalivedUnit }
+  const unstarted = unit === undefined ? undefined : await findBootStartBlocker(unit, false, probes, deadline)
+  return unstarted === undefined ? manager : { ...manager, unit, unstarted }
 }

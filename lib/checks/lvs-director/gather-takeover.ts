@@ -1,17 +1,19 @@
 /** Tracks whether a notify script fills the IPVS table of this director, sets its firewall marks, and removes its redirects. */
 
-import { nameScript } from '#parsers/keepalived/notify.ts'
-import { valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { type Probes, valueIfOk } from '@lvs/host/probes'
+import { nameScript } from '#core/phrase.ts'
 import { firewallIfRead } from '#shared/firewall/facts.ts'
 import { findBlockedPackets } from '#shared/firewall/packet-to-follow.ts'
 import { type TakeoverPart, trackTakeover } from '#shared/takeover/gather.ts'
-import type { LocalFacts } from './facts.ts'
+import type { LocalDirectorFacts } from './facts.ts'
 import { listJourneys } from './firewall/packets-to-follow.ts'
 import { locateVips, roleOf } from './roles/vip-locations.ts'
 import { countServers } from './sentences.ts'
 
-export async function gatherTakeover(facts: LocalFacts, probes: Probes): Promise<LocalFacts['takeover']> {
+export async function gatherTakeover(
+  facts: LocalDirectorFacts,
+  probes: Probes,
+): Promise<LocalDirectorFacts['takeover']> {
   const { expected, network, ipvs, packetFilter, now } = facts
   const running = valueIfOk(facts.keepalived)?.running
   if (!expected.ok || !network.ok || running === undefined) return

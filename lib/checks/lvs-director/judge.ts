@@ -1,19 +1,18 @@
+import type { ClusterComponent, ProblemSubjects, Rules } from '@lvs/host/findings'
+import type { KeepalivedManager } from '@lvs/host/keepalived'
+import { valueIfOk } from '@lvs/host/probes'
 import { group } from '@lvs/plugin'
 import { describeUnmatched } from '@lvs/plugin/runner'
 import { count, formatHint } from '@lvs/plugin/text'
 import { fitHints } from '#advice/fit-hints.ts'
-import { type ProblemSubjects, withEffects } from '#core/finding.ts'
-import type { ClusterComponent } from '#core/part.ts'
-import type { Rules } from '#core/rule.ts'
+import { withEffects } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
-import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
-import { valueIfOk } from '#probe/outcome.ts'
 import { dependencies, isListedInExplains, linksOf } from '#shared/dependencies.ts'
 import { describeConfig, judgeConfig } from './daemon/judge/config.ts'
 import { judgeProcesses } from './daemon/judge/processes.ts'
 import { judgeSecondKeepalived } from './daemon/judge/second-keepalived.ts'
 import { type DirectorView, hintToEnter, isWithoutModule, viewDirector } from './director-view.ts'
-import type { DirectorFacts, LocalFacts } from './facts.ts'
+import type { DirectorFacts, LocalDirectorFacts } from './facts.ts'
 import { judgeFirewall } from './firewall/judge/judge.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { report } from './from-outside/rules.ts'
@@ -35,12 +34,12 @@ export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): F
   return report('cannot-ask', 'the check has read nothing')
 }
 
-function findManager({ manager, log }: LocalFacts): KeepalivedManager | undefined {
+function findManager({ manager, log }: LocalDirectorFacts): KeepalivedManager | undefined {
   const logNamespace = valueIfOk(log)?.namespace
   return logNamespace === undefined ? manager : { unit: 'keepalived.service', ...manager, logNamespace }
 }
 
-function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
+function judgeLocal(facts: LocalDirectorFacts, options: DirectorOptions): Finding {
   const view = viewDirector(facts, options)
   const processes = judgeProcesses(view)
   const instances = [...judgeOtherMasters(view), ...judgeScripts(view), ...judgeInstances(view)]

@@ -66,6 +66,7 @@ export const directorDefaults = {
   nrpePort: 5666,
 } as const
 
+/** The option table of check_lvs_director. */
 export const directorOptions = {
   config: single(configFile, {
     short: 'f',
@@ -153,6 +154,7 @@ export const directorOptions = {
   'service-of': serviceOfOption,
 } as const
 
+/** The values of one call of check_lvs_director. */
 export type DirectorOptions = Given<typeof directorOptions>
 
 interface Limits {

@@ -3,7 +3,7 @@
  * interface works, but the kernel does not restore its routes and IPv6 addresses.
  */
 
-import { type Action, daemon, fix, runAfter } from '#core/action.ts'
+import { type Action, daemon, fix, runAfter } from '@lvs/host/findings'
 import { type DirectorView, isWorking } from './director-view.ts'
 
 /**

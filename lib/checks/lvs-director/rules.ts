@@ -1,4 +1,4 @@
-import type { Rules } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
 import { helperRules } from '#runtime/privileged-helper/rules.ts'
 import { takeoverRules } from '#shared/takeover/rules.ts'
 import { daemonRules } from './daemon/rules.ts'

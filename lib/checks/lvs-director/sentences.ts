@@ -1,12 +1,11 @@
 /** Formats names, sentences and `ip addr` commands for the findings of check_lvs_director. */
 
+import { addressesOf, hostPrefixLength } from '@lvs/host/addresses'
+import { describeAge, groupAlike } from '@lvs/host/data'
+import { type Command, disruptiveStep, hostAt, joinCommands, repeatFor } from '@lvs/host/findings'
+import type { VrrpState } from '@lvs/host/log'
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { type Command, disruptiveStep, joinCommands, repeatFor } from '#core/action.ts'
-import { addressesOf, hostPrefixLength } from '#core/address.ts'
-import { describeAge } from '#core/days.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { hostAt, listPhrases } from '#core/phrase.ts'
-import type { VrrpState } from '#parsers/log/event.ts'
+import { listPhrases } from '#core/phrase.ts'
 import type { ExpectedFacts, ExpectedVip, HeldVip } from './facts.ts'
 import type { VipLocation } from './roles/vip-locations.ts'
 

@@ -1,6 +1,6 @@
 import { type Check, defineMode } from '#runtime/check.ts'
 import { defineCheck } from '#runtime/suite.ts'
-import { pingLabels } from '#vip-ping/labels.ts'
+import { pingLabels } from '#shared/ping/labels.ts'
 import type { RealServerFacts } from './facts.ts'
 import { portsToAsk } from './from-outside/options.ts'
 import { judgeRealServer } from './judge.ts'

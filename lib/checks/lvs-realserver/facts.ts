@@ -1,29 +1,32 @@
-import type { ProgramFacts } from '#balancers/program.ts'
-import type { AbsentVips } from '#balancers/proxy/absent-vips.ts'
+import type { ProgramFacts } from '@lvs/balancers/pools'
+import type { AbsentVips } from '@lvs/balancers/proxy'
+import type { ServicePort } from '@lvs/host/addresses'
+import type { ArpRule } from '@lvs/host/firewall'
+import type { Tunnel } from '@lvs/host/ipvs'
+import type { ScriptDefect } from '@lvs/host/keepalived'
+import type { Method } from '@lvs/host/keepalived-conf'
+import type {
+  ArpSettings,
+  DefaultRoute,
+  FouPort,
+  Interface,
+  InterfaceSetting,
+  ListeningProgram,
+  LocalRoute,
+  OwnAddress,
+  Socket,
+  TableRoute,
+} from '@lvs/host/network'
+import type { Failure, Outcome } from '@lvs/host/probes'
+import type { InactiveService, LoadAverages } from '@lvs/host/system'
 import type { OwnEndpoint } from '#core/observed.ts'
-import type { ServicePort } from '#core/service.ts'
-import type { Tunnel } from '#core/tunnel.ts'
-import type { Backups } from '#keepalived-config/backup/facts.ts'
-import type { ArpRule } from '#parsers/firewall/arp-rules.ts'
-import type { ArpSettings, InterfaceSetting } from '#parsers/host/arp-settings.ts'
-import type { FouPort } from '#parsers/host/fou-port.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import type { LoadAverages } from '#parsers/host/load.ts'
-import type { LocalRoute } from '#parsers/host/local-route.ts'
-import type { DefaultRoute, TableRoute } from '#parsers/host/route.ts'
-import type { ScriptDefect } from '#parsers/host/script/script-flaw.ts'
-import type { Socket } from '#parsers/host/socket.ts'
-import type { Method } from '#parsers/keepalived/model.ts'
-import type { InactiveService } from '#probe/host/idle-units.ts'
-import type { ListeningProgram } from '#probe/host/listeners.ts'
-import type { OwnAddress } from '#probe/host/own-address.ts'
-import type { Failure, Outcome } from '#probe/outcome.ts'
+import type { Backups } from '#shared/backup/facts.ts'
 import type { ClientConnections } from '#shared/connected-clients.ts'
 import type { FirewallFacts, UnreadRules } from '#shared/firewall/facts.ts'
 import type { KernelLosses } from '#shared/kernel/facts.ts'
+import type { TargetFacts } from '#shared/ping/facts.ts'
+import type { HttpAttempt, TcpAttempt } from '#shared/requests/facts.ts'
 import type { TakeoverEvidence } from '#shared/takeover/facts.ts'
-import type { TargetFacts } from '#vip-ping/facts.ts'
-import type { HttpAttempt, TcpAttempt } from '#vip-service/facts.ts'
 import type { ClientPathFacts } from './path/facts.ts'
 
 /**
@@ -266,4 +269,14 @@ export interface ScriptFacts {
   readonly script: Outcome<{ readonly flaw?: ScriptDefect | undefined }>
   /** With --backup. */
   readonly backups?: Backups | undefined
+}
+
+/** The facts of a call with --local-service: this host is a director, and serves its VIPs itself. */
+export interface LocalServiceFacts extends LocalServerFacts {
+  readonly ownVips: readonly OwnVip[]
+}
+
+/** True for the facts of a director, false for those of a real server. */
+export function isOfDirector(facts: LocalServerFacts | undefined): facts is LocalServiceFacts {
+  return facts?.ownVips !== undefined
 }

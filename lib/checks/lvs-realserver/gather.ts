@@ -1,14 +1,8 @@
+import { parseAddress } from '@lvs/host/addresses'
+import { listBonded, localRouteOf, readInterfaces, readSockets, type Socket } from '@lvs/host/network'
+import { forFirstReading, type Probes, shareCommands, success, valueIfOk } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { parseAddress } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { listBonded } from '#parsers/host/interface.ts'
-import { localRouteOf } from '#parsers/host/local-route.ts'
-import type { Socket } from '#parsers/host/socket.ts'
-import { readInterfaces } from '#probe/host/iproute.ts'
-import { readSockets } from '#probe/host/sockets.ts'
-import { success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import { forFirstReading, shareCommands } from '#probe/share.ts'
+import { uniq } from 'es-toolkit/array'
 import { firewallIfRead } from '#shared/firewall/facts.ts'
 import { gatherFirewall } from '#shared/firewall/gather.ts'
 import { readConntrack } from '#shared/kernel/gather.ts'
@@ -80,7 +74,7 @@ async function gatherLocal(
     return { from, expected, interfaces, facing: {}, routes: {}, load, firewall }
   const { targets: named, likely = [], gateways, directors = [], ofDirector = [] } = expected.value
   const all = interfaces.ok ? interfaces.value : []
-  const vips = unique(named.flatMap(({ vip }) => vip ?? []))
+  const vips = uniq(named.flatMap(({ vip }) => vip ?? []))
   const ripsOf = (vip: string) => named.flatMap(service => (service.vip === vip ? (service.rip ?? []) : []))
   const facing = Object.fromEntries(
     vips.map(vip => [

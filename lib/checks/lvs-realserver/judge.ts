@@ -3,16 +3,14 @@
  * and metrics.
  */
 
+import { addressesOf, familyOf, formatEndpoint, listPorts, namePorts } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { valueIfOk } from '@lvs/host/probes'
 import { countMetric, group, type Metric, metricsOf, state } from '@lvs/plugin'
 import { count, formatPhrase, joinPhrases, joinWords, type Phrase, say, withVerb } from '@lvs/plugin/text'
-import { addressesOf, familyOf } from '#core/address.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
+import { uniq } from 'es-toolkit/array'
 import { type CheckedVip, maxChecked, type ObservedFacts } from '#core/observed.ts'
-import { listPorts, namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import { valueIfOk } from '#probe/outcome.ts'
 import { describeFirewall } from '#shared/firewall/sentences.ts'
 import { judgeLosses } from '#shared/kernel/judge.ts'
 import {
@@ -24,13 +22,12 @@ import {
 import { listUnfilteredExposures } from './arp/exposure.ts'
 import { judgeArp } from './arp/judge.ts'
 import { reportLimits, reportNoEntry, reportUnreadable } from './expected/judge.ts'
-import type { ForwardedService, LocalServerFacts, RealServerFacts } from './facts.ts'
+import { type ForwardedService, isOfDirector, type LocalServerFacts, type RealServerFacts } from './facts.ts'
 import { describeDiversions, judgeFirewall } from './firewall/judge.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { type GatewayVerdict, judgeGateways } from './gateway/judge.ts'
 import { isLoopbackDown, judgeInterfaces, judgeUnreadableAddresses } from './interfaces/judge.ts'
 import { judgeLoad, loadMetrics } from './load/judge.ts'
-import { judgeOnDirector } from './on-director/judge.ts'
 import type { RealServerOptions } from './options.ts'
 import { judgeHalfOpen } from './path/judge/client-paths.ts'
 import { judgePath } from './path/judge/judge.ts'
@@ -58,9 +55,14 @@ import {
 
 const noGateway: GatewayVerdict = { findings: [], words: [], details: [] }
 
-export function judgeRealServer(facts: RealServerFacts, options: RealServerOptions): Finding {
-  if (facts.local === undefined) return judgeRemote(facts.remote, options)
-  return (facts.local.ownVips === undefined ? judgeLocal : judgeOnDirector)(facts.local, options)
+export function judgeRealServer(
+  { local, remote }: RealServerFacts,
+  options: RealServerOptions,
+): Finding | Promise<Finding> {
+  if (local === undefined) return judgeRemote(remote, options)
+  if (!isOfDirector(local)) return judgeLocal(local, options)
+  // No other call loads the balancers.
+  return import('./on-director/judge.ts').then(({ judgeOnDirector }) => judgeOnDirector(local, options))
 }
 
 function judgeLocal(facts: LocalServerFacts, options: RealServerOptions): Finding {
@@ -219,7 +221,7 @@ function listChecked(targets: readonly ForwardedService[]): CheckedVip[] {
 }
 
 function describeVip(vip: ExpectedServerVip, ports: readonly ServicePortState[]): string {
-  const methods = unique(vip.targets.map(({ method }) => method)).join(' and ')
+  const methods = uniq(vip.targets.map(({ method }) => method)).join(' and ')
   const own = ports
     .filter(({ target }) => target.method !== 'NAT' && vip.targets.includes(target))
     .map(
@@ -239,7 +241,7 @@ function describeLocations(vips: readonly ExpectedServerVip[]): Phrase[] {
 
 /** Returns the text for an OK result if the check knows that no interface answers ARP or NDP for a VIP. */
 function describeQuiet(vips: readonly ExpectedServerVip[], facts: LocalServerFacts): string[] {
-  const names = unique(vips.flatMap(({ address }) => facts.facing[address] ?? []))
+  const names = uniq(vips.flatMap(({ address }) => facts.facing[address] ?? []))
   // An active director does answer.
   if (names.length === 0 || facts.director !== undefined) return []
   if (vips.some(vip => listUnfilteredExposures(vip, facts).length > 0)) return []

@@ -1,3 +1,5 @@
+import { type Protocol, parseAddress, parseEndpoint, type ServicePort } from '@lvs/host/addresses'
+import type { Tunnel } from '@lvs/host/ipvs'
 import {
   choice,
   file,
@@ -16,12 +18,8 @@ import {
   withDefault,
 } from '@lvs/plugin'
 import { canAlert, families, isGiven, whyRangeNeverTriggers } from '@lvs/plugin/runner'
-import { parseAddress } from '#core/address.ts'
-import { parseEndpoint } from '#core/endpoint.ts'
-import type { Protocol, ServicePort } from '#core/service.ts'
-import type { Tunnel } from '#core/tunnel.ts'
-import { configOptions } from '#keepalived-config/options.ts'
 import { address, host, interfaceName } from '#runtime/address-kinds.ts'
+import { backupAgeOption, backupPath } from '#shared/backup/options.ts'
 import {
   checkConfigId,
   checkFamily,
@@ -30,8 +28,8 @@ import {
   serviceOfOption,
 } from '#shared/config-options.ts'
 import { firewallOption } from '#shared/firewall/option.ts'
+import { path, statusTexts } from '#shared/requests/option-types.ts'
 import { roleChecksOption } from '#shared/role-checks.ts'
-import { path, statusTexts } from '#vip-service/option-types.ts'
 
 /** The protocols that -p accepts after a port. */
 const protocols: Readonly<Record<string, Protocol>> = { tcp: 'TCP', udp: 'UDP', sctp: 'SCTP' }
@@ -162,14 +160,12 @@ const localOptions = {
       },
     ),
     backup: single(
-      { ...configOptions.backup.kind, example: '/var/backups/lvs_real' },
+      { ...backupPath, example: '/var/backups/lvs_real' },
       {
         help: 'A backup that must be identical to the script, or a directory with such a backup.',
       },
     ),
-    'backup-age': single(configOptions['backup-age'].kind, {
-      help: configOptions['backup-age'].help,
-    }),
+    'backup-age': backupAgeOption,
   }),
   ...inSection('Thresholds', {
     warning: single(loadRanges, {
@@ -204,6 +200,7 @@ const pageOptions = {
   }),
 } as const
 
+/** The option table of check_lvs_realserver. */
 export const realServerOptions = {
   port: many(servicePort, {
     short: 'p',

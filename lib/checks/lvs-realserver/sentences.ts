@@ -1,11 +1,9 @@
 /** Helpers for the findings of check_lvs_realserver: texts, commands, and the affected VIPs and services. */
 
+import { keyOfService, type ServicePort } from '@lvs/host/addresses'
+import { type Action, fix, type Impact, type ProblemSubjects } from '@lvs/host/findings'
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
-import { type Action, fix } from '#core/action.ts'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { unique } from '#core/lists.ts'
-import type { Impact } from '#core/rule.ts'
-import { keyOfService, type ServicePort } from '#core/service.ts'
+import { uniq } from 'es-toolkit/array'
 import type { ForwardedService, LocalServerFacts } from './facts.ts'
 
 /** `VIP 192.0.2.10`, `VIPs 192.0.2.10 and 192.0.2.11`. */
@@ -37,7 +35,7 @@ export function aboutTargets(targets: readonly ForwardedService[]): ProblemSubje
 }
 
 function ifComplete(names: readonly (string | undefined)[]): string[] | undefined {
-  return names.length > 0 && names.every(name => name !== undefined) ? unique(names) : undefined
+  return names.length > 0 && names.every(name => name !== undefined) ? uniq(names) : undefined
 }
 
 /**
@@ -71,7 +69,7 @@ export function adviseToAssumeRedirect(
   })
   return adviseToAssume(
     'a rule redirects the clients',
-    rules.length === 0 ? ['redirect'] : unique(rules),
+    rules.length === 0 ? ['redirect'] : uniq(rules),
     facts,
   )
 }

@@ -1,16 +1,16 @@
 /** The kinds of options that name hosts, addresses and interfaces. */
 
-import type { OptionValueType } from '@lvs/plugin'
-import { parseAddress } from '#core/address.ts'
 import {
   type Endpoint,
   explainLongName,
   formatEndpoint,
   guessHost,
+  parseAddress,
   parseEndpoint,
   parseHost,
   toAsciiName,
-} from '#core/endpoint.ts'
+} from '@lvs/host/addresses'
+import type { OptionValueType } from '@lvs/plugin'
 
 /** Suggests what to write if an option got a URL, a login, a list, or an address with its prefix length instead of a host. */
 export function adviseHost(text: string, parse: OptionValueType<unknown>['parse']): string | undefined {

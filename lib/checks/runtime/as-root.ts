@@ -1,6 +1,6 @@
+import { runSudo } from '@lvs/host/probes'
 import type { Signal } from '@lvs/plugin'
 import { type Result, startDeadline } from '@lvs/plugin/runner'
-import { runSudo } from '#probe/programs/sudo.ts'
 
 /** The timeout for the run under sudo. It exceeds the longest -t, because the check enforces its own time limit. */
 const seconds = 3_700

@@ -1,15 +1,15 @@
 /** The types of a check and its modes: those of the generic plugin framework, bound to the probes and rules of this project. */
 
+import type { Rules } from '@lvs/host/findings'
+import type { Probes } from '@lvs/host/probes'
 import type { Given, OptionTable, Check as PluginCheck, Mode as PluginMode } from '@lvs/plugin'
 import type { Call as PluginCall, RunEnvironment as PluginSurroundings } from '@lvs/plugin/runner'
 import type { FindingOf } from '#core/finding.ts'
-import type { SourceId } from '#core/permissions.ts'
-import type { Rules } from '#core/rule.ts'
-import type { Probes } from '#probe/probes.ts'
+import type { SourceId } from './permissions.ts'
 
 /** A mode of a check that uses the probes of this project. */
 export interface Mode<T extends OptionTable, Facts> extends PluginMode<T, Facts, Probes> {
-  judge(facts: Facts, options: Given<T>): FindingOf
+  judge(facts: Facts, options: Given<T>): FindingOf | Promise<FindingOf>
   /** A clause that says what the mode leaves out with -H, when it only probes that host from outside, and how to check that. */
   readonly hostCheckLimit?: string
   /** True if this call names the files of the host that it checks, so that it may run on another one. */
@@ -25,6 +25,7 @@ export interface Mode<T extends OptionTable, Facts> extends PluginMode<T, Facts,
 /** A mode whose option and fact types are erased. */
 export type AnyMode = Mode<OptionTable, unknown>
 
+/** A check of this project: a plugin that uses our probes and our rules. */
 export interface Check extends PluginCheck {
   readonly rules: Rules
   /** The sources that it reads through sudo if its user may not. */
@@ -41,7 +42,9 @@ export interface Check extends PluginCheck {
   readonly modes: readonly [AnyMode, ...AnyMode[]]
 }
 
+/** A valid command line of one of our checks. */
 export type Call = PluginCall<Check>
+/** What a program that runs a check gives to it, above all the probes. */
 export type CheckEnvironment = PluginSurroundings<Probes>
 
 /** Lets the compiler check a mode against its own option table and our probes. */

@@ -1,16 +1,23 @@
 /** Reports what a check does not know about the keepalived.conf from which it takes its VIPs and servers. */
 
+import { findRulesText } from '@lvs/host/ipvs'
+import type { KeepalivedVersionSource } from '@lvs/host/keepalived'
+import {
+  assumesVersion,
+  type ConfigFiles,
+  dependsOnVersion,
+  describeDropped,
+  findDeletedInclude,
+  findMissingInclude,
+  findUncopiedDirectory,
+  newestVersion,
+} from '@lvs/host/keepalived-conf'
+import { type Failure, noteGap, type Probes } from '@lvs/host/probes'
 import type { FindingOf } from '#core/finding.ts'
-import { dependsOnVersion, describeDropped } from '#parsers/keepalived/dropped.ts'
-import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
-import { assumedVersionNote, assumesVersion } from '#parsers/keepalived/version.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { findRulesText } from '#probe/host/ipvs-rules.ts'
-import { findDeletedInclude, findMissingInclude, findUncopiedDirectory } from '#probe/host/lost-includes.ts'
-import type { Failure } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import type { KeepalivedVersionSource } from '#probe/programs/keepalived-version.ts'
 import type { AnyMode, Call, Check } from './check.ts'
+
+/** The note in the output of each check and command that has read a file without knowing the version of keepalived. */
+const assumedVersionNote = `the version of keepalived is unknown, so ${newestVersion} is assumed: for another one, use --keepalived-version VERSION`
 
 /**
  * Returns a failure if a part of keepalived.conf is missing. The check then treats the whole file as unreadable, because

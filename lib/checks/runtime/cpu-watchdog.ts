@@ -1,7 +1,7 @@
 import { closeSync, openSync, readFileSync } from 'node:fs'
+import type { Probes } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { graceMs, isStarved } from '@lvs/plugin/runner'
-import type { Probes } from '#probe/probes.ts'
 
 /** Stops a check that computes past its deadline. Only for a check that has its own process. */
 export interface Watchdog {

@@ -1,8 +1,7 @@
+import type { Action, Rules } from '@lvs/host/findings'
 import type { Gap } from '@lvs/plugin'
 import { say } from '@lvs/plugin/text'
-import type { Action } from '#core/action.ts'
 import type { FindingOf } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
 
 /**
  * Names an unread source in each alarm that it could explain, and makes reading it the first step.

@@ -1,8 +1,7 @@
+import { fix } from '@lvs/host/findings'
+import { failure, type Outcome, type Probes, valueIfOk } from '@lvs/host/probes'
 import type { IniFiles } from '@lvs/plugin/runner'
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
-import { failure, type Outcome, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
 
 /** Gives access to the files of --extra-opts through the probes of a check. */
 export function openIniFiles(probes: Probes): IniFiles {
@@ -24,7 +23,7 @@ async function readTrusted(file: string, maxBytes: number, probes: Probes): Prom
     if (content.ok) probes.helper?.demandRoot(file)
     return content
   }
-  const { readOpenFile, withFile } = await import('#probe/files/file.ts')
+  const { readOpenFile, withFile } = await import('@lvs/host/files')
   return withFile(file, (descriptor, about) => {
     if (about.uid !== caller && (about.mode & 0o022) === 0)
       return readOpenFile(file, descriptor, about, maxBytes)

@@ -1,13 +1,12 @@
+import { realProbes, withGuard } from '@lvs/host/probes'
+import { waitForClosing } from '@lvs/host/requests'
+import { isAgentCheck, sshVariable } from '@lvs/host/system'
 import type { Signal } from '@lvs/plugin'
 import { AbortableSignal, describeProcess, type Result, run, runProcess } from '@lvs/plugin/runner'
-import { programService } from '#core/program.ts'
-import { isAgentCheck, sshVariable } from '#core/ssh-call.ts'
-import { waitForClosing } from '#probe/net/closing.ts'
-import { withGuard } from '#probe/programs/kill-children.ts'
 import type { Check, CheckEnvironment } from './check.ts'
 import type { FailedHelperCall } from './privileged-helper/helper-client.ts'
 import { hasHelper } from './privileged-helper/settings.ts'
-import { realProbes } from './real-probes.ts'
+import { programService } from './program.ts'
 
 /** Runs a command as a process: prints its result and exits with its code. */
 export function main(start: (signal: AbortSignal) => Promise<Result> | Result): Promise<never> {

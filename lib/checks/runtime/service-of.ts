@@ -1,13 +1,13 @@
 /** `--service-of`: a service of a monitoring system must not get a result about another host than its own. */
 
+import { isLoopbackAddress, parseAddress } from '@lvs/host/addresses'
+import { readHostName } from '@lvs/host/files'
+import { fix } from '@lvs/host/findings'
+import { selectLocal } from '@lvs/host/network'
+import type { Probes } from '@lvs/host/probes'
 import { state } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
-import { isLoopbackAddress, parseAddress } from '#core/address.ts'
 import type { FindingOf } from '#core/finding.ts'
-import { selectLocal } from '#probe/host/local-addresses.ts'
-import { readHostName } from '#probe/host/text-file.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { Call } from './check.ts'
 
 /** Replaces the result with UNKNOWN if the call has not examined the host of its service. */

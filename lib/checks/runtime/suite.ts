@@ -1,12 +1,12 @@
 /** The settings and hooks that the checks of this project pass to the plugin library. */
 
+import type { Probes } from '@lvs/host/probes'
 import type { Finding, OptionTable } from '@lvs/plugin'
 import { listGiven, type Suite, tableOf, takesValue } from '@lvs/plugin/runner'
 import { blameLookalike, hasTypographicQuotes, quote, say } from '@lvs/plugin/text'
-import { explainCommand } from '#core/program.ts'
-import type { Probes } from '#probe/probes.ts'
 import { version } from '#version.ts'
 import type { Call, Check } from './check.ts'
+import { explainCommand } from './program.ts'
 import { supervise } from './supervise.ts'
 import { synonyms } from './synonyms.ts'
 import { describeTarget } from './target.ts'

@@ -1,3 +1,6 @@
+import type { ConfigFiles } from '@lvs/host/keepalived-conf'
+import { noteGap, type Probes } from '@lvs/host/probes'
+import { waitForClosing } from '@lvs/host/requests'
 import { type Gap, remaining, statementsOf } from '@lvs/plugin'
 import {
   gapLimit,
@@ -7,10 +10,6 @@ import {
 } from '@lvs/plugin/runner'
 import { formatPhrase } from '@lvs/plugin/text'
 import type { FindingOf } from '#core/finding.ts'
-import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { waitForClosing } from '#probe/net/closing.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { Check } from './check.ts'
 import { watchComputing } from './cpu-watchdog.ts'
 import { nameHiddenCauses } from './hidden-causes.ts'
@@ -70,7 +69,8 @@ export function supervise({
     },
     async judge(facts) {
       await watch?.resume()
-      let finding = withGaps(nameHiddenCauses(mode.judge(facts, values), gaps, call.check.rules), gaps)
+      const judged: FindingOf = await mode.judge(facts, values)
+      let finding = withGaps(nameHiddenCauses(judged, gaps, call.check.rules), gaps)
       if (configs.length > 0)
         finding = (await import('./config-notes.ts')).addConfigNotes(finding, configs, call)
       if (values['service-of'] !== undefined)

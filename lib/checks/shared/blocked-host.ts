@@ -1,4 +1,4 @@
-import { type Action, fix } from '#core/action.ts'
+import { type Action, fix } from '@lvs/host/findings'
 
 /**
  * True if the error says that MySQL or MariaDB has blocked the address.

@@ -1,3 +1,4 @@
+import { parseAddress } from '@lvs/host/addresses'
 import {
   chosenFamily,
   file,
@@ -10,7 +11,6 @@ import {
   warnsFirst,
 } from '@lvs/plugin'
 import type { CommonValues, Single } from '@lvs/plugin/runner'
-import { parseAddress } from '#core/address.ts'
 
 /** A keepalived.conf, as for keepalived -f. */
 export const configFile: OptionValueType<string> = { ...file, example: '/etc/keepalived/keepalived.conf' }
@@ -80,11 +80,13 @@ export function checkConfigId(options: {
   return given === undefined || options.config !== undefined ? undefined : `--${given} requires --config FILE`
 }
 
+/** Defines --leader-script. */
 export const leaderScriptOption = many(text('NAME', 'chk_leader'), {
   help: 'Only the leader of a database passes this tracked script: it fails on each standby on purpose.',
   section: 'On the director',
 })
 
+/** Defines --no-keepalived, in this section of the help. */
 export const noKeepalivedOption = (section: string) =>
   flag({
     help: 'This director has no keepalived: ipvsadm, ldirectord or another program fills its IPVS table.',

@@ -1,8 +1,10 @@
 /** Downgrades findings that infer from a setting that clients fail, if clients did connect during the check. */
 
+import type { Impact, Refutation, Rules } from '@lvs/host/findings'
 import { count, joinWords } from '@lvs/plugin/text'
-import { sumOf, unique } from '#core/lists.ts'
-import { type Impact, ifClientsConnect, type Refutation, type Rules } from '#core/rule.ts'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
+import { ifClientsConnect } from '#core/rule-defaults.ts'
 import type { Finding } from '#findings.ts'
 
 /** Connections from other hosts that began during the check, and got a response. Plain JSON. */
@@ -44,9 +46,9 @@ export function downgradeIfClientsConnect(
     const isTotal: boolean = finding.clients === 'all fail' || finding.about?.realServers !== undefined
     if (refutedBy.if?.(values, isTotal) === false) return finding
     const witnesses: ClientConnections[] = selectContradictingConnections(finding, refutedBy, connected)
-    const total: number = sumOf(witnesses, witness => witness.connections)
+    const total: number = sumBy(witnesses, witness => witness.connections)
     if (total < minConnections) return finding
-    const endpoints: string = joinWords(unique(witnesses.map(({ endpoint }) => endpoint)), 2)
+    const endpoints: string = joinWords(uniq(witnesses.map(({ endpoint }) => endpoint)), 2)
     const clients: Impact = level === 'advice' ? 'nothing yet' : 'unknown'
     return {
       ...finding,

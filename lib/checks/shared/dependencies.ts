@@ -3,8 +3,7 @@
  * It is used to find which problem causes which.
  */
 
-import type { ClusterComponent } from '#core/part.ts'
-import type { CausalLinks, Rule } from '#core/rule.ts'
+import type { CausalLinks, ClusterComponent, Rule } from '@lvs/host/findings'
 
 /** A part of the cluster that another part needs. */
 export interface Dependency {

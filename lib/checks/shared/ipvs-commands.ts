@@ -1,15 +1,16 @@
 /** Builds the ipvsadm commands that hints print. They name every setting, because ipvsadm resets the others to its defaults. */
 
+import { formatEndpoint, formatService, type ServiceId } from '@lvs/host/addresses'
+import { type DisruptiveStep, disruptiveStep } from '@lvs/host/findings'
+import { formatMask, type TableServer, type TableService, type Timeouts, timeoutNames } from '@lvs/host/ipvs'
+import {
+  granularityOf,
+  type RealServer,
+  type SyncDaemon,
+  type VirtualServer,
+} from '@lvs/host/keepalived-conf'
 import { count, quoteWord } from '@lvs/plugin/text'
-import { type DisruptiveStep, disruptiveStep } from '#core/action.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { sumOf } from '#core/lists.ts'
-import { formatService, type ServiceId } from '#core/service.ts'
-import { formatMask } from '#parsers/ipvs/field.ts'
-import { type Timeouts, timeoutNames } from '#parsers/ipvs/limits.ts'
-import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
-import type { RealServer, SyncDaemon, VirtualServer } from '#parsers/keepalived/model.ts'
-import { granularityOf } from '#parsers/keepalived/services.ts'
+import { sumBy } from 'es-toolkit/math'
 
 /** A virtual server as ipvsadm(8) names it: `-t 192.0.2.10:80`, `-f 5 -6`. */
 export function nameTarget(service: ServiceId): string {
@@ -45,7 +46,7 @@ export function removeService({ service, servers }: TableService): DisruptiveSte
  * A count of 0 does not show that the entry is unused: a standby has no connections, and IPVS counts UDP as inactive.
  */
 function addConnections(name: string, servers: readonly TableServer[]): string {
-  const open: number = sumOf(servers, server => server.active ?? 0)
+  const open: number = sumBy(servers, server => server.active ?? 0)
   return open === 0 ? name : `${name} with ${count(open, 'connection')}`
 }
 

@@ -1,7 +1,7 @@
 /** The declaration for servers that fail a health check for a role, but do not report their own. */
 
+import { type Action, elsewhere, fix } from '@lvs/host/findings'
 import { flag } from '@lvs/plugin'
-import { type Action, elsewhere, fix } from '#core/action.ts'
 
 export function roleChecksOption(server: string) {
   return flag({

@@ -1,5 +1,5 @@
+import { type Action, elsewhere, inspect } from '@lvs/host/findings'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, elsewhere, inspect } from '#core/action.ts'
 
 export function findByMac(device: string, mac: string | undefined): Action {
   return inspect('Find the host by its MAC', `tcpdump -nei ${quoteWord(device)} ether host ${mac}`)

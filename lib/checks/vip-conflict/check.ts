@@ -1,4 +1,4 @@
-import { familyOf } from '#core/address.ts'
+import { familyOf } from '@lvs/host/addresses'
 import { type Check, defineMode } from '#runtime/check.ts'
 import { defineCheck } from '#runtime/suite.ts'
 import { allVipsOf, type ConflictFacts } from './facts.ts'

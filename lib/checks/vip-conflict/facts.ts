@@ -1,7 +1,5 @@
-import type { AdvertSender } from '#parsers/arp/advert.ts'
-import type { ArpRound } from '#parsers/arp/round.ts'
-import type { Neighbour } from '#parsers/host/neighbour.ts'
-import type { Failure, Outcome } from '#probe/outcome.ts'
+import type { AdvertSender, ArpRound, Neighbour } from '@lvs/host/network'
+import type { Failure, Outcome } from '@lvs/host/probes'
 
 /**
  * What the check has read and received.
@@ -126,4 +124,14 @@ export interface AdvertFacts {
   readonly interface: string
   readonly seconds: number
   readonly senders: Outcome<readonly AdvertSender[]>
+}
+
+/** True if two hosts responded with the same MAC, as two MASTERs of one virtual router do: each request got two responses. */
+export function isAnsweredTwice({ answers, sent }: ArpRound, mac: string): boolean {
+  if (sent === undefined || sent < 2) return false
+  const own = answers.filter(answer => answer.mac === mac)
+  if (own.some(({ request }) => request === undefined)) return own.length >= 2 * sent
+  // At a failover the new MASTER sends several packets without a request. They all follow one request.
+  const requests = Array.from({ length: sent }, (_, at) => at)
+  return requests.every(at => own.filter(({ request }) => request === at).length >= 2)
 }

@@ -1,9 +1,6 @@
+import type { Arping, Interface, Neighbour } from '@lvs/host/network'
+import type { Outcome, Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import type { Interface } from '#parsers/host/interface.ts'
-import type { Neighbour } from '#parsers/host/neighbour.ts'
-import type { Arping } from '#probe/host/arp.ts'
-import type { Outcome } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { InstanceFacts } from './facts.ts'
 import type { ConflictOptions } from './options.ts'
 

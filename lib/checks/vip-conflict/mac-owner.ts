@@ -1,11 +1,12 @@
 /** Identifies the director, real server or virtual router behind a MAC that responded for a VIP. */
 
+import { parseAddress } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { hostAt, type ProblemSubjects, thisHost } from '@lvs/host/findings'
+import { readVirtualMac } from '@lvs/host/network'
 import { clean, listSome, type Phrase, say } from '@lvs/plugin/text'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
-import { hostAt, listPhrases, thisHost } from '#core/phrase.ts'
-import { linkLocalOf, readVirtualMac } from '#parsers/arp/mac.ts'
+import { uniq } from 'es-toolkit/array'
+import { listPhrases } from '#core/phrase.ts'
 import { type ConflictFacts, type HostFacts, instanceOf, instancesOf } from './facts.ts'
 
 /** The host or the virtual router that a MAC belongs to. */
@@ -117,7 +118,7 @@ export function guessDirectors({ kind }: MacOwner, facts: ConflictFacts, device:
   const given = others.filter(({ isGiven }) => isGiven)
   const isKnown = (name: string): boolean =>
     others.some(host => host.name === name && host.macs.length > 0 && host.seenOn?.includes(device) !== false)
-  const names = unique((given.length > 0 ? given : others).map(({ name }) => name))
+  const names = uniq((given.length > 0 ? given : others).map(({ name }) => name))
   return names.filter(name => kind === 'virtual' || (kind === 'unknown' && !isKnown(name))).map(clean)
 }
 
@@ -139,4 +140,11 @@ export function mergeRouters(owners: readonly MacOwner[], { instances }: Conflic
   const ours = new Set(instances.map(({ vrid }) => vrid))
   const keyOf = ({ vrid, mac }: MacOwner) => (vrid !== undefined && ours.has(vrid) ? 'ours' : (vrid ?? mac))
   return groupAlike(owners, keyOf).map(([first]) => first)
+}
+
+/** The link-local address that an interface derives from its MAC (RFC 4291, appendix A): `fe80::200:5eff:fe00:5301`. */
+export function linkLocalOf(mac: string): string | undefined {
+  const [a = '', b, c, d, e, f] = mac.split(':')
+  const first = (Number.parseInt(a, 16) ^ 2).toString(16)
+  return parseAddress(`fe80::${first}${b}:${c}ff:fe${d}:${e}${f}`)?.text
 }

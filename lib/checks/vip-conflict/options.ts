@@ -1,3 +1,5 @@
+import { familyOf } from '@lvs/host/addresses'
+import { parseMac } from '@lvs/host/network'
 import {
   chosenFamily,
   type Given,
@@ -11,9 +13,7 @@ import {
 } from '@lvs/plugin'
 import { families } from '@lvs/plugin/runner'
 import { count } from '@lvs/plugin/text'
-import { familyOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { parseMac } from '#parsers/arp/mac.ts'
+import { uniq } from 'es-toolkit/array'
 import { address, host, interfaceName } from '#runtime/address-kinds.ts'
 import {
   checkConfigId,
@@ -68,6 +68,7 @@ const program: OptionValueType<string> = {
   parse: text => (/^(?:\/[^\0]+|[A-Za-z0-9][\w.+-]*)$/.test(text) ? text : undefined),
 }
 
+/** The option table of check_vip_conflict. */
 export const conflictOptions = {
   ...inSection('Target', {
     hostname: many(vip, {
@@ -183,7 +184,7 @@ function validateTime({ hostname, count: requests, listen, timeout }: ConflictOp
 
 /** The VIPs of the command line, then those of --config, each once. */
 export function listVips(options: ConflictOptions, configured: readonly string[]): string[] {
-  return selectFamily(unique([...options.hostname, ...configured]), options)
+  return selectFamily(uniq([...options.hostname, ...configured]), options)
 }
 
 export function selectFamily(vips: readonly string[], options: ConflictOptions): string[] {

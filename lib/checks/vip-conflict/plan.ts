@@ -1,6 +1,6 @@
 /** Computes how long the requests for all VIPs take, and limits how many run at once. */
 
-import { Semaphore } from '#probe/semaphore.ts'
+import { Semaphore } from '@lvs/host/probes'
 
 /** The maximum number of VIPs that are probed at the same time. */
 const maxParallelVips = 100

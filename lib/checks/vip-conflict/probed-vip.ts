@@ -1,9 +1,9 @@
 /** Combines the ARP or neighbour discovery replies for one VIP with the hosts that they came from. */
 
+import { groupAlike } from '@lvs/host/data'
+import { type ArpRound, macsOf } from '@lvs/host/network'
 import { joinWords } from '@lvs/plugin/text'
-import { groupAlike } from '#core/group-alike.ts'
-import { type ArpRound, isAnsweredTwice, macsOf } from '#parsers/arp/round.ts'
-import { type ConflictFacts, instanceOf, type VipFacts, type VipPlace } from './facts.ts'
+import { type ConflictFacts, instanceOf, isAnsweredTwice, type VipFacts, type VipPlace } from './facts.ts'
 import { findOwner, listForeign, type MacOwner, mergeRouters } from './mac-owner.ts'
 import type { ConflictOptions } from './options.ts'
 

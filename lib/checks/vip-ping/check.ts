@@ -1,10 +1,10 @@
 import { type Check, defineMode } from '#runtime/check.ts'
 import { defineCheck } from '#runtime/suite.ts'
-import { judgePing } from './judge.ts'
-import { listPingLabels } from './labels.ts'
-import { pingIdle, pingOptions, validatePing } from './options.ts'
-import { planPing } from './plan.ts'
-import { pingRules } from './rules.ts'
+import { judgePing } from '#shared/ping/judge.ts'
+import { listPingLabels } from '#shared/ping/labels.ts'
+import { pingIdle, pingOptions, validatePing } from '#shared/ping/options.ts'
+import { planPing } from '#shared/ping/plan.ts'
+import { pingRules } from '#shared/ping/rules.ts'
 
 export const check: Check = defineCheck({
   name: 'check_vip_ping',

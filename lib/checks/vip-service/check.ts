@@ -1,18 +1,30 @@
-import { formatEndpoint } from '#core/endpoint.ts'
+import { formatEndpoint } from '@lvs/host/addresses'
 import { type Check, defineMode } from '#runtime/check.ts'
 import { defineCheck } from '#runtime/suite.ts'
-import type { DnsFacts } from './dns/facts.ts'
-import { type DnsGiven, dnsDeclined, dnsOptions, nameServerOf, validateDns } from './dns/options.ts'
-import type { ServiceAttempt, ServiceFacts } from './facts.ts'
-import { type HttpGiven, httpDeclined, httpOptions } from './http/options.ts'
-import { asksForPage, followsRedirects, hasTlsOnlyForHandshakes, portOf, usesTls } from './http/request.ts'
-import { validateHttp } from './http/validate.ts'
+import type { DnsFacts } from '#shared/requests/dns/facts.ts'
+import {
+  type DnsGiven,
+  dnsDeclined,
+  dnsOptions,
+  nameServerOf,
+  validateDns,
+} from '#shared/requests/dns/options.ts'
+import type { ServiceAttempt, ServiceFacts } from '#shared/requests/facts.ts'
+import { type HttpGiven, httpDeclined, httpOptions } from '#shared/requests/http/options.ts'
+import {
+  asksForPage,
+  followsRedirects,
+  hasTlsOnlyForHandshakes,
+  portOf,
+  usesTls,
+} from '#shared/requests/http/request.ts'
+import { validateHttp } from '#shared/requests/http/validate.ts'
+import type { ServiceOptions } from '#shared/requests/options.ts'
+import { rulesOfModes, serviceRules } from '#shared/requests/rules.ts'
+import { type TcpGiven, tcpOptions, validateTcp, vipOf } from '#shared/requests/tcp/options.ts'
+import { type UdpGiven, udpDeclined, udpOptions, validateUdp } from '#shared/requests/udp/options.ts'
 import { httpIdle, serviceIdle, tcpIdle, udpIdle } from './idle.ts'
 import { judgeDnsService, judgeHttpService, judgeTcpService, judgeUdpService } from './judge.ts'
-import type { ServiceOptions } from './options.ts'
-import { rulesOfModes, serviceRules } from './rules.ts'
-import { type TcpGiven, tcpOptions, validateTcp, vipOf } from './tcp/options.ts'
-import { type UdpGiven, udpDeclined, udpOptions, validateUdp } from './udp/options.ts'
 
 type Facts = ServiceFacts<ServiceAttempt>
 
@@ -73,6 +85,10 @@ const ofEachMode = {
   isLight: ({ config }: Pick<ServiceOptions, 'config'>): boolean => config === undefined,
 } as const
 
+/**
+ * check_vip_service: does a service answer through its VIP? Each protocol is a mode, because check_http and check_tcp use the same
+ * letters for different options. The user names the mode: a wrong guess from the port would cause a false alarm.
+ */
 export const check: Check = defineCheck({
   name: 'check_vip_service',
   service: 'VIP SERVICE',
@@ -107,7 +123,8 @@ export const check: Check = defineCheck({
         critical && Number.isFinite(critical.end) ? Math.floor(critical.end) + 1 : 0,
       idle: httpIdle,
       listRules: () => rulesOfModes.http,
-      gather: async (...given) => (await import('./http/gather/gather.ts')).gatherHttp(...given),
+      gather: async (...given) =>
+        (await import('#shared/requests/http/gather/gather.ts')).gatherHttp(...given),
       listLabels: listHttpLabels,
       judge: judgeHttpService,
     }),
@@ -126,7 +143,7 @@ export const check: Check = defineCheck({
       validate: validateTcp,
       idle: tcpIdle,
       listRules: () => rulesOfModes.tcp,
-      gather: async (...given) => (await import('./tcp/gather.ts')).gatherTcp(...given),
+      gather: async (...given) => (await import('#shared/requests/tcp/gather.ts')).gatherTcp(...given),
       listLabels: listTcpLabels,
       judge: judgeTcpService,
     }),
@@ -154,7 +171,7 @@ export const check: Check = defineCheck({
       validate: validateDns,
       idle: serviceIdle,
       listRules: () => rulesOfModes.dns,
-      gather: async (...given) => (await import('./dns/gather.ts')).gatherDns(...given),
+      gather: async (...given) => (await import('#shared/requests/dns/gather.ts')).gatherDns(...given),
       listLabels: listDnsLabels,
       judge: judgeDnsService,
     }),
@@ -178,7 +195,7 @@ export const check: Check = defineCheck({
       validate: validateUdp,
       idle: udpIdle,
       listRules: () => rulesOfModes.udp,
-      gather: async (...given) => (await import('./udp/gather.ts')).gatherUdp(...given),
+      gather: async (...given) => (await import('#shared/requests/udp/gather.ts')).gatherUdp(...given),
       listLabels: listUdpLabels,
       judge: judgeUdpService,
     }),

@@ -2,11 +2,16 @@
 
 import type { Given, IneffectiveOptions } from '@lvs/plugin'
 import { idleOnMetrics } from '@lvs/plugin/runner'
-import type { HttpGiven } from './http/options.ts'
-import { asksForPage, followsRedirects, hasTlsOnlyForHandshakes, usesTls } from './http/request.ts'
-import type { ServiceOptions, serviceOptions } from './options.ts'
-import { isVerified, type TcpGiven, usesLogin } from './tcp/options.ts'
-import { expectsAnswer, type UdpGiven } from './udp/options.ts'
+import type { HttpGiven } from '#shared/requests/http/options.ts'
+import {
+  asksForPage,
+  followsRedirects,
+  hasTlsOnlyForHandshakes,
+  usesTls,
+} from '#shared/requests/http/request.ts'
+import type { ServiceOptions, serviceOptions } from '#shared/requests/options.ts'
+import { isVerified, type TcpGiven, usesLogin } from '#shared/requests/tcp/options.ts'
+import { expectsAnswer, type UdpGiven } from '#shared/requests/udp/options.ts'
 
 /** The options without effect that all modes share. */
 export const serviceIdle: readonly IneffectiveOptions<

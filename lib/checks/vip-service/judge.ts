@@ -1,24 +1,23 @@
+import { familyOf, formatEndpoint, formatService, parseAddress, parseEndpoint } from '@lvs/host/addresses'
+import type { ProblemSubjects } from '@lvs/host/findings'
 import { group, statementsOf } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
 import { say } from '@lvs/plugin/text'
-import { familyOf, parseAddress } from '#core/address.ts'
-import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
-import { type ProblemSubjects, prefixLabels } from '#core/finding.ts'
+import { prefixLabels } from '#core/finding.ts'
 import type { RequestResult } from '#core/observed.ts'
-import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import { findOwnHostFault, isUnclaimed } from '#vip-ping/judge-own-host.ts'
+import { findOwnHostFault, isUnclaimed } from '#shared/ping/judge-own-host.ts'
 import {
   type AttemptVerdict,
   hasFailed,
   hostOf,
   nameVip,
   type RealServerVerdict,
-} from './connection/judge.ts'
-import { addDatabases } from './database/judge.ts'
-import type { DnsFacts } from './dns/facts.ts'
-import { judgeDns } from './dns/judge.ts'
-import { type DnsGiven, nameServerOf } from './dns/options.ts'
+} from '#shared/requests/connection/judge.ts'
+import { addDatabases } from '#shared/requests/database/judge.ts'
+import type { DnsFacts } from '#shared/requests/dns/facts.ts'
+import { judgeDns } from '#shared/requests/dns/judge.ts'
+import { type DnsGiven, nameServerOf } from '#shared/requests/dns/options.ts'
 import {
   failedToConnect,
   type HttpAttempt,
@@ -26,25 +25,25 @@ import {
   type ServiceFacts,
   type ServiceTarget,
   type TcpAttempt,
-} from './facts.ts'
-import { judgeHttp } from './http/judge.ts'
-import { adviseOnFlaws } from './http/judge-flaws.ts'
-import type { HttpGiven } from './http/options.ts'
-import { addressOf, portOf } from './http/request.ts'
-import { type ServiceOptions, withoutTls } from './options.ts'
-import { judgeRealServers } from './real-servers/judge.ts'
-import { report, withholdsAnswer } from './rules.ts'
-import { judgeTcp } from './tcp/judge.ts'
-import { type TcpGiven, vipOf } from './tcp/options.ts'
-import { addCertificates, withoutExpiry } from './tls/judge/all-certificates.ts'
-import { hasBadCertificate } from './tls/judge/certificate.ts'
-import { judgeSample, judgeSamples } from './tls/judge/old-certificates.ts'
-import type { UdpFacts } from './udp/facts.ts'
-import { judgeUdp } from './udp/judge.ts'
-import { nameCommonCause } from './udp/judge-datagrams.ts'
-import type { UdpGiven } from './udp/options.ts'
-import { findMedianTime, isRefusedOverUdp, judgeConnections } from './vip/judge/connections.ts'
-import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from './vip/judge/path.ts'
+} from '#shared/requests/facts.ts'
+import { judgeHttp } from '#shared/requests/http/judge.ts'
+import { adviseOnFlaws } from '#shared/requests/http/judge-flaws.ts'
+import type { HttpGiven } from '#shared/requests/http/options.ts'
+import { addressOf, portOf } from '#shared/requests/http/request.ts'
+import { type ServiceOptions, withoutTls } from '#shared/requests/options.ts'
+import { judgeRealServers } from '#shared/requests/real-servers/judge.ts'
+import { report, withholdsAnswer } from '#shared/requests/rules.ts'
+import { judgeTcp } from '#shared/requests/tcp/judge.ts'
+import { type TcpGiven, vipOf } from '#shared/requests/tcp/options.ts'
+import { addCertificates, withoutExpiry } from '#shared/requests/tls/judge/all-certificates.ts'
+import { hasBadCertificate } from '#shared/requests/tls/judge/certificate.ts'
+import { judgeSample, judgeSamples } from '#shared/requests/tls/judge/old-certificates.ts'
+import type { UdpFacts } from '#shared/requests/udp/facts.ts'
+import { judgeUdp } from '#shared/requests/udp/judge.ts'
+import { nameCommonCause } from '#shared/requests/udp/judge-datagrams.ts'
+import type { UdpGiven } from '#shared/requests/udp/options.ts'
+import { findMedianTime, isRefusedOverUdp, judgeConnections } from '#shared/requests/vip/judge/connections.ts'
+import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from '#shared/requests/vip/judge/path.ts'
 
 export function judgeHttpService(facts: ServiceFacts<HttpAttempt>, options: HttpGiven): Finding {
   const vip = { host: addressOf(options), port: portOf(options) }

@@ -1,13 +1,16 @@
-import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
+import type { LocalDirectorFacts } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
 import { judgeSenders } from '@lvs/checks/rules'
 import type { AdvertFilter } from '#wire/answer.ts'
-import { summarize } from './summarize.ts'
+import { summarize } from '#wire/summarize.ts'
 
 const maxDrops = 20
 
 /** Lists the senders whose multicast adverts the firewall of this director would drop. */
-export function describeAdvertFilter(facts: LocalFacts, options: DirectorOptions): AdvertFilter | undefined {
+export function describeAdvertFilter(
+  facts: LocalDirectorFacts,
+  options: DirectorOptions,
+): AdvertFilter | undefined {
   const { firewall = 'not asked', senders = [] } = facts.packetFilter ?? {}
   if (firewall === 'not asked' || !firewall.ok) return undefined
   const drops = judgeSenders(facts, options, firewall.value.ruleset, senders)

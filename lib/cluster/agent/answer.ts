@@ -1,12 +1,12 @@
 /** Builds the response of an agent to the status request of the monitoring host. */
 
-import { type Probes, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
+import { type Probes, waitAtMost, waitUntilIdle } from '@lvs/host/probes'
 import { exitCodes, type Gap } from '@lvs/plugin'
 import { renderFacts, stateDirectoryGap } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
-import { agentCommands } from '#site/options/agent-commands.ts'
-import type { ClusterOptions } from '#site/options/options.ts'
+import { agentCommands } from '#load/options/agent-commands.ts'
+import type { ClusterOptions } from '#load/options/options.ts'
 import { type Output, versionCall } from '#wire/outputs.ts'
 import type { SettingsSection } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'

@@ -1,14 +1,16 @@
-import { orderBy, parseEndpoint } from '@lvs/checks/core'
 import type { ServiceAttempt, ServiceFacts } from '@lvs/checks/facts'
 import type { ServiceOptions } from '@lvs/checks/options'
-import { findEarliestExpiry } from '@lvs/checks/probe'
+import type { FindingOf } from '@lvs/checks/rules'
 import type { Call } from '@lvs/checks/runtime'
+import { parseEndpoint } from '@lvs/host/addresses'
+import { orderBy } from '@lvs/host/data'
+import { findEarliestExpiry } from '@lvs/host/requests'
 import type { Range } from '@lvs/plugin'
 import { applyStates } from '@lvs/plugin/runner'
 import { shorten } from '@lvs/plugin/text'
-import type { Report } from '#wire/answer.ts'
 import type { CertificateChain } from '#wire/certificate.ts'
-import { summarize } from './summarize.ts'
+import type { Report } from '#wire/report.ts'
+import { summarize } from '#wire/summarize.ts'
 
 const untilExpired: Range = { start: 0, end: Infinity, inside: false }
 
@@ -28,7 +30,9 @@ export function summarizeCertificates(
   )
   const lenient = { ...call.values, certificate: { warning: untilExpired, critical: untilExpired } }
   const direct = [...realServers, ...handshakes.filter(({ isVip }) => !isVip)]
-  const rest = isExpiring ? summarize(applyStates(call, call.mode.judge(facts, lenient))) : undefined
+  const rest = isExpiring
+    ? summarize(applyStates(call, call.mode.judge(facts, lenient) as FindingOf))
+    : undefined
   return {
     certificateEnd: first?.end,
     certificates: {

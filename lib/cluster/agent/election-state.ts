@@ -3,12 +3,12 @@
  * and the log of keepalived.
  */
 
-import { findNamed } from '@lvs/checks/core'
-import type { LocalDirectorFacts as LocalFacts, LogFacts } from '@lvs/checks/facts'
-import { findLoaded, findStartTime } from '@lvs/checks/facts'
-import type { ElectionSettings, ScriptRefusal, Tracker, TrackingLog } from '@lvs/checks/parsers'
-import { valueIfOk } from '@lvs/checks/probe'
-import { findPriority } from '@lvs/checks/simulation'
+import { findLoaded, findStartTime, type LocalDirectorFacts, type LogFacts } from '@lvs/checks/facts'
+import { findNamed } from '@lvs/host/data'
+import type { ElectionSettings, Tracker } from '@lvs/host/keepalived-conf'
+import type { ScriptRefusal, TrackingLog } from '@lvs/host/log'
+import { valueIfOk } from '@lvs/host/probes'
+import { findPriority } from '@lvs/host/simulation'
 import type { InstanceElectionState, TrackerState } from '#wire/answer.ts'
 
 /** With more instances, no election state is sent, because the response of an agent must stay short. */
@@ -23,7 +23,7 @@ interface TrackerLogEvidence extends TrackingLog {
 }
 
 /** Returns the election state (priority and trackers) of each instance of this director, by instance name. */
-export function findElectionStates(facts: LocalFacts): Map<string, InstanceElectionState> {
+export function findElectionStates(facts: LocalDirectorFacts): Map<string, InstanceElectionState> {
   const instances = facts.expected.ok ? facts.expected.value.instances : []
   if (instances.length > maxInstances || findLoaded(facts, 0) !== 'yes') return new Map()
   const logged = readLogged(facts)
@@ -34,7 +34,7 @@ export function findElectionStates(facts: LocalFacts): Map<string, InstanceElect
   )
 }
 
-function readLogged(facts: LocalFacts): TrackerLogEvidence {
+function readLogged(facts: LocalDirectorFacts): TrackerLogEvidence {
   const log = valueIfOk(facts.log)
   const { tracking = { scripts: [], processes: [], priorities: [], refused: [] }, instances = [] } = log ?? {}
   const since = log?.knowsKeepalived === true && log.tracking !== undefined ? log.completeSince : undefined

@@ -3,19 +3,21 @@
  * its agent.
  */
 
-import { orderBy } from '@lvs/checks/core'
-import type { InstanceLog, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
+import type { InstanceLog, LocalDirectorFacts } from '@lvs/checks/facts'
+import { orderBy } from '@lvs/host/data'
 import {
-  externalCauseKinds,
   findReloads,
   findServerChanges,
   findTransitions,
+  isCrashOfOtherProgram,
   type LogLine,
   listLogErrorOnsets,
   type Reload,
-} from '@lvs/checks/parsers'
-import { isCrashOfOtherProgram, readLogOf, valueIfOk } from '@lvs/checks/probe'
+  readLogOf,
+} from '@lvs/host/log'
+import { valueIfOk } from '@lvs/host/probes'
 import { formatPhrase, shorten } from '@lvs/plugin/text'
+import { externalCauseKinds } from '#rules/cluster.ts'
 import type { InstanceHistory, LogEvent, LogHistory } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
 import type { Context } from './run-check.ts'
@@ -30,7 +32,7 @@ const repeatWindowMs = 10_000
 /** Returns the events on this director in the last `seconds`. */
 export async function readHistory(
   seconds: number,
-  director: LocalFacts,
+  director: LocalDirectorFacts,
   file: string | undefined,
   { probes, deadline }: Context,
 ): Promise<LogHistory> {
@@ -49,7 +51,7 @@ export async function readHistory(
 }
 
 /** Returns the events that check_lvs_director knows without the log: the boot, and the last change of a configuration file. */
-function listEventsWithoutLog({ now, uptime, expected }: LocalFacts): LogEvent[] {
+function listEventsWithoutLog({ now, uptime, expected }: LocalDirectorFacts): LogEvent[] {
   const newest = valueIfOk(expected)?.newest
   return [
     ...(uptime.ok ? [note(now - uptime.value * 1000, logNotes.boot)] : []),
@@ -110,7 +112,7 @@ const maxDisruptions = 200
 /** Summarizes what the log of this director shows about an instance. Returns undefined if the check cannot rely on the log. */
 export function describePast(
   name: string,
-  { log, now, keepalived }: LocalFacts,
+  { log, now, keepalived }: LocalDirectorFacts,
 ): InstanceHistory | undefined {
   if (log?.ok !== true || log.value.silence !== undefined || !log.value.knowsKeepalived) return undefined
   const { instances, completeSince } = log.value

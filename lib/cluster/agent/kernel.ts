@@ -1,26 +1,37 @@
 /** Reads the settings, connections and counters of IPVS from the kernel, for the response of a director's agent. */
 
-import { type NoteSource, reportSource } from '@lvs/checks/balancers'
-import { formatEndpoint, formatService, sumOf } from '@lvs/checks/core'
-import type { DriftFacts, ExpectedTableFacts, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
-import { withoutQueued } from '@lvs/checks/facts'
-import { formats, type IpvsConnection, parseConnections, type TableService } from '@lvs/checks/parsers'
+import { connectionList } from '@lvs/balancers/ipvs'
+import { type NoteSource, reportSource } from '@lvs/balancers/pools'
+import {
+  type DriftFacts,
+  type ExpectedTableFacts,
+  type LocalDirectorFacts,
+  withoutQueued,
+} from '@lvs/checks/facts'
+import { formatEndpoint, formatService } from '@lvs/host/addresses'
+import { undefinedIfEmpty } from '@lvs/host/data'
+import {
+  type ConnectionFingerprint,
+  type IpvsConnection,
+  parseConnections,
+  readServiceCounters,
+  summarizeConnections,
+  type TableService,
+} from '@lvs/host/ipvs'
+import { readSysctl } from '@lvs/host/network'
 import {
   type Failure,
-  hasNetAdmin,
+  formats,
   netDirectory,
   type Outcome,
   type Probes,
   readKernelFileStart,
-  readServiceCounters,
-  readSysctl,
   valueIfOk,
-} from '@lvs/checks/probe'
-import type { SimulatedIpvsState, VirtualServerConnections } from '@lvs/checks/simulation'
+} from '@lvs/host/probes'
+import type { SimulatedIpvsState, VirtualServerConnections } from '@lvs/host/simulation'
+import { hasNetAdmin } from '@lvs/host/system'
 import { withinSeconds } from '@lvs/plugin'
-import { connectionList } from '#balancers/ipvs/counts.ts'
-import { undefinedIfEmpty } from '#core/lists.ts'
-import { type ConnectionFingerprint, summarizeConnections } from '#parsers/ipvs/connection-sample.ts'
+import { sumBy } from 'es-toolkit/math'
 import type { HostView } from '#wire/answer.ts'
 import { type Context, secondsLeft } from './run-check.ts'
 
@@ -56,7 +67,7 @@ export async function readKernel(pid: number | undefined, probes: Probes): Promi
   const isWhole = text.value.length < sampleSize - maxLineLength
   const connections: IpvsConnection[] = parseConnections(text.value)
   const { prints, ...counts } = summarizeConnections(text.value, connections)
-  const templates: number = sumOf(counts.remembered, ([, clients]) => clients)
+  const templates: number = sumBy(counts.remembered, ([, clients]) => clients)
   const entries: number = text.value.split('\n').length - templates
   const sample = { isWhole, hasFingerprints: isWhole && prints !== undefined, ...counts }
   return { settings, sample, prints: isWhole ? prints : undefined, list: { connections, entries } }
@@ -73,7 +84,7 @@ function readList(pid: number | undefined, probes: Probes): Promise<Outcome<stri
  */
 export async function describeKernel(
   { table, expected }: DriftFacts,
-  director: LocalFacts | undefined,
+  director: LocalDirectorFacts | undefined,
   own: IpvsKernelState,
   probes: Probes,
 ): Promise<SimulatedIpvsState | undefined> {
@@ -91,7 +102,7 @@ export async function describeKernel(
 }
 
 /** True if the table is in another network namespace than this process. */
-function isTableElsewhere({ global }: ExpectedTableFacts, director: LocalFacts | undefined): boolean {
+function isTableElsewhere({ global }: ExpectedTableFacts, director: LocalDirectorFacts | undefined): boolean {
   return (
     global.ipvsNamespace !== undefined ||
     (director?.keepalived.ok === true && director.keepalived.value.running?.network === 'other')
@@ -133,7 +144,7 @@ function listLoads(
  */
 export async function gatherTraffic(
   { table, expected }: DriftFacts,
-  director: LocalFacts | undefined,
+  director: LocalDirectorFacts | undefined,
   own: IpvsKernelState & { readonly time: number },
   noteSource: NoteSource,
   { probes, deadline }: Context,
@@ -162,7 +173,7 @@ export async function gatherTraffic(
     noteSource(reportSource(connectionList, text))
     return undefined
   }
-  const { followConnections } = await import('#balancers/ipvs/traffic.ts')
+  const { followConnections } = await import('@lvs/balancers/ipvs')
   const all = await followConnections({ services, connections, time, oneIn, readAgain }, probes, deadline)
   return undefinedIfEmpty(all)
 }
@@ -175,7 +186,7 @@ const maxSeconds = 2
  */
 export async function gatherCounters(
   { table, expected }: DriftFacts,
-  director: LocalFacts | undefined,
+  director: LocalDirectorFacts | undefined,
   mayUseSudo: boolean,
   { probes, deadline }: Context,
 ): Promise<HostView['counters']> {

@@ -1,18 +1,12 @@
 /** Finds out from the NRPE configuration which checks the agent of this host runs. A call is the command line of one check. */
 
 import { basename, join } from 'node:path'
-import { unique } from '@lvs/checks/core'
-import {
-  type ConfigLocation,
-  listNames,
-  locateConfig,
-  type Probes,
-  readTextFile,
-  valueIfOk,
-} from '@lvs/checks/probe'
+import { listNames, readTextFile } from '@lvs/host/files'
+import { type ConfigLocation, locateConfig } from '@lvs/host/keepalived-conf'
+import { type Probes, valueIfOk } from '@lvs/host/probes'
 import { splitWords } from '@lvs/plugin/text'
-import { joinLists } from '#core/lists.ts'
-import type { NrpeConfig } from '#parsers/host/nrpe-config.ts'
+import { uniq } from 'es-toolkit/array'
+import type { NrpeConfig } from './nrpe-config.ts'
 import { type NrpeLine, parseNrpeLines, readNrpeLines } from './nrpe-lines.ts'
 
 const fileLimit = 4_000_000
@@ -56,7 +50,7 @@ async function list(directory: string, probes: Probes): Promise<string[]> {
   const inDirectories = entries
     .filter(path => !/\.cfg$|\/\.[^/]*$/.test(path))
     .map(path => list(path, probes))
-  return [...entries.filter(path => path.endsWith('.cfg')), ...(await joinLists(inDirectories))]
+  return [...entries.filter(path => path.endsWith('.cfg')), ...(await Promise.all(inDirectories)).flat()]
 }
 
 /** Returns the checks in the NRPE commands, each as the words of its command line. */
@@ -74,7 +68,7 @@ export function listCalls(commands: NrpeConfig['commands'], checks: readonly str
     line => !line.includes('$ARG') && !splitWords(line).includes('--agent'),
   )
   // One command line may have several names.
-  const calls: string[][] = listCommandCalls(Object.fromEntries(unique(own).entries()), checks)
+  const calls: string[][] = listCommandCalls(Object.fromEntries(uniq(own).entries()), checks)
   // The cluster tool has no services to which it could leave the pools.
   return calls.map(words => words.filter(word => word !== '--only-differences'))
 }

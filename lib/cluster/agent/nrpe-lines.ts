@@ -1,6 +1,6 @@
 /** Reads the configuration of NRPE with its includes, in the order in which NRPE reads it. */
 
-import { type NrpeConfig, parseNrpeConfig } from '#parsers/host/nrpe-config.ts'
+import { type NrpeConfig, parseNrpeConfig } from './nrpe-config.ts'
 
 export const nrpeMainFile: string = '/etc/nagios/nrpe.cfg'
 

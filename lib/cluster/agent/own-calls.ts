@@ -3,18 +3,18 @@
  * interfaces.
  */
 
-import { isLoopbackAddress } from '@lvs/checks/core'
 import { listOtherServers, noKeepalived } from '@lvs/checks/facts'
-import { defaultConfigs, type Interface, listVipsWithoutVrrp, type Model } from '@lvs/checks/parsers'
+import { isLoopbackAddress } from '@lvs/host/addresses'
+import { defaultConfigs } from '@lvs/host/keepalived'
 import {
   type ConfigLocation,
+  listVipsWithoutVrrp,
   locateConfig,
-  type Probes,
-  readInterfaces,
-  readLocalAddresses,
+  type Model,
   readModel,
-  valueIfOk,
-} from '@lvs/checks/probe'
+} from '@lvs/host/keepalived-conf'
+import { type Interface, readInterfaces, readLocalAddresses } from '@lvs/host/network'
+import { type Probes, valueIfOk } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { hasKeepalived, listCalls, listCallsOfDirector, readNrpe } from './nrpe-calls.ts'
 

@@ -3,48 +3,36 @@
  * model needs.
  */
 
-import { findProxies, limitSources, type NoteSource, type SourceReport } from '@lvs/checks/balancers'
-import {
-  addressesOf,
-  elsewhere,
-  familyOf,
-  formatEndpoint,
-  formatService,
-  inspect,
-  networkOf,
-  unique,
-  uniqueBy,
-  vipsOf,
-} from '@lvs/checks/core'
+import { connectionList } from '@lvs/balancers/ipvs'
+import { limitSources, type NoteSource, type SourceReport } from '@lvs/balancers/pools'
+import { findProxies } from '@lvs/balancers/proxy'
 import {
   compareFacts,
   type DirectorFacts,
   type DriftFacts,
-  type LocalDirectorFacts as LocalFacts,
+  isOfDirector,
+  type LocalDirectorFacts,
   listOwnServices,
   listSources,
   locateVips,
   type RealServerFacts,
 } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
-import {
-  type Outcome,
-  type Probes,
-  readHostName,
-  readLocalAddresses,
-  readSetting,
-  valueIfOk,
-  waitUntilIdle,
-} from '@lvs/checks/probe'
-import type { Link, TableRow } from '@lvs/checks/simulation'
+import { addressesOf, familyOf, formatEndpoint, formatService, networkOf, vipsOf } from '@lvs/host/addresses'
+import { undefinedIfEmpty, uniqueBy } from '@lvs/host/data'
+import { readHostName } from '@lvs/host/files'
+import { elsewhere, inspect } from '@lvs/host/findings'
+import { readLocalAddresses, readSetting } from '@lvs/host/network'
+import { type Outcome, type Probes, valueIfOk, waitUntilIdle } from '@lvs/host/probes'
+import type { Link, TableRow } from '@lvs/host/simulation'
 import { splitWords } from '@lvs/plugin/text'
-import { connectionList } from '#balancers/ipvs/counts.ts'
-import { undefinedIfEmpty } from '#core/lists.ts'
-import { runInTurns } from '#probe/concurrency.ts'
-import type { ClusterOptions } from '#site/options/options.ts'
-import { emptyLayout, listServices } from '#site/plan/layout.ts'
+import { uniq } from 'es-toolkit/array'
+import type { ClusterOptions } from '#load/options/options.ts'
+import { emptyLayout, listServices } from '#load/plan/layout.ts'
 import type { AdvertFilter, HostView, Instance } from '#wire/answer.ts'
 import type { Layout, VirtualService } from '#wire/layout.ts'
+import { describeFailure, toOwnReport } from '#wire/summarize.ts'
+import { runInTurns } from './concurrency.ts'
 import { findElectionStates } from './election-state.ts'
 import { describePast, readHistory } from './history.ts'
 import { describeKernel, gatherCounters, gatherTraffic, readKernel } from './kernel.ts'
@@ -63,7 +51,6 @@ import {
 } from './run-check.ts'
 import { watchSegments } from './segments.ts'
 import { gatherServedTraffic } from './served-traffic.ts'
-import { describeFailure, toOwnReport } from './summarize.ts'
 import { describeTunnelEnds, listTunnels } from './tunnels.ts'
 import { judgeUnits } from './units.ts'
 
@@ -192,7 +179,7 @@ const maxMacs = 100
  * It sends all addresses except the VIPs of VRRP, because only the monitoring host knows which of them are floating.
  */
 async function describeAddresses(
-  { expected, network, keepalived, ownVips }: LocalFacts,
+  { expected, network, keepalived, ownVips }: LocalDirectorFacts,
   { probes }: Context,
 ): Promise<Pick<HostView, 'addresses' | 'ownVips' | 'routed' | 'macs'>> {
   if (!expected.ok || !network.ok || valueIfOk(keepalived)?.running?.network === 'other') return {}
@@ -208,7 +195,7 @@ async function describeAddresses(
 }
 
 async function findAdvertFilter(
-  director: LocalFacts | undefined,
+  director: LocalDirectorFacts | undefined,
   checked: readonly CheckRun[],
 ): Promise<AdvertFilter | undefined> {
   if (director?.packetFilter?.senders === undefined) return undefined
@@ -217,7 +204,7 @@ async function findAdvertFilter(
   return (await import('./advert-filter.ts')).describeAdvertFilter(director, options as DirectorOptions)
 }
 
-async function findIgmpSenders(director: LocalFacts | undefined): Promise<string[] | undefined> {
+async function findIgmpSenders(director: LocalDirectorFacts | undefined): Promise<string[] | undefined> {
   if (
     !director?.expected.ok ||
     !director.expected.value.instances.some(instance => instance.ownInterface !== undefined)
@@ -227,7 +214,7 @@ async function findIgmpSenders(director: LocalFacts | undefined): Promise<string
 }
 
 function listReadiness(checked: readonly CheckRun[]): HostView['services'] {
-  const own = listRealServerFacts(checked).flatMap(({ local }) => (local?.ownVips === undefined ? [] : local))
+  const own = listRealServerFacts(checked).flatMap(({ local }) => (isOfDirector(local) ? local : []))
   return own.length === 0 ? undefined : own.flatMap(listOwnServices).map(({ listening: _, ...each }) => each)
 }
 
@@ -241,7 +228,7 @@ function findLogFile(checked: readonly CheckRun[]): string | undefined {
  * Without this, a failover would look as if two directors had a VIP, or none.
  */
 async function findMoved(
-  { network, keepalived }: LocalFacts,
+  { network, keepalived }: LocalDirectorFacts,
   before: Outcome<readonly string[]>,
   { probes }: Context,
 ): Promise<ReadonlySet<string>> {
@@ -254,7 +241,7 @@ async function findMoved(
   return held.difference(new Set(now.value)).union(arrived)
 }
 
-function listInstances(facts: LocalFacts, moved: ReadonlySet<string>): Instance[] | undefined {
+function listInstances(facts: LocalDirectorFacts, moved: ReadonlySet<string>): Instance[] | undefined {
   const { expected, network, keepalived, log } = facts
   if (!expected.ok || !network.ok) return undefined
   const isStopped = keepalived.ok && keepalived.value.running === undefined
@@ -324,7 +311,7 @@ function describeDirector(
     name,
     directors: [{ name, addresses: [] }],
     realServers: [...servers].map(address => ({ name: address, addresses: [address] })),
-    vips: unique(vips),
+    vips: uniq(vips),
     services,
   }
 }
@@ -342,7 +329,7 @@ function describeRealServer(name: string, facts: readonly RealServerFacts[]): La
   return {
     ...emptyLayout(name),
     realServers: [{ name, addresses: [name] }],
-    vips: unique(targets.flatMap(({ vip }) => vip ?? [])),
+    vips: uniq(targets.flatMap(({ vip }) => vip ?? [])),
     services: uniqueBy(services, ({ key }) => key),
   }
 }
@@ -354,7 +341,10 @@ const max = { links: 100, addresses: 200 }
  * Lists the interfaces that have IPv4 VIPs with a subnet, and the settings that decide whether the kernel removes several
  * VIPs together. No check needs them, so a failure only leaves them unknown.
  */
-async function describeLinks({ expected, network }: LocalFacts, probes: Probes): Promise<Link[] | undefined> {
+async function describeLinks(
+  { expected, network }: LocalDirectorFacts,
+  probes: Probes,
+): Promise<Link[] | undefined> {
   if (!expected.ok || !network.ok) return undefined
   const hasSubnet = ({ address, prefix = 32 }: { address: string; prefix?: number | undefined }) =>
     familyOf(address) === 4 && prefix < 32

@@ -1,13 +1,12 @@
 /** Handles the services that a director serves itself on a VIP, without IPVS. */
 
+import { listEntrances, listProxiedPorts } from '@lvs/balancers/proxy'
 import type { ServiceReadiness } from '@lvs/checks/facts'
-import { readSockets } from '@lvs/checks/probe'
+import { countConnections, readSockets } from '@lvs/host/network'
 import { worst } from '@lvs/plugin'
 import { splitWords } from '@lvs/plugin/text'
-import { listEntrances, listProxiedPorts } from '#balancers/proxy/entrances.ts'
-import { countConnections } from '#probe/connections.ts'
-import { agentCommands } from '#site/options/agent-commands.ts'
-import { listBoundServices } from '#site/plan/listeners.ts'
+import { agentCommands } from '#load/options/agent-commands.ts'
+import { listBoundServices } from '#load/plan/listeners.ts'
 import type { LocalService } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
 import { readAgentCalls, readNrpe } from './nrpe-calls.ts'

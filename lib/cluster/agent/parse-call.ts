@@ -1,8 +1,8 @@
-import { failure, type Outcome, type Probes, success } from '@lvs/checks/probe'
 import { openIniFiles, synonyms } from '@lvs/checks/runtime'
+import { failure, type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { OptionTable, OptionValues } from '@lvs/plugin'
 import { commonOptions, readFileWords } from '@lvs/plugin/runner'
-import { parseCommand } from '#core/command.ts'
+import { parseCommand } from '#load/options/command.ts'
 
 /** Parses the words of a --call of a check with one mode, with its --extra-opts. */
 export async function parseCall<T extends OptionTable>(

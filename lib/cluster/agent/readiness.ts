@@ -3,18 +3,18 @@
  * NRPE takes no arguments, so the server cannot learn its future services. It checks all that it could serve instead.
  */
 
-import { isLoopbackAddress, listPorts, orderBy } from '@lvs/checks/core'
 import { maxChecked, mayHaveNatRules } from '@lvs/checks/facts'
-import { parseLocalRoutes } from '@lvs/checks/parsers'
-import { queryIp, readInterfaces, readSockets } from '@lvs/checks/probe'
-import { runInTurns } from '#probe/concurrency.ts'
-import { emptyLayout } from '#site/plan/layout.ts'
+import { isLoopbackAddress, listPorts } from '@lvs/host/addresses'
+import { orderBy } from '@lvs/host/data'
+import { parseLocalRoutes, queryIp, readInterfaces, readSockets } from '@lvs/host/network'
+import { emptyLayout } from '#load/plan/layout.ts'
 import type { HostView } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { describeFailure } from '#wire/summarize.ts'
 import { writeAnswer } from '#wire/write-answer.ts'
+import { runInTurns } from './concurrency.ts'
 import { findOwnCalls, listVips } from './own-calls.ts'
 import { type Context, listRealServerFacts, runCheck } from './run-check.ts'
-import { describeFailure } from './summarize.ts'
 import { describeTunnelEnds } from './tunnels.ts'
 
 const check = 'check_lvs_realserver'

@@ -1,9 +1,10 @@
 /** Runs a single check inside this process, and turns its result into a report for the cluster snapshot. */
 
-import { type Action, fix, hasNamed } from '@lvs/checks/core'
 import type { RealServerFacts } from '@lvs/checks/facts'
-import type { Probes } from '@lvs/checks/probe'
 import { type Check, describeTarget, type Examined } from '@lvs/checks/runtime'
+import { hasNamed, undefinedIfEmpty } from '@lvs/host/data'
+import { type Action, fix } from '@lvs/host/findings'
+import type { Probes } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
 import {
   commonOptions,
@@ -18,12 +19,11 @@ import {
   type Result,
 } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import { undefinedIfEmpty } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
-import type { Report } from '#wire/answer.ts'
+import type { Report } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { summarize } from '#wire/summarize.ts'
 import { summarizeCertificates } from './certificates.ts'
-import { summarize } from './summarize.ts'
 
 /** The checks by name. */
 export type CheckLoaders = Readonly<Record<string, () => Promise<Check>>>

@@ -1,21 +1,16 @@
 /** Measures the TCP retransmissions of this host. If there are many, it finds out whether a single client explains them. */
 
-import {
-  type CounterReading,
-  findImpact,
-  findProxies,
-  followCounters,
-  type NoteSource,
-  splitAddress,
-  type Traffic,
-} from '@lvs/checks/balancers'
-import { orderBy, sumOf } from '@lvs/checks/core'
-import { formats, isUnanswered } from '@lvs/checks/parsers'
-import { readKernelCounters, readNeighbours, readProgramOutput, valueIfOk } from '@lvs/checks/probe'
+import { type NoteSource, splitAddress } from '@lvs/balancers/pools'
+import { findProxies } from '@lvs/balancers/proxy'
+import { type CounterReading, findImpact, followCounters, type Traffic } from '@lvs/balancers/traffic'
+import { orderBy } from '@lvs/host/data'
+import { isUnanswered, readKernelCounters, readNeighbours } from '@lvs/host/network'
+import { formats, readProgramOutput, valueIfOk } from '@lvs/host/probes'
 import { remaining } from '@lvs/plugin'
-import { resentLimits } from '#balancers/traffic/thresholds.ts'
-import { type PeerSegments, parsePeerSegments } from '#parsers/host/resources.ts'
+import { sumBy } from 'es-toolkit/math'
+import { resentLimits } from '#rules/traffic-thresholds.ts'
 import type { Segments } from '#wire/traffic.ts'
+import { type PeerSegments, parsePeerSegments } from './resources/parse.ts'
 import type { Context } from './run-check.ts'
 
 const sample = { size: 56, packets: 150, interval: 0.01, seconds: 3 }
@@ -102,7 +97,7 @@ async function gatherLossEvidence(
     .flatMap(pool => pool.servers)
   const servers = new Set([...realServers, ...backends.map(({ address }) => splitAddress(address).host)])
   const [worst, ...others]: PeerSegments[] = parsePeerSegments(valueIfOk(output) ?? '')
-  const sum = (key: 'sent' | 'resent'): number => sumOf(others, other => other[key])
+  const sum = (key: 'sent' | 'resent'): number => sumBy(others, other => other[key])
   const neighbours: string[] = (valueIfOk(known) ?? [])
     .filter(({ mac, state, address }) => mac && !isUnanswered(state) && !address.startsWith('fe80:'))
     .toSorted(orderBy(({ updated }) => updated ?? 0))

@@ -1,11 +1,10 @@
 /** Measures on a real server how its clients were served. With DR and TUN, the director does not see the responses. */
 
-import type { NoteSource } from '@lvs/checks/balancers'
-import { formatEndpoint, uniqueBy } from '@lvs/checks/core'
-import type { RealServerFacts } from '@lvs/checks/facts'
-import { socketEndpointOf } from '@lvs/checks/facts'
-import type { ServedPort } from '#balancers/proxy/served.ts'
-import { undefinedIfEmpty } from '#core/lists.ts'
+import type { NoteSource } from '@lvs/balancers/pools'
+import type { ServedPort } from '@lvs/balancers/proxy'
+import { isOfDirector, type RealServerFacts, socketEndpointOf } from '@lvs/checks/facts'
+import { formatEndpoint } from '@lvs/host/addresses'
+import { undefinedIfEmpty, uniqueBy } from '@lvs/host/data'
 import type { HostView } from '#wire/answer.ts'
 import type { Context } from './run-check.ts'
 
@@ -17,7 +16,7 @@ export async function gatherServedTraffic(
   { probes, deadline }: Context,
 ): Promise<HostView['served']> {
   const targets = facts.flatMap(({ local }) =>
-    local?.expected.ok === true && local.ownVips === undefined ? local.expected.value.targets : [],
+    local?.expected.ok === true && !isOfDirector(local) ? local.expected.value.targets : [],
   )
   const ports = targets.flatMap((target): ServedPort | [] => {
     const { method, vip, service, redirect } = target
@@ -27,7 +26,7 @@ export async function gatherServedTraffic(
     return { key, address, port: socket.port }
   })
   if (ports.length === 0) return undefined
-  const { readServedTraffic } = await import('#balancers/proxy/served.ts')
+  const { readServedTraffic } = await import('@lvs/balancers/proxy')
   const distinct: ServedPort[] = uniqueBy(ports, ({ key }) => key)
   const all = await readServedTraffic(distinct.slice(0, maxPorts), noteSource, probes, deadline)
   return undefinedIfEmpty(all)

@@ -1,10 +1,12 @@
 /** Describes both ends of the LVS tunnels (TUN), so that the monitoring host can compare them. */
 
-import { addressesOf, formatService, groupAlike, unique } from '@lvs/checks/core'
-import type { DriftFacts, RealServerFacts } from '@lvs/checks/facts'
-import { findAbsentVips, listTunnelDevices } from '@lvs/checks/facts'
-import { servicesOf } from '@lvs/checks/parsers'
-import { readFouPorts, valueIfOk } from '@lvs/checks/probe'
+import { type DriftFacts, findAbsentVips, listTunnelDevices, type RealServerFacts } from '@lvs/checks/facts'
+import { addressesOf, formatService } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { servicesOf } from '@lvs/host/keepalived-conf'
+import { readFouPorts } from '@lvs/host/network'
+import { valueIfOk } from '@lvs/host/probes'
+import { uniq } from 'es-toolkit/array'
 import type { SentTunnel, TunnelEnds } from '#wire/tunnels.ts'
 import type { Context } from './run-check.ts'
 
@@ -32,7 +34,7 @@ export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined 
   if (groups.length === 0) return undefined
   return groups.slice(0, max.groups).map(same => ({
     ...same[0].way,
-    vips: unique(same.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))),
+    vips: uniq(same.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))),
     services: same.map(({ service }) => formatService(service)),
   }))
 }

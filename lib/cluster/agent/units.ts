@@ -1,12 +1,12 @@
 /** Finds the systemd units of a director that run, but are not enabled at boot. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { type Action, keepalivedUnit, orElse, runCommand, thisHost, uniqueBy } from '@lvs/checks/core'
 import type { LocalDirectorFacts } from '@lvs/checks/facts'
-import { findBootStartBlocker } from '@lvs/checks/probe'
 import { adviseDeclaration, byNameServer, mayBeSetUp, takeoverDeclaration } from '@lvs/checks/rules'
+import { uniqueBy } from '@lvs/host/data'
+import { type Action, orElse, runCommand, thisHost } from '@lvs/host/findings'
+import { findBootStartBlocker, keepalivedUnit } from '@lvs/host/system'
 import { quoteWord, say } from '@lvs/plugin/text'
-import { joinLists } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { type CheckRun, type Context, listRealServerFacts } from './run-check.ts'
@@ -33,7 +33,7 @@ export async function judgeUnits(
     const variant: string = unit.replace(/\W/g, '-').slice(0, 60)
     return [report('not-enabled', text, { variant, values: { unit }, actions })]
   })
-  return joinLists(found)
+  return Promise.all(found).then(lists => lists.flat())
 }
 
 /** Lists the units of the local services, except those that start at a failover according to a run or the user. */

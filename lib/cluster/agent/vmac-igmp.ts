@@ -3,9 +3,10 @@
  * keepalived adds a firewall rule that stops these reports, but only at its start.
  */
 
-import { familyOf, namesOf } from '@lvs/checks/core'
-import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
-import { betweenDirectors, mayStop, outboundHooks } from '@lvs/checks/parsers'
+import type { LocalDirectorFacts } from '@lvs/checks/facts'
+import { familyOf } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
+import { betweenDirectors, mayStop, outboundHooks } from '@lvs/host/firewall'
 
 const report = {
   ...betweenDirectors,
@@ -16,7 +17,7 @@ const report = {
 } as const
 
 /** Returns the instances whose IGMP reports certainly pass the firewall, or undefined if a part of the firewall is unknown. */
-export function listIgmpSenders({ expected, packetFilter }: LocalFacts): string[] | undefined {
+export function listIgmpSenders({ expected, packetFilter }: LocalDirectorFacts): string[] | undefined {
   const { firewall = 'not asked' } = packetFilter ?? {}
   if (!expected.ok) return undefined
   const sending = expected.value.instances.filter(

@@ -1,5 +1,6 @@
 import { type Check, defineCheck, defineMode, parts } from '@lvs/checks/runtime'
 import { state, worst } from '@lvs/plugin'
+import { clusterExamples, clusterIdle, clusterOptions, validateCluster } from '#load/options/options.ts'
 import { ignoreExpiring } from '#model/certificates.ts'
 import type { makeCluster } from '#model/cluster.ts'
 import type { gatherRelay } from '#relay/gather.ts'
@@ -12,8 +13,7 @@ import { judgeOverload } from '#report/notifications/hold.ts'
 import { judgeNumbered } from '#report/notifications/numbered.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
-import { loadAlarmState, saveAlarmState } from '#saved-alarm-state.ts'
-import { clusterExamples, clusterIdle, clusterOptions, validateCluster } from '#site/options/options.ts'
+import { loadAlarmState, saveAlarmState } from '#save/alarm-state.ts'
 import { withMemory } from '#wire/alarm-state.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { writeAnswer } from '#wire/write-answer.ts'
@@ -46,7 +46,7 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
         validate: validateCluster,
         idle: clusterIdle,
         gather: async (options, probes, deadline) => {
-          const { gatherCluster } = await import('#gather.ts')
+          const { gatherCluster } = await import('#run/gather.ts')
           const memory: string | undefined = await loadAlarmState(options, probes)
           return { ...(await gatherCluster(parts, withMemory(options, memory), probes, deadline)), memory }
         },

@@ -1,10 +1,10 @@
 import { type Check, defineCheck, defineMode, parts } from '@lvs/checks/runtime'
+import { failoverIdle, failoverOptions, validateFailover } from '#load/options/failover-options.ts'
+import { clusterExamples } from '#load/options/options.ts'
 import { makeCluster } from '#model/cluster.ts'
 import { judgeFailover } from '#report/failover-check.ts'
 import { listFailoverLabels } from '#report/labels.ts'
 import { failoverRules } from '#rules/failover.ts'
-import { failoverIdle, failoverOptions, validateFailover } from '#site/options/failover-options.ts'
-import { clusterExamples } from '#site/options/options.ts'
 
 /** check_lvs_failover: would clients still be served if one thing failed now? */
 export const check: Check = defineCheck({
@@ -23,7 +23,7 @@ export const check: Check = defineCheck({
       ],
       validate: validateFailover,
       idle: failoverIdle,
-      gather: async (...given) => (await import('#gather.ts')).gatherFailover(parts, ...given),
+      gather: async (...given) => (await import('#run/gather.ts')).gatherFailover(parts, ...given),
       selectFacts: ({ snapshot }) => snapshot,
       listLabels: listFailoverLabels,
       judge: ({ snapshot, cluster }) => judgeFailover(cluster ?? makeCluster(snapshot)),

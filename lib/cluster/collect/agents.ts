@@ -1,27 +1,21 @@
 /** Queries the agents of the directors and real servers from the monitoring host, and gives up early on hosts that are down. */
 
-import {
-  buildNrpeVersionRequest,
-  type Failure,
-  failure,
-  type Outcome,
-  success,
-  waitAtMost,
-} from '@lvs/checks/probe'
-import type { Site } from '@lvs/objects/site'
-import { findOwnPort } from '@lvs/objects/site'
+import { type Failure, failure, type Outcome, success, waitAtMost } from '@lvs/host/probes'
+import { buildNrpeVersionRequest } from '@lvs/host/requests'
+import { findOwnPort, type Site } from '@lvs/objects/site'
 import { chosenFamily, withinSeconds } from '@lvs/plugin'
 import { quoteWords } from '@lvs/plugin/text'
 import { type Context, findSince, secondsLeft } from '#agent/run-check.ts'
-import type { ConfiguredDirector } from '#site/file/directors.ts'
-import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
-import type { ClusterOptions } from '#site/options/options.ts'
-import type { ClusterHost, ClusterPlan } from '#site/plan/cluster-plan.ts'
-import type { HostView, Report } from '#wire/answer.ts'
+import type { ConfiguredDirector } from '#load/file/directors.ts'
+import { agentCommands, agentWords } from '#load/options/agent-commands.ts'
+import type { ClusterOptions } from '#load/options/options.ts'
+import type { ClusterHost, ClusterPlan } from '#load/plan/cluster-plan.ts'
+import type { HostView } from '#wire/answer.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
 import { splitAnswers } from '#wire/envelope.ts'
 import { readStoredList } from '#wire/fields.ts'
 import { readAnswer } from '#wire/read-answer.ts'
+import type { Report } from '#wire/report.ts'
 import { sectionsSchema } from '#wire/settings/schema.ts'
 import type { MoreAnswers } from '#wire/write-answer.ts'
 import { estimateQueue } from './ssh.ts'

@@ -1,7 +1,7 @@
 /** Builds the keys under which the state directory keeps the files of a cluster. */
 
 import { resolve } from 'node:path'
-import { checksum } from '@lvs/checks/core'
+import { checksum } from '@lvs/host/data'
 import {
   nameFile,
   openStored,
@@ -9,8 +9,8 @@ import {
   type StateFileDeclaration,
   type StateFileProbes,
   type StoredFile,
-} from '@lvs/checks/probe'
-import type { DirectorsOptions } from '#site/options/directors-options.ts'
+} from '@lvs/host/state'
+import type { DirectorsOptions } from '#load/options/directors-options.ts'
 
 export type ClusterKey = Pick<DirectorsOptions, 'site' | 'ssh-option'>
 

@@ -1,50 +1,38 @@
 import { resolve } from 'node:path'
-import { fitToDirectors } from '@lvs/checks/advice'
 import {
-  aboutAll,
-  daemon,
-  elsewhere,
-  fix,
-  formatEndpoint,
-  formatService,
-  type Hint,
+  type Finding as CheckFinding,
+  compareModels,
+  fitToDirectors,
+  joinDifferences,
   listLimit,
-  namesOf,
-  orderBy,
-  type ProblemSubjects,
-  parseEndpoint,
-  unique,
-} from '@lvs/checks/core'
+  type PeerDifference,
+  stateOf,
+  toFinding,
+} from '@lvs/checks/rules'
+import { formatEndpoint, formatService, parseEndpoint } from '@lvs/host/addresses'
+import { namesOf, orderBy, undefinedIfEmpty } from '@lvs/host/data'
+import { aboutAll, daemon, elsewhere, fix, type Hint, type ProblemSubjects } from '@lvs/host/findings'
 import {
   type DescribedInstance,
   type DescribedModel,
   type DescribedVirtualServer,
   servicesOf,
-} from '@lvs/checks/parsers'
-import {
-  type Finding as CheckFinding,
-  compareModels,
-  joinDifferences,
-  type PeerDifference,
-  stateOf,
-  toFinding,
-} from '@lvs/checks/rules'
+} from '@lvs/host/keepalived-conf'
 import { hasOnlyCopies, listVirtualServices, vipsOf } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { formatSiteKey } from '@lvs/objects/site'
+import { formatSiteKey, type Site } from '@lvs/objects/site'
 import { group, severity, state } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
 import { formatPhrase } from '@lvs/plugin/text'
-import { summarize } from '#agent/summarize.ts'
-import { undefinedIfEmpty } from '#core/lists.ts'
+import { uniq } from 'es-toolkit/array'
+import type { ConfiguredDirector, DirectorSource } from '#load/file/directors.ts'
+import { findOutdated } from '#load/file/read-copy.ts'
+import { listStates } from '#load/file/site-options.ts'
+import type { ClusterPlan } from '#load/plan/cluster-plan.ts'
+import { listBoundPorts } from '#load/plan/local-calls.ts'
 import type { Finding } from '#rules/findings.ts'
-import type { ConfiguredDirector, DirectorSource } from '#site/file/directors.ts'
-import { findOutdated } from '#site/file/read-copy.ts'
-import { listStates } from '#site/file/site-options.ts'
-import type { ClusterPlan } from '#site/plan/cluster-plan.ts'
-import { listBoundPorts } from '#site/plan/local-calls.ts'
-import type { Report } from '#wire/answer.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
+import type { Report } from '#wire/report.ts'
+import { summarize } from '#wire/summarize.ts'
 import type { AgentContext, AskedCluster } from './agents.ts'
 
 /** Compares the descriptions of the directors with each other, with their copies, and with the site file. */
@@ -121,7 +109,7 @@ function findIgnoredFile(directors: readonly ConfiguredDirector[]): CollectionEr
 function findMismatch({ mismatches }: ClusterPlan): CollectionError | undefined {
   const lost = mismatches.flatMap(mismatch => mismatch.lost ?? [])
   if (lost.length > 0) {
-    const vips = unique(lost.map(({ host }) => host))
+    const vips = uniq(lost.map(({ host }) => host))
     const entries = [
       ...lost.flatMap(each => (each.port === undefined ? [] : formatSiteKey(each))),
       ...vips.filter(vip => lost.every(({ host, port }) => host !== vip || port === undefined)),

@@ -1,24 +1,15 @@
 /** Turns the error output of check_nrpe or ssh into a reason why an agent gives no response, with a hint on what to do. */
 
-import {
-  type Action,
-  type DistributionFamily,
-  elsewhere,
-  fix,
-  formatForDistribution,
-  type Hint,
-  inspect,
-  namesOf,
-  orElse,
-} from '@lvs/checks/core'
-import { redactToolMessage } from '@lvs/checks/parsers'
-import { type CommandResult, type Failure, failure } from '@lvs/checks/probe'
+import { namesOf, undefinedIfEmpty } from '@lvs/host/data'
+import { type Action, elsewhere, fix, type Hint, inspect, orElse } from '@lvs/host/findings'
+import { type CommandResult, type Failure, failure } from '@lvs/host/probes'
+import { redactToolMessage } from '@lvs/host/secrets'
+import { type DistributionFamily, formatForDistribution } from '@lvs/host/system'
 import { emptySite, findSshPort, findSshUser, type Site, setupKey } from '@lvs/objects/site'
 import { overload } from '@lvs/plugin/runner'
 import { quote, quoteWord, quoteWords, shorten } from '@lvs/plugin/text'
-import { undefinedIfEmpty } from '#core/lists.ts'
-import { sshService } from '#core/ssh-call.ts'
 import { lastLine } from '#wire/envelope.ts'
+import { sshService } from '#wire/ssh-call.ts'
 import { type Jump, locateFailure } from './jump-host.ts'
 import { isDropped, type SshLogin } from './ssh.ts'
 

@@ -1,13 +1,14 @@
 /** Finds the results that a failover during the run has made outdated, so that their checks can run again. */
 
-import { addressesOf, formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import type { ServiceReadiness } from '@lvs/checks/facts'
-import { pause } from '@lvs/checks/probe'
+import { addressesOf, formatEndpoint, parseEndpoint } from '@lvs/host/addresses'
+import { pause } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { secondsLeft } from '#agent/run-check.ts'
-import type { HostView, Report } from '#wire/answer.ts'
+import type { HostView } from '#wire/answer.ts'
 import { isUnsettled } from '#wire/floating.ts'
 import type { Layout } from '#wire/layout.ts'
+import type { Report } from '#wire/report.ts'
 import type { AgentResults } from './agents.ts'
 
 /** Runs the checks again whose results `isOld` selects, and returns all results. */

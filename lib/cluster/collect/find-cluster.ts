@@ -1,6 +1,6 @@
-import { failure, type Probes } from '@lvs/checks/probe'
+import { failure, type Probes } from '@lvs/host/probes'
 import type { Context } from '#agent/run-check.ts'
-import { readCluster } from '#site/file/read-cluster.ts'
+import { readCluster } from '#load/file/read-cluster.ts'
 import { type FoundCluster, Survey, type SurveyContext } from './survey.ts'
 
 interface FindClusterOptions {

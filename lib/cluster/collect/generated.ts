@@ -1,12 +1,13 @@
 import { resolve } from 'node:path'
-import { openStored, type Probes } from '@lvs/checks/probe'
+import type { Probes } from '@lvs/host/probes'
+import { openStored } from '@lvs/host/state'
 import { quoteWords } from '@lvs/plugin/text'
-import { clusterFiles } from '#probe/stored-files.ts'
-import { nameCluster } from '#site/options/command-line.ts'
-import { compareGenerated } from '#site/options/generated-option.ts'
-import type { ClusterOptions } from '#site/options/options.ts'
+import { nameCluster } from '#load/options/command-line.ts'
+import { compareGenerated } from '#load/options/generated-option.ts'
+import type { ClusterOptions } from '#load/options/options.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { clusterFiles } from '#wire/stored-files.ts'
 import { nameInCache } from './cluster-keys.ts'
 
 /**

@@ -1,10 +1,10 @@
 /** Lets a director run a health check that it has not loaded yet. */
 
-import { formatEndpoint } from '@lvs/checks/core'
+import { formatEndpoint } from '@lvs/host/addresses'
 import { hideInChecker, type KnownChecker } from '@lvs/objects/plan'
 import { shorten } from '@lvs/plugin/text'
 import * as z from 'zod'
-import { makeEdition } from '#parsers/keepalived/without-secrets.ts'
+import { makeEdition } from '#wire/description/without-secrets.ts'
 import { readEnvelope } from '#wire/envelope.ts'
 import type { NamedHost } from '#wire/layout.ts'
 import { callAgent, type TransportContext } from './transport.ts'

@@ -3,9 +3,8 @@
  * host has failed.
  */
 
-import type { Probes } from '@lvs/checks/probe'
-import type { Site } from '@lvs/objects/site'
-import { parseTypedHost } from '@lvs/objects/site'
+import type { Probes } from '@lvs/host/probes'
+import { parseTypedHost, type Site } from '@lvs/objects/site'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWords } from '@lvs/plugin/text'
 

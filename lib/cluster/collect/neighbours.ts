@@ -1,7 +1,7 @@
 /** If a VIP fails, the neighbour table of this host shows to which director its packets go. */
 
-import { isPermanent, type Neighbour } from '@lvs/checks/parsers'
-import { readNeighbours, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
+import { isPermanent, type Neighbour, readNeighbours } from '@lvs/host/network'
+import { waitAtMost, waitUntilIdle } from '@lvs/host/probes'
 import type { HostView } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
 import type { VipNeighbour } from '#wire/snapshot.ts'

@@ -1,11 +1,11 @@
 /** Asks the agent of a host whether it is ready for services that it does not have yet. */
 
 import type { CheckedVip } from '@lvs/checks/facts'
-import { failure, type Outcome, success } from '@lvs/checks/probe'
+import { failure, type Outcome, success } from '@lvs/host/probes'
 import { type CheckCall, dropSwitchedOff, valuesOf, withFirewall, wordsOf } from '@lvs/objects/plan'
 import { withinSeconds } from '@lvs/plugin'
 import { secondsLeft } from '#agent/run-check.ts'
-import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
+import { agentCommands, agentWords } from '#load/options/agent-commands.ts'
 import type { HostView } from '#wire/answer.ts'
 import { readAnswer } from '#wire/read-answer.ts'
 import { type AgentContext, probeNrpePort } from './agents.ts'

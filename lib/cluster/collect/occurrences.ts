@@ -1,13 +1,13 @@
 /** Loads the occurrences of earlier runs. */
 
-import { checksum } from '@lvs/checks/core'
-import { joinOccurrenceFiles } from '@lvs/checks/migrations'
-import { findOwnId, type StateFileProbes, type StoredFile } from '@lvs/checks/probe'
+import { checksum } from '@lvs/host/data'
+import { findOwnId, type StateFileProbes, type StoredFile } from '@lvs/host/state'
 import * as z from 'zod'
-import { clusterFiles } from '#probe/stored-files.ts'
-import { type ClusterOptions, isService, type StatusOptions } from '#site/options/options.ts'
+import { type ClusterOptions, isService, type StatusOptions } from '#load/options/options.ts'
+import { joinOccurrenceFiles } from '#migrate/occurrences.ts'
 import { type Occurrence, type Occurrences, occurrencesSchema } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { clusterFiles } from '#wire/stored-files.ts'
 import { type ClusterKey, openOfCluster } from './cluster-keys.ts'
 
 type Layout = Snapshot['layout']

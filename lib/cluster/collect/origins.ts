@@ -1,9 +1,9 @@
-import { unique } from '@lvs/checks/core'
+import { undefinedIfEmpty } from '@lvs/host/data'
 import { vipsOf } from '@lvs/objects/plan'
-import { undefinedIfEmpty } from '#core/lists.ts'
-import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
-import type { ConfiguredDirector } from '#site/file/directors.ts'
-import { listLocalPorts } from '#site/plan/listeners.ts'
+import { uniq } from 'es-toolkit/array'
+import type { ConfiguredDirector } from '#load/file/directors.ts'
+import { listLocalPorts } from '#load/plan/listeners.ts'
+import { withoutSecrets } from '#wire/description/without-secrets.ts'
 import type { ConfigurationOrigin, DirectorConfiguration } from '#wire/snapshot.ts'
 
 /** Lists for each director where its configuration comes from: the director itself, an earlier response, or a copy. */
@@ -26,7 +26,7 @@ export function listOrigins(directors: readonly ConfiguredDirector[]): Configura
       age,
       silence: silence?.text,
       strangers: undefinedIfEmpty(strangers),
-      ports: open.length === 0 ? undefined : unique(open.map(({ port }) => port)),
+      ports: open.length === 0 ? undefined : uniq(open.map(({ port }) => port)),
       isAlone: isAlone || undefined,
     }
   })

@@ -2,21 +2,23 @@
  * Finds out whether the monitoring host itself is cut off.
  * If no host responds, its own link and router show on which side the fault is.
  */
-import { familyOf, inspect } from '@lvs/checks/core'
-import { isRunning, isUnanswered } from '@lvs/checks/parsers'
+import { familyOf } from '@lvs/host/addresses'
+import { inspect } from '@lvs/host/findings'
 import {
+  isRunning,
+  isUnanswered,
   matchRoute,
   probeNeighbourMacs,
   readDefaultRoutes,
   readInterfaces,
   readNeighbours,
-} from '@lvs/checks/probe'
+} from '@lvs/host/network'
 import { quoteWord } from '@lvs/plugin/text'
 import { type Context, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
-import { describeFailure } from '#agent/summarize.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Report } from '#wire/answer.ts'
+import type { Report } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { describeFailure } from '#wire/summarize.ts'
 
 /** The kernel needs up to 8 s to give up an old neighbour entry. */
 const maxPings: number = 10

@@ -7,11 +7,11 @@ import { type CheckCall, type Checks, commandOf, protocolOf, systemOf, valuesOf 
 import { formatSiteKey } from '@lvs/objects/site'
 import { splitWords } from '@lvs/plugin/text'
 import { type CheckRun, runCheck } from '#agent/run-check.ts'
+import type { ClusterHost, ClusterPlan } from '#load/plan/cluster-plan.ts'
+import { nameOf } from '#load/plan/plan-layout.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { ClusterHost, ClusterPlan } from '#site/plan/cluster-plan.ts'
-import { nameOf } from '#site/plan/plan-layout.ts'
-import type { Report } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
+import type { Report } from '#wire/report.ts'
 import { type AgentContext, type AgentResults, askHost } from './agents.ts'
 
 type Scope = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>

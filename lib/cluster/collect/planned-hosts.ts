@@ -1,11 +1,13 @@
-import { namesOf, parseEndpoint, unique } from '@lvs/checks/core'
+import { parseEndpoint } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
 import { advise, quote } from '@lvs/plugin/text'
-import { describeFailure } from '#agent/summarize.ts'
-import type { ClusterOptions } from '#site/options/options.ts'
+import { uniq } from 'es-toolkit/array'
+import type { ClusterOptions } from '#load/options/options.ts'
 import type { NamedHost } from '#wire/layout.ts'
 import { listPrograms } from '#wire/list-programs.ts'
 import type { SentProgram } from '#wire/program.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { describeFailure } from '#wire/summarize.ts'
 
 /**
  * Finds the hosts of --planned and --downtimes in the cluster. Only a name that a person has typed must be known: a
@@ -47,7 +49,7 @@ export function findPlannedHosts(
     return [names.get(word) ?? [], namesOf(behind), websites.has(word) ? word : []].flat()
   }
   const unknown = planned.find(each => findAll(each).length === 0)
-  if (unknown === undefined) return { planned: unique([...planned, ...downtimes].flatMap(findAll)) }
+  if (unknown === undefined) return { planned: uniq([...planned, ...downtimes].flatMap(findAll)) }
   const known: string[] = [...namesOf(hosts), ...websites]
   const advice = advise(unknown, known, 'lvs-checks status shows their names')
   return { problem: describeFailure(`--planned: unknown host ${quote(unknown)}, ${advice}`) }
@@ -58,6 +60,6 @@ function listBehindProxies(programs: readonly SentProgram[]): NamedHost[] {
   const servers = programs.flatMap(({ pools }) => pools.flatMap(pool => pool.servers))
   return [...Map.groupBy(servers, ({ name }) => name)].map(([name, same]) => ({
     name,
-    addresses: unique(same.flatMap(({ address }) => [address, parseEndpoint(address)?.host ?? address])),
+    addresses: uniq(same.flatMap(({ address }) => [address, parseEndpoint(address)?.host ?? address])),
   }))
 }

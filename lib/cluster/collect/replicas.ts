@@ -1,10 +1,11 @@
 /** Combines what the databases, their leaders and Patroni show about each replica. It does no I/O. */
 
-import { isPaused, type Pool, type Server, splitAddress } from '@lvs/checks/balancers'
-import { formatEndpoint, groupAlike, namesOf, parseAddress, type Replication } from '@lvs/checks/core'
+import { isPaused, type Pool, type Server, splitAddress } from '@lvs/balancers/pools'
 import type { DatabaseResult } from '@lvs/checks/facts'
-import { undefinedIfEmpty } from '#core/lists.ts'
-import { AddressIndex } from '#site/plan/address-index.ts'
+import { formatEndpoint, parseAddress } from '@lvs/host/addresses'
+import { groupAlike, namesOf, undefinedIfEmpty } from '@lvs/host/data'
+import type { Replication } from '@lvs/host/requests'
+import { AddressIndex } from '#load/plan/address-index.ts'
 import { listPools, listPrograms } from '#wire/list-programs.ts'
 import { identifyReplica, isCurrent, isWaitingReplica } from '#wire/occurrence-times.ts'
 import type { Occurrences } from '#wire/occurrences.ts'

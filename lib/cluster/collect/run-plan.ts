@@ -6,37 +6,33 @@
 import {
   continueTraffic,
   keyOfServer,
+  listByServer,
   loadTraffic,
   roundSeconds,
+  type ServerTraffic,
   slowMs,
   type TimeBucket,
-} from '@lvs/checks/balancers'
-import { formatEndpoint, unique } from '@lvs/checks/core'
-import { type DirectResult, failedToConnect, type ServiceAttempt, type ServiceFacts } from '@lvs/checks/facts'
-import {
-  handleEvents,
-  type Probes,
-  pause,
-  Semaphore,
-  type Target,
-  waitAtMost,
-  waitUntilIdle,
-} from '@lvs/checks/probe'
+} from '@lvs/balancers/traffic'
+import { failedToConnect, type ServiceAttempt, type ServiceFacts } from '@lvs/checks/facts'
 import { describeTarget } from '@lvs/checks/runtime'
+import { formatEndpoint } from '@lvs/host/addresses'
+import { handleEvents, type Probes, pause, Semaphore, waitAtMost, waitUntilIdle } from '@lvs/host/probes'
+import type { DirectResult, Target } from '@lvs/host/requests'
 import { type CheckCall, type Checks, checkOf, commandOf } from '@lvs/objects/plan'
 import { limitWaiting, readCall, type Timer } from '@lvs/plugin/runner'
+import { uniq } from 'es-toolkit/array'
+import { runInTurns } from '#agent/concurrency.ts'
 import { type CheckRun, runCheck, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
-import { listByServer, type ServerTraffic } from '#balancers/traffic/select.ts'
-import { runInTurns } from '#probe/concurrency.ts'
+import { hasTimedService } from '#load/file/site-options.ts'
+import { agentCommands, agentWords } from '#load/options/agent-commands.ts'
+import { AddressIndex } from '#load/plan/address-index.ts'
+import type { ClusterHost, ClusterPlan } from '#load/plan/cluster-plan.ts'
+import { nameOf } from '#load/plan/plan-layout.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { hasTimedService } from '#site/file/site-options.ts'
-import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
-import { AddressIndex } from '#site/plan/address-index.ts'
-import type { ClusterHost, ClusterPlan } from '#site/plan/cluster-plan.ts'
-import { nameOf } from '#site/plan/plan-layout.ts'
-import type { HostView, Report } from '#wire/answer.ts'
+import type { HostView } from '#wire/answer.ts'
 import type { Layout, VirtualService } from '#wire/layout.ts'
 import { readAnswer } from '#wire/read-answer.ts'
+import type { Report } from '#wire/report.ts'
 import type { DirectAnswer } from '#wire/snapshot.ts'
 import type { AgentContext, AgentResults } from './agents.ts'
 import { nameInCache } from './cluster-keys.ts'
@@ -196,7 +192,7 @@ function findSuspects(heard: readonly AgentResults[], index: AddressIndex): stri
   const behind = subjects.flatMap(({ servers, services = [] }) =>
     servers !== undefined ? [] : [...services].flatMap(service => listHosts(service, index)),
   )
-  return unique([...subjects.flatMap(({ servers = [] }) => [...servers]), ...behind])
+  return uniq([...subjects.flatMap(({ servers = [] }) => [...servers]), ...behind])
 }
 
 function listHosts(service: VirtualService | undefined, index: AddressIndex): string[] {

@@ -4,11 +4,12 @@
  * So a run that hangs or is killed only costs logins.
  */
 
-import { openStored, type Probes } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
+import type { Probes } from '@lvs/host/probes'
+import { openStored } from '@lvs/host/state'
 import type { Deadline } from '@lvs/plugin'
-import { clusterFiles } from '#probe/stored-files.ts'
-import type { Sharing } from '#site/options/sharing.ts'
+import type { Sharing } from '#load/options/sharing.ts'
+import { clusterFiles } from '#wire/stored-files.ts'
 import { type ClusterKey, identifyCluster, nameInCache } from './cluster-keys.ts'
 
 /** A point in time by two clocks. The uptime never jumps, but it stands still in a paused virtual machine. */

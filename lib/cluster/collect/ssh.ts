@@ -1,10 +1,9 @@
-import { sshVariable } from '@lvs/checks/core'
-import { type CommandOutcome, type Probes, pause, Semaphore, waitAtMost } from '@lvs/checks/probe'
-import type { Site } from '@lvs/objects/site'
-import { acceptsSetup, findSshUser, locateHostKeys, setupUser } from '@lvs/objects/site'
+import { type CommandOutcome, type Probes, pause, Semaphore, waitAtMost } from '@lvs/host/probes'
+import { sshVariable } from '@lvs/host/system'
+import { acceptsSetup, findSshUser, locateHostKeys, type Site, setupUser } from '@lvs/objects/site'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
-import { listSetupKeys } from '#site/file/setup-keys.ts'
+import { listSetupKeys } from '#load/file/setup-keys.ts'
 import { addCredentials, type Jump, listJumps, locateFailure, writeProxyCommand } from './jump-host.ts'
 
 /** How this user logs in to one host. */

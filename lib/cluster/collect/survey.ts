@@ -3,26 +3,28 @@
  * For a director that does not respond, it uses the last saved description or a copy of keepalived.conf.
  */
 
-import { orderBy, unique } from '@lvs/checks/core'
+import { orderBy } from '@lvs/host/data'
 import {
   type DescribedModel,
   type DescribedVirtualServer,
   findTwinMarks,
   isOwnServer,
   matchInstances,
-} from '@lvs/checks/parsers'
-import { type Failure, failure, type Outcome, openStored, waitAtMost } from '@lvs/checks/probe'
+} from '@lvs/host/keepalived-conf'
+import { type Failure, failure, type Outcome, waitAtMost } from '@lvs/host/probes'
+import { openStored } from '@lvs/host/state'
 import { callOfDescription, nameDirectors, vipsOf } from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
-import { clusterFiles } from '#probe/stored-files.ts'
-import { type DirectorSource, undescribed } from '#site/file/directors.ts'
-import { hasTimedService } from '#site/file/site-options.ts'
-import { agentCommands, describeWords } from '#site/options/agent-commands.ts'
-import type { DirectorsOptions } from '#site/options/directors-options.ts'
-import type { ClusterHost } from '#site/plan/cluster-plan.ts'
-import { selectOtherServers } from '#site/plan/other-servers.ts'
+import { uniq } from 'es-toolkit/array'
+import { type DirectorSource, undescribed } from '#load/file/directors.ts'
+import { hasTimedService } from '#load/file/site-options.ts'
+import { agentCommands, describeWords } from '#load/options/agent-commands.ts'
+import type { DirectorsOptions } from '#load/options/directors-options.ts'
+import type { ClusterHost } from '#load/plan/cluster-plan.ts'
+import { selectOtherServers } from '#load/plan/other-servers.ts'
 import type { Description } from '#wire/description/description.ts'
 import { type ModelCache, readDescription } from '#wire/description/read.ts'
+import { clusterFiles } from '#wire/stored-files.ts'
 import { nameInCache } from './cluster-keys.ts'
 import { callAgent, type TransportContext } from './transport.ts'
 
@@ -273,7 +275,7 @@ export class Survey {
         .filter(each => !description?.addresses.includes(each) && !each.startsWith('fe80:')),
     )
     const [longest = []] = lists.toSorted(orderBy(each => -each.length))
-    const peers = unique(longest).slice(0, maxDirectors - 1)
+    const peers = uniq(longest).slice(0, maxDirectors - 1)
     this.#entries = this.#entries.filter(({ isPeer, address }) => !isPeer || peers.includes(address))
     const added = peers.filter(peer => !this.#entries.some(entry => entry.isPeer && entry.address === peer))
     await Promise.all(

@@ -3,11 +3,11 @@
  * Only the agents know the names of websites.
  */
 
-import { matchesName } from '@lvs/checks/balancers'
-import { namesOf, unique, uniqueBy } from '@lvs/checks/core'
-import type { Site } from '@lvs/objects/site'
-import { isGiven, type SiteTraffic, toSiteKey } from '@lvs/objects/site'
+import { matchesName } from '@lvs/balancers/pools'
+import { namesOf, uniqueBy } from '@lvs/host/data'
+import { isGiven, type Site, type SiteTraffic, toSiteKey } from '@lvs/objects/site'
 import { advise } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { listPrograms } from '#wire/list-programs.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { TrafficSetting } from '#wire/traffic.ts'
@@ -30,7 +30,7 @@ export function placeTrafficSettings(
   const known: (readonly string[])[] = programs
     .flatMap(program => program.websites ?? [])
     .map(({ names }) => names)
-  const pools: string[] = unique(programs.flatMap(program => namesOf(program.pools)))
+  const pools: string[] = uniq(programs.flatMap(program => namesOf(program.pools)))
   const keys: string[] = layout.services.map(({ key }) => key)
   const all: TrafficSetting[] = [
     ...convert(undefined, traffic),
@@ -85,7 +85,7 @@ function convert(of: string | undefined, given: SiteTraffic | undefined): Traffi
 }
 
 function adviseOnWebsites(entries: Entries, websites: readonly string[], pools: readonly string[]): string[] {
-  const names: string[] = unique(websites.map(name => name.toLowerCase()))
+  const names: string[] = uniq(websites.map(name => name.toLowerCase()))
   const exact = new Set([...names, ...pools.map(name => name.toLowerCase())])
   const unknown: string | undefined = entries
     .keys()

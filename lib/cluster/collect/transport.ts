@@ -1,25 +1,18 @@
 /** Calls the agent of a host by NRPE or ssh, and parses its response. */
 
-import { type DistributionFamily, elsewhere, fix, type Hint, outputLimits, unique } from '@lvs/checks/core'
-import {
-  type CommandResult,
-  type Failure,
-  failure,
-  findCheckNrpe,
-  isCutByNrpe,
-  type Outcome,
-  pluginDirectories,
-  runNrpe,
-  success,
-} from '@lvs/checks/probe'
+import { outputLimits } from '@lvs/host/data'
+import { elsewhere, fix, type Hint } from '@lvs/host/findings'
+import { type CommandResult, type Failure, failure, type Outcome, success } from '@lvs/host/probes'
+import { findCheckNrpe, isCutByNrpe, pluginDirectories, runNrpe } from '@lvs/host/requests'
+import type { DistributionFamily } from '@lvs/host/system'
 import { systemOf } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { narrowToHost } from '@lvs/objects/site'
+import { narrowToHost, type Site } from '@lvs/objects/site'
 import { chosenFamily } from '@lvs/plugin'
 import { formatSize } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { type Context, secondsLeft } from '#agent/run-check.ts'
-import { suggestSiteFile } from '#site/file/read-cluster.ts'
-import type { DirectorsOptions } from '#site/options/directors-options.ts'
+import { suggestSiteFile } from '#load/file/read-cluster.ts'
+import type { DirectorsOptions } from '#load/options/directors-options.ts'
 import { describeSilence, explainNrpe, explainSsh, unresolved } from './explain.ts'
 import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
 
@@ -144,7 +137,7 @@ async function explainLimit({ stdout }: CommandResult): Promise<Failure | undefi
 }
 
 function listPluginDirectories({ nrpe }: Site): string[] {
-  return unique([nrpe.plugins ?? [], pluginDirectories].flat())
+  return uniq([nrpe.plugins ?? [], pluginDirectories].flat())
 }
 
 function familyWords(options: TransportContext['options']): string[] {

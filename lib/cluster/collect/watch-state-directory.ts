@@ -1,4 +1,4 @@
-import type { Failure, Outcome, Probes } from '@lvs/checks/probe'
+import type { Failure, Outcome, Probes } from '@lvs/host/probes'
 import type { Gap } from '@lvs/plugin'
 import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { formatHint } from '@lvs/plugin/text'

@@ -1,4 +1,4 @@
-import type { Probes } from '@lvs/checks/probe'
+import type { Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 
 /** Runs a program, and returns its trimmed output. Returns undefined unless it exits with 0. */

@@ -1,14 +1,14 @@
 /** Tells a network fault from a dead host: a host that does not respond to one peer may show elsewhere that it is running. */
 
-import { locateDefect } from '@lvs/checks/balancers'
-import { unique } from '@lvs/checks/core'
-import { listAllHosts } from '#core/lists.ts'
+import { locateDefect } from '@lvs/balancers/pools'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnanswered } from '#model/normalize/out-of-reach.ts'
 import type { Service } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
+import { listAllHosts } from '#wire/all-hosts.ts'
 import type { CutOff } from './details.ts'
 
 /** More silent hosts than this have a common cause, so no sign of life is searched for. */
@@ -19,7 +19,7 @@ const maxSilent = 20
  * hosts do not respond, and each of them shows a sign of life elsewhere.
  */
 export function findCutOff({ cause, alike }: Fault, cluster: Cluster): CutOff | undefined {
-  const hosts: string[] = unique(alike.flatMap(listSilent))
+  const hosts: string[] = uniq(alike.flatMap(listSilent))
   const signs = hosts.length > maxSilent ? [] : hosts.map(name => findSignOfLife(name, cluster))
   const [sign] = signs
   if (sign === undefined || signs.includes(undefined)) return undefined

@@ -3,9 +3,10 @@
  * This is the part of check_lvs_failover that `status` and `--about redundancy` report.
  */
 
-import { isPaused } from '@lvs/checks/balancers'
-import { fix, namesOf } from '@lvs/checks/core'
-import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
+import { isPaused } from '@lvs/balancers/pools'
+import { isListedInExplains } from '@lvs/checks/rules'
+import { namesOf } from '@lvs/host/data'
+import { type ClusterComponent, fix } from '@lvs/host/findings'
 import {
   findPriority,
   isSameTracker,
@@ -13,7 +14,7 @@ import {
   type SimulatedCluster,
   type SimulatedDirector,
   simulateEvent,
-} from '@lvs/checks/simulation'
+} from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'

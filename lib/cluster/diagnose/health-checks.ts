@@ -1,9 +1,9 @@
+import { keyForClients } from '#load/plan/address-index.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import type { Service } from '#model/parts.ts'
 import { doClientsNotice, isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { keyForClients } from '#site/plan/address-index.ts'
 import type { ConfiguredServer, HealthCheck, PageRequest } from '#wire/layout.ts'
 import type { HealthCheckDifference, HealthCheckDisagreement } from './details.ts'
 

@@ -1,7 +1,8 @@
 /** Advises how a corrected keepalived.conf gets loaded on the directors. */
 
-import { fitToDirectors } from '@lvs/checks/advice'
-import { type Action, daemon, fix, type Hint, orderBy, type ProblemSubjects } from '@lvs/checks/core'
+import { fitToDirectors } from '@lvs/checks/rules'
+import { orderBy } from '@lvs/host/data'
+import { type Action, daemon, fix, type Hint, type ProblemSubjects } from '@lvs/host/findings'
 import { formatHint } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'

@@ -1,8 +1,11 @@
 /** Chooses what to inspect if a failure has no known cause. */
 
-import { formatLogCommand } from '@lvs/checks/balancers'
-import { type Action, inspect, namesOf, shortenKey, unique } from '@lvs/checks/core'
+import { formatLogCommand } from '@lvs/balancers/pools'
+import { shortenKey } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
+import { type Action, inspect } from '@lvs/host/findings'
 import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { chooseSsCommand } from '#model/names.ts'
 import { isUnanswered, type PlacedAction, type Problem } from '#model/problem.ts'
@@ -26,7 +29,7 @@ export function listPlacesToInspect(
   const [service] = failing[0]?.services ?? []
   const holding = findVip(vip).holders
   const directors = holding.length > 0 ? holding : namesOf(cluster.directors)
-  const servers = unique(
+  const servers = uniq(
     failing.flatMap(({ services = [] }) => [...services].flatMap(service => index.serversOf(service))),
   )
   const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`

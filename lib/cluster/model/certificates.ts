@@ -3,12 +3,12 @@
  * websites.
  */
 
-import { groupAlike } from '@lvs/checks/core'
+import { groupAlike } from '@lvs/host/data'
 import type { State } from '@lvs/plugin'
-import { AddressIndex } from '#site/plan/address-index.ts'
-import type { Report } from '#wire/answer.ts'
+import { AddressIndex } from '#load/plan/address-index.ts'
 import type { Certificate, CertificateChain } from '#wire/certificate.ts'
 import type { VirtualService } from '#wire/layout.ts'
+import type { Report } from '#wire/report.ts'
 import type { DirectAnswer, Snapshot } from '#wire/snapshot.ts'
 import { findLimits, isExpiring } from '#wire/website-answers.ts'
 

@@ -3,14 +3,14 @@
  * evidence, and groups them by cause.
  */
 
-import { unique } from '@lvs/checks/core'
-import { type SimulatedCluster, simulateHealthyStart } from '@lvs/checks/simulation'
+import { type SimulatedCluster, simulateHealthyStart } from '@lvs/host/simulation'
 import { toSiteKey } from '@lvs/objects/site'
 import { type Gap, type State, worst } from '@lvs/plugin'
 import type { Measured } from '@lvs/plugin/runner'
-import type { Report } from '#wire/answer.ts'
+import { uniq } from 'es-toolkit/array'
 import type { Certificate } from '#wire/certificate.ts'
 import type { Occurrence, TakeoverTimes } from '#wire/occurrences.ts'
+import type { Report } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listAllCertificates } from './certificates.ts'
 import { evaluate } from './evaluate/rules.ts'
@@ -179,7 +179,7 @@ export function assumeHealthyHosts(cluster: Cluster): Cluster {
   const directors = cluster.directors.map(({ name, model }) => ({
     name,
     model,
-    addresses: unique(model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? [])),
+    addresses: uniq(model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? [])),
   }))
   return {
     ...cluster,

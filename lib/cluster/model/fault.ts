@@ -1,6 +1,5 @@
-import type { locateDefect, Server } from '@lvs/checks/balancers'
-import type { ProblemSubjects } from '@lvs/checks/core'
-import type { Impact } from '@lvs/checks/rules'
+import type { locateDefect, Server } from '@lvs/balancers/pools'
+import type { Impact, ProblemSubjects } from '@lvs/host/findings'
 import type { State } from '@lvs/plugin'
 import type { Service } from './parts.ts'
 import type { Problem } from './problem.ts'

@@ -1,8 +1,9 @@
 /** Decides whether the firewall of a director drops the VRRP adverts of another director. */
 
-import { findNamed } from '@lvs/checks/core'
-import { type AddressRange, contains, readAddressRange } from '@lvs/checks/parsers'
-import type { HostView, Instance, SentProblem } from '#wire/answer.ts'
+import { findNamed } from '@lvs/host/data'
+import { type AddressRange, contains, readAddressRange } from '@lvs/host/firewall'
+import type { HostView, Instance } from '#wire/answer.ts'
+import type { SentProblem } from '#wire/report.ts'
 
 /**
  * Returns the problems of a firewall that drops the adverts of another director.

@@ -1,12 +1,13 @@
 /** Builds the directors and real servers of the cluster model from the results in a snapshot. */
 
-import type { OwnProgram } from '@lvs/checks/balancers'
-import { findNamed, namesOf } from '@lvs/checks/core'
+import type { OwnProgram } from '@lvs/balancers/pools'
 import type { FailingTracker, ObservedFacts } from '@lvs/checks/facts'
-import { joinObserved } from '#core/observed.ts'
-import { undescribed } from '#site/file/directors.ts'
-import type { HostView, Instance, Report } from '#wire/answer.ts'
+import { findNamed, namesOf } from '@lvs/host/data'
+import { undescribed } from '#load/file/directors.ts'
+import type { HostView, Instance } from '#wire/answer.ts'
 import type { NamedHost } from '#wire/layout.ts'
+import { joinObserved } from '#wire/merge-observed.ts'
+import type { Report } from '#wire/report.ts'
 import type { DirectorConfiguration, Snapshot } from '#wire/snapshot.ts'
 import { listAdvertDrops } from './filtered-adverts.ts'
 import {

@@ -3,16 +3,17 @@
  * passes on that director, and fails on each follower on purpose.
  */
 
-import { extractValues, namesOf, unique } from '@lvs/checks/core'
-import type { DescribedInstance, DescribedModel } from '@lvs/checks/parsers'
-import type { TrackerRef } from '@lvs/checks/simulation'
+import { namesOf } from '@lvs/host/data'
+import type { DescribedInstance, DescribedModel } from '@lvs/host/keepalived-conf'
+import type { TrackerRef } from '@lvs/host/simulation'
+import { uniq } from 'es-toolkit/array'
 import type { Instance } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from './filtered-adverts.ts'
 import type { Director, LeaderCandidate, Leadership } from './parts.ts'
 
 export function findLeaderships({ leaderScripts }: Snapshot, directors: readonly Director[]): Leadership[] {
-  return unique(leaderScripts).map(script => ({
+  return uniq(leaderScripts ?? []).map(script => ({
     script,
     members: directors.flatMap(director => readCandidate(director, script) ?? []),
   }))
@@ -25,7 +26,9 @@ export function listFollowers(
 ): DescribedInstance[] {
   const tracks = ({ trackScripts }: Pick<DescribedInstance, 'trackScripts'>): boolean =>
     trackScripts.some(({ value }) => value === script)
-  const grouped = new Set(syncGroups.filter(tracks).flatMap(({ members }) => extractValues(members)))
+  const grouped = new Set(
+    syncGroups.filter(tracks).flatMap(({ members }) => members.map(({ value }) => value)),
+  )
   return instances.filter(instance => tracks(instance) || grouped.has(instance.name))
 }
 

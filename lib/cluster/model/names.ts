@@ -1,8 +1,9 @@
 /** How the sentence of a problem names the parts of a cluster. */
 
-import { partsOf, shortenKey } from '@lvs/checks/core'
+import { shortenKey } from '@lvs/host/addresses'
+import { partsOf } from '@lvs/host/findings'
 import { formatPhrase, type Placeholder, tidy } from '@lvs/plugin/text'
-import { keyForClients } from '#site/plan/address-index.ts'
+import { keyForClients } from '#load/plan/address-index.ts'
 import type { VirtualService } from '#wire/layout.ts'
 import type { ClusterParts } from './parts.ts'
 import type { Problem } from './problem.ts'

@@ -1,16 +1,18 @@
 /** The types of the parts of a cluster, each with what is configured and what was observed. */
 
-import type { Balancer, OwnProgram, Tree } from '@lvs/checks/balancers'
-import type { DirectResult, FailingTracker } from '@lvs/checks/facts'
-import type { DescribedModel } from '@lvs/checks/parsers'
-import type { SimulatedIpvsState, TableRow } from '@lvs/checks/simulation'
+import type { Balancer, OwnProgram, Tree } from '@lvs/balancers/pools'
+import type { FailingTracker } from '@lvs/checks/facts'
+import type { DescribedModel } from '@lvs/host/keepalived-conf'
+import type { DirectResult } from '@lvs/host/requests'
+import type { SimulatedIpvsState, TableRow } from '@lvs/host/simulation'
 import type { FloatingAddress } from '@lvs/objects/plan'
+import type { AddressIndex } from '#load/plan/address-index.ts'
 import type { KnownValues } from '#rules/findings.ts'
-import type { AddressIndex } from '#site/plan/address-index.ts'
-import type { HostView, Instance, LocalService, LogHistory, SentProblem } from '#wire/answer.ts'
+import type { HostView, Instance, LocalService, LogHistory } from '#wire/answer.ts'
 import type { Description } from '#wire/description/description.ts'
 import type { ConfiguredInstance, ConfiguredServer, NamedHost, VirtualService } from '#wire/layout.ts'
 import type { Replica } from '#wire/replication.ts'
+import type { SentProblem } from '#wire/report.ts'
 import type { ConfigurationOrigin, DirectAnswer, DirectorConfiguration } from '#wire/snapshot.ts'
 
 /** A value that a run may or may not have observed. To read it, the caller must say what holds if it is unknown. */

@@ -1,13 +1,13 @@
-import { type Action, type ProblemSubjects, unique } from '@lvs/checks/core'
-import type { CausalLinks, EvidenceBasis, Impact } from '@lvs/checks/rules'
+import type { Action, CausalLinks, EvidenceBasis, Impact, ProblemSubjects } from '@lvs/host/findings'
 import type { State } from '@lvs/plugin'
 import type { Phrase } from '@lvs/plugin/text'
-import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
+import { uniq } from 'es-toolkit/array'
+import type { Subjects } from '#load/plan/address-index.ts'
 import type { ConcernId, ConcernValues } from '#rules/concerns.ts'
 import type { KnownValues, RuleId } from '#rules/findings.ts'
 import { findLinks, findRule, hasTrait } from '#rules/rule-index.ts'
-import type { Subjects } from '#site/plan/address-index.ts'
-import type { Report } from '#wire/answer.ts'
+import { minSecondsForNotification } from '#rules/traffic-thresholds.ts'
+import type { Report } from '#wire/report.ts'
 import type { TrafficFinding } from './evaluate/traffic/subject.ts'
 import type { ClusterParts, Service } from './parts.ts'
 
@@ -71,13 +71,25 @@ export const places = ['monitoring host', 'director', 'real server', 'VIP', 'ser
 
 export type Place = (typeof places)[number]
 
+/**
+ * What answers the clients that a problem is about: a real server behind IPVS, a service on the director itself, or a backend
+ * of the director's proxy.
+ */
+export type ServedBy = 'real server' | 'director' | 'backend'
+
+/** Reads that from the role, which agents only send for the problems of `--local-service`. */
+export function findServedBy({ values: { role } }: Pick<Problem, 'values'>): ServedBy {
+  if (role === undefined) return 'real server'
+  return role === 'proxy' ? 'backend' : 'director'
+}
+
 /** True if several connections to a service were tried, and all have failed. */
 export function isOutage({ shows, clients, values }: Problem): boolean {
   return shows === 'service' && clients === 'all fail' && Number(values.connections) > 1
 }
 
 export function hostsOf(problems: readonly { readonly host: string }[]): string[] {
-  return unique(problems.map(({ host }) => host))
+  return uniq(problems.map(({ host }) => host))
 }
 
 export function doClientsNotice({ clients }: Problem): boolean {
@@ -167,7 +179,7 @@ export function problemsOf({
 
 /** The VIPs of these services. */
 export function listVipsOf(services: readonly Service[]): string[] {
-  return unique(services.flatMap(({ vip }) => vip ?? []))
+  return uniq(services.flatMap(({ vip }) => vip ?? []))
 }
 
 /** True if nothing has answered the connection of a test request. */

@@ -1,6 +1,8 @@
 /** Gives each real server of IPVS the traffic that its own proxy has recorded. */
-import { joinTraffic, type Server, splitAddress, type Traffic } from '@lvs/checks/balancers'
-import { formatEndpoint } from '@lvs/checks/core'
+
+import { type Server, splitAddress } from '@lvs/balancers/pools'
+import { joinTraffic, type Traffic } from '@lvs/balancers/traffic'
+import { formatEndpoint } from '@lvs/host/addresses'
 import type { VirtualService } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Served } from '#wire/traffic.ts'

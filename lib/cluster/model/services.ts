@@ -4,12 +4,12 @@
  */
 
 import type { RequestResult } from '@lvs/checks/facts'
-import { gatewaysOf } from '@lvs/objects/plan'
+import { gatewaysOf } from '@lvs/host/keepalived-conf'
+import { AddressIndex, groupRequests } from '#load/plan/address-index.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { AddressIndex, groupRequests } from '#site/plan/address-index.ts'
-import type { Report } from '#wire/answer.ts'
 import type { VirtualService } from '#wire/layout.ts'
 import type { Replica } from '#wire/replication.ts'
+import type { Report } from '#wire/report.ts'
 import type { DirectAnswer, Snapshot } from '#wire/snapshot.ts'
 import { isFollowerOf } from './leaderships.ts'
 import {

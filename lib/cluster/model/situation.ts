@@ -1,13 +1,13 @@
 /** Converts what the agents have reported into the initial state of the failover simulation. */
 
-import { hasNamed } from '@lvs/checks/core'
+import { hasNamed } from '@lvs/host/data'
 import {
   type InstanceState,
   type SimulatedDirector as Simulated,
   type SimulatedCluster,
   simulateEvent,
   type TrackerRef,
-} from '@lvs/checks/simulation'
+} from '@lvs/host/simulation'
 import type { Instance, TrackerState } from '#wire/answer.ts'
 import { findRole } from './hosts.ts'
 import { listFollowers } from './leaderships.ts'

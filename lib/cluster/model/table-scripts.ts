@@ -1,6 +1,6 @@
 /** Recognizes directors that get their virtual servers from a notify script when they become MASTER. */
 
-import { findScript, type NotifyScript } from '@lvs/checks/parsers'
+import { findScript, type NotifyScript } from '@lvs/host/keepalived-conf'
 import { listAllServers } from '@lvs/objects/plan'
 import type { ClusterParts, Director } from './parts.ts'
 import type { Problem } from './problem.ts'

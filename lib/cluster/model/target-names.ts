@@ -1,8 +1,9 @@
 /** Names services and VIPs as their clients know them. */
 
-import { shortenKey, unique } from '@lvs/checks/core'
+import { shortenKey } from '@lvs/host/addresses'
 import { count, joinWords } from '@lvs/plugin/text'
-import { keyForClients } from '#site/plan/address-index.ts'
+import { uniq } from 'es-toolkit/array'
+import { keyForClients } from '#load/plan/address-index.ts'
 import type { ClientTarget } from './fault.ts'
 import { nameService } from './names.ts'
 
@@ -11,7 +12,7 @@ const maxListLength = 45
 
 /** Names services or VIPs briefly: `192.0.2.10:80 and :443`, `7 services on 192.0.2.10`. */
 export function listTargets(targets: readonly ClientTarget[]): string {
-  const distinct = unique(targets)
+  const distinct = uniq(targets)
   const byVip = Map.groupBy(distinct, target =>
     typeof target === 'string' ? target : (target.vip ?? target.key),
   )

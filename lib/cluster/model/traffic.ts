@@ -1,9 +1,13 @@
 /** Selects the traffic of the directors that have the clients, and finds the thresholds that the site file sets for it. */
 
-import type { Pool, Server, Traffic } from '@lvs/checks/balancers'
-import { defaultLimits, type TrafficLimits } from '#balancers/traffic/judge.ts'
-import { chooseTraffic } from '#balancers/traffic/select.ts'
-import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
+import type { Pool, Server } from '@lvs/balancers/pools'
+import {
+  chooseTraffic,
+  defaultLimits,
+  type Traffic,
+  type TrafficLimits,
+  type TrafficVerdict,
+} from '@lvs/balancers/traffic'
 import type { TrafficSetting } from '#wire/traffic.ts'
 import type { ClusterParts, DirectorTree } from './parts.ts'
 

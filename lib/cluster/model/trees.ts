@@ -3,22 +3,23 @@
  * each server.
  */
 
+import { ipvs, readVirtualServer } from '@lvs/balancers/ipvs'
 import {
   findBalancer,
   hasServer,
-  ipvs,
   listPoolNames,
   type Pool,
   splitAddress,
   type Tree,
   type WebsiteRoute,
-} from '@lvs/checks/balancers'
-import { isLoopbackAddress, parseAddress, unique } from '@lvs/checks/core'
+} from '@lvs/balancers/pools'
 import type { ObservedFacts } from '@lvs/checks/facts'
-import { readVirtualServer } from '#balancers/ipvs/tree.ts'
-import type { AddressIndex } from '#site/plan/address-index.ts'
-import type { HostView, Report } from '#wire/answer.ts'
+import { isLoopbackAddress, parseAddress } from '@lvs/host/addresses'
+import { uniq } from 'es-toolkit/array'
+import type { AddressIndex } from '#load/plan/address-index.ts'
+import type { HostView } from '#wire/answer.ts'
 import type { VirtualService } from '#wire/layout.ts'
+import type { Report } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { joinFacts } from './hosts.ts'
 import type { ClusterParts, Director, DirectorTree, Service, ServiceBranch, Vip } from './parts.ts'
@@ -195,7 +196,7 @@ export function listMissingWebsites(
     )
     return lost.map(({ path = '' }) => (there === undefined ? name : name + path))
   })
-  return unique(missing)
+  return uniq(missing)
 }
 
 /** Returns what the manuals of these balancers call their servers. */

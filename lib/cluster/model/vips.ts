@@ -1,6 +1,7 @@
 /** Builds the VIPs of the cluster model: which directors have each one, according to their agents. */
 
-import { namesOf, unique } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
 import type { HostView } from '#wire/answer.ts'
 import { type FloatingAddressState, listFloatingStates } from '#wire/floating.ts'
 import type { Layout } from '#wire/layout.ts'
@@ -34,7 +35,7 @@ export function indexVips(snapshot: Snapshot): ClusterParts['findVip'] {
     return {
       address,
       floating: layout.floating?.find(each => each.address === address),
-      holders: unique([...own.flatMap(({ host, isHeld }) => (isHeld ? host : [])), ...active]),
+      holders: uniq([...own.flatMap(({ host, isHeld }) => (isHeld ? host : [])), ...active]),
       instances,
       isCertain,
       hasMaster: new Observation(hasMaster || (isCertain ? false : undefined)),

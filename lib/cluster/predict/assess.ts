@@ -1,15 +1,20 @@
 /** Builds a prediction for `lvs-checks what-if` from simulated events, and combines several predictions. */
 
-import { orderBy, uniqueBy } from '@lvs/checks/core'
-import type { DescribedModel } from '@lvs/checks/parsers'
-import type { Event, SimulatedCluster, SimulatedDirector, VipFailoverResult } from '@lvs/checks/simulation'
+import { orderBy, uniqueBy } from '@lvs/host/data'
+import type { DescribedModel } from '@lvs/host/keepalived-conf'
+import {
+  type Event,
+  moveServices,
+  type PredictedServiceImpact,
+  type SimulatedCluster,
+  type SimulatedDirector,
+  translateKey,
+  type VipFailoverResult,
+} from '@lvs/host/simulation'
 import { severity } from '@lvs/plugin'
 import { withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { translateKey } from '#simulation/ipvs/matching-marks.ts'
-import { moveServices } from '#simulation/ipvs/move.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { judgeCables } from './cables.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'

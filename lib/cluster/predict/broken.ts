@@ -3,13 +3,13 @@
  * A prediction checks here before it relies on a part that the simulation takes from the configuration.
  */
 
-import type { Action } from '@lvs/checks/core'
-import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
+import { isListedInExplains } from '@lvs/checks/rules'
+import type { Action, ClusterComponent } from '@lvs/host/findings'
+import type { SimulatedServer } from '@lvs/host/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { SimulatedServer } from '#simulation/ipvs/pool.ts'
 import { addHost } from './sentences.ts'
 
 /** One use of a script on a director. */

@@ -3,8 +3,9 @@
  * No host can see whether a switch is between them.
  */
 
-import { addressesOf, fix, isInSubnet, orElse } from '@lvs/checks/core'
-import { type Event, findDevice, listTracked } from '@lvs/checks/simulation'
+import { addressesOf, isInSubnet } from '@lvs/host/addresses'
+import { fix, orElse } from '@lvs/host/findings'
+import { type Event, findDevice, listTracked } from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'

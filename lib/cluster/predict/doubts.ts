@@ -1,9 +1,9 @@
 /** Explains why a prediction is uncertain, and what the user can do about it. */
 
-import { promoteSecondaries } from '@lvs/checks/advice'
-import { type Action, elsewhere, fix, orElse } from '@lvs/checks/core'
-import { maxTrackers } from '@lvs/checks/parsers'
-import type { Doubt } from '@lvs/checks/simulation'
+import { promoteSecondaries } from '@lvs/checks/rules'
+import { type Action, elsewhere, fix, orElse } from '@lvs/host/findings'
+import { maxTrackers } from '@lvs/host/keepalived-conf'
+import type { Doubt } from '@lvs/host/simulation'
 import { quoteWord } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'

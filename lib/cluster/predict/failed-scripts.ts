@@ -1,8 +1,8 @@
 /** Predicts the failure of a tracked script. It may do more than return an exit code: some scripts stop keepalived. */
 
-import { elsewhere, fix, orElse } from '@lvs/checks/core'
-import type { DetailedTracker } from '@lvs/checks/parsers'
-import { type Event, isSameTracker, keyOf, listWatches } from '@lvs/checks/simulation'
+import { elsewhere, fix, orElse } from '@lvs/host/findings'
+import type { DetailedTracker } from '@lvs/host/keepalived-conf'
+import { type Event, isSameTracker, keyOfTracker, listWatches } from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -49,7 +49,7 @@ function hasMoved(vip: string, from: string, script: DetailedTracker, cluster: C
   const vips = new Set(
     cluster.vips.flatMap(({ address }) => (findVip(address).holders.includes(from) ? address : [])),
   )
-  const failovers = directors.map(({ name: to }) => ({ from, to, event: keyOf(script), vips }))
+  const failovers = directors.map(({ name: to }) => ({ from, to, event: keyOfTracker(script), vips }))
   return (
     isVouched(vip) ||
     services.some(

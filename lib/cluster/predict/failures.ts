@@ -1,7 +1,9 @@
 /** Predicts the effect of unplanned failures: the death of a director or a server, or a failing tracker. */
 
-import { elsewhere, familyOf, isLoopbackAddress, keysOf, namesOf, unique } from '@lvs/checks/core'
-import type { DescribedInstance } from '@lvs/checks/parsers'
+import { familyOf, isLoopbackAddress } from '@lvs/host/addresses'
+import { keysOf, namesOf } from '@lvs/host/data'
+import { elsewhere } from '@lvs/host/findings'
+import type { DescribedInstance } from '@lvs/host/keepalived-conf'
 import {
   type Event,
   isSameTracker,
@@ -9,8 +11,9 @@ import {
   listWatches,
   type SimulatedDirector,
   type TrackerRef,
-} from '@lvs/checks/simulation'
+} from '@lvs/host/simulation'
 import { joinWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { addDirectors, addServers, assess } from './assess.ts'
@@ -95,7 +98,7 @@ export function predictFailure(
   const condition = joinWords(failures.map(failure => describeQuestion({ kind: 'fail', ...failure })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
   const rest = { ...cluster, situation: after }
-  const lost = unique([...dead, ...failures.flatMap(each => (isCutOff(each, rest) ? each.host : []))])
+  const lost = uniq([...dead, ...failures.flatMap(each => (isCutOff(each, rest) ? each.host : []))])
   const concerns = sortConcerns([
     ...prediction.concerns,
     ...unnoticed,

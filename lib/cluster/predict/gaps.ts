@@ -1,19 +1,12 @@
 /** Lists the gaps of a prediction: what it had to assume, because it could not be checked. */
 
-import {
-  type Action,
-  daemon,
-  elsewhere,
-  fix,
-  groupAlike,
-  namesOf,
-  runCommand,
-  unique,
-} from '@lvs/checks/core'
-import { newestVersion, unknownVersion } from '@lvs/checks/parsers'
+import { groupAlike, namesOf } from '@lvs/host/data'
+import { type Action, daemon, elsewhere, fix, runCommand } from '@lvs/host/findings'
+import { newestVersion, unknownVersion } from '@lvs/host/keepalived-conf'
 import type { Gap } from '@lvs/plugin'
 import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
 import { hostsOf, type Problem } from '#model/problem.ts'
@@ -41,7 +34,7 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
   for (const director of cluster.directors) {
     const { name, whyNoServices, filterGrant: grant } = director
     const instances = director.instances.or([])
-    const trackers = unique(namesOf(instances.flatMap(listUnloggedTrackers)))
+    const trackers = uniq(namesOf(instances.flatMap(listUnloggedTrackers)))
     if (trackers.length > 0)
       yield makeGap(
         `the state of ${joinWords(trackers, 3)} on ${name}`,

@@ -1,18 +1,9 @@
 /** Judges whether clients reach each VIP after a simulated event. */
 
-import {
-  daemon,
-  elsewhere,
-  familyOf,
-  findNamed,
-  fix,
-  groupAlike,
-  joinCommands,
-  orderBy,
-  repeatFor,
-  rollOut,
-} from '@lvs/checks/core'
-import type { FailoverObstacle } from '@lvs/checks/simulation'
+import { familyOf } from '@lvs/host/addresses'
+import { findNamed, groupAlike, orderBy } from '@lvs/host/data'
+import { daemon, elsewhere, fix, joinCommands, repeatFor, rollOut } from '@lvs/host/findings'
+import type { FailoverObstacle } from '@lvs/host/simulation'
 import type { State } from '@lvs/plugin'
 import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'

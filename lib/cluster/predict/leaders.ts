@@ -3,10 +3,12 @@
  * The database chooses a new leader after a failure, but not if keepalived stops.
  */
 
-import { describeLeaderHint } from '@lvs/checks/advice'
-import { type Action, addressesOf, elsewhere, fix, unique } from '@lvs/checks/core'
-import type { Event, FailoverObstacle, SimulatedCluster, SimulatedDirector } from '@lvs/checks/simulation'
+import { describeLeaderHint } from '@lvs/checks/rules'
+import { addressesOf } from '@lvs/host/addresses'
+import { type Action, elsewhere, fix } from '@lvs/host/findings'
+import type { Event, FailoverObstacle, SimulatedCluster, SimulatedDirector } from '@lvs/host/simulation'
 import { joinWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { listFollowers } from '#model/leaderships.ts'
 import type { Concern } from '#model/problem.ts'
@@ -39,7 +41,7 @@ export function listPromotions({ leaderships, situation }: Cluster, events: read
 
 /** Returns the words to append to the outcome if the database promotes a standby. The time that it needs for that is unknown. */
 export function describePromotions(promotions: readonly Event[]): string {
-  const names = joinWords(unique(promotions.map(({ director }) => director)))
+  const names = joinWords(uniq(promotions.map(({ director }) => director)))
   return names && ` after the database has made ${names} its leader`
 }
 

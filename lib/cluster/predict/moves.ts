@@ -1,20 +1,22 @@
 /** Follows the VIPs through a series of simulated events, and describes where they move. */
 
-import { addressesOf, findMax, findNamed, unique } from '@lvs/checks/core'
-import type { DescribedInstance } from '@lvs/checks/parsers'
+import { addressesOf } from '@lvs/host/addresses'
+import { findMax, findNamed } from '@lvs/host/data'
+import type { DescribedInstance } from '@lvs/host/keepalived-conf'
 import {
   type Event,
   type SecondsRange,
+  type ServiceAnchors,
   type SimulatedCluster,
   type SimulatedDirector,
   simulateEvent,
   type TrackerRef,
   type VipFailoverResult,
-} from '@lvs/checks/simulation'
+} from '@lvs/host/simulation'
 import { joinWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Vip } from '#model/parts.ts'
-import type { ServiceAnchors } from '#simulation/ipvs/vip-owners.ts'
 import { findInstance } from '#wire/floating.ts'
 import { formatSeconds } from './sentences.ts'
 
@@ -133,7 +135,7 @@ export function listRivals({ doubt, before }: VipFailoverResult): readonly strin
     outcomes.every(
       ([holder, other]) => holder !== undefined && other === undefined && !before.includes(holder),
     )
-  return isTie ? unique(outcomes.flat()).toSorted() : undefined
+  return isTie ? uniq(outcomes.flat()).toSorted() : undefined
 }
 
 /** Returns one list of moves for each standby that may win a tie. */

@@ -1,9 +1,10 @@
 /** Explains why a VIP stays, or would stay, on a director where its service fails: a sentence and advice for each reason. */
 
-import { type ExpectedFailover, explainObstacle, nameTrackers } from '@lvs/checks/advice'
-import { type Action, describeAge, fix, inspect } from '@lvs/checks/core'
-import type { ScriptRefusal } from '@lvs/checks/parsers'
-import type { AdvertRefusalReason, FailoverObstacle } from '@lvs/checks/simulation'
+import { type ExpectedFailover, explainObstacle, nameTrackers } from '@lvs/checks/rules'
+import { describeAge } from '@lvs/host/data'
+import { type Action, fix, inspect } from '@lvs/host/findings'
+import type { ScriptRefusal } from '@lvs/host/log'
+import type { AdvertRefusalReason, FailoverObstacle } from '@lvs/host/simulation'
 import { formatPhrase, plural } from '@lvs/plugin/text'
 import type { TrackerState } from '#wire/answer.ts'
 import { findCauseOn } from './sentences.ts'

@@ -3,7 +3,7 @@
  * The simulation only knows keepalived, so for these the checks see only the IPVS table.
  */
 
-import { elsewhere, fix, inspect } from '@lvs/checks/core'
+import { elsewhere, fix, inspect } from '@lvs/host/findings'
 import type { Gap } from '@lvs/plugin'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director, Service } from '#model/parts.ts'

@@ -1,6 +1,6 @@
 /** Predicts whether it is safe to stop keepalived on a director or to reboot it, and lists the steps for that. */
 
-import { type Action, daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
+import { type Action, daemon, elsewhere, fix, inspect } from '@lvs/host/findings'
 import { joinWords, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'

@@ -1,8 +1,15 @@
-import { type Action, sumOf, unique, uniqueBy } from '@lvs/checks/core'
-import type { SimulatedCluster, TrackerRef, VipFailoverResult } from '@lvs/checks/simulation'
+import { uniqueBy } from '@lvs/host/data'
+import type { Action } from '@lvs/host/findings'
+import type {
+  PredictedServiceImpact,
+  SimulatedCluster,
+  TrackerRef,
+  VipFailoverResult,
+} from '@lvs/host/simulation'
 import { type Gap, type State, severity, worst } from '@lvs/plugin'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import type { Concern } from '#model/problem.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 
 /** The answer to one question of `lvs-checks what-if`. */
 export interface Prediction {
@@ -99,7 +106,7 @@ export function describeQuestion(question: WhatIfQuestion): string {
 
 /** Returns the real failovers that support the predictions. Returns none if a verdict is bad, because they would then mislead. */
 export function listPastFailovers(predictions: readonly Prediction[]): string[] {
-  return predictions.every(isAllowed) ? unique(predictions.flatMap(({ precedents = [] }) => precedents)) : []
+  return predictions.every(isAllowed) ? uniq(predictions.flatMap(({ precedents = [] }) => precedents)) : []
 }
 
 /** Returns the gaps of all predictions, each subject once. */
@@ -124,5 +131,5 @@ export function countBroken(parts: readonly Pick<Prediction, 'broken'>[]): numbe
 
 /** Returns the sum, or undefined if one of the numbers is unknown. */
 export function addUpKnown(numbers: readonly (number | undefined)[]): number | undefined {
-  return numbers.includes(undefined) ? undefined : sumOf(numbers, each => each ?? 0)
+  return numbers.includes(undefined) ? undefined : sumBy(numbers, each => each ?? 0)
 }

@@ -3,9 +3,11 @@
  * The verdict "safe" would be false if they do.
  */
 
-import { elsewhere, joinAbout, keysOf, orderBy, unique } from '@lvs/checks/core'
+import { keysOf, orderBy } from '@lvs/host/data'
+import { elsewhere, joinAbout } from '@lvs/host/findings'
 import { severity } from '@lvs/plugin'
 import { joinWords, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
 import { type Concern, doClientsNotice, findBasis, isOfWebsite, type Problem } from '#model/problem.ts'
@@ -80,7 +82,7 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
     ({ place, rule, clients }) =>
       place === 'service' || (hasTrait(rule, 'of backend') && clients === 'all fail'),
   )
-  const services = unique(shown.flatMap(problem => [...(problem.services ?? [])]))
+  const services = uniq(shown.flatMap(problem => [...(problem.services ?? [])]))
   const { websites = [], pools = [] } = joinAbout(lasts.map(({ about }) => about))
   const names =
     websites.length + pools.length === 0

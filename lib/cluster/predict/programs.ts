@@ -1,10 +1,13 @@
 /** Predicts the death of a program that serves a VIP. If a tracker notices it, the failure of that tracker is its prediction. */
 
-import { findBalancer, type OwnProgram } from '@lvs/checks/balancers'
-import { addressesOf, elsewhere, fix, groupAlike, inspect, keysOf, namesOf, unique } from '@lvs/checks/core'
-import type { DescribedInstance, DetailedTracker } from '@lvs/checks/parsers'
-import { isSameTracker, keyOf, listWatches } from '@lvs/checks/simulation'
+import { findBalancer, type OwnProgram } from '@lvs/balancers/pools'
+import { addressesOf } from '@lvs/host/addresses'
+import { groupAlike, keysOf, namesOf } from '@lvs/host/data'
+import { elsewhere, fix, inspect } from '@lvs/host/findings'
+import type { DescribedInstance, DetailedTracker } from '@lvs/host/keepalived-conf'
+import { isSameTracker, keyOfTracker, listWatches } from '@lvs/host/simulation'
 import { joinWords, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
@@ -125,7 +128,7 @@ function listDependents(host: string, program: ServingProgram, cluster: Cluster)
       candidate.group === undefined
         ? [instance]
         : all.filter(each => each.candidate?.group === candidate.group)
-    const watches: DetailedTracker[] = groupAlike(members.flatMap(listWatches), keyOf)
+    const watches: DetailedTracker[] = groupAlike(members.flatMap(listWatches), keyOfTracker)
       .map(([first]) => first)
       .filter(({ kind }) => kind !== 'interface' && kind !== 'bfd')
     // If it is the only tracker, its own failure reports such a script.
@@ -164,7 +167,7 @@ function listNames({ name, unit, process }: ServingProgram): string[] {
 
 function reportUntracked(host: string, { name }: OwnProgram, blind: readonly DependentInstance[]): Concern {
   const services: Service[] = blind.flatMap(instance => instance.services)
-  const vips: string[] = unique(services.flatMap(({ vip }) => vip ?? []))
+  const vips: string[] = uniq(services.flatMap(({ vip }) => vip ?? []))
   const instances: string[] = blind.map(({ instance }) => instance)
   const [, action] = explainStay(
     { kind: 'untracked' },
@@ -178,7 +181,7 @@ function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dep
     rule: 'service-untracked',
     state: 'CRITICAL',
     text: `${withVerb(vips, 'stays', 'stay', 3)} there, and clients of ${joinServices(services)} get no answer`,
-    because: reasons.length === 0 ? start : `${start}: ${joinWords(unique(reasons), 3)}`,
+    because: reasons.length === 0 ? start : `${start}: ${joinWords(uniq(reasons), 3)}`,
     actions: [
       elsewhere(failing ? fix(`Correct ${failing.name}: it must succeed while ${name} runs`) : action),
     ],

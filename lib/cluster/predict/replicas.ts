@@ -3,8 +3,11 @@
  * An earlier test of the failover does not change that.
  */
 
-import { adviseOnReplication } from '@lvs/checks/advice'
-import { describeReplication, elsewhere, inspect, isReplicationBroken, namesOf } from '@lvs/checks/core'
+import { adviseOnReplication } from '@lvs/checks/rules'
+import { namesOf } from '@lvs/host/data'
+import { elsewhere, inspect } from '@lvs/host/findings'
+import { describeReplication, isReplicationBroken } from '@lvs/host/requests'
+import type { PredictedServiceImpact } from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -12,7 +15,6 @@ import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { Move } from './moves.ts'
 import { groupArrivals } from './path/standby-faults.ts'

@@ -1,10 +1,10 @@
 /** Predicts whether it is safe to restart keepalived on a director. */
 
-import { daemon, elsewhere, findMax, fix, inspect, keysOf } from '@lvs/checks/core'
-import type { VipFailoverResult } from '@lvs/checks/simulation'
+import { findMax, keysOf } from '@lvs/host/data'
+import { daemon, elsewhere, fix, inspect } from '@lvs/host/findings'
+import { poolsOf, type VipFailoverResult } from '@lvs/host/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { poolsOf } from '#simulation/ipvs/pool.ts'
 import { assess, assessStart, combinePredictions } from './assess.ts'
 import { findOutageSeconds, findSimulated, hasMoved, indexCourses, listKeys } from './moves.ts'
 import { judgeOtherWork, markCondition } from './planned-work.ts'

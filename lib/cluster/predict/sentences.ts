@@ -1,28 +1,25 @@
 /** The wording and the advice that several concerns share. */
 
-import { fitToDirectors, type SysctlSetting, setSysctls } from '@lvs/checks/advice'
+import { fitToDirectors, type SysctlSetting, setSysctls } from '@lvs/checks/rules'
+import { shortenKey } from '@lvs/host/addresses'
+import { describeAge, keysOf, type LineMark, undefinedIfEmpty } from '@lvs/host/data'
 import {
   type Action,
   addLastingSteps,
-  describeAge,
   elsewhere,
   fix,
   inspect,
-  keysOf,
-  type LineMark,
   type ProblemSubjects,
-  shortenKey,
-  unique,
-} from '@lvs/checks/core'
+} from '@lvs/host/findings'
+import type { PredictedServiceImpact } from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { count, joinWords, plural } from '@lvs/plugin/text'
-import { undefinedIfEmpty } from '#core/lists.ts'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
 import type { RuleId } from '#rules/findings.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 
 /** Formats seconds as `0.6 s`, `45 s` or `5 min`. */
 export function formatSeconds(seconds: number): string {
@@ -44,7 +41,7 @@ export function nameServices(services: readonly Pick<PredictedServiceImpact, 'ke
   const names = services.flatMap(
     ({ key, websites }) => websites ?? shortenKey(key).replace(/^FWM /, 'fwmark '),
   )
-  return joinWords(unique(names), 3)
+  return joinWords(uniq(names), 3)
 }
 
 export function aboutServices(
@@ -54,8 +51,8 @@ export function aboutServices(
 ): ProblemSubjects {
   return {
     host,
-    vips: unique(services.flatMap(({ vip }) => vip ?? [])),
-    services: unique(keysOf(services)),
+    vips: uniq(services.flatMap(({ vip }) => vip ?? [])),
+    services: uniq(keysOf(services)),
     realServers: undefinedIfEmpty(realServers),
   }
 }
@@ -133,7 +130,7 @@ export function joinServices(services: readonly Service[]): string {
 }
 
 export function listWrong(group: readonly PredictedServiceImpact[]): string[] {
-  return unique(group.flatMap(({ wrong = [] }) => wrong))
+  return uniq(group.flatMap(({ wrong = [] }) => wrong))
 }
 
 export const maxVouched: number = 4

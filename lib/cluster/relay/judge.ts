@@ -1,4 +1,4 @@
-import type { Failure } from '@lvs/checks/probe'
+import type { Failure } from '@lvs/host/probes'
 import { type State, state } from '@lvs/plugin'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'

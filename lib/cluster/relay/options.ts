@@ -1,8 +1,8 @@
 import { endpoint } from '@lvs/checks/runtime'
 import { type Given, type IneffectiveOptions, single, text } from '@lvs/plugin'
-import { directorsOptions } from '#site/options/directors-options.ts'
-import { clusterOptions } from '#site/options/options.ts'
-import { sharedOption } from '#site/options/sharing.ts'
+import { directorsOptions } from '#load/options/directors-options.ts'
+import { clusterOptions } from '#load/options/options.ts'
+import { sharedOption } from '#load/options/sharing.ts'
 
 const section = 'One check on another host'
 

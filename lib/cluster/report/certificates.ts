@@ -1,25 +1,15 @@
-import {
-  type Action,
-  describeAge,
-  describeDaysLeft,
-  fix,
-  formatEndpoint,
-  groupAlike,
-  inspect,
-  type NonEmpty,
-  orderBy,
-  runCommand,
-  shortenKey,
-  unique,
-} from '@lvs/checks/core'
+import { formatEndpoint, shortenKey } from '@lvs/host/addresses'
+import { describeAge, describeDaysLeft, groupAlike, type NonEmpty, orderBy } from '@lvs/host/data'
+import { type Action, fix, inspect, runCommand } from '@lvs/host/findings'
 import { type State, severity, state } from '@lvs/plugin'
 import { joinWords, mentionGaps } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
+import { writeCommandLine } from '#load/options/command-line.ts'
 import { dayMs } from '#model/certificates.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { adviseConfirmation } from '#model/evaluate/traffic/actions.ts'
 import { adviseReload } from '#model/group/renewals.ts'
 import { castToKnownValues, type Finding } from '#rules/findings.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Certificate, CertificateChain } from '#wire/certificate.ts'
 import { sanitizeForNotification } from './notifications/format.ts'
 
@@ -85,7 +75,7 @@ export function judgeCertificates(cluster: Cluster): Finding {
   const past: string = `The check cannot see a certificate now. The last known ${next}`
   return old.length === rated.length
     ? state('OK', sanitizeForNotification(past))
-    : state('OK', sanitizeForNotification(text + mentionGaps(unique(hidden))))
+    : state('OK', sanitizeForNotification(text + mentionGaps(uniq(hidden))))
 }
 
 /** Reports an expiring certificate. `own` are the certificates of one service, worst first. */

@@ -1,6 +1,6 @@
 /** Writes the text for one fault: who is affected, the cause, its effects, the changes and the next steps. */
 
-import type { NonEmpty } from '@lvs/checks/core'
+import type { NonEmpty } from '@lvs/host/data'
 import { type Folded, maxFirstLineLength } from '@lvs/plugin/text'
 import { findCutOff } from '#diagnose/cut-off.ts'
 import type { FaultDetails } from '#diagnose/details.ts'

@@ -2,6 +2,8 @@
 
 import { group, type Level, type Metric, state } from '@lvs/plugin'
 import { count, withVerb } from '@lvs/plugin/text'
+import { writeCommandLine } from '#load/options/command-line.ts'
+import { noteAge } from '#load/options/sharing.ts'
 import type { Cluster } from '#model/cluster.ts'
 import {
   type FailoverOutlook,
@@ -10,8 +12,6 @@ import {
 } from '#predict/single-failures/simulate.ts'
 import { failoverRules, report } from '#rules/failover.ts'
 import { castToKnownValues, type Finding } from '#rules/findings.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
-import { noteAge } from '#site/options/sharing.ts'
 import { adviseOnFailoverRisk, describeFailoverRisk } from './sentences/failover-risks.ts'
 
 export function judgeFailover(cluster: Cluster): Finding {

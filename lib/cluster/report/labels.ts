@@ -1,4 +1,4 @@
-import type { ClusterOptions } from '#site/options/options.ts'
+import type { ClusterOptions } from '#load/options/options.ts'
 
 /** The perfdata labels of check_lvs_cluster. */
 export function listClusterLabels(options: ClusterOptions): string[] {

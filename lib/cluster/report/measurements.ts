@@ -3,8 +3,8 @@
  * A value that is unknown is absent, never 0.
  */
 
-import { isUsable, type Pool, type Server, summarizeServer } from '@lvs/checks/balancers'
-import { groupAlike, keysOf, orderBy, uniqueBy } from '@lvs/checks/core'
+import { isUsable, type Pool, type Server, summarizeServer } from '@lvs/balancers/pools'
+import { groupAlike, keysOf, orderBy, uniqueBy } from '@lvs/host/data'
 import type { Cluster } from '#model/cluster.ts'
 import type { ServiceBranch } from '#model/parts.ts'
 

@@ -1,20 +1,17 @@
 /** Computes the rates of the present traffic, for the picture, the page, perfdata and metrics. */
 
+import { listPoolNames, listServing, type Pool, type Server, type Website } from '@lvs/balancers/pools'
 import {
-  listPoolNames,
-  listServing,
+  chooseTraffic,
   maxRunIntervalSeconds,
-  type Pool,
-  presentSeconds,
-  type Server,
   sumBuckets,
   sumPresent,
   type TimeBucket,
   type Traffic,
-  type Website,
-} from '@lvs/checks/balancers'
-import { sumOf, unique } from '@lvs/checks/core'
-import { chooseTraffic } from '#balancers/traffic/select.ts'
+} from '@lvs/balancers/traffic'
+import { presentSeconds } from '@lvs/host/network'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import type { ClusterParts, DirectorTree } from '#model/parts.ts'
 import { listActiveTrees, listPoolTraffic, listTreeTraffic, mergeServiceTraffic } from '#model/traffic.ts'
 
@@ -83,7 +80,7 @@ export function sumRates(all: readonly (Rates | undefined)[]): Rates | undefined
     failed,
     ms,
   } = sumBuckets(known.map(each => ({ ...each, age: 0, requests: each.count, failed: each.failed ?? 0 })))
-  const rate: number = sumOf(known, each => each.perSecond ?? NaN)
+  const rate: number = sumBy(known, each => each.perSecond ?? NaN)
   const perSecond: number | undefined = Number.isNaN(rate) ? undefined : round(rate)
   if (request === undefined) return { unit: 'connection', count, seconds, perSecond }
   const isWhole: boolean = request.every(each => each.count === 0 || each.failedShare !== undefined)
@@ -128,7 +125,7 @@ export function indexRates({ trees, services }: ClusterParts): RatesOfParts {
   const branches = services.flatMap(service => service.branches).filter(({ isActive }) => isActive)
   const active = new Set<Website | Pool>(branches.flatMap(({ websites, pools }) => [...websites, ...pools]))
   const rates = new Map<Website | Pool | Server, Rates | undefined>()
-  const findSharing = indexSharing(unique(branches.flatMap(({ pools }) => pools)))
+  const findSharing = indexSharing(uniq(branches.flatMap(({ pools }) => pools)))
   for (const { websites, pools } of trees) {
     const own: Pool[] = pools.filter(pool => active.has(pool))
     for (const pool of own)
@@ -170,6 +167,6 @@ function indexOwnPools(websites: readonly Website[], pools: readonly Pool[]): (w
     const isShared = (pool: string): boolean =>
       (owners.get(pool)?.size ?? 0) > Math.min(1, website.names.length)
     const found = names.flatMap(name => website.services.flatMap(key => byPlace.get(`${key} ${name}`) ?? []))
-    return names.some(isShared) ? [] : unique(found)
+    return names.some(isShared) ? [] : uniq(found)
   }
 }

@@ -1,10 +1,10 @@
 /** Summarizes a cluster for all outputs: its state, its faults, the sentence for the first line, and further notes. */
 
-import { describeSkipped, isUsable } from '@lvs/checks/balancers'
-import { namesOf, unique } from '@lvs/checks/core'
+import { describeSkipped, isUsable } from '@lvs/balancers/pools'
+import { namesOf } from '@lvs/host/data'
 import { type State, worst } from '@lvs/plugin'
 import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/text'
-import { listAllHosts } from '#core/lists.ts'
+import { uniq } from 'es-toolkit/array'
 import type { FaultDetails } from '#diagnose/details.ts'
 import { type FailoverRisks, findFailoverRisks } from '#diagnose/failover-risks.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -17,6 +17,7 @@ import { listTargets } from '#model/target-names.ts'
 import { listVipOwners } from '#model/vips.ts'
 import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
 import { followClients } from '#predict/path/follow.ts'
+import { listAllHosts } from '#wire/all-hosts.ts'
 import { explainFault, type FaultExplanation, findDetails } from './explanation.ts'
 import { listTexts, makeLines, type OutputLine } from './sentences/budget.ts'
 import {
@@ -243,5 +244,5 @@ function describeShares({ directors, services, planned, index }: Cluster): strin
         index.nameOf(address) === address ? text : `${index.nameOf(address)} at ${text}`,
       ),
     )
-  return unique(texts).toSorted().slice(0, maxRemarks)
+  return uniq(texts).toSorted().slice(0, maxRemarks)
 }

@@ -1,6 +1,9 @@
-import { makeReporter } from '@lvs/checks/core'
-import { declareValues, type Rules } from '@lvs/checks/rules'
+import { makeReporter } from '@lvs/checks/rules'
+import { declareValues, type Rules } from '@lvs/host/findings'
 import { resourceRules } from './resources.ts'
+
+/** Kinds of causes that lie on another host, or between the hosts. */
+export const externalCauseKinds: readonly string[] = ['no adverts', 'lower advert']
 
 interface TrafficValues {
   readonly requests?: number

@@ -1,9 +1,14 @@
 /** The ids and values of the concerns that a prediction can have. */
 
-import type { Doubt, FailoverObstacle } from '@lvs/checks/simulation'
+import type { Obstacle as BootObstacle } from '@lvs/host/boot'
+import type {
+  ConnectionLossReason,
+  Doubt,
+  FailoverObstacle,
+  OutcomeReason,
+  ServiceOutcome,
+} from '@lvs/host/simulation'
 import type { State } from '@lvs/plugin'
-import type { Obstacle as BootObstacle } from '#probe/boot/effect.ts'
-import type { ConnectionLossReason, OutcomeReason, ServiceOutcome } from '#simulation/ipvs/service-impact.ts'
 import type { RuleId } from './findings.ts'
 
 /** The concerns that only planned work has. Those of failures are the rules of check_lvs_failover. */

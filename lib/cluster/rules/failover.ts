@@ -1,5 +1,5 @@
-import { makeReporter } from '@lvs/checks/core'
-import type { ClusterComponent, Rules } from '@lvs/checks/rules'
+import { makeReporter } from '@lvs/checks/rules'
+import type { ClusterComponent, Rules } from '@lvs/host/findings'
 import { clusterRules } from './cluster.ts'
 
 export const ofElection: readonly ClusterComponent[] = ['adverts', 'instance', 'holder']

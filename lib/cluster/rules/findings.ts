@@ -1,7 +1,7 @@
 /** The rules of the checks together with those of the cluster, and the types that follow from them. */
 
-import type { FindingOf } from '@lvs/checks/core'
-import { type RuleIdOf, ruleTables, type ValuesOf } from '@lvs/checks/rules'
+import { type FindingOf, ruleTables } from '@lvs/checks/rules'
+import type { RuleIdOf, ValuesOf } from '@lvs/host/findings'
 import { clusterRules } from './cluster.ts'
 import { failoverRules } from './failover.ts'
 

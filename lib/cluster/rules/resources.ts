@@ -1,4 +1,4 @@
-import type { Rules } from '@lvs/checks/rules'
+import type { Rules } from '@lvs/host/findings'
 
 /**
  * The shared fields of the rules about a resource limit that an agent has found on its own host.

@@ -1,5 +1,6 @@
-import { type ConfigRule, parserRules } from '@lvs/checks/parsers'
-import { type CausalLinks, checkRules, linksOf, type Rule, type Rules, type Trait } from '@lvs/checks/rules'
+import { checkRules, linksOf } from '@lvs/checks/rules'
+import type { CausalLinks, Rule, Rules, Trait } from '@lvs/host/findings'
+import { type ConfigRule, parserRules } from '@lvs/host/keepalived-conf'
 import type { ConcernId } from './concerns.ts'
 import { type RuleId, tables } from './findings.ts'
 

@@ -1,11 +1,11 @@
 /** The schema of what an agent reports about its next boot. It contains names and places, but no content of a file. */
 
-import { migrateBootAnswer } from '@lvs/checks/migrations'
-import type { TypeOf } from '@lvs/checks/parsers'
-import { type Outcome, success } from '@lvs/checks/probe'
+import { type Obstacle, reasons } from '@lvs/host/boot'
+import type { TypeOf } from '@lvs/host/data'
+import { type Outcome, success } from '@lvs/host/probes'
 import { clean } from '@lvs/plugin/text'
 import * as z from 'zod'
-import { type Obstacle, reasons } from '#probe/boot/effect.ts'
+import { migrateBootAnswer } from '#migrate/answer.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
 import { arrayOf, flag, gap, type KeysOf, lenient, longText } from './fields.ts'
 

@@ -1,6 +1,6 @@
 /** The schema of the certificates that a request has seen, and of those that one run saves for the next. */
 
-import type { TypeOf } from '@lvs/checks/parsers'
+import type { TypeOf } from '@lvs/host/data'
 import * as z from 'zod'
 import { amount, name, optionalName, state, time } from './fields.ts'
 

@@ -3,7 +3,7 @@
  * The cluster model judges them.
  */
 
-import type { TypeOf } from '@lvs/checks/parsers'
+import type { TypeOf } from '@lvs/host/data'
 import * as z from 'zod'
 import { actions, amount, longText, name, names, text } from './fields.ts'
 

@@ -1,13 +1,13 @@
 /** Unpacks the responses of agents. Each is one line of JSON. A long one is compressed, in the key `packed`. */
 
 import { inflateSync } from 'node:zlib'
-import { fix } from '@lvs/checks/core'
-import { type Failure, failure, type Outcome, success } from '@lvs/checks/probe'
+import { fix } from '@lvs/host/findings'
+import { type Failure, failure, type Outcome, success } from '@lvs/host/probes'
 import { formatSize } from '@lvs/plugin/text'
 import * as z from 'zod'
-import { clusterLimits } from '#core/limits.ts'
 import { describeExcess } from './excess.ts'
 import { actions, longText } from './fields.ts'
+import { clusterLimits } from './limits.ts'
 import type { MoreAnswers } from './write-answer.ts'
 
 /** Returns the JSON in the last line of the output. The shell of an ssh user may print something first. */

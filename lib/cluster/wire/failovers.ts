@@ -3,7 +3,7 @@
  * They outlast the journal of the settings, so they have checksums of their own.
  */
 
-import type { TypeOf } from '@lvs/checks/parsers'
+import type { TypeOf } from '@lvs/host/data'
 import * as z from 'zod'
 import { amount, arrayOf, flag, name, names, optionalAmount, optionalName, time } from './fields.ts'
 

@@ -3,8 +3,8 @@
  * This file loads zod, so the usual run of an agent only imports types from here.
  */
 
-import type { Action } from '@lvs/checks/core'
-import type { KeepalivedManager } from '@lvs/checks/probe'
+import type { Action } from '@lvs/host/findings'
+import type { KeepalivedManager } from '@lvs/host/keepalived'
 import type { Gap } from '@lvs/plugin'
 import * as z from 'zod'
 import type { RuleId } from '#rules/findings.ts'

@@ -1,6 +1,6 @@
 /** Determines from the views of the directors which of them has a floating address: one that a script moves, not keepalived. */
 
-import { findNamed } from '@lvs/checks/core'
+import { findNamed } from '@lvs/host/data'
 import type { FloatingAddress } from '@lvs/objects/plan'
 import type { HostView, Instance } from './answer.ts'
 

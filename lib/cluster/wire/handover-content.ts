@@ -4,8 +4,8 @@
  */
 
 import { inflateSync } from 'node:zlib'
-import { toFormat2 } from '@lvs/checks/migrations'
-import type { TypeOf } from '@lvs/checks/parsers'
+import type { TypeOf } from '@lvs/host/data'
+import { toFormat2 } from '@lvs/host/state'
 import * as z from 'zod'
 import { maxMemoryBytes } from './alarm-state.ts'
 import { names } from './fields.ts'

@@ -4,10 +4,10 @@
  */
 
 import type { OptionValueType } from '@lvs/plugin'
-import { clusterLimits } from '#core/limits.ts'
 import type { Finding } from '#rules/findings.ts'
 import { maxMemoryBytes } from './alarm-state.ts'
 import type { HandoverContent } from './handover-content.ts'
+import { clusterLimits } from './limits.ts'
 import type { AlarmTopic, Occurrences } from './occurrences.ts'
 
 export const handoverLabel: string = 'for the next node: '

@@ -4,7 +4,7 @@
  */
 
 import type { State } from '@lvs/plugin'
-import { clusterFiles } from '#probe/stored-files.ts'
+import { clusterFiles } from './stored-files.ts'
 
 /** The limits of each history. */
 export const historyLimits = { snapshots: 200, bytes: 32_000_000, bytesOfOne: clusterFiles.history.maxBytes }

@@ -1,6 +1,6 @@
 /** The schema of the layout: the directors, real servers, VIPs and services of a cluster as it is configured. */
 
-import type { TypeOf } from '@lvs/checks/parsers'
+import type { TypeOf } from '@lvs/host/data'
 import * as z from 'zod'
 import {
   flag,

@@ -1,4 +1,4 @@
-import type { Pool } from '@lvs/checks/balancers'
+import type { Pool } from '@lvs/balancers/pools'
 import type { HostView } from './answer.ts'
 import type { SentProgram } from './program.ts'
 

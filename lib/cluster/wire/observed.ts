@@ -1,12 +1,7 @@
 /** The schema of the facts that a check has observed, which an agent sends beside its findings. */
 
-import type {
-  CheckedVip,
-  DirectResult,
-  FailingTracker,
-  ObservedFacts,
-  RequestResult,
-} from '@lvs/checks/facts'
+import type { CheckedVip, FailingTracker, ObservedFacts, RequestResult } from '@lvs/checks/facts'
+import type { DirectResult } from '@lvs/host/requests'
 import * as z from 'zod'
 import {
   amount,

@@ -1,10 +1,10 @@
 /** How long an occurrence counts, and how it is identified. The quick scripts need that, so this file loads no schema. */
 
-import { maxPastSeconds } from '@lvs/checks/balancers'
-import { clusterFiles } from '#probe/stored-files.ts'
+import { maxPastSeconds } from '@lvs/balancers/traffic'
 import type { Occurrence, OccurrenceData } from './occurrences.ts'
 import type { Replica } from './replication.ts'
 import type { Snapshot } from './snapshot.ts'
+import { clusterFiles } from './stored-files.ts'
 
 const minuteMs: number = 60_000
 

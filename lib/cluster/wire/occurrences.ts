@@ -1,9 +1,8 @@
 /** The schema of occurrences: the one record of when the monitoring host has first and last seen something. */
 
-import { trafficSources } from '@lvs/checks/balancers'
-import type { TypeOf } from '@lvs/checks/parsers'
+import { trafficSources } from '@lvs/balancers/traffic'
+import type { TypeOf } from '@lvs/host/data'
 import * as z from 'zod'
-import { clusterLimits } from '#core/limits.ts'
 import { failoversSchema } from './failovers.ts'
 import {
   amount,
@@ -20,6 +19,7 @@ import {
   text,
   time,
 } from './fields.ts'
+import { clusterLimits } from './limits.ts'
 import { windowSchema } from './traffic.ts'
 
 const kinds = [

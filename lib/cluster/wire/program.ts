@@ -18,9 +18,8 @@ import {
   type WebsiteRoute,
   webProtocols,
   withoutTree,
-} from '@lvs/checks/balancers'
-import { limits } from '@lvs/checks/core'
-import type { TypeOf } from '@lvs/checks/parsers'
+} from '@lvs/balancers/pools'
+import { limits, type TypeOf } from '@lvs/host/data'
 import * as z from 'zod'
 import {
   amount,

@@ -1,6 +1,6 @@
-import { maxReplicas, type Replication, replicationReasons, replicationStates } from '@lvs/checks/core'
 import type { DatabaseResult } from '@lvs/checks/facts'
-import type { TypeOf } from '@lvs/checks/parsers'
+import type { TypeOf } from '@lvs/host/data'
+import { maxReplicas, type Replication, replicationReasons, replicationStates } from '@lvs/host/requests'
 import * as z from 'zod'
 import {
   arrayOf,

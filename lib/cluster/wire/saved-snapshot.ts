@@ -1,13 +1,14 @@
 /** Writes and reads the file of `status --save`. People pass it on, so it is treated as hostile input. */
 
-import { fix, type Hint, namesOf, sumOf } from '@lvs/checks/core'
-import { migrateSavedSnapshot } from '@lvs/checks/migrations'
-import { list } from '@lvs/checks/parsers'
-import { type Failure, failure, type Outcome, success } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
+import { list, namesOf } from '@lvs/host/data'
+import { fix, type Hint } from '@lvs/host/findings'
+import { type Failure, failure, type Outcome, success } from '@lvs/host/probes'
 import { renderFacts } from '@lvs/plugin/runner'
 import { clean, formatCount, formatSize, quote, shorten } from '@lvs/plugin/text'
+import { sumBy } from 'es-toolkit/math'
 import * as z from 'zod'
+import { migrateSavedSnapshot } from '#migrate/snapshot.ts'
 import { describeExcess } from './excess.ts'
 import * as field from './fields.ts'
 import { type DirectorConfiguration, type Snapshot, snapshotSchema } from './snapshot.ts'
@@ -146,24 +147,24 @@ export function readSavedSnapshot(file: string): Outcome<SavedSnapshot> {
 
 function limitWork(saved: SavedSnapshot): Outcome<SavedSnapshot> {
   const snapshots = [saved.snapshot, ...(saved.others ?? [])]
-  const parts = sumOf(
+  const parts = sumBy(
     snapshots,
     ({ layout: { directors, realServers, vips, services } }) =>
       directors.length *
-      (realServers.length + vips.length + sumOf(services, ({ servers }) => 1 + servers.length)),
+      (realServers.length + vips.length + sumBy(services, ({ servers }) => 1 + servers.length)),
   )
   const countTracked = ({ model }: DirectorConfiguration): number =>
     new Set(
       model.instances.flatMap(({ candidate }) => candidate?.conduct?.watches ?? []).map(({ name }) => name),
     ).size
-  const trackers = sumOf(
+  const trackers = sumBy(
     snapshots,
     ({ sources = [] }) =>
-      sumOf(sources, countTracked) * sumOf(sources, ({ model }) => model.instances.length),
+      sumBy(sources, countTracked) * sumBy(sources, ({ model }) => model.instances.length),
   )
-  const problems = sumOf(
+  const problems = sumBy(
     snapshots,
-    ({ layout, reports }) => layout.realServers.length * sumOf(reports, report => report.problems.length),
+    ({ layout, reports }) => layout.realServers.length * sumBy(reports, report => report.problems.length),
   )
   if (parts > maxPairs.parts)
     return refuseSize(`${formatCount(maxPairs.parts)} pairs of a director and a part`)

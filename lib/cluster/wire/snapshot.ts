@@ -1,8 +1,9 @@
 /** The schema of a snapshot: all that one run has collected about a cluster. */
 
-import { configurationSchema, type TypeOf } from '@lvs/checks/parsers'
+import type { TypeOf } from '@lvs/host/data'
+import { configurationSchema } from '@lvs/host/keepalived-conf'
 import * as z from 'zod'
-import { problemSchema, reportSchema, viewSchema } from './answer.ts'
+import { viewSchema } from './answer.ts'
 import { type Certificate, certificateEnd } from './certificate.ts'
 import { collectionErrorSchema } from './collection-error.ts'
 import { descriptionSchema } from './description/description.ts'
@@ -25,6 +26,7 @@ import {
 import { layoutSchema } from './layout.ts'
 import { occurrencesSchema } from './occurrences.ts'
 import { databaseSchema, replicaSchema } from './replication.ts'
+import { problemSchema, reportSchema } from './report.ts'
 import { pastSchema } from './settings/schema.ts'
 import { serverTrafficSchema, trafficSettingSchema } from './traffic.ts'
 import { websitesSchema } from './websites.ts'

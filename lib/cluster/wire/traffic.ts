@@ -1,24 +1,23 @@
 /** The schema of the traffic of real clients. */
 
+import { maxSources, type SourceReport } from '@lvs/balancers/pools'
 import {
   failureKinds,
   type HistoryBucket,
   maxBuckets,
   maxPastBuckets,
-  maxSources,
   type RequestFailure,
   remoteClients,
   type TrafficSample as Sample,
-  type SourceReport,
+  type ServerTraffic,
   type TimeBucket,
   type Traffic,
   type TrafficBaseline,
   trafficSources,
   type VisitorCounts,
-} from '@lvs/checks/balancers'
-import type { TypeOf } from '@lvs/checks/parsers'
+} from '@lvs/balancers/traffic'
+import type { TypeOf } from '@lvs/host/data'
 import * as z from 'zod'
-import type { ServerTraffic } from '#balancers/traffic/select.ts'
 import {
   actions,
   amount,

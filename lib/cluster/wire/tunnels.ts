@@ -3,7 +3,8 @@
  * A real server without keepalived.conf does not know which type the directors send.
  */
 
-import { type TypeOf, tunnel } from '@lvs/checks/parsers'
+import type { TypeOf } from '@lvs/host/data'
+import { tunnel } from '@lvs/host/keepalived-conf'
 import * as z from 'zod'
 import { amount, arrayOf, flag, name, names, optionalName, port } from './fields.ts'
 

@@ -3,7 +3,7 @@
  * Each snapshot repeats the requests with a bad response, and the model reports them.
  */
 
-import { orderBy } from '@lvs/checks/core'
+import { orderBy } from '@lvs/host/data'
 import type { WebsiteAnswer, WebsiteRequest } from './websites.ts'
 
 const dayMs: number = 86_400_000

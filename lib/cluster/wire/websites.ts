@@ -1,9 +1,8 @@
 /** The schema of the requests to the websites of a cluster, each with its last response. One run only sends some of them. */
 
-import { obstacles } from '@lvs/checks/balancers'
-import type { TypeOf } from '@lvs/checks/parsers'
+import { obstacles } from '@lvs/balancers/pools'
+import type { TypeOf } from '@lvs/host/data'
 import * as z from 'zod'
-import { clusterLimits } from '#core/limits.ts'
 import { certificateEnd, chainSchema } from './certificate.ts'
 import {
   arrayOf,
@@ -17,6 +16,7 @@ import {
   text,
   time,
 } from './fields.ts'
+import { clusterLimits } from './limits.ts'
 
 export const answerSchema = z.object({
   time,

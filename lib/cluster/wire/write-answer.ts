@@ -1,22 +1,20 @@
 /** Serializes the response of an agent, and shortens it until it fits into the size limit of NRPE. */
 
+import { limitSources, type SourceReport, withoutTree } from '@lvs/balancers/pools'
 import {
   hasImpact,
-  limitSources,
   mayAlarm,
-  type SourceReport,
+  type ServerTraffic,
   shortenPast,
   sumBuckets,
   type Traffic,
-  withoutTree,
-} from '@lvs/checks/balancers'
-import { outputLimits } from '@lvs/checks/core'
+} from '@lvs/balancers/traffic'
 import { version } from '@lvs/checks/runtime'
+import { outputLimits } from '@lvs/host/data'
 import { cutLists, renderFacts } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
-import type { ServerTraffic } from '#balancers/traffic/select.ts'
-import { clusterLimits } from '#core/limits.ts'
 import type { HostView } from './answer.ts'
+import { clusterLimits } from './limits.ts'
 import type { SettingsSection } from './settings/schema.ts'
 import type { Snapshot } from './snapshot.ts'
 

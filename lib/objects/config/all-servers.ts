@@ -1,4 +1,4 @@
-import type { DescribedModel, DescribedVirtualServer, OtherServer } from '@lvs/checks/parsers'
+import type { DescribedModel, DescribedVirtualServer, OtherServer } from '@lvs/host/keepalived-conf'
 
 /** Returns all virtual servers of a director, whichever program provides them. */
 export function listAllServers({

@@ -1,6 +1,7 @@
-import { parseEndpoint, toAsciiName, unique } from '@lvs/checks/core'
-import type { Checker, CheckerUrl, DescribedChecker } from '@lvs/checks/parsers'
+import { parseEndpoint, toAsciiName } from '@lvs/host/addresses'
+import type { Checker, CheckerUrl, DescribedChecker } from '@lvs/host/keepalived-conf'
 import { hidePath, isPlainPath } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { findPublicQuestion } from './public-question.ts'
 
 /**
@@ -26,7 +27,7 @@ export function hideInChecker({
   const host: string | undefined = toPublicHost(virtualHost)
   const lacksHost: boolean = host === undefined && virtualHost !== undefined
   const pages: readonly CheckerUrl[] = question?.kind === 'http' ? question.pages : []
-  const otherHosts: string[] = unique(pages.flatMap(page => toPublicHost(page.host) ?? [])).filter(
+  const otherHosts: string[] = uniq(pages.flatMap(page => toPublicHost(page.host) ?? [])).filter(
     each => each !== host,
   )
   const publicQuestion = findPublicQuestion(question)

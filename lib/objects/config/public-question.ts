@@ -1,4 +1,4 @@
-import { type HealthCheckRequest, type PublicQuestion, usualUdpPayload } from '@lvs/checks/parsers'
+import { type HealthCheckRequest, type PublicQuestion, usualUdpPayload } from '@lvs/host/keepalived-conf'
 
 /**
  * Payloads that have no field for a password: a DNS query without additional records, NTP without a key, and STUN without

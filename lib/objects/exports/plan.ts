@@ -1,10 +1,9 @@
-/** `@lvs/objects/plan` decides which check runs where. */
+/** `@lvs/objects/plan` decides which check runs where, with which options. */
 
 export { listAllServers } from '../config/all-servers.ts'
-export { gatewaysOf, usualPrefix } from '../config/gateways.ts'
 export { hideInChecker, type KnownChecker, toPublicHost } from '../config/public-checker.ts'
 export { flow } from '../plan/advice.ts'
-export { listAgentHosts, listAgentUsers, systemOf } from '../plan/agent-system.ts'
+export { systemOf } from '../plan/agent-system.ts'
 export {
   type CheckCall,
   type Checks,
@@ -21,6 +20,7 @@ export {
   writeOption,
   writeOptions,
 } from '../plan/call.ts'
+export { addDirectRequests, chooseDirectRequests } from '../plan/direct-requests.ts'
 export { callOfDescription, optionsOfFile, optionsOfTakeover } from '../plan/director-calls.ts'
 export {
   type ConfigCopy,
@@ -58,11 +58,4 @@ export { writeDirector } from '../plan/owners.ts'
 export type { Advice, Plan, PlanHost, PlanService } from '../plan/plan.ts'
 export { isSecretOption } from '../plan/secret-options.ts'
 export { planSixChecks, type SixChecksPlan, tableCommand } from '../plan/six-checks.ts'
-export {
-  callOverTcp,
-  callService,
-  endpointOf,
-  listDirectRequests,
-  listRemoteServers,
-  type VipEndpoint,
-} from '../plan/virtual-services.ts'
+export { callOverTcp, callService, endpointOf } from '../plan/virtual-services.ts'

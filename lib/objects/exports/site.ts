@@ -1,4 +1,4 @@
-/** `@lvs/objects/site` reads the site file. */
+/** `@lvs/objects/site` has the schema of the site file, and parses it. */
 
 export { parseSite } from '../site/parse-site.ts'
 export { formatSiteKey, parseSiteKey, toSiteKey } from '../site/service-key.ts'
@@ -8,13 +8,9 @@ export {
   emptySite,
   mailAddress,
   type Site,
-  type SiteDirector,
   type SiteNotifySettings,
-  type SiteOptions,
-  type SiteService,
-  type SiteWebsite,
 } from '../site/site.ts'
-export { siteDirectory } from '../site/site-directory.ts'
+export type { SiteDirector, SiteOptions, SiteService, SiteWebsite } from '../site/site-entries.ts'
 export { isGiven, type SiteTraffic } from '../site/site-traffic.ts'
 export { doubtText, name, network } from '../site/site-values.ts'
 export {
@@ -30,4 +26,4 @@ export {
 } from '../site/ssh-login.ts'
 export { sshSetting } from '../site/ssh-option.ts'
 export { parseTypedHost, type TypedHost } from '../site/typed-host.ts'
-export { quotePath, refuseAfter, refuseWithoutDirector, toUserError, UserError } from '../site/user-error.ts'
+export { quotePath, refuseWithoutDirector, UserError } from '../site/user-error.ts'

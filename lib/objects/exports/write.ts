@@ -1,4 +1,4 @@
-/** `@lvs/objects/write` writes a plan for Nagios, Icinga 2 and NRPE. */
+/** `@lvs/objects/write` formats a plan for Nagios, Icinga 2 and NRPE. */
 
 export { describeCommand } from '../write/command-comment.ts'
 export {

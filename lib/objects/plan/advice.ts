@@ -1,13 +1,14 @@
 /** Suggests lines for the site file where it lacks something that the checks need. */
 
-import { addressesOf, familyOf, formatEndpoint, unique } from '@lvs/checks/core'
+import { addressesOf, familyOf, formatEndpoint } from '@lvs/host/addresses'
+import { uniq } from 'es-toolkit/array'
 import { parse, stringify } from 'yaml'
-import type { Site, SiteService } from '#site/site.ts'
+import type { Site } from '#site/site.ts'
+import type { SiteService } from '#site/site-entries.ts'
 import { type ConfiguredService, listOwnVips, type NamedDirector } from './directors.ts'
 import { findWhyUnasked, suggestRequest, whyUnasked } from './dns-udp-calls.ts'
 import { guessAddresses } from './dual-stack.ts'
-import type { RealServerHost } from './hosts.ts'
-import { listInnerGateways } from './hosts.ts'
+import { listInnerGateways, type RealServerHost } from './hosts.ts'
 import type { Advice } from './plan.ts'
 import { isSecretOption } from './secret-options.ts'
 import { endpointOf } from './virtual-services.ts'
@@ -25,9 +26,7 @@ export function adviseServices(
   const idle = listIdleVips(services, directors, site)
   const used = new Set(services.map(service => endpointOf(service, site.services[service.key])?.vip))
   const inner = listInnerGateways(directors, services, site)
-  const vips = unique(directors.flatMap(listOwnVips)).filter(
-    vip => !inner.has(vip) && !vip.startsWith('fe80:'),
-  )
+  const vips = uniq(directors.flatMap(listOwnVips)).filter(vip => !inner.has(vip) && !vip.startsWith('fe80:'))
   const free = vips.filter(vip => !used.has(vip))
   const marks = unchecked.filter(({ service }) => service.kind === 'fwmark')
   const advice = unchecked.map(virtual => {
@@ -61,7 +60,7 @@ function listIdleVips(
   const fronts = new Set(vips.flatMap(({ address, device }) => (busy.has(address) ? device : [])))
   const hasNat = services.some(({ block }) => block.realServers.some(({ method }) => method === 'NAT'))
   const idle = vips.filter(({ address, device }) => !busy.has(address) && (!hasNat || fronts.has(device)))
-  return unique(addressesOf(idle))
+  return uniq(addressesOf(idle))
 }
 
 function adviseVip(vip: string): Advice {

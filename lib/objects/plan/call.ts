@@ -82,6 +82,7 @@ export function optionWordsOf(call: CheckCall, check: CallableCheck): string[] {
   )
 }
 
+/** Parses a command line of a check into a call. */
 export function readCall(check: CallableCheck, argv: readonly string[]): CheckCall {
   const chosen = check.modes.find(({ flag }) => flag !== undefined && argv.includes(`--${flag}`))
   const mode = chosen ?? check.modes[0]
@@ -99,6 +100,7 @@ export function readCall(check: CallableCheck, argv: readonly string[]): CheckCa
   return { check: check.name, ...(mode === check.modes[0] ? {} : { mode: mode.flag }), options }
 }
 
+/** Returns the mode of a check that this flag selects, or its default mode. */
 export function modeOf(check: CallableCheck, flag: string | undefined): AnyMode {
   const mode = flag === undefined ? check.modes[0] : check.modes.find(mode => mode.flag === flag)
   if (mode === undefined) throw new RangeError(`${check.name} has no mode --${flag}`)

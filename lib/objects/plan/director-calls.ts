@@ -1,9 +1,10 @@
 /** Builds the options of the checks that run on a director, from the site file and the director's description. */
 
 import type { directorOptions } from '@lvs/checks/options'
-import { defaultConfigs } from '@lvs/checks/parsers'
 import { takeoverDeclaration } from '@lvs/checks/rules'
-import type { Site, SiteDirector } from '#site/site.ts'
+import { defaultConfigs } from '@lvs/host/keepalived'
+import type { Site } from '#site/site.ts'
+import type { SiteDirector } from '#site/site-entries.ts'
 import { type CheckCall, dropSwitchedOff, valuesOf } from './call.ts'
 import type { NamedDirector } from './directors.ts'
 

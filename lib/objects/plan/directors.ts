@@ -3,16 +3,8 @@
  * descriptions or copies of keepalived.conf.
  */
 
-import {
-  addressesOf,
-  extractValues,
-  fix,
-  formatService,
-  parseAddress,
-  parseHost,
-  type ServiceId,
-  unique,
-} from '@lvs/checks/core'
+import { addressesOf, formatService, parseAddress, parseHost, type ServiceId } from '@lvs/host/addresses'
+import { fix } from '@lvs/host/findings'
 import {
   type DescribedInstance,
   type DescribedModel,
@@ -22,11 +14,13 @@ import {
   namePool,
   type OtherServer,
   servicesOf,
-} from '@lvs/checks/parsers'
+} from '@lvs/host/keepalived-conf'
+import { uniq } from 'es-toolkit/array'
 import { listAllServers } from '#config/all-servers.ts'
 import { hideInChecker } from '#config/public-checker.ts'
 import { toSiteKey } from '#site/service-key.ts'
-import type { Site, SiteDirector } from '#site/site.ts'
+import type { Site } from '#site/site.ts'
+import type { SiteDirector } from '#site/site-entries.ts'
 import { UserError } from '#site/user-error.ts'
 
 /** A director of the site file or the command line, with its configuration. */
@@ -45,6 +39,7 @@ export interface DirectorInput {
   }
 }
 
+/** A director with the name and the address that it has in the generated files. */
 export interface NamedDirector extends DirectorInput {
   readonly name: string
   /** The address that the monitoring host uses, or a name that it can resolve. */
@@ -95,7 +90,9 @@ export function nameDirectors<Source extends DirectorInput>(
     const unicast = copy?.model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? [])
     // Of a pair, each knows the address of the other.
     const partner = copy !== undefined && others.length === 1 ? others[0]?.copy : undefined
-    const peers = partner?.model.instances.flatMap(instance => extractValues(instance.unicastPeers))
+    const peers = partner?.model.instances.flatMap(instance =>
+      instance.unicastPeers.map(({ value }) => value),
+    )
     const address = given.address ?? unicast?.[0] ?? peers?.[0] ?? name
     // With a copy, a real server at another address has a host of its own, and the names of hosts must stay.
     const own = copy === undefined ? (description?.addresses ?? []) : []
@@ -104,7 +101,7 @@ export function nameDirectors<Source extends DirectorInput>(
       ...source,
       name,
       address,
-      addresses: unique([address, ...own.filter(each => !isShared(each))]),
+      addresses: uniq([address, ...own.filter(each => !isShared(each))]),
     }
   })
 }
@@ -215,6 +212,7 @@ function joinBlocks(
   return added.length === 0 ? first : { ...first, realServers: [...first.realServers, ...added] }
 }
 
+/** Returns the VIPs of a VRRP instance. */
 export function vipsOf({ vips }: DescribedInstance): string[] {
   return addressesOf(vips)
 }

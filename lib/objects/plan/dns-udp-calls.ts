@@ -3,7 +3,6 @@
  * A connection alone shows nothing about such a service.
  */
 
-import { fix, formatEndpoint } from '@lvs/checks/core'
 import {
   hexBytes,
   hexPattern,
@@ -13,11 +12,14 @@ import {
   serviceOptions,
   tcpOptions,
 } from '@lvs/checks/options'
-import type { PublicQuestion } from '@lvs/checks/parsers'
+import { formatEndpoint } from '@lvs/host/addresses'
+import { fix } from '@lvs/host/findings'
+import type { PublicQuestion } from '@lvs/host/keepalived-conf'
 import type { KnownChecker } from '#config/public-checker.ts'
 import { findPublicQuestion } from '#config/public-question.ts'
 import { parseSiteKey } from '#site/service-key.ts'
-import type { Site, SiteOptions, SiteService } from '#site/site.ts'
+import type { Site } from '#site/site.ts'
+import type { SiteOptions, SiteService } from '#site/site-entries.ts'
 import { UserError } from '#site/user-error.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
 import type { ConfiguredService } from './directors.ts'
@@ -27,6 +29,7 @@ type Options = CheckCall['options']
 
 export type NoRequestReason = 'no question' | 'secret'
 
+/** The sentence for each reason why a UDP service gets no test request. */
 export const whyUnasked: Readonly<Record<NoRequestReason, string>> = {
   'no question': 'no DNS_CHECK or UDP_CHECK shows what to ask',
   secret: 'the payload of the UDP_CHECK may contain a password',
@@ -157,10 +160,12 @@ export function usesUdp({ check, options }: SiteService): boolean {
   return check === 'udp' || (check === 'dns' && options?.transport !== 'tcp')
 }
 
+/** True for a call of check_vip_service with --dns or --udp. */
 export function isDnsOrUdpCall({ check, mode }: CheckCall): boolean {
   return check === 'check_vip_service' && (mode === 'dns' || mode === 'udp')
 }
 
+/** Returns the protocol by which a call sends its test request. */
 export function protocolOf(call: CheckCall): 'TCP' | 'UDP' {
   return isDnsOrUdpCall(call) && call.options.transport !== 'tcp' ? 'UDP' : 'TCP'
 }
@@ -170,6 +175,7 @@ export function keyOfCall(vip: string, call: CheckCall): string {
   return `${protocolOf(call)} ${formatEndpoint(vip, Number(call.options.port))}`
 }
 
+/** Returns why no test request can be made for a UDP service. */
 export function findWhyUnasked(virtual: ConfiguredService): NoRequestReason {
   return listQuestions(virtual).some(({ kind }) => kind === 'secret') ? 'secret' : 'no question'
 }

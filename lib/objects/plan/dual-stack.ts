@@ -1,6 +1,7 @@
 /** Finds the IPv4 and IPv6 addresses that belong to the same real server. */
 
-import { familyOf, groupAlike } from '@lvs/checks/core'
+import { familyOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
 import type { ConfiguredService } from './directors.ts'
 
 /** The IPv4 address of a real server and its IPv6 address. */

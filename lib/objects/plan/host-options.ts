@@ -1,7 +1,8 @@
 /** Applies the key `hosts` of the site file. */
 
-import { unique } from '@lvs/checks/core'
-import type { Site, SiteOptions } from '#site/site.ts'
+import { uniq } from 'es-toolkit/array'
+import type { Site } from '#site/site.ts'
+import type { SiteOptions } from '#site/site-entries.ts'
 import { type CheckCall, dropSwitchedOff, valuesOf } from './call.ts'
 
 export function findHostOptions(host: string, check: string, { hosts }: Site): SiteOptions | undefined {
@@ -12,6 +13,6 @@ export function findHostOptions(host: string, check: string, { hosts }: Site): S
 export function addHostOptions(call: CheckCall, host: string, site: Site): CheckCall {
   const own: SiteOptions | undefined = findHostOptions(host, call.check, site)
   if (own === undefined) return call
-  const state = own.state && { state: unique([call.options.state, own.state].flatMap(valuesOf)) }
+  const state = own.state && { state: uniq([call.options.state, own.state].flatMap(valuesOf)) }
   return { ...call, options: dropSwitchedOff({ ...call.options, ...own, ...state }) }
 }

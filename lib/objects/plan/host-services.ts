@@ -1,6 +1,7 @@
 /** Plans the services that Nagios or Icinga gets for each director and each real server. */
 
-import { type DescribedModel, defaultConfigs } from '@lvs/checks/parsers'
+import { defaultConfigs } from '@lvs/host/keepalived'
+import type { DescribedModel } from '@lvs/host/keepalived-conf'
 import type { Site } from '#site/site.ts'
 import type { CheckCall } from './call.ts'
 import { disableRules, optionsOfFile, optionsOfLeader, optionsOfTakeover } from './director-calls.ts'

@@ -1,19 +1,12 @@
 /** Plans the hosts to monitor (directors, real servers and VIPs), with their names, parents and host checks. */
 
-import {
-  addressesOf,
-  familyOf,
-  fix,
-  groupAlike,
-  isLoopbackAddress,
-  namesOf,
-  orderBy,
-  parseAddress,
-} from '@lvs/checks/core'
 import { proxyOptions } from '@lvs/checks/options'
-import { findOwnServers } from '@lvs/checks/parsers'
-import { gatewaysOf } from '#config/gateways.ts'
-import type { Site, SiteService, SiteVip } from '#site/site.ts'
+import { addressesOf, familyOf, isLoopbackAddress, parseAddress } from '@lvs/host/addresses'
+import { groupAlike, namesOf, orderBy } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
+import { findOwnServers, gatewaysOf } from '@lvs/host/keepalived-conf'
+import type { Site } from '#site/site.ts'
+import type { SiteService, SiteVip } from '#site/site-entries.ts'
 import { findSshPort, narrowToHost } from '#site/ssh-login.ts'
 import { UserError } from '#site/user-error.ts'
 import { type CheckCall, dropSwitchedOff, valuesOf } from './call.ts'

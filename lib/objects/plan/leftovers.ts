@@ -1,10 +1,12 @@
 /** Uses or names the parts of keepalived.conf and the site file for which the six checks have no service. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { extractValues, isLoopbackAddress, unique } from '@lvs/checks/core'
 import { maxHealthChecks } from '@lvs/checks/options'
+import { isLoopbackAddress } from '@lvs/host/addresses'
 import { joinWords } from '@lvs/plugin/text'
-import { emptySite, type Site, type SiteWebsite } from '#site/site.ts'
+import { uniq } from 'es-toolkit/array'
+import { emptySite, type Site } from '#site/site.ts'
+import type { SiteWebsite } from '#site/site-entries.ts'
 import { valuesOf } from './call.ts'
 import { listOwnVips } from './directors.ts'
 import type { Plan, PlanService } from './plan.ts'
@@ -32,7 +34,7 @@ export function addWebsites(services: readonly PlanService[], site: Site): PlanS
       key === undefined ? secured.length === 1 : key === tested?.key,
     )
     if (call === undefined || own.length === 0 || !secured.includes(service)) return service
-    const names = unique([...valuesOf(call.options['certificate-name']), ...own.map(([name]) => name)])
+    const names = uniq([...valuesOf(call.options['certificate-name']), ...own.map(([name]) => name)])
     return { ...service, call: { ...call, options: { ...call.options, 'certificate-name': names } } }
   })
 }
@@ -52,7 +54,7 @@ export function listUnmonitored(
   const keys = ofClusterTool.filter(key => !isDeepStrictEqual(site[key], emptySite[key]))
   const notes: [readonly string[], string][] = [
     [
-      unique(keys.map(key => key.replace('Entries', ''))),
+      uniq(keys.map(key => key.replace('Entries', ''))),
       'only the cluster tool uses these keys of the site file',
     ],
     [
@@ -60,7 +62,7 @@ export function listUnmonitored(
       'only the cluster tool requests the pages of websites. The six checks verify their certificates, if their service with TLS is known',
     ],
     [
-      unique(directors.flatMap(listOwnVips)).filter(vip => vip.startsWith('fe80:')),
+      uniq(directors.flatMap(listOwnVips)).filter(vip => vip.startsWith('fe80:')),
       'only the directors check link-local VIPs',
     ],
     [
@@ -102,9 +104,9 @@ export function listUnmonitored(
     [
       directors.length > 1
         ? []
-        : unique(
+        : uniq(
             directors.flatMap(({ model }) =>
-              model.instances.flatMap(each => extractValues(each.unicastPeers)),
+              model.instances.flatMap(each => each.unicastPeers.map(({ value }) => value)),
             ),
           ),
       'name the other directors too. keepalived.conf has these unicast peers',

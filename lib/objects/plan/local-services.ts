@@ -1,6 +1,8 @@
-import { familyOf, formatEndpoint, keysOf, type Protocol, parseAddress } from '@lvs/checks/core'
+import { familyOf, formatEndpoint, type Protocol, parseAddress } from '@lvs/host/addresses'
+import { keysOf } from '@lvs/host/data'
 import { parseSiteKey } from '#site/service-key.ts'
-import type { Site, SiteService } from '#site/site.ts'
+import type { Site } from '#site/site.ts'
+import type { SiteService } from '#site/site-entries.ts'
 import { type ConfiguredService, listMovingAddresses, type NamedDirector } from './directors.ts'
 
 /**
@@ -26,6 +28,7 @@ export function listUnbalanced(
   return Object.groupBy(services, ({ isLocal }) => (isLocal ? 'local' : 'lost'))
 }
 
+/** Describes a service that a director serves itself as a virtual server without real servers. */
 export function toLocalService(
   key: string,
   address: string,

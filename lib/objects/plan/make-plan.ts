@@ -3,8 +3,9 @@
  * directors.
  */
 
-import { fix, hasNamed, orderBy } from '@lvs/checks/core'
-import { findOwnServers } from '@lvs/checks/parsers'
+import { hasNamed, orderBy } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
+import { findOwnServers } from '@lvs/host/keepalived-conf'
 import type { Site } from '#site/site.ts'
 import { refuseWithoutDirector, UserError } from '#site/user-error.ts'
 import { adviseJoins, adviseOptions, adviseServices } from './advice.ts'

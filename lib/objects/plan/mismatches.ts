@@ -1,17 +1,8 @@
-import {
-  addressesOf,
-  extractValues,
-  fix,
-  formatEndpoint,
-  type Hint,
-  hasNamed,
-  inspect,
-  keysOf,
-  namesOf,
-  parseAddress,
-  unique,
-} from '@lvs/checks/core'
+import { addressesOf, formatEndpoint, parseAddress } from '@lvs/host/addresses'
+import { hasNamed, keysOf, namesOf } from '@lvs/host/data'
+import { fix, type Hint, inspect } from '@lvs/host/findings'
 import { advise, plural, quote, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { listAllServers } from '#config/all-servers.ts'
 import { parseSiteKey } from '#site/service-key.ts'
 import type { Site } from '#site/site.ts'
@@ -147,6 +138,7 @@ function adviseFloating(address: string | undefined, directors: readonly NamedDi
   ]
 }
 
+/** Throws a `UserError` if a setting names a tracker that no director has. */
 export function refuseUnknownPreferences(
   directors: readonly NamedDirector[],
   names: readonly string[],
@@ -159,13 +151,14 @@ export function refuseUnknownPreferences(
   const trackers = candidates.flatMap(candidate => candidate?.conduct?.watches ?? candidate?.trackers ?? [])
   const unknown = names.find(each => !hasNamed(trackers, each))
   if (unknown === undefined) return
-  const weighted = unique(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))
+  const weighted = uniq(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))
   const advice = weighted.length === 0 ? '' : `, ${advise(unknown, weighted)}`
   throw new UserError(`${setting}: no director tracks ${quote(unknown)}${advice}`, [
     fix('Use the name that the tracker has in keepalived.conf, or remove this preference'),
   ])
 }
 
+/** Throws a `UserError` if a setting names a tracked script that no director has. */
 export function refuseUnknownScripts(
   directors: readonly NamedDirector[],
   scripts: readonly string[],
@@ -173,7 +166,7 @@ export function refuseUnknownScripts(
 ): void {
   if (scripts.length === 0 || directors.some(director => !director.description && !director.copy)) return
   const blocks = directors.flatMap(({ model }) => [...model.instances, ...model.syncGroups])
-  const tracked = unique(blocks.flatMap(({ trackScripts }) => extractValues(trackScripts)))
+  const tracked = uniq(blocks.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))
   const unknown = scripts.find(script => !tracked.includes(script))
   if (unknown === undefined) return
   const advice = tracked.length === 0 ? '' : `, ${advise(unknown, tracked)}`

@@ -1,7 +1,8 @@
 /** Finds out from the health checks what all real servers of a service offer on its port. Only that may be asked of the VIP. */
 
-import { parseAddress, parseEndpoint, unique } from '@lvs/checks/core'
-import type { DescribedChecker, DescribedRealServer } from '@lvs/checks/parsers'
+import { parseAddress, parseEndpoint } from '@lvs/host/addresses'
+import type { DescribedChecker, DescribedRealServer } from '@lvs/host/keepalived-conf'
+import { uniq } from 'es-toolkit/array'
 import { hideInChecker, toPublicHost } from '#config/public-checker.ts'
 import type { ConfiguredService } from './directors.ts'
 
@@ -17,6 +18,7 @@ export interface Offer {
   readonly names: readonly string[]
 }
 
+/** Finds out from the health checks of a virtual server what a test request may ask it for. */
 export function findOffer({ realServers, virtualHost }: ConfiguredService['block'], port: number): Offer {
   const lists: DescribedChecker[][] = realServers.map(server =>
     listCheckersAt(server, port).map(hideInChecker),
@@ -38,7 +40,7 @@ export function findOffer({ realServers, virtualHost }: ConfiguredService['block
     isSmtp: listCommon(lists, ({ type }) => type).some(({ type }) => type === 'SMTP_CHECK'),
     page: listCommon(pages, ({ type, subject, virtualHost }) => `${type} ${subject} ${virtualHost}`)[0],
     // No public CA certifies a name such as localhost.
-    names: unique(names).filter(name => name.includes('.')),
+    names: uniq(names).filter(name => name.includes('.')),
   }
 }
 

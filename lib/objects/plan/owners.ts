@@ -1,7 +1,8 @@
 /** Plans the services that own the faults of single pools and real servers. All of them share one answer of each director. */
 
-import { findMax, formatEndpoint, formatService, parseAddress, unique, uniqueBy } from '@lvs/checks/core'
 import { maxHealthChecks, poolThresholds } from '@lvs/checks/options'
+import { formatEndpoint, formatService, parseAddress } from '@lvs/host/addresses'
+import { findMax, uniqueBy } from '@lvs/host/data'
 import {
   asksForActiveVault,
   type DescribedChecker,
@@ -9,11 +10,13 @@ import {
   findAskedRole,
   findOwnServers,
   servicesOf,
-} from '@lvs/checks/parsers'
-import { nrpePort } from '@lvs/checks/probe'
+} from '@lvs/host/keepalived-conf'
+import { nrpePort } from '@lvs/host/requests'
+import { uniq } from 'es-toolkit/array'
 import { hideInChecker } from '#config/public-checker.ts'
 import { toSiteKey } from '#site/service-key.ts'
-import type { Site, SiteOptions } from '#site/site.ts'
+import type { Site } from '#site/site.ts'
+import type { SiteOptions } from '#site/site-entries.ts'
 import { findOwnPort } from '#site/ssh-login.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
 import { type ConfiguredService, type NamedDirector, objectName } from './directors.ts'
@@ -106,7 +109,7 @@ export function planHealthChecks(
     const port: number = findOwnPort(host.name, site) ?? site.nrpe.port
     const options: CheckCall['options'] = {
       realserver: addresses,
-      'health-check': unique(
+      'health-check': uniq(
         asked.flatMap(member => listHealthChecks(member, commands.length > 0, site)),
       ).slice(0, maxHealthChecks),
       // Each is a process on the real server, and the first ones mostly show the cause.
@@ -127,7 +130,7 @@ export function planHealthChecks(
 /** The site file may give a director the addresses that it has as a real server. */
 function listServerAddresses({ name, addresses }: PlanHost, { 'real-servers': named }: Site): string[] {
   const more: readonly string[] = Object.hasOwn(named, name) ? (named[name] ?? []) : []
-  return unique([...addresses, ...more.map(each => parseAddress(each)?.text ?? each)])
+  return uniq([...addresses, ...more.map(each => parseAddress(each)?.text ?? each)])
 }
 
 /** Lists the values of --health-check. If the monitoring host can repeat no health check, it connects to the service. */

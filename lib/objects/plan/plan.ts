@@ -44,6 +44,7 @@ export interface Advice {
   readonly lines: readonly string[]
 }
 
+/** A host in the monitoring system: a director, a real server or a VIP. */
 export interface PlanHost {
   readonly kind: 'director' | 'real server' | 'VIP'
   readonly name: string
@@ -73,6 +74,7 @@ export interface PlanGroup {
   readonly alias: string
 }
 
+/** A service in the monitoring system, with the call that checks it. */
 export interface PlanService {
   readonly host: string
   /** Unique on its host. It depends on nothing else in the configuration, so history and acknowledgements stay. */

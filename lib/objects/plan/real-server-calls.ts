@@ -1,10 +1,13 @@
-import { addressesOf, familyOf, formatService, isInSubnet, unique } from '@lvs/checks/core'
-import type { ForwardedService } from '@lvs/checks/facts'
-import { targetsOfModel } from '@lvs/checks/facts'
-import type { DescribedModel } from '@lvs/checks/parsers'
-import { type DescribedVirtualServer, servicesOf } from '@lvs/checks/parsers'
+import { type ForwardedService, targetsOfModel } from '@lvs/checks/facts'
+import { addressesOf, familyOf, formatService, isInSubnet } from '@lvs/host/addresses'
+import {
+  type DescribedModel,
+  type DescribedVirtualServer,
+  findPrefix,
+  servicesOf,
+} from '@lvs/host/keepalived-conf'
+import { uniq } from 'es-toolkit/array'
 import { listAllServers } from '#config/all-servers.ts'
-import { findPrefix } from '#config/gateways.ts'
 import { toSiteKey } from '#site/service-key.ts'
 import type { Site } from '#site/site.ts'
 import type { CheckCall } from './call.ts'
@@ -63,8 +66,8 @@ export function callsOf(
   const bySubject = Map.groupBy(targets, ({ method, vip }) => (method === 'NAT' ? 'NAT' : `${method} ${vip}`))
   return [...bySubject].flatMap(([subject, own]) => {
     const method = own[0]?.method ?? 'DR'
-    const port = unique(own.flatMap(({ service }) => (service === undefined ? [] : formatPort(service))))
-    const vips = unique(own.flatMap(({ vip }) => vip ?? []))
+    const port = uniq(own.flatMap(({ service }) => (service === undefined ? [] : formatPort(service))))
+    const vips = uniq(own.flatMap(({ vip }) => vip ?? []))
     const healthPorts =
       method === 'NAT' || port.length === 0 ? [] : own.flatMap(each => each.healthPorts ?? [])
     const tunnels = method === 'TUN' ? own.map(formatTunnel) : []
@@ -74,14 +77,14 @@ export function callsOf(
         vips,
         call: { check, options: { ...options, port: ports } },
         expectations: {
-          tunnel: unique(tunnels),
-          'health-port': unique(healthPorts).slice(0, maxListed).map(String),
+          tunnel: uniq(tunnels),
+          'health-port': uniq(healthPorts).slice(0, maxListed).map(String),
         },
       }))
     if (method !== 'NAT') return plan({ method, vip: vips })
     // With NAT, the VIPs are not on the real server.
     if (port.length === 0) return []
-    const gateways = gatewaysOf(unique(own.flatMap(({ rip }) => rip ?? [])), models)
+    const gateways = gatewaysOf(uniq(own.flatMap(({ rip }) => rip ?? [])), models)
     // A VIP of clients need not be the gateway. The check rules out SNAT by a connection, but only knows its own port.
     const tcpPort = port.find(each => !each.includes('/'))
     const isUnprovable = (vip: string) => vipPorts.has(vip) && `${vipPorts.get(vip)}` !== tcpPort
@@ -106,7 +109,7 @@ function listDeclared(
       const protocol = service.kind === 'address' ? service.protocol : usesUdp(given) ? 'UDP' : 'TCP'
       const { address, port } = given
       // NAT may lead to another port.
-      const served: number[] = port ? unique(own.map(each => findServedPort(each, port))) : []
+      const served: number[] = port ? uniq(own.map(each => findServedPort(each, port))) : []
       return [
         {
           vips: address ? [address] : [],
@@ -134,7 +137,7 @@ function firstOfEachFamily(vips: readonly string[]): string[] {
 function gatewaysOf(rips: readonly string[], models: readonly DescribedModel[]): string[] {
   const vips = models.flatMap(({ instances }) => instances.flatMap(instance => instance.vips))
   const near = vips.filter(vip => rips.some(rip => isInSubnet(rip, vip.address, findPrefix(vip))))
-  return unique(addressesOf(near))
+  return uniq(addressesOf(near))
 }
 
 function formatTunnel({ tunnel }: ForwardedService): string {

@@ -1,6 +1,6 @@
 /** Decides which options of a test request may contain a secret. */
 
-import { isHarmlessHeader } from '@lvs/checks/parsers'
+import { isHarmlessHeader } from '@lvs/host/secrets'
 import { hideUrl, mayHoldSecret } from '@lvs/plugin/text'
 import { isPublicPayload } from '#config/public-question.ts'
 import { type CallOptionValue, valuesOf } from './call.ts'

@@ -1,8 +1,9 @@
 /** Adds to the plan what the six checks need to notify by themselves, with one owner for each fault. */
 
-import { addressesOf, groupAlike, hasNamed } from '@lvs/checks/core'
 import { isSelected, poolsCommand, serviceFilter } from '@lvs/checks/options'
-import { maxPools } from '@lvs/checks/parsers'
+import { addressesOf } from '@lvs/host/addresses'
+import { groupAlike, hasNamed } from '@lvs/host/data'
+import { maxPools } from '@lvs/host/keepalived-conf'
 import { emptySite, type Site } from '#site/site.ts'
 import { type CheckCall, dropSwitchedOff, valuesOf } from './call.ts'
 import { type ConfiguredService, listOwnVips, type NamedDirector } from './directors.ts'
@@ -19,6 +20,7 @@ import { describeUnused, listUnusedOfHosts } from './unused-entries.ts'
  */
 export const tableCommand: string = 'lvs_table'
 
+/** The plan of `objects --classic`, which only uses the six checks. */
 export interface SixChecksPlan extends Plan {
   /** The host for the services that belong to no director, real server or VIP. It is always up. */
   readonly clusterHost: string

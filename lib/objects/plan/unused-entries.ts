@@ -1,7 +1,9 @@
 /** Finds the entries of the site file that have no effect, mostly because a server or a service is gone. */
 
-import { keysOf, namesOf, parseAddress, unique } from '@lvs/checks/core'
+import { parseAddress } from '@lvs/host/addresses'
+import { keysOf, namesOf } from '@lvs/host/data'
 import { joinWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Site } from '#site/site.ts'
 import type { ConfiguredService, NamedDirector } from './directors.ts'
 import { listVips } from './hosts.ts'
@@ -80,6 +82,6 @@ export function describeUnused(unused: Readonly<Record<string, readonly string[]
   return Object.entries(unused).flatMap(([setting, names]) =>
     names.length === 0
       ? []
-      : `${setting}: the cluster does not have ${joinWords(unique(names), 5)}. If that is intended, remove its entry from the site file`,
+      : `${setting}: the cluster does not have ${joinWords(uniq(names), 5)}. If that is intended, remove its entry from the site file`,
   )
 }

@@ -1,10 +1,12 @@
 /** Builds the call of check_vip_service for each service, from its health checks and the site file. */
 
-import { formatEndpoint, isLoopbackAddress, omission, unique } from '@lvs/checks/core'
 import { tcpOptions } from '@lvs/checks/options'
-import { type DescribedRealServer, protocols } from '@lvs/checks/parsers'
-import { findPortConvention, mayBePlainHttp } from '@lvs/checks/probe'
-import type { SiteOptions, SiteService } from '#site/site.ts'
+import { formatEndpoint, isLoopbackAddress } from '@lvs/host/addresses'
+import { omission } from '@lvs/host/data'
+import type { DescribedRealServer } from '@lvs/host/keepalived-conf'
+import { findPortConvention, mayBePlainHttp, protocols } from '@lvs/host/requests'
+import { uniq } from 'es-toolkit/array'
+import type { SiteOptions, SiteService } from '#site/site-entries.ts'
 import { type CheckCall, dropSwitchedOff } from './call.ts'
 import type { ConfiguredService } from './directors.ts'
 import { makeDnsOrUdpCall, needsTcp } from './dns-udp-calls.ts'
@@ -73,9 +75,7 @@ export function listDirectRequests(
   return servers.length === 0
     ? {}
     : {
-        realserver: unique(
-          servers.map(server => formatEndpoint(server.address, findServedPort(server, port))),
-        ),
+        realserver: uniq(servers.map(server => formatEndpoint(server.address, findServedPort(server, port)))),
       }
 }
 
@@ -212,7 +212,7 @@ function watchCertificates(
 ): SiteOptions {
   const asked = given['ask-real-servers'] === false ? [] : listRemoteServers(block, vip)
   const servers = asked.map(server => formatEndpoint(server.address, findServedPort(server, port)))
-  const all: string[] = unique([...(withVip ? [formatEndpoint(vip, port)] : []), ...servers])
+  const all: string[] = uniq([...(withVip ? [formatEndpoint(vip, port)] : []), ...servers])
   const others: string[] = chosen['no-verify'] ? [] : offer.names.filter(each => each !== name)
   const isVerified: boolean =
     name !== undefined || chosen['verify-cert'] === true || chosen['no-verify'] !== undefined
@@ -232,7 +232,7 @@ function watchCertificates(
  * Neither is the refusal of a request that lacks the secret of the health check, unless the site file gives it a login.
  */
 function acceptErrors(offer: Offer, own: SiteOptions): CheckCall['options'] {
-  const errors: readonly number[] = unique([
+  const errors: readonly number[] = uniq([
     ...(offer.page?.acceptedErrors ?? []),
     ...(lacksSecret(offer, own) && !hasLogin(own) ? refusals : []),
   ])

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
-import { fix, type Hint, inspect, orderBy } from '@lvs/checks/core'
-import { migrateSite } from '@lvs/checks/migrations'
+import { orderBy } from '@lvs/host/data'
+import { fix, type Hint, inspect } from '@lvs/host/findings'
 import { formatAction, hideTokens } from '@lvs/plugin/text'
 import {
   type Document,
@@ -16,9 +16,9 @@ import {
   visit,
 } from 'yaml'
 import * as z from 'zod'
+import { migrateSite } from './migrate.ts'
 import { type Site, siteSchema } from './site.ts'
-import type { SiteReader } from './site-adapt.ts'
-import { coerceSiteValue } from './site-adapt.ts'
+import { coerceSiteValue, type SiteReader } from './site-adapt.ts'
 import {
   explainUnknown,
   explainValue,

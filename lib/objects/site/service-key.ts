@@ -1,4 +1,4 @@
-import { type Endpoint, formatEndpoint, parseAddress, parseEndpoint, shortenKey } from '@lvs/checks/core'
+import { type Endpoint, formatEndpoint, parseAddress, parseEndpoint, shortenKey } from '@lvs/host/addresses'
 
 /**
  * The parts of a service key in the site file: `192.0.2.10:80`, `[2001:db8::10]:53/udp`.
@@ -29,6 +29,7 @@ export function parseSiteKey(key: string): KeyParts | undefined {
   return endpoint && key.endsWith('/udp') ? { ...endpoint, protocol: 'UDP' } : endpoint
 }
 
+/** Formats a service as the site file names it, such as `192.0.2.10:53/udp`. */
 export function formatSiteKey({ host, port, protocol }: KeyParts): string {
   return `${formatEndpoint(host, port)}${protocol === undefined ? '' : '/udp'}`
 }

@@ -1,6 +1,6 @@
 /** Uses the JSON Schema of the site file to explain a mistake in it, and to decide whether the checks may skip that setting. */
 
-import { fix, type Hint } from '@lvs/checks/core'
+import { fix, type Hint } from '@lvs/host/findings'
 import { advise, count, nearest, quote } from '@lvs/plugin/text'
 import type * as z from 'zod'
 

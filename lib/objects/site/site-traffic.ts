@@ -18,6 +18,7 @@ export const traffic = z
       'Thresholds for the errors and response times of real clients, or off. Use on to make an exception from off.',
   })
 
+/** The settings in the site file for the traffic of real clients. */
 export type SiteTraffic = z.output<typeof traffic>
 
 /** The `traffic` settings, by the keys of `websites` and `services`. */

@@ -1,6 +1,6 @@
 /** Handles how people type the values of a site file: units, unquoted texts, and characters pasted from elsewhere. */
 
-import { fix } from '@lvs/checks/core'
+import { fix } from '@lvs/host/findings'
 import {
   findLookalikes,
   hasTypographicQuotes,

@@ -1,8 +1,9 @@
 /** The kinds of values in a site file. Each may reach a generated file, so each allows only what the writers can escape. */
 
-import { explainLongName, parseAddress, parseHost } from '@lvs/checks/core'
+import { explainLongName, parseAddress, parseHost } from '@lvs/host/addresses'
 import * as z from 'zod'
 
+/** The schema of the name of a host or a cluster. */
 export const name = z
   .string()
   .regex(/^[A-Za-z0-9][A-Za-z0-9_.:-]{0,63}$/, 'expected a name of at most 64 letters, digits and _ . : -')

@@ -1,22 +1,11 @@
-import { families, parseAddress } from '@lvs/checks/core'
-import { protocols } from '@lvs/checks/parsers'
+import { parseAddress } from '@lvs/host/addresses'
+import { families } from '@lvs/host/system'
 import * as z from 'zod'
 import { normalizeSiteKey } from './service-key.ts'
 import { nrpe, ssh } from './site-agents.ts'
+import { director, options, service, vip, website } from './site-entries.ts'
 import { type TrafficEntries, traffic } from './site-traffic.ts'
-import {
-  host,
-  link,
-  localPath,
-  name,
-  network,
-  port,
-  reference,
-  remotePath,
-  satelliteHost,
-  seconds,
-  text,
-} from './site-values.ts'
+import { host, link, name, network, port, reference, satelliteHost, seconds, text } from './site-values.ts'
 import type { UserError } from './user-error.ts'
 
 /** A valid cluster name. Files, groups and templates are named after the cluster. */
@@ -26,113 +15,6 @@ export const aboutClusterName = 'a name of at most 40 letters, digits, _ and -'
 
 /** A valid e-mail address. The pattern is strict, because a shell reads the address in the command of Nagios. */
 export const mailAddress: RegExp = /^\w[\w.+-]*(?:@[\w.-]+)?$/
-
-const word = z.union([z.string(), z.number().transform(String)])
-const options = z
-  .record(z.string(), z.union([z.boolean(), word, z.array(word)]))
-  .describe(
-    'Options of a check, by their long names as in its --help. Use yes or no for a flag, and a list for a repeatable option.',
-  )
-
-const director = z.strictObject({
-  name: name
-    .optional()
-    .describe(
-      'Name of its host object. Default: its address. With config: its router_id, or the name of its file or directory.',
-    ),
-  file: remotePath
-    .optional()
-    .describe('Path of keepalived.conf on this director. Default: the file of its running keepalived.'),
-  keepalived: z
-    .boolean()
-    .optional()
-    .describe(
-      'Use false if it has no keepalived: ipvsadm, ldirectord or another program fills its IPVS table.',
-    ),
-  config: localPath
-    .optional()
-    .describe(
-      'A copy of its keepalived.conf, relative to the directory of this site file. It is only used if the director does not report its configuration, and never by the generated services.',
-    ),
-  'config-id': text
-    .regex(/^\S+$/, 'expected one word')
-    .optional()
-    .describe('Value of @ID lines in keepalived.conf, as for keepalived -i.'),
-  address: host
-    .optional()
-    .describe(
-      'Address that the monitoring host uses. Default: its name. With config: its address in unicast_src_ip or unicast_peer.',
-    ),
-  copy: localPath
-    .optional()
-    .describe(
-      'A copy that a backup job keeps up to date, relative to the directory of this site file. If both directors have one, a service compares them.',
-    ),
-})
-
-const service = z.strictObject({
-  check: z
-    .enum(['http', 'https', 'tcp', 'dns', 'udp', ...protocols, 'kubernetes', 'none'])
-    .optional()
-    .describe(
-      'How to check the service. Default: like the health check that all real servers have on its port: http for HTTP_GET, https for SSL_GET, dns for DNS_CHECK, udp for UDP_CHECK, smtp for SMTP_CHECK. Otherwise dns, mysql, redis or smtp on their usual ports, or else tcp. Without a virtual server: http on port 80, https on port 443, otherwise tcp. tcp only connects; postgresql, mysql, redis, smtp and kubernetes show whether the server serves.',
-    ),
-  address: host.optional().describe('For a firewall mark: a VIP whose packets have this mark.'),
-  port: port.optional().describe('For a firewall mark: a port whose packets have this mark.'),
-  'ask-real-servers': z
-    .boolean()
-    .optional()
-    .describe(
-      'Send the request to the real servers too. Default of the cluster tool: only with DR or TUN, if the health checks use the same port. With false, the monitoring host neither repeats their health checks nor reads their certificates. Without a virtual server: check each director directly, which is the default.',
-    ),
-  options: options.optional(),
-  pool: options
-    .optional()
-    .describe(
-      'For the six checks: the thresholds of its service Pool, as options of check_ipvs_drift --remote, such as warning: "75:".',
-    ),
-  traffic: traffic.optional(),
-})
-
-const website = z.strictObject({
-  url: text
-    .regex(
-      /^(?:https?:\/\/[\w.-]+(?::\d{1,5})?(?:\/[!-~]*)?|\/[!-~]*)$/,
-      'expected a path such as /health, or a URL without a login',
-    )
-    .optional()
-    .describe(
-      'The page to ask for: /health, or https://shop.example.com:8443/health. Its status must be below 400. Default: /.',
-    ),
-  service: text
-    .regex(/^[\w.:[\] ]+$/, 'expected a service, such as 192.0.2.10:443')
-    .transform(normalizeSiteKey)
-    .optional()
-    .describe('Its service, such as 192.0.2.10:443. Default: that of its proxy, or the only one with HTTP.'),
-  check: z.enum(['none']).optional().describe('Use none to exclude it. Its pools are still checked.'),
-  traffic: traffic.optional(),
-})
-
-const vip = z
-  .strictObject({
-    name: name.optional(),
-    ping: z.boolean().optional(),
-    floating: z
-      .boolean()
-      .optional()
-      .describe('A script moves this address to the MASTER. It is in no keepalived.conf.'),
-    instance: text
-      .optional()
-      .describe('With floating: the VRRP instance that it follows. Default: the only one.'),
-    bound: z
-      .enum(['master', 'all', 'none'])
-      .optional()
-      .describe('With floating: the directors that have it on an interface. Default: master.'),
-  })
-  .refine(
-    ({ floating, instance, bound }) => floating === true || (instance ?? bound) === undefined,
-    'instance and bound need floating: true',
-  )
 
 const contacts = z.strictObject({
   users: z.array(reference).default([]),
@@ -380,6 +262,7 @@ export const siteSchema = z.strictObject({
     .describe('Satellites that run the checks of this cluster, in a zone of their own.'),
 })
 
+/** The content of a site file, with its defaults. */
 export type Site = z.output<typeof siteSchema> & {
   /** Advice about doubtful and skipped settings. Each sentence begins with its place in the file. */
   readonly notes?: readonly string[]
@@ -388,11 +271,8 @@ export type Site = z.output<typeof siteSchema> & {
   /** The `traffic` settings of websites and services. `websites` and `services` lack the entries that only have `traffic`. */
   readonly trafficEntries?: TrafficEntries
 }
-export type SiteOptions = z.output<typeof options>
-export type SiteDirector = z.output<typeof director>
+/** The settings in the site file for the notifications of one service of the cluster. */
 export type SiteNotifySettings = z.output<typeof question>
-export type SiteWebsite = z.output<typeof website>
-export type SiteVip = z.output<typeof vip>
-export type SiteService = z.output<typeof service>
 
+/** The settings of a site without a site file. */
 export const emptySite: Site = siteSchema.parse({})

@@ -4,6 +4,7 @@ import type { Site } from './site.ts'
 
 /** `lvs-checks ssh-setup` keeps its files here. In /etc/lvs-checks, a chmod -R would make ssh refuse the key. */
 export const setupDirectory = '/var/lib/lvs-checks-ssh'
+/** The private ssh key that `lvs-checks setup` makes. */
 export const setupKey = `${setupDirectory}/key`
 /**
  * The account that the restricted key opens.
@@ -27,6 +28,7 @@ export function findSshPort(site: Site): number | undefined {
   return Number(findOption('Port', site)) || site.ssh.port
 }
 
+/** Returns the port of ssh or NRPE that the site file sets for this one host. */
 export function findOwnPort(host: string, site: Site): number | undefined {
   const { ports = {} } = site[site.transport]
   return Object.hasOwn(ports, host) ? ports[host] : undefined

@@ -1,7 +1,8 @@
 /** A host as people type it for ssh. No part can begin with `-`, or contain a blank, a quote or a character that ssh expands. */
 
-import { type Endpoint, parseEndpoint } from '@lvs/checks/core'
+import { type Endpoint, parseEndpoint } from '@lvs/host/addresses'
 
+/** A host as a user has typed it, perhaps with a user name and a port. */
 export interface TypedHost extends Endpoint {
   readonly user: string | undefined
   /** True if it begins with `ssh://`. */

@@ -1,5 +1,4 @@
-import { fix, type Hint, unique } from '@lvs/checks/core'
-import { explainSystemError } from '@lvs/checks/probe'
+import { fix, type Hint } from '@lvs/host/findings'
 import { listSome, nearest, quote } from '@lvs/plugin/text'
 
 /** An error for the user, thrown if a command cannot continue. Its message says why, in one sentence without a full stop. */
@@ -16,25 +15,7 @@ export class UserError extends Error {
   }
 }
 
-/**
- * Returns a caught error as a `UserError`. A RangeError counts as one: it reports a text that a file or a command line cannot contain.
- * Any other error is a bug, and is thrown again.
- */
-export function toUserError(error: unknown): UserError {
-  if (error instanceof UserError) return error
-  if (error instanceof RangeError) return new UserError(error.message)
-  throw error
-}
-
-/** Returns the error for a failed system call: `cannot write '/etc/x': permission denied`. */
-export function refuseAfter(action: string, path: string, error: unknown): UserError {
-  if (error instanceof UserError) return error
-  const { text, hint } = explainSystemError(`cannot ${action} ${quotePath(path)}`, error, () => [
-    fix('Run this as root'),
-  ])
-  return new UserError(text, hint)
-}
-
+/** Quotes a path for a message. A path may be longer than other quoted texts. */
 export function quotePath(path: string): string {
   return quote(path, 300)
 }
@@ -46,7 +27,7 @@ export function refuseUnknown(
   known: Iterable<string>,
   hint?: Hint,
 ): void {
-  const all = unique(known)
+  const all = [...new Set(known)]
   const unknown = [...names].find(name => !all.includes(name))
   if (unknown === undefined) return
   if (all.length === 0)
@@ -56,6 +37,7 @@ export function refuseUnknown(
   throw new UserError(`${setting}: the cluster does not have ${unknown}, ${advice}`, hint)
 }
 
+/** Returns the error for a call that names no director. */
 export function refuseWithoutDirector(): UserError {
   return new UserError('no director is given', [
     fix('Name each director, on the command line or in the site file'),

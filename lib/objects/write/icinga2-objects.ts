@@ -1,6 +1,7 @@
 /** Renders the objects of Icinga 2 that each generated file has. */
 
-import { familyOf, groupAlike } from '@lvs/checks/core'
+import { familyOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
 import { type CheckCall, type Checks, checkOf } from '#plan/call.ts'
 import type { PlanHost, PlanService, WrittenHost } from '#plan/plan.ts'
 import type { Site } from '#site/site.ts'
@@ -10,6 +11,7 @@ import { assign, literal, object, variable } from './icinga2-syntax.ts'
 import { listMailContacts } from './mail-contacts.ts'
 import { splitAddress } from './nagios-commands.ts'
 
+/** Formats a User object of Icinga 2 for each e-mail address in the site file. */
 export function renderIcingaContacts(site: Site): string[] {
   return listMailContacts(site).map(({ name, address }) => object('User', name, [assign('email', address)]))
 }
@@ -86,6 +88,7 @@ export function renderIcingaHost(host: WrittenHost, prefix: string, command: str
   ])
 }
 
+/** Formats the notes and the URL of a service for Icinga 2. */
 export function renderIcingaNotes({ notes, notesUrl }: PlanService): string[] {
   return [
     ...(notes === undefined ? [] : [assign('notes', notes)]),

@@ -1,4 +1,5 @@
-import { namesOf, unique } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
 import type { Checks } from '#plan/call.ts'
 import { healthService } from '#plan/owners.ts'
 import type { Plan, PlanService } from '#plan/plan.ts'
@@ -73,7 +74,7 @@ export function renderClassicIcinga2(plan: SixChecksPlan, site: Site, checks: Ch
   const hasChain = (host: string): boolean => !directors.has(host) && !hasService(host, 'NRPE', site)
   const listOwned = (isChained: boolean): string =>
     literal(
-      unique(plan.services.flatMap(({ host, owner }) => (owner && hasChain(host) === isChained ? host : []))),
+      uniq(plan.services.flatMap(({ host, owner }) => (owner && hasChain(host) === isChained ? host : []))),
     )
   const hasOwner = `host.name in ${listOwned(true)}`
   // On a director, the chain would let a failed real server silence all services. A service NRPE of the user gets no parent.

@@ -1,4 +1,5 @@
-import { namesOf, unique } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
 import type { Site } from '#site/site.ts'
 
 /** An address of `contacts.mail`, and the name of its contact. */
@@ -8,7 +9,7 @@ export interface MailContact {
 }
 
 export function listMailContacts({ cluster, contacts }: Site): MailContact[] {
-  return unique(contacts?.mail).map(address => ({ name: `lvs-${cluster}-${address}`, address }))
+  return uniq(contacts?.mail ?? []).map(address => ({ name: `lvs-${cluster}-${address}`, address }))
 }
 
 /** Returns the site with the contacts of `contacts.mail` added to its users. */

@@ -8,6 +8,7 @@ import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
 import { listMailContacts } from './mail-contacts.ts'
 import { splitAddress } from './nagios-commands.ts'
 
+/** The lines of a Nagios object by their names. */
 export type Directives = Readonly<Record<string, string | number | undefined>>
 
 /** Converts seconds into units of interval_length, which is a minute by default. */
@@ -15,6 +16,7 @@ export function minutes(seconds: number): number {
   return Number((seconds / 60).toFixed(3))
 }
 
+/** Formats a Nagios object. It omits each directive without a value. */
 export function define(type: string, directives: Directives): string {
   const lines = Object.entries(directives)
     .filter(([, value]) => value !== undefined && value !== '')
@@ -88,6 +90,7 @@ export function renderNagiosTemplates(
   return [template('host', 'd,r,f,s'), template('service', 'w,u,c,r,f,s')]
 }
 
+/** Formats the Nagios object of a host. `command` is its host check. */
 export function renderNagiosHost(host: WrittenHost, prefix: string, command: string): string {
   return define('host', {
     use: `${prefix}-host`,
@@ -100,6 +103,7 @@ export function renderNagiosHost(host: WrittenHost, prefix: string, command: str
   })
 }
 
+/** Returns the directives for the notes and the URL of a service. */
 export function listNotes({ notes, notesUrl }: PlanService): Directives {
   return { notes: notes && nagiosText(notes), notes_url: notesUrl && nagiosText(macroFree(notesUrl)) }
 }

@@ -1,4 +1,5 @@
-import { groupAlike, unique } from '@lvs/checks/core'
+import { groupAlike } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
 import { type CheckCall, type Checks, checkOf, modeOf } from '#plan/call.ts'
 import type { SixChecksPlan } from '#plan/six-checks.ts'
 import type { Site } from '#site/site.ts'
@@ -118,7 +119,7 @@ export function renderClassicNagios(plan: SixChecksPlan, site: Site, checks: Che
       command_line: `$USER1$/check_nrpe -H '$HOSTADDRESS$' -p ${port} -t ${timeout}:UNKNOWN $ARG1$`,
     }),
     define('command', { command_name: `${prefix}-vip-up`, command_line: `/bin/echo ${aboutVipHost}` }),
-    ...unique(calls.map(defineCommand)),
+    ...uniq(calls.map(defineCommand)),
   ].join('\n')
 }
 

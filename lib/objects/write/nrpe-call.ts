@@ -1,4 +1,4 @@
-import { systems } from '@lvs/checks/core'
+import { systems } from '@lvs/host/system'
 import { macroFree, nrpeLine } from './escape.ts'
 
 /**

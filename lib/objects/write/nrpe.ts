@@ -1,4 +1,5 @@
-import { type DistributionFamily, fix, systems } from '@lvs/checks/core'
+import { fix } from '@lvs/host/findings'
+import { type DistributionFamily, systems } from '@lvs/host/system'
 import { systemOf } from '#plan/agent-system.ts'
 import { type CheckCall, type Checks, writeCall } from '#plan/call.ts'
 import { withoutFirewall } from '#plan/firewall.ts'

@@ -1,11 +1,10 @@
 /** Groups the hosts and services of the six checks, so that their file is short enough to read. */
 
-import { groupAlike, namesOf } from '@lvs/checks/core'
+import { groupAlike, namesOf } from '@lvs/host/data'
 import { type Checks, checkOf } from '#plan/call.ts'
 import type { Plan, PlanService, WrittenHost } from '#plan/plan.ts'
 import type { SixChecksPlan } from '#plan/six-checks.ts'
-import type { Site } from '#site/site.ts'
-import { emptySite } from '#site/site.ts'
+import { emptySite, type Site } from '#site/site.ts'
 import { findOwnPort } from '#site/ssh-login.ts'
 import { splitAddress } from './nagios-commands.ts'
 
@@ -70,6 +69,7 @@ export function omitExisting(plan: Plan, site: Site): Plan {
   return { ...plan, services: plan.services.filter(({ host, name }) => !hasService(host, name, site)) }
 }
 
+/** True if the site file says that the monitoring system already has this service. */
 export function hasService(host: string, name: string, { 'existing-services': existing }: Site): boolean {
   return Object.hasOwn(existing, host) && existing[host]?.includes(name) === true
 }

@@ -1,5 +1,5 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
-import { Semaphore } from '../../../lib/checks/probe/semaphore.ts'
+import { Semaphore } from '../../../lib/host/probes/semaphore.ts'
 import { allowLogins } from '../../../test/support/booted-ssh.ts'
 import { makeIdentity } from '../../../test/support/certificate.ts'
 import { hideLoad } from '../../../test/support/hosts/host.ts'

@@ -1,6 +1,6 @@
 /** The ways to monitor the hosts. Each leaves its objects in the configuration of the monitoring system. */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { Semaphore } from '../../../lib/checks/probe/semaphore.ts'
+import { Semaphore } from '../../../lib/host/probes/semaphore.ts'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { allowKey } from '../../../test/support/sshd.ts'
 import { type Hosts, makePair, type Pair, pairsAtOnce, settleAll } from './hosts.ts'

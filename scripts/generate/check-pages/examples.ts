@@ -2,8 +2,8 @@
 
 import type { Check } from '../../../lib/checks/runtime/check.ts'
 import { findPlannedHosts } from '../../../lib/cluster/collect/planned-hosts.ts'
+import type { ClusterOptions } from '../../../lib/cluster/load/options/options.ts'
 import { registry } from '../../../lib/cluster/registry.ts'
-import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
@@ -244,7 +244,7 @@ export async function replayRun(command: string, run: Run): Promise<string> {
   const facts: unknown = answer?.facts ?? {
     snapshot: readSnapshot(run.scene, call.values as unknown as ClusterOptions),
   }
-  const judged = applyStates(call, call.mode.judge(facts, call.values))
+  const judged = applyStates(call, await call.mode.judge(facts, call.values))
   // The runner adds what a check has not checked, so the facts lack it.
   const finding = answer === undefined ? judged : { ...judged, unchecked: answer.finding.unchecked }
   return present(call, { finding, facts }).stdout

@@ -1,5 +1,5 @@
-import { systems } from '../../../lib/checks/core/systems.ts'
 import type { AnyMode, Check } from '../../../lib/checks/runtime/check.ts'
+import { systems } from '../../../lib/host/system/systems.ts'
 import { type CheckCall, readCall, wordsOf } from '../../../lib/objects/plan/call.ts'
 import {
   icingaCommandName,

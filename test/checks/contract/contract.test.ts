@@ -1,11 +1,12 @@
 import { getEventListeners } from 'node:events'
 import { describe, expect, test } from 'vitest'
-import { fix } from '../../../lib/checks/core/action.ts'
-import { type Failure, failure, failureKinds, isPeersFault } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { isPeersFault } from '../../../lib/checks/shared/requests/facts.ts'
 import { version } from '../../../lib/checks/version.ts'
 import { describeProgram } from '../../../lib/cluster/commands/help/program.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
+import { fix } from '../../../lib/host/findings/action.ts'
+import { type Failure, failure, failureKinds } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { exitCodes } from '../../../lib/plugin/result/state.ts'
 import { startDeadline } from '../../../lib/plugin/run/clock.ts'
 import {
@@ -269,7 +270,9 @@ describe.each(takeSample(examples, 6))('$title', example => {
       )
       const gathered = await mode.gather(read.values, probesThatAnswer(given), deadline)
       deadline.stop()
-      expect(mode.judge(wrapFacts(mode, facts), read.values)).toEqual(mode.judge(gathered, read.values))
+      expect(await mode.judge(wrapFacts(mode, facts), read.values)).toEqual(
+        await mode.judge(gathered, read.values),
+      )
     }
   })
 

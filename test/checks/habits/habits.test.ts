@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { check as driftCheck } from '../../../lib/checks/ipvs-drift/check.ts'
 import { check as configCheck } from '../../../lib/checks/keepalived-config/check.ts'
 import { check as directorCheck } from '../../../lib/checks/lvs-director/check.ts'
-import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
-import type { LogError } from '../../../lib/checks/parsers/log/event.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import type { LocalDirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import type { Check } from '../../../lib/checks/runtime/check.ts'
+import type { LogError } from '../../../lib/host/log/parse/event.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
 import { parseOptions } from '../../../lib/plugin/options/parse.ts'
 import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
@@ -54,7 +54,9 @@ async function findTroubles({ log }: Recording, host: Probes): Promise<LogError[
   const { signal } = new AbortController()
   const deadline = { signal, seconds: 10, elapsed: () => 0, today: () => loaded + 1_000 }
   const options = parsed.values as Parameters<typeof mode.gather>[0]
-  const { local } = (await mode.gather(options, { ...host, readFileEnd }, deadline)) as { local: LocalFacts }
+  const { local } = (await mode.gather(options, { ...host, readFileEnd }, deadline)) as {
+    local: LocalDirectorFacts
+  }
   if (local.log?.ok !== true) throw new Error('the check has not read the log')
   const { lines, troubles, lasting = [] } = local.log.value
   expect(lines).toBe(log.length)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { RepeatedCheckResult } from '../../../lib/checks/ipvs-drift/health/gather/contradiction.ts'
 import { findOwners } from '../../../lib/checks/ipvs-drift/health/gather/repeat-checks.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
 import { deafProbes } from '../../support/probes.ts'
 

@@ -1,5 +1,5 @@
-import type { TcpRequest } from '../../../lib/checks/probe/net/tcp.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
+import type { TcpRequest } from '../../../lib/host/requests/tcp.ts'
 import type { Host } from '../../support/drift.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { first, kernel, onHost, real, second, titles, vip, virtual } from './situations.ts'

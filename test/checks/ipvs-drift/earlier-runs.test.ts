@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest'
 import { check } from '../../../lib/checks/ipvs-drift/check.ts'
-import type { StoredText } from '../../../lib/checks/probe/files/state-directory.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { readLoadedModel } from '../../../lib/checks/shared/loaded-config/loaded-model.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
+import type { StoredText } from '../../../lib/host/state/state-directory.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { makeHost, readOptions } from '../../support/drift.ts'
 import { deafProbes, probesThatAnswer } from '../../support/probes.ts'

@@ -1,9 +1,8 @@
-import { runCommand } from '../../../lib/checks/core/action.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { runCommand } from '../../../lib/host/findings/action.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import { sourceFile, sourcesOf } from '../../support/config-sources.ts'
 import { makeHost } from '../../support/drift.ts'
 import type { Scenarios } from '../../support/scenario.ts'
-
 import {
   kernel,
   onDirector,

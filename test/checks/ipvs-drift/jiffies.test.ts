@@ -1,9 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import {
-  deduceRate,
-  fitsUsualRate,
-  type TimeoutPair,
-} from '../../../lib/checks/ipvs-drift/compare/jiffies.ts'
+import { deduceRate, fitsUsualRate, type TimeoutPair } from '../../../lib/checks/shared/drift/jiffies.ts'
 
 function pairs(...list: readonly (readonly [seconds: number, jiffies: number])[]): TimeoutPair[] {
   return list.map(([seconds, jiffies]) => ({ seconds, jiffies }))

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { ServiceId } from '../../../lib/checks/core/service.ts'
 import { check } from '../../../lib/checks/ipvs-drift/check.ts'
 import { isSelected } from '../../../lib/checks/ipvs-drift/options.ts'
+import type { ServiceId } from '../../../lib/host/addresses/service.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import { readOptions } from '../../support/drift.ts'
 import { parseOutput } from '../../support/output.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { findOtherKeepalived } from '../../../lib/checks/shared/other-servers/other-keepalived.ts'
+import { parseTable } from '../../../lib/host/ipvs/parse/parse-table.ts'
 import { makeHost } from '../../support/drift.ts'
 import { type Made, processProbes } from '../../support/processes.ts'
 

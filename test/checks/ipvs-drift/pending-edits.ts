@@ -1,4 +1,4 @@
-import { success } from '../../../lib/checks/probe/outcome.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { gatherOn, makeHost } from '../../support/drift.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { titles, web, webUp } from './situations.ts'

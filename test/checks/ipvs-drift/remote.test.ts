@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { check } from '../../../lib/checks/ipvs-drift/check.ts'
 import { readPools } from '../../../lib/checks/ipvs-drift/pools/answer.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import { judge } from '../../support/scenario.ts'
 import { simulateClock } from '../../support/simulated-clock.ts'

@@ -1,7 +1,7 @@
 /** The monitoring host, whose check_nrpe runs the real `check_ipvs_drift --agent` on doubles of the directors. */
 import { check } from '../../../lib/checks/ipvs-drift/check.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import { type Host, makeHost } from '../../support/drift.ts'
 import { makeStateDirectory } from '../../support/probes.ts'

@@ -1,4 +1,4 @@
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import type { Host } from '../../support/drift.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { first, kernel, onHost, real, second, titles, vip, virtual } from './situations.ts'

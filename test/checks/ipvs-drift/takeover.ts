@@ -1,7 +1,7 @@
 import type { DriftFacts } from '../../../lib/checks/ipvs-drift/facts.ts'
 import { expectServers } from '../../../lib/checks/ipvs-drift/inputs/gather/without-keepalived.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { TakeoverEvidence } from '../../../lib/checks/shared/takeover/facts.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { modelOf } from '../../cluster/description/support.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { web } from './situations.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { check } from '../../../lib/checks/ipvs-drift/check.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import { metricsOf } from '../../../lib/plugin/result/finding.ts'
 import { judge } from '../../support/scenario.ts'
 import { asRoot, procOfWeb, withGlobal } from './settings.ts'

@@ -1,4 +1,4 @@
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import {
   first,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { check } from '../../../lib/checks/keepalived-config/check.ts'
 import { toReading } from '../../../lib/checks/keepalived-config/file/gather/remarks.ts'
-import { readFiles } from '../../../lib/checks/parsers/keepalived/read-config.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
+import { readFiles } from '../../../lib/host/keepalived-conf/read-config.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { statementsOf } from '../../../lib/plugin/result/finding.ts'
 import {
   configFiles,

@@ -5,8 +5,8 @@ import {
   type HasAccount,
   lintAccounts,
 } from '../../../lib/checks/keepalived-config/host/gather/accounts.ts'
-import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { failure, type Outcome, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import { within } from '../../support/deadline.ts'

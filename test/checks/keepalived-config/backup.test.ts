@@ -1,13 +1,9 @@
 import { copyFileSync, linkSync, mkdirSync, symlinkSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import {
-  backupPathOf,
-  compareBackup,
-  compareWithBackup,
-} from '../../../lib/checks/keepalived-config/backup/gather.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
+import { backupPathOf, compareBackup, compareWithBackup } from '../../../lib/checks/shared/backup/gather.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { makeDirectory } from '../../support/temporary.ts'

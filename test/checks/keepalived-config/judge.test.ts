@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { check } from '../../../lib/checks/keepalived-config/check.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { exitCodes } from '../../../lib/plugin/result/state.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import {

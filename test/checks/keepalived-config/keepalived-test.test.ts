@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { findUnreported, readMessages } from '../../../lib/checks/keepalived-config/keepalived-test/gather.ts'
-import type { Diagnostic } from '../../../lib/checks/parsers/keepalived/diagnostic.ts'
-import { readFiles } from '../../../lib/checks/parsers/keepalived/read-config.ts'
+import type { Diagnostic } from '../../../lib/host/keepalived-conf/diagnostic.ts'
+import { readFiles } from '../../../lib/host/keepalived-conf/read-config.ts'
 import { configFiles, goodConfig } from '../../support/keepalived-config.ts'
 
 const path = '/etc/keepalived/keepalived.conf'

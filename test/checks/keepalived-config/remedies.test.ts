@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import type { Rules } from '../../../lib/checks/core/rule.ts'
-import { checkRules, rules } from '../../../lib/checks/keepalived-config/rules.ts'
-import { readFiles } from '../../../lib/checks/parsers/keepalived/read-config.ts'
-import type { fileRules } from '../../../lib/checks/parsers/keepalived/rules/file.ts'
-import { parserRules } from '../../../lib/checks/parsers/keepalived/rules.ts'
-import type { SourceFile } from '../../../lib/checks/parsers/keepalived/sources.ts'
+import { checkRules, configRules } from '../../../lib/checks/keepalived-config/rules.ts'
 import type { Remedy } from '../../../lib/cluster/commands/explain/remedy.ts'
+import type { Rules } from '../../../lib/host/findings/rule.ts'
+import { readFiles } from '../../../lib/host/keepalived-conf/read-config.ts'
+import type { fileRules } from '../../../lib/host/keepalived-conf/rules/file.ts'
+import { parserRules } from '../../../lib/host/keepalived-conf/rules.ts'
+import type { SourceFile } from '../../../lib/host/keepalived-conf/sources.ts'
 import { remediesOf } from '../../cluster/commands/explain/steps.ts'
 import { configFiles, goodConfig } from '../../support/keepalived-config.ts'
 import { makeDirectory } from '../../support/temporary.ts'
@@ -29,7 +29,7 @@ test('a fix only needs commands that every director has', () => {
 })
 
 test('keepalived -t confirms what it reports, and nothing else', () => {
-  const table: Rules = rules
+  const table: Rules = configRules
   const wrong = remedies.filter(([rule, { confirm }]) => {
     const isAsked = confirm.some(({ run }) => run?.startsWith('keepalived -t') === true)
     return !Object.hasOwn(checkRules, rule) && isAsked !== (table[rule]?.silence === undefined)

@@ -4,7 +4,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { ConfigRemark } from '../../../lib/checks/keepalived-config/file/facts.ts'
 import { agreedKeywords, toRemarks } from '../../../lib/checks/keepalived-config/file/gather/remarks.ts'
-import { readFiles } from '../../../lib/checks/parsers/keepalived/read-config.ts'
+import { readFiles } from '../../../lib/host/keepalived-conf/read-config.ts'
 import { explainedRules, remediesOf } from '../../cluster/commands/explain/steps.ts'
 import { configFiles } from '../../support/keepalived-config.ts'
 

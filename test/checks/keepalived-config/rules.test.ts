@@ -1,15 +1,15 @@
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { backupRules } from '../../../lib/checks/keepalived-config/backup/rules.ts'
 import { readingRules } from '../../../lib/checks/keepalived-config/file/rules.ts'
 import { hostRules } from '../../../lib/checks/keepalived-config/host/rules.ts'
 import { testRules } from '../../../lib/checks/keepalived-config/keepalived-test/rules.ts'
 import { differenceRules, peerRules } from '../../../lib/checks/keepalived-config/pair/rules.ts'
-import { rules } from '../../../lib/checks/keepalived-config/rules.ts'
+import { configRules } from '../../../lib/checks/keepalived-config/rules.ts'
 import { helperRules } from '../../../lib/checks/runtime/privileged-helper/rules.ts'
+import { backupRules } from '../../../lib/checks/shared/backup/rules.ts'
 
-const folder = fileURLToPath(new URL('../../../lib/checks/parsers/keepalived/rules', import.meta.url))
+const folder = fileURLToPath(new URL('../../../lib/host/keepalived-conf/rules', import.meta.url))
 
 test('the check has the rules of every table, and no two rules have one name', async () => {
   const tables: Readonly<Record<string, unknown>>[] = [
@@ -26,5 +26,5 @@ test('the check has the rules of every table, and no two rules have one name', a
   const ids = tables.flatMap(table => Object.keys(table))
   expect(ids.length).toBeGreaterThan(100)
   expect(ids.toSorted()).toEqual([...new Set(ids)].toSorted())
-  expect(Object.keys(rules).toSorted()).toEqual(ids.toSorted())
+  expect(Object.keys(configRules).toSorted()).toEqual(ids.toSorted())
 })

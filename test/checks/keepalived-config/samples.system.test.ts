@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { check } from '../../../lib/checks/keepalived-config/check.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import { need } from '../../support/need.ts'
 import { samples } from '../../support/requirements.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lintSecurity } from '../../../lib/checks/keepalived-config/host/gather/files.ts'
-import type { FileFacts } from '../../../lib/checks/probe/files/file-facts.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import type { FileFacts } from '../../../lib/host/files/file-facts.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import { goodConfig, modelOf, scriptFacts } from '../../support/keepalived-config.ts'
 
 const changeable = [{ path: '/opt' }]

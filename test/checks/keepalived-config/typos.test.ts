@@ -1,9 +1,9 @@
 /** What the check shows of a line with a typo, and which version of keepalived it assumes. */
 
 import { afterAll, expect, test } from 'vitest'
-import { success } from '../../../lib/checks/probe/outcome.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { makeDirectory } from '../../support/temporary.ts'
 
 const folder = makeDirectory()

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { check } from '../../../lib/checks/lvs-director/check.ts'
-import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import type { LocalDirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
 import { parseOptions } from '../../../lib/plugin/options/parse.ts'
 import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
@@ -88,7 +88,7 @@ async function findErrors(messages: readonly string[], host: { config?: string; 
     values,
     { ...bare, configFiles, readFile, readFileStart, readFileEnd },
     deadline,
-  )) as { local: LocalFacts }
+  )) as { local: LocalDirectorFacts }
   if (local.log?.ok !== true) throw new Error('the check has not read the log')
   expect(local.log.value.lines).toBe(messages.length)
   return local.log.value.troubles.map(({ id, text }) => `${id}: ${formatPhrase(text).split(' when ')[0]}`)

@@ -5,7 +5,11 @@ import {
   findIdleStates,
   withoutQueued,
 } from '../../../lib/checks/lvs-director/path/gather/count-answers.ts'
-import { type IpvsConnection, keyOf, parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
+import {
+  type IpvsConnection,
+  keyOfConnection,
+  parseConnections,
+} from '../../../lib/host/ipvs/parse/connections.ts'
 
 const recorded = (name: string) =>
   parseConnections(readFileSync(new URL(`../../fixtures/connections/${name}.txt`, import.meta.url), 'utf8'))
@@ -54,7 +58,8 @@ describe('made up', () => {
     const waiting = connect('A', 16, 'SYN_RECV', 59)
     const ended = { ...connect('A', 15, 'TIME_WAIT', 119), virtual: 'C000020A 01BB' }
     const countWitnessed = (twoWay: string[]) =>
-      countAnswers([waiting, ended], new Set(twoWay), new Map([[keyOf(waiting), 59]]))[0]?.retries?.witnessed
+      countAnswers([waiting, ended], new Set(twoWay), new Map([[keyOfConnection(waiting), 59]]))[0]?.retries
+        ?.witnessed
     expect([countWitnessed(['192.0.2.21']), countWitnessed([])]).toEqual([1, 0])
   })
 
@@ -72,7 +77,7 @@ describe('made up', () => {
       ...connect(client, 16, 'SYN_RECV', left),
       port: '9000',
     })
-    const waiting = new Map(['A', 'B'].map(client => [keyOf(halfOpen(client, 59)), 59]))
+    const waiting = new Map(['A', 'B'].map(client => [keyOfConnection(halfOpen(client, 59)), 59]))
     const [found] = countAnswers(
       [halfOpen('A', 59), halfOpen('B', 57), halfOpen('C', 59)],
       undefined,
@@ -88,7 +93,7 @@ describe('made up', () => {
       ...connect('A', 16, 'SYN_RECV', 59),
       port: `${port}`,
     }))
-    const [found] = countAnswers(flood, undefined, new Map(flood.map(each => [keyOf(each), 59])))
+    const [found] = countAnswers(flood, undefined, new Map(flood.map(each => [keyOfConnection(each), 59])))
     expect(found?.retries).toMatchObject({ connections: 2_000, repeated: 0 })
   })
   test('an old one proves nothing: somebody may have fixed the cause', () => {

@@ -1,5 +1,5 @@
 import type { daemonRules } from '../../../lib/checks/lvs-director/daemon/rules.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import {
   backup,
   changed,

@@ -1,24 +1,24 @@
 import { readFileSync } from 'node:fs'
-import { inspect } from '../../../lib/checks/core/action.ts'
 import type {
   DirectorFacts,
   ExpectedInstance,
   InterfaceFacts,
-  LocalFacts,
+  LocalDirectorFacts,
   SecondKeepalived,
 } from '../../../lib/checks/lvs-director/facts.ts'
 import type { SettingsFacts } from '../../../lib/checks/lvs-director/ipvs/facts.ts'
 import type { LogFacts } from '../../../lib/checks/lvs-director/log/facts.ts'
 import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
 import type { OwnVips, VipElsewhere } from '../../../lib/checks/lvs-director/roles/facts.ts'
-import type { Tracker } from '../../../lib/checks/parsers/keepalived/election-settings.ts'
-import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
-import type { LogError, VrrpState } from '../../../lib/checks/parsers/log/event.ts'
-import type { KeepalivedChild } from '../../../lib/checks/probe/host/keepalived-process.ts'
-import type { KeepalivedLaunch } from '../../../lib/checks/probe/host/second-keepalived.ts'
-import { type Failure, failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
+import { inspect } from '../../../lib/host/findings/action.ts'
+import type { KeepalivedChild } from '../../../lib/host/keepalived/probe/process.ts'
+import type { KeepalivedLaunch } from '../../../lib/host/keepalived/probe/second-keepalived.ts'
+import type { Tracker } from '../../../lib/host/keepalived-conf/election-settings.ts'
+import { findLogErrors } from '../../../lib/host/log/parse/errors.ts'
+import type { LogError, VrrpState } from '../../../lib/host/log/parse/event.ts'
+import { type Failure, failure, type Outcome, success } from '../../../lib/host/probes/outcome.ts'
+import { line } from '../../host/log/parse/support.ts'
 import { savedFacts } from '../../support/scenario.ts'
-import { line } from '../parsers/log/support.ts'
 
 /** Facts that a scenario may edit. */
 type Editable<T> = T extends Failure | LogError
@@ -26,7 +26,7 @@ type Editable<T> = T extends Failure | LogError
   : T extends object
     ? { -readonly [Key in keyof T]: Editable<T[Key]> }
     : T
-export type Edit = (facts: Editable<LocalFacts>) => void
+export type Edit = (facts: Editable<LocalDirectorFacts>) => void
 
 export const vip = '10.99.0.100'
 export const vip6 = 'fd99::100'
@@ -55,7 +55,7 @@ export function known<T>(outcome: Outcome<T> | undefined): T {
   return outcome.value
 }
 
-export function runningIn(facts: Editable<LocalFacts>) {
+export function runningIn(facts: Editable<LocalDirectorFacts>) {
   const { running } = known(facts.keepalived)
   if (running === undefined) throw new Error('keepalived does not run in the saved facts')
   return running

@@ -4,11 +4,11 @@ import type {
   BalancedService,
   DirectorFirewallFacts,
 } from '../../../lib/checks/lvs-director/firewall/facts.ts'
-import { parseIptablesSave } from '../../../lib/checks/parsers/firewall/parse-iptables.ts'
-import { parseNftRuleset } from '../../../lib/checks/parsers/firewall/parse-nft.ts'
-import type { Ruleset } from '../../../lib/checks/parsers/firewall/ruleset.ts'
-import type { FirewallSnapshot } from '../../../lib/checks/probe/host/firewall-reading.ts'
-import { type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
+import { parseIptablesSave } from '../../../lib/host/firewall/parse/iptables.ts'
+import { parseNftRuleset } from '../../../lib/host/firewall/parse/nft.ts'
+import type { FirewallSnapshot } from '../../../lib/host/firewall/probe/snapshot.ts'
+import type { Ruleset } from '../../../lib/host/firewall/ruleset.ts'
+import { type Outcome, success } from '../../../lib/host/probes/outcome.ts'
 import { backup, type Edit, known, master, vip, vip6 } from './edits.ts'
 
 const direct = [{ address: '192.0.2.21', port: 80, checked: 80, method: 'DR' }] as const

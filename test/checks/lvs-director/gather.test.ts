@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { check } from '../../../lib/checks/lvs-director/check.ts'
-import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
+import type { LocalDirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
 import { parseOptions } from '../../../lib/plugin/options/parse.ts'
 import { type Host, makeHost } from '../../support/drift.ts'
@@ -109,7 +109,7 @@ async function gatherOn(host: Host, argv: readonly string[] = []) {
     today: () => 1_700_000_000_000,
   }
   const { local } = JSON.parse(JSON.stringify(await mode.gather(values, asking.probes, deadline)))
-  return { facts: local as LocalFacts, asked: asking.asked }
+  return { facts: local as LocalDirectorFacts, asked: asking.asked }
 }
 
 test('facts contain what matters to a director, but no password and no script', async () => {
@@ -350,7 +350,7 @@ describe('the VIPs of a director without VRRP', () => {
   })
   const held = { held: [vip], missing: [] }
 
-  test.each<[string, Host, LocalFacts['ownVips']]>([
+  test.each<[string, Host, LocalDirectorFacts['ownVips']]>([
     ['it is on an interface', { files: local(vip, 32) }, held],
     ['a local route covers it', { files: local('203.0.113.0', 24) }, held],
     ['a rule leads to a local route', { commands: routeTo({ type: 'local', dev: 'lo' }) }, held],

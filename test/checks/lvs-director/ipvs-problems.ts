@@ -1,6 +1,6 @@
 import type { ipvsRules } from '../../../lib/checks/lvs-director/ipvs/rules.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { KernelLosses } from '../../../lib/checks/shared/kernel/facts.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import {
   backup,
   changedConfig,

@@ -2,14 +2,14 @@ import { expect, test, vi } from 'vitest'
 import type { InstanceLog } from '../../../lib/checks/lvs-director/log/facts.ts'
 import { findLatePackets } from '../../../lib/checks/lvs-director/path/gather/late-packets.ts'
 import type { PathRequest } from '../../../lib/checks/lvs-director/path/gather/request.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { makeTimedStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 
 /** Seconds since the failover. */
 const clock = vi.hoisted(() => ({ now: 0 }))
-vi.mock('../../../lib/checks/probe/pause.ts', () => ({ pause: async () => clock.now++ }))
+vi.mock('../../../lib/host/probes/pause.ts', () => ({ pause: async () => clock.now++ }))
 
 /** Packets for foreign addresses. The times are seconds since the failover. */
 type Flow = readonly [perSecond: number, from: number, until?: number]

@@ -1,6 +1,6 @@
-import { fix, inspect } from '../../../lib/checks/core/action.ts'
 import type { logRules } from '../../../lib/checks/lvs-director/log/rules.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { fix, inspect } from '../../../lib/host/findings/action.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import {
   day,
   died,

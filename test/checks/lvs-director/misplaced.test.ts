@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { HeldVip } from '../../../lib/checks/lvs-director/facts.ts'
 import { findMisplacedVips } from '../../../lib/checks/lvs-director/path/gather/ipv6.ts'
-import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
+import type { Interface } from '../../../lib/host/network/parse/interface.ts'
 
 const on = (name: string, own: string) =>
   ({

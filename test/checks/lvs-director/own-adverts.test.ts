@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { listSelfAddressed } from '../../../lib/checks/lvs-director/log/gather.ts'
-import { findLogErrors, line } from '../parsers/log/support.ts'
+import { findLogErrors, line } from '../../host/log/parse/support.ts'
 
 const [own, other] = ['192.0.2.2', '192.0.2.3']
 const logged = line('(VI_1) WARNING - equal priority advert received from remote host with our IP address.')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { selectOwnServices } from '../../../lib/checks/lvs-director/path/gather/path.ts'
 import type { PathRequest } from '../../../lib/checks/lvs-director/path/gather/request.ts'
-import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
+import { parseTable } from '../../../lib/host/ipvs/parse/parse-table.ts'
 import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
 import { makeHost } from '../../support/drift.ts'
 import { kernel, webUp } from '../ipvs-drift/situations.ts'

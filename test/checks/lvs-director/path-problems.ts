@@ -7,7 +7,7 @@ import type {
   VirtualAnswers,
   VmacSettings,
 } from '../../../lib/checks/lvs-director/path/facts.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import {
   backup,
   type Edit,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
-import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
+import { failure, type Outcome, success } from '../../../lib/host/probes/outcome.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
+import type { PingReply } from '../../../lib/host/requests/ping/ping.ts'
 import { behaviours, startTcp } from '../../support/tcp-server.ts'
 import { good, silent } from '../vip-ping/replies.ts'
 

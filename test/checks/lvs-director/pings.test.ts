@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { pingServers } from '../../../lib/checks/lvs-director/path/gather/pings.ts'
-import type { PingReply, PingRequest } from '../../../lib/checks/probe/net/ping.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
-import { overloadRules, probeWithOverloadCheck } from '../../../lib/checks/probe/overload.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
+import { overloadRules, probeWithOverloadCheck } from '../../../lib/host/probes/overload.ts'
+import type { PingReply, PingRequest } from '../../../lib/host/requests/ping/ping.ts'
 import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
 
 const deadline = { signal: new AbortController().signal, seconds: 10, elapsed: () => 0, today: () => 0 }

@@ -1,5 +1,5 @@
 import type { DirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import {
   backup,
   changedConfig,

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { formatService } from '../../../lib/checks/core/service.ts'
-import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
+import type { LocalDirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import { withoutRepaired } from '../../../lib/checks/lvs-director/log/repaired.ts'
-import type { Table } from '../../../lib/checks/parsers/ipvs/table.ts'
-import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
-import { success, valueIfOk } from '../../../lib/checks/probe/outcome.ts'
-import { line } from '../parsers/log/support.ts'
+import { formatService } from '../../../lib/host/addresses/service.ts'
+import type { Table } from '../../../lib/host/ipvs/parse/table.ts'
+import { findLogErrors } from '../../../lib/host/log/parse/errors.ts'
+import { success, valueIfOk } from '../../../lib/host/probes/outcome.ts'
+import { line } from '../../host/log/parse/support.ts'
 
 const now: number = 1_800_000_000_000
 
 function alarms(text: string, seconds: number, more: object, table?: Table, ignores?: boolean): boolean {
   const source = text.startsWith('IPVS cmd') ? 'keepalived' : 'kernel'
   const troubles = findLogErrors([line(text, { source, time: now - seconds * 1000 })], { now })
-  const facts = { now, log: success({ troubles }), ...more } as unknown as LocalFacts
+  const facts = { now, log: success({ troubles }), ...more } as unknown as LocalDirectorFacts
   return valueIfOk(withoutRepaired(facts, table, undefined, ignores).log)?.troubles.length === 1
 }
 

@@ -1,14 +1,14 @@
 import { expect, test, vi } from 'vitest'
 import { findReversePathLoss } from '../../../lib/checks/lvs-director/path/gather/reverse-path.ts'
-import type { MatchedRoute } from '../../../lib/checks/parsers/host/route-table.ts'
-import type { Table } from '../../../lib/checks/parsers/ipvs/table.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import type { Table } from '../../../lib/host/ipvs/parse/table.ts'
+import type { MatchedRoute } from '../../../lib/host/network/parse/route-table.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 
 const clock = vi.hoisted(() => ({ step: 0, advance: (): void => undefined }))
-vi.mock('../../../lib/checks/probe/pause.ts', () => ({ pause: async () => clock.advance() }))
+vi.mock('../../../lib/host/probes/pause.ts', () => ({ pause: async () => clock.advance() }))
 
 /** What arrives in a tenth of a second: the packets of each interface, and how many of them rp_filter drops. */
 type Step = Readonly<Record<string, number>>

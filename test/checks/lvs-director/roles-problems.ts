@@ -1,6 +1,6 @@
-import { fix } from '../../../lib/checks/core/action.ts'
 import type { rolesRules } from '../../../lib/checks/lvs-director/roles/rules.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { fix } from '../../../lib/host/findings/action.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import {
   backup,
   changed,

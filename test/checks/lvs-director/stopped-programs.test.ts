@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { findStoppedPrograms } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
-import type { Script } from '../../../lib/checks/parsers/keepalived/model.ts'
-import type { LogError } from '../../../lib/checks/parsers/log/event.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import type { Script } from '../../../lib/host/keepalived-conf/model.ts'
+import type { LogError } from '../../../lib/host/log/parse/event.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import { startDeadline } from '../../../lib/plugin/run/clock.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 

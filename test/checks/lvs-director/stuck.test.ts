@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import type { ExpectedInstance } from '../../../lib/checks/lvs-director/facts.ts'
 import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
 import { findStuckInstances } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import { line } from '../../host/log/parse/support.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
-import { line } from '../parsers/log/support.ts'
 
 // The lines and the sockets are those of keepalived 2.2.7, after `ip link del eth0` and a new eth0.
 const created = [

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
 import { addTrackedFiles } from '../../../lib/checks/lvs-director/log/tracked-files.ts'
-import type { Tracker } from '../../../lib/checks/parsers/keepalived/election-settings.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
+import type { Tracker } from '../../../lib/host/keepalived-conf/election-settings.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
+import { clock, timed } from '../../host/log/parse/support.ts'
 import { makeDirectory } from '../../support/temporary.ts'
-import { clock, timed } from '../parsers/log/support.ts'
 
 async function complete(content: string, about: Partial<Tracker>, ...texts: readonly string[]) {
   using folder = makeDirectory()

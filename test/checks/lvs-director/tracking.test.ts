@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { viewDirector } from '../../../lib/checks/lvs-director/director-view.ts'
-import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
+import type { LocalDirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import type { BalancedService } from '../../../lib/checks/lvs-director/firewall/facts.ts'
 import { judgeFirewall } from '../../../lib/checks/lvs-director/firewall/judge/judge.ts'
 import type { DirectorOptions } from '../../../lib/checks/lvs-director/options.ts'
@@ -34,7 +34,7 @@ const firewalld = ['INPUT', 'FORWARD'].flatMap(chain => [
 /** The hint of each problem, by its rule. */
 function judge(...setting: Parameters<typeof filtered>): Record<string, string | undefined> {
   const findings = judgeFirewall(
-    viewDirector(filtered(...setting).local as LocalFacts, {} as DirectorOptions),
+    viewDirector(filtered(...setting).local as LocalDirectorFacts, {} as DirectorOptions),
   )
   return Object.fromEntries(
     findings.flatMap(({ rule, actions }) => (rule ? [[rule, formatHint(actions)]] : [])),

@@ -1,5 +1,5 @@
 import type { OwnTableFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { replace, scene, vip } from './edit-facts.ts'
 

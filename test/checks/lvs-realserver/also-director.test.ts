@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { gatherOwnTable } from '../../../lib/checks/lvs-realserver/also-director/gather/gather.ts'
 import { listUnsharedVips } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
-import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
-import type { DescribedVirtualServer } from '../../../lib/checks/parsers/keepalived/configuration.ts'
+import type { DescribedVirtualServer } from '../../../lib/host/keepalived-conf/configuration.ts'
+import type { Interface } from '../../../lib/host/network/parse/interface.ts'
 import { within } from '../../support/deadline.ts'
 import { makeHost } from '../../support/drift.ts'
 

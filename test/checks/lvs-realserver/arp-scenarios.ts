@@ -1,5 +1,5 @@
-import { parseArptables } from '../../../lib/checks/parsers/firewall/arp-rules.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { parseArptables } from '../../../lib/host/firewall/arp-rules.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import {
   addAddress,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { chooseClients } from '../../../lib/checks/lvs-realserver/path/gather/choose-clients.ts'
-import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
-import { makeRouter } from '../../../lib/checks/parsers/host/route-table.ts'
+import type { Interface } from '../../../lib/host/network/parse/interface.ts'
+import { makeRouter } from '../../../lib/host/network/parse/route-table.ts'
 
 const state = { scope: 'global', label: undefined, tentative: false, dadFailed: false }
 const link: Interface = {

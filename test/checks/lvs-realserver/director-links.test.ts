@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { findDirectorFacingLinks } from '../../../lib/checks/lvs-realserver/interfaces/director-links.ts'
-import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
+import type { Interface } from '../../../lib/host/network/parse/interface.ts'
 
 function make(name: string, addresses: readonly string[], about: Partial<Interface> = {}): Interface {
   return {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import type { LocalServerFacts, SocketFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
-import { parseIptablesSave } from '../../../lib/checks/parsers/firewall/parse-iptables.ts'
-import type { Interface, InterfaceAddress } from '../../../lib/checks/parsers/host/interface.ts'
-import { type Failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
+import { parseIptablesSave } from '../../../lib/host/firewall/parse/iptables.ts'
+import type { Interface, InterfaceAddress } from '../../../lib/host/network/parse/interface.ts'
+import { type Failure, type Outcome, success } from '../../../lib/host/probes/outcome.ts'
 import { savedFacts } from '../../support/scenario.ts'
 
 // The scenes are what -vvv printed in a real cluster with IPVS, as a user without privileges.

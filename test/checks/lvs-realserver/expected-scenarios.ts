@@ -1,4 +1,4 @@
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { known, replace, scene, vip, vip6 } from './edit-facts.ts'
 

@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
-import type { ServicePort } from '../../../lib/checks/core/service.ts'
 import {
   type ServicesFromOptions,
   targetLimit,
@@ -8,7 +6,9 @@ import {
   targetsOfOptions,
 } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
 import type { ForwardedService } from '../../../lib/checks/lvs-realserver/facts.ts'
-import { readConfig } from '../../../lib/checks/parsers/keepalived/read.ts'
+import { formatEndpoint } from '../../../lib/host/addresses/endpoint.ts'
+import type { ServicePort } from '../../../lib/host/addresses/service.ts'
+import { readConfig } from '../../../lib/host/keepalived-conf/read.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 
 const own = new Set(['192.0.2.21', '2001:db8::21'])

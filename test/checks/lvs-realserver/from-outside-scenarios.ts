@@ -1,7 +1,7 @@
 import type { RemoteServerFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
-import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
-import { type Failure, type FailureKind, failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
+import type { TcpAttempt } from '../../../lib/checks/shared/requests/facts.ts'
+import { type Failure, type FailureKind, failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { PingReply } from '../../../lib/host/requests/ping/ping.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { good, silent } from '../vip-ping/replies.ts'
 

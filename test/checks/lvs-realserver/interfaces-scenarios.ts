@@ -1,5 +1,5 @@
-import { fix } from '../../../lib/checks/core/action.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { fix } from '../../../lib/host/findings/action.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { addAddress, editInterface, expectOnly, listenOn, replace, scene, unplug, vip } from './edit-facts.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { check } from '../../../lib/checks/lvs-realserver/check.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import { metricsOf } from '../../../lib/plugin/result/finding.ts'
 import { judge, savedScenarios, testScenarios } from '../../support/scenario.ts'
 import { alsoDirectorScenarios } from './also-director-scenarios.ts'

@@ -1,4 +1,4 @@
-import { failure } from '../../../lib/checks/probe/outcome.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { replace, scene } from './edit-facts.ts'
 

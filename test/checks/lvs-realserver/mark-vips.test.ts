@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { findMarkVips } from '../../../lib/checks/lvs-realserver/expected/gather.ts'
-import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
+import type { Interface } from '../../../lib/host/network/parse/interface.ts'
 import { modelOf } from '../../support/keepalived-config.ts'
 
 const lo = (addresses: readonly string[]): Interface =>

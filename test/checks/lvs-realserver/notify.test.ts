@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findMasterScript } from '../../../lib/checks/parsers/keepalived/notify.ts'
+import { findMasterScript } from '../../../lib/host/keepalived-conf/notify.ts'
 import { modelOf } from '../../cluster/description/support.ts'
 
 const instance = (name: string, id: number, line = ''): string =>

@@ -1,6 +1,6 @@
 import type { OwnVip } from '../../../lib/checks/lvs-realserver/facts.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { TakeoverEvidence } from '../../../lib/checks/shared/takeover/facts.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { type Edit, expectOnly, filterWith, known, listenOn, replace, scene, vip } from './edit-facts.ts'
 

@@ -1,5 +1,5 @@
 import type { ClientPath, ClientPathFacts } from '../../../lib/checks/lvs-realserver/path/facts.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import {
   editAddress,

@@ -1,7 +1,7 @@
-import type { ProgramFacts } from '../../../lib/checks/balancers/program.ts'
-import type { Server, Tree } from '../../../lib/checks/balancers/tree.ts'
+import type { ProgramFacts } from '../../../lib/balancers/pools/program.ts'
+import type { Server, Tree } from '../../../lib/balancers/pools/tree.ts'
+import { dead, follower, leader, makePool, paused } from '../../balancers/trees.ts'
 import type { Scenarios } from '../../support/scenario.ts'
-import { dead, follower, leader, makePool, paused } from '../balancers/trees.ts'
 import { listenOn, replace, vip } from './edit-facts.ts'
 import { director } from './on-director-scenarios.ts'
 

@@ -1,7 +1,7 @@
-import type { Tunnel } from '../../../lib/checks/core/tunnel.ts'
-import type { FouPort } from '../../../lib/checks/parsers/host/fou-port.ts'
-import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
+import type { Tunnel } from '../../../lib/host/ipvs/tunnel.ts'
+import type { FouPort } from '../../../lib/host/network/parse/fou-port.ts'
+import type { Interface } from '../../../lib/host/network/parse/interface.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { type Edit, editInterface, filterWith, known, replace, scene, setArp } from './edit-facts.ts'
 

@@ -1,7 +1,7 @@
-import type { BackupFact } from '../../../lib/checks/keepalived-config/backup/facts.ts'
 import type { ScriptFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
-import type { ScriptDefect } from '../../../lib/checks/parsers/host/script/script-flaw.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
+import type { BackupFact } from '../../../lib/checks/shared/backup/facts.ts'
+import type { ScriptDefect } from '../../../lib/host/keepalived/scripts/defect.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { replace, scene, vip } from './edit-facts.ts'
 

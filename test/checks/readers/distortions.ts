@@ -1,5 +1,5 @@
-import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
-import type { CommandResult } from '../../../lib/checks/probe/programs/command.ts'
+import { failure, type Outcome, success } from '../../../lib/host/probes/outcome.ts'
+import type { CommandResult } from '../../../lib/host/probes/programs/command.ts'
 
 /** @param at from 0 to 1: where a text is cut */
 type Distort<T> = (value: T, at: number) => Outcome<T>

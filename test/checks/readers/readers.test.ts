@@ -28,10 +28,10 @@ test('the damaged answer of an agent is refused, or keeps its problems', () => {
   expect(readAnswer(writeAnswer({ ...facts, reports: withoutProblems }))).toBeUndefined()
 })
 
-test('a new reader uses lib/checks/probe/host/sources.ts', () => {
+test('a new reader uses lib/host/probes/sources.ts', () => {
   const lib = join(import.meta.dirname, '../../../lib')
   const direct = /probes\s*\.(?:command|readFile|readFileStart)\(|\b(?:readTextFile|runPrivileged)\(/
-  const files = globSync('{checks,cluster}/**/*.ts', {
+  const files = globSync('{host,balancers,checks,cluster}/**/*.ts', {
     cwd: lib,
     exclude: ['checks/runtime', 'cluster/commands'],
   })

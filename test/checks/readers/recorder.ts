@@ -1,6 +1,7 @@
 /** Runs on a host of the lab. Prints the Recording of the check that its arguments name, and then its result. */
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
+
 import { runCheck } from '../../../lib/cluster/registry.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { encode, nameQuestion, routeProbes } from './recording.ts'
 
 const answers: Record<string, string[]> = {}

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
-import { ping } from '../../../lib/checks/probe/net/ping.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
+import { ping } from '../../../lib/host/requests/ping/ping.ts'
 import { makeStateDirectory } from '../../support/probes.ts'
 
 /** Everything that one run of a check has asked its host: the answers in their order, by nameQuestion(). */

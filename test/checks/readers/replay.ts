@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import { failure, type Outcome } from '../../../lib/checks/probe/outcome.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
+import { failure, type Outcome } from '../../../lib/host/probes/outcome.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { decode, nameQuestion, type Recording, routeProbes } from './recording.ts'
 
 export interface Replayed {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { fix, inspect } from '../../../lib/checks/core/action.ts'
-import { firewallGap } from '../../../lib/checks/core/firewall-gap.ts'
 import { pathRules, report } from '../../../lib/checks/lvs-director/path/rules.ts'
 import { nameHiddenCauses } from '../../../lib/checks/runtime/hidden-causes.ts'
 import { notAsked } from '../../../lib/checks/shared/firewall/facts.ts'
+import { fix, inspect } from '../../../lib/host/findings/action.ts'
+import { firewallGap } from '../../../lib/host/findings/firewall-gap.ts'
 import { group } from '../../../lib/plugin/result/finding.ts'
 import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 

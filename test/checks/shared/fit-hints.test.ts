@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { fitHints } from '../../../lib/checks/advice/fit-hints.ts'
-import { type Command, daemon, runAfter, runCommand } from '../../../lib/checks/core/action.ts'
-import type { KeepalivedManager } from '../../../lib/checks/probe/host/keepalived-manager.ts'
+import { type Command, daemon, runAfter, runCommand } from '../../../lib/host/findings/action.ts'
+import type { KeepalivedManager } from '../../../lib/host/keepalived/probe/manager.ts'
 import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { writeSettings } from '../../../lib/checks/advice/persistent-fixes.ts'
-import { repeatFor } from '../../../lib/checks/core/action.ts'
+import { repeatFor } from '../../../lib/host/findings/action.ts'
 
 const listVips = (length: number) => Array.from({ length }, (_, at) => `192.0.2.${at + 1}/32`)
 const run = (command: string) => execFileSync('sh', ['-c', command], { encoding: 'utf8' }).trim().split('\n')

@@ -1,7 +1,7 @@
-import { fix } from '../../../lib/checks/core/action.ts'
-import type { AdvertSender } from '../../../lib/checks/parsers/arp/advert.ts'
-import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import type { ConflictFacts, VipFacts } from '../../../lib/checks/vip-conflict/facts.ts'
+import { fix } from '../../../lib/host/findings/action.ts'
+import type { AdvertSender } from '../../../lib/host/network/arp/advert.ts'
+import { failure, type Outcome, success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { answeredBy, factsOf, instanceOf, lvs1, lvs2, onEth0, vip } from './lan.ts'
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import type { ConflictOptions } from '../../../lib/checks/vip-conflict/options.ts'
 import { probeVipOwners } from '../../../lib/checks/vip-conflict/requests/gather/probe-vip.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { lvs2, onEth0, vip } from './lan.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { makeRound } from '../../../lib/checks/parsers/arp/round.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
 import { identifyHosts } from '../../../lib/checks/vip-conflict/answers/gather.ts'
 import type { RequestContext } from '../../../lib/checks/vip-conflict/gather-context.ts'
+import { makeRound } from '../../../lib/host/network/arp/round.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { lvs2, onEth0, vip } from './lan.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { success } from '../../../lib/checks/probe/outcome.ts'
 import { check } from '../../../lib/checks/vip-conflict/check.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { metricsOf } from '../../../lib/plugin/result/finding.ts'
 import { judge, savedScenarios, testScenarios } from '../../support/scenario.ts'
 import { advertScenarios } from './adverts.ts'

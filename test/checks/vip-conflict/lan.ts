@@ -1,11 +1,11 @@
-import type { ArpRound } from '../../../lib/checks/parsers/arp/round.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
 import type {
   ConflictFacts,
   HostFacts,
   InstanceFacts,
   VipFacts,
 } from '../../../lib/checks/vip-conflict/facts.ts'
+import type { ArpRound } from '../../../lib/host/network/arp/round.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 
 /** The LAN of the scenarios, as the monitoring host sees it: two directors, a real server, and a host that nobody knows. */
 

@@ -1,5 +1,5 @@
-import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { VipFacts } from '../../../lib/checks/vip-conflict/facts.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { answeredBy, entryOf, factsOf, lvs1, lvs2, onEth0, stranger, vip, web1 } from './lan.ts'
 

@@ -1,6 +1,6 @@
-import { runCommand } from '../../../lib/checks/core/action.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { InstanceFacts } from '../../../lib/checks/vip-conflict/facts.ts'
+import { runCommand } from '../../../lib/host/findings/action.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { answeredBy, factsOf, instanceOf, lvs1, vip } from './lan.ts'
 

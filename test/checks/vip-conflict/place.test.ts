@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { type Interface, ownMacsOf } from '../../../lib/checks/parsers/host/interface.ts'
-import type { Route } from '../../../lib/checks/parsers/host/route.ts'
-import { type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { choosePlace, findRouted } from '../../../lib/checks/vip-conflict/requests/gather/place.ts'
+import { type Interface, ownMacsOf } from '../../../lib/host/network/parse/interface.ts'
+import type { Route } from '../../../lib/host/network/parse/route.ts'
+import { type Outcome, success } from '../../../lib/host/probes/outcome.ts'
 import { onEth0, vip } from './lan.ts'
 import { bound, eth0, eth1, link, lo, loopback, noRoute, own, route, routed } from './places.ts'
 

@@ -1,8 +1,8 @@
-import { parseAddress } from '../../../lib/checks/core/address.ts'
-import type { Interface, InterfaceAddress } from '../../../lib/checks/parsers/host/interface.ts'
-import type { Route } from '../../../lib/checks/parsers/host/route.ts'
-import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { choosePlace } from '../../../lib/checks/vip-conflict/requests/gather/place.ts'
+import { parseAddress } from '../../../lib/host/addresses/address.ts'
+import type { Interface, InterfaceAddress } from '../../../lib/host/network/parse/interface.ts'
+import type { Route } from '../../../lib/host/network/parse/route.ts'
+import { failure, type Outcome, success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { factsOf, vip } from './lan.ts'
 

@@ -1,6 +1,6 @@
-import { fix, runCommand } from '../../../lib/checks/core/action.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { VipFacts } from '../../../lib/checks/vip-conflict/facts.ts'
+import { fix, runCommand } from '../../../lib/host/findings/action.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { answeredInTurn, entryOf, factsOf, lvs1, onEth0, stranger, vip, web1 } from './lan.ts'
 

@@ -1,4 +1,4 @@
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { makeHost } from '../../support/drift.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 

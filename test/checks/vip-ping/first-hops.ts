@@ -1,4 +1,4 @@
-import type { FirstHop } from '../../../lib/checks/probe/host/first-hop.ts'
+import type { FirstHop } from '../../../lib/host/network/probe/first-hop.ts'
 import { vip } from './replies.ts'
 
 const link = {

@@ -1,4 +1,4 @@
-import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
+import type { PingReply } from '../../../lib/host/requests/ping/ping.ts'
 
 export const vip = '192.0.2.10'
 

@@ -1,6 +1,6 @@
-import type { ConnectionFacts } from '../../../lib/checks/probe/net/connection-facts.ts'
-import { type FailureKind, failure } from '../../../lib/checks/probe/outcome.ts'
-import type { HttpAttempt, TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
+import type { HttpAttempt, TcpAttempt } from '../../../lib/checks/shared/requests/facts.ts'
+import { type FailureKind, failure } from '../../../lib/host/probes/outcome.ts'
+import type { ConnectionFacts } from '../../../lib/host/requests/connection-facts.ts'
 
 export const vip = '192.0.2.10'
 export const connection: ConnectionFacts = { address: vip, port: 80, connectMs: 10 }

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
+import { portOf, usesTls } from '../../../lib/checks/shared/requests/http/request.ts'
 import { check } from '../../../lib/checks/vip-service/check.ts'
-import { portOf, usesTls } from '../../../lib/checks/vip-service/http/request.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { startSite } from '../../support/http-server.ts'

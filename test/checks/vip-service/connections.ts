@@ -1,6 +1,6 @@
-import { inspect } from '../../../lib/checks/core/action.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
-import type { HttpAttempt } from '../../../lib/checks/vip-service/facts.ts'
+import type { HttpAttempt } from '../../../lib/checks/shared/requests/facts.ts'
+import { inspect } from '../../../lib/host/findings/action.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import type { Scenario } from '../../support/scenario.ts'
 import { page, status, vip } from './attempts.ts'
 

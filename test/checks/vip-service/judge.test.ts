@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import type { HttpAttempt, TcpAttempt } from '../../../lib/checks/shared/requests/facts.ts'
 import { check } from '../../../lib/checks/vip-service/check.ts'
-import type { HttpAttempt, TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
 import { judgeHttpService, judgeTcpService } from '../../../lib/checks/vip-service/judge.ts'
 import { metricsOf } from '../../../lib/plugin/result/finding.ts'
 import { formatMetric } from '../../../lib/plugin/result/metric.ts'

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
-import { describeServer, judgeAnswer, judgeTime } from '../../../lib/checks/vip-service/connection/judge.ts'
-import type { ServiceOptions } from '../../../lib/checks/vip-service/options.ts'
+import {
+  describeServer,
+  judgeAnswer,
+  judgeTime,
+} from '../../../lib/checks/shared/requests/connection/judge.ts'
+import type { ServiceOptions } from '../../../lib/checks/shared/requests/options.ts'
 
 const limits = { timeout: 10, warning: { start: 0, end: 2, inside: false } } as unknown as ServiceOptions
 

@@ -11,7 +11,7 @@ import {
   site,
   statusTexts,
   tlsVersion,
-} from '../../../lib/checks/vip-service/option-types.ts'
+} from '../../../lib/checks/shared/requests/option-types.ts'
 import type { OptionValueType } from '../../../lib/plugin/options/option.ts'
 
 const from = (start: number, end = Number.POSITIVE_INFINITY) => ({ start, end, inside: false })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { validateHttp } from '../../../lib/checks/shared/requests/http/validate.ts'
+import { validateTcp } from '../../../lib/checks/shared/requests/tcp/options.ts'
 import { check } from '../../../lib/checks/vip-service/check.ts'
-import { validateHttp } from '../../../lib/checks/vip-service/http/validate.ts'
-import { validateTcp } from '../../../lib/checks/vip-service/tcp/options.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { httpGiven, tcpGiven } from '../../support/vip-service.ts'
 

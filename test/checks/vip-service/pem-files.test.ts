@@ -1,8 +1,8 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { success } from '../../../lib/checks/probe/outcome.ts'
-import type { ServiceOptions } from '../../../lib/checks/vip-service/options.ts'
-import { readTlsFiles } from '../../../lib/checks/vip-service/tls/gather.ts'
+import type { ServiceOptions } from '../../../lib/checks/shared/requests/options.ts'
+import { readTlsFiles } from '../../../lib/checks/shared/requests/tls/gather.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { makeIdentity } from '../../support/certificate.ts'
 import { deafProbes } from '../../support/probes.ts'
 

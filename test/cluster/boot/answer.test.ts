@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { success } from '../../../lib/checks/probe/outcome.ts'
 import { answerBoot, writeBoot } from '../../../lib/cluster/agent/boot/answer.ts'
 import { readBootAnswer } from '../../../lib/cluster/wire/boot.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { type Contents, makeFileHost } from './file-host.ts'
 import { writeVipScript } from './vip-script.ts'

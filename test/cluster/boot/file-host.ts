@@ -1,8 +1,8 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { makeDirectory } from '../../support/temporary.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { runDiff } from '../../../lib/cluster/commands/diff/command.ts'
 import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
 import { deafProbes } from '../../support/probes.ts'
 import { Monitor, section } from '../settings/support.ts'
 import { healthy } from '../support.ts'

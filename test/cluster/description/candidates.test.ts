@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { DescribedModel } from '../../../lib/checks/parsers/keepalived/configuration.ts'
-import { withoutSecrets } from '../../../lib/cluster/parsers/keepalived/without-secrets.ts'
 import { pack, unpack } from '../../../lib/cluster/wire/description/pack.ts'
 import { packParts, unpackParts } from '../../../lib/cluster/wire/description/parts.ts'
-import { instance, read, script, tracking } from '../../checks/simulation/vrrp/pairs.ts'
+import { withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
+import type { DescribedModel } from '../../../lib/host/keepalived-conf/configuration.ts'
+import { instance, read, script, tracking } from '../../host/simulation/vrrp/pairs.ts'
 
 const model = read(`global_defs { vrrp_startup_delay 5; vrrp_skip_check_adv_addr }
 ${script('weight -20; rise 3; init_fail')} track_file f { file /run/f }

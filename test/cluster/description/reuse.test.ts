@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { readConfigOf } from '../../../lib/checks/parsers/keepalived/read.ts'
-import type { ConfigFiles, SourceFile } from '../../../lib/checks/parsers/keepalived/sources.ts'
 import { reuseDescription } from '../../../lib/cluster/agent/describe/describe-self.ts'
 import type { DescriptionInput } from '../../../lib/cluster/agent/describe/write-self.ts'
+import { readConfigOf } from '../../../lib/host/keepalived-conf/read.ts'
+import type { ConfigFiles, SourceFile } from '../../../lib/host/keepalived-conf/sources.ts'
 import { makeStateDirectory } from '../../support/probes.ts'
 
 function makeSelf({

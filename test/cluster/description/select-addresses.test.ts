@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Model } from '../../../lib/checks/parsers/keepalived/model.ts'
 import { selectAddresses } from '../../../lib/cluster/agent/describe/describe-self.ts'
+import type { Model } from '../../../lib/host/keepalived-conf/model.ts'
 
 test('of thousands of addresses, a description keeps those that identify the director', () => {
   const instance = { unicastPeers: [{ value: '198.51.100.2' }], vips: [{ address: '192.0.2.10' }] }

@@ -1,12 +1,12 @@
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
-import { readConfig } from '../../../lib/checks/parsers/keepalived/read.ts'
-import { readFiles } from '../../../lib/checks/parsers/keepalived/read-config.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
 import { listMistakes } from '../../../lib/cluster/agent/describe/mistakes.ts'
-import { withoutSecrets } from '../../../lib/cluster/parsers/keepalived/without-secrets.ts'
-import { makeOutline } from '../../../lib/cluster/simulation/reload/make-outline.ts'
 import type { OwnDescription } from '../../../lib/cluster/wire/description/description.ts'
+import { makeOutline } from '../../../lib/cluster/wire/description/make-outline.ts'
+import { withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
 import { writeDescription } from '../../../lib/cluster/wire/description/write.ts'
+import { readConfig } from '../../../lib/host/keepalived-conf/read.ts'
+import { readFiles } from '../../../lib/host/keepalived-conf/read-config.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 
 export function modelOf(config: string, version = '2.2.7') {

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
+import { formatEndpoint } from '../../../lib/host/addresses/endpoint.ts'
 import { type Delivery, type FaultName, faults, listDeliveries } from './faults.ts'
 
 /** What is wrong with a cluster. Each application has its own VIPs and ports. */

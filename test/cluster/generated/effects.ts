@@ -1,4 +1,4 @@
-import type { FailureKind } from '../../../lib/checks/probe/outcome.ts'
+import type { FailureKind } from '../../../lib/host/probes/outcome.ts'
 import type { Application, Cluster, Instance, Machine } from './cluster.ts'
 import type { FaultName } from './faults.ts'
 

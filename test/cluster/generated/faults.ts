@@ -1,4 +1,4 @@
-import type { Method } from '../../../lib/checks/parsers/keepalived/model.ts'
+import type { Method } from '../../../lib/host/keepalived-conf/model.ts'
 
 /** `local`: a program on the directors answers, and the application has no real servers. */
 export type Delivery = Method | 'local'

@@ -1,9 +1,13 @@
+import type { FindingOf } from '../../../lib/checks/core/finding.ts'
+import { isOfDirector, type RealServerFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
+import { judgeOnDirector } from '../../../lib/checks/lvs-realserver/on-director/judge.ts'
+import type { RealServerOptions } from '../../../lib/checks/lvs-realserver/options.ts'
 import { describeTarget } from '../../../lib/checks/runtime/target.ts'
 import { summarizeCertificates } from '../../../lib/cluster/agent/certificates.ts'
-import { summarize } from '../../../lib/cluster/agent/summarize.ts'
-import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
+import type { Report } from '../../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
+import { summarize } from '../../../lib/cluster/wire/summarize.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { applyStates } from '../../../lib/plugin/run/run.ts'
@@ -41,7 +45,14 @@ function judge({ words: [name = '', ...words], facts, byAgent: _, ...about }: Ma
   if (check === undefined) throw new Error(`unknown check ${name}`)
   const call = readCall(check, words)
   if ('exitCode' in call) throw new Error(call.stdout)
-  const finding = applyStates(call, call.mode.judge(facts, { ...call.values, timeout: 10 }))
+  const values = { ...call.values, timeout: 10 }
+  // The check would load this judge on demand, and nothing here can wait.
+  const { local } = facts as RealServerFacts
+  const judged =
+    name === 'check_lvs_realserver' && isOfDirector(local)
+      ? judgeOnDirector(local, values as unknown as RealServerOptions)
+      : (call.mode.judge(facts, values) as FindingOf)
+  const finding = applyStates(call, judged)
   return {
     ...about,
     check: name,

@@ -1,6 +1,6 @@
 /** A fault never hides a problem or a "not safe" about a part that does not depend on it. */
 
-import type { Report } from '../../../lib/cluster/wire/answer.ts'
+import type { Report } from '../../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import type { Dice } from './support/dice.ts'
 import type { Law, Trial } from './support/law.ts'

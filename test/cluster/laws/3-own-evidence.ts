@@ -1,6 +1,6 @@
 /** No verdict contradicts the evidence of its own run. */
 
-import type { Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
+import type { Traffic } from '../../../lib/balancers/traffic/traffic.ts'
 import { findRule } from '../../../lib/cluster/rules/rule-index.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { type Alarm, addAlarm, listAlarms } from './support/alarms.ts'

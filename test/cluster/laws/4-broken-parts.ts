@@ -1,9 +1,9 @@
 /** `what-if` never relies on a part that `status` reports as broken. */
 
-import type { ProblemSubjects } from '../../../lib/checks/core/finding.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import type { RuleId } from '../../../lib/cluster/rules/findings.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
+import type { ProblemSubjects } from '../../../lib/host/findings/subjects.ts'
 import type { Law, Trial } from './support/law.ts'
 import { isAlarm, type JsonProblem, Output } from './support/output.ts'
 import { addProblem, findReport, listHolders, makeProblem, replaceKey } from './support/snapshots.ts'

@@ -1,6 +1,6 @@
 /** More failures or longer waits never lower the state. Each trial makes the traffic of the previous one worse. */
 
-import { slowMs, type TimeBucket, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
+import { slowMs, type TimeBucket, type Traffic } from '../../../lib/balancers/traffic/traffic.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import type { Law } from './support/law.ts'

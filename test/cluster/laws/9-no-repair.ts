@@ -1,8 +1,8 @@
 /** Without a repair, no RECOVERY follows an alarm: not after a long time, a moved clock or a pause of the runs. */
 
-import { listNextOccurrences } from '../../../lib/cluster/evaluate-run.ts'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { makeFailedSnapshot } from '../../../lib/cluster/model/normalize/layout.ts'
+import { listNextOccurrences } from '../../../lib/cluster/run/evaluate-run.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { models } from '../diagnose.ts'
 import { Monitor } from '../pager/monitor.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
-import type { Report, SentProblem } from '../../../lib/cluster/wire/answer.ts'
+import type { Report, SentProblem } from '../../../lib/cluster/wire/report.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import { Views } from '../agreement/views.ts'
 import { reportOf, withReports } from '../support.ts'

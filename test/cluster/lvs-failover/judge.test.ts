@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { SimulatedIpvsState } from '../../../lib/checks/simulation/kernel.ts'
 import { check } from '../../../lib/cluster/checks/lvs-failover.ts'
 import { failoverRules } from '../../../lib/cluster/rules/failover.ts'
+import type { SimulatedIpvsState } from '../../../lib/host/simulation/kernel.ts'
 import { judge, type Scenario, testScenarios } from '../../support/scenario.ts'
 import { reportOf } from '../support.ts'
 import {

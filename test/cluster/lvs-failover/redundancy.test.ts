@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
-import { withoutSecrets } from '../../../lib/cluster/parsers/keepalived/without-secrets.ts'
+import { withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { modelOf } from '../description/support.ts'
 import { Monitor } from '../pager/monitor.ts'

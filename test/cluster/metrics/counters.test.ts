@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { DriftFacts } from '../../../lib/checks/ipvs-drift/facts.ts'
-import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
-import { success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { gatherCounters } from '../../../lib/cluster/agent/kernel.ts'
+import { parseTable } from '../../../lib/host/ipvs/parse/parse-table.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { within } from '../../support/deadline.ts'
 import { deafProbes, onDebian } from '../../support/probes.ts'
 

@@ -1,9 +1,9 @@
 /** A recorded pair with HAProxy, with made-up traffic for two websites. */
 import { readFileSync } from 'node:fs'
-import type { Traffic, TrafficSource } from '../../../lib/checks/balancers/traffic/traffic.ts'
-import type { Report } from '../../../lib/cluster/wire/answer.ts'
+import type { Traffic, TrafficSource } from '../../../lib/balancers/traffic/traffic.ts'
+import type { Report } from '../../../lib/cluster/wire/report.ts'
 import type { DirectAnswer, Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
-import { makePool } from '../../checks/balancers/trees.ts'
+import { makePool } from '../../balancers/trees.ts'
 
 interface Course {
   readonly share?: number

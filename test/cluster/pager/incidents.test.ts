@@ -1,9 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { follows, isReplicationBroken, type Replication } from '../../../lib/checks/core/replication.ts'
-import type { StoredText } from '../../../lib/checks/probe/files/state-directory.ts'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
+import {
+  follows,
+  isReplicationBroken,
+  type Replication,
+} from '../../../lib/host/requests/handshake/replication.ts'
+import type { StoredText } from '../../../lib/host/state/state-directory.ts'
 import { pairRecordings, readSnapshot } from '../../lab/runner/recorded.ts'
 import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { deafProbes, makeTimedStateDirectory } from '../../support/probes.ts'

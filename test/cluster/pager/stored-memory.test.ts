@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
-import { saveAlarmState } from '../../../lib/cluster/saved-alarm-state.ts'
+import { saveAlarmState } from '../../../lib/cluster/save/alarm-state.ts'
 import { memoryLabel, previousResults } from '../../../lib/cluster/wire/alarm-state.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { deafProbes, makeStateDirectory } from '../../support/probes.ts'
@@ -28,7 +28,7 @@ async function alarm(words: readonly string[], files?: Map<string, string>, now 
     list: async () => [...(files?.keys() ?? [])].map(name => ({ name, bytes: 1 })),
     remove: async name => void files?.delete(name),
   }
-  const finding = call.mode.judge({ snapshot: withPorts({ 80: 'refused' }) }, call.values)
+  const finding = await call.mode.judge({ snapshot: withPorts({ 80: 'refused' }) }, call.values)
   return (await call.mode.store?.(finding, call.values, { ...deafProbes, store }, now))?.memory
 }
 

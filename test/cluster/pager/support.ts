@@ -1,7 +1,8 @@
-import { explainCommand } from '../../../lib/checks/core/program.ts'
+import type { FindingOf } from '../../../lib/checks/core/finding.ts'
+import { explainCommand } from '../../../lib/checks/runtime/program.ts'
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
 import { findPlannedHosts } from '../../../lib/cluster/collect/planned-hosts.ts'
-import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
+import type { ClusterOptions } from '../../../lib/cluster/load/options/options.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { renderText } from '../../../lib/plugin/output/render.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
@@ -18,7 +19,7 @@ export function ask(facts: Snapshot & { memory?: string }, ...words: readonly st
   const finding = call.mode.judge(
     { snapshot: { ...facts, ...planned }, cluster, memory: facts.memory },
     call.values,
-  )
+  ) as FindingOf
   const output = renderText(finding, { service: check.service, verbosity: 0, colour: false, explainCommand })
   const [first = '', ...rest] = output.trimEnd().split('\n')
   const line = first.replace(/^.*? - | \| .*$/g, '')

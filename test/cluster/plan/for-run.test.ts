@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { makeClusterPlan } from '../../../lib/cluster/site/plan/make-cluster-plan.ts'
+import { makeClusterPlan } from '../../../lib/cluster/load/plan/make-cluster-plan.ts'
 import { pair, siteOf } from '../../support/plan.ts'
 
 test.each([

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
-import { listBoundServices } from '../../../lib/cluster/site/plan/listeners.ts'
-import { narrowToStandbys } from '../../../lib/cluster/site/plan/local-calls.ts'
-import { makeClusterPlan } from '../../../lib/cluster/site/plan/make-cluster-plan.ts'
+import { listBoundServices } from '../../../lib/cluster/load/plan/listeners.ts'
+import { narrowToStandbys } from '../../../lib/cluster/load/plan/local-calls.ts'
+import { makeClusterPlan } from '../../../lib/cluster/load/plan/make-cluster-plan.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
 
 const vip = '192.0.2.10'

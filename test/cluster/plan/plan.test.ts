@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { validatePlan } from '../../../lib/cluster/commands/objects/validate-plan.ts'
-import type { ClusterPlan } from '../../../lib/cluster/site/plan/cluster-plan.ts'
+import type { ClusterPlan } from '../../../lib/cluster/load/plan/cluster-plan.ts'
 import type { PlanService } from '../../../lib/objects/plan/plan.ts'
 import { directorConfig } from '../../lab/topologies/lvs/config.ts'
 import { addressOf } from '../../lab/topologies/lvs/network.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { success } from '../../../lib/checks/probe/outcome.ts'
-import { readSiteFile } from '../../../lib/cluster/site/file/read-cluster.ts'
-import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
+import { readSiteFile } from '../../../lib/cluster/load/file/read-cluster.ts'
+import { readSite } from '../../../lib/cluster/load/file/read-site.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { deafProbes } from '../../support/probes.ts'
 
 const read = (yaml: string) => readSite(yaml, '/etc/lvs/site.yaml')

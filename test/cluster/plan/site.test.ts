@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
+import { readSite } from '../../../lib/cluster/load/file/read-site.ts'
 import { emptySite } from '../../../lib/objects/site/site.ts'
 
 const read = (yaml: string) => readSite(yaml, 'site.yaml')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Format, MetricsFormat } from '../../../lib/cluster/commands/objects/files.ts'
 import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
-import { makeClusterPlan } from '../../../lib/cluster/site/plan/make-cluster-plan.ts'
+import { makeClusterPlan } from '../../../lib/cluster/load/plan/make-cluster-plan.ts'
 import { checks, pair, planOf, siteOf } from '../../support/plan.ts'
 
 const render = (format: Exclude<Format, MetricsFormat>, yaml: string): string =>

@@ -1,9 +1,9 @@
 /** Snapshots of a pair with settings, before and after a failover. */
 
-import type { Setting } from '../../../lib/checks/core/setting.ts'
 import { packSettings } from '../../../lib/cluster/wire/settings/pack.ts'
 import type { SettingsSection } from '../../../lib/cluster/wire/settings/schema.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
+import type { Setting } from '../../../lib/host/data/setting.ts'
 import { balancing, type Director, pair, stopped, vip } from '../lvs-failover/cluster.ts'
 import { lookAt } from '../saved-snapshots.ts'
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
-import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import {
   listAddressSettings,
   listLinkSettings,
   parseRouteSettings,
-} from '../../../lib/cluster/parsers/settings/network.ts'
+} from '../../../lib/cluster/agent/settings/parse/network.ts'
+import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
+import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import type { SettingsSection } from '../../../lib/cluster/wire/settings/schema.ts'
 import { healthy } from '../support.ts'
 import { readFilter, readKeepalived, section } from './support.ts'

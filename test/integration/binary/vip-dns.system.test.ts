@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../../lib/host/probes/programs/command.ts'
 import { spawnOn } from '../../support/hosts/host.ts'
 import { need } from '../../support/need.ts'
 import { makeDirectory } from '../../support/temporary.ts'

@@ -1,7 +1,7 @@
 import { copyFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../../lib/host/probes/programs/command.ts'
 import { type Run, runBinary, runProgram } from '../../support/binary.ts'
 import { type Host, replaceFile } from '../../support/hosts/host.ts'
 import { need } from '../../support/need.ts'

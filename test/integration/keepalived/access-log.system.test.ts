@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { sumPresent } from '../../../lib/checks/balancers/traffic/traffic.ts'
+import { sumPresent } from '../../../lib/balancers/traffic/traffic.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { factSources } from '../../../lib/checks/core/permissions.ts'
+import type { factSources } from '../../../lib/checks/runtime/permissions.ts'
 import { registry } from '../../../lib/cluster/registry.ts'
 import type { openSources } from '../../../scripts/generate/open-sources.ts'
 import { type HostName, hosts, makeLan, vips } from '../../support/lan.ts'

@@ -3,11 +3,11 @@
  * All connections are real. But it starts neither ping nor ssh, because the agents would need ten times as long.
  */
 
-import { waitForClosing } from '../../../lib/checks/probe/net/closing.ts'
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
+import { waitForClosing } from '../../../lib/host/requests/closing.ts'
 import { good } from '../../checks/vip-ping/replies.ts'
 
 const atOnce = 4

@@ -1,7 +1,7 @@
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
-import { makeClusterPlan } from '../../../lib/cluster/site/plan/make-cluster-plan.ts'
+import { makeClusterPlan } from '../../../lib/cluster/load/plan/make-cluster-plan.ts'
 import { type Run, runBinary } from '../../support/binary.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'

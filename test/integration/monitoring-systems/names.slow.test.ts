@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Semaphore } from '../../../lib/checks/probe/semaphore.ts'
+import { Semaphore } from '../../../lib/host/probes/semaphore.ts'
 import { objectName } from '../../../lib/objects/plan/directors.ts'
 import { icingaString } from '../../../lib/objects/write/escape.ts'
 import { need } from '../../support/need.ts'

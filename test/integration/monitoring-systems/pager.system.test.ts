@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
-import { makeClusterPlan } from '../../../lib/cluster/site/plan/make-cluster-plan.ts'
+import { makeClusterPlan } from '../../../lib/cluster/load/plan/make-cluster-plan.ts'
 import { hosts, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'

@@ -1,7 +1,7 @@
 import { createServer } from 'node:net'
 import { expect, test } from 'vitest'
 import { renderFiles } from '../../../lib/cluster/commands/objects/write/render.ts'
-import { makeClusterPlan } from '../../../lib/cluster/site/plan/make-cluster-plan.ts'
+import { makeClusterPlan } from '../../../lib/cluster/load/plan/make-cluster-plan.ts'
 import { need } from '../../support/need.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
 import { until } from '../../support/until.ts'

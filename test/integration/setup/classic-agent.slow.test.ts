@@ -1,6 +1,5 @@
 /** What `lvs-checks setup --classic` does on one host, with real NRPE, sudo and setfacl. */
 import { expect, test } from 'vitest'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { undoAgent } from '../../../lib/cluster/commands/setup/agents.ts'
 import {
   setUpClassicAgent,
@@ -9,6 +8,7 @@ import {
 } from '../../../lib/cluster/commands/setup/classic/agent.ts'
 import type { Machine } from '../../../lib/cluster/commands/setup/root-shell.ts'
 import { type SetupProgram, SetupSession } from '../../../lib/cluster/commands/setup/session.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { spawnOn } from '../../support/hosts/host.ts'
 import { Network } from '../../support/hosts/network.ts'
 import { type BootedHost, bootNeeds, systemd } from '../../support/hosts/systemd.ts'

@@ -1,6 +1,6 @@
 /** The notifications if clients stop coming, although each test request succeeds. The traffic ends at minute 20. */
 import { describe, expect, test } from 'vitest'
-import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
+import { emptyLayout } from '../../../lib/cluster/load/plan/layout.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { reportOf, show, withReports } from '../../cluster/support.ts'
 import { generate, minute, type Request } from './generate.ts'

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../../lib/host/probes/programs/command.ts'
 import { type Run, runProgram } from '../../support/binary.ts'
 import { makeDirectory, type TemporaryDirectory } from '../../support/temporary.ts'
 

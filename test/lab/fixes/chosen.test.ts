@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { logErrorKinds } from '../../../lib/checks/parsers/log/errors.ts'
+import { logErrorKinds } from '../../../lib/host/log/parse/errors.ts'
 import { explainAll } from '../../cluster/diagnose.ts'
 import { bySweep } from '../../support/sweep.ts'
 import { chooseScenarios, loadScenarios } from '../runner/catalog.ts'

@@ -1,5 +1,5 @@
 /** The kind of a command is its program and its verb: `ip address add`, `ipvsadm -e`, `sysctl -w`. */
-import type { Action } from '../../../lib/checks/core/action.ts'
+import type { Action } from '../../../lib/host/findings/action.ts'
 
 /** Other spellings, and options that come before the verb. */
 const spellings: readonly (readonly [from: RegExp, to: string])[] = [

@@ -14,7 +14,7 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../../lib/host/probes/programs/command.ts'
 
 const run = promisify(execFile)
 const project = fileURLToPath(new URL('../../..', import.meta.url))

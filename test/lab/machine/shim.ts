@@ -3,7 +3,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, readFileSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
+import { findProgram } from '../../../lib/host/probes/programs/command.ts'
 import { buildFolder, built } from './build.ts'
 import { scripts } from './programs.ts'
 

@@ -1,11 +1,11 @@
 /** One real server dies in virtual servers with all schedulers, and with all ways to get weight 0. Real clients judge the model. */
 
 import { readFileSync } from 'node:fs'
-import { findScheduler, schedulers } from '../../../lib/checks/parsers/ipvs/schedulers.ts'
-import type { SimulatedDirector } from '../../../lib/checks/simulation/cluster-state.ts'
 import { judgeSchedulers } from '../../../lib/cluster/predict/services/schedulers.ts'
-import { loseServer } from '../../../lib/cluster/simulation/ipvs/lose-server.ts'
-import { poolsOf } from '../../../lib/cluster/simulation/ipvs/pool.ts'
+import { findScheduler, schedulers } from '../../../lib/host/ipvs/parse/schedulers.ts'
+import type { SimulatedDirector } from '../../../lib/host/simulation/cluster-state.ts'
+import { loseServer } from '../../../lib/host/simulation/ipvs/lose-server.ts'
+import { poolsOf } from '../../../lib/host/simulation/ipvs/pool.ts'
 import { pause, perform } from '../runner/work.ts'
 import { load, stopKeepalived } from '../topologies/lvs/changes.ts'
 import { awaitDirector, type Cluster, isMaster, write } from '../topologies/lvs/cluster.ts'

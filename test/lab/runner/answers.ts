@@ -1,14 +1,14 @@
 /** What today's code answers for the facts and looks of a recording. It asks no host. */
 
-import { success } from '../../../lib/checks/probe/outcome.ts'
 import { parts } from '../../../lib/checks/registry.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../../lib/cluster/commands/status/output/text.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { registry } from '../../../lib/cluster/registry.ts'
 import type { Finding } from '../../../lib/cluster/rules/findings.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
 import { publish, renderText } from '../../../lib/plugin/output/render.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { present } from '../../../lib/plugin/run/present.ts'
@@ -30,7 +30,7 @@ export async function judgeAgain(recorded: Answer): Promise<Answer & { readonly 
   if (call === undefined || 'exitCode' in call) throw new Error(`invalid call: ${recorded.words.join(' ')}`)
   if (recorded.facts === undefined) return { ...recorded, text: `${recorded.finding.text}\n` }
   const facts: unknown = call.mode.selectFacts ? { snapshot: recorded.facts } : recorded.facts
-  const judged = applyStates(call, call.mode.judge(facts, call.values)) as Finding
+  const judged = applyStates(call, await call.mode.judge(facts, call.values)) as Finding
   const finding: Finding = { ...judged, unchecked: recorded.finding.unchecked }
   return {
     ...recorded,

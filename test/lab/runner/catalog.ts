@@ -1,7 +1,7 @@
 /** Finds the scenarios in test/scenarios/. */
 import { globSync } from 'node:fs'
 import { posix } from 'node:path'
-import { isNewer } from '../../../lib/checks/parsers/keepalived/version.ts'
+import { isNewer } from '../../../lib/host/keepalived-conf/version.ts'
 import { readRandomChanges } from '../random-changes/scenarios.ts'
 import { scenarioRoot } from './recordings.ts'
 import type { Scenario } from './scenario.ts'

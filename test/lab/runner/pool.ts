@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { Semaphore } from '../../../lib/checks/probe/semaphore.ts'
+import { Semaphore } from '../../../lib/host/probes/semaphore.ts'
 import { noteStall } from '../../../scripts/gate/stalls.ts'
 import type { Topology } from './topology.ts'
 import type { Shell } from './work.ts'

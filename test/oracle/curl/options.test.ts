@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { httpOptions } from '../../../lib/checks/vip-service/http/options.ts'
-import { tcpOptions } from '../../../lib/checks/vip-service/tcp/options.ts'
+import { httpOptions } from '../../../lib/checks/shared/requests/http/options.ts'
+import { tcpOptions } from '../../../lib/checks/shared/requests/tcp/options.ts'
 import { commonOptions } from '../../../lib/plugin/options/common.ts'
 import { type OptionTable, takesValue } from '../../../lib/plugin/options/option.ts'
 import { makeSoundCases } from './generate.ts'

@@ -1,6 +1,6 @@
 /** Compares the course that the model has predicted with that which the kernels have seen. */
-import type { SecondsRange } from '../../../lib/checks/simulation/cluster-state.ts'
-import type { VipFailoverResult } from '../../../lib/checks/simulation/vrrp/failover-result.ts'
+import type { SecondsRange } from '../../../lib/host/simulation/cluster-state.ts'
+import type { VipFailoverResult } from '../../../lib/host/simulation/vrrp/failover-result.ts'
 import type { Binding } from './testbed.ts'
 
 export interface Window {

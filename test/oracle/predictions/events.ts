@@ -1,6 +1,6 @@
 /** Chooses what happens next. */
-import type { Event, TrackerRef } from '../../../lib/checks/simulation/cluster-state.ts'
-import { keyOf, listTracked } from '../../../lib/checks/simulation/vrrp/trackers.ts'
+import type { Event, TrackerRef } from '../../../lib/host/simulation/cluster-state.ts'
+import { keyOfTracker, listTracked } from '../../../lib/host/simulation/vrrp/trackers.ts'
 import type { Cluster, Setting } from './cluster.ts'
 import { edit } from './edits.ts'
 import { locateVip } from './render.ts'
@@ -90,7 +90,7 @@ function holdsVip({ testbed }: Stage, { name }: Actor, { id }: Cluster): boolean
 }
 
 function isFailing(actor: Actor, tracker: TrackerRef): boolean {
-  return listFailing(actor).some(each => keyOf(each) === keyOf(tracker))
+  return listFailing(actor).some(each => keyOfTracker(each) === keyOfTracker(tracker))
 }
 
 function toggle(actor: Actor, tracker: TrackerRef): Event {
@@ -99,6 +99,6 @@ function toggle(actor: Actor, tracker: TrackerRef): Event {
 
 function describe(event: Event): string {
   return 'tracker' in event
-    ? `${keyOf(event.tracker)} ${event.kind} on ${event.director}`
+    ? `${keyOfTracker(event.tracker)} ${event.kind} on ${event.director}`
     : `${event.director} ${event.kind}`
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { isNewer } from '../../../lib/checks/parsers/keepalived/version.ts'
-import type { Event } from '../../../lib/checks/simulation/cluster-state.ts'
+import { isNewer } from '../../../lib/host/keepalived-conf/version.ts'
+import type { Event } from '../../../lib/host/simulation/cluster-state.ts'
 import { need } from '../../support/need.ts'
 import type { Cluster, Instance, Part } from './cluster.ts'
 import { makeRandom } from './random.ts'

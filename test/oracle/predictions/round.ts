@@ -1,8 +1,8 @@
 /** One event for each cluster of a stage: predict, let it happen, compare. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Event, SimulatedCluster } from '../../../lib/checks/simulation/cluster-state.ts'
-import type { VipFailoverResult } from '../../../lib/checks/simulation/vrrp/failover-result.ts'
-import { simulateEvent } from '../../../lib/checks/simulation/vrrp/simulate-event.ts'
+import type { Event, SimulatedCluster } from '../../../lib/host/simulation/cluster-state.ts'
+import type { VipFailoverResult } from '../../../lib/host/simulation/vrrp/failover-result.ts'
+import { simulateEvent } from '../../../lib/host/simulation/vrrp/simulate-event.ts'
 import type { Cluster } from './cluster.ts'
 import { compare, type Observed, observe } from './compare.ts'
 import type { Case } from './events.ts'

@@ -1,14 +1,14 @@
 /** A testbed with its clusters. It keeps the situation that the agents would report, and makes events happen. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { DescribedModel } from '../../../lib/checks/parsers/keepalived/configuration.ts'
-import { readConfig } from '../../../lib/checks/parsers/keepalived/read.ts'
+import type { DescribedModel } from '../../../lib/host/keepalived-conf/configuration.ts'
+import { readConfig } from '../../../lib/host/keepalived-conf/read.ts'
 import type {
   Event,
   SimulatedCluster,
   SimulatedDirector,
   TrackerRef,
-} from '../../../lib/checks/simulation/cluster-state.ts'
-import { findTrackers, keyOf } from '../../../lib/checks/simulation/vrrp/trackers.ts'
+} from '../../../lib/host/simulation/cluster-state.ts'
+import { findTrackers, keyOfTracker } from '../../../lib/host/simulation/vrrp/trackers.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import type { Cluster } from './cluster.ts'
 import type { Random } from './random.ts'
@@ -70,7 +70,7 @@ export async function createTrackers(actor: Actor, model: DescribedModel, random
 /** Returns the line of bash that does it. */
 function setReading({ readings }: Actor, tracked: TrackerRef, reading: number): string {
   const { kind, name } = tracked
-  readings.set(keyOf(tracked), reading)
+  readings.set(keyOfTracker(tracked), reading)
   if (kind === 'interface') return `ip link set ${name} ${reading === 0 ? 'up' : 'down'}`
   return kind === 'script' && reading !== 0 ? `: >${pathOf(name)}` : `echo ${reading} >${pathOf(name)}`
 }
@@ -140,7 +140,7 @@ function cause(actor: Actor, event: Event): Promise<number> {
       return real.reload()
     case 'fails':
     case 'recovers': {
-      const known = findTrackers(actor.model).get(keyOf(event.tracker))
+      const known = findTrackers(actor.model).get(keyOfTracker(event.tracker))
       const line = setReading(
         actor,
         event.tracker,

@@ -1,7 +1,7 @@
 /** Measures when this machine stands still. That has nothing to do with keepalived or with the predictions. */
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
-import { lateness } from '../../../lib/checks/simulation/vrrp/trial.ts'
+import { lateness } from '../../../lib/host/simulation/vrrp/trial.ts'
 import { urgently } from './testbed.ts'
 
 export interface Stall {

@@ -2,7 +2,7 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
-import type { InstanceState } from '../../../lib/checks/simulation/cluster-state.ts'
+import type { InstanceState } from '../../../lib/host/simulation/cluster-state.ts'
 import type { Host } from '../../support/hosts/host.ts'
 import { namespaces } from '../../support/hosts/namespaces.ts'
 import { Network } from '../../support/hosts/network.ts'

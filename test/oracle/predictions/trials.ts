@@ -1,7 +1,7 @@
 /** Plays predictions against a real keepalived, on several stages at the same time. */
 import { spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { isNewer } from '../../../lib/checks/parsers/keepalived/version.ts'
+import { isNewer } from '../../../lib/host/keepalived-conf/version.ts'
 import { noteStall } from '../../../scripts/gate/stalls.ts'
 import { type Cluster, makeCluster, type Setting } from './cluster.ts'
 import { edit } from './edits.ts'

@@ -1,11 +1,11 @@
 /** Compares our reading of a rules file with what ipvsadm-restore has loaded. */
 
-import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
-import { formatService } from '../../../lib/checks/core/service.ts'
-import { parseServices } from '../../../lib/checks/parsers/host/services.ts'
-import { parseThresholds } from '../../../lib/checks/parsers/ipvs/limits.ts'
-import { LookupError, parseRulesFile, type RulesHost } from '../../../lib/checks/parsers/ipvs/rules-file.ts'
-import type { TableServer, TableService } from '../../../lib/checks/parsers/ipvs/table.ts'
+import { formatEndpoint } from '../../../lib/host/addresses/endpoint.ts'
+import { formatService } from '../../../lib/host/addresses/service.ts'
+import { parseThresholds } from '../../../lib/host/ipvs/parse/limits.ts'
+import { LookupError, parseRulesFile, type RulesHost } from '../../../lib/host/ipvs/parse/rules-file.ts'
+import type { TableServer, TableService } from '../../../lib/host/ipvs/parse/table.ts'
+import { parseServices } from '../../../lib/host/network/parse/services.ts'
 import { hosts, services } from './generate.ts'
 import type { Loaded } from './load.ts'
 

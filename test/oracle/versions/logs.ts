@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { LogLine } from '../../../lib/checks/parsers/log/event.ts'
-import { parseText } from '../../../lib/checks/parsers/log/parse-text.ts'
+import type { LogLine } from '../../../lib/host/log/parse/event.ts'
+import { parseText } from '../../../lib/host/log/parse/parse-text.ts'
 import type { Who } from './scene.ts'
 
 const fixtures = fileURLToPath(new URL('../../fixtures/versions/', import.meta.url))

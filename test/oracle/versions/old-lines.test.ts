@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
-import type { LogLine } from '../../../lib/checks/parsers/log/event.ts'
-import { buildRoleHistories } from '../../../lib/checks/parsers/log/role-history.ts'
-import { findServerChanges } from '../../../lib/checks/parsers/log/server-changes.ts'
+import { findLogErrors } from '../../../lib/host/log/parse/errors.ts'
+import type { LogLine } from '../../../lib/host/log/parse/event.ts'
+import { buildRoleHistories } from '../../../lib/host/log/parse/role-history.ts'
+import { findServerChanges } from '../../../lib/host/log/parse/server-changes.ts'
 
 /** Lines that no recording contains. Those of 1.3 are from the source of 1.3.5. */
 function toLines(...texts: readonly string[]): LogLine[] {

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { isNewer } from '../../../lib/checks/parsers/keepalived/version.ts'
+import { isNewer } from '../../../lib/host/keepalived-conf/version.ts'
 import { readOptions } from '../../../scripts/options.ts'
 import { pack } from '../packed.ts'
 import { recordJudgements } from '../recording.ts'

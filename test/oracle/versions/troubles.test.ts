@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { isNewer } from '../../../lib/checks/parsers/keepalived/version.ts'
-import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
+import { isNewer } from '../../../lib/host/keepalived-conf/version.ts'
+import { findLogErrors } from '../../../lib/host/log/parse/errors.ts'
 import { healthChecks } from './health-checks.ts'
 import { linesOf, scenesOf, versions } from './logs.ts'
 import type { Who } from './scene.ts'

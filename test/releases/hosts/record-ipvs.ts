@@ -1,8 +1,8 @@
 /** A cluster with IPVS and an old NRPE, in which one real server is slow. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { helperWorkerStateDirectory } from '../../../lib/checks/core/privileged-helper.ts'
-import { systemDirectory } from '../../../lib/checks/probe/files/state-directory.ts'
+import { systemDirectory } from '../../../lib/host/state/state-directory.ts'
+import { helperWorkerStateDirectory } from '../../../lib/host/system/privileged-helper.ts'
 import { bootGuest } from '../../lab/machine/guest.ts'
 import { perform } from '../../lab/runner/work.ts'
 import { write } from '../../lab/topologies/lvs/cluster.ts'

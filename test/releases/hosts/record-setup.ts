@@ -1,10 +1,10 @@
 /** `lvs-checks setup` on booted hosts with Icinga 2. Then the cluster gets all that makes the checks store further kinds of files. */
 import { appendFileSync, copyFileSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { missingProgramsFile } from '../../../lib/checks/core/missing-programs.ts'
-import { helperSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/privileged-helper.ts'
-import { systemDirectory } from '../../../lib/checks/probe/files/state-directory.ts'
 import { recordDirectory } from '../../../lib/cluster/commands/setup/record.ts'
+import { systemDirectory } from '../../../lib/host/state/state-directory.ts'
+import { missingProgramsFile } from '../../../lib/host/system/missing-programs.ts'
+import { helperSettings, helperWorkerStateDirectory } from '../../../lib/host/system/privileged-helper.ts'
 import { setupDirectory } from '../../../lib/objects/site/ssh-login.ts'
 import { backendDirectory } from '../../support/backend-files.ts'
 import { makeHostPackage } from '../../support/host-package.ts'

@@ -1,7 +1,7 @@
 /** A monitoring host times two real servers on its loopback. In a guest, the quick one would seem slow too. */
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { systemDirectory } from '../../../lib/checks/probe/files/state-directory.ts'
+import { systemDirectory } from '../../../lib/host/state/state-directory.ts'
 import { write } from '../../lab/topologies/lvs/cluster.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { prepareForSsh } from '../../support/sshd.ts'

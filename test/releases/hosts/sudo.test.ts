@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
-import { withTimeout } from '../../../lib/checks/core/sudoers-word.ts'
-import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/host/probes/real-probes.ts'
+import { withTimeout } from '../../../lib/host/system/sudoers-word.ts'
 import { locateHosts, releasesWithHosts } from './scene.ts'
 
 const host = vi.hoisted(() => ({ root: '', uid: 65_534, times: [] as number[] }))

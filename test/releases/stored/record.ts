@@ -6,7 +6,7 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { helperSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/privileged-helper.ts'
+import { helperSettings, helperWorkerStateDirectory } from '../../../lib/host/system/privileged-helper.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { readOptions } from '../../../scripts/options.ts'

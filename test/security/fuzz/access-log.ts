@@ -1,8 +1,8 @@
-import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
-import { chooseLogs } from '../../../lib/checks/balancers/nginx/logs/ends.ts'
-import { isServerError, prepareEndings } from '../../../lib/checks/balancers/nginx/logs/failures.ts'
-import { readLines } from '../../../lib/checks/balancers/nginx/logs/format.ts'
-import { preparePaths } from '../../../lib/checks/balancers/nginx/logs/request-paths.ts'
+import { parseNginxFile, readNginxConfig } from '../../../lib/balancers/nginx/config.ts'
+import { chooseLogs } from '../../../lib/balancers/nginx/logs/ends.ts'
+import { isServerError, prepareEndings } from '../../../lib/balancers/nginx/logs/failures.ts'
+import { readLines } from '../../../lib/balancers/nginx/logs/format.ts'
+import { preparePaths } from '../../../lib/balancers/nginx/logs/request-paths.ts'
 import { readFixtures, type Target } from './target.ts'
 
 const border: string = '\n---\n'

@@ -1,5 +1,5 @@
-import { identifyResponse, readResponse } from '../../../lib/checks/parsers/dns/message.ts'
-import { compareRecords } from '../../../lib/checks/vip-service/dns/gather.ts'
+import { compareRecords } from '../../../lib/checks/shared/requests/dns/gather.ts'
+import { identifyResponse, readResponse } from '../../../lib/host/requests/dns-message.ts'
 import { question, records, writePointerChains, writeResponse } from '../../support/dns-answers.ts'
 import type { Target } from './target.ts'
 

@@ -1,15 +1,15 @@
-import { readMysqlGreeting } from '../../../lib/checks/parsers/handshake/mysql.ts'
-import { findReplication, readMember } from '../../../lib/checks/parsers/handshake/patroni.ts'
+import { databaseSchema, replicationSchema } from '../../../lib/cluster/wire/replication.ts'
+import { reportsOtherRole } from '../../../lib/host/keepalived-conf/role.ts'
+import { readMysqlGreeting } from '../../../lib/host/requests/handshake/parse/mysql.ts'
+import { findReplication, readMember } from '../../../lib/host/requests/handshake/parse/patroni.ts'
 import {
   readLoginAnswer,
   readSession,
   readTlsOffer,
-} from '../../../lib/checks/parsers/handshake/postgresql.ts'
-import { readRedisRole, readRedisStatus } from '../../../lib/checks/parsers/handshake/redis.ts'
-import { readInfo, readRedisCondition } from '../../../lib/checks/parsers/handshake/redis-condition.ts'
-import { readSmtpGreeting } from '../../../lib/checks/parsers/handshake/smtp.ts'
-import { reportsOtherRole } from '../../../lib/checks/parsers/role.ts'
-import { databaseSchema, replicationSchema } from '../../../lib/cluster/wire/replication.ts'
+} from '../../../lib/host/requests/handshake/parse/postgresql.ts'
+import { readRedisRole, readRedisStatus } from '../../../lib/host/requests/handshake/parse/redis.ts'
+import { readInfo, readRedisCondition } from '../../../lib/host/requests/handshake/parse/redis-condition.ts'
+import { readSmtpGreeting } from '../../../lib/host/requests/handshake/parse/smtp.ts'
 import { patroniAnswers, redisInfos, writeInfo } from '../../support/databases.ts'
 import { pgAnswers, redisAnswers } from '../../support/exchanges.ts'
 import { greetings } from '../../support/greetings.ts'

@@ -1,5 +1,5 @@
-import { success } from '../../../lib/checks/probe/outcome.ts'
 import { check } from '../../../lib/checks/vip-service/check.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
 import { loadCall } from '../../../lib/plugin/run/call.ts'
 import { deafProbes } from '../../support/probes.ts'
 import type { Target } from './target.ts'

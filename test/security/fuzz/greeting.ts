@@ -1,5 +1,5 @@
-import { replyToGreeting } from '../../../lib/checks/parsers/greeting/greeting.ts'
-import type { GreetingReply } from '../../../lib/checks/parsers/greeting/turn.ts'
+import { replyToGreeting } from '../../../lib/host/requests/greeting/greeting.ts'
+import type { GreetingReply } from '../../../lib/host/requests/greeting/turn.ts'
 import { greetings, mysqlAnswers } from '../../support/greetings.ts'
 import type { Target } from './target.ts'
 

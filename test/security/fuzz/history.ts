@@ -2,9 +2,9 @@
 
 import { globSync } from 'node:fs'
 import { join } from 'node:path'
-import { failure } from '../../../lib/checks/probe/outcome.ts'
 import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
-import { formatSpan, moment } from '../../../lib/cluster/site/options/time-option.ts'
+import { formatSpan, moment } from '../../../lib/cluster/load/options/time-option.ts'
+import { failure } from '../../../lib/host/probes/outcome.ts'
 import { makeStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 import { root, type Target } from './target.ts'
 

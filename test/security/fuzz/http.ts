@@ -1,7 +1,7 @@
-import type { HttpViolation } from '../../../lib/checks/parsers/http/flaws.ts'
-import { FrameWatcher } from '../../../lib/checks/parsers/http/frames.ts'
-import { type ResponseListener, ResponseParser } from '../../../lib/checks/parsers/http/response.ts'
-import { findCharset } from '../../../lib/checks/probe/http/charset.ts'
+import { findCharset } from '../../../lib/host/requests/http/charset.ts'
+import type { HttpViolation } from '../../../lib/host/requests/http/parse/flaws.ts'
+import { FrameWatcher } from '../../../lib/host/requests/http/parse/frames.ts'
+import { type ResponseListener, ResponseParser } from '../../../lib/host/requests/http/parse/response.ts'
 import { properAnswers, sloppyAnswers } from '../../support/http-answers.ts'
 import type { Target } from './target.ts'
 

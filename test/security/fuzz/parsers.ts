@@ -2,35 +2,35 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { deflateSync } from 'node:zlib'
-import { parseHaproxyConfig } from '../../../lib/checks/balancers/haproxy/config.ts'
-import { readMessages } from '../../../lib/checks/balancers/haproxy/log.ts'
-import { compileFormats, parseRequestLine } from '../../../lib/checks/balancers/haproxy/log-format.ts'
-import { listNameFiles } from '../../../lib/checks/balancers/haproxy/websites.ts'
-import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
-import { migrateAnswer } from '../../../lib/checks/migrations/answer.ts'
-import { findMismatch, formats } from '../../../lib/checks/parsers/host/formats.ts'
-import { findDroppingSetting, kernelCommandLine } from '../../../lib/checks/parsers/host/journald-config.ts'
-import { parseServices } from '../../../lib/checks/parsers/host/services.ts'
-import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
-import { removePasted } from '../../../lib/checks/parsers/ipvs/pasted.ts'
-import { isRulesFile, isScript, parseRulesFile } from '../../../lib/checks/parsers/ipvs/rules-file.ts'
-import { nameError } from '../../../lib/checks/parsers/redaction/errors.ts'
-import { redactKeepalivedMessage } from '../../../lib/checks/parsers/redaction/keepalived.ts'
+import { parseHaproxyConfig } from '../../../lib/balancers/haproxy/config.ts'
+import { readMessages } from '../../../lib/balancers/haproxy/log.ts'
+import { compileFormats, parseRequestLine } from '../../../lib/balancers/haproxy/log-format.ts'
+import { listNameFiles } from '../../../lib/balancers/haproxy/websites.ts'
+import { parseNginxFile, readNginxConfig } from '../../../lib/balancers/nginx/config.ts'
+import { findSecret } from '../../../lib/checks/shared/requests/http/gather/secret-line.ts'
+import { compareDirectors } from '../../../lib/cluster/collect/configuration.ts'
+import { findRights } from '../../../lib/cluster/commands/door/fixed-commands.ts'
+import { parseRequest } from '../../../lib/cluster/commands/door/worker.ts'
+import { readSite } from '../../../lib/cluster/load/file/read-site.ts'
+import { clusterOptions } from '../../../lib/cluster/load/options/options.ts'
+import { makeClusterPlan } from '../../../lib/cluster/load/plan/make-cluster-plan.ts'
+import { migrateAnswer } from '../../../lib/cluster/migrate/answer.ts'
+import { memoryLabel } from '../../../lib/cluster/wire/alarm-state.ts'
+import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
+import { parseTable } from '../../../lib/host/ipvs/parse/parse-table.ts'
+import { removePasted } from '../../../lib/host/ipvs/parse/pasted.ts'
+import { isRulesFile, isScript, parseRulesFile } from '../../../lib/host/ipvs/parse/rules-file.ts'
+import { findDroppingSetting, kernelCommandLine } from '../../../lib/host/log/parse/journald-config.ts'
+import { parseServices } from '../../../lib/host/network/parse/services.ts'
+import { findMismatch, formats } from '../../../lib/host/probes/formats.ts'
+import { nameError } from '../../../lib/host/secrets/errors.ts'
+import { redactKeepalivedMessage } from '../../../lib/host/secrets/keepalived.ts'
 import {
   redactCommandLine,
   redactForeignUrl,
   redactHttpStatus,
   redactToolMessage,
-} from '../../../lib/checks/parsers/redaction/redact.ts'
-import { findSecret } from '../../../lib/checks/vip-service/http/gather/secret-line.ts'
-import { compareDirectors } from '../../../lib/cluster/collect/configuration.ts'
-import { findRights } from '../../../lib/cluster/commands/door/fixed-commands.ts'
-import { parseRequest } from '../../../lib/cluster/commands/door/worker.ts'
-import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
-import { clusterOptions } from '../../../lib/cluster/site/options/options.ts'
-import { makeClusterPlan } from '../../../lib/cluster/site/plan/make-cluster-plan.ts'
-import { memoryLabel } from '../../../lib/cluster/wire/alarm-state.ts'
-import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
+} from '../../../lib/host/secrets/redact.ts'
 import { emptySite } from '../../../lib/objects/site/site.ts'
 import { UserError } from '../../../lib/objects/site/user-error.ts'
 import { listPastedLines } from '../../../lib/plugin/text/lookalike.ts'
@@ -75,14 +75,16 @@ const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
 }
 
 const parserFiles = [
-  'lib/{checks,cluster}/{parsers,balancers,core}/**/*.ts',
+  'lib/{host,balancers}/!(exports)/**/*.ts',
+  'lib/cluster/agent/{nrpe-config,resources/parse,settings/parse/*}.ts',
+  'lib/cluster/commands/serve/{plain-call,icinga/request,nagios/{job,load-control}}.ts',
   'lib/objects/site/typed-host.ts',
   'lib/plugin/{result,text}/*.ts',
   'lib/plugin/options/extra-opts/section.ts',
 ]
 
-/** It parses words, not a text. The targets of the checks cover the parser of options. */
-const commandLine = 'lib/cluster/core/command.ts'
+/** Their functions need probes, and hand the text to a parser. */
+const readers = ['lib/host/**/probe/**', 'lib/host/files/**']
 
 /** Each function parseXxx() of these files. Its seeds are the fixtures in which it finds something. */
 export async function listParsers(): Promise<Target[]> {
@@ -94,7 +96,7 @@ export async function listParsers(): Promise<Target[]> {
     ...readFixtures('{arp,connections,iproute,ipvs,ping,log,proxy}/**/*.{txt,json,log}'),
   ]
   const targets: Target[] = []
-  for (const path of globSync(parserFiles, { cwd: root, exclude: [commandLine] }).sort()) {
+  for (const path of globSync(parserFiles, { cwd: root, exclude: readers }).sort()) {
     for (const [name, parse] of Object.entries<(...words: unknown[]) => unknown>(
       await import(join(root, path)),
     )) {
@@ -107,7 +109,7 @@ export async function listParsers(): Promise<Target[]> {
       })
       targets.push({
         name: `${path} ${name}`,
-        group: /(?:parsers|balancers)\/([^/]+)/.exec(path)?.[1] ?? 'core',
+        group: /^lib\/(?:host|balancers)\/((?:requests\/)?[^/.]+)/.exec(path)?.[1] ?? 'other',
         seeds,
         run,
       })

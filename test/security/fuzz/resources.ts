@@ -1,13 +1,13 @@
-import { prepareBreaks } from '../../../lib/checks/balancers/nginx/logs/failures.ts'
-import { parseComplaints } from '../../../lib/checks/balancers/nginx/needs.ts'
-import { parseNginxErrors } from '../../../lib/checks/balancers/nginx/observe.ts'
+import { prepareBreaks } from '../../../lib/balancers/nginx/logs/failures.ts'
+import { parseComplaints } from '../../../lib/balancers/nginx/needs.ts'
+import { parseNginxErrors } from '../../../lib/balancers/nginx/observe.ts'
 import {
   parseControlGroups,
   parseDestinations,
   parseListenQueues,
   parsePeerSegments,
   parseWritableMounts,
-} from '../../../lib/cluster/parsers/host/resources.ts'
+} from '../../../lib/cluster/agent/resources/parse.ts'
 import type { Target } from './target.ts'
 
 const request: string = 'client: 198.51.100.1, server: a.example, request: "GET /a?b HTTP/1.1"'

@@ -1,7 +1,5 @@
 /** The target for the file of `--from`. */
 
-import { success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { renderStatusJson, renderStatusMetrics } from '../../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
 import { renderStatusText } from '../../../lib/cluster/commands/status/output/text.ts'
@@ -9,6 +7,8 @@ import { makeClusterDashboard } from '../../../lib/cluster/commands/status/page/
 import { renderPage } from '../../../lib/cluster/commands/status/page/page.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { readSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
+import { success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { probesThat } from '../../support/probes.ts'
 import { readFixtures, type Target } from './target.ts'
 

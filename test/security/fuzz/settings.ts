@@ -1,20 +1,20 @@
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import { listHaproxySettings } from '../../../lib/checks/balancers/haproxy/settings.ts'
-import { parseNginxFile } from '../../../lib/checks/balancers/nginx/config.ts'
-import { listNginxSettings } from '../../../lib/checks/balancers/nginx/settings.ts'
-import { parseObjects } from '../../../lib/checks/parsers/host/json.ts'
-import { sumChanges } from '../../../lib/cluster/model/settings/changes.ts'
-import { describeChange, publishDifference } from '../../../lib/cluster/model/settings/sentences.ts'
-import { compareSettings } from '../../../lib/cluster/parsers/settings/compare.ts'
-import { parseLimitSettings } from '../../../lib/cluster/parsers/settings/limits.ts'
+import { listHaproxySettings } from '../../../lib/balancers/haproxy/settings.ts'
+import { parseNginxFile } from '../../../lib/balancers/nginx/config.ts'
+import { listNginxSettings } from '../../../lib/balancers/nginx/settings.ts'
+import { parseLimitSettings } from '../../../lib/cluster/agent/settings/parse/limits.ts'
 import {
   listAddressSettings,
   listLinkSettings,
   parseNeighbourSettings,
   parseRouteSettings,
   parseRuleSettings,
-} from '../../../lib/cluster/parsers/settings/network.ts'
+} from '../../../lib/cluster/agent/settings/parse/network.ts'
+import { sumChanges } from '../../../lib/cluster/model/settings/changes.ts'
+import { describeChange, publishDifference } from '../../../lib/cluster/model/settings/sentences.ts'
+import { compareSettings } from '../../../lib/cluster/wire/settings/compare.ts'
 import { packSettings, Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
+import { parseObjects } from '../../../lib/host/data/json.ts'
 import type { Target } from './target.ts'
 
 const haproxy =

@@ -1,4 +1,4 @@
-import { formatEndpoint, guessHost } from '../../../lib/checks/core/endpoint.ts'
+import { formatEndpoint, guessHost } from '../../../lib/host/addresses/endpoint.ts'
 import { parseTypedHost } from '../../../lib/objects/site/typed-host.ts'
 import { hidePassword } from '../../../lib/plugin/text/password.ts'
 import type { Target } from './target.ts'

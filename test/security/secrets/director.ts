@@ -1,7 +1,7 @@
 /** A director made of texts, on which all programs fail with the same words. */
 
-import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../lib/checks/probe/probes.ts'
+import { failure, success } from '../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../lib/host/probes/probes.ts'
 import { configFiles, scriptFacts } from '../../support/keepalived-config.ts'
 import { makeStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 import { host } from '../fuzz/target.ts'

@@ -3,7 +3,7 @@
  * or QEMU, with the units in test/oracle/qemu/guest/.
  */
 import { realpathSync } from 'node:fs'
-import { Semaphore } from '../../../lib/checks/probe/semaphore.ts'
+import { Semaphore } from '../../../lib/host/probes/semaphore.ts'
 import { type Guest, plugins } from '../../lab/machine/guest.ts'
 import { asUser, type Run, type RunOptions, usualPath } from '../binary.ts'
 import { type Host, takeOutput } from './host.ts'

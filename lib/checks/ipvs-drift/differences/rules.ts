@@ -1,4 +1,5 @@
-import { inferredOutage, minorRisk, type Rules } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
+import { inferredOutage, minorRisk } from '#core/rule-defaults.ts'
 
 /** The name of a case that a judge selects. */
 export const ifTooFewRemain = 'if weight 0 leaves fewer real servers than -c expects'

@@ -1,5 +1,5 @@
-import { inferredOutage, type Rules } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { declareValues, type Rules } from '@lvs/host/findings'
+import { inferredOutage } from '#core/rule-defaults.ts'
 
 /** What the repeated health checks have shown. */
 export type HealthValues = {

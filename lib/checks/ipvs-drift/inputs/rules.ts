@@ -1,5 +1,5 @@
-import { minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { declareValues, type Rules } from '@lvs/host/findings'
+import { minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 const unusableFile = {
   ...unknownRuleDefaults,

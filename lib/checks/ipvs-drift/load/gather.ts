@@ -1,20 +1,26 @@
+import { formatService, type ServiceId } from '@lvs/host/addresses'
+import { fix } from '@lvs/host/findings'
+import { type IpvsTrafficCounters, readServiceCounters, readStatistics } from '@lvs/host/ipvs'
+import {
+  locateByOptions,
+  parseCompleteConfig,
+  readLocated,
+  type VrrpInstance,
+} from '@lvs/host/keepalived-conf'
+import { type Interface, readInterfaces, readLocalAddresses, selectLocal } from '@lvs/host/network'
+import {
+  failure,
+  netDirectory,
+  noteGap,
+  type Outcome,
+  type Probes,
+  success,
+  valueIfOk,
+} from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { fix } from '#core/action.ts'
-import { formatService, type ServiceId } from '#core/service.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
-import type { VrrpInstance } from '#parsers/keepalived/model.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { parseCompleteConfig } from '#probe/host/config-model.ts'
-import { readInterfaces } from '#probe/host/iproute.ts'
-import { readServiceCounters, readStatistics } from '#probe/host/ipvs.ts'
-import { locateByOptions, readLocated } from '#probe/host/keepalived-config.ts'
-import { readLocalAddresses, selectLocal } from '#probe/host/local-addresses.ts'
-import { netDirectory } from '#probe/host/sources.ts'
-import { failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import { compareFacts } from '../compare/compare.ts'
-import type { DriftFacts, LoadFacts, TableFacts } from '../facts.ts'
+import type { TableFacts } from '#shared/drift/facts.ts'
+import { compareFacts } from '../compare-facts.ts'
+import type { DriftFacts, LoadFacts } from '../facts.ts'
 import { mayRunIpvsadm } from '../inputs/gather/table.ts'
 import { type DriftOptions, isSelected, isWholeTable } from '../options.ts'
 import { hasLowerLimit } from './thresholds.ts'

@@ -1,9 +1,10 @@
+import { formatService } from '@lvs/host/addresses'
+import type { IpvsTrafficCounters } from '@lvs/host/ipvs'
 import { countMetric, type Metric } from '@lvs/plugin'
-import { sumOf } from '#core/lists.ts'
-import { formatService } from '#core/service.ts'
-import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
-import { nameOf, type ServiceDrift } from '../compare/compare.ts'
-import type { LoadFacts, TableFacts } from '../facts.ts'
+import { sumBy } from 'es-toolkit/math'
+import { nameOf, type ServiceDrift } from '#shared/drift/compare.ts'
+import type { TableFacts } from '#shared/drift/facts.ts'
+import type { LoadFacts } from '../facts.ts'
 import { nameService } from '../names.ts'
 import type { DriftOptions } from '../options.ts'
 import { type LoadMeasurement, listAllServers, type MeasurableServer } from './readings.ts'
@@ -44,7 +45,7 @@ export function measureLoad(
     }),
   )
   return [
-    ...listCounters('', key => total?.[key] ?? (counters && sumOf(counters, ({ traffic }) => traffic[key]))),
+    ...listCounters('', key => total?.[key] ?? (counters && sumBy(counters, ({ traffic }) => traffic[key]))),
     ...readings.map(({ metric }) => metric),
     ...ofServices,
     ...ofServers,

@@ -1,9 +1,10 @@
+import { formatService, type ServiceId } from '@lvs/host/addresses'
+import type { TableServer } from '@lvs/host/ipvs'
 import { countMetric, type Metric } from '@lvs/plugin'
-import { sumOf } from '#core/lists.ts'
-import { formatService, type ServiceId } from '#core/service.ts'
-import type { TableServer } from '#parsers/ipvs/table.ts'
-import { countUp, nameOf, type ServiceDrift } from '../compare/compare.ts'
-import type { LoadFacts, TableFacts } from '../facts.ts'
+import { sumBy } from 'es-toolkit/math'
+import { countUp, nameOf, type ServiceDrift } from '#shared/drift/compare.ts'
+import type { TableFacts } from '#shared/drift/facts.ts'
+import type { LoadFacts } from '../facts.ts'
 import { nameService } from '../names.ts'
 import type { DriftOptions } from '../options.ts'
 import {
@@ -96,5 +97,5 @@ export function listLoadMeasurements(
  */
 function countConnections(service: ServiceId, servers: readonly TableServer[]): number {
   const kind = service.kind === 'address' && service.protocol === 'UDP' ? 'inactive' : 'active'
-  return sumOf(servers, server => server[kind] ?? 0)
+  return sumBy(servers, server => server[kind] ?? 0)
 }

@@ -1,4 +1,5 @@
-import { lintAdvice, type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
+import { lintAdvice, unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 /** The rules for the numbers of real servers and connections. Only options turn them on. */
 export const loadRules = {

@@ -1,5 +1,5 @@
-import { inferredOutage, type Rules } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { declareValues, type Rules } from '@lvs/host/findings'
+import { inferredOutage } from '#core/rule-defaults.ts'
 import type { HealthValues } from '../health/rules.ts'
 
 /** The rules by which the other checks report real servers that are down. */

@@ -1,11 +1,10 @@
 /** Writes and reads the output of `check_ipvs_drift --agent`: one line of JSON, whose content is compressed. */
 
 import { deflateSync, inflateSync } from 'node:zlib'
-import { fix } from '#core/action.ts'
-import { readSummary } from '#core/summary.ts'
-import { hasShape } from '#probe/files/stored-file.ts'
-import type { Shape } from '#probe/files/stored-files.ts'
-import { failure, type Outcome, success } from '#probe/outcome.ts'
+import { fix } from '@lvs/host/findings'
+import { failure, type Outcome, success } from '@lvs/host/probes'
+import { hasShape, type Shape } from '@lvs/host/state'
+import { readSummary } from '#runtime/summary.ts'
 import type { DirectorPools } from './facts.ts'
 
 const maxBytes: number = 8_000_000

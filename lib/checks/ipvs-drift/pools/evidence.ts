@@ -1,6 +1,6 @@
 /** Decides which answers of the directors count, and which failures of the monitoring host's own requests. */
 
-import type { FailedVerdict } from '#probe/host/health/verdict.ts'
+import type { FailedVerdict } from '@lvs/host/keepalived'
 import type { DirectorPools, OwnRequest, RemoteFacts, ReportedProblem } from './facts.ts'
 
 export interface NamedPools extends DirectorPools {

@@ -1,7 +1,7 @@
+import type { Action } from '@lvs/host/findings'
+import type { HealthCheckResult } from '@lvs/host/keepalived'
+import type { Outcome } from '@lvs/host/probes'
 import type { State } from '@lvs/plugin'
-import type { Action } from '#core/action.ts'
-import type { HealthCheckResult } from '#probe/host/health/verdict.ts'
-import type { Outcome } from '#probe/outcome.ts'
 
 /** What `check_ipvs_drift --agent` reports about the pools and the real servers of its director. */
 export interface DirectorPools {

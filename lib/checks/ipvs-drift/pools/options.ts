@@ -1,3 +1,5 @@
+import { parseAddress, parseEndpoint } from '@lvs/host/addresses'
+import type { Checker, HealthCheckRequest } from '@lvs/host/keepalived-conf'
 import {
   file,
   type Given,
@@ -11,9 +13,6 @@ import {
   text,
   withDefault,
 } from '@lvs/plugin'
-import { parseAddress } from '#core/address.ts'
-import { parseEndpoint } from '#core/endpoint.ts'
-import type { Checker, HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import { address, endpoint } from '#runtime/address-kinds.ts'
 import { familyIdle } from '#runtime/families.ts'
 import { checkOrder } from '#shared/config-options.ts'
@@ -123,6 +122,7 @@ export const remoteOptions = {
   }),
 } as const
 
+/** The options of check_ipvs_drift that set a threshold for one pool. */
 export const poolThresholds = ['warning', 'critical', 'up-warning', 'up-critical'] as const
 
 export type RemoteOptions = Given<typeof remoteOptions>

@@ -1,6 +1,6 @@
 /** Recognizes the faults that concern a director as a whole. The services of its pools and real servers leave them to it. */
 
-import { isFailed, listServers, type ServiceDrift } from '../compare/compare.ts'
+import { isFailed, listServers, type ServiceDrift } from '#shared/drift/compare.ts'
 import type { DriftFacts } from '../facts.ts'
 import { hostOf } from '../names.ts'
 

@@ -1,4 +1,5 @@
-import { majorRisk, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
+import { majorRisk, minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 export const ifNoDirectorAnswers: string = 'if no director answers'
 

@@ -1,15 +1,12 @@
 /** Gathers evidence for why one real server has nearly all connections, and for how long a real server has had weight 0. */
 
+import { formatEndpoint, formatService, networkOf } from '@lvs/host/addresses'
+import { formatHexEndpoint, type IpvsConnection, readConnections, selectNewConnections } from '@lvs/host/ipvs'
+import { type Probes, pause } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { sumOf, unique } from '#core/lists.ts'
-import { formatService } from '#core/service.ts'
-import { networkOf } from '#core/subnet.ts'
-import { formatHexEndpoint, type IpvsConnection, selectNewConnections } from '#parsers/ipvs/connections.ts'
-import { readConnections } from '#probe/host/ipvs.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
-import { listServers, type ServiceDrift } from '../compare/compare.ts'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
+import { listServers, type ServiceDrift } from '#shared/drift/compare.ts'
 import type { ShareFact, ShareFacts } from '../facts.ts'
 import { countConnections, findSkew, type Skew } from './skew.ts'
 
@@ -46,7 +43,7 @@ async function readFileAges(
   deadline: Deadline,
 ): Promise<ShareFacts['fileAges']> {
   const drained = listServers(services).filter(({ pair }) => pair.status === 'drained')
-  const paths = unique(drained.map(({ pair }) => pair.expected.real.mark.file)).slice(0, maxFiles)
+  const paths = uniq(drained.map(({ pair }) => pair.expected.real.mark.file)).slice(0, maxFiles)
   const ages = paths.map(async path => {
     const file = await probes.describeFile(path)
     if (!file.ok || file.value.modified < earliest) return []
@@ -102,7 +99,7 @@ function isUnchanged(skew: Skew, later: ServiceDrift | undefined): boolean {
   const now = later && findSkew(later)
   const describe = ({ cause, idle }: Skew) => [cause, ...idle.map(({ expected }) => expected.name)].join()
   if (now === undefined || describe(now) !== describe(skew)) return false
-  return sumOf(now.idle, countConnections) <= sumOf(skew.idle, countConnections)
+  return sumBy(now.idle, countConnections) <= sumBy(skew.idle, countConnections)
 }
 
 function countFresh(skew: Skew, fresh: readonly IpvsConnection[]): ShareFact {
@@ -112,7 +109,7 @@ function countFresh(skew: Skew, fresh: readonly IpvsConnection[]): ShareFact {
 
 function countClients(skew: Skew, connections: readonly IpvsConnection[]): ShareFact {
   const { granularity = 0 } = skew.drift.found?.persistence ?? {}
-  const clients = unique(connections.map(({ client }) => client)).map(formatHexEndpoint)
+  const clients = uniq(connections.map(({ client }) => client)).map(formatHexEndpoint)
   const networks = new Set(clients.map(client => networkOf(client, granularity)))
   return { service: keyOf(skew), clients: { addresses: clients.length, networks: networks.size } }
 }

@@ -1,12 +1,10 @@
+import { formatService } from '@lvs/host/addresses'
+import { describeAge, groupAlike, type LineMark } from '@lvs/host/data'
+import { fix, type Hint, inspect } from '@lvs/host/findings'
 import { count, type Phrase, plural, say } from '@lvs/plugin/text'
-import { fix, type Hint, inspect } from '#core/action.ts'
-import { describeAge } from '#core/days.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import type { LineMark } from '#core/mark.ts'
 import { listPhrases } from '#core/phrase.ts'
-import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import { listServers, type ServiceDrift } from '../compare/compare.ts'
+import { listServers, type ServiceDrift } from '#shared/drift/compare.ts'
 import type { ShareFact, ShareFacts } from '../facts.ts'
 import {
   aboutServers,

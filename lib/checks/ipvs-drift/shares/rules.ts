@@ -1,4 +1,5 @@
-import { lintAdvice, minorRisk, type Rules } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
+import { lintAdvice, minorRisk } from '#core/rule-defaults.ts'
 
 /** The name of a case that a judge selects. */
 export const ifSettingExplains = 'if a setting in keepalived.conf explains the imbalance'

@@ -1,7 +1,6 @@
-import { sumOf } from '#core/lists.ts'
-import { findLowerThreshold } from '#parsers/ipvs/limits.ts'
-import type { TableServer } from '#parsers/ipvs/table.ts'
-import type { ServerPair, ServiceDrift } from '../compare/compare.ts'
+import { findLowerThreshold, type TableServer } from '@lvs/host/ipvs'
+import { sumBy } from 'es-toolkit/math'
+import type { ServerPair, ServiceDrift } from '#shared/drift/compare.ts'
 
 /** A real server that gets clients. */
 interface UsedServer extends ServerPair {
@@ -30,7 +29,7 @@ const sharing = ['rr', 'wrr', 'lc', 'wlc']
 export function findSkew(drift: ServiceDrift): Skew | undefined {
   if (!sharing.includes(drift.found?.scheduler ?? '')) return undefined
   const used = drift.pairs.filter((pair): pair is UsedServer => pair.status === 'up')
-  const total = sumOf(used, countConnections)
+  const total = sumBy(used, countConnections)
   const busy = used.find(server => countConnections(server) >= nearlyAll * total)
   if (total < minConnections || used.length < 2 || busy === undefined) return undefined
   const idle = used.filter(server => server !== busy)
@@ -54,7 +53,7 @@ function findCause(
     return isWide ? 'persistence_granularity' : undefined
   }
   const weightOf = (server: UsedServer) => (scheduler.startsWith('w') ? server.found.weight : 1)
-  if (weightOf(busy) >= 9 * sumOf(idle, weightOf)) {
+  if (weightOf(busy) >= 9 * sumBy(idle, weightOf)) {
     // Another rule reports a weight that differs, and a health check may change it.
     const isConfigured = [busy, ...idle].every(server => server.found.weight === server.expected.real.weight)
     return isConfigured ? 'weight' : undefined

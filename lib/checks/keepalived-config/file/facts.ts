@@ -1,6 +1,6 @@
+import type { Diagnostic } from '@lvs/host/keepalived-conf'
 import type { Phrase } from '@lvs/plugin/text'
-import { unique } from '#core/lists.ts'
-import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
+import { uniq } from 'es-toolkit/array'
 import type { ConfigRuleId } from '../rules.ts'
 
 /** A problem in a configuration. It may contain secrets. */
@@ -35,5 +35,5 @@ export interface ConfigAnalysis {
 
 /** The ids that conditions such as `@lvs1` and `@^lvs1` name, each once. */
 export function listIds(conditions: Iterable<string>): string[] {
-  return unique([...conditions].map(condition => condition.replace(/^@\^?/, '')))
+  return uniq([...conditions].map(condition => condition.replace(/^@\^?/, '')))
 }

@@ -1,10 +1,9 @@
+import { fix, inspect, thisHost } from '@lvs/host/findings'
+import type { Failure } from '@lvs/host/probes'
 import { count, joinWords, say } from '@lvs/plugin/text'
-import { fix, inspect } from '#core/action.ts'
-import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import type { Failure } from '#probe/outcome.ts'
 import type { ConfigGiven } from '../options.ts'
-import { type ConfigRuleId, report, rules } from '../rules.ts'
+import { type ConfigRuleId, configRules, report } from '../rules.ts'
 import { type ConfigAnalysis, type ConfigRemark, listIds } from './facts.ts'
 
 export function judgeUnreadable({ kind, text, hint }: Failure, path: string): Finding {
@@ -23,7 +22,7 @@ export function toFinding({ rule, text, mark, hint, ...facts }: ConfigRemark): F
 /** Returns one finding for all omitted remarks of each rule. */
 export function judgeOmitted({ omitted }: ConfigAnalysis): Finding[] {
   return (Object.entries(omitted) as [ConfigRuleId, number][]).map(([rule, places]) =>
-    report(rule, `${count(places, 'more place')} with the same problem: ${rules[rule].when}`, {
+    report(rule, `${count(places, 'more place')} with the same problem: ${configRules[rule].when}`, {
       values: { places },
     }),
   )

@@ -1,4 +1,5 @@
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
+import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 /** The rules for a configuration that the check cannot read. The parser has the rules for the mistakes in it. */
 export const readingRules = {

@@ -1,8 +1,7 @@
+import { declareValues, type Rule } from '@lvs/host/findings'
+import type { ConfigRule, Diagnostic } from '@lvs/host/keepalived-conf'
 import type { Phrase } from '@lvs/plugin/text'
-import { lintAdvice, majorRisk, minorRisk, type Rule } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
-import type { ConfigRule } from '#parsers/keepalived/config-rule.ts'
-import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
+import { lintAdvice, majorRisk, minorRisk } from '#core/rule-defaults.ts'
 
 const runsNoScript = 'keepalived -t reports this for a vrrp_script only.'
 
@@ -176,4 +175,5 @@ export const hostRules = {
   },
 } as const satisfies Readonly<Record<string, Rule & ConfigRule>>
 
+/** A mistake in keepalived.conf that only shows on its host, such as a missing script. */
 export type HostDiagnostic = Diagnostic<keyof typeof hostRules, Phrase>

@@ -1,18 +1,14 @@
 import { posix } from 'node:path'
+import { parseAddress } from '@lvs/host/addresses'
+import { outputLimits } from '@lvs/host/data'
+import { fix, inspect } from '@lvs/host/findings'
+import { messagePlace, type ReadConfig, type Statement } from '@lvs/host/keepalived-conf'
+import { failure, installCommand, type Outcome, type Probes, success } from '@lvs/host/probes'
+import { redactKeepalivedMessage } from '@lvs/host/secrets'
 import type { Deadline } from '@lvs/plugin'
 import { clean, formatSize, quoteWord, shorten } from '@lvs/plugin/text'
-import { fix, inspect } from '#core/action.ts'
-import { parseAddress } from '#core/address.ts'
+import { uniq } from 'es-toolkit/array'
 import { listLimit } from '#core/finding.ts'
-import { outputLimits } from '#core/limits.ts'
-import { unique } from '#core/lists.ts'
-import { messagePlace } from '#parsers/keepalived/file/message-place.ts'
-import type { ReadConfig } from '#parsers/keepalived/read.ts'
-import type { Statement } from '#parsers/keepalived/tree.ts'
-import { redactKeepalivedMessage } from '#parsers/redaction/keepalived.ts'
-import { installCommand } from '#probe/host/install-command.ts'
-import { failure, type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { TestFacts } from '../facts.ts'
 import type { ConfigDiagnostic } from '../file/facts.ts'
 import { indexNestings, listMarks } from '../file/gather/about.ts'
@@ -137,9 +133,9 @@ export function findUnreported(
   const known = new Set(namesOf(config.read))
   const marks = diagnostics.flatMap(listMarks)
   const places = new Set(marks.map(({ file, line }) => `${posix.basename(file)}:${line}`))
-  const rules = unique(diagnostics.map(({ rule }) => rule))
+  const rules = uniq(diagnostics.map(({ rule }) => rule))
   const nestings = new Set(marks.map(indexNestings([config], marks, listLimit)))
-  const words = new Set(unique([...nestings].flat(2)).flatMap(listWords))
+  const words = new Set(uniq([...nestings].flat(2)).flatMap(listWords))
   for (const { values } of diagnostics) if (values?.keyword !== undefined) words.add(String(values.keyword))
   const isReported = ({ line, file, text }: TestMessage) =>
     (line !== undefined && places.has(`${posix.basename(file ?? path)}:${line}`)) ||

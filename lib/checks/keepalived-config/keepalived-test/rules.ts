@@ -1,4 +1,4 @@
-import type { Rules } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
 
 export const testRules = {
   'keepalived-says': {

@@ -1,4 +1,5 @@
-import { placeholder, thisDirector } from '#core/phrase.ts'
+import { placeholder } from '@lvs/host/findings'
+import { thisDirector } from '#core/phrase.ts'
 
 /** How sentences name the two directors. */
 export const directors = {

@@ -1,6 +1,6 @@
+import { fix } from '@lvs/host/findings'
 import { state } from '@lvs/plugin'
 import { count, joinWords, say } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
 import { joinAlike } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import type { PeerFacts } from '../facts.ts'

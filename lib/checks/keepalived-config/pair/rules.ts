@@ -1,6 +1,6 @@
+import { type CausalLinks, declareValues, type Rules } from '@lvs/host/findings'
 import type { Level } from '@lvs/plugin'
-import { type CausalLinks, type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 interface DifferenceValues {
   readonly setting?: string

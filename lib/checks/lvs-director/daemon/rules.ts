@@ -1,6 +1,6 @@
+import { declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { inferredOutage, majorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { inferredOutage, majorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
 /** The name of a case that a judge selects. */

@@ -1,7 +1,7 @@
 /** Lists the VRRP adverts that a director sends and receives, as packets to trace through its firewall rules. */
 
-import { addressesOf, familyOf, ownAddressesOf } from '#core/address.ts'
-import { betweenDirectors, inboundHooks, outboundHooks } from '#parsers/firewall/packet.ts'
+import { addressesOf, familyOf, ownAddressesOf } from '@lvs/host/addresses'
+import { betweenDirectors, inboundHooks, outboundHooks } from '@lvs/host/firewall'
 import type { PacketToTrace } from '#shared/firewall/packet-to-follow.ts'
 import type { ExpectedInstance, NetworkFacts } from '../facts.ts'
 

@@ -1,6 +1,6 @@
-import type { Protocol } from '#core/service.ts'
-import type { ValueRange } from '#parsers/firewall/ruleset.ts'
-import type { Method } from '#parsers/keepalived/model.ts'
+import type { Protocol } from '@lvs/host/addresses'
+import type { ValueRange } from '@lvs/host/firewall'
+import type { Method } from '@lvs/host/keepalived-conf'
 import type { FirewallFacts } from '#shared/firewall/facts.ts'
 
 /** The firewall rules, and the settings that decide how they see the packets of IPVS. */

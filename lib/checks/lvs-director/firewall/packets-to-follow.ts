@@ -1,9 +1,14 @@
 /** Lists the packets of clients, health checks and the sync daemon, to trace them through the firewall rules of a director. */
 
-import { familyOf } from '#core/address.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
-import { answersThroughNat, betweenDirectors, inboundHooks, outboundHooks } from '#parsers/firewall/packet.ts'
-import type { Hook } from '#parsers/firewall/ruleset.ts'
+import { familyOf } from '@lvs/host/addresses'
+import {
+  answersThroughNat,
+  betweenDirectors,
+  type Hook,
+  inboundHooks,
+  outboundHooks,
+  type Packet,
+} from '@lvs/host/firewall'
 import type { PacketToTrace } from '#shared/firewall/packet-to-follow.ts'
 import type { ExpectedFacts, ExpectedInstance } from '../facts.ts'
 import type { BalancedServer, BalancedService, DirectorFirewallFacts } from './facts.ts'

@@ -1,12 +1,6 @@
+import type { Refutation, Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import {
-  ifClientsConnect,
-  inferredOutage,
-  lintAdvice,
-  minorRisk,
-  type Refutation,
-  type Rules,
-} from '#core/rule.ts'
+import { ifClientsConnect, inferredOutage, lintAdvice, minorRisk } from '#core/rule-defaults.ts'
 import { firewallRefutation, firewallRules } from '#shared/firewall/rules.ts'
 
 /** The name of a case that a judge selects. */

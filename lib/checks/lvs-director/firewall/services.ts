@@ -1,8 +1,7 @@
+import { formatEndpoint, formatService } from '@lvs/host/addresses'
+import type { ProblemSubjects } from '@lvs/host/findings'
 import { joinWords } from '@lvs/plugin/text'
-import { formatEndpoint } from '#core/endpoint.ts'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { unique } from '#core/lists.ts'
-import { formatService } from '#core/service.ts'
+import { uniq } from 'es-toolkit/array'
 import type { BalancedService } from './facts.ts'
 
 /**
@@ -25,7 +24,7 @@ export function aboutService({
 }
 
 export function nameServices(journeys: readonly { readonly service: BalancedService }[]): string {
-  return joinWords(unique(journeys.map(({ service }) => nameService(service))), 3)
+  return joinWords(uniq(journeys.map(({ service }) => nameService(service))), 3)
 }
 
 export function nameService({ address, port = 0, protocol }: BalancedService): string {

@@ -1,7 +1,6 @@
-import type { FirstHop } from '#probe/host/first-hop.ts'
-import type { OwnAddress } from '#probe/host/own-address.ts'
-import type { PingReply } from '#probe/net/ping.ts'
-import type { Outcome } from '#probe/outcome.ts'
+import type { FirstHop, OwnAddress } from '@lvs/host/network'
+import type { Outcome } from '@lvs/host/probes'
+import type { PingReply } from '@lvs/host/requests'
 
 /** How a director responds to the monitoring host. */
 export interface RemoteDirectorFacts {

@@ -1,6 +1,7 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { majorRisk, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { askedItselfAsHost } from '#vip-ping/rules.ts'
+import { majorRisk, minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
+import { askedItselfAsHost } from '#shared/ping/rules.ts'
 
 const silentHost = {
   ...majorRisk,
@@ -36,4 +37,5 @@ export const fromOutsideRules = {
   },
 } as const satisfies Rules
 
+/** Makes a finding of a rule of check_lvs_director with -H. */
 export const report = makeReporter(fromOutsideRules)

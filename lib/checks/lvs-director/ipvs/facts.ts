@@ -1,5 +1,5 @@
-import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
-import type { Outcome } from '#probe/outcome.ts'
+import type { IpvsTrafficCounters } from '@lvs/host/ipvs'
+import type { Outcome } from '@lvs/host/probes'
 
 export interface IpvsFacts {
   readonly from: string

@@ -1,15 +1,18 @@
+import { familyOf } from '@lvs/host/addresses'
+import { inspect } from '@lvs/host/findings'
+import { findSyncDaemons, readProcTable, readStatistics, type SyncRole, type Table } from '@lvs/host/ipvs'
+import { readSysctl } from '@lvs/host/network'
+import {
+  failure,
+  formats,
+  netDirectory,
+  type Outcome,
+  type Probes,
+  readKernelFile,
+  success,
+} from '@lvs/host/probes'
 import { quoteWord } from '@lvs/plugin/text'
-import { inspect } from '#core/action.ts'
-import { familyOf } from '#core/address.ts'
-import { sumOf } from '#core/lists.ts'
-import { formats } from '#parsers/host/formats.ts'
-import { findSyncDaemons, type SyncRole } from '#parsers/host/sync-sockets.ts'
-import type { Table } from '#parsers/ipvs/table.ts'
-import { readProcTable, readStatistics } from '#probe/host/ipvs.ts'
-import { netDirectory, readKernelFile } from '#probe/host/sources.ts'
-import { readSysctl } from '#probe/host/sysctl.ts'
-import { failure, type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { sumBy } from 'es-toolkit/math'
 import { readConntrack } from '#shared/kernel/gather.ts'
 import type { TableLocation } from '../daemon/gather/namespace.ts'
 import type { ExpectedFacts } from '../facts.ts'
@@ -41,7 +44,7 @@ export async function gatherTable(
     from: path,
     noModule: false,
     services: services.length,
-    destinations: sumOf(services, service => service.servers.length),
+    destinations: sumBy(services, service => service.servers.length),
     traffic: await readStatistics(pid, probes),
   })
   return { ipvs, table: table.value.table }

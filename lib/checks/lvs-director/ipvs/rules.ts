@@ -1,5 +1,6 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { ifClientsConnect, inferredOutage, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { ifClientsConnect, inferredOutage, minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
 

@@ -4,14 +4,16 @@ import type {
   LoggedCause,
   LoggingFailure,
   LogReadResult,
+  PriorityChange,
   Reload,
+  RepeatedLine,
+  RoleChange,
+  TrackingLog,
   UnreadLogPart,
   VrrpState,
-} from '#parsers/log/event.ts'
-import type { PriorityChange, RoleChange } from '#parsers/log/role-history.ts'
-import type { TrackingLog } from '#parsers/log/tracking.ts'
-import type { RepeatedLine } from '#parsers/log/unknown-lines.ts'
+} from '@lvs/host/log'
 
+/** What check_lvs_director has found in the log of keepalived. */
 export interface LogFacts {
   readonly from: string
   /** The namespace of the journal. */
@@ -42,6 +44,7 @@ export interface LogFacts {
   readonly restless: readonly FlappingServer[]
 }
 
+/** What the log shows about the role and the priority of one VRRP instance. */
 export interface InstanceLog {
   readonly instance: string
   /** Its last role since the start of keepalived. */

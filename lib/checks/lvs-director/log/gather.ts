@@ -1,27 +1,35 @@
+import { ownAddressesOf } from '@lvs/host/addresses'
+import { daemon, fix } from '@lvs/host/findings'
+import {
+  addDeletedLines,
+  buildRoleHistories,
+  entryExists,
+  findLogErrors,
+  findLoggingFailure,
+  findReloads,
+  findRepeatedLines,
+  findServerChanges,
+  findTransitions,
+  followTracking,
+  isCrashOfOtherProgram,
+  type LastRun,
+  type LogAnalysisContext,
+  type LogLine,
+  type LogOwner,
+  type LogReadResult,
+  type RoleChange,
+  type RoleHistory,
+  readLogOf,
+  readRoleEvent,
+  type SeenInstance,
+  type ServerChange,
+  withoutAbortedStarts,
+} from '@lvs/host/log'
+import { failure, noteGap, type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { countCauses, describeCause } from '#advice/role-changes.ts'
-import { daemon, fix } from '#core/action.ts'
-import { ownAddressesOf } from '#core/address.ts'
-import { findLogErrors } from '#parsers/log/errors.ts'
-import type { LogLine, LogReadResult, ServerChange } from '#parsers/log/event.ts'
-import { entryExists } from '#parsers/log/existing-entries.ts'
-import type { LogAnalysisContext } from '#parsers/log/fault-duration.ts'
-import { findReloads, withoutAbortedStarts } from '#parsers/log/reloads.ts'
-import { readRoleEvent } from '#parsers/log/role-events.ts'
-import { buildRoleHistories, type RoleChange, type RoleHistory } from '#parsers/log/role-history.ts'
-import { findServerChanges } from '#parsers/log/server-changes.ts'
-import { followTracking } from '#parsers/log/tracking.ts'
-import { findTransitions } from '#parsers/log/transitions.ts'
-import { findRepeatedLines } from '#parsers/log/unknown-lines.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { isCrashOfOtherProgram, type LogOwner, readLogOf } from '#probe/host/keepalived-log.ts'
-import type { LastRun } from '#probe/host/log-request.ts'
-import { findLoggingFailure } from '#probe/host/log-silence.ts'
-import { addDeletedLines, type SeenInstance } from '#probe/host/saved-log-lines.ts'
-import { failure, type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import type { ExpectedInstance, InterfaceFacts, LocalFacts } from '../facts.ts'
+import type { ExpectedInstance, InterfaceFacts, LocalDirectorFacts } from '../facts.ts'
 import { type DirectorOptions, directorDefaults } from '../options.ts'
 import { locateVips, roleOf } from '../roles/vip-locations.ts'
 import type { FlappingServer, IdleTime, InstanceLog, LogFacts } from './facts.ts'
@@ -96,7 +104,7 @@ function noteUnknownRoles(log: LogFacts, instances: readonly SeenInstance[], pro
 /** Lists the instances with VIPs, and whether this host has one of them. */
 export function listSeenInstances(
   instances: readonly ExpectedInstance[],
-  network: LocalFacts['network'],
+  network: LocalDirectorFacts['network'],
 ): SeenInstance[] {
   return instances.flatMap(instance => {
     const { name, scripts = [], candidate } = instance
@@ -232,7 +240,7 @@ function findFlappingServers(changes: readonly ServerChange[], lines: readonly L
 
 /** Describes the run whose old log lines matter: that of the running keepalived, or else the last one since the boot. */
 export function describeLastRun(
-  { now, uptime, keepalived }: Pick<LocalFacts, 'now' | 'uptime' | 'keepalived'>,
+  { now, uptime, keepalived }: Pick<LocalDirectorFacts, 'now' | 'uptime' | 'keepalived'>,
   instances: readonly ExpectedInstance[],
 ): LastRun | undefined {
   if (!keepalived.ok) return undefined

@@ -1,22 +1,21 @@
 /** Ends the log errors whose repair this host shows. Other events count for the whole of --since. */
 
-import type { Table, TableService } from '#parsers/ipvs/table.ts'
-import type { Model } from '#parsers/keepalived/model.ts'
-import { aboutLogError } from '#parsers/log/errors.ts'
-import type { LogError } from '#parsers/log/event.ts'
-import { success, valueIfOk } from '#probe/outcome.ts'
-import type { LocalFacts } from '../facts.ts'
+import type { Table, TableService } from '@lvs/host/ipvs'
+import type { Model } from '@lvs/host/keepalived-conf'
+import { aboutLogError, type LogError } from '@lvs/host/log'
+import { success, valueIfOk } from '@lvs/host/probes'
+import type { LocalDirectorFacts } from '../facts.ts'
 
 /** The kernel repeats the message of a fault that lasts within so many milliseconds. */
 const repetition = 6_000
 
 /** @param ignoresEmptyPools also removes the errors about virtual servers without a usable real server */
 export function withoutRepaired(
-  facts: LocalFacts,
+  facts: LocalDirectorFacts,
   table?: Table,
   model?: Model,
   ignoresEmptyPools = false,
-): LocalFacts {
+): LocalDirectorFacts {
   const log = valueIfOk(facts.log)
   if (log === undefined) return facts
   const ageOf = ({ time = facts.now }: LogError): number => facts.now - time

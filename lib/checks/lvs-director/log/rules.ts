@@ -1,6 +1,6 @@
+import { type CausalLinks, declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { type CausalLinks, lintAdvice, type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { lintAdvice, unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 function linkAll(links: CausalLinks, ...ids: readonly string[]): Record<string, CausalLinks> {
   return Object.fromEntries(ids.map(id => [id, links]))

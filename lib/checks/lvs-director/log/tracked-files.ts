@@ -1,9 +1,8 @@
+import { daemon, fix, inspect } from '@lvs/host/findings'
+import type { Tracker } from '@lvs/host/keepalived-conf'
+import type { LogError, LoggedCause, RoleChange } from '@lvs/host/log'
+import type { Probes } from '@lvs/host/probes'
 import { quoteWord } from '@lvs/plugin/text'
-import { daemon, fix, inspect } from '#core/action.ts'
-import type { Tracker } from '#parsers/keepalived/election-settings.ts'
-import type { LogError, LoggedCause } from '#parsers/log/event.ts'
-import type { RoleChange } from '#parsers/log/role-history.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { ExpectedInstance } from '../facts.ts'
 import type { InstanceLog, LogFacts, TrackedFile } from './facts.ts'
 

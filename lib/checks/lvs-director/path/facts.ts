@@ -1,8 +1,8 @@
-import type { Neighbour } from '#parsers/host/neighbour.ts'
-import type { Route } from '#parsers/host/route.ts'
-import type { Method } from '#parsers/keepalived/model.ts'
-import type { IpvsLimits } from '#probe/host/ipvs-limits.ts'
-import type { Outcome } from '#probe/outcome.ts'
+import { isInSubnet } from '@lvs/host/addresses'
+import type { IpvsLimits } from '@lvs/host/ipvs'
+import type { Method } from '@lvs/host/keepalived-conf'
+import type { MatchedRoute, Neighbour, Route } from '@lvs/host/network'
+import type { Outcome } from '@lvs/host/probes'
 import type { SlowLink } from '#shared/kernel/facts.ts'
 
 /** Facts about the path of a packet through this director: from the client to the real server, and what comes back. */
@@ -321,4 +321,10 @@ export interface VmacSettings {
   readonly arpFilter: number
   /** arp_ignore of the interface below it. */
   readonly arpIgnoreBelow: number
+}
+
+/** True if the route leads to a subnet of the network of the other one. */
+export function isPartOf(route: MatchedRoute, other: MatchedRoute): boolean {
+  const [address = '', network = ''] = [route, other].map(route => route.network.split('/')[0])
+  return other.prefix < route.prefix && isInSubnet(address, network, other.prefix)
 }

@@ -1,7 +1,7 @@
+import { declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { mayBeFirewall } from '#core/firewall-gap.ts'
-import { ifClientsConnect, inferredOutage, lintAdvice, majorRisk, minorRisk, type Rules } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { ifClientsConnect, inferredOutage, lintAdvice, majorRisk, minorRisk } from '#core/rule-defaults.ts'
+import { mayBeFirewall } from '#shared/firewall/facts.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../downgrade-cases.ts'
 

@@ -1,4 +1,4 @@
-import type { BootStartBlocker } from '#probe/host/systemd.ts'
+import type { BootStartBlocker } from '@lvs/host/system'
 /** What this director has found out about another host that may send adverts for one of its instances. */
 export interface SenderFacts {
   readonly instance: string

@@ -1,14 +1,7 @@
+import { declareValues, type Rules } from '@lvs/host/findings'
+import type { VrrpState } from '@lvs/host/log'
 import { makeReporter } from '#core/finding.ts'
-import {
-  inferredOutage,
-  lintAdvice,
-  majorRisk,
-  minorRisk,
-  type Rules,
-  unknownRuleDefaults,
-} from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
-import type { VrrpState } from '#parsers/log/event.ts'
+import { inferredOutage, lintAdvice, majorRisk, minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { softerCases } from '../downgrade-cases.ts'
 
 interface ScriptValues {

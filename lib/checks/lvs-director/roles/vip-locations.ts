@@ -1,7 +1,7 @@
 /** Derives the role of a VRRP instance from which of its VIPs are on this host, and finds the log errors that concern it. */
 
-import { familyOf } from '#core/address.ts'
-import type { LogError } from '#parsers/log/event.ts'
+import { familyOf } from '@lvs/host/addresses'
+import type { LogError } from '@lvs/host/log'
 import type { ExpectedGroup, ExpectedInstance, ExpectedVip, HeldVip } from '../facts.ts'
 import type { LogFacts } from '../log/facts.ts'
 

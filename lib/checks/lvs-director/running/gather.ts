@@ -3,24 +3,22 @@
  * the IPVS table, and new client connections.
  */
 
+import { familyOf, formatService } from '@lvs/host/addresses'
+import {
+  formatHexEndpoint,
+  type IpvsConnection,
+  readConnections,
+  selectNewConnections,
+  type Table,
+  type TableService,
+} from '@lvs/host/ipvs'
+import { type Interface, readInterfaces, readVirtualMac, selectLocal } from '@lvs/host/network'
+import { forFirstReading, type Outcome, type Probes, pause, success } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { familyOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { formatService } from '#core/service.ts'
-import { readVirtualMac } from '#parsers/arp/mac.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import { formatHexEndpoint, type IpvsConnection, selectNewConnections } from '#parsers/ipvs/connections.ts'
-import type { Table, TableService } from '#parsers/ipvs/table.ts'
-import { readInterfaces } from '#probe/host/iproute.ts'
-import { readConnections } from '#probe/host/ipvs.ts'
-import { selectLocal } from '#probe/host/local-addresses.ts'
-import { type Outcome, success } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
-import { forFirstReading } from '#probe/share.ts'
+import { uniq } from 'es-toolkit/array'
 import { type ClientConnections, watchingTime } from '#shared/connected-clients.ts'
 import { firewallIfRead } from '#shared/firewall/facts.ts'
-import type { ExpectedFacts, ExpectedInstance, LocalFacts } from '../facts.ts'
+import type { ExpectedFacts, ExpectedInstance, LocalDirectorFacts } from '../facts.ts'
 import type { RunningFacts } from './facts.ts'
 
 /**
@@ -67,11 +65,11 @@ function renameVmac(instance: ExpectedInstance, interfaces: readonly Interface[]
  * `table` is the IPVS table in the network namespace of the check.
  */
 export async function addRunningFacts(
-  facts: LocalFacts,
+  facts: LocalDirectorFacts,
   table: Table | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<LocalFacts> {
+): Promise<LocalDirectorFacts> {
   if (table === undefined || !facts.expected.ok) return facts
   const servers = [...table.services.values()].flatMap(service => service.servers)
   const byAddress = Map.groupBy(servers, ({ address }) => address)
@@ -96,7 +94,7 @@ async function seemsBlocked({
   vmacs,
   packetFilter,
   expected,
-}: LocalFacts): Promise<boolean> {
+}: LocalDirectorFacts): Promise<boolean> {
   const { offLink = [], misplaced = [] } = network.ok ? network.value : {}
   const { marks = [], firewall } = packetFilter ?? {}
   const signs: readonly boolean[] = [
@@ -109,7 +107,7 @@ async function seemsBlocked({
   const reading = firewallIfRead(firewall)
   if (packetFilter === undefined || reading === undefined || !expected.ok) return false
   const { listJourneys } = await import('../firewall/packets-to-follow.ts')
-  const { follow } = await import('#parsers/firewall/follow.ts')
+  const { follow } = await import('@lvs/host/firewall')
   return listJourneys(packetFilter, expected.value.instances).some(
     ({ hooks, packet }) => follow(reading.ruleset, hooks, packet) !== undefined,
   )
@@ -127,7 +125,7 @@ async function watchConnections(
   if (!second.ok) return []
   const added: IpvsConnection[] = selectNewConnections(first.value, second.value)
   // The packets of this host itself meet other rules and routes than those of clients.
-  const own = new Set(await selectLocal(unique(added.map(({ client }) => formatHexEndpoint(client))), probes))
+  const own = new Set(await selectLocal(uniq(added.map(({ client }) => formatHexEndpoint(client))), probes))
   return countConnected(
     added.filter(({ client }) => !own.has(formatHexEndpoint(client))),
     table,
@@ -151,7 +149,7 @@ export function countConnected(
     const method = own && findServer(own)?.forward
     const answered: number = same.filter(({ state }) => isAnswered(state, method)).length
     if (own === undefined || other !== undefined || answered * 2 <= same.length) return []
-    const names: string[] = unique([formatService(own.service), `TCP ${endpoint}`])
+    const names: string[] = uniq([formatService(own.service), `TCP ${endpoint}`])
     const vip: string = formatHexEndpoint(virtual.split(' ')[0] ?? '')
     return { services: names, endpoint, vip, realServer, method, connections: answered }
   })

@@ -1,5 +1,5 @@
+import type { Rules } from '@lvs/host/findings'
 import { say } from '@lvs/plugin/text'
-import type { Rules } from '#core/rule.ts'
 import type { Finding } from '#findings.ts'
 import { downgradeIfClientsConnect } from '#shared/connected-clients.ts'
 import type { DirectorView } from '../director-view.ts'

@@ -3,12 +3,11 @@
  * directors.
  */
 
+import { addressesOf, familyOf } from '@lvs/host/addresses'
+import { type Action, fix, hostAt, joinCommands, placeholder } from '@lvs/host/findings'
 import { count, joinWords, say } from '@lvs/plugin/text'
 import { withoutForecast } from '#advice/forecast.ts'
 import { keepFilterRule, setSysctls } from '#advice/persistent-fixes.ts'
-import { type Action, fix, joinCommands } from '#core/action.ts'
-import { addressesOf, familyOf } from '#core/address.ts'
-import { hostAt, placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { ForwardedService, LocalServerFacts, OwnTableFacts } from '../facts.ts'
 import { isVipOwner } from '../interfaces/director-links.ts'

@@ -1,5 +1,5 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
 
 export const alsoDirectorRules = {
   'director-loop': {

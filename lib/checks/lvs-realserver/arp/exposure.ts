@@ -1,9 +1,8 @@
 /** Computes from the kernel settings on which interfaces a real server answers ARP or NDP for a VIP, or announces it. */
 
-import { familyOf, hostPrefixLength } from '#core/address.ts'
-import { isInSubnet } from '#core/subnet.ts'
-import { stopsArp } from '#parsers/firewall/arp-rules.ts'
-import { announcesArp, answersArp, effectiveSetting } from '#parsers/host/arp-settings.ts'
+import { familyOf, hostPrefixLength, isInSubnet } from '@lvs/host/addresses'
+import { type ArpRule, contains, readAddressRange } from '@lvs/host/firewall'
+import { answersArp, effectiveSetting } from '@lvs/host/network'
 import { interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { type ExpectedServerVip, isInUse } from '../vips/vip-state.ts'
 
@@ -85,4 +84,21 @@ export function isArpQuiet({ arp, facing }: Pick<LocalServerFacts, 'arp' | 'faci
  */
 export function isHarmless({ targets }: ExpectedServerVip, { isNear }: ArpExposure): boolean {
   return !isNear && targets.every(({ method }) => method !== 'DR')
+}
+
+export function stopsArp(rules: readonly ArpRule[], what: ArpRule['stops'][number], vip: string): boolean {
+  return rules.some(
+    ({ addresses, not = false, stops }) =>
+      stops.includes(what) &&
+      addresses.some(address => contains(readAddressRange(address), readAddressRange(vip))) !== not,
+  )
+}
+
+/**
+ * True if an ARP request of this host may contain the VIP as its sender.
+ * See arp_solicit() in net/ipv4/arp.c: with 1 only if the VIP is in a network of the interface, with 2 never.
+ */
+export function announcesArp(announce: number, isInNetwork: boolean): boolean {
+  if (announce === 1) return isInNetwork
+  return announce !== 2
 }

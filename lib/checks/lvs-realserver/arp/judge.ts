@@ -1,4 +1,17 @@
+import { addressesOf, familyOf, hostPrefixLength } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { type Action, fix, joinCommands, runCommand } from '@lvs/host/findings'
+import {
+  type ArpSettings,
+  effectiveSetting,
+  type InterfaceSetting,
+  isLoopback,
+  sysctlName,
+} from '@lvs/host/network'
+import { valueIfOk } from '@lvs/host/probes'
 import { plural } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
+import { changing } from '#advice/kernel.ts'
 import {
   commandToSet,
   keepNetwork,
@@ -6,19 +19,7 @@ import {
   type SysctlSetting,
   setSysctls,
 } from '#advice/persistent-fixes.ts'
-import { type Action, changing, fix, joinCommands, runCommand } from '#core/action.ts'
-import { addressesOf, familyOf, hostPrefixLength } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'
-import {
-  type ArpSettings,
-  effectiveSetting,
-  type InterfaceSetting,
-  sysctlName,
-} from '#parsers/host/arp-settings.ts'
-import { isLoopback } from '#parsers/host/interface.ts'
-import { valueIfOk } from '#probe/outcome.ts'
 import { interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { listGlobalAddresses } from '../interfaces/director-links.ts'
 import type { RealServerOptions } from '../options.ts'
@@ -50,7 +51,7 @@ export function judgeArp(
   )
   return [
     ...groupAlike(found, ({ exposure }) => JSON.stringify(exposure)).map(same =>
-      reportAnswers(unique(same.map(({ vip }) => vip)), same[0].exposure, settings, facts),
+      reportAnswers(uniq(same.map(({ vip }) => vip)), same[0].exposure, settings, facts),
     ),
     ...silent.map(reportSilence),
     ...(facts.arp?.ok === false ? [reportUnreadableSetting('the ARP settings are unknown', facts.arp)] : []),

@@ -1,5 +1,6 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { majorRisk, type Rules } from '#core/rule.ts'
+import { majorRisk } from '#core/rule-defaults.ts'
 
 /** The name of a case that a judge selects. */
 export const ifArpRulesUnknown = 'if the check cannot read firewall rules that may suppress the answers'

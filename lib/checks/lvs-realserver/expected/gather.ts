@@ -1,17 +1,13 @@
 /** Determines which services this real server should serve, from the options or from a copy of the directors' keepalived.conf. */
 
+import { familyOf, isLoopbackAddress, ownAddressesOf, vipsOf } from '@lvs/host/addresses'
+import { fix } from '@lvs/host/findings'
+import { type DescribedModel, type Model, servicesOf } from '@lvs/host/keepalived-conf'
+import { type Interface, isLoopback } from '@lvs/host/network'
+import { failure, noteGap, type Outcome, type Probes, success } from '@lvs/host/probes'
 import { chosenFamily, type Deadline } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
-import { familyOf, isLoopbackAddress, ownAddressesOf, vipsOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { type Interface, isLoopback } from '#parsers/host/interface.ts'
-import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
-import type { Model } from '#parsers/keepalived/model.ts'
-import { servicesOf } from '#parsers/keepalived/services.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { failure, type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
 import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import type { RealServerExpectations } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
@@ -23,6 +19,7 @@ import {
   targetsOfOptions,
 } from './targets.ts'
 
+/** Lists the VIPs, ports and gateways that this real server must have, from the options or from keepalived.conf. */
 export async function listExpected(
   options: RealServerOptions,
   interfaces: Outcome<readonly Interface[]>,
@@ -97,7 +94,7 @@ export function findMarkVips(
     service.kind === 'fwmark' && marks.includes(service.mark) ? service.family : [],
   )
   const named = new Set(services.flatMap(service => (service.kind === 'address' ? service.address : [])))
-  const all = unique(vipsOf(model.instances)).filter(vip => families.includes(familyOf(vip)))
+  const all = uniq(vipsOf(model.instances)).filter(vip => families.includes(familyOf(vip)))
   const free = all.filter(vip => !named.has(vip))
   const own = new Set(ownAddressesOf(interfaces))
   const candidates = free.length > 0 ? free : all

@@ -1,5 +1,6 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 export const expectedRules = {
   'no-entry': {

@@ -1,16 +1,22 @@
 /** Builds the list of services that the directors forward to this real server, from the options or from keepalived.conf. */
 
-import { familyOf, isLoopbackAddress, parseAddress, vipsOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import type { ServiceId, ServicePort } from '#core/service.ts'
-import type { Tunnel } from '#core/tunnel.ts'
-import type {
-  DescribedModel,
-  DescribedRealServer,
-  DescribedVirtualServer,
-} from '#parsers/keepalived/configuration.ts'
-import type { Method } from '#parsers/keepalived/model.ts'
-import { servicesOf } from '#parsers/keepalived/services.ts'
+import {
+  familyOf,
+  isLoopbackAddress,
+  parseAddress,
+  type ServiceId,
+  type ServicePort,
+  vipsOf,
+} from '@lvs/host/addresses'
+import type { Tunnel } from '@lvs/host/ipvs'
+import {
+  type DescribedModel,
+  type DescribedRealServer,
+  type DescribedVirtualServer,
+  type Method,
+  servicesOf,
+} from '@lvs/host/keepalived-conf'
+import { uniq } from 'es-toolkit/array'
 import type { ForwardedService, RealServerExpectations } from '../facts.ts'
 
 /** Maximum number of services that the check examines. A short line of keepalived.conf may contain a range of addresses. */
@@ -86,7 +92,7 @@ export function targetsOfModel(
           vipPorts.getOrInsert(service.address, service.port)
         const direct =
           server.checkers?.filter(checker => isTcpChecker(checker) && checker.address === rip) ?? []
-        const healthPorts: number[] = unique(direct.flatMap(({ port }) => port || []))
+        const healthPorts: number[] = uniq(direct.flatMap(({ port }) => port || []))
         const places = vips.length === 0 && method === 'NAT' ? [undefined] : vips
         for (const port of portsOf(block, { method, ...server }, service, named.ports))
           for (const vip of places)
@@ -107,7 +113,7 @@ export function targetsOfModel(
   // A VIP of this host itself cannot be its gateway.
   const here = new Set([...targets.values()].flatMap(({ method, vip }) => (method === 'NAT' ? [] : vip)))
   const vips = vipsOf(model.instances)
-  const gateways = unique(vips.filter(vip => !here.has(vip)))
+  const gateways = uniq(vips.filter(vip => !here.has(vip)))
   const directors = new Set(
     model.instances
       .flatMap(({ unicastSource, unicastPeers }) => [unicastSource, ...unicastPeers])
@@ -150,7 +156,7 @@ export function listLikelyIpv6Vips(
   const vips = lost.flatMap(({ service }) =>
     service.kind === 'address' ? service.address : named.filter(each => familyOf(each) === 6),
   )
-  return unique(vips)
+  return uniq(vips)
 }
 
 type ExpectedServer = Pick<DescribedRealServer, 'address' | 'port' | 'method'> &
@@ -179,6 +185,7 @@ const protocolOfChecker: Readonly<Record<string, ServicePort['protocol']>> = {
   DNS_CHECK: 'UDP',
 }
 
+/** True if a health check of this type connects by TCP. */
 export function isTcpChecker({ type }: { readonly type: string }): boolean {
   return protocolOfChecker[type] === 'TCP'
 }

@@ -1,10 +1,10 @@
+import { namePorts } from '@lvs/host/addresses'
+import { thisHost } from '@lvs/host/findings'
+import type { Ruleset } from '@lvs/host/firewall'
 import { joinWords, say } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { forecast } from '#advice/forecast.ts'
-import { unique } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
-import { namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { firewallIfRead } from '#shared/firewall/facts.ts'
 import { judgeLimits, reportUnreadable } from '#shared/firewall/judge.ts'
 import { type BlockedPackets, findBlockedPackets } from '#shared/firewall/packet-to-follow.ts'
@@ -74,7 +74,7 @@ function blockadeKeyOf({ target, kind }: ServerJourney): string {
 
 function namePlace(journeys: readonly ServerJourney[]): string {
   const ports = namePorts(journeys.flatMap(({ target }) => socketEndpointOf(target).service ?? []))
-  const addresses = joinWords(unique(journeys.flatMap(({ packet }) => packet.address ?? packet.source ?? [])))
+  const addresses = joinWords(uniq(journeys.flatMap(({ packet }) => packet.address ?? packet.source ?? [])))
   return addresses === '' ? ports : `${ports} of ${addresses}`
 }
 

@@ -1,12 +1,8 @@
 /** Builds the sample packets that the check traces through the firewall rules of a real server. */
 
-import { familyOf, parseAddress } from '#core/address.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { networkOf } from '#core/subnet.ts'
-import { contains, readAddressRange } from '#parsers/firewall/address-range.ts'
-import type { PacketStop } from '#parsers/firewall/follow.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
-import type { Interface } from '#parsers/host/interface.ts'
+import { familyOf, formatEndpoint, networkOf, parseAddress } from '@lvs/host/addresses'
+import { contains, type Packet, type PacketStop, readAddressRange } from '@lvs/host/firewall'
+import type { Interface } from '@lvs/host/network'
 import { fewClients } from '#shared/firewall/facts.ts'
 import type { PacketToTrace } from '#shared/firewall/packet-to-follow.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts, servedAddress } from '../facts.ts'

@@ -1,5 +1,6 @@
+import type { Refutation, Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { ifClientsConnect, type Refutation, type Rules } from '#core/rule.ts'
+import { ifClientsConnect } from '#core/rule-defaults.ts'
 import { firewallRefutation, firewallRules } from '#shared/firewall/rules.ts'
 
 /** A client connection shows nothing about health checks, and a director may know the MAC of this host already. */

@@ -1,8 +1,8 @@
 import { defaultsOf } from '@lvs/plugin/runner'
-import { unique } from '#core/lists.ts'
-import { type PingOptions, pingOptions } from '#vip-ping/options.ts'
-import { type HttpGiven, httpOptions } from '#vip-service/http/options.ts'
-import { type TcpGiven, tcpOptions } from '#vip-service/tcp/options.ts'
+import { uniq } from 'es-toolkit/array'
+import { type PingOptions, pingOptions } from '#shared/ping/options.ts'
+import { type HttpGiven, httpOptions } from '#shared/requests/http/options.ts'
+import { type TcpGiven, tcpOptions } from '#shared/requests/tcp/options.ts'
 import type { RealServerOptions } from '../options.ts'
 
 // Translates the options of check_lvs_realserver -H into those of check_vip_ping and check_vip_service, whose code probes
@@ -39,6 +39,6 @@ function pagePort({ port, ssl }: RealServerOptions): number {
 
 /** Returns the ports that only get a TCP connection. The port of the page is left out, because its request connects anyway. */
 export function portsToAsk(options: RealServerOptions): number[] {
-  const ports = unique(options.port.map(({ port }) => port))
+  const ports = uniq(options.port.map(({ port }) => port))
   return options.url === undefined ? ports : ports.filter(port => port !== pagePort(options))
 }

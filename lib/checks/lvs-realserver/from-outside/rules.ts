@@ -1,6 +1,7 @@
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { askedItselfAsHost, hostRules } from '#vip-ping/rules.ts'
-import { serverRules } from '#vip-service/rules.ts'
+import type { Rules } from '@lvs/host/findings'
+import { unknownRuleDefaults } from '#core/rule-defaults.ts'
+import { askedItselfAsHost, hostRules } from '#shared/ping/rules.ts'
+import { serverRules } from '#shared/requests/rules.ts'
 
 const shared = { ...hostRules, ...serverRules } as const
 

@@ -1,7 +1,5 @@
-import { familyOf, parseAddress } from '#core/address.ts'
-import { isInSubnet } from '#core/subnet.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import type { DefaultRoute } from '#parsers/host/route.ts'
+import { familyOf, isInSubnet, parseAddress } from '@lvs/host/addresses'
+import type { DefaultRoute, Interface } from '@lvs/host/network'
 import type { ForwardedService } from '../facts.ts'
 
 /** Returns the NAT services of one address family. A service without a known address counts as IPv4. */

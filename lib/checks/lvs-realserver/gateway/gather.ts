@@ -3,15 +3,20 @@
  * or by SNAT.
  */
 
+import { familyOf } from '@lvs/host/addresses'
+import {
+  type Interface,
+  parseRuleTables,
+  parseTableRoutes,
+  queryIp,
+  readClients,
+  readDefaultRoutes,
+  readNeighbours,
+  type TableRoute,
+} from '@lvs/host/network'
+import type { Probes } from '@lvs/host/probes'
+import { singlePing } from '@lvs/host/requests'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
-import { familyOf } from '#core/address.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import { parseRuleTables, parseTableRoutes, type TableRoute } from '#parsers/host/route.ts'
-import { readClients } from '#probe/host/clients.ts'
-import { queryIp, readDefaultRoutes } from '#probe/host/iproute.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { singlePing } from '#probe/net/single-ping.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { ForwardedService, LocalServerFacts, RealServerExpectations, ReturnPath } from '../facts.ts'
 import { hasAddress, isInNetwork } from '../interfaces/director-links.ts'
 import { listBehindNat, listUsableGateways, selectNextHop } from './behind-nat.ts'

@@ -1,6 +1,5 @@
+import { declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import type { Rules } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
 
 export const gatewayRules = {
   gateway: {

@@ -1,8 +1,7 @@
 /** Classifies the network interfaces of a real server, and finds those that lead to the directors. */
 
-import { familyOf } from '#core/address.ts'
-import { isInSubnet } from '#core/subnet.ts'
-import { type AddressAssignment, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
+import { familyOf, isInSubnet } from '@lvs/host/addresses'
+import { type AddressAssignment, type Interface, isLoopback, isRunning } from '@lvs/host/network'
 
 /** The kinds of interfaces that decapsulate packets, as iproute2 names them. */
 const tunnelKinds = ['ipip', 'ip6tnl', 'sit', 'gre', 'ip6gre', 'vti', 'vti6']
@@ -24,6 +23,7 @@ function hasNeighbours(link: Interface): boolean {
   return !isLoopback(link) && !link.flags.includes('NOARP') && !isTunnel(link)
 }
 
+/** True if the address is in one of the networks of the interface. */
 export function isInNetwork(address: string, { addresses }: Interface): boolean {
   return addresses.some(interfaceAddress =>
     isInSubnet(address, interfaceAddress.address, interfaceAddress.prefix),

@@ -1,4 +1,4 @@
-import { type Interface, isLoopback } from '#parsers/host/interface.ts'
+import { type Interface, isLoopback } from '@lvs/host/network'
 import type { ForwardedService, LocalServerFacts } from '../facts.ts'
 import { findDeadLinks, isTunnel } from './director-links.ts'
 

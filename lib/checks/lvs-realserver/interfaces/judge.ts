@@ -1,13 +1,12 @@
+import { hostPrefixLength } from '@lvs/host/addresses'
+import { fix, repeatFor, runCommand, thisHost } from '@lvs/host/findings'
+import { findAddressAssignments, isLoopback } from '@lvs/host/network'
+import type { Failure } from '@lvs/host/probes'
 import { joinWords, type Phrase, quoteWord, say } from '@lvs/plugin/text'
-import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
+import { uniq } from 'es-toolkit/array'
+import { changing, checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
-import { changing, fix, repeatFor, runCommand } from '#core/action.ts'
-import { hostPrefixLength } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { findAddressAssignments, isLoopback } from '#parsers/host/interface.ts'
-import type { Failure } from '#probe/outcome.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { commandToReaddAddress } from '../sentences.ts'
 import { belongsHere, type ExpectedServerVip, isInUse } from '../vips/vip-state.ts'
@@ -83,7 +82,7 @@ function judgeOwnAddresses(targets: readonly ForwardedService[], facts: LocalSer
         ],
       })
     }),
-    ...unique(mute.map(assignment => assignment.interface.name)).map(name =>
+    ...uniq(mute.map(assignment => assignment.interface.name)).map(name =>
       report('link-down', say`ARP is switched off on ${name}: the directors cannot find ${thisHost}`, {
         values: { interface: name, status: 'no ARP' },
         actions: [keepNetwork(runCommand(`ip link set ${quoteWord(name)} arp on`))],

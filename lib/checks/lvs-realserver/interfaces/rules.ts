@@ -1,5 +1,6 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { inferredOutage, majorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import { inferredOutage, majorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 export const interfaceRules = {
   'link-down': {

@@ -1,6 +1,5 @@
-import { countProcessors, type LoadAverages, parseLoadAverages } from '#parsers/host/load.ts'
-import { failure, type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { failure, type Outcome, type Probes, success } from '@lvs/host/probes'
+import { countProcessors, type LoadAverages, parseLoadAverages } from '@lvs/host/system'
 
 export async function readLoad(probes: Probes): Promise<Outcome<LoadAverages>> {
   const [loadavg, online] = ['/proc/loadavg', '/sys/devices/system/cpu/online'] as const

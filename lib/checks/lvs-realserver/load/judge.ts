@@ -1,6 +1,6 @@
+import { inspect } from '@lvs/host/findings'
 import { type Metric, worstFirst } from '@lvs/plugin'
 import { count, formatNumber } from '@lvs/plugin/text'
-import { inspect } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import type { LocalServerFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'

@@ -1,19 +1,11 @@
+import { findAbsentVips, findProxies, gatherPrograms, listProxyProcesses } from '@lvs/balancers/proxy'
+import { familyOf, keyOfService } from '@lvs/host/addresses'
+import { findMasterScript, locateConfig, type Model } from '@lvs/host/keepalived-conf'
+import { findAddressAssignments, type Interface, isLoopback, readInterfaces } from '@lvs/host/network'
+import { forFirstReading, type Outcome, type Probes, success, valueIfOk } from '@lvs/host/probes'
+import type { Process } from '@lvs/host/system'
 import type { Deadline } from '@lvs/plugin'
-import { findAbsentVips } from '#balancers/proxy/absent-vips.ts'
-import { gatherPrograms, listProxyProcesses } from '#balancers/proxy/programs.ts'
-import { findProxies } from '#balancers/proxy/running.ts'
-import { familyOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { keyOfService } from '#core/service.ts'
-import { findAddressAssignments, type Interface, isLoopback } from '#parsers/host/interface.ts'
-import type { Process } from '#parsers/host/processes.ts'
-import type { Model } from '#parsers/keepalived/model.ts'
-import { findMasterScript } from '#parsers/keepalived/notify.ts'
-import { readInterfaces } from '#probe/host/iproute.ts'
-import { locateConfig } from '#probe/host/keepalived-config.ts'
-import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import { forFirstReading } from '#probe/share.ts'
+import { uniq } from 'es-toolkit/array'
 import { gatherFirewall } from '#shared/firewall/gather.ts'
 import { readLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import type { ForwardedService, LocalServerFacts, OwnVip, SocketFacts } from '../facts.ts'
@@ -47,7 +39,7 @@ export async function gatherOnDirector(
     ({ vip, ...service }): ForwardedService => ({ method: 'DR', vip, rip: undefined, service }),
   )
   const all = interfaces.ok ? interfaces.value : []
-  const vips = unique(options['local-service'].map(({ vip }) => vip))
+  const vips = uniq(options['local-service'].map(({ vip }) => vip))
   const isLocal = (vip: string): boolean => findAddressAssignments(vip, all).length > 0
   const findRole = (vip: string): OwnVip['role'] => {
     if (isLocal(vip)) return 'holder'
@@ -105,7 +97,7 @@ async function addAbsentVips(
   const closed: number[] = findListening(targets, sockets.value).flatMap(({ port, isOpen, openOn }) =>
     isOpen || openOn.length > 0 ? [] : port.port,
   )
-  const absentVips = await findAbsentVips(unique(closed), [...absent], probes)
+  const absentVips = await findAbsentVips(uniq(closed), [...absent], probes)
   return absentVips.length === 0 ? sockets : success({ ...sockets.value, absentVips })
 }
 

@@ -3,9 +3,8 @@
  * its role.
  */
 
-import { isLoopbackAddress } from '#core/address.ts'
-import { keyOfService } from '#core/service.ts'
-import { isWildcard } from '#parsers/host/socket.ts'
+import { isLoopbackAddress, keyOfService } from '@lvs/host/addresses'
+import { isWildcard } from '@lvs/host/network'
 import { firewallIfRead } from '#shared/firewall/facts.ts'
 import { findBlockedPackets } from '#shared/firewall/packet-to-follow.ts'
 import type { ForwardedService, LocalServerFacts, OwnVip } from '../facts.ts'

@@ -1,5 +1,6 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { minorRisk, type Rules } from '#core/rule.ts'
+import { minorRisk } from '#core/rule-defaults.ts'
 
 export const onDirectorRules = {
   'standby-unready': {

@@ -1,7 +1,5 @@
-import type { InterfaceSetting } from '#parsers/host/arp-settings.ts'
-import type { Neighbour } from '#parsers/host/neighbour.ts'
-import type { Route } from '#parsers/host/route.ts'
-import type { Outcome } from '#probe/outcome.ts'
+import type { InterfaceSetting, Neighbour, Route } from '@lvs/host/network'
+import type { Outcome } from '@lvs/host/probes'
 import type { SlowLink } from '#shared/kernel/facts.ts'
 
 /** The facts about the path of packets through this host, between the directors and the clients. Plain JSON. */

@@ -1,7 +1,7 @@
+import { declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { mayBeFirewall } from '#core/firewall-gap.ts'
-import { ifClientsConnect, inferredOutage, type Rules } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { ifClientsConnect, inferredOutage } from '#core/rule-defaults.ts'
+import { mayBeFirewall } from '#shared/firewall/facts.ts'
 import { conntrackLimits } from '#shared/kernel/facts.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 

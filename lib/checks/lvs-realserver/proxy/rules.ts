@@ -1,7 +1,7 @@
-import type { DefectKind } from '#balancers/defect.ts'
+import type { DefectKind } from '@lvs/balancers/pools'
+import { declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { minorRisk, type Rules } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { minorRisk } from '#core/rule-defaults.ts'
 
 /** The name of a case that a judge selects. */
 export const ifOthersAreBackups = 'on a standby, or if all but one are backup servers'

@@ -1,12 +1,8 @@
+import { formatEndpoint, keyOfService } from '@lvs/host/addresses'
+import { readTcpConnections, selectLocal } from '@lvs/host/network'
+import { type Probes, pause, valueIfOk } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { unique } from '#core/lists.ts'
-import { keyOfService } from '#core/service.ts'
-import { selectLocal } from '#probe/host/local-addresses.ts'
-import { readTcpConnections } from '#probe/host/sockets.ts'
-import { valueIfOk } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
 import { type ClientConnections, watchingTime } from '#shared/connected-clients.ts'
 import { firewallIfRead } from '#shared/firewall/facts.ts'
 import type { ForwardedService, LocalServerFacts } from '../facts.ts'
@@ -39,7 +35,7 @@ async function seemsBlocked(targets: readonly ForwardedService[], facts: LocalSe
   const reading = firewallIfRead(facts.firewall)
   if (reading === undefined) return false
   const { listJourneys } = await import('../firewall/packets-to-follow.ts')
-  const { follow } = await import('#parsers/firewall/follow.ts')
+  const { follow } = await import('@lvs/host/firewall')
   return listJourneys(targets, facts).some(
     ({ hooks, packet }) => follow(reading.ruleset, hooks, packet)?.how === 'dropped',
   )
@@ -58,7 +54,7 @@ async function watchConnections(
   const known = new Set(first.map(connection => JSON.stringify(connection)))
   const added = ((await read()) ?? []).filter(connection => !known.has(JSON.stringify(connection)))
   // The packets of this host itself use neither the tunnel nor the rules for clients.
-  const own = new Set(await selectLocal(unique(added.map(({ peer }) => peer)), probes))
+  const own = new Set(await selectLocal(uniq(added.map(({ peer }) => peer)), probes))
   const groups = Map.groupBy(
     added.filter(({ peer }) => !own.has(peer)),
     ({ address, port }) => formatEndpoint(address, port),

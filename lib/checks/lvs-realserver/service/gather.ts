@@ -1,19 +1,11 @@
+import { familyOf, formatEndpoint, isLoopbackAddress, type ServicePort } from '@lvs/host/addresses'
+import { groupAlike, uniqueBy } from '@lvs/host/data'
+import { findPrograms, type ListeningSockets, readSockets, type Socket } from '@lvs/host/network'
+import { forFirstReading, noteGap, type Outcome, type Probes, pause, success } from '@lvs/host/probes'
+import { findIdleUnits } from '@lvs/host/system'
 import type { Deadline } from '@lvs/plugin'
-import { familyOf, isLoopbackAddress } from '#core/address.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { sumOf, uniqueBy } from '#core/lists.ts'
+import { sumBy } from 'es-toolkit/math'
 import type { OwnEndpoint } from '#core/observed.ts'
-import type { ServicePort } from '#core/service.ts'
-import { type Socket, servesAddress } from '#parsers/host/socket.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { findIdleUnits } from '#probe/host/idle-units.ts'
-import { findPrograms } from '#probe/host/listeners.ts'
-import { type ListeningSockets, readSockets } from '#probe/host/sockets.ts'
-import { type Outcome, success } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
-import { forFirstReading } from '#probe/share.ts'
 import {
   type ForwardedService,
   interfacesOf,
@@ -23,7 +15,7 @@ import {
   waitingSeconds,
 } from '../facts.ts'
 import { listGlobalAddresses } from '../interfaces/director-links.ts'
-import { findListening, socketEndpointOf } from './listening.ts'
+import { findListening, servesAddress, socketEndpointOf } from './listening.ts'
 
 /** Number of snapshots of the accept queues during `waitingSeconds`. */
 const queueSnapshots = 5
@@ -150,7 +142,7 @@ function placeOf(socket: Socket): string {
 /** Merges the sockets of processes that share a port, and adds up their queues. */
 function mergeSockets(sockets: readonly Socket[]): readonly Socket[] {
   return groupAlike(sockets, placeOf).map(same => {
-    const waiting = sumOf(same, socket => socket.waiting ?? 0)
+    const waiting = sumBy(same, socket => socket.waiting ?? 0)
     const widest = same.find(({ ipv6Only }) => ipv6Only === false) ?? same[0]
     return withQueue(widest, waiting)
   })

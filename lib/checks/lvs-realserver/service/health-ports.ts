@@ -1,11 +1,9 @@
 /** Reports a service that runs, but does not listen where the health checks of the directors connect. */
 
+import { familyOf, formatEndpoint } from '@lvs/host/addresses'
+import { fix, type ProblemSubjects } from '@lvs/host/findings'
 import { joinWords } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
-import { familyOf } from '#core/address.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { unique } from '#core/lists.ts'
+import { uniq } from 'es-toolkit/array'
 import type { OwnEndpoint } from '#core/observed.ts'
 import type { Finding } from '#findings.ts'
 import type { LocalServerFacts } from '../facts.ts'
@@ -34,7 +32,7 @@ export function judgeHealthPorts(
 
 /** The monitoring host calls this too, if only it knows the health checks. */
 export function reportHealthPorts(closed: readonly OwnEndpoint[], about: ProblemSubjects): Finding {
-  const names: string = joinWords(unique(closed.map(({ address, port }) => formatEndpoint(address, port))), 3)
+  const names: string = joinWords(uniq(closed.map(({ address, port }) => formatEndpoint(address, port))), 3)
   const text = `nothing listens on ${names}, where the health checks connect, so the directors send no clients`
   return report('health-port-closed', text, {
     about,

@@ -1,19 +1,16 @@
+import { familyOf, listPorts, namePorts, type ServicePort } from '@lvs/host/addresses'
+import { describeAge, groupAlike } from '@lvs/host/data'
+import { type Action, fix, inspect, runAfter, runCommand, thisHost } from '@lvs/host/findings'
+import { isWildcard, type ListeningProgram, type Socket } from '@lvs/host/network'
+import type { InactiveService } from '@lvs/host/system'
 import { count, joinWords, plural, quoteWord, say } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import { forecast } from '#advice/forecast.ts'
 import { adviseNonlocalBind } from '#advice/kernel.ts'
 import { commandToStart, setSysctls } from '#advice/persistent-fixes.ts'
-import { type Action, fix, inspect, runAfter, runCommand } from '#core/action.ts'
-import { familyOf } from '#core/address.ts'
-import { describeAge } from '#core/days.ts'
 import { joinAlike } from '#core/finding.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { sumOf, unique } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
-import { listPorts, namePorts, type ServicePort } from '#core/service.ts'
 import type { Finding, RuleId } from '#findings.ts'
-import { isWildcard, type Socket } from '#parsers/host/socket.ts'
-import type { InactiveService } from '#probe/host/idle-units.ts'
-import type { ListeningProgram } from '#probe/host/listeners.ts'
 import { type ForwardedService, type LocalServerFacts, type SocketFacts, waitingSeconds } from '../facts.ts'
 import type { ClientPathFacts } from '../path/facts.ts'
 import { aboutTargets, adviseToAssumeRedirect, impactOf } from '../sentences.ts'
@@ -40,7 +37,7 @@ export function judgeClosedPorts(
     const { ports, openOn, checksPass } = alike[0].problem
     const all = alike.flatMap(({ same }) => same)
     const targets = all.map(({ target }) => target)
-    const place = joinWords(unique(targets.flatMap(target => socketEndpointOf(target).address ?? [])))
+    const place = joinWords(uniq(targets.flatMap(target => socketEndpointOf(target).address ?? [])))
     const own = all.map(({ port }) => port)
     const names = namePorts(own)
     const effect = forecast('are refused', checksPass)
@@ -95,7 +92,7 @@ export function judgeQueues(
     socket => socket.waiting !== undefined && !isOnlyForChecks(socket, targets),
   )
   if (full.length === 0) return []
-  const number = sumOf(full, socket => socket.waiting ?? 0)
+  const number = sumBy(full, socket => socket.waiting ?? 0)
   const waiting = `${count(number, 'connection')} ${plural(number, 'has', 'have')} been waiting`
   const dropped = rises.ListenOverflows ?? 0
   // When the queue is full, the kernel ignores new connections.
@@ -104,7 +101,7 @@ export function judgeQueues(
   const program = programOf(full, facts)
   const reason = program?.suspended ? 'is suspended by a signal' : 'hangs or is overloaded'
   const text = `${waiting} on ${namePorts(full)} for ${waitingSeconds} s: ${nameProgram(program)} ${reason}${effect}`
-  const filter = unique(full.map(({ port }) => `sport = :${port}`)).join(' or ')
+  const filter = uniq(full.map(({ port }) => `sport = :${port}`)).join(' or ')
   const isHung = (target: ForwardedService): boolean => full.some(socket => isSocketOf(target, socket))
   return [
     report('not-accepted', text, {

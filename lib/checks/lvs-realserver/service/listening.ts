@@ -1,8 +1,6 @@
-import { isLoopbackAddress } from '#core/address.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { unique } from '#core/lists.ts'
-import type { ServicePort } from '#core/service.ts'
-import { isWildcard, type Socket, servesAddress } from '#parsers/host/socket.ts'
+import { familyOf, formatEndpoint, isLoopbackAddress, type ServicePort } from '@lvs/host/addresses'
+import { isWildcard, type Socket } from '@lvs/host/network'
+import { uniq } from 'es-toolkit/array'
 import { type ForwardedService, type SocketFacts, servedAddress } from '../facts.ts'
 
 /** Whether and where the port of a target is open. */
@@ -75,5 +73,19 @@ function findPort(
       ? outward.some(socket => socket.address !== address && isLikeVip(socket))
       : isChecked(rip)
   const openOn = sockets.map(socket => socket.address)
-  return { target, port, isOpen, checksPass, openOn: unique(openOn) }
+  return { target, port, isOpen, checksPass, openOn: uniq(openOn) }
+}
+
+/** Returns whether the socket accepts packets for this address and port. `perhaps`: an IPv6 socket may accept IPv4. */
+export function servesAddress(
+  socket: Socket,
+  expected: Pick<Socket, 'protocol' | 'address' | 'port'>,
+): 'yes' | 'no' | 'perhaps' {
+  if (socket.protocol !== expected.protocol || socket.port !== expected.port) return 'no'
+  if (socket.address === expected.address) return 'yes'
+  const family = familyOf(expected.address)
+  if (socket.address === '0.0.0.0') return family === 4 ? 'yes' : 'no'
+  if (socket.address !== '::') return 'no'
+  if (family === 6) return 'yes'
+  return socket.ipv6Only === undefined ? 'perhaps' : socket.ipv6Only ? 'no' : 'yes'
 }

@@ -1,6 +1,6 @@
+import { declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { inferredOutage, type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { inferredOutage, unknownRuleDefaults } from '#core/rule-defaults.ts'
 import { ifRedirectUnknown } from '../vips/rules.ts'
 
 export const serviceRules = {
@@ -42,4 +42,5 @@ export const serviceRules = {
   },
 } as const satisfies Rules
 
+/** Makes a finding of a rule about the service on a real server. */
 export const report = makeReporter(serviceRules)

@@ -1,6 +1,7 @@
+import type { Rules } from '@lvs/host/findings'
+import type { Failure } from '@lvs/host/probes'
 import { type FindingOf, makeReporter } from '#core/finding.ts'
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import type { Failure } from '#probe/outcome.ts'
+import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 export const settingsRules = {
   'settings-unreadable': {

@@ -1,7 +1,7 @@
-import { addressesOf, familyOf } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
-import { valueIfOk } from '#probe/outcome.ts'
+import { addressesOf, familyOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { valueIfOk } from '@lvs/host/probes'
+import { uniq } from 'es-toolkit/array'
 import { isArpQuiet } from '../arp/exposure.ts'
 import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
@@ -19,11 +19,12 @@ export function groupByTunnel(targets: readonly ForwardedService[]): TunnelTraff
   })
   return groupAlike(all, ({ way: path }) => JSON.stringify(path)).map(same => ({
     ...same[0].way,
-    vips: unique(same.map(({ vip }) => vip)),
+    vips: uniq(same.map(({ vip }) => vip)),
     about: aboutTargets(same.map(({ target }) => target)),
   }))
 }
 
+/** Lists the tunnel interfaces of a real server, with their settings. */
 export function listTunnelDevices(facts: LocalServerFacts): TunnelDevice[] {
   const tunnels = interfacesOf(facts).filter(isTunnel)
   return tunnels.map(({ name, kind, flags, mtu, carries, limits, addresses }) => {

@@ -1,5 +1,6 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { ifClientsConnect, inferredOutage, type Rules } from '#core/rule.ts'
+import { ifClientsConnect, inferredOutage } from '#core/rule-defaults.ts'
 
 export const tunnelRules = {
   'tunnel-down': {

@@ -3,19 +3,24 @@
  * The monitoring host runs this too, if only it knows both sides.
  */
 
+import { familyOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import {
+  type Action,
+  elsewhere,
+  fix,
+  type Hint,
+  type ProblemSubjects,
+  repeatFor,
+  runCommand,
+  thisHost,
+} from '@lvs/host/findings'
+import type { Tunnel } from '@lvs/host/ipvs'
+import { effectiveSetting, type FouPort, type Interface, type InterfaceSetting } from '@lvs/host/network'
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { linkRaising, looseRpFilter, quietArp } from '#advice/kernel.ts'
+import { changing, linkRaising, looseRpFilter, quietArp } from '#advice/kernel.ts'
 import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting } from '#advice/persistent-fixes.ts'
-import { type Action, changing, elsewhere, fix, type Hint, repeatFor, runCommand } from '#core/action.ts'
-import { familyOf } from '#core/address.ts'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { thisHost } from '#core/phrase.ts'
-import type { Tunnel } from '#core/tunnel.ts'
 import type { Finding } from '#findings.ts'
-import { effectiveSetting, type InterfaceSetting } from '#parsers/host/arp-settings.ts'
-import type { FouPort } from '#parsers/host/fou-port.ts'
-import type { Interface } from '#parsers/host/interface.ts'
 import { report as reportPath } from '../path/rules.ts'
 import { report } from './rules.ts'
 

@@ -1,9 +1,8 @@
 import { resolve } from 'node:path'
+import { findFlaw, scriptLimit } from '@lvs/host/keepalived'
+import { type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { compareWithBackup } from '#keepalived-config/backup/gather.ts'
-import { findFlaw, scriptLimit } from '#probe/host/script-flaw.ts'
-import { success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { compareWithBackup } from '#shared/backup/gather.ts'
 import type { ScriptFacts } from '../facts.ts'
 
 /** Reads the script of --vip-script and compares it with its backup, but never runs it. */

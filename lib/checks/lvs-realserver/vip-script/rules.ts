@@ -1,6 +1,7 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { backupRules } from '#keepalived-config/backup/rules.ts'
+import { minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
+import { backupRules } from '#shared/backup/rules.ts'
 
 export const scriptRules = {
   'vip-script-missing': {

@@ -1,11 +1,8 @@
+import { familyOf, hostPrefixLength, parseAddress } from '@lvs/host/addresses'
+import { type LocalRoute, localRouteOf, parseLocalRoutes, parseRouteGet, queryIp } from '@lvs/host/network'
+import { type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { familyOf, hostPrefixLength, parseAddress } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { type LocalRoute, localRouteOf, parseLocalRoutes } from '#parsers/host/local-route.ts'
-import { parseRouteGet } from '#parsers/host/route.ts'
-import { queryIp } from '#probe/host/iproute.ts'
-import { type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
 import type { LocalServerFacts } from '../facts.ts'
 
 /**
@@ -22,7 +19,7 @@ export async function readLocalRoutes(
     if (own.length === 0) return undefined
     const argv = [`-${family}`, '-j', 'route', 'show', 'table', 'local', 'type', 'local']
     const all = await queryIp(argv, parseLocalRoutes, probes, deadline)
-    return all.ok ? success(unique(own.flatMap(each => localRouteOf(each, all.value) ?? []))) : all
+    return all.ok ? success(uniq(own.flatMap(each => localRouteOf(each, all.value) ?? []))) : all
   }
   const [four, six] = await Promise.all([read(4), read(6)])
   return { 4: four, 6: six }

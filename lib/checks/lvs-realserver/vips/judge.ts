@@ -1,24 +1,28 @@
-import { count, joinWords, plural, quoteWord, say } from '@lvs/plugin/text'
-import { forecast } from '#advice/forecast.ts'
-import { linkRaising, quietArp } from '#advice/kernel.ts'
-import { commandToSet, keepNetwork, keepSysctls, keepVips } from '#advice/persistent-fixes.ts'
+import {
+  addressesOf,
+  hostPrefixLength,
+  isInSubnet,
+  namePorts,
+  networkOf,
+  type ServicePort,
+} from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
 import {
   changedAddresses,
-  changing,
   fix,
   inspect,
   joinCommands,
+  placeholder,
   repeatFor,
   runCommand,
-} from '#core/action.ts'
-import { addressesOf, hostPrefixLength } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { placeholder, thisHost } from '#core/phrase.ts'
-import type { ServicePort } from '#core/service.ts'
-import { namePorts } from '#core/service.ts'
-import { isInSubnet, networkOf } from '#core/subnet.ts'
+  thisHost,
+} from '@lvs/host/findings'
+import { isLoopback, isRunning } from '@lvs/host/network'
+import { count, joinWords, plural, quoteWord, say } from '@lvs/plugin/text'
+import { forecast } from '#advice/forecast.ts'
+import { changing, linkRaising, quietArp } from '#advice/kernel.ts'
+import { commandToSet, keepNetwork, keepSysctls, keepVips } from '#advice/persistent-fixes.ts'
 import type { Finding } from '#findings.ts'
-import { isLoopback, isRunning } from '#parsers/host/interface.ts'
 import { isArpQuiet } from '../arp/exposure.ts'
 import type { LocalServerFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'

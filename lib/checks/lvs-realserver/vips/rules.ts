@@ -1,5 +1,6 @@
+import type { Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
-import { inferredOutage, type Rules } from '#core/rule.ts'
+import { inferredOutage } from '#core/rule-defaults.ts'
 
 /** The name of a case that a judge selects. */
 export const ifRedirectUnknown = 'if firewall rules that the check does not know may redirect the packets'

@@ -1,8 +1,7 @@
 /** Saves what has worked on this host without firewall rules. If that is gone, no unread rule can explain it. */
 
-import { openStored } from '#probe/files/stored-file.ts'
-import { storedFiles } from '#probe/files/stored-files.ts'
-import type { Probes } from '#probe/probes.ts'
+import type { Probes } from '@lvs/host/probes'
+import { openStored, storedFiles } from '@lvs/host/state'
 import { isFullyRead } from '#shared/firewall/facts.ts'
 import type { ForwardedService, LocalServerFacts } from '../facts.ts'
 

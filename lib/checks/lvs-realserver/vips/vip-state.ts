@@ -1,12 +1,16 @@
 /** Determines and describes the state of each VIP on a real server: in use, missing, redirected, or present but unusable. */
 
+import { familyOf } from '@lvs/host/addresses'
+import { type ProblemSubjects, thisHost } from '@lvs/host/findings'
+import {
+  type AddressAssignment,
+  findAddressAssignments,
+  isRunning,
+  type LocalRoute,
+  localRouteOf,
+} from '@lvs/host/network'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
-import { familyOf } from '#core/address.ts'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { unique } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
-import { type AddressAssignment, findAddressAssignments, isRunning } from '#parsers/host/interface.ts'
-import { type LocalRoute, localRouteOf } from '#parsers/host/local-route.ts'
+import { uniq } from 'es-toolkit/array'
 import { type ForwardedService, interfacesOf, type LocalServerFacts } from '../facts.ts'
 import { aboutTargets } from '../sentences.ts'
 
@@ -72,7 +76,7 @@ export interface VipStatus {
 
 export function locateVip(vip: ExpectedServerVip): VipStatus {
   const { holdings, route, targets } = vip
-  const interfaces = unique(holdings.map(holding => holding.interface.name))
+  const interfaces = uniq(holdings.map(holding => holding.interface.name))
   if (route === 'unknown') return { status: route, interfaces }
   if (route !== 'missing') {
     const network = holdings.length === 0 ? `${route.address}/${route.prefix}` : undefined

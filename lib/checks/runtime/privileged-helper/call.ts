@@ -1,5 +1,7 @@
 /** Runs a check through the privileged helper, and falls back to the rights of the user if that fails (ADR 0008). */
 
+import { explainChangeable, type Failure, failure, type Probes } from '@lvs/host/probes'
+import { helperService } from '@lvs/host/system'
 import { exitCodes, type Signal } from '@lvs/plugin'
 import {
   listGiven,
@@ -13,10 +15,6 @@ import {
   withoutReason,
 } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import { helperService } from '#core/privileged-helper.ts'
-import { type Failure, failure } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import { explainChangeable } from '#probe/untrusted-source.ts'
 import type { Check, CheckEnvironment } from '../check.ts'
 import { callHelper, type FailedHelperCall } from './helper-client.ts'
 import { listUnallowed } from './options.ts'

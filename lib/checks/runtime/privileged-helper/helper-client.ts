@@ -5,14 +5,12 @@
 
 import { statSync } from 'node:fs'
 import { connect } from 'node:net'
+import { fix, type Hint, inspect } from '@lvs/host/findings'
+import { explainSystemError, type Failure, failure, type Outcome, pause, success } from '@lvs/host/probes'
+import { helperRefusal, locateHelper, progress } from '@lvs/host/system'
 import { type Deadline, raceDeadline, remaining, type Signal } from '@lvs/plugin'
 import { type Result, startDeadline } from '@lvs/plugin/runner'
 import { codeOf, quoteWord } from '@lvs/plugin/text'
-import { fix, type Hint, inspect } from '#core/action.ts'
-import { helperRefusal, locateHelper, progress } from '#core/privileged-helper.ts'
-import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import { explainSystemError } from '#probe/system-error.ts'
 import { findOwnUser, type HelperUser, hasSystemd, nameHelper } from './settings.ts'
 
 /** What a caller sends to the worker of the privileged helper, as JSON. */
@@ -47,6 +45,7 @@ const silentMs: number = 5_000
 /** Milliseconds that this process has needed to start. */
 const startMs: number = process.uptime() * 1000
 
+/** Returns the number of the network namespace of this process. */
 export function identifyNetwork(): number | undefined {
   return statSync('/proc/self/ns/net', { throwIfNoEntry: false })?.ino
 }

@@ -1,7 +1,7 @@
 /** Decides which options the privileged helper and the restricted ssh key accept only with `--allow`. */
 
+import { type AgentCheck, isAgentCheck } from '@lvs/host/system'
 import type { GivenOption } from '@lvs/plugin/runner'
-import { type AgentCheck, isAgentCheck } from '#core/ssh-call.ts'
 import { findOwnUser, nameHelper, readAllowed } from './settings.ts'
 
 /** A check and the options on its command line. */

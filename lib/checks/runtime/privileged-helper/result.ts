@@ -1,13 +1,12 @@
 /** Adds a failure of the privileged helper to the result of a check. */
 
+import { thisHost } from '@lvs/host/findings'
+import { locateConfig } from '@lvs/host/keepalived-conf'
+import type { Failure, Probes } from '@lvs/host/probes'
 import { group, statementsOf, worst } from '@lvs/plugin'
 import { applyStates, listGiven } from '@lvs/plugin/runner'
 import { say } from '@lvs/plugin/text'
 import { type FindingOf, makeReporter } from '#core/finding.ts'
-import { thisHost } from '#core/phrase.ts'
-import { locateConfig } from '#probe/host/keepalived-config.ts'
-import type { Failure } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { Call } from '../check.ts'
 import { listUnallowed } from './options.ts'
 import { helperRules, lackingRights } from './rules.ts'

@@ -1,4 +1,4 @@
-import type { Rules } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
 
 /** The rules that show that a check lacks a privilege which the privileged helper has. */
 export const lackingRights: readonly string[] = [

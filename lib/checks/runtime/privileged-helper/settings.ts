@@ -2,7 +2,7 @@
 
 /** The user for whom a privileged helper runs. */
 import { existsSync, readFileSync } from 'node:fs'
-import { helperSettings, locateHelper } from '#core/privileged-helper.ts'
+import { helperSettings, locateHelper } from '@lvs/host/system'
 
 /** The user for whom a privileged helper runs. */
 export interface HelperUser {
@@ -43,6 +43,7 @@ export function readAllowed(user: string): string[] | undefined {
   }
 }
 
+/** True if this host was booted with systemd. */
 export function hasSystemd(): boolean {
   return existsSync('/run/systemd/system')
 }

@@ -1,6 +1,6 @@
-import { type Action, fix } from '#core/action.ts'
-import type { FirewallSnapshot } from '#probe/host/firewall-reading.ts'
-import { type Failure, failure, type Outcome, valueIfOk } from '#probe/outcome.ts'
+import { type Action, firewallKind, fix, inspect } from '@lvs/host/findings'
+import type { FirewallSnapshot } from '@lvs/host/firewall'
+import { type Failure, failure, type Outcome, valueIfOk } from '@lvs/host/probes'
 
 export type FirewallFacts = Outcome<FirewallSnapshot> | 'not asked'
 
@@ -24,10 +24,18 @@ export function isFullyRead(firewall: FirewallFacts): boolean {
 
 const useFirewall: Action = fix('Use --firewall, so that the check reads the rules with sudo')
 
+/** Why the firewall was not read in a call without --firewall. */
 export const notAsked: Failure = failure('denied', 'only root may read the firewall', [useFirewall])
 
 /** Why the check does not know all rules. */
 export function explainUnread(firewall: FirewallFacts): Failure {
   const problem = firewall === 'not asked' ? undefined : firewall.ok ? firewall.value.gap : firewall
   return problem ?? notAsked
+}
+
+/** Returns `hiddenCauses` for a rule about lost packets. `command` reads the firewall; by default the same call does. */
+export function mayBeFirewall(command?: string): Readonly<Record<string, Action>> {
+  return {
+    [firewallKind]: inspect(command === undefined ? 'Run this check as root' : 'Run as root', command),
+  }
 }

@@ -1,13 +1,10 @@
+import { limits } from '@lvs/host/data'
+import { firewallGap, fix } from '@lvs/host/findings'
+import type { FirewallSnapshot } from '@lvs/host/firewall'
+import { failure, type GapRecorder, noteGap, type Probes } from '@lvs/host/probes'
+import { hasNetAdmin } from '@lvs/host/system'
 import type { Deadline } from '@lvs/plugin'
 import { formatCount } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
-import { firewallGap } from '#core/firewall-gap.ts'
-import { limits } from '#core/limits.ts'
-import { type GapRecorder, noteGap } from '#probe/gaps.ts'
-import { hasNetAdmin } from '#probe/host/capabilities.ts'
-import type { FirewallSnapshot } from '#probe/host/firewall-reading.ts'
-import { failure } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
 import { type FirewallFacts, notAsked } from './facts.ts'
 import { isTooLong, listPackets, type PacketToTrace } from './packet-to-follow.ts'
 
@@ -30,7 +27,7 @@ export async function readFirewallState(
   probes: Probes,
   deadline: Deadline,
 ): Promise<FirewallFacts> {
-  const { readFirewall } = await import('#probe/host/firewall.ts')
+  const { readFirewall } = await import('@lvs/host/firewall')
   const firewall = await readFirewall(probes, deadline, usesIpv6)
   probes.noteFirewall?.(firewall)
   const problem = firewall.ok ? firewall.value.gap : firewall
@@ -57,7 +54,7 @@ export async function trimFirewall(
   journeys: readonly PacketToTrace[],
   probes: GapRecorder,
 ): Promise<FirewallSnapshot> {
-  const { trimRuleset } = await import('#parsers/firewall/trim.ts')
+  const { trimRuleset } = await import('@lvs/host/firewall')
   const ruleset = trimRuleset(reading.ruleset, listPackets(journeys))
   if (isTooLong(ruleset, journeys)) {
     const text = `a packet meets more than the limit of ${formatCount(limits.metRules)} rules`

@@ -1,13 +1,17 @@
+import { type Action, fix, inspect } from '@lvs/host/findings'
+import {
+  type Condition,
+  follow,
+  matchAll,
+  type Packet,
+  type Ruleset,
+  toTracedPacket,
+} from '@lvs/host/firewall'
+import type { Failure } from '@lvs/host/probes'
 import type { CommonValues } from '@lvs/plugin/runner'
 import { formatAction } from '@lvs/plugin/text'
-import { type Action, fix, inspect } from '#core/action.ts'
 import { makeReporter } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
-import { follow } from '#parsers/firewall/follow.ts'
-import { matchAll, toTracedPacket } from '#parsers/firewall/match.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
-import type { Condition, Ruleset } from '#parsers/firewall/ruleset.ts'
-import type { Failure } from '#probe/outcome.ts'
 import { findBlockedPackets, type PacketToTrace } from './packet-to-follow.ts'
 import { firewallRules } from './rules.ts'
 import { hintToPass, hintToRaise, nameChain, nameRule } from './sentences.ts'

@@ -1,10 +1,8 @@
 /** Finds the program that manages a firewall rule, such as ufw or fail2ban, and advises how to remove the rule through it. */
 
+import { type Action, daemon, fix, inspect, runAfter, untilReboot } from '@lvs/host/findings'
+import type { Chain, FilterPosition, Packet } from '@lvs/host/firewall'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, daemon, fix, inspect, runAfter, untilReboot } from '#core/action.ts'
-import type { FilterPosition } from '#parsers/firewall/follow.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
-import type { Chain } from '#parsers/firewall/ruleset.ts'
 
 /** A program that writes firewall rules. It would restore a deleted rule, so the fix must go through this program. */
 type FirewallRuleOwner = 'keepalived' | 'fail2ban' | 'ufw' | 'firewalld' | 'Docker' | 'Kubernetes'

@@ -1,10 +1,17 @@
 /** Traces packets through the firewall rules, and groups them by the rule that stops them. */
 
-import { limits } from '#core/limits.ts'
-import { countReachable } from '#parsers/firewall/chain-index.ts'
-import { exceedsLimit, follow, followUnlisted, type PacketStop } from '#parsers/firewall/follow.ts'
-import { meetsNat, type Packet } from '#parsers/firewall/packet.ts'
-import type { Hook, Ruleset } from '#parsers/firewall/ruleset.ts'
+import { limits } from '@lvs/host/data'
+import {
+  countReachable,
+  exceedsLimit,
+  follow,
+  followUnlisted,
+  type Hook,
+  meetsNat,
+  type Packet,
+  type PacketStop,
+  type Ruleset,
+} from '@lvs/host/firewall'
 
 /** A packet to trace, and the netfilter hooks that it must pass. */
 export interface PacketToTrace {

@@ -1,5 +1,5 @@
-import { type Refutation, type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { declareValues, type Refutation, type Rules } from '@lvs/host/findings'
+import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 /** Where and how the firewall stops a packet. */
 interface StopValues {

@@ -1,14 +1,19 @@
 /** Builds the texts and hints for findings about the firewall: names of rules and chains, and commands that let packets pass. */
 
+import { type Action, disruptiveStep, fix, runCommand, type Values } from '@lvs/host/findings'
+import {
+  type Chain,
+  type FilterPosition,
+  type FirewallRule,
+  type Packet,
+  type PacketStop,
+  programIn,
+  removalOf,
+  describeRule as summarizeRule,
+} from '@lvs/host/firewall'
 import { joinWords, plural, quoteWord, shorten } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { keepFilterRule } from '#advice/persistent-fixes.ts'
-import { type Action, disruptiveStep, fix, runCommand } from '#core/action.ts'
-import { unique } from '#core/lists.ts'
-import type { Values } from '#core/values.ts'
-import { describeRule as summarizeRule } from '#parsers/firewall/describe-rule.ts'
-import type { FilterPosition, PacketStop } from '#parsers/firewall/follow.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
-import { type Chain, programIn, type Rule, removalOf } from '#parsers/firewall/ruleset.ts'
 import type { FirewallFacts } from './facts.ts'
 import { adviseOwner, findOwner, findZoneOf } from './owners.ts'
 
@@ -50,7 +55,7 @@ export function hintToRaise({ chain, rule }: FilterPosition): Action[] {
 }
 
 /** Returns the text of a rule. For nft and tc, it adds a summary, because they identify a rule by its number. */
-function nameContent({ table }: Chain, rule: Rule): string {
+function nameContent({ table }: Chain, rule: FirewallRule): string {
   return /^(?:nft|tc) /.test(table) ? `${rule.text}: ${summarizeRule(rule)}` : rule.text
 }
 
@@ -75,7 +80,7 @@ export function hintToPass(stop: PacketStop, packets: readonly [Packet, ...Packe
 function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
   const [packet] = packets
   const { protocol, port } = packet
-  const ports = unique(packets.flatMap(packet => (packet.protocol === protocol ? (packet.port ?? []) : [])))
+  const ports = uniq(packets.flatMap(packet => (packet.protocol === protocol ? (packet.port ?? []) : [])))
   const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
   // Programs that manage the rules would remove one that they do not know.
   const manager = port === undefined ? undefined : findManager(chain)
@@ -88,7 +93,7 @@ function allow(chain: Chain, packets: readonly [Packet, ...Packet[]]): Action {
     ].join(' ')
     return runCommand(`firewall-cmd ${add}; firewall-cmd --permanent ${add}`)
   }
-  const sources = unique(packets.flatMap(({ source }) => source ?? []))
+  const sources = uniq(packets.flatMap(({ source }) => source ?? []))
   const command =
     program === 'nft'
       ? `nft insert rule ${names.join(' ')} ${quoteWord(chain.name)} ${describeForNft(packet, ports, sources)} accept`

@@ -1,19 +1,20 @@
 /** Records a gap if a firewall rule makes it impossible to decide whether a packet passes. */
 
-import { formatCount, quoteWord } from '@lvs/plugin/text'
-import { type Action, inspect } from '#core/action.ts'
-import { firewallGap } from '#core/firewall-gap.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
-import { type Chain, type Condition, programIn, type Ruleset } from '#parsers/firewall/ruleset.ts'
+import { type Action, firewallGap, inspect } from '@lvs/host/findings'
 import {
+  type Chain,
+  type Condition,
   findUndecidedRule,
   isDropped,
   mayBeUntracked,
+  type Packet,
+  programIn,
+  type Ruleset,
   type UndecidedRule,
-} from '#parsers/firewall/undecided-rule.ts'
-import { walkLimits } from '#parsers/firewall/walk.ts'
-import { type GapRecorder, noteGap } from '#probe/gaps.ts'
-import { failure } from '#probe/outcome.ts'
+  walkLimits,
+} from '@lvs/host/firewall'
+import { failure, type GapRecorder, noteGap } from '@lvs/host/probes'
+import { formatCount, quoteWord } from '@lvs/plugin/text'
 import type { PacketToTrace } from './packet-to-follow.ts'
 import { nameRule } from './sentences.ts'
 

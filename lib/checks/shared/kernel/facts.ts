@@ -1,6 +1,4 @@
-import type { BondedLink } from '#parsers/host/interface.ts'
-import type { CounterRise } from '#probe/host/counter-history.ts'
-import type { Shaper } from '#probe/host/traffic-control.ts'
+import type { BondedLink, CounterRise, Shaper } from '@lvs/host/network'
 
 /** An interface that loses or delays packets, through traffic control or half duplex. `halfDuplex` is its speed in Mbit/s. */
 export type SlowLink = Shaper | { readonly name: string; readonly halfDuplex: number }

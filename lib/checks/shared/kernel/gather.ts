@@ -1,9 +1,6 @@
+import { readLink, readShapers, readSysctl } from '@lvs/host/network'
+import type { Outcome, Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { readLink } from '#probe/host/link.ts'
-import { readSysctl } from '#probe/host/sysctl.ts'
-import { readShapers } from '#probe/host/traffic-control.ts'
-import type { Outcome } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { SlowLink } from './facts.ts'
 
 /** Finds settings of these interfaces that lose or delay packets. */

@@ -3,12 +3,9 @@
  * The kernel counts since the boot, so only a comparison with an earlier run shows a current fault.
  */
 
+import { type BondedLink, findRises, readKernelCounters } from '@lvs/host/network'
+import type { Outcome, Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import type { BondedLink } from '#parsers/host/interface.ts'
-import { findRises } from '#probe/host/counter-history.ts'
-import { readKernelCounters } from '#probe/host/kernel-counters.ts'
-import type { Outcome } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { KernelLosses } from './facts.ts'
 
 /** Fewer drops are ignored, because the kernel also counts rare races of TCP as drops. */

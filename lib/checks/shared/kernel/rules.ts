@@ -1,4 +1,5 @@
-import { minorRisk, type Rules } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
+import { minorRisk } from '#core/rule-defaults.ts'
 
 /** The rules about the kernel of a director or of a real server. The rule table of each check adds the links to other rules. */
 export const kernelRules = {

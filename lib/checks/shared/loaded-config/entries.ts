@@ -1,16 +1,11 @@
 /** Compares two configurations by the VIPs and IPVS entries that they put into the kernel. */
 
-import { vipsOf } from '#core/address.ts'
-import { formatService, type ServiceId } from '#core/service.ts'
-import { listExpected } from '#ipvs-drift/compare/expected.ts'
-import { toModel, toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
-import { keepFirst } from '#parsers/keepalived/merge.ts'
-import type { Model } from '#parsers/keepalived/model.ts'
-import { readProcTable } from '#probe/host/ipvs.ts'
-import { readLocalAddresses } from '#probe/host/local-addresses.ts'
-import { netDirectory } from '#probe/host/sources.ts'
-import { valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { formatService, type ServiceId, vipsOf } from '@lvs/host/addresses'
+import { readProcTable, toModel, toVirtualServer } from '@lvs/host/ipvs'
+import { keepFirst, type Model } from '@lvs/host/keepalived-conf'
+import { readLocalAddresses } from '@lvs/host/network'
+import { netDirectory, type Probes, valueIfOk } from '@lvs/host/probes'
+import { listExpected } from '../drift/expected.ts'
 import { addService, putServer } from '../ipvs-commands.ts'
 
 /** Each VIP, and the ipvsadm command for each IPVS entry, with its virtual server. */

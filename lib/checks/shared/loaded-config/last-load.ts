@@ -1,15 +1,10 @@
+import type { KeepalivedManager, KeepalivedSearchResult } from '@lvs/host/keepalived'
+import type { SourceFile } from '@lvs/host/keepalived-conf'
+import { findReloads, type LogLine, reloadOf } from '@lvs/host/log'
+import { type Outcome, type Probes, success, valueIfOk } from '@lvs/host/probes'
+import { keepalivedUnit, readLastReload, readUptime } from '@lvs/host/system'
 import type { Deadline } from '@lvs/plugin'
-import { keepalivedUnit } from '#core/systems.ts'
-import { findLoaded, findStartTime, listLoads } from '#lvs-director/daemon/config-loaded.ts'
-import type { SourceFile } from '#parsers/keepalived/sources.ts'
-import type { LogLine } from '#parsers/log/event.ts'
-import { findReloads, reloadOf } from '#parsers/log/reloads.ts'
-import type { KeepalivedSearchResult } from '#probe/host/keepalived.ts'
-import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
-import { readUptime } from '#probe/host/processes.ts'
-import { readLastReload } from '#probe/host/systemd.ts'
-import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { findLoaded, findStartTime, listLoads } from './config-loaded.ts'
 
 export interface LogChoice {
   readonly log?: string | undefined
@@ -30,6 +25,7 @@ export interface LastLoad {
   readonly refusedFor?: RefusedReload['reason']
 }
 
+/** Returns the configuration file that was changed last. */
 export async function findNewest(
   files: readonly SourceFile[],
   probes: Probes,
@@ -67,7 +63,7 @@ export async function findLoad(
   const since = findStartTime(known)
   if (since === undefined) return { loaded: 'unknown' }
   if (findLoaded(known, 0) === 'yes') return { loaded: 'yes' }
-  const { readLogOf } = await import('#probe/host/keepalived-log.ts')
+  const { readLogOf } = await import('@lvs/host/log')
   const owner = { running: valueIfOk(keepalived)?.running, manager }
   const unit = manager === undefined ? keepalivedUnit : manager.unit
   const [log, reloaded] = await Promise.all([

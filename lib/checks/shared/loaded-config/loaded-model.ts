@@ -3,22 +3,20 @@
  * reload is no outage, and hides none.
  */
 
-import type { Deadline } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
-import { inspect } from '#core/action.ts'
-import type { Model } from '#parsers/keepalived/model.ts'
-import { listFiles } from '#parsers/keepalived/sources.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { readModel } from '#probe/host/config-model.ts'
+import { inspect } from '@lvs/host/findings'
 import {
   type ConfigLocation,
   findKeepalivedOf,
   findManager,
+  listFiles,
   locateConfig,
+  type Model,
   readLocated,
-} from '#probe/host/keepalived-config.ts'
-import { failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+  readModel,
+} from '@lvs/host/keepalived-conf'
+import { failure, noteGap, type Outcome, type Probes, success, valueIfOk } from '@lvs/host/probes'
+import type { Deadline } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
 import { compareEntries, type EntryChanges, readEntries } from './entries.ts'
 import { findLoad, findNewest, type LastLoad, type LogChoice } from './last-load.ts'
 import { type PendingEdit, reloadSeconds } from './pending-edit.ts'

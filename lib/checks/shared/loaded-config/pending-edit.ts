@@ -1,6 +1,6 @@
+import type { ServiceId } from '@lvs/host/addresses'
+import { daemon, fix, type Hint, inspect, splitWarning } from '@lvs/host/findings'
 import { quoteWord } from '@lvs/plugin/text'
-import { daemon, fix, type Hint, inspect, splitWarning } from '#core/action.ts'
-import type { ServiceId } from '#core/service.ts'
 
 /** A change of keepalived.conf, or of an included file, that keepalived has not loaded. Plain JSON. */
 export interface PendingEdit {

@@ -1,13 +1,11 @@
 /** Saves the configuration that keepalived has loaded, without its secrets. After an edit, no file shows it any more. */
 
 import { resolve } from 'node:path'
-import { checksum, checksumOfSecret } from '#core/checksum.ts'
-import type { Checker, Model, VirtualServer, VrrpInstance } from '#parsers/keepalived/model.ts'
-import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
-import { storedFiles } from '#probe/files/stored-files.ts'
-import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
-import { readHostName } from '#probe/host/text-file.ts'
-import type { Probes } from '#probe/probes.ts'
+import { checksum, checksumOfSecret } from '@lvs/host/data'
+import { readHostName } from '@lvs/host/files'
+import type { Checker, ConfigLocation, Model, VirtualServer, VrrpInstance } from '@lvs/host/keepalived-conf'
+import type { Probes } from '@lvs/host/probes'
+import { openStored, type StoredFile, storedFiles } from '@lvs/host/state'
 import { version } from '#version.ts'
 
 /** The parts of a configuration that are saved. Its scripts are not, because their arguments may be secret. */

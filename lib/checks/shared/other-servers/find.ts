@@ -3,21 +3,25 @@
  * too.
  */
 
+import { formatService } from '@lvs/host/addresses'
+import {
+  explainIncomplete,
+  findOtherOwner,
+  hasKubernetes,
+  readBootRules,
+  readProcTable,
+  type TableService,
+  toModel,
+  toVirtualServer,
+} from '@lvs/host/ipvs'
+import { findKeepalived, type Keepalived } from '@lvs/host/keepalived'
+import type { Model, VirtualServer } from '@lvs/host/keepalived-conf'
+import { noteGap, type Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { formatService } from '#core/service.ts'
-import { compare } from '#ipvs-drift/compare/compare.ts'
-import type { TableService } from '#parsers/ipvs/table.ts'
-import { toModel, toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
-import type { Model, VirtualServer } from '#parsers/keepalived/model.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { readProcTable } from '#probe/host/ipvs.ts'
-import { findOtherOwner, hasKubernetes } from '#probe/host/ipvs-owners.ts'
-import { explainIncomplete, readBootRules } from '#probe/host/ipvs-rules.ts'
-import { findKeepalived } from '#probe/host/keepalived.ts'
-import type { Keepalived } from '#probe/host/keepalived-process.ts'
-import type { Probes } from '#probe/probes.ts'
+import { compare } from '../drift/compare.ts'
 import { findOtherKeepalived } from './other-keepalived.ts'
 
+/** The file in which the kernel shows the IPVS table. */
 export const kernelTable: string = '/proc/net/ip_vs'
 
 /** The configuration and the running keepalived of a director. Without keepalived, the model is empty. */
@@ -26,6 +30,7 @@ export interface DirectorSetup {
   readonly running: Keepalived | undefined
 }
 
+/** The setup of a director that has no keepalived. */
 export const noKeepalived: DirectorSetup = { model: toModel([]), running: undefined }
 
 /** True if `--no-keepalived` is given and no running keepalived is found. The option has no effect while keepalived runs. */

@@ -4,22 +4,18 @@
  * Scanners and failed test requests leave connections too.
  */
 
-import { isLoopbackAddress } from '#core/address.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { formatService } from '#core/service.ts'
-import { formats } from '#parsers/host/formats.ts'
+import { formatEndpoint, formatService, isLoopbackAddress } from '@lvs/host/addresses'
 import {
   formatHexEndpoint,
   hasHandshake,
   type IpvsConnection,
   parseConnections,
-} from '#parsers/ipvs/connections.ts'
-import { parseTable } from '#parsers/ipvs/parse-table.ts'
-import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
-import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
-import { storedFiles } from '#probe/files/stored-files.ts'
-import { readKernelFileStart } from '#probe/host/sources.ts'
-import type { Probes } from '#probe/probes.ts'
+  parseTable,
+  type TableServer,
+  type TableService,
+} from '@lvs/host/ipvs'
+import { formats, type Probes, readKernelFileStart } from '@lvs/host/probes'
+import { openStored, type StoredFile, storedFiles } from '@lvs/host/state'
 import { nameTarget, putServer } from '../ipvs-commands.ts'
 
 /** An IPVS entry with all real servers that it has had. */

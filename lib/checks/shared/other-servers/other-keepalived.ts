@@ -1,13 +1,14 @@
+import { formatService } from '@lvs/host/addresses'
+import type { OtherIpvsOwner, TableService } from '@lvs/host/ipvs'
+import {
+  describeKeepalived,
+  findOtherKeepaliveds,
+  readKeepalivedProcessTree,
+  readOtherModel,
+} from '@lvs/host/keepalived'
+import { servicesOf } from '@lvs/host/keepalived-conf'
+import { noteGap, type Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { formatService } from '#core/service.ts'
-import type { TableService } from '#parsers/ipvs/table.ts'
-import { servicesOf } from '#parsers/keepalived/services.ts'
-import { noteGap } from '#probe/gaps.ts'
-import type { OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
-import { readKeepalivedProcessTree } from '#probe/host/keepalived-family.ts'
-import { describeKeepalived } from '#probe/host/keepalived-process.ts'
-import { findOtherKeepaliveds, readOtherModel } from '#probe/host/second-keepalived.ts'
-import type { Probes } from '#probe/probes.ts'
 
 /** The maximum number of services that are read for each keepalived. One range of addresses can stand for millions of services. */
 const serviceLimit = 100_000

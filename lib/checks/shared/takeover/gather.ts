@@ -3,13 +3,12 @@
  * A notify script alone proves nothing: many only send an e-mail.
  */
 
-import { checksum } from '#core/checksum.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import type { Process } from '#parsers/host/processes.ts'
-import type { VrrpInstance } from '#parsers/keepalived/model.ts'
-import { openStored } from '#probe/files/stored-file.ts'
-import { storedFiles } from '#probe/files/stored-files.ts'
-import type { Probes } from '#probe/probes.ts'
+import { checksum } from '@lvs/host/data'
+import type { VrrpInstance } from '@lvs/host/keepalived-conf'
+import type { Interface } from '@lvs/host/network'
+import type { Probes } from '@lvs/host/probes'
+import { openStored, storedFiles } from '@lvs/host/state'
+import type { Process } from '@lvs/host/system'
 import type { TakeoverEvidence } from './facts.ts'
 
 /** What this run sees of one part. */

@@ -1,6 +1,6 @@
+import { type Action, elsewhere, fix, orElse } from '@lvs/host/findings'
 import { state } from '@lvs/plugin'
 import { type Phrase, say } from '@lvs/plugin/text'
-import { type Action, elsewhere, fix, orElse } from '#core/action.ts'
 import { makeReporter } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import type { TakeoverEvidence } from './facts.ts'

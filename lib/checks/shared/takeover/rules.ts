@@ -1,4 +1,5 @@
-import { minorRisk, type Rules } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
+import { minorRisk } from '#core/rule-defaults.ts'
 
 export const takeoverRules = {
   'takeover-unproven': {

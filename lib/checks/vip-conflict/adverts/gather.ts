@@ -1,7 +1,6 @@
-import { unique } from '#core/lists.ts'
-import { isLoopback } from '#parsers/host/interface.ts'
-import { listenForAdverts } from '#probe/host/adverts.ts'
-import type { Outcome } from '#probe/outcome.ts'
+import { isLoopback, listenForAdverts } from '@lvs/host/network'
+import type { Outcome } from '@lvs/host/probes'
+import { uniq } from 'es-toolkit/array'
 import type { AdvertFacts, VipPlace } from '../facts.ts'
 import type { RequestContext } from '../gather-context.ts'
 import { mapVipsInParallel } from '../plan.ts'
@@ -30,7 +29,7 @@ function chooseInterfaces(
   const isVmac = (name: string) => present.some(link => link.name === name && link.kind === 'macvlan')
   const ofVips = places.flatMap(place => (place.ok && place.value.running ? place.value.interface : []))
   const ofInstances = instances.flatMap(instance => present.filter(({ name }) => name === instance.interface))
-  return unique([
+  return uniq([
     ...ofVips.filter(name => !isVmac(name)),
     ...(ofVips.some(isVmac) ? ofInstances.map(({ name }) => name) : []),
   ])

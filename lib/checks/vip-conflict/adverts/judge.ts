@@ -1,11 +1,18 @@
+import {
+  type Action,
+  elsewhere,
+  fix,
+  hostAt,
+  inspect,
+  joinAbout,
+  type ProblemSubjects,
+  rollOut,
+} from '@lvs/host/findings'
+import { compareFiles } from '@lvs/host/log'
+import type { AdvertSender } from '@lvs/host/network'
 import { state } from '@lvs/plugin'
 import { clean, formatPhrase, type Phrase, quote, say } from '@lvs/plugin/text'
-import { type Action, elsewhere, fix, inspect, rollOut } from '#core/action.ts'
-import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
-import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { type AdvertSender, sendAtOnce } from '#parsers/arp/advert.ts'
-import { compareFiles } from '#parsers/log/rejection-errors.ts'
 import { showAdverts } from '../actions.ts'
 import {
   type AdvertFacts,
@@ -228,4 +235,13 @@ function adviseVrid(device: string): Action[] {
     rollOut,
     inspect('VRIDs in use', showAdverts(device)),
   ]
+}
+
+/**
+ * True if both hosts send at the same time: each sent two adverts after the other had begun.
+ * A single one may have crossed the first advert of a new MASTER.
+ */
+export function sendAtOnce(one: AdvertSender, other: AdvertSender): boolean {
+  const after = (sender: AdvertSender, begin: number) => sender.places.filter(place => place > begin).length
+  return after(one, other.places[0] ?? 0) >= 2 && after(other, one.places[0] ?? 0) >= 2
 }

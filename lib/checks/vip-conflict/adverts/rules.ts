@@ -1,4 +1,5 @@
-import { majorRisk, minorRisk, type Rules } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
+import { majorRisk, minorRisk } from '#core/rule-defaults.ts'
 
 /** VRRP adverts and their VRIDs. */
 export const advertRules = {

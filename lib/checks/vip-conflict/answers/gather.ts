@@ -1,18 +1,20 @@
 /** Finds the MACs of the directors and real servers, so that the check can name the hosts that respond for a VIP. */
 
+import { addressesOf, familyOf, isInSubnet, ownAddressesOf, parseAddress } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import type { Model } from '@lvs/host/keepalived-conf'
+import {
+  type Interface,
+  macsOf,
+  type Neighbour,
+  ownMacsOf,
+  readNeighbours,
+  readVirtualMac,
+} from '@lvs/host/network'
+import { valueIfOk } from '@lvs/host/probes'
+import { singlePing } from '@lvs/host/requests'
 import { withinSeconds } from '@lvs/plugin'
-import { addressesOf, familyOf, ownAddressesOf, parseAddress } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
-import { isInSubnet } from '#core/subnet.ts'
-import { readVirtualMac } from '#parsers/arp/mac.ts'
-import { macsOf } from '#parsers/arp/round.ts'
-import { type Interface, ownMacsOf } from '#parsers/host/interface.ts'
-import type { Neighbour } from '#parsers/host/neighbour.ts'
-import type { Model } from '#parsers/keepalived/model.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { singlePing } from '#probe/net/single-ping.ts'
-import { valueIfOk } from '#probe/outcome.ts'
+import { uniq } from 'es-toolkit/array'
 import { allVipsOf, type ConflictFacts, type HostFacts, type VipFacts, type VipPlace } from '../facts.ts'
 import type { RequestContext } from '../gather-context.ts'
 import type { KnownHostOption } from '../options.ts'
@@ -71,7 +73,7 @@ async function resolveGivenHosts(
     const host: KnownHost = { role, isGiven: true, ...option }
     if (option.address === undefined || parseAddress(option.address)) return [host]
     const found = await probes.resolve(option.address, undefined, withinSeconds(lookupSeconds, deadline))
-    const addresses = unique(valueIfOk(found) ?? []).filter(address => !vips.has(address))
+    const addresses = uniq(valueIfOk(found) ?? []).filter(address => !vips.has(address))
     return (addresses.length > 0 ? addresses : [undefined]).map(address => ({ ...host, address }))
   }
   const all = await Promise.all([
@@ -103,7 +105,7 @@ async function locateDirector(
   const learned = neighbours.flatMap(entry => (entry.address === address && entry.mac ? entry.device : []))
   const others = places.filter(place => place.running && !learned.includes(place.interface))
   const once: RequestContext = { ...context, options: { ...options, count: 1 } }
-  const asked = arping && familyOf(address) === 4 ? unique(others.map(place => place.interface)) : []
+  const asked = arping && familyOf(address) === 4 ? uniq(others.map(place => place.interface)) : []
   const replies = await Promise.all(
     asked.map(async device => {
       const place = { interface: device, running: true, held: false, onLoopback: false, dadFailed: false }
@@ -140,7 +142,7 @@ function listKnownHosts(
   const servers = new Set(model?.virtualServers.flatMap(({ realServers }) => addressesOf(realServers)))
   // If the options name both directors of a pair, the unicast peer is the other one.
   const directors = named.filter(({ role }) => role === 'director')
-  const others = unique(directors.flatMap(({ name, isThisHost }) => (isThisHost ? [] : name)))
+  const others = uniq(directors.flatMap(({ name, isThisHost }) => (isThisHost ? [] : name)))
   const isPair =
     others.length === 1 &&
     directors.some(({ isThisHost }) => isThisHost) &&

@@ -1,5 +1,5 @@
-import { inferredOutage, minorRisk, type Rules, unknownRuleDefaults } from '#core/rule.ts'
-import { declareValues } from '#core/values.ts'
+import { declareValues, type Rules } from '@lvs/host/findings'
+import { inferredOutage, minorRisk, unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 interface DuplicateValues {
   readonly address?: string

@@ -1,4 +1,5 @@
-import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
+import type { Rules } from '@lvs/host/findings'
+import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 
 /** The name of a case that a judge selects. */
 export const ifPackageUnavailable = 'if the package of the program was not available during the installation'

@@ -1,15 +1,22 @@
 /** Finds out on an agent whether a reboot restores all that the cluster needs from this host, for `what-if --reboot`. */
 
 import { deflateSync } from 'node:zlib'
-import { orderBy } from '@lvs/checks/core'
-import { failure, type Outcome, type Probes, success } from '@lvs/checks/probe'
+import {
+  addAddress,
+  type Boot,
+  type BootEffect,
+  type KnownBootInputs,
+  listWords,
+  ofKeepalived,
+  readBoot,
+  type Topic,
+  type Unread,
+  unknown,
+} from '@lvs/host/boot'
+import { orderBy } from '@lvs/host/data'
+import { failure, type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { Deadline, Gap } from '@lvs/plugin'
 import { gapLimit } from '@lvs/plugin/runner'
-import { addAddress, listWords } from '#parsers/boot/commands.ts'
-import { unknown } from '#parsers/boot/expand-word.ts'
-import { type Boot, type KnownBootInputs, ofKeepalived, readBoot } from '#probe/boot/boot.ts'
-import type { BootEffect } from '#probe/boot/effect.ts'
-import type { Topic, Unread } from '#probe/boot/files.ts'
 import { type BootAnswer, type BootFact, bootFormat, maxFacts } from '#wire/boot.ts'
 import { type BootFirewall, findMarks, readFilters } from './find/filter.ts'
 import { findAddresses, findGateways, findGueGap, findInterfaces, findVips } from './find/network.ts'

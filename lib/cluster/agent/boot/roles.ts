@@ -1,22 +1,20 @@
-import { fix, type Protocol } from '@lvs/checks/core'
-import type { ForwardedService } from '@lvs/checks/facts'
-import { lacksKeepalived, listExpected, listOtherServers } from '@lvs/checks/facts'
+import { type ForwardedService, lacksKeepalived, listExpected, listOtherServers } from '@lvs/checks/facts'
 import { directorOptions, realServerOptions } from '@lvs/checks/options'
-import { filesOf, type Interface, type Model } from '@lvs/checks/parsers'
+import type { Protocol } from '@lvs/host/addresses'
+import { type BootFileLine, listLines } from '@lvs/host/boot'
+import { fix } from '@lvs/host/findings'
 import {
   type ConfigLocation,
-  failure,
+  filesOf,
   locateByOptions,
-  type Outcome,
-  type Probes,
+  type Model,
   parseCompleteConfig,
-  readInterfaces,
   readLocated,
-  success,
-} from '@lvs/checks/probe'
+} from '@lvs/host/keepalived-conf'
+import { type Interface, readInterfaces } from '@lvs/host/network'
+import { failure, type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { splitWords } from '@lvs/plugin/text'
-import { type BootFileLine, listLines } from '#parsers/boot/lines.ts'
 import { findOwnCalls } from '../own-calls.ts'
 import { parseCall } from '../parse-call.ts'
 

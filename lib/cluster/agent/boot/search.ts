@@ -3,9 +3,7 @@
  * that the boot runs.
  */
 
-import type { Boot } from '#probe/boot/boot.ts'
-import type { BootEffect, Obstacle } from '#probe/boot/effect.ts'
-import type { Topic } from '#probe/boot/files.ts'
+import type { Boot, BootEffect, Obstacle, Topic } from '@lvs/host/boot'
 import type { BootOutcome, BootRequirement } from '#wire/boot.ts'
 
 /** Whether a boot restores an item, and the kinds of files that could change this result if they were readable. */

@@ -4,7 +4,7 @@
  */
 
 import { resolve } from 'node:path'
-import { addressesOf, fix, inspect, isLoopbackAddress, networkOf, vipsOf } from '@lvs/checks/core'
+import { listEntrances, listProxiedPorts, listWithoutDefault } from '@lvs/balancers/proxy'
 import {
   compare,
   type DirectorSetup,
@@ -19,45 +19,34 @@ import {
   trackIpvsEntries,
 } from '@lvs/checks/facts'
 import { type DirectorOptions, directorOptions } from '@lvs/checks/options'
+import { version } from '@lvs/checks/runtime'
+import { addressesOf, isLoopbackAddress, networkOf, vipsOf } from '@lvs/host/addresses'
+import { undefinedIfEmpty } from '@lvs/host/data'
+import { readHostName } from '@lvs/host/files'
+import { fix, inspect } from '@lvs/host/findings'
+import { toVirtualServer } from '@lvs/host/ipvs'
+import { findKeepalived, startsAtBoot } from '@lvs/host/keepalived'
 import {
   type ConfigFiles,
+  type ConfigLocation,
   type DescribedModel,
   filesOf,
-  listVipsWithoutVrrp,
-  type OtherServer,
-  type ReadConfig,
-  toVirtualServer,
-} from '@lvs/checks/parsers'
-import {
-  type ConfigLocation,
-  failure,
-  findKeepalived,
   findKeepalivedOf,
   findManager,
-  forFirstReading,
+  listVipsWithoutVrrp,
   locateByOptions,
-  type Outcome,
-  openStored,
-  type Probes,
+  type OtherServer,
   parseCompleteConfig,
-  readDevices,
-  readHostName,
-  readLocalAddresses,
+  type ReadConfig,
   readLocated,
-  readSockets,
-  type StateFileProbes,
-  startsAtBoot,
-  success,
-  valueIfOk,
-} from '@lvs/checks/probe'
-import { version } from '@lvs/checks/runtime'
+} from '@lvs/host/keepalived-conf'
+import { readDevices, readLocalAddresses, readSockets } from '@lvs/host/network'
+import { failure, forFirstReading, type Outcome, type Probes, success, valueIfOk } from '@lvs/host/probes'
+import { openStored, type StateFileProbes } from '@lvs/host/state'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord, splitWords } from '@lvs/plugin/text'
-import { listWithoutDefault } from '#balancers/proxy/defaults.ts'
-import { listEntrances, listProxiedPorts } from '#balancers/proxy/entrances.ts'
-import { undefinedIfEmpty } from '#core/lists.ts'
-import { clusterFiles } from '#probe/stored-files.ts'
 import { maxListed } from '#wire/description/list-limits.ts'
+import { clusterFiles } from '#wire/stored-files.ts'
 import { parseCall } from '../parse-call.ts'
 import type { DescriptionInput } from './write-self.ts'
 

@@ -1,7 +1,8 @@
-import { type Action, orderBy } from '@lvs/checks/core'
-import { type Config, type ConfigRule, conceal, linesOf } from '@lvs/checks/parsers'
-import { success } from '@lvs/checks/probe'
-import { allowForUnknownFiles, lintInterfaces, configRules as rules, stateOf } from '@lvs/checks/rules'
+import { allowForUnknownFiles, configRules, lintInterfaces, stateOf } from '@lvs/checks/rules'
+import { orderBy } from '@lvs/host/data'
+import type { Action } from '@lvs/host/findings'
+import { type Config, type ConfigRule, conceal, linesOf } from '@lvs/host/keepalived-conf'
+import { success } from '@lvs/host/probes'
 import { severity } from '@lvs/plugin'
 import { formatPhrase, shorten } from '@lvs/plugin/text'
 import type { Mistake } from '#wire/description/description.ts'
@@ -25,7 +26,7 @@ export function listMistakes(
   }))
   const found = [...allowForUnknownFiles(config, isCopy).diagnostics, ...ofHost].map(diagnostic => ({
     ...diagnostic,
-    isFatal: (rules[diagnostic.rule] as ConfigRule).isFatal === true || diagnostic.isFatal === true,
+    isFatal: (configRules[diagnostic.rule] as ConfigRule).isFatal === true || diagnostic.isFatal === true,
   }))
   const lines = linesOf([config], found)
   return found

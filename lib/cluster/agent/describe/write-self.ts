@@ -1,8 +1,9 @@
-import { type KnownFiles, type OtherServer, readFiles, toModel } from '@lvs/checks/parsers'
-import { type Outcome, success } from '@lvs/checks/probe'
-import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
-import { makeOutline } from '#simulation/reload/make-outline.ts'
+import { toModel } from '@lvs/host/ipvs'
+import { type KnownFiles, type OtherServer, readFiles } from '@lvs/host/keepalived-conf'
+import { type Outcome, success } from '@lvs/host/probes'
 import type { OwnDescription } from '#wire/description/description.ts'
+import { makeOutline } from '#wire/description/make-outline.ts'
+import { withoutSecrets } from '#wire/description/without-secrets.ts'
 import { writeDescription } from '#wire/description/write.ts'
 import { listMistakes } from './mistakes.ts'
 

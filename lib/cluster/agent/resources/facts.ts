@@ -1,8 +1,8 @@
-import type { ResourceError } from '@lvs/checks/balancers'
-import type { ProblemSubjects } from '@lvs/checks/core'
-import type { CounterRise } from '@lvs/checks/probe'
-import type { ListenQueue } from '#parsers/host/resources.ts'
-import type { PortUse, ResourceUse, TightDisk } from '#probe/resources.ts'
+import type { ResourceError } from '@lvs/balancers/proxy'
+import type { ProblemSubjects } from '@lvs/host/findings'
+import type { CounterRise } from '@lvs/host/network'
+import type { PortUse, ResourceUse, TightDisk } from './measure.ts'
+import type { ListenQueue } from './parse.ts'
 
 /** From this share of a limit, a resource counts as nearly exhausted. */
 export const nearShare: number = 0.9

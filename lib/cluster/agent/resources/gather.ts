@@ -4,37 +4,31 @@
  */
 
 import { basename } from 'node:path'
+import { balancers } from '@lvs/balancers/pools'
 import {
-  balancers,
   type FoundProxy,
   findProxies,
   formatReload,
   type ProxyResources,
-  presentSeconds,
   type ResourceError,
   recentMs,
-} from '@lvs/checks/balancers'
-import { orderBy, sumOf } from '@lvs/checks/core'
+} from '@lvs/balancers/proxy'
 import {
   aboutTargets,
   type ForwardedService,
-  type LocalRealServerFacts as LocalFacts,
+  isOfDirector,
+  type LocalServerFacts as LocalFacts,
   readOpenFiles,
 } from '@lvs/checks/facts'
-import { formats } from '@lvs/checks/parsers'
-import {
-  type CounterRise,
-  findRises,
-  type Probes,
-  readKernelCounters,
-  readProgramOutput,
-  readTextOrEmpty,
-  readUnitLog,
-  restrictProbes,
-  valueIfOk,
-} from '@lvs/checks/probe'
+import { orderBy } from '@lvs/host/data'
+import { readTextOrEmpty } from '@lvs/host/files'
+import { readUnitLog } from '@lvs/host/log'
+import { type CounterRise, findRises, presentSeconds, readKernelCounters } from '@lvs/host/network'
+import { formats, type Probes, readProgramOutput, restrictProbes, valueIfOk } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { parseListenQueues } from '#parsers/host/resources.ts'
+import { sumBy } from 'es-toolkit/math'
+import type { Context } from '../run-check.ts'
+import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
 import {
   type ControlGroupUse,
   countSockets,
@@ -43,9 +37,8 @@ import {
   findTightDisks,
   type ResourceUse,
   readGroupUse,
-} from '#probe/resources.ts'
-import type { Context } from '../run-check.ts'
-import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
+} from './measure.ts'
+import { parseListenQueues } from './parse.ts'
 
 /** Milliseconds for which a rise of a counter counts. */
 const keptMs: number = 300_000
@@ -111,7 +104,7 @@ async function gatherProgram(
   const { name, unit, pid, targets, proxy } = serving
   const needs: ProxyResources | undefined = proxy?.config.ok ? proxy.config.value.resources : undefined
   // The files of a proxy show what it needs. But a real server usually runs the application too.
-  const isKnown: boolean = proxy !== undefined && checks.some(({ ownVips }) => ownVips !== undefined)
+  const isKnown: boolean = proxy !== undefined && checks.some(isOfDirector)
   const disks: UsedDisk[] = isKnown && needs === undefined ? [] : await findDisks(pid, needs, context)
   const logged = proxy ? await askProxyLog(proxy, context) : await askJournal(unit, disks, context)
   const isSeen: boolean = checks.some(({ path }) => path?.files !== undefined)
@@ -197,7 +190,7 @@ async function countConnections(
   const [logs = 0, ...all] = await Promise.all(
     [proxy.family.pid, ...workers].map(async pid => (await readOpenFiles(pid, probes))?.open ?? 0),
   )
-  return { used: sumOf(all, open => Math.min(ofWorker, Math.max(0, open - logs))), limit }
+  return { used: sumBy(all, open => Math.min(ofWorker, Math.max(0, open - logs))), limit }
 }
 
 async function findFileLimit(proxy: FoundProxy, { probes }: Context): Promise<ProgramShortages['files']> {
@@ -297,7 +290,7 @@ async function findOverflow(
   const { own = [], others = [] } = Object.groupBy(parseListenQueues(valueIfOk(output) ?? ''), queue =>
     ports.includes(queue.port) ? 'own' : 'others',
   )
-  const dropped: number = sumOf(own, each => each.dropped)
+  const dropped: number = sumBy(own, each => each.dropped)
   const [worst] = own.toSorted(orderBy(each => -each.dropped))
   if (worst === undefined || dropped < rise.by / 2 || others.some(other => other.waiting > other.backlog))
     return undefined

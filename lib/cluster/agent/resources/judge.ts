@@ -1,22 +1,22 @@
-import { raiseFileLimit, setSysctls } from '@lvs/checks/advice'
-import { presentSeconds } from '@lvs/checks/balancers'
+import { raiseFileLimit, setSysctls } from '@lvs/checks/rules'
+import { orderBy } from '@lvs/host/data'
 import {
   type Action,
   fix,
   inspect,
-  orderBy,
   orElse,
   type ProblemSubjects,
   repeatFor,
   runCommand,
   thisHost,
   untilReboot,
-} from '@lvs/checks/core'
+} from '@lvs/host/findings'
+import { presentSeconds } from '@lvs/host/network'
 import { state } from '@lvs/plugin'
 import { count, formatCount, quoteWord, say, shorten } from '@lvs/plugin/text'
-import { describeWindow } from '#balancers/traffic/sentences.ts'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
+import { describeWindow } from '#rules/traffic-sentences.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
 
 /** Returns the fields that the findings of all these rules share. `isReached`: the limit is reached, not only near. */

@@ -3,8 +3,9 @@
  * The monitoring host compares them between hosts and between runs.
  */
 
+import { listTableSettings } from '@lvs/balancers/ipvs'
+import { balancers, splitAddress } from '@lvs/balancers/pools'
 import {
-  balancers,
   type FoundProxy,
   findEdit,
   findProxies,
@@ -13,32 +14,26 @@ import {
   maxNeeds,
   ProxyFiles,
   readConfig,
-  splitAddress,
-} from '@lvs/checks/balancers'
-import { limits, parseAddress, rulesFiles, type Setting, unique } from '@lvs/checks/core'
+} from '@lvs/balancers/proxy'
 import { type DirectorFacts, type DriftFacts, findLoaded, listLoads } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
-import { filesOf, parseTimeouts } from '@lvs/checks/parsers'
-import {
-  locateByOptions,
-  type Outcome,
-  parseTextFile,
-  processOf,
-  readLocated,
-  readProcess,
-  readShared,
-  valueIfOk,
-} from '@lvs/checks/probe'
+import { parseAddress } from '@lvs/host/addresses'
+import { limits, type Setting, undefinedIfEmpty } from '@lvs/host/data'
+import { parseTextFile } from '@lvs/host/files'
+import { parseTimeouts } from '@lvs/host/ipvs'
+import { processOf } from '@lvs/host/keepalived'
+import { filesOf, locateByOptions, readLocated } from '@lvs/host/keepalived-conf'
+import { type Outcome, readShared, valueIfOk } from '@lvs/host/probes'
+import { readProcess, rulesFiles } from '@lvs/host/system'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
-import { listTableSettings } from '#balancers/ipvs/settings.ts'
-import { joinLists, undefinedIfEmpty } from '#core/lists.ts'
-import { markTime } from '#core/setting-values.ts'
-import { listKeepalivedSettings } from '#parsers/settings/keepalived.ts'
-import { parseLimitSettings } from '#parsers/settings/limits.ts'
+import { uniq } from 'es-toolkit/array'
 import type { SettingsSection } from '#wire/settings/schema.ts'
+import { markTime } from '#wire/settings/values.ts'
 import { readComplete } from '../describe/describe-self.ts'
 import { type CheckRun, factsOf, listRealServerFacts } from '../run-check.ts'
 import { gatherNetwork } from './network.ts'
+import { listKeepalivedSettings } from './parse/keepalived.ts'
+import { parseLimitSettings } from './parse/limits.ts'
 import type { ProbeRecorder } from './probe-recorder.ts'
 import { listTestedAddresses, sumScripts } from './scripts.ts'
 import {
@@ -296,7 +291,7 @@ async function gatherStopped(
     if (!config.ok) return []
     return [{ ...describeConfig(nameProxy(name, proxy.process, paths), config), isStopped: true }]
   })
-  return joinLists(all)
+  return Promise.all(all).then(lists => lists.flat())
 }
 
 /**
@@ -310,7 +305,7 @@ async function describeNeeds({ needs }: LocatedConfig, { probes }: SettingsConte
     const value: string = about.ok ? markTime(about.value.modified) : 'missing'
     return [{ name: `time of ${path}`, value, isOwn: true, isOptional: true }]
   })
-  return joinLists(all)
+  return Promise.all(all).then(lists => lists.flat())
 }
 
 const resolveSeconds: number = 1
@@ -330,10 +325,10 @@ async function resolveNames(
   const all = names.slice(0, limits.askedBackEnds).map(async (name): Promise<Setting[]> => {
     const found = await probes.resolve(name, undefined, soon)
     if (!found.ok && soon.signal.aborted) return []
-    const value: string = found.ok ? unique(found.value).sort().join(' ') : 'none'
+    const value: string = found.ok ? uniq(found.value).sort().join(' ') : 'none'
     return [{ name: `address of ${name}`, value, isOptional: true }]
   })
-  return joinLists(all)
+  return Promise.all(all).then(lists => lists.flat())
 }
 
 /** Returns the version of the installed binary. The binary only runs again after its file has changed. */

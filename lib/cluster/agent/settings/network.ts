@@ -1,21 +1,23 @@
 /** Collects the network settings of this host: firewall, links, addresses, sysctls, routes and listeners. */
 
-import { networkOf, type Setting, unique } from '@lvs/checks/core'
 import { explainUnread } from '@lvs/checks/facts'
-import { type Fields, formats, objectsIn, parseObjects, textIn, textsIn } from '@lvs/checks/parsers'
+import { networkOf } from '@lvs/host/addresses'
+import { type Fields, objectsIn, parseObjects, type Setting, textIn, textsIn } from '@lvs/host/data'
+import { queryInterfaces, queryIp, readSockets } from '@lvs/host/network'
 import {
   type Failure,
   failure,
-  queryInterfaces,
-  queryIp,
+  formats,
   readKernelFileStart,
   readProgramOutput,
-  readSockets,
   valueIfOk,
-} from '@lvs/checks/probe'
+} from '@lvs/host/probes'
 import { formatCount } from '@lvs/plugin/text'
-import { clusterLimits } from '#core/limits.ts'
-import { listFilterSettings } from '#parsers/settings/filter.ts'
+import { uniq } from 'es-toolkit/array'
+import { clusterLimits } from '#wire/limits.ts'
+import type { SettingsSection } from '#wire/settings/schema.ts'
+import type { Context } from '../run-check.ts'
+import { listFilterSettings } from './parse/filter.ts'
 import {
   listAddressSettings,
   listLinkSettings,
@@ -24,9 +26,7 @@ import {
   parseRouteSettings,
   parseRuleSettings,
   transientInterface,
-} from '#parsers/settings/network.ts'
-import type { SettingsSection } from '#wire/settings/schema.ts'
-import type { Context } from '../run-check.ts'
+} from './parse/network.ts'
 import type { ProbeRecorder } from './probe-recorder.ts'
 import { makeSection } from './section.ts'
 
@@ -97,7 +97,7 @@ function listNetworks(links: readonly Fields[]): string[] {
     .flatMap(
       ({ local, prefixlen, scope }) => (scope === 'global' && networkOf(`${local}`, Number(prefixlen))) || [],
     )
-  return unique(all).slice(0, maxNetworks)
+  return uniq(all).slice(0, maxNetworks)
 }
 
 /** The sysctls that the kernel derives from the size of its memory. They differ between hosts that nobody has tuned. */

@@ -1,6 +1,7 @@
 /** Records what the checks of a host read, so that the agent can collect the settings without reading anything twice. */
 
-import type { CommandOutcome, FirewallSnapshot, Outcome, Probes } from '@lvs/checks/probe'
+import type { FirewallSnapshot } from '@lvs/host/firewall'
+import type { CommandOutcome, Outcome, Probes } from '@lvs/host/probes'
 import { stateDirectoryGap } from '@lvs/plugin/runner'
 
 /** The commands whose output is reused. */

@@ -1,11 +1,14 @@
 /** Reads the scripts of keepalived: one checksum over them and the files that they may load, and the addresses that they name. */
 
 import { dirname, join } from 'node:path'
-import { checksum, checksumOfSecret, parseAddress, unique } from '@lvs/checks/core'
-import type { Script } from '@lvs/checks/parsers'
-import { listNames, type Probes, searchProgram } from '@lvs/checks/probe'
-import { clusterLimits } from '#core/limits.ts'
-import { joinLists } from '#core/lists.ts'
+import { parseAddress } from '@lvs/host/addresses'
+import { checksum, checksumOfSecret } from '@lvs/host/data'
+import { listNames } from '@lvs/host/files'
+import { searchProgram } from '@lvs/host/keepalived'
+import type { Script } from '@lvs/host/keepalived-conf'
+import type { Probes } from '@lvs/host/probes'
+import { uniq } from 'es-toolkit/array'
+import { clusterLimits } from '#wire/limits.ts'
 
 type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | 'helper'>
 
@@ -32,7 +35,7 @@ export async function sumScripts(
   probes: FileProbes,
 ): Promise<number | undefined> {
   const programs: string[] = await Promise.all(
-    unique(scripts.map(({ words: [program = ''] }) => program))
+    uniq(scripts.map(({ words: [program = ''] }) => program))
       .filter(each => !each.startsWith('<'))
       .map(async each =>
         each.includes('/') ? each : ((await searchProgram(each, probes.describeFile))?.path ?? each),
@@ -80,14 +83,14 @@ export async function sumScripts(
 /** Lists the IP addresses in the commands of vrrp_script, and in the scripts that they run. */
 export async function listTestedAddresses(scripts: readonly Script[], probes: FileProbes): Promise<string[]> {
   const words: string[] = scripts.flatMap(({ keyword, words }) => (keyword === 'script' ? words : []))
-  const texts = unique(words).map(async word => {
+  const texts = uniq(words).map(async word => {
     const about = word.startsWith('/') ? await probes.describeFile(word) : undefined
     const isTrusted = about?.ok && !(probes.helper && about.value.changeable.length > 0)
     const isScript = isTrusted && (about.value.firstLine?.startsWith('#!') || word.endsWith('.sh'))
     const content = isScript ? await probes.readFile(word, maxBytes) : undefined
     return (content?.ok ? content.value.toString().replace(/^[ \t]*#.*/gm, '') : word).match(address) ?? []
   })
-  return unique((await joinLists(texts)).flatMap(each => parseAddress(each)?.text ?? [])).slice(
+  return uniq((await Promise.all(texts)).flat().flatMap(each => parseAddress(each)?.text ?? [])).slice(
     0,
     clusterLimits.testedAddresses,
   )
@@ -104,7 +107,7 @@ async function listUsed(path: string, text: string, probes: FileProbes): Promise
     const names = await listNames(directory, 10 * maxFiles, probes)
     return names.filter(name => words.has(name)).map(name => join(directory, name))
   })
-  return [...listPaths(commands), ...(await joinLists(near))]
+  return [...listPaths(commands), ...(await Promise.all(near)).flat()]
 }
 
 function listPaths(text: string): string[] {

@@ -1,13 +1,14 @@
 /** Builds the sections of settings that an agent sends. A section is one source, such as keepalived.conf or the routes. */
 
-import { checksum, type Setting, type SettingKind } from '@lvs/checks/core'
-import { type Failure, openStored, type StoredFile } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
+import { checksum, type Setting, type SettingKind } from '@lvs/host/data'
+import type { Failure } from '@lvs/host/probes'
+import { openStored, type StoredFile } from '@lvs/host/state'
 import { formatCount, formatSize, shorten } from '@lvs/plugin/text'
-import { clusterLimits } from '#core/limits.ts'
-import { clusterFiles } from '#probe/stored-files.ts'
+import { clusterLimits } from '#wire/limits.ts'
 import { packSettings } from '#wire/settings/pack.ts'
 import type { SettingsSection } from '#wire/settings/schema.ts'
+import { clusterFiles } from '#wire/stored-files.ts'
 import type { Context } from '../run-check.ts'
 
 export interface SettingsContext extends Context {

@@ -3,12 +3,12 @@
  * Names and paths come from the files of a director, so they are untrusted.
  */
 
-import { matchesName, type WebsitePage } from '@lvs/checks/balancers'
-import { groupAlike, unique, uniqueBy } from '@lvs/checks/core'
-import type { Site, SiteWebsite } from '@lvs/objects/site'
-import { toSiteKey } from '@lvs/objects/site'
+import { matchesName, type WebsitePage } from '@lvs/balancers/pools'
+import { groupAlike, uniqueBy } from '@lvs/host/data'
+import { type Site, type SiteWebsite, toSiteKey } from '@lvs/objects/site'
 import { hidePath } from '@lvs/plugin/text'
-import { clusterLimits } from '#core/limits.ts'
+import { uniq } from 'es-toolkit/array'
+import { clusterLimits } from '#wire/limits.ts'
 import { identifyVisit } from '#wire/website-answers.ts'
 import type { SkippedWebsite, WebsiteRequest, Websites } from '#wire/websites.ts'
 import { findPool, findWebsite, type OfferedWebsite, type WebPort } from './ports.ts'
@@ -89,7 +89,7 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   return {
     planned: planned.slice(0, clusterLimits.visits),
     missing: dropRepeated(missing.flatMap(planPages)),
-    ofServices: unique(ports.flatMap(({ usual }) => usual?.name ?? [])),
+    ofServices: uniq(ports.flatMap(({ usual }) => usual?.name ?? [])),
     skipped: uniqueBy(skipped, ({ name }) => name).slice(0, clusterLimits.visits),
     unreached: [...withTls].flatMap(({ service, standbys }) =>
       standbys.flatMap(({ name, obstacle }) =>

@@ -1,16 +1,17 @@
-import { hasServer, matchesName, type Website, type WebsiteAccess } from '@lvs/checks/balancers'
-import { namesOf, parseEndpoint, unique } from '@lvs/checks/core'
-import type { CheckCall } from '@lvs/objects/plan'
-import { findHostName } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { toSiteKey } from '@lvs/objects/site'
+import { hasServer, matchesName, type Website, type WebsiteAccess } from '@lvs/balancers/pools'
+import { parseEndpoint } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
+import { type CheckCall, findHostName } from '@lvs/objects/plan'
+import { type Site, toSiteKey } from '@lvs/objects/site'
+import { uniq } from 'es-toolkit/array'
 import type { UntimedSnapshot } from '#agent/run-check.ts'
+import { AddressIndex, groupRequests } from '#load/plan/address-index.ts'
+import type { ClusterPlan } from '#load/plan/cluster-plan.ts'
+import { indexCalls } from '#load/plan/plan-layout.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { AddressIndex, groupRequests } from '#site/plan/address-index.ts'
-import type { ClusterPlan } from '#site/plan/cluster-plan.ts'
-import { indexCalls } from '#site/plan/plan-layout.ts'
-import type { HostView, SentProblem } from '#wire/answer.ts'
+import type { HostView } from '#wire/answer.ts'
 import type { SentProgram } from '#wire/program.ts'
+import type { SentProblem } from '#wire/report.ts'
 
 /** A port of a VIP that may have websites, with all that a run has learnt about it. */
 export interface WebPort {
@@ -61,7 +62,7 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: ClusterPlan, site:
   const index = new AddressIndex(layout)
   const requests = groupRequests(gathered, index)
   const proxied: string[] = views.flatMap(({ services = [] }) => services.map(({ key }) => key))
-  return unique([...calls.keys(), ...proxied]).flatMap((service): WebPort | [] => {
+  return uniq([...calls.keys(), ...proxied]).flatMap((service): WebPort | [] => {
     const { host: vip = '', port } = parseEndpoint(service.replace(/^TCP /, '')) ?? {}
     // An agent must not choose the target of a request.
     if (!service.startsWith('TCP ') || port === undefined || !index.isVip(vip)) return []

@@ -3,28 +3,26 @@
  * So the cost of a run hardly depends on the number of websites.
  */
 
-import { formatEndpoint, orderBy } from '@lvs/checks/core'
+import { formatEndpoint } from '@lvs/host/addresses'
+import { orderBy } from '@lvs/host/data'
+import { type Failure, failure, type Outcome, success } from '@lvs/host/probes'
 import {
   type ConnectionFacts,
-  type Failure,
-  failure,
   findEarliestExpiry,
   type HttpReply,
-  type Outcome,
-  success,
   type Target,
   type TlsFacts,
-} from '@lvs/checks/probe'
+} from '@lvs/host/requests'
 import { withinSeconds } from '@lvs/plugin'
 import { AbortableSignal, limitWaiting } from '@lvs/plugin/runner'
 import { clean, shorten } from '@lvs/plugin/text'
+import { runInTurns } from '#agent/concurrency.ts'
 import { type Context, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
-import { clusterLimits } from '#core/limits.ts'
-import { runInTurns } from '#probe/concurrency.ts'
-import { clusterFiles } from '#probe/stored-files.ts'
-import { isService } from '#site/options/options.ts'
-import type { ClusterPlan } from '#site/plan/cluster-plan.ts'
+import { isService } from '#load/options/options.ts'
+import type { ClusterPlan } from '#load/plan/cluster-plan.ts'
 import { unpackHandover } from '#wire/handover-content.ts'
+import { clusterLimits } from '#wire/limits.ts'
+import { clusterFiles } from '#wire/stored-files.ts'
 import {
   acceptCertificate,
   findCertificateLoss,

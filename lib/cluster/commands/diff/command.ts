@@ -1,12 +1,15 @@
-import { findNamed, fix, groupAlike, type NonEmpty, namesOf, orderBy, unique } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
+import { findNamed, groupAlike, type NonEmpty, namesOf, orderBy } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
 import { UserError } from '@lvs/objects/site'
 import { exitCodes } from '@lvs/plugin'
 import { containsFlag, type Result, renderFacts } from '@lvs/plugin/runner'
 import { advise, clean, count, joinWords, quote } from '@lvs/plugin/text'
-import { makeResult, parseCommand, reportUnknown } from '#core/command.ts'
-import { listAllHosts } from '#core/lists.ts'
-import { formatTime } from '#core/time.ts'
+import { uniq } from 'es-toolkit/array'
+import { makeResult, parseCommand, reportUnknown } from '#load/options/command.ts'
+import { type ClusterOptions, defaultClusterOptions } from '#load/options/options.ts'
+import { expandWords } from '#load/options/positional-arguments.ts'
+import { joinMoment } from '#load/options/time-option.ts'
 import { type Cluster, makeCluster } from '#model/cluster.ts'
 import { hostsOf } from '#model/problem.ts'
 import { joinHosts } from '#model/settings/changes.ts'
@@ -18,9 +21,8 @@ import {
   formatSection,
   publishDifference,
 } from '#model/settings/sentences.ts'
-import { type ClusterOptions, defaultClusterOptions } from '#site/options/options.ts'
-import { expandWords } from '#site/options/positional-arguments.ts'
-import { joinMoment } from '#site/options/time-option.ts'
+import { formatTime } from '#model/time.ts'
+import { listAllHosts } from '#wire/all-hosts.ts'
 import { formatRefusal, loadSnapshots } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { listSiteFiles } from '../status/site-files.ts'
@@ -70,7 +72,7 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
       : (since ?? earlier)
         ? listHosts(cluster)
         : directors
-    const hosts: string[] = unique(named.length > 0 ? named : usual)
+    const hosts: string[] = uniq(named.length > 0 ? named : usual)
     const ofDisk: Diff[] = hosts.map(host => compareWithDisk(host, cluster))
     if (earlier !== undefined) {
       const old: Cluster | undefined = findNamed(earlier, cluster.name)

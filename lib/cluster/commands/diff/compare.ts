@@ -1,10 +1,10 @@
 /** The comparisons that `lvs-checks diff` prints. */
 
-import { findNamed } from '@lvs/checks/core'
-import { formatTime } from '#core/time.ts'
+import { findNamed } from '@lvs/host/data'
 import type { Cluster } from '#model/cluster.ts'
 import { sumChanges } from '#model/settings/changes.ts'
 import type { SettingsComparison } from '#model/settings/settings.ts'
+import { formatTime } from '#model/time.ts'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 
 export interface Diff extends SettingsComparison {

@@ -11,9 +11,9 @@ import {
   withDefault,
 } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
-import { directorsOptions, familyOptions } from '#site/options/directors-options.ts'
-import { statusOptions } from '#site/options/options.ts'
-import { moment } from '#site/options/time-option.ts'
+import { directorsOptions, familyOptions } from '#load/options/directors-options.ts'
+import { statusOptions } from '#load/options/options.ts'
+import { moment } from '#load/options/time-option.ts'
 import { renderUsage } from '../help/usage.ts'
 
 /** The value of --since: a time or an age. It parses to a function of the snapshot's time, to which the value is relative. */

@@ -1,6 +1,6 @@
 import type { Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import { makeResult, reportUnknown } from '#core/command.ts'
+import { makeResult, reportUnknown } from '#load/options/command.ts'
 import { type Manual, readManual } from './manual.ts'
 
 /** The names that our hints use for single sections. */

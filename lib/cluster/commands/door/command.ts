@@ -6,6 +6,8 @@
 import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { hasSystemd, nameHelper } from '@lvs/checks/runtime'
+import { explainSystemError, type Probes, pause, readOutput } from '@lvs/host/probes'
 import {
   helperDirectory,
   helperService,
@@ -13,18 +15,16 @@ import {
   helperWorkerStateDirectory,
   helperWorkerUser,
   locateHelper,
-  unique,
-} from '@lvs/checks/core'
-import { explainSystemError, type Probes, pause, readOutput } from '@lvs/checks/probe'
-import { hasSystemd, nameHelper } from '@lvs/checks/runtime'
+} from '@lvs/host/system'
 import { type Deadline, type OptionValues, remaining, type Signal, withinSeconds } from '@lvs/plugin'
 import { containsFlag, type Result, renderLine, startDeadline } from '@lvs/plugin/runner'
 import { clean, quote, quoteWords } from '@lvs/plugin/text'
-import { makeResult, parseCommand } from '#core/command.ts'
-import { runsAsRoot } from '#core/user.ts'
+import { uniq } from 'es-toolkit/array'
+import { makeResult, parseCommand } from '#load/options/command.ts'
 import { askProgram } from '../ask-program.ts'
 import { type AgentAccount, findAccount } from '../permissions/account.ts'
 import type { AllowedChecks } from '../ssh/allowed.ts'
+import { runsAsRoot } from '../user.ts'
 import { doorHelp, doorOptions } from './options.ts'
 import { findNeeds, type Rights, readRights, renderRights } from './rights.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from './state.ts'
@@ -162,10 +162,10 @@ async function saveRights(
   if (needed === undefined)
     throw new RangeError(`cannot read ~${account.name}/.ssh/authorized_keys, so no option is removed`)
   const pruned: string[] = unwanted.filter(each => !needed.includes(each))
-  const manual: string[] = unique([...known.manual, ...(prune ? [] : allow)]).filter(
+  const manual: string[] = uniq([...known.manual, ...(prune ? [] : allow)]).filter(
     each => !revoke.includes(each),
   )
-  const automatic: string[] = unique([...known.automatic, ...allow]).filter(
+  const automatic: string[] = uniq([...known.automatic, ...allow]).filter(
     each => ![...manual, ...revoke, ...pruned].includes(each),
   )
   const settings: string = `${helperSettings}/${nameHelper(account)}`

@@ -1,12 +1,13 @@
 /** The further options that the privileged helper allows, and which of them its callers still need. */
 
 import { existsSync, readFileSync } from 'node:fs'
-import { helperSettings } from '@lvs/checks/core'
-import { type Probes, readTextFile } from '@lvs/checks/probe'
+import { readTextFile } from '@lvs/host/files'
+import type { Probes } from '@lvs/host/probes'
+import { helperSettings } from '@lvs/host/system'
 import type { Deadline } from '@lvs/plugin'
 import { splitWords } from '@lvs/plugin/text'
 import { listCommandCalls, readNrpe } from '#agent/nrpe-calls.ts'
-import { parseCommand } from '#core/command.ts'
+import { parseCommand } from '#load/options/command.ts'
 import { askProgram } from '../ask-program.ts'
 import { type AllowedChecks, tryAgentCall } from '../ssh/allowed.ts'
 import { sshCommandOptions } from '../ssh/options.ts'

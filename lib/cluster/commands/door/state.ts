@@ -1,7 +1,7 @@
 /** Inspects the state of the privileged helper on this host. */
 import { existsSync, readFileSync } from 'node:fs'
-import type { Outcome } from '@lvs/checks/probe'
 import { hasSystemd, requestHelperOnce } from '@lvs/checks/runtime'
+import type { Outcome } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'

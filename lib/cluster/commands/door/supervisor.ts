@@ -12,7 +12,7 @@ import {
   helperWorkerStateDirectory,
   locateHelper,
   progress,
-} from '@lvs/checks/core'
+} from '@lvs/host/system'
 import { findChangeable } from './ownership.ts'
 import { environment, listSetprivArguments, serveWorkerRequests } from './worker-requests.ts'
 

@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { helperDirectory, helperWorkerStateDirectory } from '@lvs/checks/core'
+import { helperDirectory, helperWorkerStateDirectory } from '@lvs/host/system'
 
 export const unitFile: string = '/etc/systemd/system/lvs-checks-door@.service'
 

@@ -6,7 +6,7 @@
 import { execFile } from 'node:child_process'
 import { closeSync, constants, existsSync, fstatSync, openSync, readlinkSync, statSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
-import { helperWorkerUser } from '@lvs/checks/core'
+import { helperWorkerUser } from '@lvs/host/system'
 import { findRights, shortCommandPattern } from './fixed-commands.ts'
 import { findChangeable } from './ownership.ts'
 

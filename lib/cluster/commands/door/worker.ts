@@ -3,45 +3,35 @@
 import { readSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import {
-  type Action,
-  findOutputLimit,
-  fix,
-  helperRefusal,
-  helperSettings,
-  limits,
-  progress,
-  unique,
-} from '@lvs/checks/core'
-import type { ConfigFiles } from '@lvs/checks/parsers'
+  type CheckEnvironment,
+  type HelperRequest,
+  identifyNetwork,
+  readAllowed,
+  spareSeconds,
+} from '@lvs/checks/runtime'
+import { findOutputLimit, limits } from '@lvs/host/data'
+import { describeFile, enableLinkGuard, explainForeignLink, followLinksOfRoot } from '@lvs/host/files'
+import { type Action, fix } from '@lvs/host/findings'
+import type { ConfigFileOrigin, ConfigFiles } from '@lvs/host/keepalived-conf'
 import {
   type CommandOutcome,
-  type ConfigFileOrigin,
-  describeFile,
-  enableLinkGuard,
   explainChangeable,
-  explainForeignLink,
   explainSystemError,
   explainTimeout,
   type Failure,
   failure,
-  followLinksOfRoot,
   limitTime,
   locateProgram,
+  makePing,
   type Outcome,
   type Probes,
   success,
-} from '@lvs/checks/probe'
-import {
-  type CheckEnvironment,
-  type HelperRequest,
-  identifyNetwork,
-  makePing,
-  readAllowed,
-  spareSeconds,
-} from '@lvs/checks/runtime'
+} from '@lvs/host/probes'
+import { helperRefusal, helperSettings, progress } from '@lvs/host/system'
 import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
 import { clean, formatSize, quote, quoteWord, shorten } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { type AllowedChecks, authorizeCall } from '../ssh/allowed.ts'
 import { findRights } from './fixed-commands.ts'
 import type { SupervisorReply } from './worker-requests.ts'
@@ -202,7 +192,7 @@ function listFilesThatRootMustOwn(
   owner: ConfigFileOrigin | undefined,
 ): string[] {
   if (owner === 'another host' && includes.size === 0) return []
-  return unique(
+  return uniq(
     [...main, ...[...includes.values()].flat()].flatMap(({ path, status }) =>
       status === 'read' ? path : [],
     ),

@@ -1,4 +1,4 @@
-import type { Rule } from '@lvs/checks/rules'
+import type { Rule } from '@lvs/host/findings'
 import { wrap } from '@lvs/plugin/runner'
 import type { Remedy, RemedyStep } from './remedy.ts'
 import type { TroubleshootingGuide } from './troubleshooting-guides.ts'

@@ -1,7 +1,7 @@
 import { type Check, version } from '@lvs/checks/runtime'
 import { columns, type Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import { makeResult, reportUnknown } from '#core/command.ts'
+import { makeResult, reportUnknown } from '#load/options/command.ts'
 
 const sixChecks: readonly string[] = [
   'check_lvs_director',

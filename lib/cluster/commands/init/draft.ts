@@ -1,33 +1,28 @@
 /** Drafts the content of a new site file for `lvs-checks init`, from the descriptions of the directors and from test requests. */
 
-import { hasServer, type Pool, showsUse, splitAddress, type Tree } from '@lvs/checks/balancers'
+import { hasServer, type Pool, splitAddress, type Tree } from '@lvs/balancers/pools'
+import { type PortWithoutDefaultSite, showsUse } from '@lvs/balancers/proxy'
 import {
   addressesOf,
   familyOf,
   formatEndpoint,
   isLoopbackAddress,
-  keysOf,
   networkOf,
   shortenKey,
-} from '@lvs/checks/core'
-import type { Probes } from '@lvs/checks/probe'
-import {
-  type ConfiguredService,
-  listRealServers,
-  listVips,
-  listVirtualServices,
-  usualPrefix,
-} from '@lvs/objects/plan'
+} from '@lvs/host/addresses'
+import { keysOf } from '@lvs/host/data'
+import { usualPrefix } from '@lvs/host/keepalived-conf'
+import type { Probes } from '@lvs/host/probes'
+import { type ConfiguredService, listRealServers, listVips, listVirtualServices } from '@lvs/objects/plan'
 import { emptySite, findSshPort, parseSiteKey, type Site } from '@lvs/objects/site'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { runInTurns } from '#agent/concurrency.ts'
 import type { Context } from '#agent/run-check.ts'
-import type { PortWithoutDefaultSite } from '#balancers/proxy/defaults.ts'
 import { listJumps } from '#collect/jump-host.ts'
 import { callAgent } from '#collect/transport.ts'
-import { runInTurns } from '#probe/concurrency.ts'
-import type { ConfiguredDirector } from '#site/file/directors.ts'
-import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
-import { type LocalPort, listLocalPorts } from '#site/plan/listeners.ts'
+import type { ConfiguredDirector } from '#load/file/directors.ts'
+import { agentCommands, agentWords } from '#load/options/agent-commands.ts'
+import { type LocalPort, listLocalPorts } from '#load/plan/listeners.ts'
 import { readAnswer } from '#wire/read-answer.ts'
 import { findOwnAddresses } from './directors.ts'
 import type { FoundService, SiteEntry } from './entry.ts'

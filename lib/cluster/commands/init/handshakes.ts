@@ -1,7 +1,7 @@
 /** Recognizes databases and mail servers by a protocol handshake, and chooses their entries for the site file. */
 
-import { type HandshakeProtocol, type HandshakeResult, productNames } from '@lvs/checks/parsers'
-import { type Outcome, success, type Target } from '@lvs/checks/probe'
+import { type Outcome, success } from '@lvs/host/probes'
+import { type HandshakeProtocol, type HandshakeResult, productNames, type Target } from '@lvs/host/requests'
 import { withinSeconds } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
 import type { Context } from '#agent/run-check.ts'

@@ -1,9 +1,14 @@
 /** Detects the protocol at a port of a VIP, so that `lvs-checks init` can choose a check for it. */
 
-import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
-import type { HandshakeProtocol } from '@lvs/checks/parsers'
-import { findPortConvention, type HttpRequest, type ProxyVersion, type Target } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
+import { formatEndpoint, parseEndpoint } from '@lvs/host/addresses'
+import {
+  findPortConvention,
+  type HandshakeProtocol,
+  type HttpRequest,
+  type ProxyVersion,
+  type Target,
+} from '@lvs/host/requests'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
 import { guessByGreeting, guessByPort, type HandshakeAttempt, tryProtocolHandshake } from './handshakes.ts'

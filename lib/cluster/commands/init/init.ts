@@ -9,29 +9,24 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { fix, type Hint, orElse } from '@lvs/checks/core'
-import { listParents, type Probes } from '@lvs/checks/probe'
-import {
-  clusterName,
-  emptySite,
-  quotePath,
-  refuseAfter,
-  type Site,
-  siteDirectory,
-  UserError,
-} from '@lvs/objects/site'
+import { listParents } from '@lvs/host/files'
+import { fix, type Hint, orElse } from '@lvs/host/findings'
+import type { Probes } from '@lvs/host/probes'
+import { clusterName, emptySite, quotePath, type Site, UserError } from '@lvs/objects/site'
 import type { Deadline, Signal } from '@lvs/plugin'
 import { containsFlag, type Result, renderLine, renderSections, startDeadline } from '@lvs/plugin/runner'
 import { clean, codeOf, formatAction, quote, quoteWord } from '@lvs/plugin/text'
 import type { CheckLoaders, Context } from '#agent/run-check.ts'
 import { findCluster } from '#collect/find-cluster.ts'
 import type { SurveyContext } from '#collect/survey.ts'
-import { makeResult, parseCommand } from '#core/command.ts'
-import { validateClusterName } from '#site/file/read-cluster.ts'
-import { readSite } from '#site/file/read-site.ts'
-import { defaultClusterOptions } from '#site/options/options.ts'
-import { expandWords } from '#site/options/positional-arguments.ts'
-import { makeClusterPlan } from '#site/plan/make-cluster-plan.ts'
+import { validateClusterName } from '#load/file/read-cluster.ts'
+import { readSite } from '#load/file/read-site.ts'
+import { siteDirectory } from '#load/file/site-directory.ts'
+import { makeResult, parseCommand } from '#load/options/command.ts'
+import { defaultClusterOptions } from '#load/options/options.ts'
+import { expandWords } from '#load/options/positional-arguments.ts'
+import { makeClusterPlan } from '#load/plan/make-cluster-plan.ts'
+import { refuseAfter } from '#load/user-error.ts'
 import { renderUsage } from '../help/usage.ts'
 import { identifyDirectors, keepLogin, keepPorts, refuseSilent } from './directors.ts'
 import { draftSite, type SiteDraft } from './draft.ts'

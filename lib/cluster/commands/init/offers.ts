@@ -1,8 +1,8 @@
 /** Writes the declarations that a cluster may need, as comments: `init` cannot see whether they are true. */
 
-import type { Pool } from '@lvs/checks/balancers'
-import { findAskedRole, findScript } from '@lvs/checks/parsers'
-import type { ConfiguredDirector } from '#site/file/directors.ts'
+import type { Pool } from '@lvs/balancers/pools'
+import { findAskedRole, findScript } from '@lvs/host/keepalived-conf'
+import type { ConfiguredDirector } from '#load/file/directors.ts'
 
 /** @param pools those of the proxies on the directors */
 export function listOffers(

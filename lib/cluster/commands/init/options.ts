@@ -4,7 +4,7 @@ import {
   directorsOptions,
   familyOptions,
   helpOption,
-} from '#site/options/directors-options.ts'
+} from '#load/options/directors-options.ts'
 
 export const initOptions = {
   ...inSection('Cluster', {

@@ -1,10 +1,10 @@
 import { Resolver } from 'node:dns/promises'
-import { familyOf, parseAddress } from '@lvs/checks/core'
-import { readTextFile } from '@lvs/checks/probe'
+import { familyOf, parseAddress } from '@lvs/host/addresses'
+import { readTextFile } from '@lvs/host/files'
 import type { RealServerHost } from '@lvs/objects/plan'
 import { type Deadline, raceDeadline, withinSeconds } from '@lvs/plugin'
+import { runInTurns } from '#agent/concurrency.ts'
 import type { Context } from '#agent/run-check.ts'
-import { runInTurns } from '#probe/concurrency.ts'
 import type { SiteEntry } from './entry.ts'
 
 const validName: RegExp = /^[A-Za-z0-9][\w.:-]{0,63}$/

@@ -1,7 +1,7 @@
 /** Renders the site file that `lvs-checks init` writes, and the report that it prints. */
 
 import { dirname, resolve } from 'node:path'
-import { keysOf, namesOf } from '@lvs/checks/core'
+import { keysOf, namesOf } from '@lvs/host/data'
 import { flow } from '@lvs/objects/plan'
 import { renderLine } from '@lvs/plugin/runner'
 import { clean, count, joinWords, quoteWord } from '@lvs/plugin/text'

@@ -1,11 +1,14 @@
 /** Chooses the check of each service for `lvs-checks init`, by connecting to it. */
 
-import { addressesOf, formatEndpoint, keysOf, parseEndpoint } from '@lvs/checks/core'
-import type { ConfiguredService } from '@lvs/objects/plan'
+import type { PortWithoutDefaultSite } from '@lvs/balancers/proxy'
+import { addressesOf, formatEndpoint, parseEndpoint } from '@lvs/host/addresses'
+import { keysOf } from '@lvs/host/data'
 import {
   type CheckCall,
+  type ConfiguredService,
   callOverTcp,
   callService,
+  chooseDirectRequests,
   endpointOf,
   findOffer,
   findWhyUnasked,
@@ -15,12 +18,10 @@ import {
   wordsOf,
 } from '@lvs/objects/plan'
 import type { SiteOptions, SiteService } from '@lvs/objects/site'
+import { runInTurns } from '#agent/concurrency.ts'
 import { type Context, runCheck } from '#agent/run-check.ts'
-import type { PortWithoutDefaultSite } from '#balancers/proxy/defaults.ts'
-import { runInTurns } from '#probe/concurrency.ts'
-import { chooseDirectRequests } from '#site/plan/direct-requests.ts'
-import type { LocalPort } from '#site/plan/listeners.ts'
-import type { SentProblem } from '#wire/answer.ts'
+import type { LocalPort } from '#load/plan/listeners.ts'
+import type { SentProblem } from '#wire/report.ts'
 import type { FoundService } from './entry.ts'
 import { chooseCheckByHandshake } from './handshakes.ts'
 import { acceptsConnection, type DetectedService, detectService, type ServiceEndpoint } from './identify.ts'

@@ -1,4 +1,4 @@
-import type { Probes } from '@lvs/checks/probe'
+import type { Probes } from '@lvs/host/probes'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 
 /** The settings of ssh for one host, by their names in lower case. */

@@ -1,9 +1,9 @@
 import { lstatSync, readlinkSync, renameSync, statSync, symlinkSync, unlinkSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { explainSystemError } from '@lvs/checks/probe'
+import { explainSystemError } from '@lvs/host/probes'
 import { type Result, renderLine } from '@lvs/plugin/runner'
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { makeResult, reportUnknown } from '#core/command.ts'
+import { makeResult, reportUnknown } from '#load/options/command.ts'
 import { listBarriers } from '../permissions/access-barriers.ts'
 
 const help: string = `lvs-checks install DIR - Make a link to this program for each check

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import type { CheckCall, NamedDirector } from '@lvs/objects/plan'
-import { locateCopy } from '#site/options/positional-arguments.ts'
-import { writeSkippedCopy } from '#site/options/skip-copy.ts'
+import { locateCopy } from '#load/options/positional-arguments.ts'
+import { writeSkippedCopy } from '#load/options/skip-copy.ts'
 import type { ObjectsOptions } from './options.ts'
 
 /**

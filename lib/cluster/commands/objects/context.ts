@@ -1,8 +1,7 @@
-import { explainCommand } from '@lvs/checks/core'
-import type { Check, CheckEnvironment } from '@lvs/checks/runtime'
+import { type Check, type CheckEnvironment, explainCommand } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import { type Result, renderText } from '@lvs/plugin/runner'
-import { makeResult } from '#core/command.ts'
+import { makeResult } from '#load/options/command.ts'
 import type { Finding } from '#rules/findings.ts'
 
 /** What `lvs-checks objects` needs from the program around it. */

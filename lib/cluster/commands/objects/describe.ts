@@ -1,6 +1,6 @@
 /** Writes or checks the files of `lvs-checks objects`, and describes the result as a finding. */
 
-import { fix, inspect } from '@lvs/checks/core'
+import { fix, inspect } from '@lvs/host/findings'
 import type { Plan, PlanHost } from '@lvs/objects/plan'
 import { type Deadline, group, state } from '@lvs/plugin'
 import { count, formatAction, plural, say } from '@lvs/plugin/text'

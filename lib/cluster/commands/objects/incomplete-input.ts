@@ -1,12 +1,13 @@
 /** Keeps a copy of keepalived.conf that lacks a part from removing what earlier files monitor. */
 
-import { fix, inspect, readSummary } from '@lvs/checks/core'
-import type { Probes } from '@lvs/checks/probe'
+import { readSummary } from '@lvs/checks/runtime'
+import { fix, inspect } from '@lvs/host/findings'
+import type { Probes } from '@lvs/host/probes'
 import type { ConfigCopy, Plan } from '@lvs/objects/plan'
 import { UserError } from '@lvs/objects/site'
 import { type Deadline, exitCodes } from '@lvs/plugin'
 import { clean, joinWords, quoteWords } from '@lvs/plugin/text'
-import type { DirectorSource } from '#site/file/directors.ts'
+import type { DirectorSource } from '#load/file/directors.ts'
 import { listUnseenIncludes } from './advice.ts'
 import type { ObjectsContext } from './context.ts'
 import type { Format, GeneratedFile } from './files.ts'

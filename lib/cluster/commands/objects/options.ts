@@ -1,4 +1,5 @@
-import { families, parseAddress } from '@lvs/checks/core'
+import { parseAddress } from '@lvs/host/addresses'
+import { families } from '@lvs/host/system'
 import { doubtText, name as hostName, network } from '@lvs/objects/site'
 import {
   choice,
@@ -10,7 +11,7 @@ import {
   type OptionValueType,
   single,
 } from '@lvs/plugin'
-import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
+import { commandTimeout, directorsOptions, helpOption } from '#load/options/directors-options.ts'
 import { type Format, usualTextfileDirectory } from './files.ts'
 
 /**

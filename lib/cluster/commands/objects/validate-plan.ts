@@ -1,18 +1,10 @@
-import type { Plan } from '@lvs/objects/plan'
-import {
-  type CheckCall,
-  type Checks,
-  checkOf,
-  listAgentHosts,
-  modeOf,
-  optionWordsOf,
-} from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { UserError } from '@lvs/objects/site'
+import { type CheckCall, type Checks, checkOf, modeOf, optionWordsOf, type Plan } from '@lvs/objects/plan'
+import { type Site, UserError } from '@lvs/objects/site'
 import { commonOptions, validateCommon } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
-import { parseCommand } from '#core/command.ts'
-import type { ClusterPlan } from '#site/plan/cluster-plan.ts'
+import { parseCommand } from '#load/options/command.ts'
+import type { ClusterPlan } from '#load/plan/cluster-plan.ts'
+import { listAgentHosts } from './agents.ts'
 
 type CalledPlan = Plan & Pick<ClusterPlan, 'whole' | 'failover'>
 

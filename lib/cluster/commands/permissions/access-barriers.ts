@@ -1,7 +1,7 @@
 /** Finds the files and directories whose mode may deny a user access to a path. */
 
 import { accessSync, type Stats, statSync } from 'node:fs'
-import { listParents } from '@lvs/checks/probe'
+import { listParents } from '@lvs/host/files'
 import { findRealPath } from '../real-path.ts'
 import type { AccessKind } from './record.ts'
 

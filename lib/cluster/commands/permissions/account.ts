@@ -1,13 +1,13 @@
 /** Finds the user whose permissions `lvs-checks permissions` tests, and switches the process to that user. */
 
 import { userInfo } from 'node:os'
-import { systems } from '@lvs/checks/core'
-import type { Probes } from '@lvs/checks/probe'
+import type { Probes } from '@lvs/host/probes'
+import { systems } from '@lvs/host/system'
 import type { Deadline } from '@lvs/plugin'
 import { joinWords, quote } from '@lvs/plugin/text'
 import { chooseNrpeUser, type NrpeLine } from '#agent/nrpe-lines.ts'
-import { runsAsRoot } from '#core/user.ts'
 import { askProgram } from '../ask-program.ts'
+import { runsAsRoot } from '../user.ts'
 
 /** The user that runs the checks. */
 export interface AgentAccount {

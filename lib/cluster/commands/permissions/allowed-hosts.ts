@@ -3,9 +3,10 @@
  * Up to NRPE 4.1 each line adds to the list. Since 4.2 it replaces the list, so our line would lock out other monitoring hosts.
  */
 
-import { isInSubnet, parseNetwork, unique } from '@lvs/checks/core'
+import { isInSubnet, parseNetwork } from '@lvs/host/addresses'
 import { nrpeLineBytes } from '@lvs/objects/write'
 import { joinWords, quoteWord } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { NrpeLine } from '#agent/nrpe-lines.ts'
 import type { AccessProblem } from './problem.ts'
 
@@ -29,7 +30,7 @@ export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
   const last: NrpeLine | undefined = theirs.at(-1)
   // Without any such line, NRPE answers all hosts. So ours stays if it is the only one.
   if (last === undefined) return { problems: [], commands: [] }
-  const files: string[] = unique(ours.map(({ path }) => path))
+  const files: string[] = uniq(ours.map(({ path }) => path))
   const problems: AccessProblem[] = files.map(path => ({
     text: `${path} has its own allowed_hosts`,
     effect: 'That line can lock out other monitoring hosts. Restart NRPE after the commands.',
@@ -57,7 +58,7 @@ export function planAllowedHosts(lines: readonly NrpeLine[]): AllowedHostsPlan {
 /** Returns the monitoring hosts that our files name, also in a line that is a comment by now. */
 export function listOurAddresses(lines: readonly NrpeLine[]): string[] {
   const ours = lines.filter(({ content, isOurs }) => isOurs && /^(?:#|\s*)allowed_hosts=/.test(content))
-  return unique(ours.flatMap(listEntries)).filter(each => /^[\w.:/-]+$/.test(each))
+  return uniq(ours.flatMap(listEntries)).filter(each => /^[\w.:/-]+$/.test(each))
 }
 
 function listEntries({ content }: NrpeLine): string[] {

@@ -1,7 +1,7 @@
 /** Builds the shell commands that grant the missing permissions, for the output of `lvs-checks permissions`. */
 
-import { type DistributionFamily, systems, type Tool } from '@lvs/checks/core'
-import { formatAcl } from '@lvs/checks/probe'
+import { formatAcl } from '@lvs/host/files'
+import { type DistributionFamily, systems, type Tool } from '@lvs/host/system'
 import { quoteWord } from '@lvs/plugin/text'
 import { type AccessBarrier, isOpenToGroup } from './access-barriers.ts'
 import type { AgentAccount } from './account.ts'

@@ -4,12 +4,15 @@
  */
 
 import type { Stats } from 'node:fs'
-import { findProxies } from '@lvs/checks/balancers'
-import type { Tool } from '@lvs/checks/core'
-import { unique } from '@lvs/checks/core'
-import { locateConfig, type Probes, readLog, readTextFile } from '@lvs/checks/probe'
+import { findProxies } from '@lvs/balancers/proxy'
 import { nameHelper, readAllowed, requestHelperWithRetries } from '@lvs/checks/runtime'
+import { readTextFile } from '@lvs/host/files'
+import { locateConfig } from '@lvs/host/keepalived-conf'
+import { readLog } from '@lvs/host/log'
+import type { Probes } from '@lvs/host/probes'
+import type { Tool } from '@lvs/host/system'
 import type { Deadline } from '@lvs/plugin'
+import { uniq } from 'es-toolkit/array'
 import { findChangeable } from '../door/ownership.ts'
 import { type Needs, readRights } from '../door/rights.ts'
 import { findRefusal, isUnitCurrent, tryHelper } from '../door/state.ts'
@@ -120,7 +123,7 @@ export async function testHelper(
   const refusal: string | undefined = isOpen ? undefined : findRefusal(program)
   if (refusal !== undefined) return { refusals: [refusal] }
   const allowed: string[] = readAllowed(nameHelper(account)) ?? []
-  const allow: string[] = unique(calls.flatMap(({ risky }) => risky)).filter(each => !allowed.includes(each))
+  const allow: string[] = uniq(calls.flatMap(({ risky }) => risky)).filter(each => !allowed.includes(each))
   if (!isOpen || allow.length > 0 || !isUnitCurrent(program))
     return { helper: { program, allow, prunes: allow.length > 0 && explainsAll(needs, calls) }, refusals: [] }
   const answers = await Promise.all(
@@ -145,7 +148,7 @@ export async function testHelper(
         : []
     }),
   ]
-  return { refusals: unique(reasons) }
+  return { refusals: uniq(reasons) }
 }
 
 /** Returns the path of ping if a check needs it and this process may not run it. */

@@ -1,8 +1,10 @@
 /** Records which files and programs the checks use, so that `lvs-checks permissions` can test them as another user. */
 
 import { dirname, resolve } from 'node:path'
-import type { ConfigFiles } from '@lvs/checks/parsers'
-import { makeReadOnly, nameOnHost, type Outcome, type Probes } from '@lvs/checks/probe'
+import { nameOnHost } from '@lvs/host/files'
+import type { ConfigFiles } from '@lvs/host/keepalived-conf'
+import type { Outcome, Probes } from '@lvs/host/probes'
+import { makeReadOnly } from '@lvs/host/state'
 
 /** The files and programs that the checks have used on this host. */
 export interface AccessRecord {

@@ -1,12 +1,13 @@
 /** Tests and installs the rules for sudo with which the six checks read the log, the firewall and IPVS. */
 
 import { basename } from 'node:path'
-import { locateSudoRules, sudoRulesDirectory, type Tool } from '@lvs/checks/core'
-import { findProgram, type Probes, readTextFile, runCommand, valueIfOk } from '@lvs/checks/probe'
+import { readTextFile } from '@lvs/host/files'
+import { findProgram, type Probes, runCommand, valueIfOk } from '@lvs/host/probes'
+import { locateSudoRules, sudoRulesDirectory, type Tool } from '@lvs/host/system'
 import type { Deadline } from '@lvs/plugin'
-import { runsAsRoot } from '#core/user.ts'
 import { listSudoCommands, renderOwnSudoers } from '../objects/write/sudoers.ts'
 import type { AgentCall } from '../ssh/allowed.ts'
+import { runsAsRoot } from '../user.ts'
 import type { AgentAccount } from './account.ts'
 import type { MissingAccess } from './missing-access.ts'
 

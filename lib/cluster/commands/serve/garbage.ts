@@ -1,6 +1,6 @@
 /** Triggers garbage collection in the long-running `lvs-checks serve`, to keep its memory small. */
 
-import { collectGarbage, stopCountingGarbage } from '@lvs/checks/probe'
+import { collectGarbage, stopCountingGarbage } from '@lvs/host/probes'
 
 /** The growth of V8's old space, in bytes, after which `lvs-checks serve` collects garbage. V8 would wait much longer. */
 const slowGrowth = { main: 16_000_000, thread: 8_000_000 }

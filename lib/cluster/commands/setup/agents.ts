@@ -3,10 +3,10 @@
  * These are the steps of `lvs-checks ssh-setup`, run with the login of the administrator.
  */
 
-import { fix } from '@lvs/checks/core'
+import { fix } from '@lvs/host/findings'
 import { setupUser, UserError } from '@lvs/objects/site'
 import { quoteWord } from '@lvs/plugin/text'
-import { readSiteFile } from '#site/file/read-cluster.ts'
+import { readSiteFile } from '#load/file/read-cluster.ts'
 import { leaveSteps } from '../ssh/authorized-keys.ts'
 import { setupSteps } from '../ssh/host-steps.ts'
 import { renderClusterIds } from '../ssh/other-clusters.ts'

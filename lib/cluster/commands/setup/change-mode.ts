@@ -1,13 +1,12 @@
 /** Changes the site file when a cluster moves between the six checks and the cluster tool. */
 
+import { undefinedIfEmpty } from '@lvs/host/data'
 import type { Site } from '@lvs/objects/site'
 import { parseDocument } from 'yaml'
-import { undefinedIfEmpty } from '#core/lists.ts'
-import { readSite } from '#site/file/read-site.ts'
+import { readSite } from '#load/file/read-site.ts'
 import { removeAgentMarks } from '../init/render.ts'
 import { AgentRecord } from './classic/record.ts'
-import type { NamedDirector } from './directors.ts'
-import { findDirector } from './directors.ts'
+import { findDirector, type NamedDirector } from './directors.ts'
 import { callAsRoot } from './internal-calls.ts'
 import type { MonitoringInstallation } from './monitoring.ts'
 import { findCommonLogin } from './real-servers.ts'

@@ -1,8 +1,10 @@
-import { fix, formatEndpoint, unique } from '@lvs/checks/core'
-import { resolve } from '@lvs/checks/probe'
+import { formatEndpoint } from '@lvs/host/addresses'
+import { fix } from '@lvs/host/findings'
+import { resolve } from '@lvs/host/requests'
 import { parseTypedHost, UserError } from '@lvs/objects/site'
 import { withinSeconds } from '@lvs/plugin'
 import { hidePassword, quote } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { readSshConfig } from '../init/ssh-config.ts'
 import type { AdminLogin } from './machines.ts'
 import type { Machine } from './root-shell.ts'
@@ -23,7 +25,7 @@ export interface NamedDirector {
  * Throws `UserError` if none is given, or if a word is not a host.
  */
 export function readDirectors(session: SetupSession, words: readonly string[]): Promise<NamedDirector[]> {
-  const all: string[] = unique(words.flatMap(word => word.split(',')).filter(word => word !== ''))
+  const all: string[] = uniq(words.flatMap(word => word.split(',')).filter(word => word !== ''))
   if (all.length === 0) throw new UserError('no director is given: lvs-checks setup lvs1 lvs2')
   return session.ask(
     () => undefined,

@@ -1,10 +1,11 @@
 /** The work for which `lvs-checks setup` starts itself as another user. The request and the answer are JSON. */
 
 import { json } from 'node:stream/consumers'
-import type { Probes } from '@lvs/checks/probe'
-import { toUserError, UserError } from '@lvs/objects/site'
+import type { Probes } from '@lvs/host/probes'
+import { UserError } from '@lvs/objects/site'
 import { startDeadline } from '@lvs/plugin/runner'
 import { quoteWords } from '@lvs/plugin/text'
+import { toUserError } from '#load/user-error.ts'
 import type { Publication, PublishReport, PublishSettings } from '../objects/publish/publication.ts'
 import { publish } from '../objects/publish/publish.ts'
 import { selfCommand } from '../serve/self.ts'

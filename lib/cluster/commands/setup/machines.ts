@@ -3,11 +3,10 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
-import { fix, type Hint, orElse } from '@lvs/checks/core'
-import type { TypedHost } from '@lvs/objects/site'
-import { UserError } from '@lvs/objects/site'
+import { fix, type Hint, orElse } from '@lvs/host/findings'
+import { type TypedHost, UserError } from '@lvs/objects/site'
 import { quoteWords } from '@lvs/plugin/text'
-import { runsAsRoot } from '#core/user.ts'
+import { runsAsRoot } from '../user.ts'
 import { collectStdout, listLastLines, type Machine } from './root-shell.ts'
 
 export type AdminLogin = Pick<TypedHost, 'host' | 'user' | 'port'>

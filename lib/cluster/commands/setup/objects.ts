@@ -1,9 +1,8 @@
 /** The steps of `lvs-checks setup` that write or remove the object definitions of Nagios or Icinga 2. */
 
-import { fix, type Hint } from '@lvs/checks/core'
+import { fix, type Hint } from '@lvs/host/findings'
 import { isSecretOption } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { UserError } from '@lvs/objects/site'
+import { type Site, UserError } from '@lvs/objects/site'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { formats, secretsExtension } from '../objects/files.ts'
 import { adviseLog, icingaListener, type MonitoringInstallation } from './monitoring.ts'

@@ -11,8 +11,8 @@ import {
   text,
 } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
-import { helpOption } from '#site/options/directors-options.ts'
-import { monitoringSystems } from '#site/options/generated-option.ts'
+import { helpOption } from '#load/options/directors-options.ts'
+import { monitoringSystems } from '#load/options/generated-option.ts'
 import { renderUsage } from '../help/usage.ts'
 import { sshSetupOptions } from '../ssh/options.ts'
 

@@ -1,11 +1,11 @@
 /** Builds the steps of `lvs-checks setup`: packages, site file, agents, objects, `lvs-checks serve` and a final test. */
 
 import { existsSync } from 'node:fs'
-import { fix } from '@lvs/checks/core'
+import { undefinedIfEmpty } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
 import { agentServices } from '@lvs/objects/plan'
 import { locateHostKeys, UserError } from '@lvs/objects/site'
 import { joinWords, withVerb } from '@lvs/plugin/text'
-import { undefinedIfEmpty } from '#core/lists.ts'
 import type { SiteDraft } from '../init/draft.ts'
 import { examineCluster } from '../init/init.ts'
 import { describeDraft, renderSite } from '../init/render.ts'

@@ -3,14 +3,15 @@
 import { globSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { resolve as resolvePath } from 'node:path'
-import { addressesOf, isLoopbackAddress, unique } from '@lvs/checks/core'
-import { parseTable } from '@lvs/checks/parsers'
-import { resolve } from '@lvs/checks/probe'
+import { addressesOf, isLoopbackAddress } from '@lvs/host/addresses'
+import { parseTable } from '@lvs/host/ipvs'
+import { resolve } from '@lvs/host/requests'
 import { listRealServers, listVirtualServices, nameDirectors } from '@lvs/objects/plan'
 import { withinSeconds } from '@lvs/plugin'
+import { uniq } from 'es-toolkit/array'
+import { runInTurns } from '#agent/concurrency.ts'
 import type { Context } from '#agent/run-check.ts'
 import { findCluster } from '#collect/find-cluster.ts'
-import { runInTurns } from '#probe/concurrency.ts'
 import { askProgram } from '../ask-program.ts'
 import { refuseSilent } from '../init/directors.ts'
 import { findHostNames } from '../init/real-servers.ts'
@@ -139,7 +140,7 @@ function readAliases({ probes, deadline }: Context): Promise<{ alias: string; ta
   const names = [...lines].flatMap(
     ([, list = '']) => list.split(/\s+/).find(part => /^\w[\w.-]*$/.test(part)) ?? [],
   )
-  return runInTurns(unique(names), async alias => ({
+  return runInTurns(uniq(names), async alias => ({
     alias,
     target: (await readSshConfig(alias, probes, deadline)).get('hostname') ?? alias,
   }))

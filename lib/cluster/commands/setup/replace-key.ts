@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { fix } from '@lvs/checks/core'
+import { fix } from '@lvs/host/findings'
 import { agentServices } from '@lvs/objects/plan'
 import { findSshPort, findSshUser, UserError } from '@lvs/objects/site'
 import { quoteWord } from '@lvs/plugin/text'

@@ -2,8 +2,9 @@
 
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { addAbortListener, once } from 'node:events'
-import { fix, type Hint } from '@lvs/checks/core'
-import { BoundedBytes, type CommandResult } from '@lvs/checks/probe'
+import { fix, type Hint } from '@lvs/host/findings'
+import type { CommandResult } from '@lvs/host/probes'
+import { BoundedBytes } from '@lvs/host/requests'
 import { UserError } from '@lvs/objects/site'
 import { quoteWords } from '@lvs/plugin/text'
 import type { Passwords } from './passwords.ts'

@@ -3,7 +3,7 @@
  * does not read that configuration.
  */
 
-import { formatEndpoint } from '@lvs/checks/core'
+import { formatEndpoint } from '@lvs/host/addresses'
 import { parseTypedHost, type TypedHost } from '@lvs/objects/site'
 import type { SshConfig } from '../init/ssh-config.ts'
 import type { AdminLogin } from './machines.ts'

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { fix } from '@lvs/checks/core'
+import { fix } from '@lvs/host/findings'
 import { locateHostKeys, setupDirectory, UserError } from '@lvs/objects/site'
 import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
 import { readText } from '../objects/publish/compare-directory.ts'

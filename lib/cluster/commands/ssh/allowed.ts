@@ -1,8 +1,9 @@
 /** Decides which check calls the restricted ssh key and the privileged helper allow. */
 
-import { isAgentCheck } from '@lvs/checks/core'
-import { locateConfig, type Probes } from '@lvs/checks/probe'
 import { type Check, listRiskyOptions } from '@lvs/checks/runtime'
+import { locateConfig } from '@lvs/host/keepalived-conf'
+import type { Probes } from '@lvs/host/probes'
+import { isAgentCheck } from '@lvs/host/system'
 import { type CheckCall, readCall, wordsOf } from '@lvs/objects/plan'
 import { quote, quoteWords, splitWords } from '@lvs/plugin/text'
 

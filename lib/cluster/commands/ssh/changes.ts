@@ -6,7 +6,7 @@ import {
   helperWorkerStateDirectory,
   helperWorkerUser,
   missingProgramsFile,
-} from '@lvs/checks/core'
+} from '@lvs/host/system'
 import { setupDirectory, setupUser } from '@lvs/objects/site'
 import { unitFile } from '../door/unit.ts'
 import { hostRecord } from './host-start.ts'

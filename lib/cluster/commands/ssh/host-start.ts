@@ -1,4 +1,4 @@
-import { helperSettings } from '@lvs/checks/core'
+import { helperSettings } from '@lvs/host/system'
 
 /** The directory in which a host records the changes of the setup, for the undo. */
 export const hostRecord: string = '/var/lib/lvs-checks-setup'

@@ -1,13 +1,14 @@
 /** The shell script that sets up the agent on a director or a real server. */
 
-import { listSystems, missingProgramsFile, unique } from '@lvs/checks/core'
+import { listSystems, missingProgramsFile } from '@lvs/host/system'
+import { uniq } from 'es-toolkit/array'
 import { neededPrograms } from '../permissions/missing-access.ts'
 import { entryFunctions, keyFunctions } from './authorized-keys.ts'
 import { hostScriptPrelude } from './host-start.ts'
 
 const installers: readonly string[] = listSystems().map(({ installer }) => installer)
 
-export const packages: string[] = unique(
+export const packages: string[] = uniq(
   listSystems().flatMap(system => neededPrograms.map(program => system.packages[program])),
 ).toSorted()
 

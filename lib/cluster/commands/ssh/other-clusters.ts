@@ -2,7 +2,8 @@
 
 import { createHash } from 'node:crypto'
 import { hostname } from 'node:os'
-import { type Probes, readTextFile, valueIfOk } from '@lvs/checks/probe'
+import { readTextFile } from '@lvs/host/files'
+import { type Probes, valueIfOk } from '@lvs/host/probes'
 import { locateHostKeys } from '@lvs/objects/site'
 import { listOtherSites, locateHostList, readHostList } from './plan-undo.ts'
 

@@ -1,9 +1,8 @@
 /** Shell functions that manage the ssh keys on the monitoring host. `setup` and `ssh-setup` both run them. */
 
-import type { Site } from '@lvs/objects/site'
-import { narrowToHost, setupDirectory, setupKey, setupUser } from '@lvs/objects/site'
+import { narrowToHost, type Site, setupDirectory, setupKey, setupUser } from '@lvs/objects/site'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
-import { secondKey, secondKeyMark } from '#site/file/setup-keys.ts'
+import { secondKey, secondKeyMark } from '#load/file/setup-keys.ts'
 import { selfCommand } from '../serve/self.ts'
 
 /** The file with all public keys that this host has had. Only they show which line on another host is ours. */

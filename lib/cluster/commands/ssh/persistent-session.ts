@@ -4,11 +4,10 @@
  */
 
 import { readSync } from 'node:fs'
-import { programService } from '@lvs/checks/core'
-import type { FailedHelperCall } from '@lvs/checks/runtime'
+import { type FailedHelperCall, programService } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import { printResult, type Result } from '@lvs/plugin/runner'
-import { stayWord } from '#core/ssh-call.ts'
+import { stayWord } from '#wire/ssh-call.ts'
 import { forwardToHelper } from './forward.ts'
 
 /** The maximum length of a command, in bytes. Linux allows an environment variable of 128 KiB. */

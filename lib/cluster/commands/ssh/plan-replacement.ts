@@ -1,14 +1,20 @@
 import { existsSync } from 'node:fs'
-import { fix } from '@lvs/checks/core'
-import type { Probes } from '@lvs/checks/probe'
+import { fix } from '@lvs/host/findings'
+import type { Probes } from '@lvs/host/probes'
 import { nameDirectors } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { findOwnPort, locateHostKeys, setupDirectory, setupUser, UserError } from '@lvs/objects/site'
+import {
+  findOwnPort,
+  locateHostKeys,
+  type Site,
+  setupDirectory,
+  setupUser,
+  UserError,
+} from '@lvs/objects/site'
 import { defaultsOf } from '@lvs/plugin/runner'
-import { type ConfiguredDirector, undescribed } from '#site/file/directors.ts'
-import { addTransport, readSiteFile } from '#site/file/read-cluster.ts'
-import { addSiteOptions } from '#site/file/site-options.ts'
-import { directorsOptions } from '#site/options/directors-options.ts'
+import { type ConfiguredDirector, undescribed } from '#load/file/directors.ts'
+import { addTransport, readSiteFile } from '#load/file/read-cluster.ts'
+import { addSiteOptions } from '#load/file/site-options.ts'
+import { directorsOptions } from '#load/options/directors-options.ts'
 import { listDirectory, readText } from '../objects/publish/compare-directory.ts'
 import { pendingHosts, writeTrialSite } from './own-keys.ts'
 import { listOtherSites, readHostList } from './plan-undo.ts'

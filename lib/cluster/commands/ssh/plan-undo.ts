@@ -1,11 +1,14 @@
 /** Decides for `--undo` which hosts lose the agent, and which ones another cluster still needs. */
 
 import { dirname, join, resolve } from 'node:path'
-import { addressesOf, fix, unique } from '@lvs/checks/core'
-import { listNames, listParents, type Probes, readTextFile, valueIfOk } from '@lvs/checks/probe'
-import { acceptsSetup, locateHostKeys, setupDirectory, siteDirectory, UserError } from '@lvs/objects/site'
-import { joinLists } from '#core/lists.ts'
-import { readSiteFile } from '#site/file/read-cluster.ts'
+import { addressesOf } from '@lvs/host/addresses'
+import { listNames, listParents, readTextFile } from '@lvs/host/files'
+import { fix } from '@lvs/host/findings'
+import { type Probes, valueIfOk } from '@lvs/host/probes'
+import { acceptsSetup, locateHostKeys, setupDirectory, UserError } from '@lvs/objects/site'
+import { uniq } from 'es-toolkit/array'
+import { readSiteFile } from '#load/file/read-cluster.ts'
+import { siteDirectory } from '#load/file/site-directory.ts'
 import { findRealPath } from '../real-path.ts'
 import type { SshSetupTarget, UndoneHost, UndoScriptInput } from './script.ts'
 
@@ -43,12 +46,12 @@ export async function planUndo(
   const listed = await readHostList(site, probes)
   const current: string[] = addressesOf(targets)
   const others: string[] = await listOtherSites(site, probes)
-  const needs: HostUsage[] = await joinLists(others.map(other => listNeeds(other, ask, probes)))
+  const needs: HostUsage[] = (await Promise.all(others.map(other => listNeeds(other, ask, probes)))).flat()
   const keys = new Map<string, string | undefined>()
   for (const address of [...current, ...(listed ?? []), ...addressesOf(needs)])
     keys.set(address, await readText(locateHostKeys(address), probes))
   const former: string[] = (listed ?? []).filter(address => keys.get(address) !== undefined)
-  const hosts = unique([...current, ...former]).map(address => {
+  const hosts = uniq([...current, ...former]).map(address => {
     // Two clusters may know one host by different addresses.
     const same = needs.filter(each => keys.get(address) && keys.get(each.address) === keys.get(address))
     return { address, neededBy: same.find(each => each.address === address) ?? same[0] }
@@ -56,7 +59,7 @@ export async function planUndo(
   const named = targets.flatMap(({ allowed }) => allowed.flatMap(each => /[=@](\/.*)/.exec(each)?.[1] ?? []))
   return {
     hosts,
-    folders: unique([...files, ...named].flatMap(path => listParents(path))).filter(
+    folders: uniq([...files, ...named].flatMap(path => listParents(path))).filter(
       each => !/^\/etc(?:\/|$)/.test(each),
     ),
     isIncomplete: isIncomplete && listed === undefined,
@@ -77,7 +80,7 @@ export async function listOtherSites(site: string, probes: Probes): Promise<stri
         .filter(name => /\.ya?ml$/.test(name))
         .map(name => join(directory, name)),
     )
-  return unique(paths.map(path => findRealPath(resolve(path)))).filter(
+  return uniq(paths.map(path => findRealPath(resolve(path)))).filter(
     path => path !== findRealPath(resolve(site)),
   )
 }

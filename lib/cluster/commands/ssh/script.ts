@@ -1,8 +1,7 @@
 /** Renders the shell scripts of `lvs-checks ssh-setup` for the monitoring host: the setup, the key replacement and the undo. */
 
-import { addressesOf } from '@lvs/checks/core'
-import type { Site } from '@lvs/objects/site'
-import { locateHostKeys, setupDirectory, setupUser } from '@lvs/objects/site'
+import { addressesOf } from '@lvs/host/addresses'
+import { locateHostKeys, type Site, setupDirectory, setupUser } from '@lvs/objects/site'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { listJumps } from '#collect/jump-host.ts'
 import { leaveSteps, newKeySteps, oldKeySteps } from './authorized-keys.ts'

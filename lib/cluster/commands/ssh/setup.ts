@@ -1,27 +1,28 @@
 import { spawnSync } from 'node:child_process'
-import { explainCommand, fix } from '@lvs/checks/core'
-import { failure, makeReadOnly, type Probes } from '@lvs/checks/probe'
-import { type Check, listRiskyOptions } from '@lvs/checks/runtime'
+import { type Check, explainCommand, listRiskyOptions } from '@lvs/checks/runtime'
+import { fix } from '@lvs/host/findings'
+import { failure, type Probes } from '@lvs/host/probes'
+import { makeReadOnly } from '@lvs/host/state'
 import { type Checks, checkOf, wordsOf, writeCall } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
 import {
   acceptsSetup,
   findOwnPort,
   findSshUser,
+  type Site,
   setupDirectory,
   setupKey,
-  toUserError,
   UserError,
 } from '@lvs/objects/site'
 import { type Deadline, exitCodes, type OptionValues, type Signal, state } from '@lvs/plugin'
 import { containsFlag, defaultsOf, type Result, renderText, startDeadline } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
 import { findCluster } from '#collect/find-cluster.ts'
-import { makeResult, parseCommand } from '#core/command.ts'
-import type { DirectorSource } from '#site/file/directors.ts'
-import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
-import { directorsOptions } from '#site/options/directors-options.ts'
-import { makeClusterPlan } from '#site/plan/make-cluster-plan.ts'
+import type { DirectorSource } from '#load/file/directors.ts'
+import { readCluster, readSiteFile } from '#load/file/read-cluster.ts'
+import { makeResult, parseCommand } from '#load/options/command.ts'
+import { directorsOptions } from '#load/options/directors-options.ts'
+import { makeClusterPlan } from '#load/plan/make-cluster-plan.ts'
+import { toUserError } from '#load/user-error.ts'
 import { askProgram } from '../ask-program.ts'
 import { validateCalls } from '../objects/validate-plan.ts'
 import { nameRequest } from './allowed.ts'

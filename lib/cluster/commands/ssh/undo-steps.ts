@@ -4,7 +4,7 @@ import {
   helperWorkerStateDirectory,
   helperWorkerUser,
   missingProgramsFile,
-} from '@lvs/checks/core'
+} from '@lvs/host/system'
 import { unitFile } from '../door/unit.ts'
 import { classicRecord, hostScriptPrelude } from './host-start.ts'
 

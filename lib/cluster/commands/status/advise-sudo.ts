@@ -1,4 +1,4 @@
-import type { Probes } from '@lvs/checks/probe'
+import type { Probes } from '@lvs/host/probes'
 import { setupKey } from '@lvs/objects/site'
 import { exitCodes } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'

@@ -1,7 +1,7 @@
 import { closeSync, fchownSync, openSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { programService } from '@lvs/checks/core'
-import { explainSystemError } from '@lvs/checks/probe'
+import { programService } from '@lvs/checks/runtime'
+import { explainSystemError } from '@lvs/host/probes'
 import {
   afterFailedWrite,
   containsFlag,
@@ -10,21 +10,21 @@ import {
   renderSections,
 } from '@lvs/plugin/runner'
 import { codeOf, quote } from '@lvs/plugin/text'
-import { makeResult, parseCommand, reportUnknown } from '#core/command.ts'
-import { runsAsRoot } from '#core/user.ts'
-import { ignoreExpiring } from '#model/certificates.ts'
-import { tables } from '#rules/findings.ts'
-import { findRule } from '#rules/rule-index.ts'
+import { makeResult, parseCommand, reportUnknown } from '#load/options/command.ts'
 import {
   type ClusterOptions,
   defaultClusterOptions,
   type StatusOptions,
   statusOptions,
-} from '#site/options/options.ts'
-import { expandWords } from '#site/options/positional-arguments.ts'
-import { joinMoment } from '#site/options/time-option.ts'
+} from '#load/options/options.ts'
+import { expandWords } from '#load/options/positional-arguments.ts'
+import { joinMoment } from '#load/options/time-option.ts'
+import { ignoreExpiring } from '#model/certificates.ts'
+import { tables } from '#rules/findings.ts'
+import { findRule } from '#rules/rule-index.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { renderUsage } from '../help/usage.ts'
+import { runsAsRoot } from '../user.ts'
 import { adviseSudo } from './advise-sudo.ts'
 import { formatRefusal, loadSnapshots, mentionMoment } from './from.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'

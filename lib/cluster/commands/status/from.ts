@@ -1,13 +1,14 @@
 /** `lvs-checks status --from` and `--at`: loads saved snapshots instead of querying the hosts. */
 
-import { type Probes, readTextFile } from '@lvs/checks/probe'
+import { readTextFile } from '@lvs/host/files'
+import type { Probes } from '@lvs/host/probes'
 import { UserError } from '@lvs/objects/site'
 import type { Result } from '@lvs/plugin/runner'
 import { advise, formatHint, quote } from '@lvs/plugin/text'
 import { findPlannedHosts } from '#collect/planned-hosts.ts'
-import { formatTime } from '#core/time.ts'
-import type { ClusterOptions, StatusOptions } from '#site/options/options.ts'
-import { formatSpan } from '#site/options/time-option.ts'
+import type { ClusterOptions, StatusOptions } from '#load/options/options.ts'
+import { formatSpan } from '#load/options/time-option.ts'
+import { formatTime } from '#model/time.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { MonitoringHostContext } from './history/find.ts'

@@ -1,4 +1,4 @@
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
 import { clean } from '@lvs/plugin/text'
 import type { Progress } from '#agent/run-check.ts'
 

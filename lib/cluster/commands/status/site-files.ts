@@ -1,8 +1,8 @@
 import { basename, join } from 'node:path'
-import { type Outcome, type Probes, success } from '@lvs/checks/probe'
+import { type Outcome, type Probes, success } from '@lvs/host/probes'
 import { UserError } from '@lvs/objects/site'
 import { advise, quote } from '@lvs/plugin/text'
-import { siteEnding } from '#site/options/positional-arguments.ts'
+import { siteEnding } from '#load/options/positional-arguments.ts'
 
 const nameLimit: number = 10_000
 
@@ -28,7 +28,7 @@ export async function chooseSiteFiles(
   paths: readonly string[],
   probes: Probes,
 ): Promise<readonly string[] | string> {
-  const { readSiteFile } = await import('#site/file/read-cluster.ts')
+  const { readSiteFile } = await import('#load/file/read-cluster.ts')
   const readName = async (site: string): Promise<string> => {
     try {
       return (await readSiteFile(site, probes)).cluster

@@ -1,18 +1,18 @@
 /** Chooses what `lvs-checks status` checks (this host, one cluster or all site files), and takes the snapshots. */
 
 import { basename } from 'node:path'
-import { fix } from '@lvs/checks/core'
-import type { Failure, Probes } from '@lvs/checks/probe'
+import { fix } from '@lvs/host/findings'
+import type { Failure, Probes } from '@lvs/host/probes'
 import { startDeadline, validateCommon } from '@lvs/plugin/runner'
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
 import type { CheckLoaders, Progress } from '#agent/run-check.ts'
-import { describeFailure } from '#agent/summarize.ts'
-import { gatherCluster } from '#gather.ts'
+import { type ClusterOptions, namesCluster, validateCluster } from '#load/options/options.ts'
 import type { Cluster, TakenSnapshot } from '#model/cluster.ts'
 import { makeFailedSnapshot } from '#model/normalize/layout.ts'
-import { type ClusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
+import { gatherCluster } from '#run/gather.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { describeFailure } from '#wire/summarize.ts'
 import { describeUnknownPlannedHost } from './from.ts'
 import type { MonitoringHostContext } from './history/find.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from './site-files.ts'
@@ -133,7 +133,7 @@ async function gather(
   const taken: TakenSnapshot = await gatherInTime(options, signal, context)
   const { recording, probes } = context
   if (recording === undefined || signal.aborted || !namesCluster(options)) return taken
-  const { recordSnapshot } = await import('#history.ts')
+  const { recordSnapshot } = await import('#save/history.ts')
   const pause = recording.interval ?? (await findTimerInterval(options, probes))
   const { watchStateDirectory } = await import('#collect/watch-state-directory.ts')
   return watchStateDirectory(probes, false, async watched => {
@@ -149,7 +149,7 @@ async function gather(
 async function findTimerInterval({ site }: ClusterOptions, probes: Probes): Promise<number> {
   const usual = 60
   if (site === undefined) return usual
-  const { readSiteFile } = await import('#site/file/read-cluster.ts')
+  const { readSiteFile } = await import('#load/file/read-cluster.ts')
   return readSiteFile(site, probes).then(
     ({ check }) => Math.max(usual, check.interval),
     () => usual,

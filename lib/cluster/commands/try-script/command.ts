@@ -1,24 +1,18 @@
-import { countColumns, findNamed, fix, inspect, unique } from '@lvs/checks/core'
-import type { Model } from '@lvs/checks/parsers'
-import { hideWords } from '@lvs/checks/parsers'
-import {
-  type ChildRole,
-  type ConfigLocation,
-  type Failure,
-  failure,
-  findKeepalivedOf,
-  isStartedByRoot,
-  type Keepalived,
-  locateConfig,
-  type Outcome,
-  type Probes,
-  parseCompleteConfig,
-  processOf,
-  readLocated,
-  success,
-  textLimit,
-} from '@lvs/checks/probe'
 import { findPitfalls, type HostDiagnostic } from '@lvs/checks/rules'
+import { countColumns, findNamed } from '@lvs/host/data'
+import { fix, inspect } from '@lvs/host/findings'
+import { type ChildRole, type Keepalived, processOf, textLimit } from '@lvs/host/keepalived'
+import {
+  type ConfigLocation,
+  findKeepalivedOf,
+  locateConfig,
+  type Model,
+  parseCompleteConfig,
+  readLocated,
+} from '@lvs/host/keepalived-conf'
+import { type Failure, failure, type Outcome, type Probes, success } from '@lvs/host/probes'
+import { hideWords } from '@lvs/host/secrets'
+import { isStartedByRoot } from '@lvs/host/system'
 import { type Deadline, exitCodes, type OptionValues } from '@lvs/plugin'
 import { containsFlag, type Result, startDeadline } from '@lvs/plugin/runner'
 import {
@@ -32,8 +26,9 @@ import {
   shorten,
   withVerb,
 } from '@lvs/plugin/text'
-import { makeResult, parseCommand } from '#core/command.ts'
-import { runsAsRoot } from '#core/user.ts'
+import { uniq } from 'es-toolkit/array'
+import { makeResult, parseCommand } from '#load/options/command.ts'
+import { runsAsRoot } from '../user.ts'
 import { readInherited } from './inherited-environment.ts'
 import { planLaunch, type ScriptLaunch, searchPath } from './launch.ts'
 import { tryScriptHelp, tryScriptOptions } from './options.ts'
@@ -304,7 +299,7 @@ function listDifferences(
 ): string[] {
   const { user, environment, folder, umask } = launch
   const code: string = source.replace(/^[ \t]*#.*/gm, '')
-  const namesIn = (pattern: RegExp): string[] => unique(code.match(pattern) ?? []).slice(0, 500)
+  const namesIn = (pattern: RegExp): string[] => uniq(code.match(pattern) ?? []).slice(0, 500)
   const used: string[] = namesIn(/(?<=\$\{?)[A-Za-z_]\w*/g)
   // A shell sets these itself.
   const assigned: string[] = [...namesIn(/\b[A-Za-z_]\w{0,99}(?==)/g), 'PWD', 'SHLVL', '_']

@@ -4,18 +4,16 @@
  */
 
 import { readlinkSync } from 'node:fs'
-import { isNewer } from '@lvs/checks/parsers'
+import { readTextFile } from '@lvs/host/files'
 import {
   type ChildRole,
   type Keepalived,
-  type Outcome,
-  type Probes,
   processOf,
   readService,
-  readTextFile,
   scriptSearchPath,
-  success,
-} from '@lvs/checks/probe'
+} from '@lvs/host/keepalived'
+import { isNewer } from '@lvs/host/keepalived-conf'
+import { type Outcome, type Probes, success } from '@lvs/host/probes'
 
 /** What a script inherits from keepalived. */
 export interface ScriptEnvironment {

@@ -2,18 +2,11 @@
 
 import { accessSync, constants, realpathSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { fix, inspect } from '@lvs/checks/core'
-import { changesOf, type Model, type Script } from '@lvs/checks/parsers'
-import {
-  accountOf,
-  failure,
-  findStartedPath,
-  lacksInterpreter,
-  type Outcome,
-  type Probes,
-  success,
-} from '@lvs/checks/probe'
-import { type HostDiagnostic, hostRules, lintFiles, type Rule } from '@lvs/checks/rules'
+import { type HostDiagnostic, hostRules, lintFiles } from '@lvs/checks/rules'
+import { fix, inspect, type Rule } from '@lvs/host/findings'
+import { accountOf, findStartedPath, lacksInterpreter } from '@lvs/host/keepalived'
+import { changesOf, type Model, type Script } from '@lvs/host/keepalived-conf'
+import { failure, type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { formatPhrase, quote, quoteWord } from '@lvs/plugin/text'
 import type { ScriptEnvironment } from './inherited-environment.ts'

@@ -4,7 +4,6 @@ import { chownSync, closeSync, constants, mkdtempSync, openSync, rmSync } from '
 import { Socket } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import {
-  BoundedBytes,
   explainSystemError,
   failure,
   findProgram,
@@ -12,7 +11,8 @@ import {
   type Probes,
   startGuarded,
   success,
-} from '@lvs/checks/probe'
+} from '@lvs/host/probes'
+import { BoundedBytes } from '@lvs/host/requests'
 import type { Deadline } from '@lvs/plugin'
 import type { ScriptLaunch, User } from './launch.ts'
 

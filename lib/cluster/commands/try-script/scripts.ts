@@ -1,5 +1,5 @@
-import { formatEndpoint } from '@lvs/checks/core'
-import type { Model, Script, Tracker } from '@lvs/checks/parsers'
+import { formatEndpoint } from '@lvs/host/addresses'
+import type { Model, Script, Tracker } from '@lvs/host/keepalived-conf'
 
 /** A vrrp_script or a MISC_CHECK. */
 export interface CheckingScript extends Script {

@@ -1,17 +1,18 @@
-import { fix } from '@lvs/checks/core'
-import { toUserError, UserError } from '@lvs/objects/site'
+import { fix } from '@lvs/host/findings'
+import { UserError } from '@lvs/objects/site'
 import { containsFlag, type Result, renderSections, startDeadline, validateCommon } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
-import { makeResult, parseCommand } from '#core/command.ts'
+import { makeResult, parseCommand } from '#load/options/command.ts'
 import {
   type ClusterOptions,
   defaultClusterOptions,
   namesCluster,
   validateCluster,
-} from '#site/options/options.ts'
-import { expandWords } from '#site/options/positional-arguments.ts'
-import { joinMoment } from '#site/options/time-option.ts'
-import { askWhatIf, predictFromSnapshot, type WhatIfResult } from '#what-if.ts'
+} from '#load/options/options.ts'
+import { expandWords } from '#load/options/positional-arguments.ts'
+import { joinMoment } from '#load/options/time-option.ts'
+import { toUserError } from '#load/user-error.ts'
+import { askWhatIf, predictFromSnapshot, type WhatIfResult } from '#run/what-if.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { renderUsage } from '../help/usage.ts'
 import { adviseSudo } from '../status/advise-sudo.ts'

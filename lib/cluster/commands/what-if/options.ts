@@ -10,8 +10,8 @@ import {
   text,
   withDefault,
 } from '@lvs/plugin'
-import { directorsOptions, familyOptions } from '#site/options/directors-options.ts'
-import { clusterOptions, statusOptions } from '#site/options/options.ts'
+import { directorsOptions, familyOptions } from '#load/options/directors-options.ts'
+import { clusterOptions, statusOptions } from '#load/options/options.ts'
 
 const isPath = (word: string): boolean => /\/|\.(?:conf|cfg)$/.test(word)
 

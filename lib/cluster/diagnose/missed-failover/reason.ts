@@ -3,13 +3,8 @@
  * the standbys.
  */
 
-import { groupAlike, hasNamed } from '@lvs/checks/core'
-import {
-  type FailoverObstacle,
-  findPreemptionBlocker,
-  findPriority,
-  toObstacle,
-} from '@lvs/checks/simulation'
+import { groupAlike, hasNamed } from '@lvs/host/data'
+import { type FailoverObstacle, findPreemptionBlocker, findPriority, toObstacle } from '@lvs/host/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'

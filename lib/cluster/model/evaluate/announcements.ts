@@ -3,20 +3,12 @@
  * announced it last, even if it has lost the VIP since.
  */
 
-import { fitToDirectors } from '@lvs/checks/advice'
-import {
-  type Action,
-  addressesOf,
-  daemon,
-  describeAge,
-  elsewhere,
-  familyOf,
-  fix,
-  repeatFor,
-  thisHost,
-  unique,
-} from '@lvs/checks/core'
+import { fitToDirectors } from '@lvs/checks/rules'
+import { addressesOf, familyOf } from '@lvs/host/addresses'
+import { describeAge } from '@lvs/host/data'
+import { type Action, daemon, elsewhere, fix, repeatFor, thisHost } from '@lvs/host/findings'
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { Snapshot, VipNeighbour } from '#wire/snapshot.ts'
@@ -62,8 +54,8 @@ export function judgeAnnouncements(facts: Facts): Problem[] {
 
 function reportStale(entries: readonly VipNeighbour[], vipOwner: Director): Finding[] {
   if (entries.length === 0) return []
-  const vips: string[] = unique(entries.map(({ vip }) => vip))
-  const formers: string = joinWords(unique(entries.flatMap(({ director }) => director ?? [])))
+  const vips: string[] = uniq(entries.map(({ vip }) => vip))
+  const formers: string = joinWords(uniq(entries.flatMap(({ director }) => director ?? [])))
   const entry: string = vips.some(vip => familyOf(vip) === 4) ? 'ARP entry' : 'neighbour entry'
   const text = say`${thisHost} has ${vips.length === 1 ? vips.join() : 'the VIPs'}, but the ${entry} of the monitoring host points to ${formers}`
   const finding = report('vip-not-announced', text, {
@@ -92,7 +84,7 @@ function guessSplit(vips: readonly Vip[], vipOwner: Director, { began }: Snapsho
   })
   const [first] = splits
   if (first === undefined) return []
-  const addresses: string[] = unique(addressesOf(splits))
+  const addresses: string[] = uniq(addressesOf(splits))
   const text = say`${thisHost} and ${first.other} were both MASTER ${describeAge(first.seconds)} ago, so a router may have an old ARP entry`
   const finding = report('short-split-brain', text, {
     about: { vips: addresses },
@@ -125,7 +117,7 @@ function adviseAnnouncement(
   const [only, second] = new Set(model.instances.map(instance => instance.interface?.value))
   const findDevice = (vip: string): string | undefined =>
     devices.get(vip) ?? (second === undefined ? only : undefined)
-  const vips: string[] = unique([...failing, ...moved])
+  const vips: string[] = uniq([...failing, ...moved])
   const lasting: Action = {
     ...elsewhere(
       fix('Add vrrp_garp_master_refresh 60 to global_defs on all directors, and reload keepalived'),

@@ -1,7 +1,9 @@
 /** Compares what the directors report about the same backends. */
 
-import { isUsable, type Server } from '@lvs/checks/balancers'
-import { type Action, inspect, isLoopbackAddress, namesOf, parseEndpoint } from '@lvs/checks/core'
+import { isUsable, type Server } from '@lvs/balancers/pools'
+import { isLoopbackAddress, parseEndpoint } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
+import { type Action, inspect } from '@lvs/host/findings'
 import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import type { RuleHandlers } from '../handlers.ts'
 import type { ClusterParts } from '../parts.ts'

@@ -1,7 +1,8 @@
 /** What the other hosts of a cluster show about the findings of one database. */
 
-import { type Action, fix, type Hint, inspect, namesOf, orElse } from '@lvs/checks/core'
-import { namesAddress } from '@lvs/checks/parsers'
+import { namesOf } from '@lvs/host/data'
+import { type Action, fix, type Hint, inspect, orElse } from '@lvs/host/findings'
+import { namesAddress } from '@lvs/host/requests'
 import { joinWords } from '@lvs/plugin/text'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { RuleHandlers } from '../handlers.ts'

@@ -1,10 +1,11 @@
 /** Finds the cause of a flapping VRRP instance by comparing the logs of all directors. */
 
-import { adviseOnCause, type Counted, countCauses, describeCause, joinClauses } from '@lvs/checks/advice'
-import { elsewhere, findNamed, inspect, joinAbout, orderBy, placeholder } from '@lvs/checks/core'
-import { externalCauseKinds } from '@lvs/checks/parsers'
+import { adviseOnCause, type Counted, countCauses, describeCause, joinClauses } from '@lvs/checks/rules'
+import { findNamed, orderBy } from '@lvs/host/data'
+import { elsewhere, inspect, joinAbout, placeholder } from '@lvs/host/findings'
 import { worst } from '@lvs/plugin'
 import { formatPhrase, joinWords, type Phrase, say } from '@lvs/plugin/text'
+import { externalCauseKinds } from '#rules/cluster.ts'
 import type { Instance, RoleDisruption } from '#wire/answer.ts'
 import type { Facts } from '../facts.ts'
 import { arePartners } from '../filtered-adverts.ts'

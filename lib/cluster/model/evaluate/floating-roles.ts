@@ -1,7 +1,7 @@
 /** Reinterprets the problems of services on a floating address, for the role that each director really has. */
 
-import { fix, orElse, thisHost } from '@lvs/checks/core'
 import { adviseDeclaration, reportService as report } from '@lvs/checks/rules'
+import { fix, orElse, thisHost } from '@lvs/host/findings'
 import { say } from '@lvs/plugin/text'
 import type { Finding, RuleId } from '#rules/findings.ts'
 import { findRule } from '#rules/rule-index.ts'

@@ -3,9 +3,11 @@
  * Only the whole cluster shows whether they do.
  */
 
-import { fitToDirectors, showSnat } from '@lvs/checks/advice'
-import { daemon, elsewhere, fix, groupAlike, inspect, thisHost, unique } from '@lvs/checks/core'
+import { fitToDirectors, showSnat } from '@lvs/checks/rules'
+import { groupAlike } from '@lvs/host/data'
+import { daemon, elsewhere, fix, inspect, thisHost } from '@lvs/host/findings'
 import { joinWords, say } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { report } from '#rules/cluster.ts'
 import type { RuleHandlers } from '../handlers.ts'
 import { toProblem } from '../normalize/findings.ts'
@@ -29,7 +31,7 @@ export function judgeGateways(parts: ClusterParts): Problem[] {
   })
   return groupAlike(apart, ({ holder, gateway }) => `${holder} ${gateway.address}`).map(same => {
     const [{ holder, gateway }] = same
-    const vips: string[] = unique(same.flatMap(({ service }) => service.vip ?? []))
+    const vips: string[] = uniq(same.flatMap(({ service }) => service.vip ?? []))
     const others: string = joinWords(gateway.holders)
     const place: string = others === '' ? 'not' : `${others} has`
     const text = say`${thisHost} has ${joinWords(vips, 2)}, but ${place} ${gateway.address}, the gateway of the real servers`

@@ -1,8 +1,8 @@
 /** Compares the health checks of the directors with the closed ports of real servers whose check does not know them. */
 
-import { unique } from '@lvs/checks/core'
 import { isTcpChecker } from '@lvs/checks/facts'
 import { reportHealthPorts } from '@lvs/checks/rules'
+import { uniq } from 'es-toolkit/array'
 import type { Facts } from '../facts.ts'
 import type { Problem } from '../problem.ts'
 import { reportAs } from './trees.ts'
@@ -23,7 +23,7 @@ export function judgeHealthPorts(facts: Facts): Problem[] {
     })
     if (found.length === 0) return []
     const about = {
-      vips: unique(found.flatMap(({ service }) => service.vip ?? [])),
+      vips: uniq(found.flatMap(({ service }) => service.vip ?? [])),
       services: found.map(({ service }) => service.key),
     }
     return reportAs(

@@ -1,7 +1,7 @@
 /** Reinterprets the finding of a single check, which sees only one host, with the facts of the other hosts. */
 
-import { fix, makeReporter, thisHost } from '@lvs/checks/core'
-import { remoteRules, reportDirector as reportOfDirector } from '@lvs/checks/rules'
+import { makeReporter, remoteRules, reportDirector as reportOfDirector } from '@lvs/checks/rules'
+import { fix, thisHost } from '@lvs/host/findings'
 import { type Phrase, say } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'

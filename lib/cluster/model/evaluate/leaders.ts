@@ -1,15 +1,8 @@
 /** The problems of VIPs that follow the leader of a database. */
 
-import {
-  type Action,
-  elsewhere,
-  fix,
-  inspect,
-  type ProblemSubjects,
-  placeholder,
-  unique,
-} from '@lvs/checks/core'
+import { type Action, elsewhere, fix, inspect, type ProblemSubjects, placeholder } from '@lvs/host/findings'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { report } from '#rules/cluster.ts'
 import type { RuleHandlers } from '../handlers.ts'
 import { toProblem } from '../normalize/findings.ts'
@@ -47,8 +40,8 @@ function judgeLeadership({ script, members }: Leadership, parts: ClusterParts): 
   const failing: string[] = list(({ role }) => role === 'follower')
   const [holder] = list(({ isHolder }) => isHolder)
   const [wrong] = list(({ isHolder, role }) => isHolder && role === 'follower')
-  const vips = unique(members.flatMap(member => member.vips))
-  const instances = unique(members.flatMap(member => member.instances))
+  const vips = uniq(members.flatMap(member => member.vips))
+  const instances = uniq(members.flatMap(member => member.instances))
   const held = joinWords(vips, 3) || 'the role MASTER'
   const askDatabase = elsewhere(inspect('Ask the database which host is its leader'))
   const about: ProblemSubjects = { vips, instances, trackers: [script] }

@@ -1,9 +1,10 @@
 /** Reports a data source, such as a log, that a host has had and has lost. Without its source, a fault looks like health. */
 
-import { elsewhere, findNamed, fix, groupAlike, keysOf, thisHost } from '@lvs/checks/core'
+import { findNamed, groupAlike, keysOf } from '@lvs/host/data'
+import { elsewhere, fix, thisHost } from '@lvs/host/findings'
 import { say } from '@lvs/plugin/text'
+import { writeCommandLine } from '#load/options/command-line.ts'
 import { report } from '#rules/cluster.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../facts.ts'
 import type { RuleHandlers } from '../handlers.ts'
 import { toProblem } from '../normalize/findings.ts'

@@ -3,8 +3,9 @@
  * No file on a director lists them, so only the cluster knows which ones it needs.
  */
 
-import { elsewhere, fix, inspect, shortenKey } from '@lvs/checks/core'
 import { reportDrift as report } from '@lvs/checks/rules'
+import { shortenKey } from '@lvs/host/addresses'
+import { elsewhere, fix, inspect } from '@lvs/host/findings'
 import { plural, withVerb } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
 import type { Facts } from '../facts.ts'

@@ -1,7 +1,7 @@
 /** A test request is one client. With a scheduler that hashes, or with persistence, it only speaks for one real server. */
 
-import { findScheduler } from '@lvs/checks/parsers'
-import { poolsOf } from '#simulation/ipvs/pool.ts'
+import { findScheduler } from '@lvs/host/ipvs'
+import { poolsOf } from '@lvs/host/simulation'
 import type { Facts } from '../facts.ts'
 import type { Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'

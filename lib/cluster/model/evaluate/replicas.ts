@@ -3,23 +3,13 @@
  * A replica with old data passes each health check, and no client is affected until a failover.
  */
 
-import { adviseGrant, adviseOnReplication } from '@lvs/checks/advice'
-import {
-  type Action,
-  describePause,
-  describeReplication,
-  elsewhere,
-  fix,
-  groupAlike,
-  isReplicationBroken,
-  keysOf,
-  type NonEmpty,
-  namesOf,
-  thisHost,
-  unique,
-} from '@lvs/checks/core'
+import { adviseGrant, adviseOnReplication } from '@lvs/checks/rules'
+import { groupAlike, keysOf, type NonEmpty, namesOf } from '@lvs/host/data'
+import { type Action, elsewhere, fix, thisHost } from '@lvs/host/findings'
+import { describePause, describeReplication, isReplicationBroken } from '@lvs/host/requests'
 import type { Gap } from '@lvs/plugin'
 import { joinWords, say } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { ClusterParts, Service } from '../parts.ts'
@@ -78,7 +68,7 @@ export function listReplicaGaps(replicas: readonly Replica[]): Gap[] {
     replica => replica.state !== 'follows' && !isReplicationBroken(replica),
   )
   return groupAlike(open, ({ state, reason }) => `${state} ${reason}`).map(same => ({
-    subject: `the replication of ${joinWords(unique(namesOf(same)), 3)}`,
+    subject: `the replication of ${joinWords(uniq(namesOf(same)), 3)}`,
     ...explainGap(same[0]),
   }))
 }

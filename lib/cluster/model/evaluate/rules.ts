@@ -1,6 +1,7 @@
 /** The second stage of the cluster model: runs each rule on the facts, and sorts the problems. */
 
-import { addressesOf, namesOf } from '@lvs/checks/core'
+import { addressesOf } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
 import { report } from '#rules/cluster.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'

@@ -1,9 +1,9 @@
 /** Real servers behind NAT need the director as their gateway, or SNAT. The settings of the director show which is meant. */
 
-import { setSysctls } from '@lvs/checks/advice'
-import { type Action, findNamed, fix, groupAlike, keysOf, type Setting, thisHost } from '@lvs/checks/core'
-import { contains, readAddressRange } from '@lvs/checks/parsers'
-import { isListedInExplains } from '@lvs/checks/rules'
+import { isListedInExplains, setSysctls } from '@lvs/checks/rules'
+import { findNamed, groupAlike, keysOf, type Setting } from '@lvs/host/data'
+import { type Action, fix, thisHost } from '@lvs/host/findings'
+import { contains, readAddressRange } from '@lvs/host/firewall'
 import { say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import type { Facts } from '../facts.ts'

@@ -1,7 +1,9 @@
 /** A real server that has answered for a VIP stays in the neighbour caches of routers and clients after its fix. */
 
-import { familyOf, fix, repeatFor, unique } from '@lvs/checks/core'
+import { familyOf } from '@lvs/host/addresses'
+import { fix, repeatFor } from '@lvs/host/findings'
 import { quoteWord } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Fault } from '../fault.ts'
 import type { ClusterParts } from '../parts.ts'
 import type { PlacedAction } from '../problem.ts'
@@ -18,7 +20,7 @@ export function adviseOnStaleArp({ cause, consequences }: Fault, { findVip }: Cl
   return [...Map.groupBy(taken, ({ host }) => host)].map(([host, own]) => {
     const commands: string[] = [...Map.groupBy(own, ({ device }) => device)].map(([device, same]) =>
       repeatFor(
-        unique(same.map(({ vip }) => quoteWord(vip))),
+        uniq(same.map(({ vip }) => quoteWord(vip))),
         vip => `arping -U -c 2 -I ${quoteWord(device)} ${vip}`,
       ),
     )

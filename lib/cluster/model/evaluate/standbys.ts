@@ -1,8 +1,9 @@
 /** Reports the standbys that fail a request for a service which the directors serve themselves. */
 
-import { adviseNonlocalBind } from '@lvs/checks/advice'
-import { formatLogCommand } from '@lvs/checks/balancers'
-import { addLastingSteps, elsewhere, familyOf, fix, type Hint, inspect, thisHost } from '@lvs/checks/core'
+import { formatLogCommand } from '@lvs/balancers/pools'
+import { adviseNonlocalBind } from '@lvs/checks/rules'
+import { familyOf } from '@lvs/host/addresses'
+import { addLastingSteps, elsewhere, fix, type Hint, inspect, thisHost } from '@lvs/host/findings'
 import { say } from '@lvs/plugin/text'
 import { clusterRules } from '#rules/cluster.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -11,7 +12,7 @@ import type { RuleHandlers } from '../handlers.ts'
 import { findProgram } from '../hosts.ts'
 import { chooseSsCommand, nameService } from '../names.ts'
 import type { ClusterParts, Service, Vip } from '../parts.ts'
-import { isOfWebsite, type Problem, shareService } from '../problem.ts'
+import { findServedBy, isOfWebsite, type Problem, shareService } from '../problem.ts'
 import type { ClusterSettings } from '../settings/settings.ts'
 
 export const standbyHandlers: RuleHandlers = { 'standby-failed': { isDuplicate: isExplainedByAgent } }
@@ -69,8 +70,10 @@ function isOwnFault(host: string, service: Service, findings: readonly Problem[]
 
 /** True if the agent of a standby explains why a request to it fails. */
 function isExplainedByAgent(problem: Problem, all: readonly Problem[]): boolean {
-  const isCause = ({ rule, values: { role }, breaks = [] }: Problem): boolean =>
-    role === 'proxy' ? breaks.length > 0 : role !== undefined && rule !== problem.rule
+  const isCause = ({ rule, values, breaks = [] }: Problem): boolean => {
+    const servedBy = findServedBy({ values })
+    return servedBy === 'backend' ? breaks.length > 0 : servedBy === 'director' && rule !== problem.rule
+  }
   return (
     !isOfWebsite(problem) &&
     all.some(other => other.host === problem.host && isCause(other) && shareService(problem, other))

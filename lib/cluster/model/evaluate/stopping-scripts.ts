@@ -1,6 +1,6 @@
 /** Names the tracked script that may have stopped keepalived. Until keepalived has ended, such a script is only advice. */
 
-import { inspect } from '@lvs/checks/core'
+import { inspect } from '@lvs/host/findings'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
 import type { Fault } from '../fault.ts'

@@ -5,12 +5,12 @@ import {
   listPoolNames,
   matchesName,
   type Pool,
-  showsUse,
   type Website,
   type WebsiteRoute,
-} from '@lvs/checks/balancers'
-import { namesOf } from '@lvs/checks/core'
+} from '@lvs/balancers/pools'
+import { showsUse } from '@lvs/balancers/proxy'
 import { judgeLeaders, judgePools, judgeUnpacking, type PoolContext } from '@lvs/checks/rules'
+import { namesOf } from '@lvs/host/data'
 import { group, statementsOf, worstFirst } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
 import type { Finding } from '#rules/findings.ts'

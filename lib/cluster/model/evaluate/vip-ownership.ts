@@ -3,24 +3,15 @@
  * knowledge.
  */
 
-import { fitToDirectors } from '@lvs/checks/advice'
-import {
-  type Action,
-  addressesOf,
-  daemon,
-  elsewhere,
-  fix,
-  groupAlike,
-  type Hint,
-  hasNamed,
-  inspect,
-  runAfter,
-  unique,
-} from '@lvs/checks/core'
+import { fitToDirectors } from '@lvs/checks/rules'
+import { addressesOf } from '@lvs/host/addresses'
+import { groupAlike, hasNamed } from '@lvs/host/data'
+import { type Action, daemon, elsewhere, fix, type Hint, inspect, runAfter } from '@lvs/host/findings'
 import { joinWords } from '@lvs/plugin/text'
-import { listAllHosts } from '#core/lists.ts'
+import { uniq } from 'es-toolkit/array'
 import type { RuleId } from '#rules/findings.ts'
 import { findLinks, findRule } from '#rules/rule-index.ts'
+import { listAllHosts } from '#wire/all-hosts.ts'
 import type { Facts } from '../facts.ts'
 import type { RuleHandler, RuleHandlers } from '../handlers.ts'
 import type { ClusterParts, Vip } from '../parts.ts'
@@ -132,7 +123,7 @@ function reportOrphans(facts: Facts): Problem[] {
   const failing = findings.flatMap(({ place, state, vips = [] }) =>
     (place === 'VIP' || place === 'service') && state === 'CRITICAL' ? [...vips] : [],
   )
-  const orphans = unique(failing).filter(
+  const orphans = uniq(failing).filter(
     vip => findVip(vip).instances.size > 0 && !findVip(vip).hasMaster.or(true),
   )
   if (orphans.length === 0) return []

@@ -3,22 +3,12 @@
  * Websites with the same fault are one problem.
  */
 
-import { formatLogCommand, listServing } from '@lvs/checks/balancers'
-import {
-  type Action,
-  describeDaysLeft,
-  elsewhere,
-  fix,
-  formatEndpoint,
-  groupAlike,
-  inspect,
-  type NonEmpty,
-  namesOf,
-  orElse,
-  thisHost,
-  unique,
-} from '@lvs/checks/core'
+import { formatLogCommand, listServing } from '@lvs/balancers/pools'
+import { formatEndpoint } from '@lvs/host/addresses'
+import { describeDaysLeft, groupAlike, type NonEmpty, namesOf } from '@lvs/host/data'
+import { type Action, elsewhere, fix, inspect, orElse, thisHost } from '@lvs/host/findings'
 import { joinWords, say, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import {
@@ -149,12 +139,12 @@ export function nameVisit({ name, path = '/', kind }: WebsiteRequest): string {
  * Such a problem lies on the path of no other request, so it explains nothing.
  */
 function locate(own: Group, websites: readonly string[], { index }: ClusterParts) {
-  const [keys, vips] = [unique(own.map(each => each.service)), unique(own.map(each => each.vip))]
+  const [keys, vips] = [uniq(own.map(each => each.service)), uniq(own.map(each => each.vip))]
   return {
     host: own[0].vip,
     check: 'check_lvs_cluster',
     place: 'service',
-    about: { vips, services: keys, websites: unique(websites) },
+    about: { vips, services: keys, websites: uniq(websites) },
     vips: new Set(vips),
     services: new Set(keys.flatMap(key => index.findServices(key))),
     breaks: [],
@@ -168,15 +158,15 @@ export function describeFailure({ answer }: WebsiteRequest): string {
 function reportFailure(own: Group, parts: ClusterParts): Problem {
   const [first] = own
   const { service, vip, port, kind, name, answer: { status, failure } = {} } = first
-  const pages: string[] = unique(own.map(each => each.name + (each.path ?? '').replace(/^\/$/, '')))
-  const pools: string[] = unique(own.flatMap(({ pool }) => pool ?? []))
+  const pages: string[] = uniq(own.map(each => each.name + (each.path ?? '').replace(/^\/$/, '')))
+  const pools: string[] = uniq(own.flatMap(({ pool }) => pool ?? []))
   const [holder] = parts.findVip(vip).holders
   const program = findProgram(parts.findDirector(holder), service)
   const log: string | undefined = program && formatLogCommand(program)
   const servers = parts.trees
     .flatMap(tree => (tree.director === holder ? tree.pools : []))
     .flatMap(pool => (pools.includes(pool.name) ? namesOf(listServing(pool)) : []))
-  const names: string[] = unique([
+  const names: string[] = uniq([
     ...servers,
     ...parts.index.findServices(service).flatMap(service => parts.index.serversOf(service)),
   ])
@@ -239,7 +229,7 @@ function describeExpiry(own: Group): string {
 }
 
 function listNames(own: Group): string[] {
-  return unique(namesOf(own))
+  return uniq(namesOf(own))
 }
 
 function reportExpiry(own: Group, parts: ClusterParts): Problem {

@@ -3,8 +3,10 @@
  * A fault in front of the balancer leaves no error anywhere, and test requests may take another path than the clients.
  */
 
-import { maxRunIntervalSeconds, remoteClients, type TimeBucket, type Traffic } from '@lvs/checks/balancers'
-import { namesOf, sumOf, unique } from '@lvs/checks/core'
+import { maxRunIntervalSeconds, remoteClients, type TimeBucket, type Traffic } from '@lvs/balancers/traffic'
+import { namesOf } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import type { ClientRate, Occurrence, SavedSilence } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { ClusterParts, DirectorTree, Service } from '../parts.ts'
@@ -147,7 +149,7 @@ function indexTraffic({ trees, services }: ClusterParts): (service: Service) => 
   const failing = new Set(services.flatMap(({ key, answers }) => (answers.or(true) ? [] : key)))
   const all = mergeServiceTraffic(trees.flatMap(listTreeTraffic))
     .filter(each => !each.services.some(key => failing.has(key)))
-    .flatMap(each => unique(each.services).map(key => ({ key, traffic: each.traffic })))
+    .flatMap(each => uniq(each.services).map(key => ({ key, traffic: each.traffic })))
   const byKey = Map.groupBy(all, ({ key }) => key)
   return ({ key }) => byKey.get(key)?.map(({ traffic }) => traffic) ?? []
 }
@@ -235,12 +237,12 @@ function hasReturned(silence: ClientSilence, { reading, now, measureRemote }: Se
   const after: TimeBucket[] = series.flatMap(({ buckets }) =>
     buckets.filter(bucket => bucket.age + bucket.seconds <= seconds + 0.5),
   )
-  const newest: number = sumOf(series, ({ buckets: [first] }) =>
+  const newest: number = sumBy(series, ({ buckets: [first] }) =>
     first ? countAnswered(first) / Math.max(1, first.seconds) : 0,
   )
   // During an alarm, the retries and the admin open more connections than the two runs of `own`.
   const noise: number = Math.max(unit === 'connection' ? 3 * own : own, 3 * remaining * seconds)
-  return sumOf(after, countAnswered) > noise || (newest >= usual / 2 && measureRate(series, own) > 0)
+  return sumBy(after, countAnswered) > noise || (newest >= usual / 2 && measureRate(series, own) > 0)
 }
 
 /** Returns when a run has last seen regular clients, unless they have left since. */

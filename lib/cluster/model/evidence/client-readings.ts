@@ -1,17 +1,11 @@
 /** Selects the source that shows how many clients a service has: the log or the counters of a proxy, or IPVS. */
 
-import {
-  type Pool,
-  type Server,
-  type SourceReport,
-  sumPresent,
-  type Traffic,
-  testRequestsPerRun,
-  type Website,
-} from '@lvs/checks/balancers'
-import { findNamed, sumOf, unique } from '@lvs/checks/core'
-import { ownConnections } from '#balancers/ipvs/counts.ts'
-import { chooseTraffic } from '#balancers/traffic/select.ts'
+import { ownConnections } from '@lvs/balancers/ipvs'
+import type { Pool, Server, SourceReport, Website } from '@lvs/balancers/pools'
+import { chooseTraffic, sumPresent, type Traffic, testRequestsPerRun } from '@lvs/balancers/traffic'
+import { findNamed } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import type { HostView } from '#wire/answer.ts'
 import type { ClientRate } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -78,8 +72,8 @@ function readConnectionList(
   // The agent omits a virtual server that has no more connections than the test requests.
   if (all.length === 0) return [toSeries(own, 60)]
   // An open connection counts again in each minute, even after its client was cut off. After a failover, it does not count at all.
-  const open: number = sumOf(servers, ({ connections = 0 }) => connections)
-  return open > sumOf(all, traffic => sumPresent(traffic).requests) / 4 ? undefined : all
+  const open: number = sumBy(servers, ({ connections = 0 }) => connections)
+  return open > sumBy(all, traffic => sumPresent(traffic).requests) / 4 ? undefined : all
 }
 
 /** Reads the most exact parts of a proxy that cover its traffic: pools with counters, websites, or else the whole program. */
@@ -103,8 +97,7 @@ function readProxy(
     all: [chooseTraffic(website.traffic) ?? []].flat(),
   }))
   const whole: Traffic | undefined = chooseTraffic(tree.traffic)
-  const count = (all: readonly Traffic[]): number =>
-    sumOf(unique(all), traffic => sumPresent(traffic).requests)
+  const count = (all: readonly Traffic[]): number => sumBy(uniq(all), traffic => sumPresent(traffic).requests)
   const hasCounters = tree.pools.some(({ traffic }) => traffic?.some(({ source }) => source !== 'log'))
   const choose = (): readonly { services: readonly string[]; all: Traffic[] }[] => {
     if (whole === undefined || hasCounters) return pools
@@ -112,13 +105,13 @@ function readProxy(
     return isExact ? websites : [{ services: websites.flatMap(({ services }) => services), all: [whole] }]
   }
   const parts = choose().filter(({ services }) => services.includes(key))
-  const series: Traffic[] = unique(parts.flatMap(({ all }) => all))
+  const series: Traffic[] = uniq(parts.flatMap(({ all }) => all))
   // HAProxy also counts the test requests, and a short check interval sends many.
   const own: number = hasCounters
     ? countOwnRequests('counters', countVisits(snapshot)) * Math.max(1, listRecentRuns(snapshot).length / 3)
     : testRequestsPerRun
   if (series.length > 0)
-    return { unit: 'request', series, own, shared: unique(parts.flatMap(({ services }) => services)).length }
+    return { unit: 'request', series, own, shared: uniq(parts.flatMap(({ services }) => services)).length }
   // The agent omits what has no line in a readable log.
   const isIdle: boolean =
     !hasCounters &&

@@ -3,26 +3,22 @@
  * neither.
  */
 
+import { listPoolNames, listServing, type Pool, type Server, type Website } from '@lvs/balancers/pools'
 import {
+  chooseTraffic,
   countIdle,
   defaultFailureThreshold,
   freshSeconds,
-  listPoolNames,
-  listServing,
   maxRunIntervalSeconds,
   minFailures,
-  type Pool,
-  presentSeconds,
-  type Server,
   shareOf,
   sumPresent,
   type TimeBucket,
   type Traffic,
   testRequestsPerRun,
-  type Website,
-} from '@lvs/checks/balancers'
-import { unique } from '@lvs/checks/core'
-import { chooseTraffic } from '#balancers/traffic/select.ts'
+} from '@lvs/balancers/traffic'
+import { presentSeconds } from '@lvs/host/network'
+import { uniq } from 'es-toolkit/array'
 import type { DirectorTree } from '../parts.ts'
 import { listPoolTraffic, listTreeTraffic, type ServiceTraffic } from '../traffic.ts'
 import { type EvidenceEntry, isSuspicious, type KeyedEntry } from './evidence.ts'
@@ -109,7 +105,7 @@ export function listServiceTraffic(tree: DirectorTree, context: TrafficContext):
   const listUnseen = (pool: Pool): EvidenceEntry[] =>
     listUnseenServers(pool).length === 0 ? [] : [makeUnknown('no result', context)]
   const assign = (keys: readonly string[], entries: readonly EvidenceEntry[]): KeyedEntry[] =>
-    unique(keys).flatMap(key => entries.map(entry => ({ key, entry })))
+    uniq(keys).flatMap(key => entries.map(entry => ({ key, entry })))
   return [
     ...seen.flatMap(traffic => assign(traffic.services, [readTraffic(traffic.traffic, context)])),
     ...tree.websites.flatMap(website => assign(website.services, listSuspicious(website.traffic))),
@@ -208,6 +204,6 @@ export function listWebsiteTraffic(tree: DirectorTree, context: TrafficContext):
       .map(traffic => readTraffic(traffic, context, maxWebsiteWindow))
     const entry: EvidenceEntry | undefined =
       entries.find(isSuspicious) ?? entries.find(({ result }) => result === 'works') ?? entries[0]
-    return entry ? unique(blocks.flatMap(({ names }) => names)).map(key => ({ key, entry })) : []
+    return entry ? uniq(blocks.flatMap(({ names }) => names)).map(key => ({ key, entry })) : []
   })
 }

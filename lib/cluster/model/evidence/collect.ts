@@ -11,14 +11,14 @@ import {
   type Server,
   type SourceReport,
   splitAddress,
-  type Traffic,
-} from '@lvs/checks/balancers'
-import { namesOf } from '@lvs/checks/core'
-import { chooseTraffic } from '#balancers/traffic/select.ts'
-import { listAllHosts } from '#core/lists.ts'
+} from '@lvs/balancers/pools'
+import { chooseTraffic, type Traffic } from '@lvs/balancers/traffic'
+import { namesOf } from '@lvs/host/data'
+import { groupRequests } from '#load/plan/address-index.ts'
 import { findLinks } from '#rules/rule-index.ts'
-import { groupRequests } from '#site/plan/address-index.ts'
-import type { HostView, Report } from '#wire/answer.ts'
+import { listAllHosts } from '#wire/all-hosts.ts'
+import type { HostView } from '#wire/answer.ts'
+import type { Report } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { findCertificateLoss, intervals, ratePage } from '#wire/website-answers.ts'
 import type { WebsiteAnswer, WebsiteRequest } from '#wire/websites.ts'

@@ -3,7 +3,7 @@
  * It contains no verdict.
  */
 
-import type { SourceReport } from '@lvs/checks/balancers'
+import type { SourceReport } from '@lvs/balancers/pools'
 import type { Service } from '../parts.ts'
 import type { ClientRates } from './client-rates.ts'
 

@@ -3,10 +3,10 @@
  * unchanged settings.
  */
 
-import { findNamed, orderBy } from '@lvs/checks/core'
-import { clusterFiles } from '#probe/stored-files.ts'
+import { findNamed, orderBy } from '@lvs/host/data'
 import type { Failover, HostSums } from '#wire/failovers.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { clusterFiles } from '#wire/stored-files.ts'
 import type { ClusterParts, Service } from '../parts.ts'
 import { checksumHosts } from '../settings/checksums.ts'
 import { formatSection } from '../settings/sentences.ts'

@@ -1,11 +1,13 @@
 /** Finds the event with which the clients of a service have vanished: a failover, or a change on their path. */
 
-import { namesOf, parseAddress, unique } from '@lvs/checks/core'
+import { parseAddress } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
 import { joinWords, shorten } from '@lvs/plugin/text'
-import { listAllHosts } from '#core/lists.ts'
-import { wordOfSetting } from '#core/setting-values.ts'
+import { uniq } from 'es-toolkit/array'
+import { listAllHosts } from '#wire/all-hosts.ts'
 import type { ClientRate, SavedSilence } from '#wire/occurrences.ts'
 import type { SettingChange } from '#wire/settings/pack.ts'
+import { wordOfSetting } from '#wire/settings/values.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { ClusterParts, Service } from '../parts.ts'
 import { joinHosts } from '../settings/changes.ts'
@@ -64,7 +66,7 @@ export function suspectChange(
     (loaded ?? change.until) >= from - toleranceMs.after &&
     (loaded ?? change.from) <= until + toleranceMs.after
   const onPath: string[] = [host, ...namesOf(servers)]
-  const changes = unique([...namesOf(parts.directors), ...onPath]).flatMap(name =>
+  const changes = uniq([...namesOf(parts.directors), ...onPath]).flatMap(name =>
     settings
       .readChanges(name)
       .filter(change => isAtOnset(change) && canStopClients(change, parts))

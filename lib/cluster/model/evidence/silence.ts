@@ -7,9 +7,10 @@ import {
   type TimeBucket,
   type Traffic,
   testRequestsPerRun,
-} from '@lvs/checks/balancers'
-import { sumOf, unique } from '@lvs/checks/core'
-import { clusterLimits } from '#core/limits.ts'
+} from '@lvs/balancers/traffic'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
+import { clusterLimits } from '#wire/limits.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 /** The time buckets of one source. */
@@ -62,8 +63,8 @@ export function measureRate(all: readonly TimeSeries[], own: number, skipped: nu
     const reach: number = measureReach([series])
     return sumBuckets(series.buckets.filter(({ age }) => age >= skipped && age < reach))
   })
-  return sumOf(sums, ({ requests }) => requests) > own
-    ? sumOf(sums, ({ requests, seconds }) => requests / Math.max(1, seconds))
+  return sumBy(sums, ({ requests }) => requests) > own
+    ? sumBy(sums, ({ requests, seconds }) => requests / Math.max(1, seconds))
     : 0
 }
 
@@ -79,11 +80,11 @@ export function findDrop(
 ): TrafficDrop | undefined {
   const reach: number = Math.min(maxSeconds, measureReach(all))
   const buckets: TimeBucket[] = all.flatMap(({ buckets }) => buckets)
-  const drops = unique([reach, ...buckets.map(({ age }) => age)])
+  const drops = uniq([reach, ...buckets.map(({ age }) => age)])
     .filter(seconds => seconds >= minSeconds && seconds <= reach)
     .map(seconds => {
       // A bucket that overlaps the period counts completely.
-      const requests: number = sumOf(buckets, ({ age, requests }) => (age < seconds ? requests : 0))
+      const requests: number = sumBy(buckets, ({ age, requests }) => (age < seconds ? requests : 0))
       return { seconds, usual: findUsual(seconds), remaining: requests / seconds }
     })
   const margin = ({ seconds, usual, remaining }: TrafficDrop): number =>

@@ -1,7 +1,8 @@
 /** Improves the text and the actions of a problem with what the other problems and directors of the cluster show. */
 
-import { findBalancer, listPoolNames, listServing, type OwnProgram } from '@lvs/checks/balancers'
-import { elsewhere, fix, inspect, namesOf } from '@lvs/checks/core'
+import { findBalancer, listPoolNames, listServing, type OwnProgram } from '@lvs/balancers/pools'
+import { namesOf } from '@lvs/host/data'
+import { elsewhere, fix, inspect } from '@lvs/host/findings'
 import { joinWords, say, withVerb } from '@lvs/plugin/text'
 import { hasTrait } from '#rules/rule-index.ts'
 import { findHandler } from '../evaluate/handler-index.ts'

@@ -1,8 +1,11 @@
 /** The dependency graph of a cluster, along which a symptom is traced to its causes. */
 
-import { addressesOf, namesOf, unique } from '@lvs/checks/core'
-import { type ClusterComponent, type Dependency, dependencies } from '@lvs/checks/rules'
-import type { Subjects } from '#site/plan/address-index.ts'
+import { type Dependency, dependencies } from '@lvs/checks/rules'
+import { addressesOf } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
+import type { ClusterComponent } from '@lvs/host/findings'
+import { uniq } from 'es-toolkit/array'
+import type { Subjects } from '#load/plan/address-index.ts'
 import type { ConfiguredInstance } from '#wire/layout.ts'
 import type { ClusterParts, Service, Vip } from '../parts.ts'
 import { hasUnseenVipOwner } from '../vips.ts'
@@ -58,7 +61,7 @@ export class DependencyGraph {
     const { services } = subjects
     const vips =
       subjects.vips ?? known([...(subjects.instances ?? [])].flatMap(name => this.#vips.get(name) ?? []))
-    const own = unique([...(vips ?? [])].flatMap(vip => this.#instances.get(vip) ?? []))
+    const own = uniq([...(vips ?? [])].flatMap(vip => this.#instances.get(vip) ?? []))
     const tracked = (key: 'interfaces' | 'trackers') =>
       subjects[key] ??
       (own.some(each => each[key] !== undefined) ? new Set(own.flatMap(each => each[key] ?? [])) : undefined)

@@ -1,5 +1,6 @@
-import { groupAlike, type NonEmpty, orderBy, worstImpact } from '@lvs/checks/core'
-import type { Impact } from '@lvs/checks/rules'
+import { worstImpact } from '@lvs/checks/rules'
+import { groupAlike, type NonEmpty, orderBy } from '@lvs/host/data'
+import type { Impact } from '@lvs/host/findings'
 import { type State, severity, worst } from '@lvs/plugin'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Fault } from '../fault.ts'

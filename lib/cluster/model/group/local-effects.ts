@@ -3,11 +3,11 @@
  * The dependency graph has no edges between the two.
  */
 
-import { isLoopbackAddress } from '@lvs/checks/core'
+import { isLoopbackAddress } from '@lvs/host/addresses'
 import type { RuleId } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { ClusterParts } from '../parts.ts'
-import { doClientsNotice, isOfWebsite, type Problem } from '../problem.ts'
+import { doClientsNotice, findServedBy, isOfWebsite, type Problem } from '../problem.ts'
 
 /** True if the first problem explains the second one. */
 type CauseTest = (cause: Problem, effect: Problem, all: readonly Problem[], parts: ClusterParts) => boolean
@@ -39,8 +39,7 @@ export function listLocalEffects(cause: Problem, all: readonly Problem[], parts:
 /** True if a service of a director is dead, and no tracked script there names the program. Such a script describes it best. */
 function isDeadService(cause: Problem, _: Problem, all: readonly Problem[]): boolean {
   const { host, rule, state, values } = cause
-  if (values.role === undefined || values.role === 'proxy' || state === 'UNKNOWN' || isOfWebsite(cause))
-    return false
+  if (findServedBy(cause) !== 'director' || state === 'UNKNOWN' || isOfWebsite(cause)) return false
   const reason: RuleId = values.reason ?? rule
   const isDead: boolean =
     hasTrait(reason, 'no socket') || reason === 'not-accepted' || rule === 'standby-failed'

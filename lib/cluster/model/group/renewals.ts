@@ -1,5 +1,5 @@
-import type { CertificateFile } from '@lvs/checks/balancers'
-import { type Action, elsewhere, fix, type Hint } from '@lvs/checks/core'
+import type { CertificateFile } from '@lvs/balancers/pools'
+import { type Action, elsewhere, fix, type Hint } from '@lvs/host/findings'
 import { joinWords } from '@lvs/plugin/text'
 import type { ClusterParts } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'

@@ -1,10 +1,11 @@
 /** Root cause analysis: follows each problem through the dependency graph to the problems that explain it. */
 
-import { unique } from '@lvs/checks/core'
-import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
+import { isListedInExplains } from '@lvs/checks/rules'
+import type { ClusterComponent } from '@lvs/host/findings'
 import { severity } from '@lvs/plugin'
+import { uniq } from 'es-toolkit/array'
+import type { Subjects } from '#load/plan/address-index.ts'
 import { findRule, hasTrait, isMisreading, isMistakeInFile } from '#rules/rule-index.ts'
-import type { Subjects } from '#site/plan/address-index.ts'
 import type { ClusterParts, Service } from '../parts.ts'
 import { doClientsNotice, findBasis, isOutage, type Problem, places } from '../problem.ts'
 import { DependencyGraph, type DependencyNode, doOverlap, isShared } from './graph.ts'
@@ -40,7 +41,7 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
       link => origins.has(link.cause) && certainties.get(problem)?.(link) === true,
     )
     const before = links?.flatMap(({ cause }) => origins.get(cause) ?? []) ?? []
-    const causes = new Set(unique(before).flatMap(origin => [...origin.causes]))
+    const causes = new Set(uniq(before).flatMap(origin => [...origin.causes]))
     return links && { causes, isCertain: links.every(isCertain) && before.every(origin => origin.isCertain) }
   }
   for (const problem of problems) if (certainties.get(problem) === undefined) begin(problem)

@@ -3,8 +3,9 @@
  * Real clients and test requests often show the same failure, and the problem that shows more remains.
  */
 
-import { type Server, shareOf, testRequestsPerRun } from '@lvs/checks/balancers'
-import { orderBy } from '@lvs/checks/core'
+import type { Server } from '@lvs/balancers/pools'
+import { shareOf, testRequestsPerRun } from '@lvs/balancers/traffic'
+import { orderBy } from '@lvs/host/data'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
 import { listPoolsReachedBy } from '../evaluate/trees.ts'

@@ -1,14 +1,16 @@
 /** Turns the collection errors of a snapshot into reports, which take the place of the results that the errors prevented. */
 
-import { type Action, elsewhere, findNamed, fix, orElse, parseEndpoint, thisHost } from '@lvs/checks/core'
+import { parseEndpoint } from '@lvs/host/addresses'
+import { findNamed } from '@lvs/host/data'
+import { type Action, elsewhere, fix, orElse, thisHost } from '@lvs/host/findings'
 import { count, joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
-import { toOwnReport } from '#agent/summarize.ts'
 import { clusterRules, report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Report } from '#wire/answer.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
+import type { Report } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { toOwnReport } from '#wire/summarize.ts'
 
 type Of<Kind extends CollectionError['kind']> = Extract<CollectionError, { readonly kind: Kind }>
 

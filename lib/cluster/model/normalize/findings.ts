@@ -1,13 +1,13 @@
 /** Converts the findings of the single checks into the problems of the cluster model. */
 
-import { groupAlike, hasNamed } from '@lvs/checks/core'
+import { groupAlike, hasNamed } from '@lvs/host/data'
+import type { Subjects } from '#load/plan/address-index.ts'
 import type { Finding } from '#rules/findings.ts'
 import { findLinks, findRule, hasTrait } from '#rules/rule-index.ts'
-import type { Subjects } from '#site/plan/address-index.ts'
-import type { ProblemData, Report, SentProblem } from '#wire/answer.ts'
+import type { ProblemData, Report, SentProblem } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { ClusterParts, Service } from '../parts.ts'
-import type { Place, Problem } from '../problem.ts'
+import { findServedBy, type Place, type Problem } from '../problem.ts'
 import { listProxyTrees } from '../trees.ts'
 import { indexTunnels, isOfKnownTunnel, type Tunnels } from './tunnels.ts'
 
@@ -86,8 +86,11 @@ function assumesInterface({ rule, values: { role, cause, gateway } }: Content): 
 function findPlace({ rule, state, values }: Content, { host, check }: Origin, parts: ClusterParts): Place {
   if (check === 'check_vip_service') return 'service'
   if (check === 'check_vip_ping' || (check === 'check_vip_conflict' && state !== 'UNKNOWN')) return 'VIP'
-  // A director that serves a VIP itself reports its role.
-  if (check === 'check_lvs_realserver' && values.role === undefined && !hasTrait(rule, 'no result'))
+  if (
+    check === 'check_lvs_realserver' &&
+    findServedBy({ values }) === 'real server' &&
+    !hasTrait(rule, 'no result')
+  )
     return 'real server'
   if (parts.findDirector(host) !== undefined) return 'director'
   return hasNamed(parts.realServers, host) ? 'real server' : 'monitoring host'

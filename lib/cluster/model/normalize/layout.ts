@@ -1,10 +1,12 @@
-import { findNamed, fix, groupAlike, unique } from '@lvs/checks/core'
-import { findOwnServers } from '@lvs/checks/parsers'
-import { describeFailure } from '#agent/summarize.ts'
-import { translateKey } from '#simulation/ipvs/matching-marks.ts'
-import { emptyLayout, listServices } from '#site/plan/layout.ts'
+import { findNamed, groupAlike } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
+import { findOwnServers } from '@lvs/host/keepalived-conf'
+import { translateKey } from '@lvs/host/simulation'
+import { uniq } from 'es-toolkit/array'
+import { emptyLayout, listServices } from '#load/plan/layout.ts'
 import type { Layout } from '#wire/layout.ts'
 import type { DirectorConfiguration, Snapshot } from '#wire/snapshot.ts'
+import { describeFailure } from '#wire/summarize.ts'
 
 /** Returns the layout from the configuration files, completed with the responses of the directors. */
 export function readLayout(snapshot: Snapshot): Layout {
@@ -40,7 +42,7 @@ function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout,
     const own = found.flatMap(({ director, address }) =>
       director.name === each.name && !director.isDescribed ? address : [],
     )
-    return { ...each, addresses: unique([...each.addresses, ...own]) }
+    return { ...each, addresses: uniq([...each.addresses, ...own]) }
   })
   const services = layout.services.map(service => ({
     ...service,

@@ -1,8 +1,8 @@
 /** Turns the responses of the agents into facts and evidence. This is the first stage of the cluster model. */
 
-import { findNamed } from '@lvs/checks/core'
-import { AddressIndex } from '#site/plan/address-index.ts'
-import type { Report } from '#wire/answer.ts'
+import { findNamed } from '@lvs/host/data'
+import { AddressIndex } from '#load/plan/address-index.ts'
+import type { Report } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { collectEvidence } from '../evidence/collect.ts'
 import type { Evidence } from '../evidence/evidence.ts'

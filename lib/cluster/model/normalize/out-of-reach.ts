@@ -3,14 +3,16 @@
  * That is no fault as long as the directors reach the network.
  */
 
-import { familyOf, fix, groupAlike, networkOf } from '@lvs/checks/core'
-import { usualPrefix } from '@lvs/objects/plan'
+import { familyOf, networkOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
+import { usualPrefix } from '@lvs/host/keepalived-conf'
 import { type Gap, worst } from '@lvs/plugin'
+import { AddressIndex, groupRequests } from '#load/plan/address-index.ts'
 import type { KnownValues } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { AddressIndex, groupRequests } from '#site/plan/address-index.ts'
-import type { Report, SentProblem } from '#wire/answer.ts'
 import type { VirtualService } from '#wire/layout.ts'
+import type { Report, SentProblem } from '#wire/report.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listHosts } from '../hosts.ts'
 import type { ClusterParts, ClusterRealServer, Service, Vip } from '../parts.ts'

@@ -1,8 +1,8 @@
 /** Pairs the tunnels that the directors use with the tunnel devices of each real server. */
 
-import { familyOf, uniqueBy } from '@lvs/checks/core'
 import type { TunnelDevice, TunnelTraffic } from '@lvs/checks/facts'
-import { undefinedIfEmpty } from '#core/lists.ts'
+import { familyOf } from '@lvs/host/addresses'
+import { undefinedIfEmpty, uniqueBy } from '@lvs/host/data'
 import type { Finding } from '#rules/findings.ts'
 import type { HostView } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'

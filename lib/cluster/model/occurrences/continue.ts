@@ -1,10 +1,10 @@
 /** Updates the saved occurrences (when each problem, outage or alarm was first and last seen) with the results of this run. */
 
-import { groupAlike, uniqueBy } from '@lvs/checks/core'
+import { showsStatus } from '@lvs/balancers/traffic'
+import { groupAlike, uniqueBy } from '@lvs/host/data'
 import { shorten } from '@lvs/plugin/text'
-import { showsStatus } from '#balancers/traffic/judge.ts'
-import { mayBeTestRequests } from '#balancers/traffic/thresholds.ts'
-import { clusterLimits } from '#core/limits.ts'
+import { mayBeTestRequests } from '#rules/traffic-thresholds.ts'
+import { clusterLimits } from '#wire/limits.ts'
 import { identifyOccurrence, identifyReplica, isCurrent, isWaitingReplica } from '#wire/occurrence-times.ts'
 import type { Occurrence, OccurrenceData, TrafficAlarm } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'

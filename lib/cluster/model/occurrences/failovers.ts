@@ -1,7 +1,7 @@
 /** Records failovers: which VIPs have moved since the last run, and which services the new director serves. */
 
-import type { Setting } from '@lvs/checks/core'
-import { keyOf } from '@lvs/checks/simulation'
+import type { Setting } from '@lvs/host/data'
+import { keyOfTracker } from '@lvs/host/simulation'
 import { type Failover, type Failovers, type HostSums, maxFailovers } from '#wire/failovers.ts'
 import { Unpacker } from '#wire/settings/pack.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -75,7 +75,7 @@ function findEvent(failover: Failover, cluster: Cluster): Failover['event'] {
   // Its agent and its adverts have ended together. That is enough if a busy monitoring host has no result of its ping.
   if (!isUp.or(answersPing.or(false))) return isPlanned ? 'stop' : 'death'
   const [only, other] = cluster.situation.directors.find(director => director.name === name)?.failing ?? []
-  return only && !other ? keyOf(only) : undefined
+  return only && !other ? keyOfTracker(only) : undefined
 }
 
 /**

@@ -3,7 +3,8 @@
  * Notifications need that for their grace period, and to distinguish an incident from its traces in the log.
  */
 
-import { checksum, sumOf } from '@lvs/checks/core'
+import { checksum } from '@lvs/host/data'
+import { sumBy } from 'es-toolkit/math'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Occurrence, OccurrenceData } from '#wire/occurrences.ts'
 import { doClientsNotice, type Problem } from '../problem.ts'
@@ -80,7 +81,7 @@ export function isInGrace(
   const own: Occurrence[] = occurrences.filter(
     ({ kind, subject }) => kind === 'lost server' && subject === server,
   )
-  const lostMs: number = sumOf(own, ({ first, last, after = last }) =>
+  const lostMs: number = sumBy(own, ({ first, last, after = last }) =>
     Math.max(0, (last + after) / 2 - Math.max(first, oldest)),
   )
   return own.some(({ after }) => after === undefined) && lostMs < grace * 1000

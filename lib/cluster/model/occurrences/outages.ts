@@ -3,7 +3,7 @@
  * Counters and logs keep the failures of an outage after its repair, so the monitoring host saves when it last saw one.
  */
 
-import { hasServer, type Pool } from '@lvs/checks/balancers'
+import { hasServer, type Pool } from '@lvs/balancers/pools'
 import { listPools } from '#wire/list-programs.ts'
 import { isCurrent } from '#wire/occurrence-times.ts'
 import type { Occurrence, OccurrenceData } from '#wire/occurrences.ts'

@@ -3,9 +3,10 @@
  * that the cluster has never had.
  */
 
-import { maxRunIntervalSeconds, type TrafficSource } from '@lvs/checks/balancers'
-import { namesOf, orderBy, unique } from '@lvs/checks/core'
+import { maxRunIntervalSeconds, type TrafficSource } from '@lvs/balancers/traffic'
+import { namesOf, orderBy } from '@lvs/host/data'
 import { shorten } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { isCurrent } from '#wire/occurrence-times.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
 import type { HostSource } from '../evidence/evidence.ts'
@@ -105,7 +106,7 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
   )
   for (const { occurrence } of listFailingSources(facts))
     if (occurrence.observer === observer) own.set(identify(occurrence), occurrence)
-  const impacts: Problem[] = unique(
+  const impacts: Problem[] = uniq(
     faults.flatMap(fault => (fault.isPlanned ? [] : fault.impacts.map(({ problem }) => problem))),
   )
   for (const source of facts.evidence.sources.filter(source => source.isReadable && !source.isPartial)) {

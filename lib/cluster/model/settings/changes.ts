@@ -1,6 +1,7 @@
 /** Combines the changes to settings: over time for one host, and across hosts. */
 
-import { groupAlike, unique } from '@lvs/checks/core'
+import { groupAlike } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 
 export function identifySetting({ section, within, name }: SectionDifference): string {
@@ -39,6 +40,6 @@ export function joinHosts<Own extends SectionDifference & Partial<SettingChange>
     const list = (key: 'from' | 'until' | 'loaded'): number[] =>
       same.flatMap(each => each[key] ?? []).sort((one, other) => one - other)
     const times = { from: list('from')[0], until: list('until').at(-1), loaded: list('loaded')[0] }
-    return { ...same[0], ...times, hosts: unique(same.flatMap(({ hosts }) => hosts)) }
+    return { ...same[0], ...times, hosts: uniq(same.flatMap(({ hosts }) => hosts)) }
   })
 }

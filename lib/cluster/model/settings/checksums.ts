@@ -1,7 +1,8 @@
 /** Computes checksums of the settings of each host. A reboot, a restart, a health check or a new comment changes none of them. */
 
-import { hasNamed, type Setting, type SettingKind, unique } from '@lvs/checks/core'
-import { healthCheckedSettings } from '#balancers/ipvs/settings.ts'
+import { healthCheckedSettings } from '@lvs/balancers/ipvs'
+import { hasNamed, type Setting, type SettingKind } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
 import type { HostSums } from '#wire/failovers.ts'
 import { Unpacker } from '#wire/settings/pack.ts'
 import type { SettingsSection } from '#wire/settings/schema.ts'
@@ -61,7 +62,7 @@ function checksumBlock(settings: readonly Setting[], kind: SettingKind): number 
     .sort((one, other) => Number(one.rank > other.rank) - Number(one.rank < other.rank))
     .map(({ text }) => text)
   // Of the real servers in a table, only their forwarding methods remain. A notify script may add its rule once more.
-  return sumUp(isFile ? lines : unique(lines))
+  return sumUp(isFile ? lines : uniq(lines))
 }
 
 function sumUp(values: readonly unknown[]): number {

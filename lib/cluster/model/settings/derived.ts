@@ -2,7 +2,7 @@
  * Filters out the values that the kernel or a program derives itself.
  * Nobody has set them, so they are neither changes nor differences.
  */
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 
 /**

@@ -1,10 +1,10 @@
 /** Formats changed and differing settings as text and as JSON. */
 
-import { omission, type SettingKind } from '@lvs/checks/core'
+import { omission, type SettingKind } from '@lvs/host/data'
 import { joinWords, shorten } from '@lvs/plugin/text'
-import { readMarkedTime, withoutChecksum } from '#core/setting-values.ts'
-import { formatTime } from '#core/time.ts'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
+import { readMarkedTime, withoutChecksum } from '#wire/settings/values.ts'
+import { formatTime } from '../time.ts'
 import type { OnHosts } from './changes.ts'
 
 /** If two snapshots are at most this far apart, the time of the second one is exact enough for a change. */

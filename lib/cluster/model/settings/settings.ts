@@ -3,31 +3,24 @@
  * A section is only unpacked when it is needed.
  */
 
-import {
-  findNamed,
-  groupAlike,
-  isInSubnet,
-  namesOf,
-  networkOf,
-  orderBy,
-  type Setting,
-  type SettingKind,
-} from '@lvs/checks/core'
+import { isInSubnet } from '@lvs/host/addresses'
+import { findNamed, groupAlike, namesOf, orderBy, type Setting, type SettingKind } from '@lvs/host/data'
 import { formatCount } from '@lvs/plugin/text'
-import { clusterLimits } from '#core/limits.ts'
-import { listAllHosts } from '#core/lists.ts'
-import { markTime, withoutChecksum, wordOfSetting } from '#core/setting-values.ts'
-import { compareSettings, type Identities } from '#parsers/settings/compare.ts'
+import { listAllHosts } from '#wire/all-hosts.ts'
 import type { Certificate } from '#wire/certificate.ts'
+import { clusterLimits } from '#wire/limits.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
+import { compareSettings, type Identities } from '#wire/settings/compare.ts'
 import { packSettings, type SectionDifference, type SettingChange, Unpacker } from '#wire/settings/pack.ts'
 import type { HostSettingsHistory, SettingsSection } from '#wire/settings/schema.ts'
+import { markTime, wordOfSetting } from '#wire/settings/values.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
 import { identifyProblem } from '../occurrences/incidents.ts'
 import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { isRuleOfDocker, withoutDerived } from './derived.ts'
+import { type Interfaces, pairInterfaces, renameInterfaces } from './interfaces.ts'
 
 /** The result of comparing the settings of two hosts, or of one host at two times. */
 export interface SettingsComparison {
@@ -337,73 +330,4 @@ function explainGap(section: SettingsSection | undefined): string {
     section.gap ??
     `the text is damaged, or the snapshot exceeds the limit of ${formatCount(clusterLimits.settingsOfSnapshot)} settings`
   )
-}
-
-/** The interfaces of a host. Two equivalent hosts may name theirs differently, such as eth0 and ens192. */
-interface Interfaces {
-  readonly links: readonly Setting[]
-  readonly addresses: readonly Setting[]
-}
-
-/**
- * Maps the interface names of the first host to those of the second: by their networks, and the rest by their order.
- * Omits equal names.
- */
-function pairInterfaces(first: Interfaces, second: Interfaces): Map<string, string> {
-  const own = new Set(listNames(first))
-  const others = new Set(listNames(second))
-  const pairs = new Map<string, string>()
-  const join = (name: string, other: string = ''): void => {
-    if (!own.has(name) || !others.has(other)) return
-    own.delete(name)
-    others.delete(other)
-    if (name !== other) pairs.set(name, other)
-  }
-  const byNetwork: Map<string, string> = mapNetworks(second)
-  for (const [network, name] of mapNetworks(first)) join(name, byNetwork.get(network))
-  for (const name of own) join(name, name)
-  if (own.size === others.size) for (const name of own) join(name, others.values().next().value)
-  // A common file may have a rule for each of both names.
-  for (const [name, other] of [...pairs]) if (!pairs.has(other)) pairs.set(other, name)
-  return pairs
-}
-
-function listNames({ links }: Interfaces): string[] {
-  return links.map(({ value }) => value).filter(name => name !== 'lo' && !name.startsWith('docker'))
-}
-
-/** Maps each network to its first interface. A later one may only have a VIP. */
-function mapNetworks({ addresses }: Interfaces): Map<string, string> {
-  const names = new Map<string, string>()
-  for (const { value } of addresses) {
-    const [, address = '', prefix, name] = /^([\da-f.:]+)\/(\d{1,3}) on (\S+)$/.exec(value) ?? []
-    const network: string | undefined = name && networkOf(address, Number(prefix))
-    if (name && network) names.getOrInsert(network, name)
-  }
-  return names
-}
-
-/** Renames the interfaces in settings. A value with one of these names loses its checksum, which covers the old name. */
-function renameInterfaces(all: readonly Setting[], names: ReadonlyMap<string, string>): Setting[] {
-  const rename = (field: string): string => {
-    let isNamed: boolean = false
-    // The name of a sysctl has eth0/5 for the VLAN eth0.5.
-    const renamed: string = field.replace(
-      /([\w-]+)([./]\d+)?/g,
-      (word, parent: string, vlan: string = '') => {
-        const whole: string | undefined = names.get(word.replace('/', '.'))
-        isNamed ||= whole !== undefined || names.has(parent)
-        if (whole === undefined) return (names.get(parent) ?? parent) + vlan
-        return field.startsWith('net.') ? whole.replace('.', '/') : whole
-      },
-    )
-    return isNamed ? withoutChecksum(renamed) : field
-  }
-  return all.map(each => ({
-    ...each,
-    name: rename(each.name),
-    value: rename(each.value),
-    label: each.label && rename(each.label),
-    block: each.block && renameInterfaces(each.block, names),
-  }))
 }

@@ -3,7 +3,7 @@
  * A stopped program sends no section, so comparing sections does not show that.
  */
 
-import { hasNamed } from '@lvs/checks/core'
+import { hasNamed } from '@lvs/host/data'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { SettingsSection } from '#wire/settings/schema.ts'
 

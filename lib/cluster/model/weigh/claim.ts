@@ -1,6 +1,6 @@
 /** Decides how much an OK result may claim. Each level needs more fresh evidence, so a lost source never raises it. */
 
-import { unique } from '@lvs/checks/core'
+import { uniq } from 'es-toolkit/array'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { SettingChange } from '#wire/settings/pack.ts'
 import type { Cluster } from '../cluster.ts'
@@ -102,5 +102,5 @@ function listInDowntime({ problems }: Cluster): string[] {
   const names = problems.flatMap(({ about, values }) =>
     values.downtime !== undefined && values.isHeld ? (about.websites ?? `the pool ${values.pool}`) : [],
   )
-  return unique(names)
+  return uniq(names)
 }

@@ -1,9 +1,9 @@
 /** Compares what a problem claims about clients with the evidence of the same run: test requests, pings and client traffic. */
 
-import { nextStart } from '@lvs/checks/advice'
-import { shareOf } from '@lvs/checks/balancers'
-import { addressesOf } from '@lvs/checks/core'
-import type { EvidenceBasis } from '@lvs/checks/rules'
+import { shareOf } from '@lvs/balancers/traffic'
+import { nextStart } from '@lvs/checks/rules'
+import { addressesOf } from '@lvs/host/addresses'
+import type { EvidenceBasis } from '@lvs/host/findings'
 import { hasTrait, isMisreading } from '#rules/rule-index.ts'
 import type { EvidenceEntry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'

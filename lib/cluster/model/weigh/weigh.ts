@@ -3,9 +3,9 @@
  * It knows no rule by its id.
  */
 
-import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/advice'
-import { type Action, elsewhere, fix, inspect, orElse, shortenKey } from '@lvs/checks/core'
-import type { EvidenceBasis } from '@lvs/checks/rules'
+import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/rules'
+import { shortenKey } from '@lvs/host/addresses'
+import { type Action, type EvidenceBasis, elsewhere, fix, inspect, orElse } from '@lvs/host/findings'
 import type { State } from '@lvs/plugin'
 import { formatCount, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { hasTrait } from '#rules/rule-index.ts'

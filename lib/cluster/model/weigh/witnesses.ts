@@ -3,8 +3,8 @@
  * They only count if they use the same service, and if their source would show the same failure.
  */
 
-import { freshSeconds, testRequestsPerRun } from '@lvs/checks/balancers'
-import { networkOf } from '@lvs/checks/core'
+import { freshSeconds, testRequestsPerRun } from '@lvs/balancers/traffic'
+import { networkOf } from '@lvs/host/addresses'
 import { hasTrait } from '#rules/rule-index.ts'
 import { isCurrent } from '#wire/occurrence-times.ts'
 import type { Occurrence } from '#wire/occurrences.ts'

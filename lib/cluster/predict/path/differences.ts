@@ -3,16 +3,16 @@
  * No test request passes a gateway, so only this comparison shows its faults.
  */
 
-import { setSysctls } from '@lvs/checks/advice'
-import { type Action, elsewhere, findNamed, fix, groupAlike, type Setting } from '@lvs/checks/core'
-import { contains, readAddressRange } from '@lvs/checks/parsers'
+import { setSysctls } from '@lvs/checks/rules'
+import { findNamed, groupAlike, type Setting } from '@lvs/host/data'
+import { type Action, elsewhere, fix } from '@lvs/host/findings'
+import { contains, readAddressRange } from '@lvs/host/firewall'
 import { count, joinWords } from '@lvs/plugin/text'
+import { writeCommandLine } from '#load/options/command-line.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { describeDifference } from '#model/settings/sentences.ts'
-import { readTranslated } from '#parsers/settings/filter.ts'
 import { findRule } from '#rules/rule-index.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { Move } from '../moves.ts'
 import { addHost, serviceFails, unpredictable } from '../sentences.ts'
@@ -116,4 +116,13 @@ function findLack(
     return { difference: off, action: setSysctls([[forwarding, 1]], 'Turn on forwarding') }
   const missing = hasRule ? undefined : differences.find(({ before }) => before === rule.value)
   return missing && { difference: missing, action: fix('Add this rule, also to the saved ones') }
+}
+
+/**
+ * Returns the senders whose address an SNAT rule translates: an empty list stands for all.
+ * Returns undefined for any other setting.
+ */
+function readTranslated({ label = '' }: Setting): string[] | undefined {
+  const [kind, ...senders] = label.split(' ')
+  return kind === 'SNAT' ? senders : undefined
 }

@@ -1,10 +1,19 @@
 /** Checks each hop of the clients at a director against the evidence. A hop without evidence is unknown. */
 
-import { hasServer, type Pool } from '@lvs/checks/balancers'
-import { type Action, daemon, elsewhere, firewallKind, fix, runCommand } from '@lvs/checks/core'
-import { findScript } from '@lvs/checks/parsers'
-import type { SimulatedCluster } from '@lvs/checks/simulation'
-import { gatewaysOf } from '@lvs/objects/plan'
+import { hasServer, type Pool } from '@lvs/balancers/pools'
+import { type Action, daemon, elsewhere, firewallKind, fix, runCommand } from '@lvs/host/findings'
+import { findScript, gatewaysOf } from '@lvs/host/keepalived-conf'
+import {
+  hasHealthCheck,
+  isServing,
+  type PredictedServiceImpact,
+  poolsOf,
+  predictOutcome,
+  type ServiceOutcome,
+  type SimulatedCluster,
+  type SimulatedServer,
+  translateKey,
+} from '@lvs/host/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
@@ -12,10 +21,6 @@ import type { Director, Service } from '#model/parts.ts'
 import { findTableScript } from '#model/table-scripts.ts'
 import type { ReasonId } from '#rules/concerns.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { translateKey } from '#simulation/ipvs/matching-marks.ts'
-import { predictOutcome } from '#simulation/ipvs/outcome.ts'
-import { hasHealthCheck, isServing, poolsOf, type SimulatedServer } from '#simulation/ipvs/pool.ts'
-import type { PredictedServiceImpact, ServiceOutcome } from '#simulation/ipvs/service-impact.ts'
 import { findBrokenCheck } from '../broken.ts'
 import { describeSilence } from '../doubts.ts'
 import { findProxyGap } from '../gaps.ts'

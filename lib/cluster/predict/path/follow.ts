@@ -1,14 +1,19 @@
 /** Follows the clients of each service from hop to hop. A good verdict needs a yes for each hop. */
 
-import { addressesOf, fix, namesOf } from '@lvs/checks/core'
-import { adviseOnDrops, type DescribedInstance, type DescribedModel } from '@lvs/checks/parsers'
-import type { Event, SimulatedCluster } from '@lvs/checks/simulation'
-import { gatewaysOf } from '@lvs/objects/plan'
+import { addressesOf } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
+import {
+  adviseOnDrops,
+  type DescribedInstance,
+  type DescribedModel,
+  gatewaysOf,
+} from '@lvs/host/keepalived-conf'
+import type { Event, PredictedServiceImpact, SimulatedCluster } from '@lvs/host/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern, Problem } from '#model/problem.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { judgeVips } from '../judge-vips.ts'
 import { findSimulated, hasMoved, type Move } from '../moves.ts'
 import { listClientProblems } from '../present-problems.ts'

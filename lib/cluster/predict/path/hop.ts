@@ -1,4 +1,4 @@
-import type { SimulatedDirector as Simulated } from '@lvs/checks/simulation'
+import type { SimulatedDirector as Simulated } from '@lvs/host/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director, Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'

@@ -1,6 +1,8 @@
-import { type Action, elsewhere, groupAlike, keysOf, orElse, unique } from '@lvs/checks/core'
+import { groupAlike, keysOf } from '@lvs/host/data'
+import { type Action, elsewhere, orElse } from '@lvs/host/findings'
 import { toSiteKey } from '@lvs/objects/site'
 import { joinWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Concern } from '#model/problem.ts'
@@ -23,10 +25,10 @@ export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent)
   const concerns = alike.map((same): Concern => {
     const [{ hop, is, reason }] = same
     const { id, host, because, location, isByDesign, isOfVip, isUntestable } = reason
-    const vips = unique(same.flatMap(({ vip }) => vip ?? []))
+    const vips = uniq(same.flatMap(({ vip }) => vip ?? []))
     const services = same.flatMap(({ service }) => service ?? [])
     const listNames = (name: typeof nameService): string[] =>
-      unique(same.flatMap(({ service, vip }) => (service && !(isOfVip && vip) ? name(service) : (vip ?? []))))
+      uniq(same.flatMap(({ service, vip }) => (service && !(isOfVip && vip) ? name(service) : (vip ?? []))))
     const keys: string[] = listNames(({ key }) => toSiteKey(key))
     const steps: readonly Action[] = isUntestable ? addVouching(reason, keys, vips) : reason.actions
     return {

@@ -1,13 +1,13 @@
 /** Uses failovers that have really happened as evidence for the hops that only a failover can test. */
 
-import { groupAlike } from '@lvs/checks/core'
-import { type Event, keyOf } from '@lvs/checks/simulation'
+import { groupAlike } from '@lvs/host/data'
+import { type Event, keyOfTracker } from '@lvs/host/simulation'
 import { joinWords } from '@lvs/plugin/text'
-import { formatDay } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { PastFailover, PossibleFailover } from '#model/evidence/evidence.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
+import { formatDay } from '#model/time.ts'
 import type { ReasonId } from '#rules/concerns.ts'
 import type { Move } from '../moves.ts'
 import { type Hop, type HopContext, yes } from './hop.ts'
@@ -43,7 +43,7 @@ export function indexHandovers(
 }
 
 function nameEvent(event: Event): string | undefined {
-  if (event.kind === 'fails') return keyOf(event.tracker)
+  if (event.kind === 'fails') return keyOfTracker(event.tracker)
   return event.kind === 'dies' ? 'death' : event.kind === 'stops' ? 'stop' : undefined
 }
 

@@ -1,19 +1,13 @@
 /** Builds the advice and the commands that make a setting, an address or a service survive a reboot. */
 
 import { posix } from 'node:path'
-import { type File, fixFlaw, toFileName, writeFiles, writeModules, writeSettings } from '@lvs/checks/advice'
-import {
-  type Action,
-  familyOf,
-  fix,
-  inspect,
-  type NonEmpty,
-  networkDirectories,
-  orElse,
-  runCommand,
-} from '@lvs/checks/core'
+import { type File, fixFlaw, toFileName, writeFiles, writeModules, writeSettings } from '@lvs/checks/rules'
+import { familyOf } from '@lvs/host/addresses'
+import type { Obstacle } from '@lvs/host/boot'
+import type { NonEmpty } from '@lvs/host/data'
+import { type Action, fix, inspect, orElse, runCommand } from '@lvs/host/findings'
+import { networkDirectories } from '@lvs/host/system'
 import { quoteWord } from '@lvs/plugin/text'
-import type { Obstacle } from '#probe/boot/effect.ts'
 import type { BootFact } from '#wire/boot.ts'
 
 const saveRules: Action = fix('Save the rules of the firewall, and enable the service that loads them')

@@ -1,6 +1,7 @@
 /** Predicts which keepalived configuration and which IPVS table a director has after a reboot. */
 
-import { elsewhere, fix, inspect, rulesFiles } from '@lvs/checks/core'
+import { elsewhere, fix, inspect } from '@lvs/host/findings'
+import { rulesFiles } from '@lvs/host/system'
 import { formatPhrase, joinWords, quoteWord } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern, Problem } from '#model/problem.ts'

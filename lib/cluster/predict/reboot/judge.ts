@@ -1,9 +1,10 @@
 /** Predicts whether a host comes back from a reboot as it is, from what its agent reports about the next boot. */
 
-import { describeFlaw } from '@lvs/checks/advice'
-import { type Action, fix, groupAlike, hasNamed, type NonEmpty, orElse } from '@lvs/checks/core'
-import type { DescribedModel } from '@lvs/checks/parsers'
-import type { Outcome } from '@lvs/checks/probe'
+import { describeFlaw } from '@lvs/checks/rules'
+import { groupAlike, hasNamed, type NonEmpty } from '@lvs/host/data'
+import { type Action, fix, orElse } from '@lvs/host/findings'
+import type { DescribedModel } from '@lvs/host/keepalived-conf'
+import type { Outcome } from '@lvs/host/probes'
 import type { Gap } from '@lvs/plugin'
 import { count, explainLookalike, joinWords, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'

@@ -3,13 +3,13 @@
  * Checks that the IPVS table in the kernel matches it too.
  */
 
-import { inspect, keysOf } from '@lvs/checks/core'
-import type { TableRow } from '@lvs/checks/simulation'
+import { keysOf } from '@lvs/host/data'
+import { inspect } from '@lvs/host/findings'
+import type { SimulatedPool, SimulatedServer, TableRow } from '@lvs/host/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { findConfigRule } from '#rules/rule-index.ts'
-import type { SimulatedPool, SimulatedServer } from '#simulation/ipvs/pool.ts'
-import type { Outline } from '#simulation/reload/outline.ts'
+import type { Outline } from '#wire/description/outline-entries.ts'
 import { judgeIdle } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'

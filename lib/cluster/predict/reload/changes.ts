@@ -1,12 +1,12 @@
 /** Describes the edits of a reload in the terms of keepalived.conf. */
-import { orderBy } from '@lvs/checks/core'
-import { hidden } from '@lvs/checks/parsers'
+import { orderBy } from '@lvs/host/data'
+import { hidden } from '@lvs/host/keepalived-conf'
 import { joinWords, shorten } from '@lvs/plugin/text'
-import { effects } from '#simulation/reload/effects.ts'
-import type { OutlineEntry } from '#simulation/reload/outline.ts'
-import type { Edit } from '#simulation/reload/plan.ts'
+import type { OutlineEntry } from '#wire/description/outline-entries.ts'
 import type { PredictedChange } from '../prediction.ts'
 import type { PendingReload } from './pending.ts'
+import { effects } from './simulation/effects.ts'
+import type { Edit } from './simulation/plan.ts'
 
 /** Lists the changes that a reload makes, worst first. */
 export function listReloadChanges({ plan, mistakes, testFailure }: PendingReload): PredictedChange[] {

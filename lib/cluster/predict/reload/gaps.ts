@@ -1,15 +1,16 @@
 /** Lists what the prediction of a reload has not checked, or cannot check. */
 
-import { fix, namesOf, orElse } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
+import { fix, orElse } from '@lvs/host/findings'
 import type { Gap } from '@lvs/plugin'
 import { formatPhrase, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Edit } from '#simulation/reload/plan.ts'
-import { isReplacedBySorry } from '#simulation/reload/services.ts'
 import { adviseUpgrade, cannotPredict, checkLogAccess, makeGap, nameServices } from '../sentences.ts'
 import { hasKeyword, type PendingReload } from './pending.ts'
+import type { Edit } from './simulation/plan.ts'
+import { isReplacedBySorry } from './simulation/services.ts'
 
 const script =
   /^(?:vrrp_script|script|misc_path|MISC_CHECK|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/

@@ -1,12 +1,13 @@
 /** Lists the health checks of a new file that the director has never run, and summarizes the results of trying them. */
 
-import { fix, orderBy } from '@lvs/checks/core'
-import type { CheckerUrl, DescribedRealServer } from '@lvs/checks/parsers'
+import { orderBy } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
+import type { CheckerUrl, DescribedRealServer } from '@lvs/host/keepalived-conf'
 import type { KnownChecker } from '@lvs/objects/plan'
 import type { Gap } from '@lvs/plugin'
 import { formatPhrase, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
-import { makeEdition } from '#parsers/keepalived/without-secrets.ts'
+import { makeEdition } from '#wire/description/without-secrets.ts'
 import { makeGap } from '../sentences.ts'
 import type { PendingReload } from './pending.ts'
 import type { Readiness } from './readiness.ts'

@@ -1,15 +1,17 @@
 /** Judges what a new file does to keepalived itself: whether it exits, rejects the file, or loads it with mistakes. */
 
-import { addressesOf, elsewhere, fix, orElse, unique } from '@lvs/checks/core'
-import type { ConfigRule } from '@lvs/checks/parsers'
+import { addressesOf } from '@lvs/host/addresses'
+import { elsewhere, fix, orElse } from '@lvs/host/findings'
+import type { ConfigRule } from '@lvs/host/keepalived-conf'
 import type { State } from '@lvs/plugin'
 import { joinWords, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Concern } from '#model/problem.ts'
 import { findConfigRule } from '#rules/rule-index.ts'
-import { type DefectName, defects, keywordOf } from '#simulation/reload/defects.ts'
 import type { Mistake } from '#wire/description/description.ts'
 import { describeEdit } from './changes.ts'
 import { type PendingReload, placeOf } from './pending.ts'
+import { type DefectName, defects, keywordOf } from './simulation/defects.ts'
 
 /** Reports a mistake at which keepalived exits. `held` are the VIPs that the director has. */
 export function reportFatal(mistake: Mistake, host: string, held: readonly string[] = []): Concern {
@@ -132,7 +134,7 @@ function* judgeIgnored({ host, plan }: PendingReload): Generator<Concern> {
     rule: 'change-needs-restart',
     state: 'OK',
     text: 'keepalived ignores a change until its next start',
-    because: `a reload does not apply this: ${joinWords(unique(details), 3)}`,
+    because: `a reload does not apply this: ${joinWords(uniq(details), 3)}`,
     actions: [],
     about: { host },
   }

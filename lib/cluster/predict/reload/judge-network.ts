@@ -1,18 +1,14 @@
 /** Judges whether the network of a director provides what its new file needs. */
 
-import {
-  addressesOf,
-  elsewhere,
-  familyOf,
-  fix,
-  groupAlike,
-  isLoopbackAddress,
-  unique,
-} from '@lvs/checks/core'
-import { contains, findScript, readAddressRange } from '@lvs/checks/parsers'
-import type { VipFailoverResult } from '@lvs/checks/simulation'
+import { addressesOf, familyOf, isLoopbackAddress } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { elsewhere, fix } from '@lvs/host/findings'
+import { contains, readAddressRange } from '@lvs/host/firewall'
+import { findScript } from '@lvs/host/keepalived-conf'
+import type { VipFailoverResult } from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { aboutServices, makeGap, nameServices, serviceFails, setOnDirectors } from '../sentences.ts'
@@ -66,7 +62,7 @@ export function judgeNewMethods(
   return groupAlike(found, ({ obstacle, isFelt }) => `${obstacle.because} ${isFelt}`).map(same => {
     const [{ obstacle, isFelt }] = same
     const services = same.map(({ service }) => service)
-    const servers: string[] = unique(addressesOf(same))
+    const servers: string[] = uniq(addressesOf(same))
     return {
       rule: 'service-would-fail',
       state: isFelt ? 'CRITICAL' : 'WARNING',

@@ -1,24 +1,17 @@
 /** Judges whether the real servers that a new file adds are ready for the clients of a director. */
 
-import {
-  type Action,
-  addressesOf,
-  elsewhere,
-  fix,
-  groupAlike,
-  inspect,
-  joinCommands,
-  namesOf,
-  unique,
-} from '@lvs/checks/core'
+import { addressesOf } from '@lvs/host/addresses'
+import { groupAlike, namesOf } from '@lvs/host/data'
+import { type Action, elsewhere, fix, inspect, joinCommands } from '@lvs/host/findings'
+import { isServing } from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { formatPhrase, joinWords, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import type { RuleId } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { isServing } from '#simulation/ipvs/pool.ts'
-import type { SentProblem } from '#wire/answer.ts'
+import type { SentProblem } from '#wire/report.ts'
 import type { Prediction } from '../prediction.ts'
 import { aboutServices, addHost, makeGap, nameServices } from '../sentences.ts'
 import type { NewCheckResults } from './health.ts'
@@ -75,7 +68,7 @@ function judgeProblems(all: readonly Readiness[], loader: ReloadingDirector): Co
       text,
       because: describeProblem(problem, name),
       actions: listFixes(problem).map((fix, at) => (at === 0 ? addHost(fix, name) : elsewhere(fix))),
-      about: aboutServices(services, loader.host, unique(same.map(({ server }) => server.address))),
+      about: aboutServices(services, loader.host, uniq(same.map(({ server }) => server.address))),
       values: { rule: problem.rule },
     }
   })
@@ -113,7 +106,7 @@ function listFixes({ rule, actions = [] }: SentProblem): readonly Action[] {
 function reportDoubt(group: Group, { host }: ReloadingDirector): Concern {
   const [{ name, doubt }] = group
   const servers: NewServer[] = group.map(({ server }) => server)
-  const addresses: string[] = unique(addressesOf(servers))
+  const addresses: string[] = uniq(addressesOf(servers))
   return {
     rule: 'new-server-unseen',
     state: 'UNKNOWN',
@@ -144,7 +137,7 @@ function describeUnseen(group: Group): string {
   )
   const how: string = direct.some(({ method }) => method === 'TUN') ? ' through the tunnel' : ''
   const parts: string[] = [
-    ...(direct.length > 0 ? [`accepts packets for ${joinWords(unique(names), 3)}${how}`] : []),
+    ...(direct.length > 0 ? [`accepts packets for ${joinWords(uniq(names), 3)}${how}`] : []),
     ...(nat.length > 0 ? ['sends its answers back through the director'] : []),
   ]
   return `whether ${name} ${parts.join(', and ')}`

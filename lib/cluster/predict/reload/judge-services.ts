@@ -1,28 +1,33 @@
 /** Judges what a reload does to the clients of the virtual servers. */
 
-import { fix, groupAlike, type LineMark, sumOf } from '@lvs/checks/core'
-import { count, joinWords, plural } from '@lvs/plugin/text'
-import { ownConnections } from '#balancers/ipvs/counts.ts'
-import type { Concern } from '#model/problem.ts'
-import { countEntries, failChecks, predictOutcome } from '#simulation/ipvs/outcome.ts'
+import { ownConnections } from '@lvs/balancers/ipvs'
+import { groupAlike, type LineMark } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
 import {
-  addressesOf,
+  countEntries,
   countOpen,
+  failChecks,
   hasAlpha,
   hasFlows,
   isDnsServiceKey,
   isServing,
+  listServerAddresses,
+  type PredictedServiceImpact,
+  predictOutcome,
   type SimulatedPool,
   type SimulatedServer,
-} from '#simulation/ipvs/pool.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
-import { timeToAdmit, timeToNotice } from '#simulation/ipvs/timing.ts'
-import type { ServerPlan } from '#simulation/reload/servers.ts'
-import type { ServicePlan } from '#simulation/reload/services.ts'
+  timeToAdmit,
+  timeToNotice,
+} from '@lvs/host/simulation'
+import { count, joinWords, plural } from '@lvs/plugin/text'
+import { sumBy } from 'es-toolkit/math'
+import type { Concern } from '#model/problem.ts'
 import { aboutServices, checkDrift, formatSeconds, nameServices } from '../sentences.ts'
 import { adviseOnHash, describeQuorum, explainHash, impacts } from '../services/outcomes.ts'
 import type { PlannedReload } from './health.ts'
 import { placeOf } from './pending.ts'
+import type { ServerPlan } from './simulation/servers.ts'
+import type { ServicePlan } from './simulation/services.ts'
 
 /** A director at the moment of its reload. */
 export interface ReloadContext extends PlannedReload {
@@ -68,7 +73,7 @@ export function judgeServices(setting: ReloadContext): Concern[] {
     const [{ rule, state, mark, describe }] = all
     const plans = all.map(({ service }) => service)
     const members = all.flatMap(each => each.members ?? [])
-    const servers = addressesOf(members)
+    const servers = listServerAddresses(members)
     const words = describe({ services: nameServices(plans), servers: joinWords(servers, 3), members, plans })
     const about = aboutServices(plans, setting.host, servers)
     return { rule, state, ...words, location: mark && placeOf(mark, setting), about }
@@ -109,7 +114,7 @@ function listLeaving({ before, after, removed }: ServicePlan): readonly Simulate
 }
 
 function countUse(members: readonly SimulatedServer[]): number {
-  return countOpen(members) ?? sumOf(members, ({ entries }) => entries)
+  return countOpen(members) ?? sumBy(members, ({ entries }) => entries)
 }
 
 function describeUse(members: readonly SimulatedServer[]): string {
@@ -217,7 +222,7 @@ function* judgeDeparture(service: ServicePlan, { isActive, isLive }: ReloadConte
   if (members.length === 0 || !isActive(service)) return
   const describe = ({ services, servers, members: all }: Group) => ({
     text: `${isLive ? describeUse(all) : 'any open connections'} to ${servers} ${isLive && countUse(all) === 1 ? 'breaks' : 'break'}`,
-    because: `keepalived removes ${plural(addressesOf(all).length, 'it', 'them')} from ${services} at once`,
+    because: `keepalived removes ${plural(listServerAddresses(all).length, 'it', 'them')} from ${services} at once`,
     actions: [fix('Use weight 0 first, and remove the real server when its connections have ended')],
   })
   yield { rule: 'connections-would-break', state: 'WARNING', members, describe }

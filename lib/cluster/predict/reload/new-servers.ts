@@ -3,7 +3,7 @@
  * A health check does not show that they can serve them.
  */
 
-import type { ServicePort } from '@lvs/checks/core'
+import { portsOf } from '@lvs/checks/facts'
 import {
   type Endpoint,
   familyOf,
@@ -11,20 +11,28 @@ import {
   isLoopbackAddress,
   parseEndpoint,
   type ServiceId,
-  type Tunnel,
-  unique,
-} from '@lvs/checks/core'
-import { portsOf } from '@lvs/checks/facts'
-import type { DescribedModel, DescribedRealServer } from '@lvs/checks/parsers'
-import type { SimulatedDirector } from '@lvs/checks/simulation'
-import { gatewaysOf, usualPrefix } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { toSiteKey } from '@lvs/objects/site'
+  type ServicePort,
+} from '@lvs/host/addresses'
+import type { Tunnel } from '@lvs/host/ipvs'
+import {
+  type DescribedModel,
+  type DescribedRealServer,
+  gatewaysOf,
+  usualPrefix,
+} from '@lvs/host/keepalived-conf'
+import {
+  isServing,
+  poolsOf,
+  type SimulatedDirector,
+  type SimulatedPool,
+  type SimulatedServer,
+} from '@lvs/host/simulation'
+import { type Site, toSiteKey } from '@lvs/objects/site'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
-import { isServing, poolsOf, type SimulatedPool, type SimulatedServer } from '#simulation/ipvs/pool.ts'
-import type { ServicePlan } from '#simulation/reload/services.ts'
 import { listVipAddresses } from '../moves.ts'
 import { hasKeyword, listHeld, type PendingReload } from './pending.ts'
+import type { ServicePlan } from './simulation/services.ts'
 
 /** A real server or a sorry server, as the file has it. */
 type Entry = Pick<DescribedRealServer, 'address' | 'port' | 'method'>
@@ -170,7 +178,7 @@ function guessVips(key: string, model: DescribedModel): string[] {
     .flatMap(({ family, address }) => (family === familyOfMark(key) ? address : []))
   const taken = new Set([...poolsOf({ model }).values()].map(({ vip }) => vip))
   const free: string[] = all.filter(vip => !taken.has(vip))
-  return unique(free.length > 0 ? free : all)
+  return uniq(free.length > 0 ? free : all)
 }
 
 /**
@@ -181,7 +189,7 @@ function listGateways(key: string, server: string, model: DescribedModel, cluste
   const family: 4 | 6 = familyOf(server)
   const own: string[] = cluster.directors.filter(({ isActive }) => isActive).flatMap(listAddresses)
   const near: string[] = own.filter(each => isInSubnet(each, server, usualPrefix[family]))
-  return unique(gatewaysOf(model).get(key) ?? near)
+  return uniq(gatewaysOf(model).get(key) ?? near)
 }
 
 function listAddresses({ addresses, description }: PendingReload['source']): string[] {

@@ -1,18 +1,20 @@
 /** Finds out which configuration a director has loaded, and which one it would load at a reload. */
 
-import { type Action, addressesOf, fix, type LineMark } from '@lvs/checks/core'
-import type { Model } from '@lvs/checks/parsers'
+import { addressesOf } from '@lvs/host/addresses'
+import type { LineMark } from '@lvs/host/data'
+import { type Action, fix } from '@lvs/host/findings'
+import type { Model } from '@lvs/host/keepalived-conf'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
 import { findConfigRule } from '#rules/rule-index.ts'
-import type { Outline } from '#simulation/reload/outline.ts'
-import { type Configuration, planReload, type ReloadPlan } from '#simulation/reload/plan.ts'
 import type { Description, Mistake } from '#wire/description/description.ts'
 import { unpackOutline } from '#wire/description/outline.ts'
+import type { Outline } from '#wire/description/outline-entries.ts'
 import { describeSilence } from '../doubts.ts'
 import { findSimulated } from '../moves.ts'
 import { cannotPredict, findCause } from '../sentences.ts'
+import { type Configuration, planReload, type ReloadPlan } from './simulation/plan.ts'
 
 export interface ReloadRequest {
   readonly host: string

@@ -1,7 +1,8 @@
 /** Predicts what happens when directors load new files, and in which order they should do that. */
 
-import { type Action, daemon, elsewhere, fix, groupAlike, inspect } from '@lvs/checks/core'
-import type { Event, SimulatedCluster } from '@lvs/checks/simulation'
+import { groupAlike } from '@lvs/host/data'
+import { type Action, daemon, elsewhere, fix, inspect } from '@lvs/host/findings'
+import type { Event, SimulatedCluster } from '@lvs/host/simulation'
 import { severity } from '@lvs/plugin'
 import { count, joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'

@@ -3,16 +3,22 @@
  * By NRPE, these results may be about other services too.
  */
 
-import type { ServicePort } from '@lvs/checks/core'
-import { familyOf, isInSubnet, keyOfService, listPorts, namePorts } from '@lvs/checks/core'
 import type { CheckedVip, ObservedFacts } from '@lvs/checks/facts'
 import { judgeUnpacking, judgeUnprepared } from '@lvs/checks/rules'
+import {
+  familyOf,
+  isInSubnet,
+  keyOfService,
+  listPorts,
+  namePorts,
+  type ServicePort,
+} from '@lvs/host/addresses'
 import { joinWords } from '@lvs/plugin/text'
-import { summarize } from '#agent/summarize.ts'
 import { dependsOnTunnelType } from '#model/normalize/tunnels.ts'
 import type { RuleId } from '#rules/findings.ts'
 import { findLinks, hasTrait } from '#rules/rule-index.ts'
-import type { SentProblem } from '#wire/answer.ts'
+import type { SentProblem } from '#wire/report.ts'
+import { summarize } from '#wire/summarize.ts'
 import type { TunnelEnds } from '#wire/tunnels.ts'
 import type { NewServer } from './new-servers.ts'
 

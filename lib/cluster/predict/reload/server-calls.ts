@@ -1,4 +1,5 @@
-import { groupAlike, listPorts } from '@lvs/checks/core'
+import { listPorts } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
 import type { NewServer } from './new-servers.ts'
 
 /** The options of one call of check_lvs_realserver. */

@@ -1,15 +1,14 @@
 /** Predicts what happens when one director loads its new file. */
 
-import { fix, keysOf } from '@lvs/checks/core'
-import type { DescribedModel } from '@lvs/checks/parsers'
-import type { VipFailoverResult } from '@lvs/checks/simulation'
+import { keysOf } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
+import type { DescribedModel } from '@lvs/host/keepalived-conf'
+import type { VipFailoverResult } from '@lvs/host/simulation'
 import { count, joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Concern } from '#model/problem.ts'
 import { findConfigRule } from '#rules/rule-index.ts'
-import type { ReloadPlan } from '#simulation/reload/plan.ts'
-import { applyServices } from '#simulation/reload/services.ts'
 import { assess, assessStart, changeDirector } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
 import { findLeaders, findSimulated, simulateEvents } from '../moves.ts'
@@ -44,6 +43,8 @@ import {
   type ReloadContext,
 } from './judge-services.ts'
 import { isStopped, listHeld } from './pending.ts'
+import type { ReloadPlan } from './simulation/plan.ts'
+import { applyServices } from './simulation/services.ts'
 
 /** Simulates the reload of one director. `earlier` are the directors that were reloaded before it. */
 export function simulateReload(

@@ -1,11 +1,13 @@
 /** Judges the open connections that break in a failover. */
 
-import { type Action, elsewhere, fix, inspect, keysOf, type ProblemSubjects, sumOf } from '@lvs/checks/core'
+import { keysOf } from '@lvs/host/data'
+import { type Action, elsewhere, fix, inspect, type ProblemSubjects } from '@lvs/host/findings'
+import type { ConnectionLossReason, PredictedServiceImpact } from '@lvs/host/simulation'
 import { count, plural } from '@lvs/plugin/text'
+import { sumBy } from 'es-toolkit/math'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
-import type { ConnectionLossReason, PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { explainByProblem, findBrokenSync } from '../broken.ts'
 import { findSimulated, type Move } from '../moves.ts'
 import { countBroken, type Prediction } from '../prediction.ts'
@@ -40,7 +42,7 @@ export function judgeLosses(
   const keyOf = ({ loss, from }: PredictedServiceImpact) => loss && `${loss} ${from}`
   const concerns = judgeGroups(moved, keyOf, group => {
     const [{ director, from = '', loss = 'no sync' }] = group
-    const broken = sumOf(group, impact => impact.broken ?? 0)
+    const broken = sumBy(group, impact => impact.broken ?? 0)
     if (loss !== 'sync fails' && !(isPlanned && broken > 0)) return undefined
     const problem = loss === 'sync fails' ? findBrokenSync(cluster, [director, from]) : undefined
     const [because, ...actions] = describeLoss(loss, from, director, cluster)
@@ -136,7 +138,7 @@ export function reportUncounted(
  */
 function adviseYoung(courses: readonly PredictedServiceImpact[]): Concern[] {
   const impacts = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
-  const young = sumOf(impacts, impact => impact.young ?? 0)
+  const young = sumBy(impacts, impact => impact.young ?? 0)
   return impacts.slice(0, 1).map(({ director }) => ({
     rule: 'connections-may-break',
     state: 'OK',
@@ -194,7 +196,7 @@ function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): 
   if (uncounted.length > 0)
     return { concerns: [], notes: [`all open connections to ${joinServices(uncounted)} break`] }
   const used = cut.filter(({ connections }) => connections !== 0)
-  const broken = sumOf(used, ({ connections = 0 }) => connections)
+  const broken = sumBy(used, ({ connections = 0 }) => connections)
   if (!isPlanned || broken === 0) return { broken, concerns: [], notes: [] }
   const because: string = `a program on ${used[0]?.host} serves ${joinServices(used)}, and no other director can continue its connections`
   const concern: Concern = { ...reportCut(used, describeBroken(broken), because), values: { broken } }

@@ -1,10 +1,11 @@
-import { ipvs } from '@lvs/checks/balancers'
-import { elsewhere, fix, unique } from '@lvs/checks/core'
+import { ipvs } from '@lvs/balancers/ipvs'
+import { elsewhere, fix } from '@lvs/host/findings'
+import type { OutcomeReason, PredictedServiceImpact } from '@lvs/host/simulation'
 import { joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { findTableScript } from '#model/table-scripts.ts'
-import type { OutcomeReason, PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { findSimulated } from '../moves.ts'
 import {
   aboutServices,
@@ -106,7 +107,7 @@ export function listLacking({ before, after, was }: PredictedServiceImpact): str
 export function judgeFewer(group: CourseGroup, cluster: Cluster): Concern {
   const [{ director, from, pool }] = group
   const { noun } = findTreePool(cluster, group[0])?.balancer ?? ipvs
-  const lacking = unique(group.flatMap(listLacking))
+  const lacking = uniq(group.flatMap(listLacking))
   const names = nameServers(cluster, lacking)
   return {
     rule: 'fewer-servers-would-remain',

@@ -9,12 +9,10 @@ import {
   listServing,
   type Pool,
   type Server,
-} from '@lvs/checks/balancers'
-import { groupAlike, type NonEmpty, namesOf } from '@lvs/checks/core'
+} from '@lvs/balancers/pools'
+import { groupAlike, type NonEmpty, namesOf } from '@lvs/host/data'
+import { loseServer, type PlacedPool, type PredictedServiceImpact } from '@lvs/host/simulation'
 import type { Cluster } from '#model/cluster.ts'
-import { loseServer } from '#simulation/ipvs/lose-server.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
-import type { PlacedPool } from '#simulation/ipvs/vip-owners.ts'
 import { findBrokenCheck } from '../broken.ts'
 import { addUpKnown } from '../prediction.ts'
 import { listPlaces } from './places.ts'

@@ -1,27 +1,17 @@
 /** Reports the virtual servers that do not serve all new clients after an event, with the reason and the advice. */
 
-import { ipvs } from '@lvs/checks/balancers'
-import {
-  type Action,
-  addressesOf,
-  elsewhere,
-  findMax,
-  fix,
-  groupAlike,
-  inspect,
-  joinAbout,
-  keysOf,
-  type NonEmpty,
-  type ProblemSubjects,
-  unique,
-} from '@lvs/checks/core'
-import { findScheduler } from '@lvs/checks/parsers'
+import { ipvs } from '@lvs/balancers/ipvs'
+import { addressesOf } from '@lvs/host/addresses'
+import { findMax, groupAlike, keysOf, type NonEmpty } from '@lvs/host/data'
+import { type Action, elsewhere, fix, inspect, joinAbout, type ProblemSubjects } from '@lvs/host/findings'
+import { findScheduler } from '@lvs/host/ipvs'
+import type { OutcomeReason, PredictedServiceImpact } from '@lvs/host/simulation'
 import { toSiteKey } from '@lvs/objects/site'
 import { joinWords, plural } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
-import type { OutcomeReason, PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { explainByProblem, findBrokenCheck, findBrokenServer, isCertain } from '../broken.ts'
 import {
   aboutServices,
@@ -199,7 +189,7 @@ function isOnlyServer(course: PredictedServiceImpact, cluster: Cluster, server: 
 
 function describeUntestable(group: CourseGroup, noun: string): Words {
   const [{ cause }] = group
-  const keys: string[] = unique(group.map(({ key }) => toSiteKey(key)))
+  const keys: string[] = uniq(group.map(({ key }) => toSiteKey(key)))
   const steps: Partial<Record<OutcomeReason, Action>> = {
     'pool unseen': inspect('See why', 'lvs-checks status'),
     etcd: fix('Bring the other API servers back first'),

@@ -1,13 +1,17 @@
 /** Looks up where servers are used in a simulated cluster: their virtual servers, their hosts and their names. */
 
-import { unique } from '@lvs/checks/core'
-import type { SimulatedCluster } from '@lvs/checks/simulation'
+import {
+  type PlacedPool,
+  placeServers,
+  poolsOf,
+  type SimulatedCluster,
+  type SimulatedPool,
+  translateKey,
+} from '@lvs/host/simulation'
 import { serversOf } from '@lvs/objects/plan'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { ClusterRealServer, Service } from '#model/parts.ts'
-import { translateKey } from '#simulation/ipvs/matching-marks.ts'
-import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
-import { type PlacedPool, placeServers } from '#simulation/ipvs/vip-owners.ts'
 import type { NamedHost } from '#wire/layout.ts'
 import { findLeaders, findSimulated } from '../moves.ts'
 import { listMemberships, type ServerOrHost } from './subjects.ts'
@@ -21,7 +25,7 @@ export function listPlaces(cluster: Cluster, { addresses }: Pick<NamedHost, 'add
   const all = knownPlaces.getOrInsertComputed(cluster.situation, each =>
     placeServers(each, findLeaders(cluster)),
   )
-  return unique(addresses.flatMap(address => all.get(address) ?? []))
+  return uniq(addresses.flatMap(address => all.get(address) ?? []))
 }
 
 /** Returns the real server that runs on a director. It is a separate host if the site file does not know that both are the same. */
@@ -66,7 +70,7 @@ export function nameServers({ directors, realServers }: Cluster, addresses: read
         [...directors, ...realServers].flatMap(host => host.addresses.map(address => [address, host.name])),
       ),
   )
-  return unique(addresses.map(address => names.get(address) ?? address))
+  return uniq(addresses.map(address => names.get(address) ?? address))
 }
 
 /** Returns the services that a program on the directors offers at these VIPs. */

@@ -3,13 +3,13 @@
  * A reload then keeps the old scheduler, but a start loses the virtual server.
  */
 
-import { elsewhere, fix } from '@lvs/checks/core'
-import type { DescribedModel } from '@lvs/checks/parsers'
+import { elsewhere, fix } from '@lvs/host/findings'
+import type { DescribedModel } from '@lvs/host/keepalived-conf'
+import { poolsOf, type SimulatedPool } from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
 import { findSimulated } from '../moves.ts'
 import { aboutServices, makeGap, nameServices, unpredictable } from '../sentences.ts'
 

@@ -3,14 +3,19 @@
  * of them.
  */
 
-import { elsewhere, fix, groupAlike, inspect, keysOf, unique } from '@lvs/checks/core'
+import { groupAlike, keysOf } from '@lvs/host/data'
+import { elsewhere, fix, inspect } from '@lvs/host/findings'
+import {
+  isDnsServiceKey,
+  type PlacedPool,
+  type PredictedServiceImpact,
+  type SimulatedServer,
+} from '@lvs/host/simulation'
 import type { Gap } from '@lvs/plugin'
 import { count, joinWords, plural } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { isDnsServiceKey, type SimulatedServer } from '#simulation/ipvs/pool.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
-import type { PlacedPool } from '#simulation/ipvs/vip-owners.ts'
 import { doubtScripts } from '../failed-scripts.ts'
 import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
 import {
@@ -61,7 +66,7 @@ export function predictLoss(cluster: Cluster, host: ServerOrHost): Prediction {
   const places: PlacedPool[] = listActivePlaces(cluster, host)
   const isOnlyScripted = ({ address, real }: SimulatedServer): boolean =>
     host.addresses.includes(address) &&
-    `${unique(real?.checkers.map(({ type }) => type) ?? [])}` === 'MISC_CHECK'
+    `${uniq(real?.checkers.map(({ type }) => type) ?? [])}` === 'MISC_CHECK'
   return makePrediction(question, {
     outcome:
       services.length === 0 && ofOthers.length > 0
@@ -162,7 +167,7 @@ function describeLoss(
   const changed = named.filter(losesServer)
   if (changed[0] === undefined) return describeRemoval(simulated, subject) + describeMeantime(simulated)
   const { name = 'the proxy', noun = 'server' } = findTreePool(cluster, changed[0])?.balancer ?? {}
-  const left: string[] = unique(changed.flatMap(({ after }) => after))
+  const left: string[] = uniq(changed.flatMap(({ after }) => after))
   const seconds: number = findLongestNotice(changed)
   const time: string = Number.isFinite(seconds) ? ` within ${formatSeconds(seconds)}` : ''
   const text: string =

@@ -7,15 +7,14 @@ import {
   type Server,
   type Tree,
   type Website,
-} from '@lvs/checks/balancers'
-import { groupAlike, hasNamed, namesOf, unique } from '@lvs/checks/core'
-import type { SimulatedCluster } from '@lvs/checks/simulation'
-import { listAllHosts } from '#core/lists.ts'
+} from '@lvs/balancers/pools'
+import { groupAlike, hasNamed, namesOf } from '@lvs/host/data'
+import { indexVipOwners, type PredictedServiceImpact, type SimulatedCluster } from '@lvs/host/simulation'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { ClusterRealServer, DirectorTree } from '#model/parts.ts'
 import { listProxyTrees } from '#model/trees.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
-import { indexVipOwners } from '#simulation/ipvs/vip-owners.ts'
+import { listAllHosts } from '#wire/all-hosts.ts'
 import { findLeaders } from '../moves.ts'
 
 /** A host with all servers on it, or one server by its name. Only a real server has addresses and an agent. */
@@ -98,7 +97,7 @@ export function listMemberships(
   const entries = indexEntries(cluster)
   const { alive } = knownVipOwners.getOrInsertComputed(cluster.situation, indexVipOwners)
   const isRunning = (director: string): boolean => hasNamed(alive, director)
-  const all = unique([subject.name, subject.host ?? subject.name]).flatMap(name => entries.get(name) ?? [])
+  const all = uniq([subject.name, subject.host ?? subject.name]).flatMap(name => entries.get(name) ?? [])
   const isOwn = isPartOf(subject)
   return groupAlike(all.filter(isSelected), ({ pool }) => pool).flatMap(
     ([{ tree, pool }]): Membership | [] => {

@@ -1,14 +1,16 @@
 /** Judges whether the proxy of a standby would serve what that of the MASTER serves, by comparing their websites and pools. */
 
-import { hasServer, isUsable, listServing, type Pool, type Tree } from '@lvs/checks/balancers'
-import { elsewhere, fix, namesOf, unique } from '@lvs/checks/core'
+import { hasServer, isUsable, listServing, type Pool, type Tree } from '@lvs/balancers/pools'
+import { namesOf } from '@lvs/host/data'
+import { elsewhere, fix } from '@lvs/host/findings'
+import type { PredictedServiceImpact } from '@lvs/host/simulation'
 import { joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
 import { listMissingWebsites, listProxyTrees } from '#model/trees.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { findProxyGap } from '../gaps.ts'
 import { hasMoved, type Move } from '../moves.ts'
 import { aboutServices, cannotPredict } from '../sentences.ts'
@@ -73,7 +75,7 @@ function compareTrees(
 
 function reportMissing(group: CourseGroup): Concern {
   const [{ director, from }] = group
-  const websites: string[] = unique(group.flatMap(impact => impact.websites ?? []))
+  const websites: string[] = uniq(group.flatMap(impact => impact.websites ?? []))
   const these: string = plural(websites.length, 'this website', 'these websites')
   return {
     rule: 'service-would-be-missing',

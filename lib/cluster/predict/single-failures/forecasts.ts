@@ -1,6 +1,6 @@
 /** Summarizes every single failure in a short list, for the page of `status`. */
 
-import { groupAlike, namesOf } from '@lvs/checks/core'
+import { groupAlike, namesOf } from '@lvs/host/data'
 import type { State } from '@lvs/plugin'
 import { count, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'

@@ -1,10 +1,12 @@
 /** Simulates every single failure, and turns the predictions into a short list of failover risks. */
 
-import { isPaused } from '@lvs/checks/balancers'
-import { groupAlike, joinAbout, type NonEmpty, orderBy, unique } from '@lvs/checks/core'
-import { simulateHealthyStart } from '@lvs/checks/simulation'
+import { isPaused } from '@lvs/balancers/pools'
+import { groupAlike, type NonEmpty, orderBy } from '@lvs/host/data'
+import { joinAbout } from '@lvs/host/findings'
+import { simulateHealthyStart } from '@lvs/host/simulation'
 import { type Gap, severity } from '@lvs/plugin'
 import { gapLimit } from '@lvs/plugin/runner'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
@@ -85,8 +87,8 @@ function identify({ concern, isPlanned }: PredictedConcern): string {
 
 function join(occurrences: NonEmpty<PredictedConcern>): FailoverRisk {
   const [first] = occurrences
-  const conditions = unique(occurrences.map(({ prediction }) => prediction.condition))
-  const about = joinAbout(unique(occurrences.map(({ concern }) => concern.about)))
+  const conditions = uniq(occurrences.map(({ prediction }) => prediction.condition))
+  const about = joinAbout(uniq(occurrences.map(({ concern }) => concern.about)))
   return {
     ...first.concern,
     // A test compares the ids of all concerns with the rules.
@@ -94,7 +96,7 @@ function join(occurrences: NonEmpty<PredictedConcern>): FailoverRisk {
     conditions: conditions.slice(0, maxConditions),
     failures: conditions.length,
     about: { ...about, host: about.host ?? first.prediction.question.host },
-    keys: unique(occurrences.map(({ concern }) => keyOf(concern))),
+    keys: uniq(occurrences.map(({ concern }) => keyOf(concern))),
     isPlanned: first.isPlanned || undefined,
   }
 }

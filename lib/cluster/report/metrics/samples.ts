@@ -1,7 +1,7 @@
 /** Converts a cluster into series for Prometheus. Prometheus sets the label `instance` itself, so no series has it. */
 
-import { splitAddress } from '@lvs/checks/balancers'
-import { formatEndpoint } from '@lvs/checks/core'
+import { splitAddress } from '@lvs/balancers/pools'
+import { formatEndpoint } from '@lvs/host/addresses'
 import { exitCodes } from '@lvs/plugin'
 import { listSamples } from '@lvs/plugin/runner'
 import { shorten } from '@lvs/plugin/text'

@@ -11,9 +11,10 @@ import {
   listServing,
   type Pool,
   type YesNoUnknown,
-} from '@lvs/checks/balancers'
-import { sumOf, uniqueBy } from '@lvs/checks/core'
+} from '@lvs/balancers/pools'
+import { uniqueBy } from '@lvs/host/data'
 import type { Labels } from '@lvs/plugin/runner'
+import { sumBy } from 'es-toolkit/math'
 import type { Cluster } from '#model/cluster.ts'
 import type { ServiceBranch } from '#model/parts.ts'
 import { indexRates, type RatesOfParts } from '../rates.ts'
@@ -36,7 +37,7 @@ export function listTreeSamples(cluster: Cluster): ClusterSample[] {
   const rates: RatesOfParts = indexRates(cluster)
   const all = services.flatMap(({ key, branches }) => branches.map(branch => ({ ...branch, service: key })))
   const pools: Pool[] = all.flatMap(each => each.pools)
-  const hasServers: boolean = sumOf(pools, ({ servers }) => servers.length) <= maxParts
+  const hasServers: boolean = sumBy(pools, ({ servers }) => servers.length) <= maxParts
   return all.flatMap(branch => {
     if (pools.length > maxParts && !branch.isActive) return []
     const labels: Labels = { host: branch.director, service: branch.service }

@@ -3,8 +3,8 @@
  * notification. A key identifies one alarm across runs.
  */
 
-import { unique } from '@lvs/checks/core'
 import type { State } from '@lvs/plugin'
+import { uniq } from 'es-toolkit/array'
 import type { Fault } from '#model/fault.ts'
 import { findFailureLocation } from '#model/group/shared/losses.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -63,7 +63,7 @@ export function assignAlarms(
   const notified = keepWorse(followed.told.map(each => lowerImprovedAlarms(each, lasting, isHidden)))
   const all = joinLevels(notified)
   const left = [...joinLevels(known).keys()].filter(key => !all.has(key))
-  const ended = unique([...(memory?.ended ?? []), ...left]).filter(key => !levels.has(key))
+  const ended = uniq([...(memory?.ended ?? []), ...left]).filter(key => !levels.has(key))
 
   const numbered = [...notified.keys()].slice(1)
   const isBusy = (at: number) => notified[at]?.size !== 0

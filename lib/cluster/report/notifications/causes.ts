@@ -1,6 +1,7 @@
 /** The causes about which the pager notifies, each with the levels of its keys. */
 
-import { aboutAll, orderBy, type ProblemSubjects } from '@lvs/checks/core'
+import { orderBy } from '@lvs/host/data'
+import { aboutAll, type ProblemSubjects } from '@lvs/host/findings'
 import type { Fault } from '#model/fault.ts'
 import { aboutOf, type Concern } from '#model/problem.ts'
 import type { ConcernValues } from '#rules/concerns.ts'

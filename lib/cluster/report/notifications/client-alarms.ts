@@ -3,8 +3,9 @@
  * Also defines the result type that the redundancy service shares.
  */
 
-import { type NonEmpty, unique } from '@lvs/checks/core'
+import type { NonEmpty } from '@lvs/host/data'
 import { joinWords, mentionGaps } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { ClientImpact, ClientTarget, Fault } from '#model/fault.ts'
 import { isDoubt } from '#model/group/impacts.ts'
@@ -82,7 +83,7 @@ export function reportClientAlarms(summary: Summary): AlarmReport {
         ...listHiddenTraffic(cluster).map(({ subject }) => subject),
       ]),
     describeEnd(keys, who) {
-      const parts = unique(keys.flatMap(key => key.split(forPart)[1] ?? []))
+      const parts = uniq(keys.flatMap(key => key.split(forPart)[1] ?? []))
       const back = keys.flatMap(key => targets.get(key.replace(forAll, '')) ?? [])
       const names: string = parts.length > 0 ? joinWords(parts, 2) : back.length > 0 ? listTargets(back) : ''
       return names === '' ? describeMove(who) : `Clients get answers from ${names} again. Still open: ${who}`

@@ -1,6 +1,6 @@
 /** Formats text and commands so that they arrive unchanged in a notification of Nagios, and fit into its few lines. */
 
-import type { Action } from '@lvs/checks/core'
+import type { Action } from '@lvs/host/findings'
 import { formatAction, isContinuation, numberCommands } from '@lvs/plugin/text'
 import { fitLines, listTexts, makeLines, type OutputLine } from '../sentences/budget.ts'
 import { beginSentence } from '../sentences/first-line.ts'

@@ -3,9 +3,9 @@
  * Icinga 2 copies it to the node that may run the next check.
  */
 
+import type { ClusterOptions } from '#load/options/options.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
-import type { ClusterOptions } from '#site/options/options.ts'
 import { addHandover, packHandover } from '#wire/handover.ts'
 import type { AlarmTopic, Occurrence } from '#wire/occurrences.ts'
 import { identifyVisit, makeBadTest } from '#wire/website-answers.ts'

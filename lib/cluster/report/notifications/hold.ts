@@ -3,14 +3,14 @@
  * A monitoring host that can check nothing reports that once, through the service Clients.
  */
 
-import { type Action, inspect } from '@lvs/checks/core'
+import { type Action, inspect } from '@lvs/host/findings'
 import { state } from '@lvs/plugin'
 import { formatPhrase, type Phrase } from '@lvs/plugin/text'
+import type { ClusterOptions } from '#load/options/options.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { adviseConfirmation } from '#model/evaluate/traffic/actions.ts'
 import { describeSilences } from '#model/evaluate/traffic/silence.ts'
 import type { Finding } from '#rules/findings.ts'
-import type { ClusterOptions } from '#site/options/options.ts'
 import { type PreviousResults, writeMemory } from '#wire/alarm-state.ts'
 import { addHandover } from '#wire/handover.ts'
 import { beginSentence } from '../sentences/first-line.ts'

@@ -1,13 +1,15 @@
 /** Writes the results of the monitoring services that notify (`--about`), and of their numbered services. */
 
-import { type Action, inspect, type NonEmpty, unique } from '@lvs/checks/core'
+import type { NonEmpty } from '@lvs/host/data'
+import { type Action, inspect } from '@lvs/host/findings'
 import { type State, state } from '@lvs/plugin'
 import { count, formatPhrase, isContinuation, joinWords, upperFirst } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
+import { nameCluster, writeCommandLine } from '#load/options/command-line.ts'
+import { type ClusterOptions, isBrief } from '#load/options/options.ts'
 import type { ClientImpact } from '#model/fault.ts'
 import { listTargets } from '#model/target-names.ts'
 import type { Finding } from '#rules/findings.ts'
-import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
-import { type ClusterOptions, isBrief } from '#site/options/options.ts'
 import { type Notice, type PreviousResults, writeMemory } from '#wire/alarm-state.ts'
 import { type AlarmLevels, joinLevels } from '#wire/levels.ts'
 import { explainFault } from '../explanation.ts'
@@ -256,5 +258,5 @@ function listOwnSteps({ steps }: CauseWords, { status }: AlarmContext): readonly
 }
 
 function listHints(steps: readonly NextStep[], { status }: AlarmContext): Action[] {
-  return unique(steps.map(({ action }) => writeStep(action, status))).map(each => inspect(each))
+  return uniq(steps.map(({ action }) => writeStep(action, status))).map(each => inspect(each))
 }

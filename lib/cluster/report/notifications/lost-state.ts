@@ -3,11 +3,12 @@
  * Only that state knows which sources and which failures an alarm is based on. Without it, a blind run looks like a repair.
  */
 
-import { elsewhere, fix, type NonEmpty } from '@lvs/checks/core'
+import type { NonEmpty } from '@lvs/host/data'
+import { elsewhere, fix } from '@lvs/host/findings'
 import type { State } from '@lvs/plugin'
+import type { ClusterOptions } from '#load/options/options.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { findClaim } from '#model/weigh/claim.ts'
-import type { ClusterOptions } from '#site/options/options.ts'
 import type { PreviousResults, StateTracking } from '#wire/alarm-state.ts'
 import { type AlarmLevels, toLevels } from '#wire/levels.ts'
 import type { ClientSentence } from '../sentences/clients.ts'

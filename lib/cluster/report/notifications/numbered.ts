@@ -3,7 +3,7 @@
  * already in alarm.
  */
 
-import { fix, inspect } from '@lvs/checks/core'
+import { fix, inspect } from '@lvs/host/findings'
 import { state } from '@lvs/plugin'
 import type { Finding } from '#rules/findings.ts'
 import type { PreviousResults } from '#wire/alarm-state.ts'

@@ -1,18 +1,20 @@
 /** Computes the alarms of the redundancy service: the faults that do not affect clients yet, and the failover risks. */
 
-import { type Action, describeAge, inspect, unique } from '@lvs/checks/core'
+import { describeAge } from '@lvs/host/data'
+import { type Action, inspect } from '@lvs/host/findings'
 import type { State } from '@lvs/plugin'
 import { overload } from '@lvs/plugin/runner'
 import { joinWords, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { belongsToEarlierIncident } from '#diagnose/earlier-incident.ts'
 import type { FailoverRisks } from '#diagnose/failover-risks.ts'
+import { writeCommandLine } from '#load/options/command-line.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isDoubt } from '#model/group/impacts.ts'
 import { isInGrace, listLostServers, listPausedReplicas } from '#model/occurrences/incidents.ts'
 import { emptiesPool, isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
 import { type AlarmLevels, findWorst, joinLevels, toLevels } from '#wire/levels.ts'
 import { describePendingImpact, noLastingFault } from '../sentences/clients.ts'
 import { adviseOnFailoverRisk, describeFailoverRisk } from '../sentences/failover-risks.ts'
@@ -98,7 +100,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
       .flatMap(listFaults)
       .flatMap(each => [...listLostServers(each), ...listPausedReplicas(each)])
     if (lost.length > 0)
-      return `${start}The loss of ${joinWords(unique(lost), 3)} only notifies after ${describeAge(cluster.grace)}`
+      return `${start}The loss of ${joinWords(uniq(lost), 3)} only notifies after ${describeAge(cluster.grace)}`
     if (heldRisks.length > 0)
       return `${start}A failover is not safe, but that only notifies after the work on the director`
     if (!isWell) return 'Nothing is broken beyond what the service Clients reports'
@@ -124,7 +126,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     isUnrelated: cause => named.size > 0 && !named.has(cause),
     allClear: describeClear() + unchecked,
     describeEnd(keys, who) {
-      const hosts = unique(keys.map(hostOfFault).filter(Boolean))
+      const hosts = uniq(keys.map(hostOfFault).filter(Boolean))
       const excused = hosts.filter(host => planned.includes(host))
       const start: string = isServed ? `${who}. ` : ''
       if (excused.length > 0)

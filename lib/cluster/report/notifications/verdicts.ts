@@ -1,9 +1,11 @@
 /** Summarizes the state of clients and of redundancy, each in words that are short enough for a wall screen. */
 
-import { hasServer } from '@lvs/checks/balancers'
-import { joinAbout, sumOf, unique } from '@lvs/checks/core'
+import { hasServer } from '@lvs/balancers/pools'
+import { joinAbout } from '@lvs/host/findings'
 import type { State } from '@lvs/plugin'
 import { count, joinWords, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
 import type { ClientImpact } from '#model/fault.ts'
 import { findRole } from '#model/hosts.ts'
@@ -54,7 +56,7 @@ export function findVerdicts(summary: Summary, forecasts: readonly Forecast[] = 
   return {
     clients,
     reserve: judgeRedundancy(aboutRedundancy, clients, summary, forecasts),
-    causes: unique([...summary.causes, ...risks]),
+    causes: uniq([...summary.causes, ...risks]),
   }
 }
 
@@ -139,7 +141,7 @@ function judgeRedundancy(
     return say('Redundancy is not tested', answer.allClear)
   if ((outlook === undefined || outlook.isChanging) && hasConfiguration(cluster))
     return say('Redundancy is not tested', `${answer.allClear}, but a director is changing`)
-  const harmful = sumOf(forecasts, forecast => (forecast.state === 'CRITICAL' ? forecast.failures : 0))
+  const harmful = sumBy(forecasts, forecast => (forecast.state === 'CRITICAL' ? forecast.failures : 0))
   const rest =
     harmful === 0
       ? answer.allClear

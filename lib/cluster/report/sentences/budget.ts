@@ -1,7 +1,8 @@
 /** Selects the lines of a notification and of `status`, which have room for only a few. `-v` and JSON show all lines. */
 
-import { groupAlike, unique } from '@lvs/checks/core'
+import { groupAlike } from '@lvs/host/data'
 import { isAside, splitSentences } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 
 /**
  * The kinds of lines, the most important first.
@@ -91,6 +92,6 @@ export function fitLines(lines: readonly OutputLine[], maxLines: number): Output
   const queues = Map.groupBy(distinct, ({ kind }) => kind)
   const ranked: OutputLine[] = priorities.flatMap(kind => queues.get(kind)?.shift() ?? [])
   const needed: OutputLine[] = [...ranked.slice(0, 1), ...distinct.filter(({ isForStep }) => isForStep)]
-  const kept = new Set(unique([...needed, ...ranked, ...distinct]).slice(0, maxLines))
+  const kept = new Set(uniq([...needed, ...ranked, ...distinct]).slice(0, maxLines))
   return distinct.filter(line => kept.has(line))
 }

@@ -1,9 +1,10 @@
 /** Writes the sentence about the cause of a fault, and the evidence that follows it in an alarm. */
 
-import { joinClauses } from '@lvs/checks/advice'
-import { listServing } from '@lvs/checks/balancers'
-import { describeAge, groupAlike, type NonEmpty, namesOf, unique } from '@lvs/checks/core'
+import { listServing } from '@lvs/balancers/pools'
+import { joinClauses } from '@lvs/checks/rules'
+import { describeAge, groupAlike, type NonEmpty, namesOf } from '@lvs/host/data'
 import { count, joinWords, plural, splitSentences, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { MissedFailover } from '#diagnose/details.ts'
 import type { RootCause } from '#diagnose/root-cause.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -101,7 +102,7 @@ export function describeCause(
 /** Describes a fault that only shows in the connections to a service. */
 function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string {
   const { host, values } = cause
-  const servers = unique(alike.flatMap(problem => [...(problem.servers ?? [])]))
+  const servers = uniq(alike.flatMap(problem => [...(problem.servers ?? [])]))
   if (servers.length > 0 && cause.clients === 'slow')
     return `${withVerb(servers, 'is', 'are', 3)} also slow without the director`
   if (servers.length > 0)
@@ -186,7 +187,7 @@ export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
   const suspects = new Set([cause.host, ...(named.length > 0 ? named : behind)])
   return [...cluster.realServers, ...cluster.directors]
     .flatMap(({ name, fullDisks = [] }) =>
-      suspects.has(name) ? unique(fullDisks).map(text => `A possible cause: on ${name}, ${text}`) : [],
+      suspects.has(name) ? uniq(fullDisks).map(text => `A possible cause: on ${name}, ${text}`) : [],
     )
     .slice(0, 2)
 }

@@ -1,8 +1,11 @@
 /** Describes the changed and differing settings that an alarm lists, and the steps for them. */
 
-import { findNamed, fix, inspect, unique } from '@lvs/checks/core'
+import { findNamed } from '@lvs/host/data'
+import { fix, inspect } from '@lvs/host/findings'
 import { count, joinWords } from '@lvs/plugin/text'
-import { formatTime } from '#core/time.ts'
+import { uniq } from 'es-toolkit/array'
+import { writeCommandLine } from '#load/options/command-line.ts'
+import { writeMoment } from '#load/options/time-option.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { type Inquiry, type ListedSetting, maxListed } from '#model/group/changes/inquiry.ts'
 import { listChanges } from '#model/group/changes/recent-changes.ts'
@@ -12,8 +15,7 @@ import {
   describePending,
   formatSection,
 } from '#model/settings/sentences.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
-import { writeMoment } from '#site/options/time-option.ts'
+import { formatTime } from '#model/time.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 export function describeSetting(setting: ListedSetting, { ended }: Cluster): string {
@@ -49,7 +51,7 @@ export function describeUnchanged({ good, unchanged }: Inquiry, { settings, ende
 
 /** Returns what the first line says instead of a finding that is not the cause. */
 export function describeUnknownCause({ changes }: Inquiry): string {
-  const hosts: string[] = unique(changes.flatMap(change => change.hosts))
+  const hosts: string[] = uniq(changes.flatMap(change => change.hosts))
   return `the cause is unknown${hosts.length === 0 ? '' : `, but a setting has changed on ${joinWords(hosts, 3)}`}`
 }
 

@@ -1,9 +1,10 @@
 /** Writes the sentences that say how clients are affected, or on what evidence they count as served. */
 
-import { groupAlike, joinAbout, type NonEmpty, orderBy, unique } from '@lvs/checks/core'
-import type { Trait } from '@lvs/checks/rules'
+import { groupAlike, type NonEmpty, orderBy } from '@lvs/host/data'
+import { joinAbout, type Trait } from '@lvs/host/findings'
 import { type State, severity } from '@lvs/plugin'
 import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { ClientImpact, ClientTarget } from '#model/fault.ts'
 import type { Service } from '#model/parts.ts'
@@ -40,7 +41,7 @@ export function describeImpacts(impacts: readonly ClientImpact[]): ClientSentenc
       impact => !impact.part && describeEffect(impact) === describeEffect(impacts[0]),
     )
     if (impacts.length > 1 && isTotalAndShared(impacts[0]) && !isPlain) return describeSharedImpacts(impacts)
-    const targets: ClientTarget[] = unique(impacts.map(({ target }) => target))
+    const targets: ClientTarget[] = uniq(impacts.map(({ target }) => target))
     const effect: string = describeEffect(impacts[0])
     const { websites = [], pools = [] } = joinAbout(impacts.map(({ part }) => part))
     const { state, problem } = impacts[0]
@@ -92,7 +93,7 @@ function describeSharedImpacts(impacts: NonEmpty<ClientImpact>): ClientSentence 
   const isAll: boolean = allWebsites.size > 0 && allWebsites.isSubsetOf(names)
   // All websites stand for their service.
   const covered = new Set(impacts.flatMap(({ part, target }) => (isAll && part?.websites ? target : [])))
-  const targets: ClientTarget[] = unique(
+  const targets: ClientTarget[] = uniq(
     impacts.flatMap(({ part, target }) => (part || covered.has(target) ? [] : target)),
   )
   const isPathOfOther = (name: string): boolean =>

@@ -1,7 +1,8 @@
 /** Summarizes the consequences of a fault in short phrases, one for each kind of problem. */
 
-import { groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
+import { groupAlike, type NonEmpty } from '@lvs/host/data'
 import { joinWords, plural, separateBrackets, shorten, splitSentences, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem, nameService } from '#model/names.ts'
 import { hostsOf, type Problem } from '#model/problem.ts'
@@ -119,7 +120,7 @@ function describeAlike(problems: NonEmpty<Problem>, cluster: Cluster): string {
 }
 
 function servicesOf(problems: readonly Problem[]): VirtualService[] {
-  return unique(problems.flatMap(({ services = [] }) => [...services]))
+  return uniq(problems.flatMap(({ services = [] }) => [...services]))
 }
 
 function listServices(problems: readonly Problem[]): string {
@@ -137,7 +138,7 @@ function sayOf(names: readonly string[], one: string, several: string): string {
 }
 
 function listServers(problems: readonly Problem[]): string[] {
-  return unique(problems.flatMap(({ servers = [] }) => [...servers]))
+  return uniq(problems.flatMap(({ servers = [] }) => [...servers]))
 }
 
 function listHosts(problems: readonly Problem[]): string {
@@ -145,7 +146,7 @@ function listHosts(problems: readonly Problem[]): string {
 }
 
 function listVips(problems: readonly Problem[]): string {
-  const vips = unique(problems.flatMap(({ vips = [] }) => [...vips]))
+  const vips = uniq(problems.flatMap(({ vips = [] }) => [...vips]))
   if (vips.length === 0) return 'several VIPs'
   return vips.length > 2 ? `${vips.length} VIPs` : joinWords(vips)
 }

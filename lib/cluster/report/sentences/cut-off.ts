@@ -1,6 +1,6 @@
 /** Writes the next step for hosts that are running, but that the monitoring host or another host cannot reach. */
 
-import { type Action, elsewhere, inspect } from '@lvs/checks/core'
+import { type Action, elsewhere, inspect } from '@lvs/host/findings'
 import { joinWords } from '@lvs/plugin/text'
 import type { CutOff } from '#diagnose/details.ts'
 

@@ -1,12 +1,12 @@
 /** Sentences about the risks of the next failover of a cluster in a steady state. */
 
-import { type Action, elsewhere, inspect } from '@lvs/checks/core'
+import { type Action, elsewhere, inspect } from '@lvs/host/findings'
 import type { Gap } from '@lvs/plugin'
 import { count, formatHint } from '@lvs/plugin/text'
 import type { FailoverRisks } from '#diagnose/failover-risks.ts'
+import { writeCommandLine } from '#load/options/command-line.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { FailoverRisk } from '#predict/single-failures/simulate.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
 import { makeLines, type OutputLine } from './budget.ts'
 import { describeGap } from './gaps.ts'
 

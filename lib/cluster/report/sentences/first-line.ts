@@ -1,6 +1,6 @@
 /** Writes the first line of each alarm: which clients are affected, then the cause and its host. */
 
-import type { NonEmpty } from '@lvs/checks/core'
+import type { NonEmpty } from '@lvs/host/data'
 import {
   type Folded,
   fold,

@@ -1,16 +1,17 @@
 /** Sentences about the sources and hosts that a run has not checked. */
 
-import { describeAge, groupAlike, namesOf, unique } from '@lvs/checks/core'
+import { describeAge, groupAlike, namesOf } from '@lvs/host/data'
 import { suggestRequest, whyUnasked } from '@lvs/objects/plan'
 import type { Gap } from '@lvs/plugin'
 import { gapLimit } from '@lvs/plugin/runner'
 import { count, formatHint, joinWords, mentionGaps, plural } from '@lvs/plugin/text'
-import { listAllHosts } from '#core/lists.ts'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'
 import { hostsOf } from '#model/problem.ts'
 import { listProxyTrees } from '#model/trees.ts'
+import { listAllHosts } from '#wire/all-hosts.ts'
 import type { ConfigurationOrigin } from '#wire/snapshot.ts'
 
 /** Lists the gaps of a run: each subject once, with its hosts. */
@@ -65,7 +66,7 @@ export function listHiddenTraffic({ services, evidence }: Cluster): Gap[] {
   const failures = services
     .flatMap(({ key }) => evidence.ofService(key))
     .flatMap(({ reason, failure }) => (reason === 'source failed' && failure?.hidesRequests ? failure : []))
-  return groupAlike(unique(failures), failure => `${failure.name} ${failure.reason}`).map(same => {
+  return groupAlike(uniq(failures), failure => `${failure.name} ${failure.reason}`).map(same => {
     const [{ name, reason = '', actions = [] }] = same
     const hosts: string[] = same.map(({ host }) => host)
     return { subject: `${name} on ${joinWords(hosts, 3)}`, reason, actions }
@@ -75,7 +76,7 @@ export function listHiddenTraffic({ services, evidence }: Cluster): Gap[] {
 function describeUnreadFilters(cluster: Cluster): string[] {
   const unread = listAllHosts(cluster).filter(({ filterGrant }) => filterGrant !== undefined)
   return [...Map.groupBy(unread, ({ filterGrant }) => filterGrant)].slice(0, 3).map(([command, same]) => {
-    const hosts: string = joinWords(unique(namesOf(same)))
+    const hosts: string = joinWords(uniq(namesOf(same)))
     return `the firewall of ${hosts} was not checked${command ? `. Run there as root: ${command}` : ''}`
   })
 }
@@ -112,7 +113,7 @@ export function describeOrigins(origins: readonly ConfigurationOrigin[]): string
   const own = origins.flatMap(origin => describeOrigin(origin) ?? [])
   if (origins[0]?.isAlone)
     return [...own, 'only one director is known: name the others too, so that they are checked']
-  const strangers = unique(origins.flatMap(origin => origin.strangers ?? []))
+  const strangers = uniq(origins.flatMap(origin => origin.strangers ?? []))
   const peers = `${plural(strangers.length, 'peer', 'peers')} ${joinWords(strangers)}`
   return strangers.length === 0 ? own : [...own, `no known director has the unicast ${peers}`]
 }

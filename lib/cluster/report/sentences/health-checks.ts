@@ -1,11 +1,11 @@
 /** Explains why a health check of keepalived disagrees with what clients get, and suggests a better one. */
 
-import { fix } from '@lvs/checks/core'
-import { suggestCheck } from '@lvs/checks/parsers'
+import { fix } from '@lvs/host/findings'
+import { suggestCheck } from '@lvs/host/keepalived-conf'
 import { joinWords, withVerb } from '@lvs/plugin/text'
 import type { HealthCheckDifference, HealthCheckDisagreement } from '#diagnose/details.ts'
+import { keyForClients } from '#load/plan/address-index.ts'
 import { nameService } from '#model/names.ts'
-import { keyForClients } from '#site/plan/address-index.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 /** Describes how the health check differs from a client request. The sentence follows the cause. */

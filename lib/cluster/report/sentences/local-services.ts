@@ -1,8 +1,10 @@
 /** Sentences about the services that the directors serve themselves. */
 
-import { groupAlike, namesOf, shortenKey, unique } from '@lvs/checks/core'
 import { isUntested, type ServiceReadiness } from '@lvs/checks/facts'
+import { shortenKey } from '@lvs/host/addresses'
+import { groupAlike, namesOf } from '@lvs/host/data'
 import { joinWords, plural, shorten, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import { makeLines, type OutputLine } from './budget.ts'
@@ -74,7 +76,7 @@ export function describeUntested(cluster: Cluster): OutputLine[] {
   return [
     // mentionUntestedStandbys() names these hosts, and nobody can act on the reasons.
     ...untested.map((same): OutputLine => {
-      const keys = joinWords(unique(same.map(({ key }) => shortenKey(key))), 3)
+      const keys = joinWords(uniq(same.map(({ key }) => shortenKey(key))), 3)
       return {
         kind: 'detail',
         text: `${same[0].host} was not tested for ${keys}: ${reasons[same[0].socket]}`,

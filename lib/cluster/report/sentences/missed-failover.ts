@@ -1,6 +1,7 @@
 /** Explains why a VIP stays on a director whose service fails, and what to do about it. */
 
-import { type Action, describeAge, fix, inspect } from '@lvs/checks/core'
+import { describeAge } from '@lvs/host/data'
+import { type Action, fix, inspect } from '@lvs/host/findings'
 import { quoteWord } from '@lvs/plugin/text'
 import type { MissedFailover } from '#diagnose/details.ts'
 import type { NoFailoverReason } from '#diagnose/missed-failover/reason.ts'

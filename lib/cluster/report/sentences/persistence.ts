@@ -1,8 +1,7 @@
-import { unique } from '@lvs/checks/core'
+import { hasPersistentClients, poolsOf } from '@lvs/host/simulation'
 import { withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
-import { hasPersistentClients } from '#simulation/ipvs/lose-server.ts'
-import { poolsOf } from '#simulation/ipvs/pool.ts'
 
 /** Names the real servers that still get clients although they have weight 0. The picture only shows their weight. */
 export function describePersistentClients({ situation, findDirector, index }: Cluster): string[] {
@@ -15,6 +14,6 @@ export function describePersistentClients({ situation, findDirector, index }: Cl
     )
     return kept.length === 0
       ? []
-      : `${withVerb(unique(kept), 'has', 'have', 3)} weight 0, but persistent clients still go there: net.ipv4.vs.expire_quiescent_template is 0 on ${director.name}`
+      : `${withVerb(uniq(kept), 'has', 'have', 3)} weight 0, but persistent clients still go there: net.ipv4.vs.expire_quiescent_template is 0 on ${director.name}`
   })
 }

@@ -1,11 +1,13 @@
 /** Formats the rates, failures and response times of the current traffic. */
 
-import type { Pool } from '@lvs/checks/balancers'
-import { orderBy, shortenKey, unique } from '@lvs/checks/core'
+import type { Pool } from '@lvs/balancers/pools'
+import { shortenKey } from '@lvs/host/addresses'
+import { orderBy } from '@lvs/host/data'
 import { count, formatCount, plural } from '@lvs/plugin/text'
-import { describeWait, describeWindow } from '#balancers/traffic/sentences.ts'
+import { uniq } from 'es-toolkit/array'
 import type { ClusterParts, DirectorTree } from '#model/parts.ts'
 import { listActiveTrees } from '#model/traffic.ts'
+import { describeWait, describeWindow } from '#rules/traffic-sentences.ts'
 import { indexSharing, measureTraffic, type Rates } from '../rates.ts'
 
 const maxLines: number = 200
@@ -37,7 +39,7 @@ export function abbreviateRates(rates: Rates | undefined): string[] {
   const [rate, failures, wait] = [formatRate, formatFailures, formatWait].map(format => format(rates))
   const shared: string | undefined = rate && rates.sharedBy ? `${rate} for ${rates.sharedBy} services` : rate
   const forms = [[shared, failures, wait], [rate, failures, wait], [failures, wait], [failures]]
-  return unique(forms.map(parts => parts.filter(Boolean).join(', '))).filter(Boolean)
+  return uniq(forms.map(parts => parts.filter(Boolean).join(', '))).filter(Boolean)
 }
 
 /** Lists the traffic of each website, pool and server. Pools with failures come first. */

@@ -1,10 +1,13 @@
 /** Writes the sentence and the next step for several pools that fail for one cause. */
 
-import { describeDefect, splitAddress } from '@lvs/checks/balancers'
-import { type Action, inspect, type NonEmpty, namesOf, parseAddress } from '@lvs/checks/core'
+import { describeDefect, splitAddress } from '@lvs/balancers/pools'
+import { parseAddress } from '@lvs/host/addresses'
+import { type NonEmpty, namesOf } from '@lvs/host/data'
+import { type Action, inspect } from '@lvs/host/findings'
 import { count, joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
 import type { Fault, SharedCause } from '#model/fault.ts'
 import { blamesDirector } from '#model/group/shared/losses.ts'
+import { findServedBy } from '#model/problem.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 /**
@@ -14,7 +17,10 @@ import { makeStep, type NextStep } from './steps.ts'
 export function describeShared({ shared, cause }: Fault): NonEmpty<string> | undefined {
   if (shared === undefined) return undefined
   const { servers, kind } = shared
-  const [whole, brief] = describeLoss(shared, cause.values.role === undefined ? 'real server' : 'backend')
+  const [whole, brief] = describeLoss(
+    shared,
+    findServedBy(cause) === 'real server' ? 'real server' : 'backend',
+  )
   if (blamesDirector(cause)) return undefined
   const defect = servers.find(server => server.defect?.kind === cause.values.defect)?.defect
   const reason: string = defect && kind !== 'resolver' ? `: ${describeDefect(defect)}` : ''

@@ -1,6 +1,7 @@
 /** Builds the next steps of a fault from the actions of its checks: what to inspect or fix, and on which host. */
 
-import { type Action, groupAlike, type Hint, mergeHints } from '@lvs/checks/core'
+import { groupAlike } from '@lvs/host/data'
+import { type Action, type Hint, mergeHints } from '@lvs/host/findings'
 import { joinWords, upperFirst } from '@lvs/plugin/text'
 import type { CutOff } from '#diagnose/details.ts'
 import { adviseLoading, fitRollout } from '#diagnose/loading.ts'

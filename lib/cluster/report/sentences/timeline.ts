@@ -1,12 +1,12 @@
 /** Builds the timeline of `--since` from the keepalived logs of all directors and the changes of settings. */
 
-import { describeAge, findNamed, uniqueBy } from '@lvs/checks/core'
+import { describeAge, findNamed, uniqueBy } from '@lvs/host/data'
 import { count, joinWords } from '@lvs/plugin/text'
-import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listAllChanges } from '#model/group/changes/recent-changes.ts'
 import type { Director } from '#model/parts.ts'
 import { describeEdit, formatSection } from '#model/settings/sentences.ts'
+import { formatTime } from '#model/time.ts'
 import type { LogEvent } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
 

@@ -1,18 +1,18 @@
 /** Describes the client traffic that a result about clients is based on. */
 
+import { nameWebsites, type Pool } from '@lvs/balancers/pools'
 import {
   countIdle,
   defaultFailureThreshold,
-  nameWebsites,
-  type Pool,
   sumBuckets,
   sumPresent,
   type TimeBucket,
   testRequestsPerRun,
-} from '@lvs/checks/balancers'
-import { describeAge, namesOf, sumOf, unique } from '@lvs/checks/core'
+} from '@lvs/balancers/traffic'
+import { describeAge, namesOf } from '@lvs/host/data'
 import { formatCount, joinWords, plural, upperFirst } from '@lvs/plugin/text'
-import { describeWindow } from '#balancers/traffic/sentences.ts'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import type { Cluster } from '#model/cluster.ts'
 import { describeSilences } from '#model/evaluate/traffic/silence.ts'
 import type { ClientSilence } from '#model/evidence/client-rates.ts'
@@ -30,6 +30,7 @@ import {
   type ServiceTraffic,
 } from '#model/traffic.ts'
 import { onlyRedirects } from '#model/weigh/claim.ts'
+import { describeWindow } from '#rules/traffic-sentences.ts'
 
 /**
  * Returns at most one line, such as `2,340 requests in the last minute, 2 failed`.
@@ -53,8 +54,8 @@ export function describeTrafficEvidence(
   const unseen: Service[] = listTestedServices(cluster).filter(
     service => !covered.has(service.key) && !(hasClients && onlyRedirects(service)),
   )
-  const lone: number = sumOf(ofAnswers, ({ traffic }) => traffic.lone ?? 0)
-  const servers: string[] = unique(
+  const lone: number = sumBy(ofAnswers, ({ traffic }) => traffic.lone ?? 0)
+  const servers: string[] = uniq(
     listActiveTrees(cluster).flatMap(({ pools }) => namesOf(pools.flatMap(listUnseenServers))),
   )
   const silence: string | undefined = describeSilence(cluster)
@@ -94,7 +95,7 @@ function describeSilence(cluster: Cluster): string | undefined {
     nameWebsites(websites, new Set(namesOf(pools))),
   )
   return drop && names.length > 0
-    ? `the clients of ${joinWords(unique(names), 2)} stopped coming ${describeAge(drop.seconds)} ago`
+    ? `the clients of ${joinWords(uniq(names), 2)} stopped coming ${describeAge(drop.seconds)} ago`
     : undefined
 }
 
@@ -114,7 +115,7 @@ function describeRejected(all: readonly ServiceTraffic[], { requests }: TimeBuck
   const weigh = ({ traffic }: ServiceTraffic): number =>
     (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
   const [max] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
-    .map(([code, own]) => ({ code, share: sumOf(own, weigh) / requests }))
+    .map(([code, own]) => ({ code, share: sumBy(own, weigh) / requests }))
     .sort((one, other) => other.share - one.share)
   const isWide: boolean = all.some(({ traffic }) => traffic.rejected?.isWide)
   return max && (max.share >= defaultFailureThreshold || (isWide && max.share > 0))

@@ -1,7 +1,8 @@
 /** Sentences for a run that knows VIPs, but no service behind them. */
 
-import { formatEndpoint, shortenKey, unique } from '@lvs/checks/core'
+import { formatEndpoint, shortenKey } from '@lvs/host/addresses'
 import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 
 function lacksServices({ directors, vips, services, results, isOnlyConfiguration }: Cluster): boolean {
@@ -23,8 +24,8 @@ export function mentionUncheckedServices(cluster: Cluster): string | undefined {
     .filter(({ key }) => !asked.has(key))
     .flatMap(({ key, socket }) => (socket === 'open' || socket === 'VIP only' ? shortenKey(key) : []))
   if (seen.length === 0) return asked.size > 0 ? '' : ', but no service was checked'
-  if (asked.size > 0) return `, but no request was sent to ${joinWords(unique(seen), 3)}`
-  return `, and ${withVerb(unique(seen), 'is', 'are', 3)} open, but no request was sent`
+  if (asked.size > 0) return `, but no request was sent to ${joinWords(uniq(seen), 3)}`
+  return `, and ${withVerb(uniq(seen), 'is', 'are', 3)} open, but no request was sent`
 }
 
 /** Returns sentences on how to add a service to the check. */
@@ -41,7 +42,7 @@ export function adviseOnServices(cluster: Cluster): string[] {
         ]
   }
   const known = directors.flatMap(({ origin }) => (origin?.from === 'director' ? origin : []))
-  const ports = unique(known.flatMap(({ ports = [] }) => ports))
+  const ports = uniq(known.flatMap(({ ports = [] }) => ports))
   const [holder, ...others] = known.filter(({ host }) => findDirector(host)?.isActive)
   // Only the user knows whether clients need such a port.
   const missing =

@@ -1,11 +1,13 @@
 /** Sentences about the websites that a check run has requested, and about those that it has not. */
 
-import { describeAge, groupAlike, namesOf, shortenKey, unique } from '@lvs/checks/core'
+import { shortenKey } from '@lvs/host/addresses'
+import { describeAge, groupAlike, namesOf } from '@lvs/host/data'
 import { count, formatCount, joinWords, plural } from '@lvs/plugin/text'
-import { clusterLimits } from '#core/limits.ts'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { describeFailure, nameVisit } from '#model/evaluate/websites.ts'
 import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
+import { clusterLimits } from '#wire/limits.ts'
 import { findCertificateLoss, ratePage } from '#wire/website-answers.ts'
 import type { SkippedWebsite, WebsiteRequest } from '#wire/websites.ts'
 import { makeLines, type OutputLine } from './budget.ts'
@@ -88,7 +90,7 @@ export function describeWebsites(cluster: Cluster): OutputLine[] {
       each.answer?.certificate?.isForeign &&
       !findCertificateLoss(each),
   )
-  const list = (some: readonly WebsiteRequest[]): string => joinWords(unique(some.map(nameVisit)), 3)
+  const list = (some: readonly WebsiteRequest[]): string => joinWords(uniq(some.map(nameVisit)), 3)
   const oldest: string | undefined = describeOldest(active, cluster)
   const progress: string[] = [
     ...(waiting.length === 0

@@ -1,8 +1,9 @@
-import { address, configurationSchema, list, path, port, type TypeOf, word } from '@lvs/checks/parsers'
+import { list, type TypeOf } from '@lvs/host/data'
+import { address, configurationSchema, path, port, word } from '@lvs/host/keepalived-conf'
 import * as z from 'zod'
-import type { Outline } from '#simulation/reload/outline.ts'
 import { actions, flag, lenient, managerSchema, text } from '../fields.ts'
 import { maxListed } from './list-limits.ts'
+import type { Outline } from './outline-entries.ts'
 
 /** The format number of a description. A later agent may add keys. Any other change needs a new number. */
 export const descriptionFormat = 1

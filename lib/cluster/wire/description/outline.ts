@@ -1,7 +1,8 @@
-import { list, word } from '@lvs/checks/parsers'
+import { list } from '@lvs/host/data'
+import { word } from '@lvs/host/keepalived-conf'
 import * as z from 'zod'
-import type { DescribedOutline, Outline } from '#simulation/reload/outline.ts'
 import { optionalBoolean } from '../fields.ts'
+import type { DescribedOutline, Outline } from './outline-entries.ts'
 import { pack, unpack } from './pack.ts'
 
 /** Packs an outline twice: complete, and without the virtual servers, which need most of the space. */

@@ -1,8 +1,8 @@
 /** Compresses the parts of a description with Brotli, so that it fits into the 64 KiB of NRPE. */
 
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import type { LineMark } from '@lvs/checks/core'
-import { list, path } from '@lvs/checks/parsers'
+import { type LineMark, list } from '@lvs/host/data'
+import { path } from '@lvs/host/keepalived-conf'
 import { formatCount, formatSize } from '@lvs/plugin/text'
 
 /** Limits on an unpacked description. They are enough for 20,000 real servers with a health check each. */

@@ -1,17 +1,16 @@
 /** A configuration is sent in three packed parts, so that a large one can go without the two that only predictions need. */
 
+import { list, type TypeOf } from '@lvs/host/data'
 import {
   balancing,
   candidate,
   configurationSchema,
   type DescribedModel,
   elections,
-  list,
   listTrackers,
-  type TypeOf,
-} from '@lvs/checks/parsers'
+} from '@lvs/host/keepalived-conf'
 import * as z from 'zod'
-import { keepDeclared } from '#parsers/keep-declared.ts'
+import { keepDeclared } from './keep-declared.ts'
 import { pack, packBlocks, unpack, unpackBlocks } from './pack.ts'
 
 export const packedParts = z.object({

@@ -1,7 +1,7 @@
-import type { Outcome } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
-import { keepDeclared } from '#parsers/keep-declared.ts'
+import type { Outcome } from '@lvs/host/probes'
 import { descriptionFormat as format, nrpeBytes, type OwnDescription, sentSchema } from './description.ts'
+import { keepDeclared } from './keep-declared.ts'
 import { packOutline } from './outline.ts'
 import { packParts } from './parts.ts'
 

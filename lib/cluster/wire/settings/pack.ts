@@ -3,9 +3,9 @@
  * A later version may add columns.
  */
 
-import { omission, type Setting, type SettingKind, settingKinds, withChecksum } from '@lvs/checks/core'
-import { clusterLimits } from '#core/limits.ts'
-import type { SettingDifference } from '#parsers/settings/compare.ts'
+import { omission, type Setting, type SettingKind, settingKinds, withChecksum } from '@lvs/host/data'
+import { clusterLimits } from '../limits.ts'
+import type { SettingDifference } from './compare.ts'
 
 /** A difference in one section. */
 export interface SectionDifference extends SettingDifference {

@@ -3,11 +3,10 @@
  * Most runs only need to know that they are the same, so they stay packed.
  */
 
-import { settingKinds } from '@lvs/checks/core'
-import type { TypeOf } from '@lvs/checks/parsers'
+import { settingKinds, type TypeOf } from '@lvs/host/data'
 import * as z from 'zod'
-import { clusterLimits } from '#core/limits.ts'
 import { arrayOf, name, optionalBoolean, optionalName, optionalText, optionalTime, time } from '../fields.ts'
+import { clusterLimits } from '../limits.ts'
 
 const packed = z.string().max(1_000_000)
 

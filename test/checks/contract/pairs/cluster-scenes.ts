@@ -1,7 +1,7 @@
-import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { clusterRules } from '../../../../lib/cluster/rules/cluster.ts'
 import { writeReceipt } from '../../../../lib/cluster/wire/alarm-state.ts'
+import { failure, success } from '../../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../../lib/host/probes/probes.ts'
 import {
   balancing,
   type Director,

@@ -1,5 +1,5 @@
-import { success } from '../../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../../lib/checks/probe/probes.ts'
+import { success } from '../../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../../lib/host/probes/probes.ts'
 import { balancing, instance, tracking } from '../../../cluster/lvs-failover/cluster.ts'
 import { four, having, monitorOf, onBoth, withoutFirst } from '../../ipvs-drift/remote.ts'
 import { titles } from '../../ipvs-drift/situations.ts'

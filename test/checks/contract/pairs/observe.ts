@@ -1,7 +1,7 @@
 import { vi } from 'vitest'
 import type { RuleId } from '../../../../lib/checks/findings.ts'
-import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import type { Call } from '../../../../lib/checks/runtime/check.ts'
+import type { Probes } from '../../../../lib/host/probes/probes.ts'
 import { group, state } from '../../../../lib/plugin/result/finding.ts'
 import { runCall } from '../../../../lib/plugin/run/run.ts'
 
@@ -19,8 +19,8 @@ export function firstRuleOf({ check }: Pick<Call, 'check'>): string {
 /** All that a call does, as one text: its questions, its exit code, and its output. Needs fake timers. */
 export async function observe(call: Call, world: World): Promise<string> {
   const advice = { ...state('advice', 'advice'), rule: firstRuleOf(call) as RuleId }
-  const judge: Call['mode']['judge'] = (...given) => {
-    const finding = call.mode.judge(...given)
+  const judge: Call['mode']['judge'] = async (...given) => {
+    const finding = await call.mode.judge(...given)
     return { ...finding, ...group(finding.text, [finding, advice, state('advice', 'more advice')]) }
   }
   vi.setSystemTime(now)

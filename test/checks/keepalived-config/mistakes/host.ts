@@ -1,5 +1,5 @@
-import type { FileFacts } from '../../../../lib/checks/probe/files/file-facts.ts'
-import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
+import type { FileFacts } from '../../../../lib/host/files/file-facts.ts'
+import { failure, success } from '../../../../lib/host/probes/outcome.ts'
 import {
   configFiles,
   edit,

@@ -1,5 +1,5 @@
-import { runCommand } from '../../../../lib/checks/core/action.ts'
-import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
+import { runCommand } from '../../../../lib/host/findings/action.ts'
+import { failure, success } from '../../../../lib/host/probes/outcome.ts'
 import { configFiles, edit, goodConfig, mainPath, probesOf } from '../../../support/keepalived-config.ts'
 import type { Scenarios } from '../../../support/scenario.ts'
 

@@ -1,5 +1,5 @@
-import type { ConfigFiles } from '../../../../lib/checks/parsers/keepalived/sources.ts'
-import { success } from '../../../../lib/checks/probe/outcome.ts'
+import type { ConfigFiles } from '../../../../lib/host/keepalived-conf/sources.ts'
+import { success } from '../../../../lib/host/probes/outcome.ts'
 import type { State } from '../../../../lib/plugin/result/state.ts'
 import { configFiles, mainPath, probesOf } from '../../../support/keepalived-config.ts'
 import type { Scenario } from '../../../support/scenario.ts'

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { listJourneys } from '../../../../lib/checks/lvs-director/firewall/packets-to-follow.ts'
-import { follow } from '../../../../lib/checks/parsers/firewall/follow.ts'
-import type { Packet } from '../../../../lib/checks/parsers/firewall/packet.ts'
-import { parseIptablesSave } from '../../../../lib/checks/parsers/firewall/parse-iptables.ts'
-import { parseNftRuleset } from '../../../../lib/checks/parsers/firewall/parse-nft.ts'
-import type { Ruleset } from '../../../../lib/checks/parsers/firewall/ruleset.ts'
 import type { PacketToTrace } from '../../../../lib/checks/shared/firewall/packet-to-follow.ts'
 import { noteUndecidableRule } from '../../../../lib/checks/shared/firewall/undecidable-rules.ts'
+import { follow } from '../../../../lib/host/firewall/follow.ts'
+import type { Packet } from '../../../../lib/host/firewall/packet.ts'
+import { parseIptablesSave } from '../../../../lib/host/firewall/parse/iptables.ts'
+import { parseNftRuleset } from '../../../../lib/host/firewall/parse/nft.ts'
+import type { Ruleset } from '../../../../lib/host/firewall/ruleset.ts'
 
 const packet: Packet = {
   ...{ family: 4, protocol: 'tcp', address: '192.0.2.10', place: 'local', port: 80 },

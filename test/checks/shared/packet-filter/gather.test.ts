@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { gatherFirewall } from '../../../../lib/checks/shared/firewall/gather.ts'
+import { failure, success } from '../../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../../lib/host/probes/probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { onDebian, probesThatAnswer } from '../../../support/probes.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Chain } from '../../../../lib/checks/parsers/firewall/ruleset.ts'
 import { hintToPass } from '../../../../lib/checks/shared/firewall/sentences.ts'
+import type { Chain } from '../../../../lib/host/firewall/ruleset.ts'
 
 const input: Chain = {
   table: 'iptables filter',

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { parseIptablesSave } from '../../../../lib/checks/parsers/firewall/parse-iptables.ts'
 import { judgeLimits } from '../../../../lib/checks/shared/firewall/judge.ts'
 import {
   findBlockedPackets,
   type PacketToTrace,
 } from '../../../../lib/checks/shared/firewall/packet-to-follow.ts'
+import { parseIptablesSave } from '../../../../lib/host/firewall/parse/iptables.ts'
 
 const dropping = (match: string) =>
   parseIptablesSave(`*filter\n:INPUT ACCEPT [0:0]\n-A INPUT ${match} -j DROP\nCOMMIT\n`, 4) ?? []

@@ -1,5 +1,5 @@
-import { failure } from '../../../../lib/checks/probe/outcome.ts'
-import type { DnsAnswer, DnsAttempt, DnsFacts } from '../../../../lib/checks/vip-service/dns/facts.ts'
+import type { DnsAnswer, DnsAttempt, DnsFacts } from '../../../../lib/checks/shared/requests/dns/facts.ts'
+import { failure } from '../../../../lib/host/probes/outcome.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { vip } from '../attempts.ts'
 

@@ -1,9 +1,9 @@
-import type { DatabaseHealth } from '../../../../lib/checks/parsers/handshake/condition.ts'
+import type { TcpAttempt } from '../../../../lib/checks/shared/requests/facts.ts'
+import type { DatabaseHealth } from '../../../../lib/host/requests/handshake/parse/condition.ts'
 import type {
   HandshakeProtocol,
   HandshakeResult,
-} from '../../../../lib/checks/parsers/handshake/handshake-result.ts'
-import type { TcpAttempt } from '../../../../lib/checks/vip-service/facts.ts'
+} from '../../../../lib/host/requests/handshake/parse/handshake-result.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { greeting, status, vip } from '../attempts.ts'
 

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { decode } from '../../../../lib/checks/probe/http/decode.ts'
+import { decode } from '../../../../lib/host/requests/http/decode.ts'
 import { type Site, startSite } from '../../../support/http-server.ts'
 import { startTcp } from '../../../support/tcp-server.ts'
 import { startVipService } from '../../../support/vip-service.ts'
 
-vi.mock('../../../../lib/checks/probe/http/decode.ts', { spy: true })
+vi.mock('../../../../lib/host/requests/http/decode.ts', { spy: true })
 
 let site: Site
 beforeAll(async () => {

@@ -5,8 +5,8 @@ import {
   formatUrl,
   type HttpHop,
   nextStep,
-} from '../../../../lib/checks/vip-service/http/gather/hop.ts'
-import { addressOf, portOf } from '../../../../lib/checks/vip-service/http/request.ts'
+} from '../../../../lib/checks/shared/requests/http/gather/hop.ts'
+import { addressOf, portOf } from '../../../../lib/checks/shared/requests/http/request.ts'
 import { httpGiven } from '../../../support/vip-service.ts'
 
 const noSecrets = { headers: [], tls: {} }

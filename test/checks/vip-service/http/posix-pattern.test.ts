@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { compilePattern } from '../../../../lib/checks/vip-service/http/posix-pattern.ts'
+import { compilePattern } from '../../../../lib/checks/shared/requests/http/posix-pattern.ts'
 
 function matches(pattern: string, text: string, how = {}): boolean {
   const compiled = compilePattern(pattern, how)

@@ -1,6 +1,6 @@
-import { inspect } from '../../../../lib/checks/core/action.ts'
-import { failure } from '../../../../lib/checks/probe/outcome.ts'
-import type { HttpAttempt, ResponseSearchResults } from '../../../../lib/checks/vip-service/facts.ts'
+import type { HttpAttempt, ResponseSearchResults } from '../../../../lib/checks/shared/requests/facts.ts'
+import { inspect } from '../../../../lib/host/findings/action.ts'
+import { failure } from '../../../../lib/host/probes/outcome.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { connection, page, refused, secured, status, trouble, vip } from '../attempts.ts'
 

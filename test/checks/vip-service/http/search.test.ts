@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
-import { search } from '../../../../lib/checks/vip-service/http/gather/page.ts'
+import { search } from '../../../../lib/checks/shared/requests/http/gather/page.ts'
+import { realProbes } from '../../../../lib/host/probes/real-probes.ts'
 import { httpGiven } from '../../../support/vip-service.ts'
 
 const body = Buffer.from('Welcome to the Shop\nitems: 7\ngrüße\n')

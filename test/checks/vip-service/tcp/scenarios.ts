@@ -1,5 +1,5 @@
-import { type FailureKind, failure } from '../../../../lib/checks/probe/outcome.ts'
-import type { TcpAttempt } from '../../../../lib/checks/vip-service/facts.ts'
+import type { TcpAttempt } from '../../../../lib/checks/shared/requests/facts.ts'
+import { type FailureKind, failure } from '../../../../lib/host/probes/outcome.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { connection, greeting, secured, vip } from '../attempts.ts'
 

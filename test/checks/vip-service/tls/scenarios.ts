@@ -1,9 +1,8 @@
-import type { TlsFacts } from '../../../../lib/checks/probe/net/connection-facts.ts'
-import { failure } from '../../../../lib/checks/probe/outcome.ts'
-import type { Handshake } from '../../../../lib/checks/vip-service/facts.ts'
+import type { Handshake } from '../../../../lib/checks/shared/requests/facts.ts'
+import { failure } from '../../../../lib/host/probes/outcome.ts'
+import type { TlsFacts } from '../../../../lib/host/requests/connection-facts.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { page, secured, vip } from '../attempts.ts'
-
 import { compare, connect, one, two } from '../connections.ts'
 
 /** An answer over TLS, with a certificate that expires in so many days. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { exchangeUdp } from '../../../../lib/checks/probe/net/udp-exchange.ts'
+import { exchangeUdp } from '../../../../lib/host/requests/udp-exchange.ts'
 import { within } from '../../../support/deadline.ts'
 import { makeDirectory } from '../../../support/temporary.ts'
 import { startUdp, type UdpBehaviour } from '../../../support/udp-server.ts'

@@ -1,9 +1,8 @@
-import type { FirstHop } from '../../../../lib/checks/probe/host/first-hop.ts'
-import type { LocallyBoundVip } from '../../../../lib/checks/vip-service/facts.ts'
+import type { LocallyBoundVip } from '../../../../lib/checks/shared/requests/facts.ts'
+import type { FirstHop } from '../../../../lib/host/network/probe/first-hop.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { firstHops } from '../../vip-ping/first-hops.ts'
 import { page, refused, trouble, vip } from '../attempts.ts'
-
 import { compare, connect, endpoint, failed, missing, times, unresolved } from '../connections.ts'
 
 const connections: Scenarios = {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { listSystems } from '../../../../lib/checks/core/systems.ts'
 import type { RemedyStep } from '../../../../lib/cluster/commands/explain/remedy.ts'
 import { guideNames, readGuide } from '../../../../lib/cluster/commands/explain/troubleshooting-guides.ts'
+import { listSystems } from '../../../../lib/host/system/systems.ts'
 import { readCall, variants } from '../../../support/contract.ts'
 import { hidesImpact } from '../../../support/hint.ts'
 import { commandsOf, explainedRules, fillIn, pages, unknownPlaceholders } from './steps.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { removeAgentMarks, renderSite } from '../../../../lib/cluster/commands/init/render.ts'
-import { readSite } from '../../../../lib/cluster/site/file/read-site.ts'
+import { readSite } from '../../../../lib/cluster/load/file/read-site.ts'
 
 const render = (unreachable: string[], withoutAgent: string[]): string =>
   renderSite({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { formatService } from '../../../../lib/checks/core/service.ts'
-import { servicesOf } from '../../../../lib/checks/parsers/keepalived/services.ts'
 import { assignToMarks } from '../../../../lib/cluster/commands/init/services.ts'
+import { formatService } from '../../../../lib/host/addresses/service.ts'
+import { servicesOf } from '../../../../lib/host/keepalived-conf/services.ts'
 import { toSiteKey } from '../../../../lib/objects/site/service-key.ts'
 import { modelOf } from '../../description/support.ts'
 

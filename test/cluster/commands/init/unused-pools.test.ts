@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import type { Pool, Server } from '../../../../lib/checks/balancers/tree.ts'
+import type { Pool, Server } from '../../../../lib/balancers/pools/tree.ts'
 import {
   listBackendPorts,
   listPassedOn,
   selectUnusedPools,
 } from '../../../../lib/cluster/commands/init/draft.ts'
 import { renderSite } from '../../../../lib/cluster/commands/init/render.ts'
-import { readSite } from '../../../../lib/cluster/site/file/read-site.ts'
-import { dead, follower, makePool } from '../../../checks/balancers/trees.ts'
+import { readSite } from '../../../../lib/cluster/load/file/read-site.ts'
+import { dead, follower, makePool } from '../../../balancers/trees.ts'
 
 const refused: Partial<Server> = dead({ kind: 'refused' })
 const pool = (name: string, port: number, server: Partial<Server>, more: Partial<Pool> = {}): Pool => ({

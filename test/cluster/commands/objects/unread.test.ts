@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { describeUnseenIncludes } from '../../../../lib/cluster/commands/objects/advice.ts'
+import { realProbes } from '../../../../lib/host/probes/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { sourceOf } from '../../../support/plan.ts'
 import { makeDirectory } from '../../../support/temporary.ts'

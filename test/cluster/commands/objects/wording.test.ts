@@ -1,11 +1,11 @@
 import { appendFileSync, copyFileSync, mkdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { describePlan, publishFiles } from '../../../../lib/cluster/commands/objects/describe.ts'
 import { type Format, formats } from '../../../../lib/cluster/commands/objects/files.ts'
 import { runObjects } from '../../../../lib/cluster/commands/objects/objects.ts'
 import type { PublishSettings } from '../../../../lib/cluster/commands/objects/publish/publication.ts'
+import { realProbes } from '../../../../lib/host/probes/real-probes.ts'
 import { renderText } from '../../../../lib/plugin/output/render.ts'
 import { exitCodes, type State } from '../../../../lib/plugin/result/state.ts'
 import { within } from '../../../support/deadline.ts'
@@ -17,7 +17,7 @@ vi.mock(import('../../../../lib/cluster/commands/objects/publish/verification.ts
   const real = await load()
   return { ...real, isInstalled: (program: string) => program.includes('/') && real.isInstalled(program) }
 })
-vi.mock(import('../../../../lib/checks/probe/this-host.ts'), async load => ({
+vi.mock(import('../../../../lib/host/probes/this-host.ts'), async load => ({
   ...(await load()),
   findFamily: () => 'debian' as const,
 }))

@@ -1,10 +1,10 @@
 /** A check that misbehaves as its option --do says. This file is also the thread in which it runs. */
 
 import { isMainThread, workerData } from 'node:worker_threads'
-import { pause } from '../../../../lib/checks/probe/pause.ts'
 import { type Check, defineMode } from '../../../../lib/checks/runtime/check.ts'
 import { defineCheck } from '../../../../lib/checks/runtime/suite.ts'
 import { serveThread } from '../../../../lib/cluster/commands/serve/runner/thread.ts'
+import { pause } from '../../../../lib/host/probes/pause.ts'
 import { flag, single } from '../../../../lib/plugin/options/option.ts'
 import { text } from '../../../../lib/plugin/options/option-types.ts'
 import { state } from '../../../../lib/plugin/result/finding.ts'

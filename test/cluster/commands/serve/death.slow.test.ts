@@ -1,7 +1,7 @@
 /** The default setup of a pair, with serve. systemd, the monitoring system and its mails are real. */
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { helperDirectory } from '../../../../lib/checks/core/privileged-helper.ts'
+import { helperDirectory } from '../../../../lib/host/system/privileged-helper.ts'
 import { Hosts } from '../../../../scripts/bench/footprint/hosts.ts'
 import { icinga } from '../../../../scripts/bench/footprint/icinga.ts'
 import {

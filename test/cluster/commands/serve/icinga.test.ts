@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { renderIcingaCommands } from '../../../../lib/cluster/commands/objects/write/icinga2-commands.ts'
-import { parseIcingaArguments } from '../../../../lib/cluster/parsers/monitoring/icinga-request.ts'
+import { parseIcingaArguments } from '../../../../lib/cluster/commands/serve/icinga/request.ts'
 import { parseOptions } from '../../../../lib/plugin/options/parse.ts'
 import { checks, variants } from '../../../support/contract.ts'
 

@@ -1,9 +1,9 @@
 import { chmodSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { success } from '../../../../lib/checks/probe/outcome.ts'
-import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { cacheFiles } from '../../../../lib/cluster/commands/serve/runner/unchanged-files.ts'
+import { success } from '../../../../lib/host/probes/outcome.ts'
+import { realProbes } from '../../../../lib/host/probes/real-probes.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
 import { makeDirectory, type TemporaryDirectory } from '../../../support/temporary.ts'
 

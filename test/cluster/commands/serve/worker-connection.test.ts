@@ -2,9 +2,9 @@ import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { messageEnd } from '../../../../lib/cluster/commands/serve/nagios/job.ts'
 import { OpenJobs } from '../../../../lib/cluster/commands/serve/nagios/open-jobs.ts'
 import { WorkerConnection } from '../../../../lib/cluster/commands/serve/nagios/worker-connection.ts'
-import { messageEnd } from '../../../../lib/cluster/parsers/monitoring/nagios-job.ts'
 import { makeDirectory } from '../../../support/temporary.ts'
 
 test.each([-3_600, 3_600])('the start of a job follows a clock that jumps by %i s meanwhile', async jump => {

@@ -1,7 +1,4 @@
 import { expect, test } from 'vitest'
-import { success } from '../../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../../lib/checks/probe/probes.ts'
-import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { ClassicCluster } from '../../../../lib/cluster/commands/setup/classic/cluster.ts'
 import {
   type DefinedObjects,
@@ -12,8 +9,11 @@ import { ObjectsPlanner } from '../../../../lib/cluster/commands/setup/classic/o
 import { readDirectors } from '../../../../lib/cluster/commands/setup/directors.ts'
 import type { MonitoringInstallation } from '../../../../lib/cluster/commands/setup/monitoring.ts'
 import { SetupSession } from '../../../../lib/cluster/commands/setup/session.ts'
+import { readSite } from '../../../../lib/cluster/load/file/read-site.ts'
 import { registry } from '../../../../lib/cluster/registry.ts'
-import { readSite } from '../../../../lib/cluster/site/file/read-site.ts'
+import { success } from '../../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../../lib/host/probes/probes.ts'
+import { realProbes } from '../../../../lib/host/probes/real-probes.ts'
 import { UserError } from '../../../../lib/objects/site/user-error.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
 import { runBinary } from '../../../support/binary.ts'

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import type { LastResult } from '../../../../lib/cluster/commands/setup/verify/clients.ts'
 import {
   awaitResults,
   type ServiceToVerify,
   verifyServices,
 } from '../../../../lib/cluster/commands/setup/verify/verify-services.ts'
+import { failure } from '../../../../lib/host/probes/outcome.ts'
 import { deafProbes, makeStateDirectory } from '../../../support/probes.ts'
 
 test('only a new OK proves an agent', async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { readSshConfig } from '../../../../lib/cluster/commands/init/ssh-config.ts'
 import { findCommonJump, writeSshSection } from '../../../../lib/cluster/commands/setup/ssh-settings.ts'
+import { realProbes } from '../../../../lib/host/probes/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 
 /** The lines of `ssh -G` for the hosts that have a block in the configuration. */

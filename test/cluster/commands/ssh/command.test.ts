@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { writeRemoteCommand } from '../../../../lib/cluster/collect/ssh.ts'
-import { agentWords, describeWords } from '../../../../lib/cluster/site/options/agent-commands.ts'
+import { agentWords, describeWords } from '../../../../lib/cluster/load/options/agent-commands.ts'
 import { checkOf, wordsOf } from '../../../../lib/objects/plan/call.ts'
 import { emptySite } from '../../../../lib/objects/site/site.ts'
 import { loadCall } from '../../../../lib/plugin/run/call.ts'

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Report } from '../../../../lib/cluster/wire/answer.ts'
+import type { Report } from '../../../../lib/cluster/wire/report.ts'
 import { startDaemon } from '../../../integration/monitoring-systems/daemon.ts'
 import { builtChecks } from '../../../integration/monitoring-systems/nagios.ts'
 import { makeScene, type Scene } from '../../../integration/monitoring-systems/scene.ts'

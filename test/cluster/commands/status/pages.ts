@@ -1,5 +1,4 @@
 import { type Browser, launch } from 'puppeteer-core'
-import { findProgram } from '../../../../lib/checks/probe/programs/command.ts'
 import { makeStatus } from '../../../../lib/cluster/commands/status/output/status.ts'
 import {
   addRuns,
@@ -9,6 +8,7 @@ import {
 } from '../../../../lib/cluster/commands/status/page/board.ts'
 import { renderPage } from '../../../../lib/cluster/commands/status/page/page.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
+import { findProgram } from '../../../../lib/host/probes/programs/command.ts'
 import { openSnapshot, readTexts } from '../../../lab/runner/snapshot-files.ts'
 
 /** Two directors with HAProxy and one VIP each. The certificate of the shop has 40 days left, and the default one 90. */

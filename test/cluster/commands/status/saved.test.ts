@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../../lib/checks/registry.ts'
-import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../../../lib/cluster/commands/what-if/command.ts'
+import type { Probes } from '../../../../lib/host/probes/probes.ts'
+import { realProbes } from '../../../../lib/host/probes/real-probes.ts'
 import { makeDirectory } from '../../../support/temporary.ts'
 import { pair, probesOf, siteFile, tracking } from '../../lvs-failover/cluster.ts'
 

@@ -1,8 +1,8 @@
 /** Clusters that the lab does not have, made from its recordings. */
 
-import type { TableRow } from '../../../../lib/checks/simulation/cluster-state.ts'
 import type { NamedHost, VirtualService } from '../../../../lib/cluster/wire/layout.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
+import type { TableRow } from '../../../../lib/host/simulation/cluster-state.ts'
 import { healthy } from '../../support.ts'
 
 export function rename(facts: Snapshot, name: string): Snapshot {

@@ -1,7 +1,7 @@
-import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import { parts } from '../../../../lib/checks/registry.ts'
-import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { runWhatIf } from '../../../../lib/cluster/commands/what-if/command.ts'
+import { failure } from '../../../../lib/host/probes/outcome.ts'
+import { realProbes } from '../../../../lib/host/probes/real-probes.ts'
 import { makeDirectory } from '../../../support/temporary.ts'
 
 export const script = (name: string, lines = '') =>

@@ -1,10 +1,10 @@
 /** Real alarms of the checks that agents run, and a way to aim them at another cluster. */
 
 import { readFileSync } from 'node:fs'
-import type { Action } from '../../../../lib/checks/core/action.ts'
-import type { ProblemSubjects } from '../../../../lib/checks/core/finding.ts'
-import type { Report, SentProblem } from '../../../../lib/cluster/wire/answer.ts'
+import type { Report, SentProblem } from '../../../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
+import type { Action } from '../../../../lib/host/findings/action.ts'
+import type { ProblemSubjects } from '../../../../lib/host/findings/subjects.ts'
 import { isAlarm } from './output.ts'
 import type { Recording } from './recordings.ts'
 import { addProblem, findReport, listHolders } from './snapshots.ts'

@@ -1,9 +1,10 @@
 /** The ways in which a run loses a source. Each leaves the trace that the real loss does. */
 
-import type { SourceReport } from '../../../../lib/checks/balancers/source.ts'
-import type { TimeBucket, Traffic } from '../../../../lib/checks/balancers/traffic/traffic.ts'
-import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
-import type { HostView, Report, TrackerState } from '../../../../lib/cluster/wire/answer.ts'
+import type { SourceReport } from '../../../../lib/balancers/pools/source.ts'
+import type { TimeBucket, Traffic } from '../../../../lib/balancers/traffic/traffic.ts'
+import { undescribed } from '../../../../lib/cluster/load/file/directors.ts'
+import type { HostView, TrackerState } from '../../../../lib/cluster/wire/answer.ts'
+import type { Report } from '../../../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import {
   addCollectionError,

@@ -1,7 +1,8 @@
 /** Reads and changes raw snapshots. */
 
-import type { HostView, Report, SentProblem } from '../../../../lib/cluster/wire/answer.ts'
+import type { HostView } from '../../../../lib/cluster/wire/answer.ts'
 import type { CollectionError } from '../../../../lib/cluster/wire/collection-error.ts'
+import type { Report, SentProblem } from '../../../../lib/cluster/wire/report.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { worst } from '../../../../lib/plugin/result/state.ts'
 

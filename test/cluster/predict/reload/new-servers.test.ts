@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { CheckedVip } from '../../../../lib/checks/core/observed.ts'
-import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
-import type { Report } from '../../../../lib/cluster/wire/answer.ts'
+import type { Report } from '../../../../lib/cluster/wire/report.ts'
+import { failure, success } from '../../../../lib/host/probes/outcome.ts'
 import { fromFiles, instance, pair, virtualServer } from '../../commands/what-if/support.ts'
 import {
   add,

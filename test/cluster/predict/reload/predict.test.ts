@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
-import type { Probes } from '../../../../lib/checks/probe/probes.ts'
+import { failure, success } from '../../../../lib/host/probes/outcome.ts'
+import type { Probes } from '../../../../lib/host/probes/probes.ts'
 import { makeStateDirectory } from '../../../support/probes.ts'
 import { section } from '../../settings/support.ts'
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
 import { judgeServices } from '../../../../lib/cluster/predict/services/judge.ts'
-import { moveServices } from '../../../../lib/cluster/simulation/ipvs/move.ts'
+import { moveServices } from '../../../../lib/host/simulation/ipvs/move.ts'
 import { format, instance, key, makePair, virtualServer, web1, web2, web3, withSync } from './pair.ts'
 
 interface Failover {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Link } from '../../../../lib/checks/simulation/cluster-state.ts'
 import { predictFailure } from '../../../../lib/cluster/predict/failures.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure } from '../../../../lib/cluster/predict/services/server.ts'
+import type { Link } from '../../../../lib/host/simulation/cluster-state.ts'
 import {
   fromFiles,
   instance,

@@ -1,14 +1,11 @@
-import type { DescribedModel } from '../../../../lib/checks/parsers/keepalived/configuration.ts'
-import type { SimulatedDirector, TableRow } from '../../../../lib/checks/simulation/cluster-state.ts'
-import type {
-  ConnectionListStatistics,
-  SimulatedIpvsState,
-} from '../../../../lib/checks/simulation/kernel.ts'
+import { listServices } from '../../../../lib/cluster/load/plan/layout.ts'
 import { type Cluster, makeCluster } from '../../../../lib/cluster/model/cluster.ts'
 import { Observation } from '../../../../lib/cluster/model/parts.ts'
 import type { Concern } from '../../../../lib/cluster/model/problem.ts'
-import { listServices } from '../../../../lib/cluster/site/plan/layout.ts'
-import type { Report } from '../../../../lib/cluster/wire/answer.ts'
+import type { Report } from '../../../../lib/cluster/wire/report.ts'
+import type { DescribedModel } from '../../../../lib/host/keepalived-conf/configuration.ts'
+import type { SimulatedDirector, TableRow } from '../../../../lib/host/simulation/cluster-state.ts'
+import type { ConnectionListStatistics, SimulatedIpvsState } from '../../../../lib/host/simulation/kernel.ts'
 import { sourceOf } from '../../../support/plan.ts'
 
 export const key = 'TCP 192.0.2.10:80'

@@ -3,7 +3,7 @@ import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure, predictServerStop } from '../../../../lib/cluster/predict/services/server.ts'
 import { describePersistentClients } from '../../../../lib/cluster/report/sentences/persistence.ts'
-import type { Report } from '../../../../lib/cluster/wire/answer.ts'
+import type { Report } from '../../../../lib/cluster/wire/report.ts'
 import { withFacts } from '../../support.ts'
 import { findHost, format, makePair, type Side, virtualServer, web1, web2, web3 } from './pair.ts'
 

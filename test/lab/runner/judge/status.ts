@@ -1,5 +1,6 @@
 /** Compares the answer of `lvs-checks status` for one look with a scenario. */
 
+import type { FindingOf } from '../../../../lib/checks/core/finding.ts'
 import { check } from '../../../../lib/cluster/checks/lvs-cluster.ts'
 import { makeStatus, type Status } from '../../../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../../../lib/cluster/commands/status/output/text.ts'
@@ -96,7 +97,7 @@ function listMails({ snapshot, cluster }: Status): string[] {
   return ['clients', 'redundancy'].flatMap(about => {
     const call = readCall(check, ['--site', 'shop.yaml', '--about', about])
     if ('exitCode' in call) throw new Error(call.stdout)
-    const { state, rule = 'no rule' } = call.mode.judge({ snapshot, cluster }, call.values)
+    const { state, rule = 'no rule' } = call.mode.judge({ snapshot, cluster }, call.values) as FindingOf
     return state === 'OK' ? [] : `mail: ${about} is ${state} (${rule})`
   })
 }

@@ -1,9 +1,9 @@
 /** The commands that `what-if` advises for a healthy cluster. `status` repeats the urgent ones. */
 
-import type { Action } from '../../../../lib/checks/core/action.ts'
 import { makeStep } from '../../../../lib/cluster/report/sentences/steps.ts'
 import { writeSavedSnapshot } from '../../../../lib/cluster/wire/saved-snapshot.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
+import type { Action } from '../../../../lib/host/findings/action.ts'
 import { askWhatIf } from '../answers.ts'
 import { isFix, listTasks, type Names, type Task } from '../follow.ts'
 import type { Topology } from '../topology.ts'

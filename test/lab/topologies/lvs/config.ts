@@ -1,4 +1,4 @@
-import { isNewer } from '../../../../lib/checks/parsers/keepalived/version.ts'
+import { isNewer } from '../../../../lib/host/keepalived-conf/version.ts'
 import { versionOf } from '../../../oracle/versions/program.ts'
 import { addressOf, type DirectorName, type HostName, markPort, vips } from './network.ts'
 

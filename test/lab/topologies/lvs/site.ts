@@ -1,5 +1,5 @@
+import { parseNrpeConfig } from '../../../../lib/cluster/agent/nrpe-config.ts'
 import { renderAgentFiles } from '../../../../lib/cluster/commands/objects/write/agent-commands.ts'
-import { parseNrpeConfig } from '../../../../lib/cluster/parsers/host/nrpe-config.ts'
 import { nrpeLine } from '../../../../lib/objects/write/escape.ts'
 import { quoteWord, splitWords } from '../../../../lib/plugin/text/shell-word.ts'
 import type { Run } from '../../../support/binary.ts'

@@ -1,7 +1,7 @@
 /** The cluster with every kind of virtual server: two directors with IPVS, five real servers and an unknown host, in one guest. */
 import { availableParallelism } from 'node:os'
-import { Semaphore } from '../../../../lib/checks/probe/semaphore.ts'
 import { findRule } from '../../../../lib/cluster/rules/rule-index.ts'
+import { Semaphore } from '../../../../lib/host/probes/semaphore.ts'
 import { ask, readVerdict } from '../../../support/verdict.ts'
 import { bootGuest } from '../../machine/guest.ts'
 import { takePulse } from '../../machine/pulse.ts'

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { helperWorkerUser } from '../../../../lib/checks/core/privileged-helper.ts'
-import { parseNrpeConfig } from '../../../../lib/cluster/parsers/host/nrpe-config.ts'
+import { parseNrpeConfig } from '../../../../lib/cluster/agent/nrpe-config.ts'
+import { helperWorkerUser } from '../../../../lib/host/system/privileged-helper.ts'
 import { splitWords } from '../../../../lib/plugin/text/shell-word.ts'
 import type { PublishedFinding } from '../../../support/published.ts'
 import type { Answer, User } from '../../runner/recordings.ts'

@@ -1,5 +1,5 @@
 /** A shape of LVS in a guest, with steady clients. The monitoring follows the guide, and uses the built program. */
-import { Semaphore } from '../../../../lib/checks/probe/semaphore.ts'
+import { Semaphore } from '../../../../lib/host/probes/semaphore.ts'
 import { bootGuest, type Guest } from '../../machine/guest.ts'
 import type { Answer, Clients, Recording, Snapshots, User } from '../../runner/recordings.ts'
 import type { Scenario } from '../../runner/scenario.ts'

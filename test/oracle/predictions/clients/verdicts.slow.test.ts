@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Semaphore } from '../../../../lib/checks/probe/semaphore.ts'
+import { Semaphore } from '../../../../lib/host/probes/semaphore.ts'
 import { need } from '../../../support/need.ts'
 import type { Design, Instance } from './design.ts'
 import { describeResults, listDesigns, playDesign } from './judge.ts'

@@ -1,4 +1,4 @@
-import { isNewer } from '../../../../lib/checks/parsers/keepalived/version.ts'
+import { isNewer } from '../../../../lib/host/keepalived-conf/version.ts'
 import { copyToMonitor, edit, reload, restore } from '../../../lab/topologies/lvs/edits.ts'
 import { type LvsScenario, lvs } from '../../../lab/topologies/lvs/topology.ts'
 import { near } from '../../../lab/topologies/lvs/watches.ts'

@@ -1,4 +1,4 @@
-import { isNewer } from '../../../../lib/checks/parsers/keepalived/version.ts'
+import { isNewer } from '../../../../lib/host/keepalived-conf/version.ts'
 import type { Alarm } from '../../../lab/runner/scenario.ts'
 import { edit, reload, restore } from '../../../lab/topologies/lvs/edits.ts'
 import { addressOf } from '../../../lab/topologies/lvs/network.ts'

@@ -1,4 +1,4 @@
-import { isNewer } from '../../../../lib/checks/parsers/keepalived/version.ts'
+import { isNewer } from '../../../../lib/host/keepalived-conf/version.ts'
 import { nobodyAnswers, nobodyHolds } from '../../../lab/topologies/lvs/failover.ts'
 import { addressOf, directors } from '../../../lab/topologies/lvs/network.ts'
 import { startStranger, stopStranger } from '../../../lab/topologies/lvs/stranger.ts'

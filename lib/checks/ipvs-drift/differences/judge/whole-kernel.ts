@@ -1,9 +1,9 @@
+import { type RunningDaemon, timeoutNames } from '@lvs/host/ipvs'
+import type { SyncDaemon } from '@lvs/host/keepalived-conf'
 import { joinWords } from '@lvs/plugin/text'
 import type { Finding } from '#findings.ts'
-import { type RunningDaemon, timeoutNames } from '#parsers/ipvs/limits.ts'
-import type { SyncDaemon } from '#parsers/keepalived/model.ts'
+import type { ExpectedTableFacts, TableFacts } from '#shared/drift/facts.ts'
 import { setTimeouts, startDaemon } from '#shared/ipvs-commands.ts'
-import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
 import { report } from '../../rules.ts'
 import { adviseUndo } from '../../undo.ts'
 

@@ -1,11 +1,9 @@
 /** Chooses which of keepalived's health checks check_ipvs_drift repeats in one run. */
 
-import { formatEndpoint } from '#core/endpoint.ts'
-import { formatService } from '#core/service.ts'
-import type { Checker } from '#parsers/keepalived/model.ts'
-import { asksForActiveVault, findAskedRole } from '#parsers/role.ts'
-import { isFailed, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
-import type { HealthFact } from '../../facts.ts'
+import { formatEndpoint, formatService } from '@lvs/host/addresses'
+import { asksForActiveVault, type Checker, findAskedRole } from '@lvs/host/keepalived-conf'
+import { isFailed, type ServerPair, type ServiceDrift } from '#shared/drift/compare.ts'
+import type { HealthFact } from '#shared/drift/facts.ts'
 
 /** A health check to repeat, and the real server that it decides about. */
 export interface CheckCandidate

@@ -1,6 +1,6 @@
 /** Decides whether the result of a repeated health check contradicts the IPVS table, and how long keepalived may need to react. */
 
-import type { FailedVerdict, HealthCheckResult } from '#probe/host/health/verdict.ts'
+import type { FailedVerdict, HealthCheckResult } from '@lvs/host/keepalived'
 import type { CheckCandidate } from './choose-checks.ts'
 
 /** A repeated health check with its result. */

@@ -3,17 +3,15 @@
  * The flows of a removed server stay until they expire.
  */
 
+import { formatService } from '@lvs/host/addresses'
+import { formatHexEndpoint, type IpvsConnection, readConnections } from '@lvs/host/ipvs'
+import { readSysctl } from '@lvs/host/network'
+import { noteTimeoutGap, type Probes, pause, valueIfOk } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { formatService } from '#core/service.ts'
-import { formatHexEndpoint, type IpvsConnection } from '#parsers/ipvs/connections.ts'
-import { noteTimeoutGap } from '#probe/gaps.ts'
-import { readConnections } from '#probe/host/ipvs.ts'
-import { readSysctl } from '#probe/host/sysctl.ts'
-import { valueIfOk } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
-import { compareFacts, listServers } from '../../compare/compare.ts'
-import type { DriftFacts, HealthFact } from '../../facts.ts'
+import { listServers } from '#shared/drift/compare.ts'
+import type { HealthFact } from '#shared/drift/facts.ts'
+import { compareFacts } from '../../compare-facts.ts'
+import type { DriftFacts } from '../../facts.ts'
 
 /** Milliseconds between the two readings. The timer of an idle flow then falls by at least two seconds. */
 const interval: number = 2_500

@@ -1,17 +1,16 @@
+import { familyOf, formatService } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { elsewhere, fix, inspect } from '@lvs/host/findings'
+import type { HealthCheckResult } from '@lvs/host/keepalived'
+import { type Neighbour, readNeighbours } from '@lvs/host/network'
+import { type Probes, pause } from '@lvs/host/probes'
+import { compareNetworkNamespace } from '@lvs/host/system'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
-import { elsewhere, fix, inspect } from '#core/action.ts'
-import { familyOf } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { formatService } from '#core/service.ts'
-import type { Neighbour } from '#parsers/host/neighbour.ts'
-import type { HealthCheckResult } from '#probe/host/health/verdict.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { compareNetworkNamespace } from '#probe/host/processes.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
-import { compareFacts, listServers } from '../../compare/compare.ts'
-import type { DriftFacts, HealthFact } from '../../facts.ts'
+import { listServers } from '#shared/drift/compare.ts'
+import type { HealthFact } from '#shared/drift/facts.ts'
+import { compareFacts } from '../../compare-facts.ts'
+import type { DriftFacts } from '../../facts.ts'
 import { type DriftOptions, isSelected } from '../../options.ts'
 import { type CheckCandidate, chooseChecks, keyOf } from './choose-checks.ts'
 import {
@@ -148,7 +147,7 @@ async function runHealthChecks(
 ): Promise<RepeatedCheckResult[]> {
   const left = (remaining(deadline) - reserve) / 1000
   if (candidates.length === 0 || left <= 0) return []
-  const { repeatCheck } = await import('#probe/host/health/repeat.ts')
+  const { repeatCheck } = await import('@lvs/host/keepalived')
   const repeat = async ({ checker, isUp }: CheckCandidate, seconds: number) => {
     const began = deadline.elapsed()
     const verdict = await repeatCheck(checker, seconds, probes, deadline)
@@ -239,7 +238,7 @@ export async function findOwners(
   // If the address is silent on another interface, a route may lead there.
   const lost = new Set(neighbours.value.flatMap(({ address, mac }) => (mac === undefined ? [address] : [])))
   const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))
-  const { probeNeighbourMacs } = await import('#probe/host/first-hop.ts')
+  const { probeNeighbourMacs } = await import('@lvs/host/network')
   const canAsk = known.length <= limit && remaining(deadline) > needed
   const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, AddressOwner][]> => {
     const { address } = neighbour

@@ -3,11 +3,11 @@
  * itself.
  */
 
+import type { FailedVerdict } from '@lvs/host/keepalived'
+import type { Checker, CheckerUrl } from '@lvs/host/keepalived-conf'
+import type { Probes } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
-import type { Checker, CheckerUrl } from '#parsers/keepalived/model.ts'
-import type { FailedVerdict } from '#probe/host/health/verdict.ts'
-import type { Probes } from '#probe/probes.ts'
-import { type CheckDifference, type ClientFact, hasOtherRole } from '../../facts.ts'
+import { type CheckDifference, type ClientFact, hasOtherRole } from '#shared/drift/facts.ts'
 import { type CheckCandidate, keyOf } from './choose-checks.ts'
 import type { RepeatedCheckResult } from './contradiction.ts'
 
@@ -39,7 +39,7 @@ export async function requestAsClient(
   const distinct = [...new Map(failed.map(result => [keyOfClient(result.candidate), result]))].slice(0, limit)
   const left = remaining(deadline) / 1000 - reserve
   if (distinct.length === 0 || left < 1) return new Map()
-  const { repeatCheck } = await import('#probe/host/health/repeat.ts')
+  const { repeatCheck } = await import('@lvs/host/keepalived')
   const found = distinct.map(async ([key, answer]): Promise<[string, ClientFact | undefined]> => {
     const trials = listTrials(answer).map(async changes => {
       const checker = changes.reduce((changed, [, apply]) => apply(changed), answer.candidate.checker)
@@ -162,7 +162,7 @@ export async function examineStandby(
   if (isUp || served === undefined || !hasOtherRole({ ...candidate, verdict })) return answer
   if (port === undefined && elsewhere === undefined) return answer
   if (remaining(deadline) / 1000 < requestTimeoutSeconds + reserve) return answer
-  const { repeatCheck } = await import('#probe/host/health/repeat.ts')
+  const { repeatCheck } = await import('@lvs/host/keepalived')
   const checker = { ...candidate.checker, ...served, type: 'TCP_CHECK', question: undefined } as const
   const connection = await repeatCheck(checker, requestTimeoutSeconds, probes, deadline)
   if (connection.result !== 'failed') return answer

@@ -3,11 +3,9 @@
  * director.
  */
 
+import { formatHexEndpoint, type IpvsConnection, keyOfConnection, readConnections } from '@lvs/host/ipvs'
+import { type Probes, pause } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { formatHexEndpoint, type IpvsConnection, keyOf } from '#parsers/ipvs/connections.ts'
-import { readConnections } from '#probe/host/ipvs.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { CheckCandidate } from './choose-checks.ts'
 import { isUnreached, type RepeatedCheckResult } from './contradiction.ts'
 
@@ -35,10 +33,12 @@ function findAnswering(
   before: readonly IpvsConnection[],
   after: readonly IpvsConnection[],
 ): ReadonlySet<string> {
-  const known = new Set(before.map(keyOf))
+  const known = new Set(before.map(keyOfConnection))
   // The end of a long list may be cut at another place than before: entries there are not new.
   const certain = after.length < whole ? after : after.slice(0, after.length * 0.9)
-  const fresh = certain.filter(connection => connection.state !== 'SYN_RECV' && !known.has(keyOf(connection)))
+  const fresh = certain.filter(
+    connection => connection.state !== 'SYN_RECV' && !known.has(keyOfConnection(connection)),
+  )
   return new Set(fresh.length < enough ? [] : fresh.map(({ server }) => formatHexEndpoint(server)))
 }
 

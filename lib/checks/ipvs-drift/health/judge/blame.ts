@@ -1,11 +1,11 @@
 /** Explains how a failed health check differs from a request that its real server serves. */
 
+import { type Action, fix } from '@lvs/host/findings'
+import type { Checker } from '@lvs/host/keepalived-conf'
 import { joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
-import { type Action, fix } from '#core/action.ts'
 import { listPhrases } from '#core/phrase.ts'
-import type { Checker } from '#parsers/keepalived/model.ts'
-import type { ServerPair } from '../../compare/compare.ts'
-import type { CheckDifference, ClientFact, HealthFact } from '../../facts.ts'
+import type { ServerPair } from '#shared/drift/compare.ts'
+import type { CheckDifference, ClientFact, HealthFact } from '#shared/drift/facts.ts'
 import { nameServers } from '../../names.ts'
 
 /**

@@ -1,14 +1,14 @@
 /** Attaches the results of repeated health checks to their real servers, and describes why they fail. */
 
+import { formatService, parseEndpoint } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { thisHost } from '@lvs/host/findings'
+import type { FailedVerdict, FailureCause } from '@lvs/host/keepalived'
 import { count, joinPhrases, type Phrase, plural, say } from '@lvs/plugin/text'
-import { parseEndpoint } from '#core/endpoint.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
-import { listPhrases, thisDirector, thisHost } from '#core/phrase.ts'
-import { formatService } from '#core/service.ts'
-import { type FailedVerdict, type FailureCause, isNetworkCause } from '#probe/host/health/verdict.ts'
-import { hasQuorum, isFailed, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
-import { type HealthFact, hasOtherRole } from '../../facts.ts'
+import { uniq } from 'es-toolkit/array'
+import { listPhrases, thisDirector } from '#core/phrase.ts'
+import { hasQuorum, isFailed, type ServerPair, type ServiceDrift } from '#shared/drift/compare.ts'
+import { type HealthFact, hasOtherRole } from '#shared/drift/facts.ts'
 import { nameServers } from '../../names.ts'
 import type { HealthValues } from '../rules.ts'
 
@@ -174,7 +174,7 @@ export function valuesOf(pairs: readonly ServerPair[]): HealthValues {
   const tally = (test: (pair: ServerPair) => unknown) => pairs.filter(test).length || undefined
   const failures = pairs.flatMap(pair => failureOf(pair) ?? [])
   const list = (of: (failure: FailedVerdict) => string | number | undefined) =>
-    unique(failures.flatMap(failure => of(failure) ?? []))
+    uniq(failures.flatMap(failure => of(failure) ?? []))
       .slice(0, 10)
       .join() || undefined
   return {
@@ -186,4 +186,12 @@ export function valuesOf(pairs: readonly ServerPair[]): HealthValues {
     checkDiffers: pairs.find(({ health }) => health?.client)?.health?.client?.differences.join(),
     reachedByOtherDirector: tally(({ health }) => health?.answersOthers),
   }
+}
+
+/**
+ * True if the cause is in the network.
+ * A client may then get through by chance, so its success does not prove the health check wrong.
+ */
+function isNetworkCause(cause: string | undefined): boolean {
+  return /^(?:no-host|several-hosts|misdelivered|no-own-route|no-route-at-router)$/.test(cause ?? '')
 }

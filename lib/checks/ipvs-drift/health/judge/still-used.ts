@@ -1,15 +1,15 @@
+import { groupAlike } from '@lvs/host/data'
+import { daemon, fix, hostAt, inspect, runAfter } from '@lvs/host/findings'
 import { type Phrase, say } from '@lvs/plugin/text'
 import { setSysctls } from '#advice/persistent-fixes.ts'
-import { daemon, fix, inspect, runAfter } from '#core/action.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { hostAt, listPhrases } from '#core/phrase.ts'
+import { listPhrases } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import {
   listServers,
   type ServerInService,
   type ServerPair,
   type ServiceDrift,
-} from '../../compare/compare.ts'
+} from '#shared/drift/compare.ts'
 import { aboutServers, hostOf, nameServer } from '../../names.ts'
 import { report } from '../../rules.ts'
 import { failureOf, listReasons, valuesOf } from './reasons.ts'

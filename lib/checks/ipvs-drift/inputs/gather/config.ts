@@ -1,13 +1,19 @@
-import { unique } from '#core/lists.ts'
-import type { LineMark } from '#core/mark.ts'
-import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
-import { conceal } from '#parsers/keepalived/file/conceal.ts'
-import type { Model, VirtualServer } from '#parsers/keepalived/model.ts'
-import { type Config, linesOf } from '#parsers/keepalived/read-config.ts'
-import { syncDaemonOf } from '#parsers/keepalived/services.ts'
-import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
-import type { KeepalivedProcessRole, Statement, SyntaxTree } from '#parsers/keepalived/tree.ts'
-import type { ExpectedTableFacts } from '../../facts.ts'
+import type { LineMark } from '@lvs/host/data'
+import {
+  type Config,
+  type ConfigFiles,
+  conceal,
+  type Diagnostic,
+  type KeepalivedProcessRole,
+  linesOf,
+  type Model,
+  type Statement,
+  type SyntaxTree,
+  syncDaemonOf,
+  type VirtualServer,
+} from '@lvs/host/keepalived-conf'
+import { uniq } from 'es-toolkit/array'
+import type { ExpectedTableFacts } from '#shared/drift/facts.ts'
 
 /**
  * Returns what keepalived should put into the table, from its parsed files. concealChecks() removes what users should not
@@ -27,7 +33,7 @@ export function readExpected(
   return {
     configId,
     conditional: read.parsed.conditions.size > 0,
-    files: unique(files.filter(({ status }) => status === 'read').map(({ path }) => path)),
+    files: uniq(files.filter(({ status }) => status === 'read').map(({ path }) => path)),
     global: { nftablesIpvsStart, netNamespace, ipvsNamespace, instance },
     timeouts: model.global.timeouts,
     syncDaemon: syncDaemonOf(model),

@@ -1,8 +1,8 @@
-import { toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
-import type { VirtualServer } from '#parsers/keepalived/model.ts'
+import { toVirtualServer } from '@lvs/host/ipvs'
+import type { VirtualServer } from '@lvs/host/keepalived-conf'
+import { compare, type ServiceDrift } from '#shared/drift/compare.ts'
+import type { ExpectedTableFacts, TableFacts } from '#shared/drift/facts.ts'
 import type { PendingEdit } from '#shared/loaded-config/pending-edit.ts'
-import { compare, type ServiceDrift } from '../../compare/compare.ts'
-import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
 
 /**
  * Returns what the table should contain while an edit waits for its reload.

@@ -1,27 +1,35 @@
-import { type Deadline, withinSeconds } from '@lvs/plugin'
-import { quoteWord } from '@lvs/plugin/text'
-import { fix, orElse } from '#core/action.ts'
-import { formatService } from '#core/service.ts'
-import { parseDaemons, parseThresholds, parseTimeouts } from '#parsers/ipvs/limits.ts'
-import type { Table, TableService } from '#parsers/ipvs/table.ts'
-import { hasNetAdmin } from '#probe/host/capabilities.ts'
+import { formatService } from '@lvs/host/addresses'
+import { fix, orElse } from '@lvs/host/findings'
 import {
   type FoundTable,
+  type IpvsadmQuery,
+  parseDaemons,
+  parseThresholds,
+  parseTimeouts,
+  queryIpvsadm,
   readIpvsadmTable,
   readJiffiesRate,
   readProcTable,
   readSavedTable,
-} from '#probe/host/ipvs.ts'
-import { type IpvsadmQuery, queryIpvsadm } from '#probe/host/ipvs-limits.ts'
-import { notFound } from '#probe/host/keepalived.ts'
-import { type ConfigLocation, findKeepalivedOf } from '#probe/host/keepalived-config.ts'
-import { processOf } from '#probe/host/keepalived-process.ts'
-import { compareNetworkNamespace, isInNamespace } from '#probe/host/processes.ts'
-import { netDirectory } from '#probe/host/sources.ts'
-import { type Failure, failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import { nameOf } from '../../compare/compare.ts'
-import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
+  type Table,
+  type TableService,
+} from '@lvs/host/ipvs'
+import { notFound, processOf } from '@lvs/host/keepalived'
+import { type ConfigLocation, findKeepalivedOf } from '@lvs/host/keepalived-conf'
+import {
+  type Failure,
+  failure,
+  netDirectory,
+  type Outcome,
+  type Probes,
+  success,
+  valueIfOk,
+} from '@lvs/host/probes'
+import { compareNetworkNamespace, hasNetAdmin, isInNamespace } from '@lvs/host/system'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { quoteWord } from '@lvs/plugin/text'
+import { nameOf } from '#shared/drift/compare.ts'
+import type { ExpectedTableFacts, TableFacts } from '#shared/drift/facts.ts'
 import type { DriftOptions } from '../../options.ts'
 import { hiddenSettings } from './unchecked.ts'
 

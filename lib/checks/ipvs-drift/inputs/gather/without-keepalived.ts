@@ -1,24 +1,31 @@
 /** Works out what the IPVS table should contain if keepalived does not fill it: from a rules file, or from the table itself. */
 
+import { formatService } from '@lvs/host/addresses'
+import { fix, orElse } from '@lvs/host/findings'
+import {
+  findOtherOwner,
+  type RulesFile,
+  readBootRules,
+  readProcTable,
+  type TableService,
+  toModel,
+  toVirtualServer,
+} from '@lvs/host/ipvs'
+import {
+  type ConfigLocation,
+  type Model,
+  type Origin,
+  servicesOf,
+  type VirtualServer,
+} from '@lvs/host/keepalived-conf'
+import { selectLocal } from '@lvs/host/network'
+import { type Failure, type Outcome, type Probes, success, valueIfOk } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { fix, orElse } from '#core/action.ts'
-import { formatService } from '#core/service.ts'
-import type { TableService } from '#parsers/ipvs/table.ts'
-import { toModel, toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
-import type { Model, Origin, VirtualServer } from '#parsers/keepalived/model.ts'
-import { servicesOf } from '#parsers/keepalived/services.ts'
-import { readProcTable } from '#probe/host/ipvs.ts'
-import { findOtherOwner } from '#probe/host/ipvs-owners.ts'
-import { type RulesFile, readBootRules } from '#probe/host/ipvs-rules.ts'
-import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
-import { selectLocal } from '#probe/host/local-addresses.ts'
-import { type Failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { compare } from '#shared/drift/compare.ts'
+import type { ExpectedTableFacts, TableFacts } from '#shared/drift/facts.ts'
 import { nameTarget } from '#shared/ipvs-commands.ts'
 import { type DirectorSetup, selectUnowned } from '#shared/other-servers/find.ts'
 import { type SavedIpvsEntry, trackIpvsEntries } from '#shared/other-servers/history.ts'
-import { compare } from '../../compare/compare.ts'
-import type { ExpectedTableFacts, TableFacts } from '../../facts.ts'
 
 export function expectServers(virtualServers: readonly VirtualServer[], origin: Origin): ExpectedTableFacts {
   const { global } = toModel([])

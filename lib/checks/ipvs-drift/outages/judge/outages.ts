@@ -1,9 +1,6 @@
+import { groupAlike, type NonEmpty } from '@lvs/host/data'
+import { daemon, hostAt, type Impact, joinAbout } from '@lvs/host/findings'
 import { count, joinPhrases, listSome, type Phrase, say } from '@lvs/plugin/text'
-import { daemon } from '#core/action.ts'
-import { joinAbout } from '#core/finding.ts'
-import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
-import { hostAt } from '#core/phrase.ts'
-import type { Impact } from '#core/rule.ts'
 import type { Finding } from '#findings.ts'
 import {
   hasQuorum,
@@ -12,7 +9,7 @@ import {
   type ServerPair,
   type ServiceDrift,
   totalWeight,
-} from '../../compare/compare.ts'
+} from '#shared/drift/compare.ts'
 import { adviseDown } from '../../health/judge/actions.ts'
 import { blameCheck } from '../../health/judge/blame.ts'
 import type { FailedHosts } from '../../health/judge/failed-hosts.ts'

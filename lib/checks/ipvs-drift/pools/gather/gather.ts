@@ -1,11 +1,8 @@
+import { formatEndpoint } from '@lvs/host/addresses'
+import { failure, noteGap, type Outcome, type Probes, pause, success } from '@lvs/host/probes'
+import { findCheckNrpe, pluginDirectories, runNrpe } from '@lvs/host/requests'
 import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { readSummary } from '#core/summary.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { findCheckNrpe, pluginDirectories, runNrpe } from '#probe/host/check-nrpe.ts'
-import { failure, type Outcome, success } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
+import { readSummary } from '#runtime/summary.ts'
 import { listAnswers, listFailed, listFaults, listReported } from '../evidence.ts'
 import type { DirectorAnswer, DirectorPools, OwnRequest, RemoteFacts } from '../facts.ts'
 import type { DirectorOption, HealthCheckOption, RemoteOptions } from '../options.ts'
@@ -76,7 +73,7 @@ async function sendRequest(
   probes: Probes,
   deadline: Deadline,
 ): Promise<OwnRequest> {
-  const { repeatCheck } = await import('#probe/host/health/repeat.ts')
+  const { repeatCheck } = await import('@lvs/host/keepalived')
   const began: number = deadline.elapsed()
   const verdict = await repeatCheck(checker, serverSeconds, probes, deadline)
   const seconds: number = (deadline.elapsed() - began) / 1000

@@ -1,7 +1,6 @@
-import { checksum } from '#core/checksum.ts'
-import { openStored } from '#probe/files/stored-file.ts'
-import { storedFiles } from '#probe/files/stored-files.ts'
-import type { Probes } from '#probe/probes.ts'
+import { checksum } from '@lvs/host/data'
+import type { Probes } from '@lvs/host/probes'
+import { openStored, storedFiles } from '@lvs/host/state'
 import { listFailed } from '../evidence.ts'
 import type { RemoteFacts } from '../facts.ts'
 

@@ -1,14 +1,10 @@
 /** Asks a director about its pools. All services share one answer, so their number does not matter to the director. */
 
+import { checksum } from '@lvs/host/data'
+import { failure, type Outcome, type Probes, pause } from '@lvs/host/probes'
+import { nrpePort, runNrpe } from '@lvs/host/requests'
+import { openStored, storedFiles } from '@lvs/host/state'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { checksum } from '#core/checksum.ts'
-import { openStored } from '#probe/files/stored-file.ts'
-import { storedFiles } from '#probe/files/stored-files.ts'
-import { runNrpe } from '#probe/host/check-nrpe.ts'
-import { nrpePort } from '#probe/net/usual-ports.ts'
-import { failure, type Outcome } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
 import { readPools } from '../answer.ts'
 import type { DirectorPools } from '../facts.ts'
 import { type DirectorOption, poolsCommand } from '../options.ts'

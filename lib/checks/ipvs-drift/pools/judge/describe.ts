@@ -1,25 +1,28 @@
 /** Judges each pool and each real server of a director alone, for `--agent`. */
 
+import { maxPools, namePool, servicesOf } from '@lvs/host/keepalived-conf'
 import { countMetric, judgeMetric, worst, worstFirst } from '@lvs/plugin'
 import { formatPhrase, say } from '@lvs/plugin/text'
-import { sumOf } from '#core/lists.ts'
+import { sumBy } from 'es-toolkit/math'
 import type { Finding } from '#findings.ts'
-import { maxPools, namePool } from '#parsers/keepalived/pools.ts'
-import { servicesOf } from '#parsers/keepalived/services.ts'
 import {
-  compareFacts,
   countUp,
   hasQuorum,
   listServers,
   type ServerInService,
   type ServiceDrift,
-} from '../../compare/compare.ts'
+} from '#shared/drift/compare.ts'
+import { compareFacts } from '../../compare-facts.ts'
 import { judgeServers } from '../../differences/judge/real-servers.ts'
 import type { DriftFacts } from '../../facts.ts'
 import { fitToHost, fitToSource } from '../../fit-findings.ts'
 import { adviseDown } from '../../health/judge/actions.ts'
-import type { FailedHost, FailedHosts } from '../../health/judge/failed-hosts.ts'
-import { findFailedHosts, judgeHosts } from '../../health/judge/failed-hosts.ts'
+import {
+  type FailedHost,
+  type FailedHosts,
+  findFailedHosts,
+  judgeHosts,
+} from '../../health/judge/failed-hosts.ts'
 import { attachHealth, failureOf, listReasons } from '../../health/judge/reasons.ts'
 import { loadThresholdsOf } from '../../load/thresholds.ts'
 import { countServers, measureHealthyShare } from '../../metrics.ts'
@@ -96,11 +99,11 @@ function countPool(name: string, drifts: readonly ServiceDrift[], options: Drift
   return {
     name,
     virtualServers: drifts.length,
-    configured: sumOf(drifts, countServers) / drifts.length,
-    up: Math.floor(sumOf(drifts, countUp) / drifts.length),
+    configured: sumBy(drifts, countServers) / drifts.length,
+    up: Math.floor(sumBy(drifts, countUp) / drifts.length),
     share: shares.toSorted((one, other) => one - other)[0],
-    active: sumOf(found, ({ active = 0 }) => active),
-    inactive: sumOf(found, ({ inactive = 0 }) => inactive),
+    active: sumBy(found, ({ active = 0 }) => active),
+    inactive: sumBy(found, ({ inactive = 0 }) => inactive),
   }
 }
 

@@ -1,10 +1,9 @@
 /** Judges one pool or one real server from the monitoring host, for `--remote`. */
 
+import { groupAlike, namesOf } from '@lvs/host/data'
+import { fix, inspect } from '@lvs/host/findings'
 import { countMetric, judgeMetric, type Metric, state, worst, worstFirst } from '@lvs/plugin'
 import { count, formatPhrase, joinWords, withVerb } from '@lvs/plugin/text'
-import { fix, inspect } from '#core/action.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { namesOf } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'
 import { type DriftRule, driftRules, report } from '../../rules.ts'
 import { type FailedRequest, listAnswers, listFaults, listReported, type NamedPools } from '../evidence.ts'

@@ -3,18 +3,21 @@
  * blocks around its line.
  */
 
-import type { ProblemSubjects } from '#core/finding.ts'
+import { formatService } from '@lvs/host/addresses'
+import type { LineMark } from '@lvs/host/data'
+import type { ProblemSubjects, Values } from '@lvs/host/findings'
+import {
+  type Config,
+  type Model,
+  readSocketAddress,
+  type Statement,
+  servicesOf,
+  type VirtualServer,
+  type VrrpInstance,
+} from '@lvs/host/keepalived-conf'
+import { uniq } from 'es-toolkit/array'
 import { listLimit } from '#core/finding.ts'
-import { unique } from '#core/lists.ts'
-import type { LineMark } from '#core/mark.ts'
-import { formatService } from '#core/service.ts'
-import type { Values } from '#core/values.ts'
-import type { Model, VirtualServer, VrrpInstance } from '#parsers/keepalived/model.ts'
-import type { Config } from '#parsers/keepalived/read-config.ts'
-import { servicesOf } from '#parsers/keepalived/services.ts'
-import type { Statement } from '#parsers/keepalived/tree.ts'
-import { readSocketAddress } from '#parsers/keepalived/values/address.ts'
-import { rules } from '../../rules.ts'
+import { configRules } from '../../rules.ts'
 import type { ConfigDiagnostic } from '../facts.ts'
 
 /** The maximum number of names in all lists together. The worst problems come first, so they keep theirs. */
@@ -65,7 +68,7 @@ export function listMarks({ mark, related = [] }: ConfigDiagnostic): LineMark[] 
 }
 
 function listAffected(diagnostic: ConfigDiagnostic): readonly LineMark[] {
-  return 'leavesBlock' in rules[diagnostic.rule] ? [] : (diagnostic.affected ?? listMarks(diagnostic))
+  return 'leavesBlock' in configRules[diagnostic.rule] ? [] : (diagnostic.affected ?? listMarks(diagnostic))
 }
 
 /** Indexes the objects of the model by their marks. These are the same marks as those of the words in the syntax trees. */
@@ -135,7 +138,7 @@ function listNames(all: readonly DefinedObjects[], budget: { names: number }): P
       .take(limit + 1)
       .toArray()
     budget.names -= names.length
-    return names.length === 0 || names.length > limit ? undefined : unique(names)
+    return names.length === 0 || names.length > limit ? undefined : uniq(names)
   }
   return {
     instances: list('instances', instances => instances.values().map(({ name }) => name)),

@@ -1,15 +1,19 @@
 /** Converts the diagnostics of a keepalived.conf to facts without secrets, each with its source lines and its hint. */
 
+import { decodeBytes, type LineMark } from '@lvs/host/data'
+import { fix, rollOut } from '@lvs/host/findings'
+import {
+  type Config,
+  conceal,
+  filesOf,
+  type Lines,
+  linesOf,
+  parserRules,
+  showLine,
+} from '@lvs/host/keepalived-conf'
 import { severity } from '@lvs/plugin'
 import { addPlace, blameLookalike, count, formatPhrase, nearest, toAscii } from '@lvs/plugin/text'
-import { fix, rollOut } from '#core/action.ts'
-import { decodeBytes } from '#core/bytes.ts'
-import { sumOf } from '#core/lists.ts'
-import type { LineMark } from '#core/mark.ts'
-import { conceal } from '#parsers/keepalived/file/conceal.ts'
-import { type Lines, showLine } from '#parsers/keepalived/file/lines.ts'
-import { type Config, filesOf, linesOf } from '#parsers/keepalived/read-config.ts'
-import { parserRules } from '#parsers/keepalived/rules.ts'
+import { sumBy } from 'es-toolkit/math'
 import { type ConfigRuleId, stateOf } from '../../rules.ts'
 import type { ConfigAnalysis, ConfigDiagnostic, ConfigRemark } from '../facts.ts'
 import { addAbout, indexNestings, listMarks } from './about.ts'
@@ -37,7 +41,7 @@ export function toReading(
     lines: parsed.lines,
     instances: model.instances.length,
     virtualServers: model.virtualServers.length,
-    realServers: sumOf(model.virtualServers, server => server.realServers.length),
+    realServers: sumBy(model.virtualServers, server => server.realServers.length),
     ...toRemarks([...diagnostics, ...more], [{ files, read }]),
   }
 }

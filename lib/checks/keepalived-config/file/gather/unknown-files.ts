@@ -1,8 +1,8 @@
 /** Drops the diagnostics that may be false because a part of the configuration is unknown, such as an unreadable include. */
 
+import { fix } from '@lvs/host/findings'
+import type { Config } from '@lvs/host/keepalived-conf'
 import { quote } from '@lvs/plugin/text'
-import { fix } from '#core/action.ts'
-import type { Config } from '#parsers/keepalived/read-config.ts'
 import type { ConfigRuleId } from '../../rules.ts'
 import type { ConfigDiagnostic } from '../facts.ts'
 

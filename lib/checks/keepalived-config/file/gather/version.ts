@@ -1,18 +1,16 @@
-import { fix, inspect } from '#core/action.ts'
-import { unique } from '#core/lists.ts'
-import { readFiles } from '#parsers/keepalived/read-config.ts'
-import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
+import { fix, inspect } from '@lvs/host/findings'
 import {
   assumesVersion,
+  type ConfigFiles,
   changes,
-  isKnown,
   isNewer,
   newestVersion,
   oldestVersion,
+  readFiles,
   unknownVersion,
-} from '#parsers/keepalived/version.ts'
-import { type GapRecorder, noteGap } from '#probe/gaps.ts'
-import { failure } from '#probe/outcome.ts'
+} from '@lvs/host/keepalived-conf'
+import { failure, type GapRecorder, noteGap } from '@lvs/host/probes'
+import { uniq } from 'es-toolkit/array'
 import { stateOf } from '../../rules.ts'
 import { allowForUnknownFiles, type CheckedConfig } from './unknown-files.ts'
 
@@ -61,11 +59,16 @@ export function findFailingVersion(
     all.some(({ rule }) => !['OK', 'advice'].includes(stateOf(rule)))
   if (!assumesVersion(files) || read.parsed.lines > maxLines || hasProblem(diagnostics)) return undefined
   const { sources, configId } = files
-  return unique([oldestVersion, ...Object.values(changes).map(({ since }) => since)]).findLast(
+  return uniq([oldestVersion, ...Object.values(changes).map(({ since }) => since)]).findLast(
     version =>
       isKnown(version) &&
       hasProblem(
         allowForUnknownFiles(readFiles({ sources, configId, version, diagnostics: [] }), isCopy).diagnostics,
       ),
   )
+}
+
+/** False for a release that the keyword tables do not know. */
+export function isKnown(version: string): boolean {
+  return !isNewer(oldestVersion, version) && !isNewer(version, newestVersion)
 }

@@ -1,9 +1,9 @@
+import { groupAlike, type NonEmpty } from '@lvs/host/data'
+import { type Action, fix, thisHost } from '@lvs/host/findings'
+import type { Model, NamedInterface } from '@lvs/host/keepalived-conf'
+import type { Outcome } from '@lvs/host/probes'
 import { listSome, quote, say } from '@lvs/plugin/text'
-import { type Action, fix, restoreOr } from '#core/action.ts'
-import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
-import { thisHost } from '#core/phrase.ts'
-import type { Model, NamedInterface } from '#parsers/keepalived/model.ts'
-import type { Outcome } from '#probe/outcome.ts'
+import { restoreOr } from '#advice/kernel.ts'
 import type { HostDiagnostic } from '../rules.ts'
 
 type Names = ReadonlySet<string> | ReadonlyMap<string, unknown>

@@ -1,20 +1,20 @@
-import { quote } from '@lvs/plugin/text'
-import { fix, orElse } from '#core/action.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { baseName } from '#parsers/host/processes.ts'
-import { readInterpreter } from '#parsers/host/script/script-flaw.ts'
-import type { Model, Script } from '#parsers/keepalived/model.ts'
-import type { FileFacts } from '#probe/files/file-facts.ts'
+import { groupAlike } from '@lvs/host/data'
+import type { FileFacts } from '@lvs/host/files'
+import { fix, orElse } from '@lvs/host/findings'
 import {
   accountOf,
   type DescribeFile,
   findStartedPath,
+  installedPrograms,
   lacksInterpreter,
+  readInterpreter,
   searchProgram,
   textLimit,
-} from '#probe/host/script-start.ts'
-import type { Probes } from '#probe/probes.ts'
-import { installedPrograms } from '#probe/programs/keepalived-version.ts'
+} from '@lvs/host/keepalived'
+import type { Model, Script } from '@lvs/host/keepalived-conf'
+import type { Probes } from '@lvs/host/probes'
+import { baseName } from '@lvs/host/system'
+import { quote } from '@lvs/plugin/text'
 import type { HostDiagnostic } from '../rules.ts'
 import { atScripts } from './scripts.ts'
 
@@ -216,7 +216,7 @@ async function lintSource(
   findUser: () => Promise<string>,
 ): Promise<HostDiagnostic[]> {
   if (!/keepalived|grep/.test(text)) return []
-  const { parseTrackedScript } = await import('#parsers/host/tracked-script.ts')
+  const { parseTrackedScript } = await import('@lvs/host/keepalived')
   const own = { name, commandLine: words.join(' '), isInline: file === undefined }
   const { stopsKeepalived, usesSudo, mayKeepVips, findsItself } = parseTrackedScript(text, own)
   const subject = (line: number): string =>

@@ -1,11 +1,10 @@
+import type { FileFacts, NonRootWritablePath } from '@lvs/host/files'
+import { type Action, fix, inspect, runCommand } from '@lvs/host/findings'
+import { type DescribeFile, searchProgram } from '@lvs/host/keepalived'
+import { changesOf, type GlobalModel, type Model, type Script } from '@lvs/host/keepalived-conf'
+import type { Failure } from '@lvs/host/probes'
 import { quote, quoteWord } from '@lvs/plugin/text'
-import { type Action, fix, inspect, runCommand } from '#core/action.ts'
-import { unique } from '#core/lists.ts'
-import type { GlobalModel, Model, Script } from '#parsers/keepalived/model.ts'
-import { changesOf } from '#parsers/keepalived/version.ts'
-import type { FileFacts, NonRootWritablePath } from '#probe/files/file-facts.ts'
-import { type DescribeFile, searchProgram } from '#probe/host/script-start.ts'
-import type { Failure } from '#probe/outcome.ts'
+import { uniq } from 'es-toolkit/array'
 import type { HostDiagnostic } from '../rules.ts'
 
 /** Reports the scripts that keepalived cannot run. Each program is reported once, at its first place. */
@@ -61,7 +60,7 @@ export function atScripts(problem: HostDiagnostic, scripts: readonly Script[]): 
  * A prediction needs them, because the monitoring host does not know the programs of health checks.
  */
 export function listKeywords(scripts: readonly Script[]): string {
-  return unique(scripts.map(({ keyword }) => keyword)).join(' ')
+  return uniq(scripts.map(({ keyword }) => keyword)).join(' ')
 }
 
 /**

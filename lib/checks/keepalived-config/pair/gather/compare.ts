@@ -1,15 +1,17 @@
+import { formatEndpoint } from '@lvs/host/addresses'
+import {
+  type DescribedInstance,
+  type DescribedModel,
+  type DescribedRealServer,
+  type DescribedVirtualServer,
+  findTwinMarks,
+  type InstancePair,
+  listOwnServers,
+  matchInstances,
+  type SyncGroup,
+  type VirtualServerTarget,
+} from '@lvs/host/keepalived-conf'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
-import { formatEndpoint } from '#core/endpoint.ts'
-import type {
-  DescribedInstance,
-  DescribedModel,
-  DescribedRealServer,
-  DescribedVirtualServer,
-} from '#parsers/keepalived/configuration.ts'
-import { type InstancePair, matchInstances } from '#parsers/keepalived/match-instances.ts'
-import type { SyncGroup, VirtualServerTarget } from '#parsers/keepalived/model.ts'
-import { listOwnServers } from '#parsers/keepalived/own-servers.ts'
-import { findTwinMarks } from '#parsers/keepalived/twin-marks.ts'
 import { directors, opposite, type Side } from '../directors.ts'
 import { contrast, difference, missing, type PeerDifference, pairUp, useSame } from './difference.ts'
 import { compareInstances } from './instances.ts'

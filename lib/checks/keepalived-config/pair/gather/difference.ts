@@ -1,13 +1,12 @@
+import type { LineMark } from '@lvs/host/data'
+import { elsewhere, fix, type Values } from '@lvs/host/findings'
+import type { DescribedInstance, Diagnostic } from '@lvs/host/keepalived-conf'
 import { formatPhrase, type Phrase, say } from '@lvs/plugin/text'
-import { elsewhere, fix } from '#core/action.ts'
-import type { LineMark } from '#core/mark.ts'
-import type { Values } from '#core/values.ts'
-import type { DescribedInstance } from '#parsers/keepalived/configuration.ts'
-import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import { directors, opposite, type Side } from '../directors.ts'
 import type { differenceRules } from '../rules.ts'
 
 export type DifferenceRule = keyof typeof differenceRules
+/** A setting in which the files of two directors do not fit together, with its fixes. */
 export type PeerDifference = Diagnostic<DifferenceRule, Phrase> & {
   /** The texts of its hint, for a caller that knows the names of both directors. */
   readonly fixes: readonly Phrase[]

@@ -1,7 +1,7 @@
+import { formatEndpoint } from '@lvs/host/addresses'
+import type { Checker, Model, RealServer } from '@lvs/host/keepalived-conf'
 import { hidePath } from '@lvs/plugin/text'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { unique } from '#core/lists.ts'
-import type { Checker, Model, RealServer } from '#parsers/keepalived/model.ts'
+import { uniq } from 'es-toolkit/array'
 import { contrast, difference, type PeerDifference, pairUp, useSame } from './difference.ts'
 
 /**
@@ -29,7 +29,7 @@ function nameOf({ address, port }: RealServer): string {
 }
 
 function describeChecks({ checkers }: RealServer): string {
-  return unique(checkers.flatMap(describeCheck)).toSorted().join(' and ') || 'no health check'
+  return uniq(checkers.flatMap(describeCheck)).toSorted().join(' and ') || 'no health check'
 }
 
 /** `HTTP_GET /health on port 80`. It omits what may differ on purpose: the query, a token, and the arguments of a script. */

@@ -1,6 +1,6 @@
+import type { LineMark } from '@lvs/host/data'
+import type { DescribedHmac, DescribedInstance, DescribedVip } from '@lvs/host/keepalived-conf'
 import { type Phrase, say } from '@lvs/plugin/text'
-import type { LineMark } from '#core/mark.ts'
-import type { DescribedHmac, DescribedInstance, DescribedVip } from '#parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
 import {
   contrast,

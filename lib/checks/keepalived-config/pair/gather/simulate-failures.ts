@@ -1,12 +1,18 @@
 /** Simulates each single failure of two directors, from their configuration files alone. */
+
+import type { DescribedModel } from '@lvs/host/keepalived-conf'
+import {
+  type Event,
+  type FailoverObstacle,
+  listTracked,
+  type SimulatedCluster,
+  simulateEvent,
+  simulateHealthyStart,
+  type TrackerRef,
+  type VipFailoverResult,
+} from '@lvs/host/simulation'
 import type { Phrase } from '@lvs/plugin/text'
 import { explainObstacle, type ObstacleExplanation } from '#advice/explain-obstacle.ts'
-import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
-import type { Event, SimulatedCluster, TrackerRef } from '#simulation/cluster-state.ts'
-import type { FailoverObstacle, VipFailoverResult } from '#simulation/vrrp/failover-result.ts'
-import { simulateHealthyStart } from '#simulation/vrrp/settle.ts'
-import { simulateEvent } from '#simulation/vrrp/simulate-event.ts'
-import { listTracked } from '#simulation/vrrp/trackers.ts'
 import { directors, opposite, type Side } from '../directors.ts'
 
 export type Models = Readonly<Record<Side, DescribedModel>>

@@ -1,9 +1,9 @@
-import { compare, countUp, type ServiceDrift } from '#ipvs-drift/compare/compare.ts'
-import type { ReadConfig } from '#parsers/keepalived/read.ts'
-import type { LogLine } from '#parsers/log/event.ts'
-import { entryExists, formatLoggedService } from '#parsers/log/existing-entries.ts'
-import { readJiffiesRate, readProcTable } from '#probe/host/ipvs.ts'
-import type { Probes } from '#probe/probes.ts'
+import type { ServiceId } from '@lvs/host/addresses'
+import { readJiffiesRate, readProcTable } from '@lvs/host/ipvs'
+import type { ReadConfig } from '@lvs/host/keepalived-conf'
+import { entryExists, type LogLine } from '@lvs/host/log'
+import type { Probes } from '@lvs/host/probes'
+import { compare, countUp, type ServiceDrift } from '#shared/drift/compare.ts'
 import type { TableLocation } from './namespace.ts'
 
 /** The mistakes with which keepalived itself adds an entry twice. */
@@ -46,4 +46,10 @@ function hasOwnSettings(service: ServiceDrift): boolean {
   if (found === undefined || differences.length > 0 || strays.length > 0) return false
   if ((sorry?.weight ?? 0) > 0 && countUp(service) > 0) return false
   return pairs.every(pair => pair.found === undefined || pair.differences.length === 0)
+}
+
+/** Formats a virtual server as keepalived logs it: `192.0.2.10:tcp:80`, `Fwm 2 inet6`. */
+function formatLoggedService(service: ServiceId): string {
+  if (service.kind === 'fwmark') return `Fwm ${service.mark}${service.family === 6 ? ' inet6' : ''}`
+  return `${service.address}:${service.protocol.toLowerCase()}:${service.port}`
 }

@@ -1,18 +1,26 @@
+import { formatService } from '@lvs/host/addresses'
+import { defaultConfigs, type Keepalived } from '@lvs/host/keepalived'
+import {
+  type ConfigFiles,
+  type ConfigLocation,
+  findDefaultConfig,
+  isEmptied,
+  type Model,
+  parseCompleteConfig,
+  type ReadConfig,
+  readLocated,
+  resolveConfig,
+  type SyncGroup,
+  servicesOf,
+  syncDaemonOf,
+  type VirtualServer,
+  type VrrpInstance,
+} from '@lvs/host/keepalived-conf'
+import type { JudgedConfig } from '@lvs/host/log'
+import { type Outcome, type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { sumOf, unique } from '#core/lists.ts'
-import { formatService } from '#core/service.ts'
-import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
-import type { Model, SyncGroup, VirtualServer, VrrpInstance } from '#parsers/keepalived/model.ts'
-import type { ReadConfig } from '#parsers/keepalived/read.ts'
-import { servicesOf, syncDaemonOf } from '#parsers/keepalived/services.ts'
-import { type ConfigFiles, isEmptied } from '#parsers/keepalived/sources.ts'
-import type { JudgedConfig } from '#parsers/log/complaints.ts'
-import { parseCompleteConfig } from '#probe/host/config-model.ts'
-import { type ConfigLocation, readLocated } from '#probe/host/keepalived-config.ts'
-import { findDefaultConfig, resolveConfig } from '#probe/host/keepalived-file.ts'
-import type { Keepalived } from '#probe/host/keepalived-process.ts'
-import { type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import { findNewest } from '#shared/loaded-config/last-load.ts'
 import { findLoadedModel } from '#shared/loaded-config/loaded-model.ts'
 import { listOtherServers, readWithoutKeepalived } from '#shared/other-servers/find.ts'
@@ -107,8 +115,8 @@ function listTracked(trackers: readonly (VrrpInstance | SyncGroup)[]) {
   const interfaces = trackers.flatMap(tracker => tracker.trackInterfaces).filter(link => link.causesFault)
   const scripts = trackers.flatMap(tracker => tracker.trackScripts).filter(script => !script.isReversed)
   return {
-    trackedInterfaces: unique(interfaces.map(({ value }) => value)),
-    scripts: unique(scripts.map(({ value }) => value)),
+    trackedInterfaces: uniq(interfaces.map(({ value }) => value)),
+    scripts: uniq(scripts.map(({ value }) => value)),
   }
 }
 
@@ -127,7 +135,7 @@ function listLingering(block: VirtualServer) {
 }
 
 function countNat(servers: readonly VirtualServer[], family: 4 | 6): number {
-  return sumOf(servers, ({ targets, realServers }) => {
+  return sumBy(servers, ({ targets, realServers }) => {
     if (!targets.some(target => target.family === family)) return 0
     return realServers.filter(real => real.method === 'NAT' && real.family === family).length
   })
@@ -187,7 +195,7 @@ export async function gatherExpected(
     others,
     withServices,
   )
-  const { judgeLines } = await import('#parsers/keepalived/judged-lines.ts')
+  const { judgeLines } = await import('@lvs/host/keepalived-conf')
   return {
     expected: success({ ...expected, isAsLoaded, netNamespace: namespace ?? expected.netNamespace }),
     model,

@@ -1,6 +1,6 @@
-import { type Keepalived, processOf } from '#probe/host/keepalived-process.ts'
-import { compareNetworkNamespace, isInNamespace } from '#probe/host/processes.ts'
-import type { Probes } from '#probe/probes.ts'
+import { type Keepalived, processOf } from '@lvs/host/keepalived'
+import type { Probes } from '@lvs/host/probes'
+import { compareNetworkNamespace, isInNamespace } from '@lvs/host/system'
 
 /**
  * Returns a process of keepalived whose /proc/PID/net shows its network namespace; undefined if that is the namespace of the

@@ -1,18 +1,15 @@
-import type { Deadline } from '@lvs/plugin'
-import { vipsOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import type { Model, VrrpInstance } from '#parsers/keepalived/model.ts'
-import { readModel } from '#probe/host/config-model.ts'
-import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
-import type { Keepalived } from '#probe/host/keepalived-process.ts'
+import { vipsOf } from '@lvs/host/addresses'
 import {
   findOtherKeepaliveds,
+  type Keepalived,
   type OtherKeepalived,
   readLaunch,
   readOtherModel,
-} from '#probe/host/second-keepalived.ts'
-import { type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+} from '@lvs/host/keepalived'
+import { type ConfigLocation, type Model, readModel, type VrrpInstance } from '@lvs/host/keepalived-conf'
+import { type Outcome, type Probes, success } from '@lvs/host/probes'
+import type { Deadline } from '@lvs/plugin'
+import { uniq } from 'es-toolkit/array'
 import type { SecondKeepalivedFacts } from '../../facts.ts'
 
 /** Finds other keepaliveds in the network namespace of this one, and what both manage. */
@@ -52,7 +49,7 @@ function listClaims(model: Model, only: Keepalived['arguments']['only']): (reado
   const instances = only === 'checkers' ? [] : model.instances
   const virtualServers = only === 'vrrp' ? [] : model.virtualServers
   return [
-    unique(vipsOf(instances)),
+    uniq(vipsOf(instances)),
     virtualServers.map(({ name }) => `virtual server ${name}`),
     instances.map(nameRouter),
   ]

@@ -1,6 +1,6 @@
+import { describeAge } from '@lvs/host/data'
+import { daemon, fix, inspect, runAfter } from '@lvs/host/findings'
 import { quoteWord } from '@lvs/plugin/text'
-import { daemon, fix, inspect, runAfter } from '#core/action.ts'
-import { describeAge } from '#core/days.ts'
 import type { Finding } from '#findings.ts'
 import { adviseLoad } from '#shared/loaded-config/pending-edit.ts'
 import type { DirectorView } from '../../director-view.ts'

@@ -1,14 +1,20 @@
+import { describeAge } from '@lvs/host/data'
+import {
+  type Action,
+  daemon,
+  fix,
+  inspect,
+  runAfter,
+  runCommand,
+  thisHost,
+  type Values,
+} from '@lvs/host/findings'
+import type { Keepalived, KeepalivedSearchResult } from '@lvs/host/keepalived'
+import { isStopped } from '@lvs/host/system'
 import { state } from '@lvs/plugin'
 import { count, joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { keepModules } from '#advice/persistent-fixes.ts'
-import { type Action, daemon, fix, inspect, runAfter, runCommand } from '#core/action.ts'
-import { describeAge } from '#core/days.ts'
-import { thisHost } from '#core/phrase.ts'
-import type { Values } from '#core/values.ts'
 import type { Finding } from '#findings.ts'
-import { isStopped } from '#parsers/host/processes.ts'
-import type { KeepalivedSearchResult } from '#probe/host/keepalived.ts'
-import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import { allowForChange, type DirectorView, isWithoutModule } from '../../director-view.ts'
 import { directorDefaults } from '../../options.ts'
 import { judgeLeftoverVips } from '../../roles/judge/vips.ts'

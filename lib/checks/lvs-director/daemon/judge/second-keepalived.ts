@@ -1,8 +1,8 @@
+import { describeAge } from '@lvs/host/data'
+import { type Action, daemon, disruptiveStep, fix } from '@lvs/host/findings'
+import type { KeepalivedLaunch } from '@lvs/host/keepalived'
 import { clean, joinWords, quoteWord, shorten } from '@lvs/plugin/text'
-import { type Action, daemon, disruptiveStep, fix } from '#core/action.ts'
-import { describeAge } from '#core/days.ts'
 import type { Finding } from '#findings.ts'
-import type { KeepalivedLaunch } from '#probe/host/second-keepalived.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { ifSecondFileUnknown, report } from '../rules.ts'
 

@@ -1,26 +1,18 @@
+import { addressesOf, formatEndpoint, vipsOf } from '@lvs/host/addresses'
+import { limits } from '@lvs/host/data'
+import { firewallGap } from '@lvs/host/findings'
+import { listSources, type Ruleset } from '@lvs/host/firewall'
+import { formatHexEndpoint, readConnections } from '@lvs/host/ipvs'
+import { servicesOf, type VirtualServer } from '@lvs/host/keepalived-conf'
+import { makeRouter, readLocalAddresses, readRoutesFor, readSysctl } from '@lvs/host/network'
+import { failure, noteGap, type Probes, success, valueIfOk } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { formatCount } from '@lvs/plugin/text'
-import { addressesOf, vipsOf } from '#core/address.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { firewallGap } from '#core/firewall-gap.ts'
-import { limits } from '#core/limits.ts'
-import { sumOf, unique } from '#core/lists.ts'
-import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
-import { makeRouter } from '#parsers/host/route-table.ts'
-import { formatHexEndpoint } from '#parsers/ipvs/connections.ts'
-import type { VirtualServer } from '#parsers/keepalived/model.ts'
-import { servicesOf } from '#parsers/keepalived/services.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { readConnections } from '#probe/host/ipvs.ts'
-import { readLocalAddresses } from '#probe/host/local-addresses.ts'
-import { readRoutesFor } from '#probe/host/routes.ts'
-import { readSysctl } from '#probe/host/sysctl.ts'
-import { failure, success, valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import type { FirewallFacts } from '#shared/firewall/facts.ts'
-import { fewClients } from '#shared/firewall/facts.ts'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
+import { type FirewallFacts, fewClients } from '#shared/firewall/facts.ts'
 import { addDoubt, trimFirewall } from '#shared/firewall/gather.ts'
-import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
+import type { ExpectedFacts, LocalDirectorFacts } from '../../facts.ts'
 import type { BalancedService, DirectorFirewallFacts } from '../facts.ts'
 
 const maxMarked = 8
@@ -51,7 +43,7 @@ export function listServices(virtualServers: readonly VirtualServer[]): Balanced
 export async function selectFirewall(
   read: FirewallFacts,
   { services = [], instances, syncDaemon }: Pick<ExpectedFacts, 'services' | 'instances' | 'syncDaemon'>,
-  addresses: LocalFacts['network'],
+  addresses: LocalDirectorFacts['network'],
   probes: Probes,
   deadline: Deadline,
 ): Promise<DirectorFirewallFacts> {
@@ -100,7 +92,7 @@ export async function selectFirewall(
     ...listSyncDaemonPackets(syncDaemon),
   ]
   // So few rules are smaller than the services in the facts, and faster to follow than to select.
-  const isSmall = sumOf(ruleset, chain => chain.rules.length) < 2 * services.length
+  const isSmall = sumBy(ruleset, chain => chain.rules.length) < 2 * services.length
   const reading = await (isSmall ? addDoubt : trimFirewall)(read.value, journeys, probes)
   return { ...facts, marks, firewall: success(reading) }
 }
@@ -111,12 +103,12 @@ async function placeMarks(
   instances: ExpectedFacts['instances'],
   ruleset: Ruleset,
 ): Promise<BalancedService[]> {
-  const { findMarkedPackets, findMarkedPorts, findMarkedValues } = await import('#parsers/firewall/marks.ts')
+  const { findMarkedPackets, findMarkedPorts, findMarkedValues } = await import('@lvs/host/firewall')
   const vips = new Set(vipsOf(instances))
   return services.map(configured => {
     const { family, mark } = configured
     if (mark === undefined) return configured
-    const addresses = unique(findMarkedValues(ruleset, family, mark, 'address'))
+    const addresses = uniq(findMarkedValues(ruleset, family, mark, 'address'))
     const ports = findMarkedPorts(ruleset, family, mark)
     // A hint repeats them in a command, and iptables has no short form for a range of addresses.
     const isNamed =
@@ -166,7 +158,7 @@ async function findLinks(
   localServers: readonly string[],
   probes: Pick<Probes, 'readFileStart'>,
 ): Promise<DirectorFirewallFacts['links']> {
-  const servers = unique(services.flatMap(service => addressesOf(service.servers)))
+  const servers = uniq(services.flatMap(service => addressesOf(service.servers)))
   if (servers.length === 0) return {}
   const findEntry = makeRouter(await readRoutesFor(servers, probes))
   return Object.fromEntries(

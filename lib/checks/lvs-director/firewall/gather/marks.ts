@@ -1,9 +1,13 @@
+import {
+  findMarkedPorts,
+  findMarkedValues,
+  findOverwriter,
+  type Ruleset,
+  removalOf,
+} from '@lvs/host/firewall'
+import { readDevices, readLocalAddresses } from '@lvs/host/network'
+import type { Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { findMarkedPorts, findMarkedValues, findOverwriter } from '#parsers/firewall/marks.ts'
-import { type Ruleset, removalOf } from '#parsers/firewall/ruleset.ts'
-import { readDevices } from '#probe/host/devices.ts'
-import { readLocalAddresses } from '#probe/host/local-addresses.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { ExpectedFacts } from '../../facts.ts'
 import type { BalancedService, MarkFacts } from '../facts.ts'
 import { mapArrivals } from '../packets-to-follow.ts'

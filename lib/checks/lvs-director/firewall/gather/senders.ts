@@ -1,7 +1,6 @@
-import { unique } from '#core/lists.ts'
-import { networkOf } from '#core/subnet.ts'
-import { contains, readAddressRange } from '#parsers/firewall/address-range.ts'
-import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
+import { networkOf } from '@lvs/host/addresses'
+import { contains, listSources, type Ruleset, readAddressRange } from '@lvs/host/firewall'
+import { uniq } from 'es-toolkit/array'
 import type { NetworkFacts } from '../../facts.ts'
 
 /** The maximum number of senders. With more, the check does not follow the adverts of single senders. */
@@ -18,6 +17,6 @@ export function listSenders(ruleset: Ruleset, { interfaces }: NetworkFacts): str
     const { family, first, last } = readAddressRange(value)
     return [first, last].some(end => spans.some(span => contains(span, { family, first: end, last: end })))
   })
-  const senders = unique([...networks, ...parts])
+  const senders = uniq([...networks, ...parts])
   return senders.length > max ? [] : senders
 }

@@ -1,13 +1,17 @@
+import { groupAlike, type NonEmpty } from '@lvs/host/data'
+import { type Action, fix, orElse, placeholder, runCommand } from '@lvs/host/findings'
+import {
+  follow,
+  matchAll,
+  type Packet,
+  type PacketStop,
+  type Ruleset,
+  toTracedPacket,
+} from '@lvs/host/firewall'
 import { joinWords, type Phrase, quoteWord, say, withVerb } from '@lvs/plugin/text'
-import { type Action, fix, orElse, runCommand } from '#core/action.ts'
-import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
-import { placeholder, thisDirector } from '#core/phrase.ts'
+import { uniq } from 'es-toolkit/array'
+import { thisDirector } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { follow, type PacketStop } from '#parsers/firewall/follow.ts'
-import { matchAll, toTracedPacket } from '#parsers/firewall/match.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
-import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { findZoneOf } from '#shared/firewall/owners.ts'
 import { type BlockedPackets, findBlockedPackets } from '#shared/firewall/packet-to-follow.ts'
 import {
@@ -17,9 +21,8 @@ import {
   ruleOfStop,
   valuesOfStop,
 } from '#shared/firewall/sentences.ts'
-import type { DirectorView, InstanceView } from '../../director-view.ts'
-import { viewDirector } from '../../director-view.ts'
-import type { LocalFacts } from '../../facts.ts'
+import { type DirectorView, type InstanceView, viewDirector } from '../../director-view.ts'
+import type { LocalDirectorFacts } from '../../facts.ts'
 import type { DirectorOptions } from '../../options.ts'
 import {
   type AdvertJourney,
@@ -68,7 +71,7 @@ interface SenderProblem {
  * A director does not know the addresses of the others, so the monitoring host decides whether that matters.
  */
 export function judgeSenders(
-  facts: LocalFacts,
+  facts: LocalDirectorFacts,
   options: DirectorOptions,
   ruleset: Ruleset,
   senders: readonly string[],
@@ -136,7 +139,7 @@ function receivesAdverts(
 
 function reportLoss({ stop, journeys }: BlockedPackets<LostAdvert>, ruleset: Ruleset): Finding {
   const [{ direction, loss, isMaster }] = journeys
-  const instances = unique(journeys.map(({ instance }) => instance))
+  const instances = uniq(journeys.map(({ instance }) => instance))
   const forecast = placeholder('forecast', `: ${describeEffect(journeys[0], instances)}`)
   const text = say`the firewall drops ${describeAdverts(journeys)}${describeRule(stop)}${forecast}`
   const facts = {
@@ -158,7 +161,7 @@ function reportLoss({ stop, journeys }: BlockedPackets<LostAdvert>, ruleset: Rul
 
 function describeAdverts(journeys: NonEmpty<LostAdvert>): Phrase {
   const [{ direction, loss, packet }] = journeys
-  const peers = joinWords(unique(journeys.flatMap(({ peer }) => peer ?? [])), 3)
+  const peers = joinWords(uniq(journeys.flatMap(({ peer }) => peer ?? [])), 3)
   const which = { all: 'the', first: 'the first', 'by chance': 'some' }[loss]
   const adverts = `${which} VRRP adverts${packet.protocol === 'ah' ? ' (protocol AH)' : ''}`
   if (direction === 'out') return say`${adverts} of ${thisDirector}${peers && ` to ${peers}`}`

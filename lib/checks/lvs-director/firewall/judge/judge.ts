@@ -1,13 +1,16 @@
+import {
+  type Action,
+  firewallGap,
+  joinAbout,
+  type ProblemSubjects,
+  placeholder,
+  thisHost,
+} from '@lvs/host/findings'
+import type { PacketStop, Ruleset } from '@lvs/host/firewall'
 import { state } from '@lvs/plugin'
 import { type Phrase, say } from '@lvs/plugin/text'
-import type { Action } from '#core/action.ts'
-import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
-import { firewallGap } from '#core/firewall-gap.ts'
-import { unique } from '#core/lists.ts'
-import { placeholder, thisHost } from '#core/phrase.ts'
+import { uniq } from 'es-toolkit/array'
 import type { Finding } from '#findings.ts'
-import type { PacketStop } from '#parsers/firewall/follow.ts'
-import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { judgeLimits, reportUnreadable } from '#shared/firewall/judge.ts'
 import { type BlockedPackets, findBlockedPackets } from '#shared/firewall/packet-to-follow.ts'
 import {
@@ -109,7 +112,7 @@ function describeBlockade(
     values: { ...valuesOfStop(stop), packets: shown.kind },
     actions: hint ?? hintToPass(stop, [shown.packet, ...journeys.map(({ packet }) => packet)]),
   }
-  const realServers = unique(journeys.flatMap(({ server }) => server?.address ?? []))
+  const realServers = uniq(journeys.flatMap(({ server }) => server?.address ?? []))
   const servers = listHosts(realServers)
   if (clients.length === 0) {
     const direction = shown.kind === 'check' ? 'to' : 'from'

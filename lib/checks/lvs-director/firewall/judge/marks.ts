@@ -1,16 +1,19 @@
+import { familyOf, formatEndpoint, formatService, vipsOf } from '@lvs/host/addresses'
+import {
+  type Action,
+  disruptiveStep,
+  fix,
+  joinAbout,
+  joinCommands,
+  type ProblemSubjects,
+  thisHost,
+  type Values,
+} from '@lvs/host/findings'
+import { followMark, type Ruleset, removalOf } from '@lvs/host/firewall'
 import { joinWords, type Phrase, plural, say, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { keepFilterRule } from '#advice/persistent-fixes.ts'
-import { type Action, disruptiveStep, fix, joinCommands } from '#core/action.ts'
-import { familyOf, vipsOf } from '#core/address.ts'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
-import { unique } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
-import { formatService } from '#core/service.ts'
-import type { Values } from '#core/values.ts'
 import type { Finding } from '#findings.ts'
-import { followMark } from '#parsers/firewall/follow.ts'
-import { type Ruleset, removalOf } from '#parsers/firewall/ruleset.ts'
 import { isFullyRead } from '#shared/firewall/facts.ts'
 import { mayBeSetUp, reportAwaited } from '#shared/takeover/judge.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
@@ -93,7 +96,7 @@ function findMissing(
   const missing = marks.filter(({ isSet }) => !isSet)
   if (missing.length === 0) return [...replaced, ...misplaced]
   const names = missing.map(({ mark, family }) => `fwmark ${mark}${family === 6 ? ' (IPv6)' : ''}`)
-  const numbers = unique(missing.map(({ mark }) => String(mark)))
+  const numbers = uniq(missing.map(({ mark }) => String(mark)))
   const lack = `no rule of the firewall sets ${plural(numbers.length, 'mark', 'marks')} ${joinWords(numbers)}`
   const text = `${lack}: virtual ${plural(names.length, 'server', 'servers')} ${withVerb(names, 'gets', 'get')} no packets`
   return [{ ...describe(missing, text, {}, hintToMark(...missing)), lack }, ...replaced, ...misplaced]

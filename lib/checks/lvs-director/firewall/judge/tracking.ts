@@ -3,17 +3,13 @@
  * commands that let them pass.
  */
 
+import { groupAlike } from '@lvs/host/data'
+import { type Action, fix, joinAbout } from '@lvs/host/findings'
+import { type Chain, follow, inboundHooks, type Packet, programIn, type Ruleset } from '@lvs/host/firewall'
 import { quoteWord } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { commandToSet, keepFilterRule, keepSysctls, type SysctlSetting } from '#advice/persistent-fixes.ts'
-import { type Action, fix } from '#core/action.ts'
-import { joinAbout } from '#core/finding.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'
-import { follow } from '#parsers/firewall/follow.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
-import { inboundHooks } from '#parsers/firewall/packet.ts'
-import { type Chain, programIn, type Ruleset } from '#parsers/firewall/ruleset.ts'
 import { type BlockedPackets, findBlockedPackets } from '#shared/firewall/packet-to-follow.ts'
 import {
   describeRule,
@@ -114,7 +110,7 @@ export function hintForTracking(
     return [
       fix(
         'Allow the answers',
-        unique(rules)
+        uniq(rules)
           .slice(0, 2 * maxRules)
           .join(' && '),
       ),
@@ -227,7 +223,7 @@ function groupTargets(services: readonly BalancedService[]): TcpMatch[] {
   return groupAlike(services.flatMap(listTargets), ({ address }) => address).flatMap(same => {
     const whole = same.find(({ ports }) => ports.length === 0)
     if (whole !== undefined) return whole
-    const ports = unique(same.flatMap(match => match.ports)).sort(
+    const ports = uniq(same.flatMap(match => match.ports)).sort(
       (one, other) => Number.parseInt(one, 10) - Number.parseInt(other, 10),
     )
     const chunks = Map.groupBy(ports, (_, at) => Math.floor(at / maxPorts))

@@ -1,12 +1,11 @@
 /** Judges which part of --since the log covers, and reports what is missing from it. */
 
+import { describeAge, limits } from '@lvs/host/data'
+import { daemon, fix, inspect, orElse } from '@lvs/host/findings'
+import type { LogGap } from '@lvs/host/log'
 import { state } from '@lvs/plugin'
 import { formatCount, formatSize } from '@lvs/plugin/text'
-import { daemon, fix, inspect, orElse } from '#core/action.ts'
-import { describeAge } from '#core/days.ts'
-import { limits } from '#core/limits.ts'
 import type { Finding } from '#findings.ts'
-import type { LogGap } from '#parsers/log/event.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { directorDefaults } from '../../options.ts'
 import type { LogFacts } from '../facts.ts'

@@ -1,5 +1,11 @@
+import { describeAge } from '@lvs/host/data'
+import { type Action, daemon, fix, inspect, joinAbout } from '@lvs/host/findings'
+import type { Tracker } from '@lvs/host/keepalived-conf'
+import { aboutLogError, type LogError, type UnreadLogPart } from '@lvs/host/log'
+import { findPriority } from '@lvs/host/simulation'
 import { judgeMetric, type Metric, state, worst } from '@lvs/plugin'
 import { count, formatPhrase, quoteWord, say } from '@lvs/plugin/text'
+import { sumBy } from 'es-toolkit/math'
 import {
   adviseOnCause,
   checkAdverts,
@@ -8,16 +14,9 @@ import {
   findCause,
   joinClauses,
 } from '#advice/role-changes.ts'
-import { type Action, daemon, fix, inspect } from '#core/action.ts'
-import { describeAge } from '#core/days.ts'
-import { joinAbout, joinAlike, type ProblemFacts } from '#core/finding.ts'
-import { sumOf } from '#core/lists.ts'
+import { joinAlike, type ProblemFacts } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
-import type { Tracker } from '#parsers/keepalived/election-settings.ts'
-import { aboutLogError } from '#parsers/log/errors.ts'
-import type { LogError, UnreadLogPart } from '#parsers/log/event.ts'
 import { mayBeSetUp } from '#shared/takeover/judge.ts'
-import { findPriority } from '#simulation/vrrp/priority.ts'
 import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
 import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
@@ -119,7 +118,7 @@ const listErrors = ({ troubles }: LogFacts) => troubles.filter(({ state }) => st
 /** Returns the metric for the number of errors. Its thresholds decide whether they matter; each log error has its own state. */
 export function errorsMetric({ log, options }: DirectorView): Metric[] {
   if (log === undefined) return []
-  const value = sumOf(listErrors(log), error => error.count)
+  const value = sumBy(listErrors(log), error => error.count)
   return [{ label: 'log_errors', value, unit: '', ...limitsOf('errors', options), min: 0 }]
 }
 

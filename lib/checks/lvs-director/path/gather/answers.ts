@@ -1,30 +1,43 @@
 /** Finds clients that get no response from their real server, from the IPVS connection table. */
 
-import { type Deadline, remaining } from '@lvs/plugin'
-import { joinWords } from '@lvs/plugin/text'
-import { inspect } from '#core/action.ts'
-import { addressesOf, familyOf } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { sumOf } from '#core/lists.ts'
-import { parseRouteGet } from '#parsers/host/route.ts'
-import { type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
+import { addressesOf, familyOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { inspect } from '@lvs/host/findings'
 import {
   findGuessedTimeouts,
   formatHexEndpoint,
   type IpvsConnection,
-  keyOf,
-} from '#parsers/ipvs/connections.ts'
-import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
-import type { Table, TableServer, TableService } from '#parsers/ipvs/table.ts'
-import { noteGap, noteTimeoutGap } from '#probe/gaps.ts'
-import { queryIp } from '#probe/host/iproute.ts'
-import { readConnections, readLiveStatistics, readServiceCounters } from '#probe/host/ipvs.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { readRoutesFor } from '#probe/host/routes.ts'
-import { readSysctl } from '#probe/host/sysctl.ts'
-import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
+  type IpvsTrafficCounters,
+  keyOfConnection,
+  readConnections,
+  readLiveStatistics,
+  readServiceCounters,
+  type Table,
+  type TableServer,
+  type TableService,
+} from '@lvs/host/ipvs'
+import {
+  type MatchedRoute,
+  makeRouter,
+  parseRouteGet,
+  queryIp,
+  readNeighbours,
+  readRoutesFor,
+  readSysctl,
+} from '@lvs/host/network'
+import {
+  type Failure,
+  failure,
+  noteGap,
+  noteTimeoutGap,
+  type Outcome,
+  type Probes,
+  pause,
+  success,
+} from '@lvs/host/probes'
+import { type Deadline, remaining } from '@lvs/plugin'
+import { joinWords } from '@lvs/plugin/text'
+import { sumBy } from 'es-toolkit/math'
 import { type AnswerLoss, minUnanswered, minUnansweredWithControl, type VirtualAnswers } from '../facts.ts'
 import { countAnswers, findIdleStates, withoutQueued } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
@@ -73,7 +86,7 @@ export async function gatherAnswers(
   const second = await read()
   if (!second.ok) return success(used)
   const halfOpen = first.value.filter(({ state }) => state === 'SYN_RECV')
-  const waiting = new Map(halfOpen.map(connection => [keyOf(connection), connection.left]))
+  const waiting = new Map(halfOpen.map(connection => [keyOfConnection(connection), connection.left]))
   const twoWayNow = await findTwoWayServers(request, second.value, probes)
   const again = countAnswers(second.value, twoWayNow, waiting, findIdleStates(first.value, second.value))
   return success(await markOneWay(selectUsed(again, request), before, request, probes, deadline))
@@ -92,7 +105,7 @@ function mayIdleOnesHide(
 }
 
 function countWaiting(answers: readonly VirtualAnswers[]): number {
-  return sumOf(answers, ({ servers }) => sumOf(servers, server => server.unanswered + server.pending))
+  return sumBy(answers, ({ servers }) => sumBy(servers, server => server.unanswered + server.pending))
 }
 
 /**
@@ -168,8 +181,8 @@ function isUndecided(answers: readonly VirtualAnswers[]): boolean {
   const all = answers.flatMap(({ virtual, servers }) => servers.map(server => ({ virtual, ...server })))
   const groups = [...groupAlike(all, ({ virtual }) => virtual), ...groupAlike(all, ({ address }) => address)]
   return groups.some(group => {
-    const unanswered = sumOf(group, each => each.unanswered)
-    const pending = sumOf(group, each => each.pending)
+    const unanswered = sumBy(group, each => each.unanswered)
+    const pending = sumBy(group, each => each.pending)
     return unanswered < minUnansweredWithControl && pending + unanswered >= minUnansweredWithControl
   })
 }

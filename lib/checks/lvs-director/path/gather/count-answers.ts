@@ -3,7 +3,7 @@
  * connection table.
  */
 
-import { groupAlike } from '#core/group-alike.ts'
+import { groupAlike } from '@lvs/host/data'
 import {
   defaultStateTimeouts,
   estimateStateTimeouts,
@@ -11,9 +11,9 @@ import {
   formatHexEndpoint,
   hasHandshake,
   type IpvsConnection,
-  keyOf,
+  keyOfConnection,
   recentConnectionSeconds,
-} from '#parsers/ipvs/connections.ts'
+} from '@lvs/host/ipvs'
 import type { ServerAnswers, SynRetries, VirtualAnswers } from '../facts.ts'
 
 /** The seconds after which a half-open connection counts as unanswered. A client answers a SYN-ACK at once. */
@@ -110,7 +110,7 @@ export function countAnswers(
     const age = Math.max(0, (times.get(state) ?? left) - left)
     const isCut = wasCut(connection)
     const isAnswered = state !== 'SYN_RECV' && !isCut
-    const earlier = isAnswered ? undefined : waiting?.get(keyOf(connection))
+    const earlier = isAnswered ? undefined : waiting?.get(keyOfConnection(connection))
     const isLost = isCut || (!isAnswered && (age >= maxWait || earlier !== undefined))
     const isFresh = state === 'SYN_RECV' && waiting !== undefined && age <= maxWait
     const isRepeated = isFresh && earlier !== undefined && earlier - left < betweenReadings

@@ -3,23 +3,20 @@
  * A few half-open connections prove nothing alone, since a scan leaves them too. So the check tests the real server itself.
  */
 
-import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { formatService } from '#core/service.ts'
-import { isUnanswered } from '#parsers/host/neighbour.ts'
+import { formatEndpoint, formatService } from '@lvs/host/addresses'
 import {
   estimateStateTimeouts,
   formatHexEndpoint,
   hasHandshake,
   type IpvsConnection,
-} from '#parsers/ipvs/connections.ts'
-import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
-import { servicesOf } from '#parsers/keepalived/services.ts'
-import { noteTimeoutGap } from '#probe/gaps.ts'
-import { readConnections } from '#probe/host/ipvs.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+  readConnections,
+  type TableServer,
+  type TableService,
+} from '@lvs/host/ipvs'
+import { servicesOf } from '@lvs/host/keepalived-conf'
+import { isUnanswered, readNeighbours } from '@lvs/host/network'
+import { noteTimeoutGap, type Probes, valueIfOk } from '@lvs/host/probes'
+import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
 import { type DeadServer, minUnansweredWithControl } from '../facts.ts'
 import { findTableServices, getsClients } from './answers.ts'
 import type { PathRequest } from './request.ts'

@@ -4,16 +4,19 @@
  * So between the two thresholds, only an earlier run can show that the real server was full.
  */
 
+import { formatEndpoint, formatService } from '@lvs/host/addresses'
+import {
+  type ConnectionLimits,
+  findLowerThreshold,
+  findScheduler,
+  type TableServer,
+  type TableService,
+  type TableThresholds,
+} from '@lvs/host/ipvs'
+import { type RealServer, servicesOf, type VirtualServer } from '@lvs/host/keepalived-conf'
+import { findRises } from '@lvs/host/network'
+import type { Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { formatEndpoint } from '#core/endpoint.ts'
-import { formatService } from '#core/service.ts'
-import { type ConnectionLimits, findLowerThreshold, type TableThresholds } from '#parsers/ipvs/limits.ts'
-import { findScheduler } from '#parsers/ipvs/schedulers.ts'
-import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
-import type { RealServer, VirtualServer } from '#parsers/keepalived/model.ts'
-import { servicesOf } from '#parsers/keepalived/services.ts'
-import { findRises } from '#probe/host/counter-history.ts'
-import type { Probes } from '#probe/probes.ts'
 import { type FullServer, type FullService, fullStates } from '../facts.ts'
 import type { PathRequest } from './request.ts'
 

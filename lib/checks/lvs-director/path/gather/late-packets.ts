@@ -4,16 +4,12 @@
  * broadcasts of another subnet. No file shows their address. So they only count if they have begun with the failover.
  */
 
+import { addressesOf } from '@lvs/host/addresses'
+import { readKernelCounters } from '@lvs/host/network'
+import { noteTimeoutGap, type Probes, pause, valueIfOk } from '@lvs/host/probes'
+import { openStored, storedFiles } from '@lvs/host/state'
+import { readUptime } from '@lvs/host/system'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { addressesOf } from '#core/address.ts'
-import { openStored } from '#probe/files/stored-file.ts'
-import { storedFiles } from '#probe/files/stored-files.ts'
-import { noteTimeoutGap } from '#probe/gaps.ts'
-import { readKernelCounters } from '#probe/host/kernel-counters.ts'
-import { readUptime } from '#probe/host/processes.ts'
-import { valueIfOk } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { InstanceLog } from '../../log/facts.ts'
 import type { LatePackets } from '../facts.ts'
 import type { PathRequest } from './request.ts'

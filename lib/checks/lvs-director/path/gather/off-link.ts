@@ -1,14 +1,10 @@
+import { addressesOf, networkOf } from '@lvs/host/addresses'
+import { type Interface, type MatchedRoute, makeRouter, readRoute, readRoutesFor } from '@lvs/host/network'
+import type { Probes } from '@lvs/host/probes'
+import { singlePing } from '@lvs/host/requests'
 import type { Deadline } from '@lvs/plugin'
-import { addressesOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { networkOf } from '#core/subnet.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import { isPartOf, type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
-import { readRoute } from '#probe/host/iproute.ts'
-import { readRoutesFor } from '#probe/host/routes.ts'
-import { singlePing } from '#probe/net/single-ping.ts'
-import type { Probes } from '#probe/probes.ts'
-import type { ListedServer, OffLink } from '../facts.ts'
+import { uniq } from 'es-toolkit/array'
+import { isPartOf, type ListedServer, type OffLink } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 
 /** The maximum number of real servers to examine. If a whole network is behind a router, a few of them show it. */
@@ -27,7 +23,7 @@ export async function findOffLink(
 ): Promise<OffLink[]> {
   const addresses = interfaces.flatMap(link => link.addresses)
   const networks = new Set(addresses.map(({ address, prefix }) => networkOf(address, prefix)))
-  const prefixes = unique(addresses.map(({ prefix }) => prefix))
+  const prefixes = uniq(addresses.map(({ prefix }) => prefix))
   const isNear = (address: string) => prefixes.some(prefix => networks.has(networkOf(address, prefix)))
   const direct = servers.filter(({ method }) => method === 'DR')
   const far = direct.filter(({ address }) => !isNear(address))

@@ -1,15 +1,15 @@
+import { addressesOf, familyOf } from '@lvs/host/addresses'
+import { findOtherOwner, readIpvsLimits, type Table, type TableService } from '@lvs/host/ipvs'
+import {
+  findAddressAssignments,
+  makeRouter,
+  readInterfaces,
+  readLocalAddresses,
+  readRoutesFor,
+  readSysctl,
+} from '@lvs/host/network'
+import type { Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { addressesOf, familyOf } from '#core/address.ts'
-import { findAddressAssignments } from '#parsers/host/interface.ts'
-import { makeRouter } from '#parsers/host/route-table.ts'
-import type { Table, TableService } from '#parsers/ipvs/table.ts'
-import { readInterfaces } from '#probe/host/iproute.ts'
-import { readIpvsLimits } from '#probe/host/ipvs-limits.ts'
-import { findOtherOwner } from '#probe/host/ipvs-owners.ts'
-import { readLocalAddresses } from '#probe/host/local-addresses.ts'
-import { readRoutesFor } from '#probe/host/routes.ts'
-import { readSysctl } from '#probe/host/sysctl.ts'
-import type { Probes } from '#probe/probes.ts'
 import { findSlowLinks } from '#shared/kernel/gather.ts'
 import type { HeldVip } from '../../facts.ts'
 import type { DirectorPathFacts } from '../facts.ts'

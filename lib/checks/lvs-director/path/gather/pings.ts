@@ -1,10 +1,9 @@
+import { addressesOf, familyOf } from '@lvs/host/addresses'
+import { type MatchedRoute, readLink } from '@lvs/host/network'
+import type { Probes } from '@lvs/host/probes'
+import type { PingReply } from '@lvs/host/requests'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { addressesOf, familyOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import type { MatchedRoute } from '#parsers/host/route-table.ts'
-import { readLink } from '#probe/host/link.ts'
-import type { PingReply } from '#probe/net/ping.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
 import type { ListedServer, PingedServer, PingLoss, ServerPathFacts } from '../facts.ts'
 import type { PathRequest } from './request.ts'
 import { listUsedServerAddresses } from './server-paths.ts'
@@ -46,7 +45,7 @@ export async function pingServers(
   if (remaining(deadline) < needed.forSize) return []
   // Both families use the same cable.
   const four = servers.filter(({ address }) => familyOf(address) === 4)
-  const all = unique((four.length > 0 ? four : servers).map(({ address }) => address))
+  const all = uniq((four.length > 0 ? four : servers).map(({ address }) => address))
   const limit = limitFor(all.length)
   const from = all.length > limit ? (Math.floor(deadline.today() / period) * limit) % all.length : 0
   const asked = [...all.slice(from), ...all.slice(0, from)].slice(0, limit).map(async address => {
@@ -155,7 +154,7 @@ export async function findPingLosses(
     return [{ address: target, sent: ping.value.sent ?? unlimited, received: ping.value.received }]
   }
   const ask = async (addresses: readonly string[]) => (await Promise.all(addresses.map(countAnswers))).flat()
-  const addresses = unique([...addressesOf(reachable), ...partial]).slice(0, maxSuspects)
+  const addresses = uniq([...addressesOf(reachable), ...partial]).slice(0, maxSuspects)
   if (addresses.length === 0) return undefined
   const suspects = await ask(addresses)
   return suspects.some(isLossy) ? [...suspects, ...(await ask(complete.slice(0, controls)))] : []

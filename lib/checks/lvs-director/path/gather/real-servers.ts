@@ -1,6 +1,6 @@
-import { isLoopbackAddress } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import type { VirtualServer } from '#parsers/keepalived/model.ts'
+import { isLoopbackAddress } from '@lvs/host/addresses'
+import type { VirtualServer } from '@lvs/host/keepalived-conf'
+import { uniq } from 'es-toolkit/array'
 import type { NetworkFacts } from '../../facts.ts'
 import type { ListedServer } from '../facts.ts'
 
@@ -33,7 +33,7 @@ export function findLocalServers(
   const local = servers.flatMap(({ address }) =>
     own.has(address) || isLoopbackAddress(address) ? address : [],
   )
-  return local.length === 0 ? {} : { localServers: unique(local) }
+  return local.length === 0 ? {} : { localServers: uniq(local) }
 }
 
 /**

@@ -4,24 +4,24 @@
  * So the check compares these errors with the bytes that pass afterwards.
  */
 
+import { familyOf, formatService } from '@lvs/host/addresses'
+import { groupAlike, type NonEmpty } from '@lvs/host/data'
+import {
+  formatHexEndpoint,
+  isRecent,
+  readConnections,
+  readLiveStatistics,
+  readProcTable,
+  readStatistics,
+  type TableServer,
+  type TableService,
+} from '@lvs/host/ipvs'
+import { mayBeRising, parseRouteMtu, queryIp, readKernelCounters, readLink } from '@lvs/host/network'
+import { failure, noteGap, noteTimeoutGap, type Probes, pause } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
 import { isStarved } from '@lvs/plugin/runner'
-import { familyOf } from '#core/address.ts'
-import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
-import { sumOf, unique } from '#core/lists.ts'
-import { formatService } from '#core/service.ts'
-import { parseRouteMtu } from '#parsers/host/route.ts'
-import { formatHexEndpoint, isRecent } from '#parsers/ipvs/connections.ts'
-import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
-import { noteGap, noteTimeoutGap } from '#probe/gaps.ts'
-import { mayBeRising } from '#probe/host/counter-history.ts'
-import { queryIp } from '#probe/host/iproute.ts'
-import { readConnections, readLiveStatistics, readProcTable, readStatistics } from '#probe/host/ipvs.ts'
-import { readKernelCounters } from '#probe/host/kernel-counters.ts'
-import { readLink } from '#probe/host/link.ts'
-import { failure } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import { type Bottleneck, isNotResent, type MtuRejections, minRejectedPackets } from '../facts.ts'
 
 const families = [4, 6] as const
@@ -157,13 +157,13 @@ async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline
   const open = (list.ok ? list.value : []).filter(
     connection => connection.state !== 'SYN_RECV' && isRecent(connection),
   )
-  const used = new Set(unique(open.map(({ server }) => server)).map(formatHexEndpoint))
+  const used = new Set(uniq(open.map(({ server }) => server)).map(formatHexEndpoint))
   const ports = new Set(open.map(({ serverPort }) => Number.parseInt(serverPort, 16)))
   const servers: BusyServer[] = busy.filter(
     ({ address, port }) => used.has(address) && (port === 0 || ports.has(port)),
   )
   const behindNat: BusyServer[] = servers.filter(({ forward }) => forward === 'NAT')
-  const clients: string[] = unique(open.map(({ client }) => client))
+  const clients: string[] = uniq(open.map(({ client }) => client))
     .map(formatHexEndpoint)
     .filter(address => behindNat.length > 0 && familyOf(address) === family)
   const ofRequests = pickSample(servers).map(async servers => {
@@ -194,7 +194,7 @@ function pickSample(servers: readonly BusyServer[]): NonEmpty<BusyServer>[] {
 }
 
 function nameServices(servers: readonly BusyServer[]): string[] {
-  return unique(servers.map(({ of }) => formatService(of.service)))
+  return uniq(servers.map(({ of }) => formatService(of.service)))
 }
 
 /**
@@ -206,7 +206,7 @@ async function findNarrowest(paths: readonly Promise<Bottleneck | undefined>[]):
     path && path.mtu < standardMtu ? path : [],
   )
   const [first] = narrow.toSorted((one, other) => one.mtu - other.mtu)
-  return first === undefined ? [] : [{ ...first, services: unique(narrow.flatMap(path => path.services)) }]
+  return first === undefined ? [] : [{ ...first, services: uniq(narrow.flatMap(path => path.services)) }]
 }
 
 async function readMtu(
@@ -271,8 +271,8 @@ export function countRejections(bottleneck: Bottleneck, readings: readonly Count
   return {
     ...bottleneck,
     seconds: Math.round(end / 1000),
-    errors: sumOf(early, step => step.errors),
-    rejected: sumOf(early, step => step.rejected),
-    passed: sumOf(steps, step => step.passed),
+    errors: sumBy(early, step => step.errors),
+    rejected: sumBy(early, step => step.rejected),
+    passed: sumBy(steps, step => step.passed),
   }
 }

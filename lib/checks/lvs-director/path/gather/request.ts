@@ -1,5 +1,5 @@
-import type { Table } from '#parsers/ipvs/table.ts'
-import type { VirtualServer } from '#parsers/keepalived/model.ts'
+import type { Table } from '@lvs/host/ipvs'
+import type { VirtualServer } from '@lvs/host/keepalived-conf'
 import type { ExpectedFacts, HeldVip } from '../../facts.ts'
 import type { MtuRejections } from '../facts.ts'
 

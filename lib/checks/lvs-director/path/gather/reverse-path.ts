@@ -1,26 +1,24 @@
 /** Detects client packets that the kernel drops because of strict reverse path filtering (rp_filter 1). */
 
+import { familyOf, isInSubnet } from '@lvs/host/addresses'
+import { firewallGap } from '@lvs/host/findings'
+import { formatHexEndpoint, isRecent, readConnections, type Table } from '@lvs/host/ipvs'
+import {
+  effectiveSetting,
+  type Interface,
+  type MatchedRoute,
+  makeRouter,
+  mayBeRising,
+  readDevices,
+  readInterfaces,
+  readKernelCounters,
+  readNeighbours,
+  readSetting,
+} from '@lvs/host/network'
+import { noteTimeoutGap, type Probes, pause } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { familyOf } from '#core/address.ts'
-import { firewallGap } from '#core/firewall-gap.ts'
-import { unique } from '#core/lists.ts'
-import { isInSubnet } from '#core/subnet.ts'
-import { effectiveSetting } from '#parsers/host/arp-settings.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import { isPartOf, type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
-import { formatHexEndpoint, isRecent } from '#parsers/ipvs/connections.ts'
-import type { Table } from '#parsers/ipvs/table.ts'
-import { noteTimeoutGap } from '#probe/gaps.ts'
-import { mayBeRising } from '#probe/host/counter-history.ts'
-import { readDevices } from '#probe/host/devices.ts'
-import { readInterfaces } from '#probe/host/iproute.ts'
-import { readConnections } from '#probe/host/ipvs.ts'
-import { readKernelCounters } from '#probe/host/kernel-counters.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { readSetting } from '#probe/host/sysctl.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
-import type { ReversePathLoss } from '../facts.ts'
+import { uniq } from 'es-toolkit/array'
+import { isPartOf, type ReversePathLoss } from '../facts.ts'
 import type { PathRequest } from './request.ts'
 
 /** Milliseconds between two reads of the drop counter. */
@@ -113,7 +111,7 @@ async function findLossOfOtherNetworks(
   return {
     interface: name,
     network: route.network,
-    networks: unique([route, ...others].map(({ network }) => network)).slice(0, 100),
+    networks: uniq([route, ...others].map(({ network }) => network)).slice(0, 100),
     via: others.every(({ device }) => device === route.device) ? `${route.device}` : 'other interfaces',
     dropped: Math.ceil(dropped / (active + idle)),
     ...(located < minSeconds && { isDoubtful: true }),

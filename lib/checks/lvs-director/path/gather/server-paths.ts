@@ -1,22 +1,26 @@
 /** Collects routes, neighbour entries and link states that may explain why real servers are unreachable from this director. */
 
+import { addressesOf, familyOf, isInSubnet, vipsOf } from '@lvs/host/addresses'
+import type { TableService } from '@lvs/host/ipvs'
+import {
+  findNeighbourEntry,
+  type Interface,
+  isLoopback,
+  isPermanent,
+  isRunning,
+  type MatchedRoute,
+  macsOf,
+  makeRouter,
+  type Neighbour,
+  probeNeighbourMacs,
+  readInterfaces,
+  readLink,
+  readNeighbours,
+  readRoute,
+} from '@lvs/host/network'
+import { noteGap, type Probes, pause, valueIfOk } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { addressesOf, familyOf, vipsOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { isInSubnet } from '#core/subnet.ts'
-import { macsOf } from '#parsers/arp/round.ts'
-import { type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
-import { findNeighbourEntry, isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
-import { type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
-import type { TableService } from '#parsers/ipvs/table.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { probeNeighbourMacs } from '#probe/host/first-hop.ts'
-import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
-import { readLink } from '#probe/host/link.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { valueIfOk } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
 import { locateVips, roleOf } from '../../roles/vip-locations.ts'
 import type { DirectorPathFacts, ServerPathFacts, VirtualAnswers } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
@@ -34,7 +38,7 @@ export async function findServerPaths(
   deadline: Deadline,
 ): Promise<ServerPathFacts[]> {
   const regular = (expected.realServers ?? []).filter(({ isSorry }) => isSorry !== true)
-  const servers = unique(addressesOf(regular))
+  const servers = uniq(addressesOf(regular))
   const used = new Set(listUsedServerAddresses(table.services.values()))
   const silent = new Set(
     answers.flatMap(({ servers }) =>
@@ -46,7 +50,7 @@ export async function findServerPaths(
   // Most hosts have no route that drops packets. That saves a route lookup for thousands of real servers.
   const dropped = routes.some(isDropped) ? servers.filter(address => isDropped(findEntry(address))) : []
   const idle = servers.filter(address => silent.has(address) || !used.has(address))
-  const all = unique([...dropped, ...idle])
+  const all = uniq([...dropped, ...idle])
   if (all.length === 0) return []
   const [neighbours, interfaces] = await Promise.all([
     readNeighbours(probes, deadline),
@@ -146,7 +150,7 @@ async function isStrayLocalAddress(
   probes: Probes,
   deadline: Deadline,
 ): Promise<true | undefined> {
-  const { findOwnAddresses } = await import('#probe/host/own-address.ts')
+  const { findOwnAddresses } = await import('@lvs/host/network')
   const own = (await findOwnAddresses([address], probes, deadline)).get(address)
   return own?.ordinary === false ? true : undefined
 }
@@ -202,7 +206,7 @@ export async function findDuplicateAddress(
     return isOwn && device !== undefined ? { address: source, interface: device } : []
   })
   if (own === undefined || remaining(deadline) < arpMs) return undefined
-  const { probeArp, findArping } = await import('#probe/host/arp.ts')
+  const { probeArp, findArping } = await import('@lvs/host/network')
   const arping = await findArping('arping', probes, deadline)
   const round = arping.ok
     ? await probeArp(arping.value, { ...own, count: 1, quiet: true }, probes, deadline)

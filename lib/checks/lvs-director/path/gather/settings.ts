@@ -1,14 +1,9 @@
 /** Reads the sysctls that decide whether the kernel accepts and forwards the packets of clients. */
 
-import { familyOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { effectiveSetting } from '#parsers/host/arp-settings.ts'
-import { formats } from '#parsers/host/formats.ts'
-import type { MatchedRoute } from '#parsers/host/route-table.ts'
-import { readKernelFile } from '#probe/host/sources.ts'
-import { readSetting, readSysctl } from '#probe/host/sysctl.ts'
-import { valueIfOk } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { familyOf } from '@lvs/host/addresses'
+import { effectiveSetting, type MatchedRoute, readSetting, readSysctl } from '@lvs/host/network'
+import { formats, type Probes, readKernelFile, valueIfOk } from '@lvs/host/probes'
+import { uniq } from 'es-toolkit/array'
 import type { ExpectedFacts, ExpectedInstance } from '../../facts.ts'
 import type { PathSettings, VmacSettings } from '../facts.ts'
 
@@ -24,7 +19,7 @@ export async function readPathSettings(
   const natServers = realServers.flatMap(({ method, address }) =>
     method === 'NAT' && familyOf(address) === 4 ? [address] : [],
   )
-  const devices = unique(natServers.flatMap(address => findRoute(address)?.device ?? []))
+  const devices = uniq(natServers.flatMap(address => findRoute(address)?.device ?? []))
   const forwarding = await Promise.all(devices.map(device => ask('conf', device, 'forwarding')))
   const dropPacket = await ask('vs', 'drop_packet')
   return {
@@ -45,7 +40,7 @@ export async function readArpIgnore(
   instances: ExpectedFacts['instances'],
   probes: Pick<Probes, 'readFile'>,
 ): Promise<PathSettings['arpIgnore']> {
-  const arriving = unique(instances.flatMap(({ interface: own }) => own ?? []))
+  const arriving = uniq(instances.flatMap(({ interface: own }) => own ?? []))
   const [ignoredByAll = 0, ...ignoredByOne] = await Promise.all(
     ['all', ...arriving].map(async device => {
       const answer = await readSysctl(['net', 'ipv4', 'conf', device, 'arp_ignore'], probes)

@@ -1,19 +1,27 @@
 /** Reports clients that get no response, based on the IPVS connection table and on the return path with NAT. */
 
+import { addressesOf, parseEndpoint } from '@lvs/host/addresses'
+import { groupAlike, type NonEmpty } from '@lvs/host/data'
+import {
+  type Action,
+  elsewhere,
+  fix,
+  hostAt,
+  inspect,
+  joinAbout,
+  type ProblemSubjects,
+  thisHost,
+} from '@lvs/host/findings'
+import { valueIfOk } from '@lvs/host/probes'
 import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import { showSnat } from '#advice/kernel.ts'
 import { setSysctls } from '#advice/persistent-fixes.ts'
-import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
-import { addressesOf } from '#core/address.ts'
-import { parseEndpoint } from '#core/endpoint.ts'
-import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
-import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
-import { sumOf, unique } from '#core/lists.ts'
-import { hostAt, thisDirector, thisHost } from '#core/phrase.ts'
+import { thisDirector } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { valueIfOk } from '#probe/outcome.ts'
 import type { DirectorView } from '../../director-view.ts'
-import type { LocalFacts } from '../../facts.ts'
+import type { LocalDirectorFacts } from '../../facts.ts'
 import { listHosts, nameRealServers } from '../../sentences.ts'
 import {
   type DeadServer,
@@ -69,7 +77,7 @@ function findSilentServers(answers: readonly VirtualAnswers[]): Connections[] {
   return groupAlike(lost, ({ server }) => server.address)
     .filter(
       own =>
-        sumOf(own, ({ server }) => server.witnessed) >= minUnansweredWithControl || own.some(isSilentOutlier),
+        sumBy(own, ({ server }) => server.witnessed) >= minUnansweredWithControl || own.some(isSilentOutlier),
     )
     .flat()
 }
@@ -86,8 +94,8 @@ const maxFalseAlarmProbability = 1e-6
  */
 function isSilentOutlier({ server: own, virtual: { servers } }: Connections): boolean {
   const others = servers.filter(server => server !== own)
-  const answered = sumOf(others, other => other.answeredClients)
-  const lost = sumOf(others, other => other.lostClients)
+  const answered = sumBy(others, other => other.answeredClients)
+  const lost = sumBy(others, other => other.lostClients)
   if (own.clients < minClients || answered < minClients) return false
   return ((lost + 1) / (answered + lost + 1)) ** own.clients < maxFalseAlarmProbability
 }
@@ -97,7 +105,7 @@ function isSilent(answers: VirtualAnswers): boolean {
   const { servers, isOneWay } = answers
   return (
     (hasStopped(answers) || isOneWay === true || areClientsRetrying(answers) || areClientsProven(answers)) &&
-    sumOf(servers, server => server.unanswered) >= minUnanswered &&
+    sumBy(servers, server => server.unanswered) >= minUnanswered &&
     servers.every(server => server.unanswered + server.pending > 0)
   )
 }
@@ -158,11 +166,11 @@ function aboutVirtuals(virtuals: readonly VirtualAnswers[]): ProblemSubjects {
 }
 
 function reportServers(lost: readonly Connections[]): Finding | undefined {
-  const realServers = unique(lost.map(({ server }) => server.address))
+  const realServers = uniq(lost.map(({ server }) => server.address))
   if (realServers.length === 0) return undefined
   const busiest = lost.toSorted((one, other) => other.server.unanswered - one.server.unanswered)
-  const names = joinWords(unique(busiest.map(({ virtual }) => virtual.virtual)), 2)
-  const number = sumOf(lost, ({ server }) => server.unanswered)
+  const names = joinWords(uniq(busiest.map(({ virtual }) => virtual.virtual)), 2)
+  const number = sumBy(lost, ({ server }) => server.unanswered)
   const virtuals = lost.map(({ virtual }) => virtual)
   const isTunnel = virtuals.every(({ method }) => method === 'TUN')
   const text = say`clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${nameRealServers(realServers)}, but other real servers answer (${count(number, 'connection')})`
@@ -192,8 +200,8 @@ const failures: Readonly<Record<DeadServer['failure'], string>> = {
 /** Reports a dead real server that keeps its clients. `uses` has one entry for each of its virtual servers. */
 function reportDeadServer(uses: NonEmpty<DeadServer>): Finding {
   const [{ address, port, weight, failure }] = uses
-  const virtuals: string[] = unique(uses.map(({ virtual }) => virtual))
-  const connections: number = sumOf(uses, server => server.connections)
+  const virtuals: string[] = uniq(uses.map(({ virtual }) => virtual))
+  const connections: number = sumBy(uses, server => server.connections)
   const reason: string = weight === 0 ? 'persistence keeps them there despite weight 0' : 'IPVS still uses it'
   const text = say`clients of ${joinWords(virtuals, 2)} get no answer from ${nameRealServers([address])}: it ${failures[failure]}, but ${reason}`
   const vips: string[] = virtuals.flatMap(virtual => parseEndpoint(virtual)?.host ?? [])
@@ -219,7 +227,7 @@ function nameVirtuals(silent: readonly VirtualAnswers[]): string {
 }
 
 function countUnanswered(silent: readonly VirtualAnswers[]): number {
-  return sumOf(silent, ({ servers }) => sumOf(servers, server => server.unanswered))
+  return sumBy(silent, ({ servers }) => sumBy(servers, server => server.unanswered))
 }
 
 function describeSilence(silent: readonly VirtualAnswers[]): string {
@@ -240,7 +248,7 @@ function checkGateway(server: string | undefined, client: string | undefined): A
 function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
   const [first] = silent
   if (first === undefined) return undefined
-  const servers: string[] = unique(silent.flatMap(each => addressesOf(each.servers)))
+  const servers: string[] = uniq(silent.flatMap(each => addressesOf(each.servers)))
   const isOne: boolean = silent.every(isOfOneClient)
   const number: number = countUnanswered(silent)
   const text = say`${describeSilence(silent)}: the route back from ${listHosts(servers, 2)} probably bypasses ${thisDirector} (NAT)`
@@ -292,7 +300,7 @@ function reportVirtualServers(silent: readonly VirtualAnswers[]): Finding | unde
   })
 }
 
-function judgeReturnPath({ path }: LocalFacts): Finding | undefined {
+function judgeReturnPath({ path }: LocalDirectorFacts): Finding | undefined {
   if (path?.wayBack === undefined) return undefined
   const { client, server, link, end, via } = path.wayBack
   // The check follows only one response, so it does not know which other services and real servers have this problem.

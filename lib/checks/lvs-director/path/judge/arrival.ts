@@ -3,13 +3,13 @@
  * missing local routes, and settings for ARP and ping.
  */
 
+import { addressesOf, familyOf } from '@lvs/host/addresses'
+import { elsewhere, fix, inspect, joinCommands, runCommand, thisHost } from '@lvs/host/findings'
+import { answersArp, sysctlName } from '@lvs/host/network'
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { keepNetwork, setSysctls } from '#advice/persistent-fixes.ts'
-import { elsewhere, fix, inspect, joinCommands, runCommand } from '#core/action.ts'
-import { addressesOf, familyOf } from '#core/address.ts'
-import { thisDirector, thisHost } from '#core/phrase.ts'
+import { thisDirector } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { answersArp, sysctlName } from '#parsers/host/arp-settings.ts'
 import { type DirectorView, isInNetworkOf, isRealServer } from '../../director-view.ts'
 import { report as reportRole } from '../../roles/rules.ts'
 import { heldVipsOf } from '../../roles/vip-locations.ts'

@@ -1,14 +1,12 @@
 /** Evaluates the pings from the director to its real servers: packet loss, loss of large packets, and delay. */
 
+import { addressesOf, familyOf, networkOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { elsewhere, inspect, runCommand, thisHost } from '@lvs/host/findings'
 import { quoteWord, say } from '@lvs/plugin/text'
+import { sumBy } from 'es-toolkit/math'
 import { mtuReset } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
-import { elsewhere, inspect, runCommand } from '#core/action.ts'
-import { addressesOf, familyOf } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { sumOf } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
-import { networkOf } from '#core/subnet.ts'
 import type { Finding } from '#findings.ts'
 import { type DirectorView, ifServing } from '../../director-view.ts'
 import { listHosts } from '../../sentences.ts'
@@ -34,8 +32,8 @@ function judgeLosses(view: DirectorView): Finding | undefined {
   const asked = [...new Map(sorted.map(each => [each.address, each])).values()]
   const lossy = asked.filter(({ sent, received }) => received < sent)
   if (lossy.length === 0) return undefined
-  const lost = sumOf(lossy, each => each.sent - each.received)
-  const sent = sumOf(lossy, each => each.sent)
+  const lost = sumBy(lossy, each => each.sent - each.received)
+  const sent = sumBy(lossy, each => each.sent)
   const realServers = listAffected(lossy, asked)
   const subject =
     realServers === undefined

@@ -1,6 +1,5 @@
+import { elsewhere, fix, hostAt, orElse } from '@lvs/host/findings'
 import { count, joinWords, type Phrase, say } from '@lvs/plugin/text'
-import { elsewhere, fix, orElse } from '#core/action.ts'
-import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { type Bottleneck, isNotResent, type MtuRejections, minRejectedPackets } from '../facts.ts'

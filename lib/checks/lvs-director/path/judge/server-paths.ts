@@ -1,14 +1,20 @@
+import { addressesOf, vipsOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import {
+  type Action,
+  fix,
+  hostAt,
+  inspect,
+  placeholder,
+  runCommand,
+  thisHost,
+  type Values,
+} from '@lvs/host/findings'
+import { dropsPackets, isUnanswered, parseRouteError } from '@lvs/host/network'
 import { clean, type Phrase, quoteWord, say } from '@lvs/plugin/text'
-import { linkRaising, neighbourRemoval } from '#advice/kernel.ts'
+import { linkRaising, neighbourRemoval, restoreOr } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
-import { type Action, fix, inspect, restoreOr, runCommand } from '#core/action.ts'
-import { addressesOf, vipsOf } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { hostAt, placeholder, thisHost } from '#core/phrase.ts'
-import type { Values } from '#core/values.ts'
 import type { Finding } from '#findings.ts'
-import { isUnanswered } from '#parsers/host/neighbour.ts'
-import { dropsPackets, parseRouteError } from '#parsers/host/route.ts'
 import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
 import { listHosts, nameRealServers } from '../../sentences.ts'
 import type { ServerPathFacts } from '../facts.ts'

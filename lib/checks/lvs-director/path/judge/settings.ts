@@ -1,12 +1,19 @@
+import { shortenKey } from '@lvs/host/addresses'
+import {
+  aboutAll,
+  daemon,
+  fix,
+  inspect,
+  runAfter,
+  runCommand,
+  thisHost,
+  untilReboot,
+} from '@lvs/host/findings'
+import { aboutLogError } from '@lvs/host/log'
 import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { cuttingRoute, looseRpFilter } from '#advice/kernel.ts'
 import { commandToSet, type SysctlSetting, setSysctls } from '#advice/persistent-fixes.ts'
-import { daemon, fix, inspect, runAfter, runCommand, untilReboot } from '#core/action.ts'
-import { aboutAll } from '#core/finding.ts'
-import { thisHost } from '#core/phrase.ts'
-import { shortenKey } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import { aboutLogError } from '#parsers/log/errors.ts'
 import { setTimeouts } from '#shared/ipvs-commands.ts'
 import { type DirectorView, holdsVips, ifServing, isRealServer, listVips } from '../../director-view.ts'
 import type { FullService } from '../facts.ts'

@@ -1,17 +1,19 @@
 /** Follows up on errors in the log of keepalived: collects what the host and its network show about them. */
 
+import { familyOf } from '@lvs/host/addresses'
+import { findSoughtProgram, type Script } from '@lvs/host/keepalived-conf'
+import type { LogError } from '@lvs/host/log'
+import { parseVrrpSockets } from '@lvs/host/network'
+import { formats, type Probes, readKernelFile } from '@lvs/host/probes'
+import { singlePing } from '@lvs/host/requests'
+import {
+  explainHiddenProcesses,
+  findBootStartBlocker,
+  hasUnitFile,
+  listProcesses,
+  readServiceState,
+} from '@lvs/host/system'
 import type { Deadline } from '@lvs/plugin'
-import { familyOf } from '#core/address.ts'
-import { formats } from '#parsers/host/formats.ts'
-import { parseVrrpSockets } from '#parsers/host/parse-sockets.ts'
-import type { Script } from '#parsers/keepalived/model.ts'
-import { findSoughtProgram } from '#parsers/keepalived/sought-program.ts'
-import type { LogError } from '#parsers/log/event.ts'
-import { explainHiddenProcesses, listProcesses } from '#probe/host/processes.ts'
-import { readKernelFile } from '#probe/host/sources.ts'
-import { findBootStartBlocker, hasUnitFile, readServiceState } from '#probe/host/systemd.ts'
-import { singlePing } from '#probe/net/single-ping.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { ExpectedFacts, ExpectedInstance, NetworkFacts } from '../../facts.ts'
 import type { LogFacts } from '../../log/facts.ts'
 import type { StoppedProgram, StuckInstance, VipElsewhere } from '../facts.ts'

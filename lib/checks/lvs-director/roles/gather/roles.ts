@@ -1,31 +1,31 @@
 /** Collects the facts that show the roles of a director: where its VIPs are, the state of its interfaces, and its sync daemons. */
 
-import type { Deadline } from '@lvs/plugin'
-import { ownAddressesOf, vipsOf } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
+import { ownAddressesOf, vipsOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { listNeededVips, listVipsWithoutVrrp, type Model } from '@lvs/host/keepalived-conf'
 import {
   type Interface,
   isLoopback,
   isRunning,
   listBonded,
   ownMacsOf,
+  readDevices,
+  readInterfaces,
+  readLocalAddresses,
+  readRoute,
+  selectLocal,
   selectRouted,
-} from '#parsers/host/interface.ts'
-import type { Model } from '#parsers/keepalived/model.ts'
-import { listNeededVips, listVipsWithoutVrrp } from '#parsers/keepalived/services.ts'
-import { readDevices } from '#probe/host/devices.ts'
-import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
-import { readLocalAddresses, selectLocal } from '#probe/host/local-addresses.ts'
-import { type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import { readSettled } from '#probe/read-settled.ts'
+} from '@lvs/host/network'
+import { type Outcome, type Probes, success } from '@lvs/host/probes'
+import type { Deadline } from '@lvs/plugin'
+import { readSettled } from '#shared/read-settled.ts'
 import type { TableLocation } from '../../daemon/gather/namespace.ts'
 import type {
   ExpectedFacts,
   ExpectedInstance,
   HeldVip,
   InterfaceFacts,
-  LocalFacts,
+  LocalDirectorFacts,
   NetworkFacts,
 } from '../../facts.ts'
 import { gatherSyncDaemons } from '../../ipvs/gather.ts'
@@ -49,7 +49,7 @@ export async function gatherRoles(
   table: TableLocation,
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<LocalFacts, 'network' | 'syncDaemons'>> {
+): Promise<Pick<LocalDirectorFacts, 'network' | 'syncDaemons'>> {
   const read = async () => {
     const network = await gatherNetwork(expected ?? { instances: [] }, vrrp, probes, deadline)
     const daemon = expected?.syncDaemon
@@ -61,7 +61,7 @@ export async function gatherRoles(
 
 function doRolesFit(
   expected: ExpectedFacts | undefined,
-  { network, syncDaemons }: Pick<LocalFacts, 'network' | 'syncDaemons'>,
+  { network, syncDaemons }: Pick<LocalDirectorFacts, 'network' | 'syncDaemons'>,
 ): boolean {
   const leading = expected?.instances.find(({ name }) => name === expected.syncDaemon?.instance)
   if (leading === undefined || !network.ok || syncDaemons?.ok !== true) return true

@@ -3,17 +3,15 @@
  * socket for adverts.
  */
 
+import { describeAge } from '@lvs/host/data'
+import { type Action, daemon, inspect, joinCommands, placeholder, runCommand } from '@lvs/host/findings'
+import { aboutFaultCause, type LogError } from '@lvs/host/log'
 import { joinWords, type Phrase, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/persistent-fixes.ts'
-import { type Action, daemon, inspect, joinCommands, runCommand } from '#core/action.ts'
-import { describeAge } from '#core/days.ts'
-import { unique } from '#core/lists.ts'
 import type { ObservedFacts } from '#core/observed.ts'
-import { placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import type { LogError } from '#parsers/log/event.ts'
-import { aboutFaultCause } from '#parsers/log/fault-errors.ts'
 import {
   aboutInstances,
   allowForChange,
@@ -130,7 +128,7 @@ export function judgeStuck({ facts: { stuck = [], now }, instances }: DirectorVi
 }
 
 function judgeInterfaces(view: DirectorView): Finding[] {
-  return unique(view.instances.flatMap(instance => instance.downInterfaces)).map(device => {
+  return uniq(view.instances.flatMap(instance => instance.downInterfaces)).map(device => {
     const users = view.instances.filter(instance => instance.downInterfaces.includes(device))
     const link = view.network?.interfaces.find(({ name }) => name === device)?.state ?? 'missing'
     const isLoaded = view.loaded === 'yes' || users.some(isInFault)

@@ -1,11 +1,9 @@
 /** Reports the role of each VRRP instance on this director, split sync groups, and differences from --role. */
 
+import { describeAge, groupAlike } from '@lvs/host/data'
+import { daemon, elsewhere, fix, inspect, thisHost } from '@lvs/host/findings'
 import { countMetric, type Metric, state } from '@lvs/plugin'
 import { count, joinWords, say, withVerb } from '@lvs/plugin/text'
-import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
-import { describeAge } from '#core/days.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import {
   aboutInstances,

@@ -1,6 +1,4 @@
-import { state } from '@lvs/plugin'
-import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
-import { keepVips } from '#advice/persistent-fixes.ts'
+import { addressesOf, hostPrefixLength } from '@lvs/host/addresses'
 import {
   type Action,
   daemon,
@@ -11,10 +9,12 @@ import {
   orElse,
   runAfter,
   runCommand,
-} from '#core/action.ts'
-import { addressesOf, hostPrefixLength } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
+  thisHost,
+} from '@lvs/host/findings'
+import { state } from '@lvs/plugin'
+import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
+import { keepVips } from '#advice/persistent-fixes.ts'
 import type { Finding } from '#findings.ts'
 import { allowForChange, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import {
@@ -109,7 +109,7 @@ export function judgeDuplicates({ expected, locations }: InstanceView): Finding[
   if (first === undefined) return []
   const device = first.interface ?? expected.interface ?? 'its interface'
   const text = `another host uses ${nameAddresses(refused)} of ${expected.name}, so the kernel disabled ${plural(refused.length, 'it', 'them')} on ${device} (dadfailed)`
-  const interfaces = unique(refused.map(vip => vip.interface ?? device))
+  const interfaces = uniq(refused.map(vip => vip.interface ?? device))
   const about = { instances: [expected.name], vips: addressesOf(refused), interfaces }
   const actions = [
     inspect('Find that host', `ndisc6 ${first.address} ${quoteWord(device)}`),

@@ -1,5 +1,5 @@
+import type { Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import type { Probes } from '#probe/probes.ts'
 import type { OwnTableFacts } from '../../facts.ts'
 import type { OwnTableRequest } from './own-table.ts'
 

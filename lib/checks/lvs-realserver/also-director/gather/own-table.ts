@@ -1,24 +1,27 @@
 /** Reads the IPVS table of a real server that is also a director, and looks for forwarding loops between the directors. */
 
+import { isLoopbackAddress, ownAddressesOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import {
+  findScheduler,
+  formatHexEndpoint,
+  hasMulticastReceiver,
+  isRecent,
+  readConnections,
+  readProcTable,
+  type TableService,
+} from '@lvs/host/ipvs'
+import {
+  findAddressAssignments,
+  type Interface,
+  type Neighbour,
+  readNeighbours,
+  readSysctl,
+} from '@lvs/host/network'
+import { failure, formats, noteGap, type Probes, readKernelFile } from '@lvs/host/probes'
+import { singlePing } from '@lvs/host/requests'
 import type { Deadline } from '@lvs/plugin'
-import { isLoopbackAddress, ownAddressesOf } from '#core/address.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
-import { formats } from '#parsers/host/formats.ts'
-import { findAddressAssignments, type Interface } from '#parsers/host/interface.ts'
-import type { Neighbour } from '#parsers/host/neighbour.ts'
-import { hasMulticastReceiver } from '#parsers/host/sync-sockets.ts'
-import { formatHexEndpoint, isRecent } from '#parsers/ipvs/connections.ts'
-import { findScheduler } from '#parsers/ipvs/schedulers.ts'
-import type { TableService } from '#parsers/ipvs/table.ts'
-import { noteGap } from '#probe/gaps.ts'
-import { readConnections, readProcTable } from '#probe/host/ipvs.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { readKernelFile } from '#probe/host/sources.ts'
-import { readSysctl } from '#probe/host/sysctl.ts'
-import { singlePing } from '#probe/net/single-ping.ts'
-import { failure } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
 import type { ForwardingLoop, OwnTableFacts } from '../../facts.ts'
 import { isVipOwner } from '../../interfaces/director-links.ts'
 
@@ -123,7 +126,7 @@ async function findLoop(
   const director = sent[0].server
   const neighbours = await readNeighbours(probes, deadline)
   const mac = neighbours.ok ? neighbours.value.find(({ address }) => address === director)?.mac : undefined
-  return { vips: unique(sent.map(({ vip }) => vip)), director, mac, connections: sent.length }
+  return { vips: uniq(sent.map(({ vip }) => vip)), director, mac, connections: sent.length }
 }
 
 /** Maximum number of addresses to examine. Each costs one ping. */
@@ -141,7 +144,7 @@ async function findVipsWithUnlistedDirector(
   probes: Probes,
   deadline: Deadline,
 ): Promise<string[]> {
-  const addresses: string[] = unique([...servers].flat(2))
+  const addresses: string[] = uniq([...servers].flat(2))
   if (addresses.length === 0 || addresses.length > maxPinged) return []
   // The kernel learns the MAC address even if the host drops ping.
   await Promise.all(addresses.map(address => probes.ping(singlePing(address), deadline)))

@@ -1,13 +1,9 @@
+import { familyOf, networkOf } from '@lvs/host/addresses'
+import { contains, listSources, type Ruleset, readAddressRange } from '@lvs/host/firewall'
+import { findArping, type Interface, probeArp, readNeighbours } from '@lvs/host/network'
+import type { Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { familyOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { networkOf } from '#core/subnet.ts'
-import { contains, readAddressRange } from '#parsers/firewall/address-range.ts'
-import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import { findArping, probeArp } from '#probe/host/arp.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
 import type { ForwardedService, LocalServerFacts } from '../../facts.ts'
 import { hasAddress } from '../../interfaces/director-links.ts'
 
@@ -58,5 +54,5 @@ function listBanned(ruleset: Ruleset, { addresses }: Interface): string[] {
     const span = readAddressRange(value)
     return networks.some(network => contains(network, span))
   })
-  return unique(banned.map(value => value.replace(/\/32$/, '')))
+  return uniq(banned.map(value => value.replace(/\/32$/, '')))
 }

@@ -1,10 +1,8 @@
+import { addressesOf } from '@lvs/host/addresses'
+import { readClients, type Socket } from '@lvs/host/network'
+import { type Probes, success } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { addressesOf } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import type { Socket } from '#parsers/host/socket.ts'
-import { readClients } from '#probe/host/clients.ts'
-import { success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
 import { type FirewallFacts, fewClients } from '#shared/firewall/facts.ts'
 import { trimFirewall } from '#shared/firewall/gather.ts'
 import {
@@ -41,7 +39,7 @@ export async function selectFirewall(
   const { findBannedDirectors } = await import('./banned-directors.ts')
   const { ruleset } = read.value
   const banned = await findBannedDirectors(ruleset, targets, about.facing, all, probes, deadline)
-  const directors = unique([...about.directors, ...banned])
+  const directors = uniq([...about.directors, ...banned])
   const clients = await findClients(probes, deadline)
   const journeys = listJourneys(targets, { ...about, directors, clients })
   const trimmed = await trimFirewall(read.value, journeys, probes)
@@ -92,6 +90,6 @@ async function findClients(probes: Probes, deadline: Deadline): Promise<LocalSer
   const others = (await readClients(probes, deadline)).filter(({ address, served }) => address !== served)
   const known = [...Map.groupBy(others, ({ served }) => served)]
   return Object.fromEntries(
-    known.map(([served, own]) => [served, unique(addressesOf(own)).slice(0, 3 * fewClients)]),
+    known.map(([served, own]) => [served, uniq(addressesOf(own)).slice(0, 3 * fewClients)]),
   )
 }

@@ -1,8 +1,6 @@
 /** Selects a few representative clients of a real server, for which the check looks up routes. */
 
-import type { Client } from '#parsers/host/clients.ts'
-import type { Interface } from '#parsers/host/interface.ts'
-import type { MatchedRoute } from '#parsers/host/route-table.ts'
+import type { Client, Interface, MatchedRoute } from '@lvs/host/network'
 import { isInNetwork } from '../../interfaces/director-links.ts'
 import type { ClientPath } from '../facts.ts'
 

@@ -1,9 +1,6 @@
+import { isUnanswered, readKernelCounters, readNeighbours } from '@lvs/host/network'
+import { type Probes, pause } from '@lvs/host/probes'
 import { type Deadline, remaining } from '@lvs/plugin'
-import { isUnanswered } from '#parsers/host/neighbour.ts'
-import { readKernelCounters } from '#probe/host/kernel-counters.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
 import { countRefused, type LostAnswers } from '../facts.ts'
 
 export type DropCounters = ReadonlyMap<string, number>

@@ -3,27 +3,22 @@
  * open files.
  */
 
+import { familyOf, isInSubnet, parseAddress } from '@lvs/host/addresses'
+import {
+  type Client,
+  effectiveSetting,
+  findAddressAssignments,
+  type Interface,
+  isPermanent,
+  isUnanswered,
+  readClients,
+  readNeighbours,
+  readSetting,
+  readSysctl,
+} from '@lvs/host/network'
+import { type Outcome, type Probes, pause } from '@lvs/host/probes'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
-import { familyOf, parseAddress } from '#core/address.ts'
-import { unique } from '#core/lists.ts'
-import { isInSubnet } from '#core/subnet.ts'
-import { effectiveSetting } from '#parsers/host/arp-settings.ts'
-import type { Client } from '#parsers/host/clients.ts'
-import { formats } from '#parsers/host/formats.ts'
-import { findAddressAssignments, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
-import { findNeighbourEntry, isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
-import { parseRouteGet, type Route } from '#parsers/host/route.ts'
-import { type MatchedRoute, makeRouter } from '#parsers/host/route-table.ts'
-import { readClients } from '#probe/host/clients.ts'
-import { queryIp } from '#probe/host/iproute.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { readRoutesFor } from '#probe/host/routes.ts'
-import { readKernelFile } from '#probe/host/sources.ts'
-import { readSetting, readSysctl } from '#probe/host/sysctl.ts'
-import { singlePing } from '#probe/net/single-ping.ts'
-import type { Outcome } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
+import { uniq } from 'es-toolkit/array'
 import { fewClients } from '#shared/firewall/facts.ts'
 import { smallestIpv6Mtu } from '#shared/kernel/facts.ts'
 import { findSlowLinks, readConntrack, readDisableIpv6 } from '#shared/kernel/gather.ts'
@@ -33,6 +28,7 @@ import type { ClientPath, ClientPathFacts, DefaultRouteMismatch, Ipv6Facts } fro
 import { type ChosenClient, chooseClients, type ServedAddress } from './choose-clients.ts'
 import { compareCounters, type DropCounters, findLostAnswers, readCounters } from './counters.ts'
 import { findProcessesNearFileLimit } from './open-files.ts'
+import { findSpecificRoute, hasTrivialPath, makePathLookup, type Routing, readRouting } from './routing.ts'
 
 interface PathRequest {
   readonly targets: readonly ForwardedService[]
@@ -63,7 +59,7 @@ export async function gatherPath(
   const began = deadline.elapsed()
   const first = await readCounters(probes)
   const findLink = (names: readonly string[]) => interfaces.find(({ name }) => names.includes(name))
-  const vips = unique(targets.flatMap(({ method, vip }) => (method === 'NAT' ? [] : (vip ?? []))))
+  const vips = uniq(targets.flatMap(({ method, vip }) => (method === 'NAT' ? [] : (vip ?? []))))
   const served = vips.filter(isLocal).flatMap((address): ServedAddress[] => {
     const link = findLink(facing[address] ?? [])
     const isTunnelled = targets.every(({ vip, method }) => vip !== address || method === 'TUN') || undefined
@@ -210,7 +206,7 @@ async function findMissingIpv6(
   links: readonly Interface[],
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Ipv6Facts | undefined> {
-  const vips = unique([...missing, ...likely])
+  const vips = uniq([...missing, ...likely])
   if (vips.length === 0) return undefined
   const hasIpv6 = (name: string): boolean =>
     interfaces.some(link => link.name === name && link.addresses.some(({ family }) => family === 6))
@@ -302,28 +298,6 @@ function doAllWait(earlier: readonly Client[], all: readonly Client[]): boolean 
   return earlier.length > 0 && earlier.length <= fewClients && earlier.every(waits)
 }
 
-/** True if the main table shows the whole path: the client is in the network of the interface, and nothing else decides. */
-function hasTrivialPath(
-  { isNear, special, waitsFor, link }: ChosenClient,
-  interfaces: readonly Interface[],
-  { hasPolicies }: Routing,
-): boolean {
-  if (!isNear || special !== undefined || waitsFor !== undefined || hasPolicies) return false
-  const isWide = ({ family, prefix, scope }: Interface['addresses'][number]) =>
-    scope === 'global' && prefix < (family === 4 ? 32 : 128)
-  return !interfaces.some(
-    device =>
-      (device.name === link && device.vrf !== undefined) ||
-      (isLoopback(device) && device.addresses.some(isWide)),
-  )
-}
-
-/** Returns the network of the route to the address, unless it is the default route. */
-function findSpecificRoute(address: string, { find }: Routing): string | undefined {
-  const route = find(address)
-  return route === undefined || route.prefix === 0 ? undefined : route.network
-}
-
 /**
  * Returns VIPs as substitutes for the clients in their networks.
  * Behind NAT, these are the clients that a second network card or a special route diverts.
@@ -339,89 +313,4 @@ function listClientsNearVips(behindNat: readonly BehindNat[], routing: Routing):
     const unknown = { isKnown: false, isNear: false, clients: 0, all: 0 }
     return { ...unknown, client: vip, served: address, link: link.name, special }
   })
-}
-
-/** The main routing tables, read from /proc. They serve most lookups without a process for each address. */
-interface Routing {
-  /** The most specific route; undefined without one, or if the table cannot be read. */
-  readonly find: (address: string) => MatchedRoute | undefined
-  /** There are other tables, so a policy rule may decide instead. */
-  readonly hasPolicies: boolean
-  /** Families with routes of the types blackhole, unreachable or prohibit. */
-  readonly refusing: ReadonlySet<4 | 6>
-}
-
-/** Reads the routing tables for the address families of the services in `addresses`. */
-async function readRouting(
-  addresses: readonly string[],
-  probes: Pick<Probes, 'readFile' | 'readFileStart'>,
-): Promise<Routing> {
-  const [routes, tables] = await Promise.all([
-    readRoutesFor(addresses, probes),
-    readKernelFile('/proc/net/fib_triestat', 1_000_000, formats.routingTables, probes),
-  ])
-  const refusing = routes.filter(({ device }) => device === undefined)
-  return {
-    find: makeRouter(routes),
-    // Each table has a title: `Main:`, `Local:`, `Id 100:` (fib_triestat_seq_show() in net/ipv4/fib_trie.c).
-    hasPolicies: tables.ok && /^Id /m.test(tables.value),
-    refusing: new Set(refusing.map(({ network }) => familyOf(network))),
-  }
-}
-
-/** States of neighbours that have answered, or that need not. `FAILED` may be from last week. */
-const reachableStates = ['REACHABLE', 'STALE', 'DELAY', 'PROBE', 'NOARP']
-
-/** Returns a function that looks up what the kernel does with the packets of a client, and with the responses. */
-function makePathLookup(
-  interfaces: readonly Interface[],
-  probes: Probes,
-  deadline: Deadline,
-): (question: ChosenClient) => Promise<ClientPath> {
-  const asked = new Map<string, Promise<string | undefined>>()
-  let first: ReturnType<typeof readNeighbours> | undefined
-  const get = (words: readonly string[]): Promise<Outcome<Route>> =>
-    queryIp(['-j', 'route', 'get', ...words], parseRouteGet, probes, deadline)
-
-  /**
-   * Returns the state of a neighbour. If it is not known to be there, a ping makes the kernel resolve it.
-   * The kernel never resolves a permanent entry, so there only a response to the ping counts.
-   */
-  const findNeighbour = async (address: string, device: string): Promise<string | undefined> => {
-    const find = async (all: ReturnType<typeof readNeighbours>) => {
-      const neighbours = await all
-      if (!neighbours.ok) return undefined
-      return findNeighbourEntry(neighbours.value, address, device)?.state
-    }
-    first ??= readNeighbours(probes, deadline)
-    const state = await find(first)
-    if (state !== undefined && reachableStates.includes(state)) return state
-    const target = address.startsWith('fe80') ? `${address}%${device}` : address
-    const reply = await probes.ping(singlePing(target), deadline)
-    if (reply.ok && reply.value.received > 0) return 'REACHABLE'
-    return find(readNeighbours(probes, deadline))
-  }
-
-  return async question => {
-    const { client, served, link, isKnown, isTunnelled, waitsFor } = question
-    const vrf = interfaces.find(({ name }) => name === link)?.vrf
-    const setting = familyOf(served) === 6 ? undefined : await readSetting(link, 'rp_filter', probes)
-    const rpFilter = setting?.ok === true && effectiveSetting(setting.value) > 0 ? setting.value : undefined
-    const isAsked = isKnown && isTunnelled !== true && (vrf !== undefined || rpFilter !== undefined)
-    const [answer, arrival] = await Promise.all([
-      get([client, 'from', served]),
-      isAsked ? get([served, 'from', client, 'iif', link]) : undefined,
-    ])
-    const path = { ...question, arrival, rpFilter, vrf, answer }
-    const { device, gateway, type } = answer.ok ? answer.value : {}
-    if (device === undefined || type !== 'unicast') return path
-    const leaving = interfaces.find(({ name }) => name === device)
-    if (leaving !== undefined && (!isRunning(leaving) || leaving.kind === 'dummy'))
-      return { ...path, isDead: true }
-    // The client is there: its packets have just arrived. But if it waits, its MAC address may be wrong.
-    if (gateway === undefined && device === link && waitsFor === undefined) return path
-    const hop = gateway ?? client
-    const state = asked.getOrInsertComputed(`${hop} ${device}`, () => findNeighbour(hop, device))
-    return { ...path, nextHop: await state }
-  }
 }

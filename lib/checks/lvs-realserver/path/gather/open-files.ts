@@ -1,8 +1,6 @@
+import { listListeners, processLimit } from '@lvs/host/network'
+import { formats, type Probes, readKernelFile } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { formats } from '#parsers/host/formats.ts'
-import { listListeners, processLimit } from '#probe/host/listeners.ts'
-import { readKernelFile } from '#probe/host/sources.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { ForwardedService } from '../../facts.ts'
 import type { ClientPathFacts, ListeningProcess, OpenFiles } from '../facts.ts'
 
@@ -45,6 +43,7 @@ function isNearFileLimit(files: FileUse | undefined): boolean {
   return files !== undefined && files.open >= files.most * 0.9
 }
 
+/** Returns how many files a process has open, and its limit. Returns undefined if this user may not see that. */
 export async function readOpenFiles(pid: number, probes: Probes): Promise<FileUse | undefined> {
   const [open, limits] = await Promise.all([
     probes.listDirectory(`/proc/${pid}/fd`, countLimit),

@@ -1,14 +1,19 @@
+import { groupAlike } from '@lvs/host/data'
+import {
+  type Action,
+  disruptiveStep,
+  elsewhere,
+  fix,
+  inspect,
+  runCommand,
+  thisHost,
+} from '@lvs/host/findings'
+import { effectiveSetting, isPermanent, isUnanswered, parseRouteError } from '@lvs/host/network'
+import { networkDirectories } from '@lvs/host/system'
 import { count, formatPhrase, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { cuttingRoute, ipFor, looseRpFilter, neighbourRemoval } from '#advice/kernel.ts'
 import { keepNetwork, setSysctls } from '#advice/persistent-fixes.ts'
-import { type Action, disruptiveStep, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
-import { groupAlike } from '#core/group-alike.ts'
-import { thisHost } from '#core/phrase.ts'
-import { networkDirectories } from '#core/systems.ts'
 import type { Finding } from '#findings.ts'
-import { effectiveSetting } from '#parsers/host/arp-settings.ts'
-import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
-import { parseRouteError } from '#parsers/host/route.ts'
 import type { ClientPath } from '../facts.ts'
 import { ifFewClients, ifLostLater, report } from '../rules.ts'
 

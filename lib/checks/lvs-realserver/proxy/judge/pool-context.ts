@@ -1,4 +1,4 @@
-import type { Pool } from '#balancers/tree.ts'
+import type { Pool } from '@lvs/balancers/pools'
 
 /**
  * Context for judging the pools of a proxy, which its `Tree` does not show.

@@ -3,10 +3,9 @@
  * The check of one director and the model of the whole cluster share this code.
  */
 
-import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
-import type { Balancer } from '#balancers/balancer.ts'
-import { describeDefect } from '#balancers/defect.ts'
 import {
+  type Balancer,
+  describeDefect,
   hasDetour,
   hasServer,
   isPaused,
@@ -18,12 +17,19 @@ import {
   type Server,
   summarizeServer,
   type Tree,
-} from '#balancers/tree.ts'
-import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
-import { unique } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
+} from '@lvs/balancers/pools'
+import { groupAlike, type NonEmpty } from '@lvs/host/data'
+import {
+  type Action,
+  elsewhere,
+  fix,
+  inspect,
+  orElse,
+  type ProblemSubjects,
+  thisHost,
+} from '@lvs/host/findings'
+import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Finding } from '#findings.ts'
 import { adviseRoleChecks } from '#shared/role-checks.ts'
 import { ifOthersAreBackups, report } from '../rules.ts'
@@ -63,7 +69,7 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Po
   // Each pool may have its own reason for the same server.
   const byName = Map.groupBy(down, ({ server }) => server.name)
   return groupAlike(down, ({ server }) => JSON.stringify(server.defect)).map(same => {
-    const own: Pool[] = unique(same.map(({ pool }) => pool))
+    const own: Pool[] = uniq(same.map(({ pool }) => pool))
     const servers: Server[] = same.map(({ server }) => server)
     const names: string[] = listNames(servers)
     const first: Server = same[0].server
@@ -269,7 +275,7 @@ function reportLoss(loss: EmptyPoolGroup, tree: Tree, circumstances: PoolContext
     values: {
       role: hasClients || (isLostEverywhere && pools.every(isLostEverywhere)) ? 'proxy' : 'standby',
       cause: causes.join().slice(0, 500),
-      summary: use === 'used' ? joinWords(unique(causes), 2).slice(0, 500) : undefined,
+      summary: use === 'used' ? joinWords(uniq(causes), 2).slice(0, 500) : undefined,
       defect: dead?.defect?.kind,
       pool: name,
       isHeld: hasClients,

@@ -1,14 +1,18 @@
 /** Evaluates one HAProxy or nginx on a director: its pools, duplicate instances, connection limits, and failed reloads. */
 
+import { findBalancer, listServing, type ProgramFacts, type Server } from '@lvs/balancers/pools'
+import {
+  type Action,
+  elsewhere,
+  fix,
+  inspect,
+  orElse,
+  type ProblemSubjects,
+  thisHost,
+  type Values,
+} from '@lvs/host/findings'
 import { count, formatCount, joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
-import { findBalancer } from '#balancers/balancers.ts'
-import type { ProgramFacts } from '#balancers/program.ts'
-import { listServing, type Server } from '#balancers/tree.ts'
-import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { sumOf } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
-import type { Values } from '#core/values.ts'
+import { sumBy } from 'es-toolkit/math'
 import type { Finding } from '#findings.ts'
 import { report } from '../rules.ts'
 import type { PoolContext } from './pool-context.ts'
@@ -59,7 +63,7 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
     const { name: pool, services, queued } = own
     const serving: Server[] = listServing(own)
     if (!queued || serving.length === 0) return []
-    const limit: number = sumOf(serving, server => server.limit ?? 0)
+    const limit: number = sumBy(serving, server => server.limit ?? 0)
     const reason: string = `${withVerb(listNames(serving), 'has', 'have', 3)} reached the limit of ${count(limit, 'connection')} (maxconn)`
     const text = say`${count(queued, 'request')} ${plural(queued, 'waits', 'wait')} in the queue of ${name} on ${thisHost}: ${reason}`
     const actions = [elsewhere(inspect(`Find out why the backends of ${pool} are slow`)), raiseMaxconn]

@@ -1,27 +1,31 @@
 /** Texts and hints for the findings about the backends of HAProxy and nginx. */
 
+import {
+  describeDefect,
+  type HealthCheckContrast,
+  isUsable,
+  locateDefect,
+  type Pool,
+  type Server,
+  splitAddress,
+} from '@lvs/balancers/pools'
+import { addressesOf, isLoopbackAddress, parseEndpoint, shortenKey } from '@lvs/host/addresses'
+import { describeAge } from '@lvs/host/data'
+import { type Action, elsewhere, fix, inspect, type ProblemSubjects } from '@lvs/host/findings'
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
-import { describeDefect, type HealthCheckContrast, locateDefect } from '#balancers/defect.ts'
-import { isUsable, type Pool, type Server, splitAddress } from '#balancers/tree.ts'
-import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
-import { addressesOf, isLoopbackAddress } from '#core/address.ts'
-import { describeAge } from '#core/days.ts'
-import { parseEndpoint } from '#core/endpoint.ts'
-import type { ProblemSubjects } from '#core/finding.ts'
-import { unique } from '#core/lists.ts'
-import { shortenKey } from '#core/service.ts'
+import { uniq } from 'es-toolkit/array'
 import { adviseMysqlUnblock, isMysqlHostBlocked } from '#shared/blocked-host.ts'
 
 export function listNames(servers: readonly Server[]): string[] {
-  return unique(servers.map(({ name }) => name))
+  return uniq(servers.map(({ name }) => name))
 }
 
 export function describeAbout(
   pools: readonly Pick<Pool, 'services'>[],
   servers: readonly Server[] = [],
 ): ProblemSubjects {
-  const services: string[] = unique(pools.flatMap(pool => pool.services))
-  const vips: string[] = unique(services.flatMap(key => parseEndpoint(shortenKey(key))?.host ?? []))
+  const services: string[] = uniq(pools.flatMap(pool => pool.services))
+  const vips: string[] = uniq(services.flatMap(key => parseEndpoint(shortenKey(key))?.host ?? []))
   return { vips, services, ...(servers.length > 0 && { backEnds: listNames(servers) }) }
 }
 
@@ -34,7 +38,7 @@ export function nameServices({ services = [], vips = [] }: ProblemSubjects): str
 
 /** `192.0.2.21:80`, or `192.0.2.21, ports 80 and 443` */
 export function describeAddresses(servers: readonly Server[]): string {
-  const addresses: string[] = unique(addressesOf(servers))
+  const addresses: string[] = uniq(addressesOf(servers))
   const places = addresses.map(splitAddress)
   const host: string | undefined = places[0]?.host
   const ports: string[] = places.flatMap(place => (place.host === host && place.port ? `${place.port}` : []))
@@ -78,10 +82,8 @@ export function adviseOnDefect(
     (target.startsWith('/') ? undefined : parseEndpoint(target)) ?? { host: '', port: undefined }
   const { host, port } = locate(address)
   const alike = all.flatMap(server => (server.defect?.kind === defect?.kind ? locate(server.address) : []))
-  const ports: string[] = unique(
-    alike.flatMap(endpoint => (endpoint.host === host ? `${endpoint.port}` : [])),
-  )
-  const hosts: string[] = unique(alike.flatMap(endpoint => (endpoint.port === port && endpoint.host) || []))
+  const ports: string[] = uniq(alike.flatMap(endpoint => (endpoint.host === host ? `${endpoint.port}` : [])))
+  const hosts: string[] = uniq(alike.flatMap(endpoint => (endpoint.port === port && endpoint.host) || []))
   const where: string = `${plural(ports.length, 'port', 'ports')} ${joinWords(ports, 4)}`
   const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))

@@ -1,18 +1,17 @@
 /** Traces the request of a client through the firewall rules of a real server, to find out whether and where they redirect it. */
 
-import { familyOf, isLoopbackAddress, parseAddress } from '#core/address.ts'
+import { familyOf, isLoopbackAddress, parseAddress } from '@lvs/host/addresses'
 import {
   findTranslation,
+  findUndecidedRule,
   follow,
   followMark,
   followUnlisted,
+  type Packet,
   type PacketStop,
-} from '#parsers/firewall/follow.ts'
-import type { Packet } from '#parsers/firewall/packet.ts'
-import type { Ruleset } from '#parsers/firewall/ruleset.ts'
-import { findUndecidedRule } from '#parsers/firewall/undecided-rule.ts'
-import { type GapRecorder, noteGap } from '#probe/gaps.ts'
-import { failure } from '#probe/outcome.ts'
+  type Ruleset,
+} from '@lvs/host/firewall'
+import { failure, type GapRecorder, noteGap } from '@lvs/host/probes'
 import { nameChain, nameRule } from '#shared/firewall/sentences.ts'
 import {
   type ForwardedService,

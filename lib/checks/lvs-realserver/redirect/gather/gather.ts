@@ -1,8 +1,7 @@
+import { isLoopbackAddress } from '@lvs/host/addresses'
+import type { Socket } from '@lvs/host/network'
+import { noteGap, type Probes } from '@lvs/host/probes'
 import type { Deadline } from '@lvs/plugin'
-import { isLoopbackAddress } from '#core/address.ts'
-import { type Socket, servesAddress } from '#parsers/host/socket.ts'
-import { noteGap } from '#probe/gaps.ts'
-import type { Probes } from '#probe/probes.ts'
 import { explainUnread, firewallIfRead, isFullyRead } from '#shared/firewall/facts.ts'
 import {
   type ForwardedService,
@@ -12,6 +11,7 @@ import {
   servedAddress,
 } from '../../facts.ts'
 import type { AssumedRule } from '../../options.ts'
+import { servesAddress } from '../../service/listening.ts'
 import { nameEntries } from '../../vips/seen-before.ts'
 import { countDropped, mayHaveNatRules } from './refute.ts'
 

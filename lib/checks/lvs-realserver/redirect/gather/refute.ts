@@ -1,10 +1,9 @@
 /** Finds evidence that no unread firewall rule redirects the clients of a service. */
 
+import { isWildcard, type Socket } from '@lvs/host/network'
+import { type Probes, pause } from '@lvs/host/probes'
+import { readModules } from '@lvs/host/system'
 import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
-import { isWildcard, type Socket } from '#parsers/host/socket.ts'
-import { readModules } from '#probe/host/modules.ts'
-import { pause } from '#probe/pause.ts'
-import type { Probes } from '#probe/probes.ts'
 import type { UnreadRules } from '#shared/firewall/facts.ts'
 import { readConntrack } from '#shared/kernel/gather.ts'
 import { compareCounters, readCounters } from '../../path/gather/counters.ts'

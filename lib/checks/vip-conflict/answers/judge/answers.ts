@@ -1,11 +1,11 @@
+import { type Action, elsewhere, fix, inspect, thisHost } from '@lvs/host/findings'
+import { type ArpRound, macsOf } from '@lvs/host/network'
 import { clean, count, type Phrase, plural, say } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import { neighbourRemoval, quietArp } from '#advice/kernel.ts'
 import { setSysctls } from '#advice/persistent-fixes.ts'
-import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
-import { sumOf } from '#core/lists.ts'
-import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { macsOf, mayHaveMoved } from '#parsers/arp/round.ts'
 import { checkRealServer, findByMac, showAdverts } from '../../actions.ts'
 import { instanceOf, type VipFacts } from '../../facts.ts'
 import {
@@ -59,7 +59,7 @@ function judgeOwners(asked: ProbedVip): Finding[] {
 }
 
 function explainSilence({ vip, place, names }: ProbedVip): Finding {
-  const sent = sumOf(vip.rounds ?? [], round => round.sent ?? 0)
+  const sent = sumBy(vip.rounds ?? [], round => round.sent ?? 0)
   const text = `no host answers for ${names} on ${place.interface} after ${count(sent, 'request')}, expected one director`
   return report('vip-unanswered', text, {
     values: { interface: place.interface, requests: sent },
@@ -226,4 +226,17 @@ function judgeNeighbourEntry({ vip, place, owners, facts, names, vips }: ProbedV
  */
 function hasMoved({ rounds = [] }: VipFacts): boolean {
   return new Set(rounds.map(round => macsOf(round).join())).size > 1 || rounds.some(mayHaveMoved)
+}
+
+/**
+ * True if the address may have moved from one host to another during the round, and perhaps back: one host stopped
+ * responding before another began, or there are no more responses than requests.
+ * Two hosts that both hold the address both respond to each request.
+ */
+export function mayHaveMoved({ answers, sent, replies }: ArpRound): boolean {
+  const order = answers.map(({ mac }) => mac)
+  const macs = uniq(order)
+  if (macs.length < 2) return false
+  if (sent !== undefined && replies <= sent) return true
+  return macs.some(one => macs.some(other => other !== one && order.lastIndexOf(one) < order.indexOf(other)))
 }

@@ -1,11 +1,19 @@
+import {
+  daemon,
+  elsewhere,
+  fix,
+  hostAt,
+  inspect,
+  orElse,
+  placeholder,
+  runAfter,
+  thisHost,
+} from '@lvs/host/findings'
 import { clean, type Phrase, plural, say } from '@lvs/plugin/text'
-import { daemon, elsewhere, fix, inspect, orElse, runAfter } from '#core/action.ts'
-import { unique } from '#core/lists.ts'
-import { hostAt, placeholder, thisHost } from '#core/phrase.ts'
+import { uniq } from 'es-toolkit/array'
 import type { Finding } from '#findings.ts'
-import { isAnsweredTwice } from '#parsers/arp/round.ts'
 import { adviseSplitBrain, checkRealServer, findByMac, showAdverts } from '../../actions.ts'
-import type { ConflictFacts } from '../../facts.ts'
+import { type ConflictFacts, isAnsweredTwice } from '../../facts.ts'
 import {
   aboutRealServers,
   directorAt,
@@ -123,7 +131,7 @@ function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, name
       actions: [fix('Run the check on a director, or on another host without the VIP')],
     })
   }
-  const guesses = unique(others.flatMap(owner => guessDirectors(owner, facts, device)))
+  const guesses = uniq(others.flatMap(owner => guessDirectors(owner, facts, device)))
   const guess = guesses.length === 0 ? '' : `, perhaps ${guesses.slice(0, 3).join(' or ')},`
   // A director stands before the VIPs, and outside of brackets: a long first line loses its brackets, and then its end.
   const hosts = others.map(owner =>

@@ -1,6 +1,6 @@
-import { familyOf } from '#core/address.ts'
-import { missingProgramsFile } from '#core/missing-programs.ts'
-import { noteGap } from '#probe/gaps.ts'
+import { familyOf } from '@lvs/host/addresses'
+import { noteGap } from '@lvs/host/probes'
+import { missingProgramsFile } from '@lvs/host/system'
 import type { VipFacts } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 

@@ -3,13 +3,10 @@
  * Such a VIP need not be routed, because one link can carry several subnets.
  */
 
+import { macsOf, readNeighbours, readRoute } from '@lvs/host/network'
+import { valueIfOk } from '@lvs/host/probes'
+import { openStored, storedFiles } from '@lvs/host/state'
 import { remaining } from '@lvs/plugin'
-import { macsOf } from '#parsers/arp/round.ts'
-import { openStored } from '#probe/files/stored-file.ts'
-import { storedFiles } from '#probe/files/stored-files.ts'
-import { readRoute } from '#probe/host/iproute.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { valueIfOk } from '#probe/outcome.ts'
 import { instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 import { mapVipsInParallel, planRound } from '../../plan.ts'

@@ -1,19 +1,17 @@
-import type { Deadline } from '@lvs/plugin'
-import { elsewhere, fix, inspect } from '#core/action.ts'
-import { familyOf } from '#core/address.ts'
-import { isInSubnet } from '#core/subnet.ts'
+import { familyOf, isInSubnet } from '@lvs/host/addresses'
+import { elsewhere, fix, inspect } from '@lvs/host/findings'
 import {
   findAddressAssignments,
   type Interface,
   isLoopback,
   isRunning,
+  type Route,
+  readInterfaces,
+  readRoute,
   selectRouted,
-} from '#parsers/host/interface.ts'
-import type { Route } from '#parsers/host/route.ts'
-import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
-import { failure, type Outcome, success } from '#probe/outcome.ts'
-import type { Probes } from '#probe/probes.ts'
-import { forFirstReading } from '#probe/share.ts'
+} from '@lvs/host/network'
+import { failure, forFirstReading, type Outcome, type Probes, success } from '@lvs/host/probes'
+import type { Deadline } from '@lvs/plugin'
 import { allVipsOf, type InstanceFacts, instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 

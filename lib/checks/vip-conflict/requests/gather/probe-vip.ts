@@ -1,18 +1,21 @@
 /** Sends the ARP or neighbour discovery requests for a VIP, in one or two rounds. */
 
+import { familyOf, isInSubnet } from '@lvs/host/addresses'
+import {
+  type ArpingRequest,
+  type ArpRound,
+  findNeighbourEntry,
+  macsOf,
+  probeArp,
+  probeArpQuickly,
+  probeNdisc,
+  probeNdiscQuickly,
+  readInterfaces,
+  readNeighbours,
+} from '@lvs/host/network'
+import { type Outcome, pause, success } from '@lvs/host/probes'
+import { singlePing } from '@lvs/host/requests'
 import { remaining } from '@lvs/plugin'
-import { familyOf } from '#core/address.ts'
-import { isInSubnet } from '#core/subnet.ts'
-import type { ArpingRequest } from '#parsers/arp/arping.ts'
-import { type ArpRound, macsOf } from '#parsers/arp/round.ts'
-import { findNeighbourEntry } from '#parsers/host/neighbour.ts'
-import { probeArp, probeNdisc } from '#probe/host/arp.ts'
-import { readInterfaces } from '#probe/host/iproute.ts'
-import { readNeighbours } from '#probe/host/neighbours.ts'
-import { probeArpQuickly, probeNdiscQuickly } from '#probe/host/quick-neighbour-probe.ts'
-import { singlePing } from '#probe/net/single-ping.ts'
-import { type Outcome, success } from '#probe/outcome.ts'
-import { pause } from '#probe/pause.ts'
 import { instanceOf, type VipFacts, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 import { secondsOf, usualCount } from '../../plan.ts'

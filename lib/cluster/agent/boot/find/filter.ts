@@ -1,11 +1,19 @@
 /** Compares the firewall rules that a boot loads with the active ones, to find marks and redirects that a reboot would lose. */
 
-import { familyOf, fix, unique, vipsOf } from '@lvs/checks/core'
-import { follow, followMark, type Packet, type FirewallRule as Rule, type Ruleset } from '@lvs/checks/parsers'
-import { failure, hasNetAdmin, readFirewall } from '@lvs/checks/probe'
-import { joinSavedIptables, parseSavedNft } from '#parsers/boot/saved-rules.ts'
-import type { Boot } from '#probe/boot/boot.ts'
-import type { BootEffect } from '#probe/boot/effect.ts'
+import { familyOf, vipsOf } from '@lvs/host/addresses'
+import { type Boot, type BootEffect, joinSavedIptables, parseSavedNft } from '@lvs/host/boot'
+import { fix } from '@lvs/host/findings'
+import {
+  type FirewallRule,
+  follow,
+  followMark,
+  type Packet,
+  type Ruleset,
+  readFirewall,
+} from '@lvs/host/firewall'
+import { failure } from '@lvs/host/probes'
+import { hasNetAdmin } from '@lvs/host/system'
+import { uniq } from 'es-toolkit/array'
 import type { Roles } from '../roles.ts'
 import {
   type BootNeedResult,
@@ -90,7 +98,7 @@ export function findSavedRule(
   return isCertain ? concludeFromObstacle(undefined, { reason: 'run time', name }, topics) : notFound(topics)
 }
 
-const isUnknown = ({ conditions, actions }: Rule): boolean =>
+const isUnknown = ({ conditions, actions }: FirewallRule): boolean =>
   conditions.some(({ on }) => on === 'unknown') || actions.some(action => action.do === 'unknown')
 
 /** True if no rule sets a mark or redirects a packet in a way that the agent does not understand. */
@@ -141,7 +149,7 @@ export function findMarks(roles: Roles, filters: BootFirewall): BootNeedResult[]
   const marks = virtualServers.flatMap(({ targets }) =>
     targets.flatMap(target => (target.kind === 'fwmark' ? target.fwmark : [])),
   )
-  return unique(marks).map(mark => {
+  return uniq(marks).map(mark => {
     const listMarked = (ruleset: Ruleset): Packet[] =>
       ruleset
         .flatMap(({ rules }) =>

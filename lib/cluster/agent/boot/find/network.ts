@@ -1,18 +1,21 @@
 /** Checks whether a boot restores the VIPs, interfaces, addresses and gateways that the cluster needs from this host. */
 
-import { familyOf, findNamed, inspect, namesOf, unique, vipsOf } from '@lvs/checks/core'
 import { findDirectorFacingLinks, isInNetwork, readLocalRoutes } from '@lvs/checks/facts'
+import { familyOf, vipsOf } from '@lvs/host/addresses'
+import { type Boot, isPreexistingInterface } from '@lvs/host/boot'
+import { findNamed, namesOf } from '@lvs/host/data'
+import { inspect } from '@lvs/host/findings'
+import { listNeededVips, type Model } from '@lvs/host/keepalived-conf'
 import {
   findAddressAssignments,
   type Interface,
   isLoopback,
-  listNeededVips,
   localRouteOf,
-  type Model,
-} from '@lvs/checks/parsers'
-import { readDefaultRoutes, readFouPorts } from '@lvs/checks/probe'
+  readDefaultRoutes,
+  readFouPorts,
+} from '@lvs/host/network'
 import type { Gap } from '@lvs/plugin'
-import { type Boot, isPreexistingInterface } from '#probe/boot/boot.ts'
+import { uniq } from 'es-toolkit/array'
 import { type BootRequirement, maxFacts } from '#wire/boot.ts'
 import { tunnelNames } from '../../own-calls.ts'
 import type { Roles } from '../roles.ts'
@@ -95,8 +98,8 @@ export function listInterfaces(roles: Roles): Interface[] {
 /** Returns the interfaces on which a real server receives packets from the directors. */
 function listFacing({ targets, interfaces, gateways }: Roles): string[] {
   const vips = new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? gateways : (vip ?? []))))
-  const rips: string[] = unique(targets.flatMap(({ rip }) => rip ?? []))
-  return unique([...vips].flatMap(vip => findDirectorFacingLinks(vip, rips, interfaces)))
+  const rips: string[] = uniq(targets.flatMap(({ rip }) => rip ?? []))
+  return uniq([...vips].flatMap(vip => findDirectorFacingLinks(vip, rips, interfaces)))
 }
 
 export function findInterfaces(roles: Roles, boot: Boot): BootNeedResult[] {

@@ -1,7 +1,7 @@
 /** Checks whether the firewall rules that a boot loads treat the packets of the cluster as the active rules do. */
 
-import { unique } from '@lvs/checks/core'
 import type { PacketToTrace } from '@lvs/checks/facts'
+import type { Boot } from '@lvs/host/boot'
 import {
   answersThroughNat,
   findTranslation,
@@ -12,9 +12,10 @@ import {
   outboundHooks,
   type Packet,
   type Ruleset,
-} from '@lvs/checks/parsers'
-import { failure, hasNetAdmin } from '@lvs/checks/probe'
-import type { Boot } from '#probe/boot/boot.ts'
+} from '@lvs/host/firewall'
+import { failure } from '@lvs/host/probes'
+import { hasNetAdmin } from '@lvs/host/system'
+import { uniq } from 'es-toolkit/array'
 import type { Roles } from '../roles.ts'
 import {
   type BootNeedResult,
@@ -177,7 +178,7 @@ async function compareFirewalld(
     .filter(each => !lasting.includes(each))
     .map(each => each.split(' ')[1] ?? '')
     .filter(item => ports.has(item) || !/^\d+\//.test(item))
-  return unique(names).map(name => ({
+  return uniq(names).map(name => ({
     kind: 'filter',
     name: name === 'rule' ? 'a rich rule' : name,
     ...concludeFromObstacle(undefined, { reason: 'run time', name, detail: 'firewalld' }, []),

@@ -1,16 +1,18 @@
 /** Checks whether a boot starts keepalived and the programs behind the service ports. */
 
-import { keepalivedUnit } from '@lvs/checks/core'
-import { findMasterScript, parseContainerName, parseStarter } from '@lvs/checks/parsers'
+import { type Boot, ofKeepalived } from '@lvs/host/boot'
+import { readTextFile } from '@lvs/host/files'
+import type { KeepalivedManager } from '@lvs/host/keepalived'
+import { findMasterScript } from '@lvs/host/keepalived-conf'
+import { runSsWithCgroups } from '@lvs/host/network'
 import {
-  type KeepalivedManager,
+  keepalivedUnit,
   nameSettings,
   namesPort,
+  parseContainerName,
+  parseStarter,
   readSettings,
-  readTextFile,
-  runSsWithCgroups,
-} from '@lvs/checks/probe'
-import { type Boot, ofKeepalived } from '#probe/boot/boot.ts'
+} from '@lvs/host/system'
 import type { BootRequirement } from '#wire/boot.ts'
 import type { OwnKeepalived, Roles } from '../roles.ts'
 import {

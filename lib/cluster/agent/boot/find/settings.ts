@@ -1,18 +1,20 @@
 /** Checks whether a boot restores the sysctls and kernel modules that the cluster needs from this host. */
 
-import { addressesOf, familyOf, uniqueBy } from '@lvs/checks/core'
 import { findDirectorFacingLinks } from '@lvs/checks/facts'
-import { findAddressAssignments } from '@lvs/checks/parsers'
-import { matches, readSockets } from '@lvs/checks/probe'
+import { addressesOf, familyOf } from '@lvs/host/addresses'
 import {
+  type Boot,
+  type BootEffect,
   findAssignment,
+  ofKeepalived,
   readNumbers,
   type SysctlAssignment,
   swapSeparators,
-} from '#parsers/boot/sysctl-files.ts'
-import { type Boot, ofKeepalived } from '#probe/boot/boot.ts'
-import type { BootEffect } from '#probe/boot/effect.ts'
-import { sysctlConf } from '#probe/boot/sysctl.ts'
+  sysctlConf,
+} from '@lvs/host/boot'
+import { uniqueBy } from '@lvs/host/data'
+import { matches } from '@lvs/host/files'
+import { findAddressAssignments, readSockets } from '@lvs/host/network'
 import type { Roles } from '../roles.ts'
 import {
   type BootNeedResult,

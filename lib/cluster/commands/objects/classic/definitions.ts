@@ -5,7 +5,7 @@ import { type CheckCall, type Checks, modeOf, readCall } from '@lvs/objects/plan
 import { icingaCommandName, icingaVariable } from '@lvs/objects/write'
 import { commonOptions } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
-import { parseNrpeConfig } from '#parsers/host/nrpe-config.ts'
+import { parseNrpeConfig } from '#agent/nrpe-config.ts'
 import type { Format } from '../files.ts'
 
 /** An object of Nagios or Icinga 2, or a command of NRPE. A service of several hosts is one definition for each. */

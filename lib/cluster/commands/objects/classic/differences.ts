@@ -4,9 +4,9 @@ import { type State, statementsOf } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
 import { say } from '@lvs/plugin/text'
 import { compareDirectors } from '#collect/configuration.ts'
+import type { DirectorSource } from '#load/file/directors.ts'
+import { listStates } from '#load/file/site-options.ts'
 import type { Finding } from '#rules/findings.ts'
-import type { DirectorSource } from '#site/file/directors.ts'
-import { listStates } from '#site/file/site-options.ts'
 
 /** Lists the differences of the directors that check_keepalived_config --peer would report. */
 export function listDifferences(

@@ -1,7 +1,7 @@
 /** Compares a generated file that the user has edited with the new one: what it lacks, and which keys replace its edits. */
 
 import { basename } from 'node:path'
-import { orderBy, unique } from '@lvs/checks/core'
+import { orderBy } from '@lvs/host/data'
 import {
   type CheckCall,
   type Checks,
@@ -12,6 +12,7 @@ import {
 } from '@lvs/objects/plan'
 import { toSiteKey } from '@lvs/objects/site'
 import { clean, quoteWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Format, GeneratedFile } from '../files.ts'
 import { wasMadeFrom } from '../publish/header.ts'
 import { type Definition, listStrings, readDefinitions, readNrpeDefinitions } from './definitions.ts'
@@ -77,7 +78,7 @@ export function describeEdits(
   const sorted: Difference[] = differences.toSorted(
     orderBy(({ setting, unmonitored }) => (setting ?? unmonitored) === undefined),
   )
-  const texts: string[] = unique(sorted.flatMap(({ text }) => text ?? []))
+  const texts: string[] = uniq(sorted.flatMap(({ text }) => text ?? []))
   const settings: string[] = renderSettings(differences.flatMap(({ setting }) => (setting ? [setting] : [])))
   const lines: string[] = [
     `${clean(file.path)} was changed by hand, and is kept.${texts.length > 0 ? ' It differs from the new file:' : ''}`,
@@ -96,7 +97,7 @@ export function describeEdits(
         ]),
   ]
   return {
-    unmonitored: unique(differences.flatMap(({ unmonitored }) => unmonitored ?? [])).map(clean),
+    unmonitored: uniq(differences.flatMap(({ unmonitored }) => unmonitored ?? [])).map(clean),
     lines,
   }
 }

@@ -1,6 +1,6 @@
 /** The plan of `--classic`: the six checks, and the service of the cluster tool that compares the directors. */
 
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
 import {
   type CheckCall,
   type Checks,
@@ -18,11 +18,11 @@ import {
 } from '@lvs/objects/plan'
 import { emptySite, type Site } from '@lvs/objects/site'
 import { quoteWords } from '@lvs/plugin/text'
-import type { DirectorSource } from '#site/file/directors.ts'
-import { agentCommands } from '#site/options/agent-commands.ts'
-import { type GeneratedFingerprint, writeGenerated } from '#site/options/generated-option.ts'
-import { makeClusterPlan } from '#site/plan/make-cluster-plan.ts'
-import { describeCluster } from '#site/plan/plan-layout.ts'
+import type { DirectorSource } from '#load/file/directors.ts'
+import { agentCommands } from '#load/options/agent-commands.ts'
+import { type GeneratedFingerprint, writeGenerated } from '#load/options/generated-option.ts'
+import { makeClusterPlan } from '#load/plan/make-cluster-plan.ts'
+import { describeCluster } from '#load/plan/plan-layout.ts'
 import { validateCalls, validatePlan } from '../validate-plan.ts'
 import { secondsOf } from '../write/agent-commands.ts'
 

@@ -1,8 +1,9 @@
 /** Writes the first site file of the six checks: the names, examples, and the questions that only the user can answer. */
 
-import { keysOf, unique } from '@lvs/checks/core'
+import { keysOf } from '@lvs/host/data'
 import { type Advice, flow, type PlanHost, type SixChecksPlan } from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
+import { uniq } from 'es-toolkit/array'
 
 /** The maximum number of examples that name hosts, in each section. */
 const maxExamples: number = 20
@@ -159,7 +160,7 @@ export function renderSettings(settings: readonly Setting[]): string[] {
       parent = parent[key] as typeof tree
     }
     const key: string = path.at(-1) ?? ''
-    parent[key] = Array.isArray(value) ? unique([parent[key] ?? [], value].flat()) : value
+    parent[key] = Array.isArray(value) ? uniq([parent[key] ?? [], value].flat()) : value
   }
   return Object.entries(tree).flatMap(([key, value]) =>
     ['hosts', 'services', 'real-servers', 'vips'].includes(key)

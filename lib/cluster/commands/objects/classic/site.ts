@@ -1,16 +1,18 @@
-import { type DistributionFamily, fix, hasNamed, namesOf, parseAddress, parseHost } from '@lvs/checks/core'
-import type { NamedDirector } from '@lvs/objects/plan'
+import { parseAddress, parseHost } from '@lvs/host/addresses'
+import { hasNamed, namesOf } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
+import type { DistributionFamily } from '@lvs/host/system'
 import {
   type ConfiguredService,
   listPathParts,
   listVips,
   listVirtualServices,
+  type NamedDirector,
   nameDirectors,
 } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { UserError } from '@lvs/objects/site'
+import { type Site, UserError } from '@lvs/objects/site'
 import { allowedHosts } from '@lvs/objects/write'
-import type { DirectorSource } from '#site/file/directors.ts'
+import type { DirectorSource } from '#load/file/directors.ts'
 import type { ObjectsOptions } from '../options.ts'
 
 interface Cluster {

@@ -1,11 +1,14 @@
 /** Writes the steps from the files of `objects --classic` to working checks. */
 
 import { basename, dirname, join } from 'node:path'
-import { type DistributionProfile, familyOf, install, systems, unique } from '@lvs/checks/core'
+import { familyOf } from '@lvs/host/addresses'
+import { type DistributionProfile, install, systems } from '@lvs/host/system'
 import { type Plan, type PlanHost, systemOf } from '@lvs/objects/plan'
-import { type Site, siteDirectory } from '@lvs/objects/site'
+import type { Site } from '@lvs/objects/site'
 import { prefixOf } from '@lvs/objects/write'
 import { joinWords, quoteWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
+import { siteDirectory } from '#load/file/site-directory.ts'
 import { secretsExtension } from '../files.ts'
 import type { Publication, PublishReport } from '../publish/publication.ts'
 import type { SecretsFile } from '../secrets.ts'
@@ -130,11 +133,11 @@ function describeAgentStep(
 
 /** Removes the copies in the home directory too, because a later step would install them again. */
 function renderRemoval(names: readonly string[], directory: string): string {
-  return `sudo rm -f ${quoteWords(unique(names).flatMap(name => [name, join(directory, name)]))}`
+  return `sudo rm -f ${quoteWords(uniq(names).flatMap(name => [name, join(directory, name)]))}`
 }
 
 function describeRemovalStep(hosts: readonly string[], obsolete: readonly string[], site: Site): Step {
-  const used = unique(hosts.map(host => systems[systemOf(host, site) ?? 'debian'].nrpe))
+  const used = uniq(hosts.map(host => systems[systemOf(host, site) ?? 'debian'].nrpe))
   return [
     `On ${joinWords(hosts, 20)}, remove the checks, unless the host is gone:`,
     ...used.map(

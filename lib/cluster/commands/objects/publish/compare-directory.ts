@@ -2,9 +2,10 @@
 
 import { type BigIntStats, type Dirent, existsSync, lstatSync, readdirSync } from 'node:fs'
 import { dirname, extname, join, relative } from 'node:path'
-import { fix, unique } from '@lvs/checks/core'
-import { readFile } from '@lvs/checks/probe'
+import { readFile } from '@lvs/host/files'
+import { fix } from '@lvs/host/findings'
 import { quotePath, UserError } from '@lvs/objects/site'
+import { uniq } from 'es-toolkit/array'
 import { type Format, formats, type GeneratedFile, secretsExtension } from '../files.ts'
 import { isMadeFor, ownerOf, readHeader, withHeader } from './header.ts'
 import { inDirectoryOf } from './in-directory.ts'
@@ -170,7 +171,7 @@ function findObsolete(
   const shared: OutputDestination[] = []
   let hasOtherCluster: boolean = false
   const made = new Set(files.map(({ path }) => join(directory, path)))
-  const ownFormats: Format[] = unique([format, ...files.flatMap(file => file.format ?? [])])
+  const ownFormats: Format[] = uniq([format, ...files.flatMap(file => file.format ?? [])])
   for (const path of listFiles(directory)) {
     const fitting: string[] = ownFormats.filter(format =>
       [formats[format].extension, secretsExtension].includes(extname(path)),

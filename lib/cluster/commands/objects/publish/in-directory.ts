@@ -1,8 +1,9 @@
 import { closeSync, constants, openSync, readlinkSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
-import { fix } from '@lvs/checks/core'
-import { quotePath, refuseAfter, UserError } from '@lvs/objects/site'
+import { fix } from '@lvs/host/findings'
+import { quotePath, UserError } from '@lvs/objects/site'
 import { codeOf } from '@lvs/plugin/text'
+import { refuseAfter } from '#load/user-error.ts'
 
 /**
  * Runs a step on a file through the descriptor of its directory. Root may write in a directory of another user: if that user

@@ -1,4 +1,4 @@
-import type { Hint } from '@lvs/checks/core'
+import type { Hint } from '@lvs/host/findings'
 import type { UserError } from '@lvs/objects/site'
 import type { Format, GeneratedFile } from '../files.ts'
 

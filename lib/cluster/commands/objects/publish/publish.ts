@@ -16,11 +16,12 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, relative } from 'node:path'
-import { fix } from '@lvs/checks/core'
-import { quotePath, refuseAfter, UserError } from '@lvs/objects/site'
+import { fix } from '@lvs/host/findings'
+import { quotePath, UserError } from '@lvs/objects/site'
 import type { Deadline } from '@lvs/plugin'
 import { codeOf, quoteWord, quoteWords } from '@lvs/plugin/text'
-import { runsAsRoot } from '#core/user.ts'
+import { refuseAfter } from '#load/user-error.ts'
+import { runsAsRoot } from '../../user.ts'
 import {
   compareOutputDirectory,
   type DirectoryComparison,

@@ -1,7 +1,7 @@
 import { chmodSync, chownSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { runsAsRoot } from '#core/user.ts'
+import { runsAsRoot } from '../../user.ts'
 import { keyOf } from './lock.ts'
 
 /**

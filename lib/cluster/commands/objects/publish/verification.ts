@@ -1,5 +1,5 @@
-import { fix } from '@lvs/checks/core'
-import { type CommandResult, findProgram, runCommand } from '@lvs/checks/probe'
+import { fix } from '@lvs/host/findings'
+import { type CommandResult, findProgram, runCommand } from '@lvs/host/probes'
 import { UserError } from '@lvs/objects/site'
 import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWords, shorten } from '@lvs/plugin/text'

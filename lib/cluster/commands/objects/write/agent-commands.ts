@@ -9,8 +9,8 @@ import {
   bootWords,
   describeWords,
   readinessWords,
-} from '#site/options/agent-commands.ts'
-import type { ClusterHost, ClusterPlan, ClusterService } from '#site/plan/cluster-plan.ts'
+} from '#load/options/agent-commands.ts'
+import type { ClusterHost, ClusterPlan, ClusterService } from '#load/plan/cluster-plan.ts'
 
 /** The file of each host's agent, by host. */
 export function renderAgentFiles(plan: ClusterPlan, site: Site, checks: Checks): Map<string, string> {

@@ -3,12 +3,12 @@
  * A question (clients or redundancy) is a group of such services.
  */
 
-import { namesOf } from '@lvs/checks/core'
-import { listAgentHosts } from '@lvs/objects/plan'
+import { namesOf } from '@lvs/host/data'
 import type { Site } from '@lvs/objects/site'
 import { assign, literal, object } from '@lvs/objects/write'
-import type { ClusterPlan, ClusterService, PlanAlarmServices, PlanReminder } from '#site/plan/cluster-plan.ts'
+import type { ClusterPlan, ClusterService, PlanAlarmServices, PlanReminder } from '#load/plan/cluster-plan.ts'
 import { memoryLabel, receiptLabel } from '#wire/alarm-state.ts'
+import { listAgentHosts } from '../agents.ts'
 
 /** Renders the variable for `--previous`. Icinga computes it before each check. */
 export function renderPrevious({ services }: PlanAlarmServices): string[] {

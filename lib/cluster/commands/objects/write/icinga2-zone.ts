@@ -5,7 +5,7 @@
 
 import type { Site } from '@lvs/objects/site'
 import { literal } from '@lvs/objects/write'
-import type { ClusterService } from '#site/plan/cluster-plan.ts'
+import type { ClusterService } from '#load/plan/cluster-plan.ts'
 import { memoryLabel } from '#wire/alarm-state.ts'
 import { handoverLabel } from '#wire/handover.ts'
 

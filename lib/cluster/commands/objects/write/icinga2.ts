@@ -1,7 +1,6 @@
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
 import { type CheckCall, type Checks, checkOf } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { narrowToHost } from '@lvs/objects/site'
+import { narrowToHost, type Site } from '@lvs/objects/site'
 import {
   assign,
   icingaString,
@@ -18,9 +17,9 @@ import {
   suppressingDependencyLines,
 } from '@lvs/objects/write'
 import { renderLine } from '@lvs/plugin/runner'
+import { type Sharing, writeSharing } from '#load/options/sharing.ts'
+import type { ClusterPlan, ClusterService, PlanAlarmServices } from '#load/plan/cluster-plan.ts'
 import { noFurtherAlarm } from '#report/notifications/numbered.ts'
-import { type Sharing, writeSharing } from '#site/options/sharing.ts'
-import type { ClusterPlan, ClusterService, PlanAlarmServices } from '#site/plan/cluster-plan.ts'
 import { mainServiceVariable } from './icinga2-commands.ts'
 import {
   hasOwnNotifications,

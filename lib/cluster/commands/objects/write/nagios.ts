@@ -1,6 +1,5 @@
-import { type Checks, checkOf, listAgentHosts } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { narrowToHost } from '@lvs/objects/site'
+import { type Checks, checkOf } from '@lvs/objects/plan'
+import { narrowToHost, type Site } from '@lvs/objects/site'
 import {
   type Directives,
   define,
@@ -15,9 +14,10 @@ import {
   renderNagiosTemplates,
 } from '@lvs/objects/write'
 import { renderLine } from '@lvs/plugin/runner'
+import { writeSharing } from '#load/options/sharing.ts'
+import type { ClusterPlan, ClusterService, PlanAlarmServices, PlanReminder } from '#load/plan/cluster-plan.ts'
 import { noFurtherAlarm } from '#report/notifications/numbered.ts'
-import { writeSharing } from '#site/options/sharing.ts'
-import type { ClusterPlan, ClusterService, PlanAlarmServices, PlanReminder } from '#site/plan/cluster-plan.ts'
+import { listAgentHosts } from '../agents.ts'
 import { chooseCalls } from './relay.ts'
 
 /** The command for NRPE agents, beside those of the checks. */

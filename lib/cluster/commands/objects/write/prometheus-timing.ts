@@ -1,7 +1,6 @@
-import type { Site } from '@lvs/objects/site'
-import { UserError } from '@lvs/objects/site'
+import { type Site, UserError } from '@lvs/objects/site'
 import { parseOptions } from '@lvs/plugin/runner'
-import { clusterOptions } from '#site/options/options.ts'
+import { clusterOptions } from '#load/options/options.ts'
 
 /** The times that the timer, the alerts and the dashboard must agree on, in seconds. */
 export interface MetricsTiming {

@@ -1,11 +1,11 @@
 import { join, resolve } from 'node:path'
 import { type CheckCall, writeOptions } from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
-import { siteDirectory } from '@lvs/objects/site'
 import { quote, quoteWord, quoteWords } from '@lvs/plugin/text'
 import { stringify } from 'yaml'
+import { siteDirectory } from '#load/file/site-directory.ts'
+import { statusOptions } from '#load/options/options.ts'
 import { savedDays } from '#model/certificates.ts'
-import { statusOptions } from '#site/options/options.ts'
 import { type GeneratedFile, usualTextfileDirectory } from '../files.ts'
 import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-timing.ts'
 

@@ -1,9 +1,8 @@
-import { formatEndpoint } from '@lvs/checks/core'
+import { formatEndpoint } from '@lvs/host/addresses'
 import { type CheckCall, type Checks, writeCall } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { findOwnPort, findSshPort } from '@lvs/objects/site'
+import { findOwnPort, findSshPort, type Site } from '@lvs/objects/site'
 import { quoteWords } from '@lvs/plugin/text'
-import type { ClusterPlan, ClusterService } from '#site/plan/cluster-plan.ts'
+import type { ClusterPlan, ClusterService } from '#load/plan/cluster-plan.ts'
 
 /** Returns a function that finds the call of a service on the monitoring host. It returns undefined if check_nrpe makes the call. */
 export function chooseCalls(

@@ -1,16 +1,16 @@
-import { fix, hasNamed } from '@lvs/checks/core'
 import type { Check } from '@lvs/checks/runtime'
+import { hasNamed } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
 import type { Checks } from '@lvs/objects/plan'
-import { listAgentUsers } from '@lvs/objects/plan'
-import type { Site } from '@lvs/objects/site'
-import { UserError } from '@lvs/objects/site'
+import { type Site, UserError } from '@lvs/objects/site'
 import {
   addMailContacts,
   ownCommandName,
   renderIcingaContacts,
   renderNagiosCommands,
 } from '@lvs/objects/write'
-import type { ClusterPlan, ClusterService } from '#site/plan/cluster-plan.ts'
+import type { ClusterPlan, ClusterService } from '#load/plan/cluster-plan.ts'
+import { listAgentUsers } from '../agents.ts'
 import type { Format, GeneratedFile, MetricsFormat } from '../files.ts'
 import { renderAgentFiles } from './agent-commands.ts'
 import { renderIcinga2, renderZone } from './icinga2.ts'

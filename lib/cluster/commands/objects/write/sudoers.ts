@@ -1,15 +1,12 @@
+import { type Check, type FactSource, factSources, type SourceId } from '@lvs/checks/runtime'
 import {
-  type FactSource,
-  factSources,
   formatForDistribution,
   listSystems,
-  type SourceId,
   sudoersRule,
   sudoersUser,
   sudoersWord,
   withTimeout,
-} from '@lvs/checks/core'
-import type { Check } from '@lvs/checks/runtime'
+} from '@lvs/host/system'
 
 /** Matches the lines that name the interface or the address of an example. */
 const example = / (?:eth0|192\.0\.2\.\d+|2001\\:db8)/

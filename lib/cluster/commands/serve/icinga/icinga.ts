@@ -19,26 +19,20 @@ import type { IncomingMessage, RequestListener } from 'node:http'
 import { createServer } from 'node:https'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { fix } from '@lvs/checks/core'
-import {
-  BoundedBytes,
-  type Failure,
-  failure,
-  type Outcome,
-  readFile,
-  runCommand,
-  success,
-} from '@lvs/checks/probe'
+import { readFile } from '@lvs/host/files'
+import { fix } from '@lvs/host/findings'
+import { type Failure, failure, type Outcome, runCommand, success } from '@lvs/host/probes'
+import { BoundedBytes } from '@lvs/host/requests'
 import { state } from '@lvs/plugin'
 import { AbortableSignal, type Result, startDeadline } from '@lvs/plugin/runner'
 import { codeOf, count, quote } from '@lvs/plugin/text'
-import { reportUnknown } from '#core/command.ts'
-import { formatIcingaAnswer, parseIcingaArguments } from '#parsers/monitoring/icinga-request.ts'
+import { reportUnknown } from '#load/options/command.ts'
 import type { Log } from '../log.ts'
 import { certificateName, icingaUser, offerDirectory, type ServeOptions } from '../options.ts'
 import { type CheckReceiver, shutdownGraceMs } from '../receiver.ts'
 import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath } from '../self.ts'
+import { formatIcingaAnswer, parseIcingaArguments } from './request.ts'
 
 const day = 86_400_000
 

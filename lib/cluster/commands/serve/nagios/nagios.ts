@@ -10,17 +10,19 @@ import { Socket } from 'node:net'
 import { constants } from 'node:os'
 import { basename, join } from 'node:path'
 import { setImmediate as afterReading, setTimeout as sleep } from 'node:timers/promises'
-import { sumOf } from '@lvs/checks/core'
-import { BoundedBytes, FileChangeTracker, killGroup, startGuarded, statOf } from '@lvs/checks/probe'
+import { FileChangeTracker, statOf } from '@lvs/host/files'
+import { killGroup, startGuarded } from '@lvs/host/probes'
+import { BoundedBytes } from '@lvs/host/requests'
 import { type Signal, state } from '@lvs/plugin'
 import { codeOf, count, quote } from '@lvs/plugin/text'
-import { type Job, type JobResult, parseEnvironment } from '#parsers/monitoring/nagios-job.ts'
-import { parsePlainCall } from '#parsers/monitoring/plain-call.ts'
+import { sumBy } from 'es-toolkit/math'
 import { CommandLineCache } from '../command-line-cache.ts'
 import type { Log } from '../log.ts'
+import { parsePlainCall } from '../plain-call.ts'
 import { type CheckReceiver, shutdownGraceMs } from '../receiver.ts'
 import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath, selfCommand } from '../self.ts'
+import { type Job, type JobResult, parseEnvironment } from './job.ts'
 import { OpenJobs } from './open-jobs.ts'
 import { confirmMs, endForgottenPause, pauseNagios } from './pause.ts'
 import { busyNagiosTimeoutMs, connectToNagios, findQuerySocket, queryNagios } from './query-socket.ts'
@@ -163,7 +165,7 @@ export async function inheritJobs(
   log: Log,
 ): Promise<void> {
   const journals = Array.from({ length: Number(pairs) }, (_, at) => new OpenJobs(4 + 2 * at))
-  const begun = sumOf(journals, ({ open }) => open.size)
+  const begun = sumBy(journals, ({ open }) => open.size)
   if (begun > 0) log.event(`lvs-checks serve has died: finishing ${count(begun, 'check')} that it had begun`)
   const { run } = new Jobs(runner, log)
   const links = journals.map(
@@ -206,7 +208,7 @@ async function disconnectFromNagios(
     await close()
     break
   }
-  const lost = sumOf(links, link => link.crossed)
+  const lost = sumBy(links, link => link.crossed)
   if (lost > 0)
     log.event(
       `Nagios has sent ${count(lost, 'check')} just as we left, and waits eleven minutes for the result`,

@@ -1,5 +1,5 @@
 import { closeSync, fstatSync, ftruncateSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs'
-import { messageEnd, parseJob } from '#parsers/monitoring/nagios-job.ts'
+import { messageEnd, parseJob } from './job.ts'
 
 const compactBytes = 256_000
 

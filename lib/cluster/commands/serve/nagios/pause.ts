@@ -6,10 +6,10 @@
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type LoadControl, parseLoadControl, pausedLoad } from '#parsers/monitoring/load-control.ts'
 import type { Log } from '../log.ts'
 import { shutdownGraceMs } from '../receiver.ts'
 import { runAfterDeath, selfCommand } from '../self.ts'
+import { type LoadControl, parseLoadControl, pausedLoad } from './load-control.ts'
 import { busyNagiosTimeoutMs, nagiosQueryTimeoutMs, queryNagios } from './query-socket.ts'
 
 /** Nagios must confirm all pauses of one disconnect within this time. */

@@ -4,8 +4,8 @@ import { connect, type Socket } from 'node:net'
 import { dirname, resolve } from 'node:path'
 import { addAbortSignal } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { listSystems } from '@lvs/checks/core'
-import { readFile } from '@lvs/checks/probe'
+import { readFile } from '@lvs/host/files'
+import { listSystems } from '@lvs/host/system'
 import { codeOf } from '@lvs/plugin/text'
 
 /**

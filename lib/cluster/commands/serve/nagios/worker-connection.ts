@@ -2,13 +2,7 @@ import type { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { exitCodes, type Signal } from '@lvs/plugin'
 import { AbortableSignal, renderLine } from '@lvs/plugin/runner'
-import {
-  formatAnswer,
-  type Job,
-  type JobResult,
-  messageEnd,
-  parseJob,
-} from '#parsers/monitoring/nagios-job.ts'
+import { formatAnswer, type Job, type JobResult, messageEnd, parseJob } from './job.ts'
 import type { OpenJobs } from './open-jobs.ts'
 
 /** Runs a job. Never throws. */

@@ -1,4 +1,4 @@
-import { type Probes, success } from '@lvs/checks/probe'
+import { type Probes, success } from '@lvs/host/probes'
 import type { Signal } from '@lvs/plugin'
 
 /** Environment variables that the monitoring system sets for one check. */

@@ -7,7 +7,7 @@
 /** The functions that the launcher runs for its parent. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { type CommandOutcome, runChild } from '@lvs/checks/probe'
+import { type CommandOutcome, runChild } from '@lvs/host/probes'
 import { type Deadline, remaining, type Signal } from '@lvs/plugin'
 import type { Log } from '../log.ts'
 import { type Channel, openChannel } from './channel.ts'

@@ -1,6 +1,7 @@
-import { fix } from '@lvs/checks/core'
-import { failure, matchWithin, type Probes, Semaphore } from '@lvs/checks/probe'
-import { type Call, realProbes } from '@lvs/checks/runtime'
+import type { Call } from '@lvs/checks/runtime'
+import { fix } from '@lvs/host/findings'
+import { failure, type Probes, realProbes, Semaphore } from '@lvs/host/probes'
+import { matchWithin } from '@lvs/host/requests'
 import type { Signal } from '@lvs/plugin'
 import {
   AbortableSignal,
@@ -17,7 +18,7 @@ import {
 } from '@lvs/plugin/runner'
 import { codeOf } from '@lvs/plugin/text'
 import type { CheckLoaders } from '#agent/run-check.ts'
-import { unknownCheck } from '#core/command.ts'
+import { unknownCheck } from '#load/options/command.ts'
 import { CommandLineCache } from '../command-line-cache.ts'
 import type { Log } from '../log.ts'
 import { type CheckRequest, withVariables } from './check-request.ts'

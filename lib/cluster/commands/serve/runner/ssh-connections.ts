@@ -8,9 +8,8 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync, readdirSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { outputLimits } from '@lvs/checks/core'
+import { outputLimits } from '@lvs/host/data'
 import {
-  BoundedBytes,
   type CommandOutcome,
   environment,
   explainSystemError,
@@ -19,10 +18,11 @@ import {
   locateProgram,
   runCommand,
   success,
-} from '@lvs/checks/probe'
+} from '@lvs/host/probes'
+import { BoundedBytes } from '@lvs/host/requests'
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { AbortableSignal, startDeadline } from '@lvs/plugin/runner'
-import { stayWord } from '#core/ssh-call.ts'
+import { stayWord } from '#wire/ssh-call.ts'
 import type { Log } from '../log.ts'
 
 /** One persistent ssh connection. */

@@ -1,8 +1,8 @@
 /** The code of a worker thread of `lvs-checks serve`, and the functions that it and the main thread call on each other. */
 
 import { parentPort } from 'node:worker_threads'
-import type { CommandOutcome, PingRequest, Probes } from '@lvs/checks/probe'
-import { realProbes } from '@lvs/checks/runtime'
+import { type CommandOutcome, type Probes, realProbes } from '@lvs/host/probes'
+import type { PingRequest } from '@lvs/host/requests'
 import type { Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
 import type { CheckLoaders } from '#agent/run-check.ts'

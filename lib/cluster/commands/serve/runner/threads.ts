@@ -1,5 +1,5 @@
 import type { Worker, WorkerOptions } from 'node:worker_threads'
-import { Semaphore } from '@lvs/checks/probe'
+import { Semaphore } from '@lvs/host/probes'
 import { type Channel, openChannel } from './channel.ts'
 import type { MainThreadFunctions, WorkerThreadFunctions } from './thread.ts'
 

@@ -1,13 +1,8 @@
-import type { ConfigFiles } from '@lvs/checks/parsers'
-import {
-  FileChangeTracker,
-  type Outcome,
-  type Probes,
-  success,
-  type Watched,
-  watchConfig,
-} from '@lvs/checks/probe'
-import { sharedRoutes } from '#probe/share-routes.ts'
+import { FileChangeTracker } from '@lvs/host/files'
+import type { ConfigFiles } from '@lvs/host/keepalived-conf'
+import { type Outcome, type Probes, success } from '@lvs/host/probes'
+import { sharedRoutes } from '#collect/share-routes.ts'
+import { type Watched, watchConfig } from './watch-config.ts'
 
 /** The maximum total size of the cached files, in bytes. The model of a configuration needs about 30 times more. */
 const keptBytes = 2_000_000

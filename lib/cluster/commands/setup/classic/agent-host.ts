@@ -1,7 +1,8 @@
 /** Reads NRPE and the record of the setup on a director or real server. It changes nothing, and needs none of our programs there. */
 
-import { type DistributionFamily, type Hint, listSystems, systems } from '@lvs/checks/core'
-import type { CommandResult } from '@lvs/checks/probe'
+import type { Hint } from '@lvs/host/findings'
+import type { CommandResult } from '@lvs/host/probes'
+import { type DistributionFamily, listSystems, systems } from '@lvs/host/system'
 import { setupUser } from '@lvs/objects/site'
 import { quoteWord } from '@lvs/plugin/text'
 import { chooseNrpeUser, type NrpeLine, nrpeMainFile, readNrpeLines } from '#agent/nrpe-lines.ts'

@@ -2,9 +2,11 @@
 
 import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
-import { type DistributionFamily, fix, systems, unique } from '@lvs/checks/core'
+import { fix } from '@lvs/host/findings'
+import { type DistributionFamily, systems } from '@lvs/host/system'
 import { UserError } from '@lvs/objects/site'
 import { quoteWord, quoteWords, splitWords } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { findCluster, type NrpeLine, nrpeMainFile, parseNrpeLines, splitNrpeFile } from '#agent/nrpe-lines.ts'
 import { listOurAddresses, planAllowedHosts } from '../../permissions/allowed-hosts.ts'
 import { classicRecord } from '../../ssh/host-start.ts'
@@ -37,7 +39,7 @@ export function findPlace(host: NrpeHost, cluster: string, others: readonly stri
   const old: string[] = listOurFiles(host, cluster, others)
   const isRead = (path: string): boolean => host.lines.some(line => line.path === path)
   const current: string | undefined = old.find(isRead)
-  if (current !== undefined) return { old: unique([current, ...old]), path: current, needsInclude: false }
+  if (current !== undefined) return { old: uniq([current, ...old]), path: current, needsInclude: false }
   const { folder } = systems[host.family].nrpe
   const included: string[] = host.hasNrpe
     ? parseNrpeLines(host.lines).folders.map(each => join(each, '.'))
@@ -118,7 +120,7 @@ export function renderConfiguration(
     // This comes last, because it changes the line numbers.
     ...(needsInclude ? include : []),
   ]
-  const touched: string[] = unique([recordFile, path, ...old, nrpeMainFile, addition?.path ?? path])
+  const touched: string[] = uniq([recordFile, path, ...old, nrpeMainFile, addition?.path ?? path])
   const { unit } = systems[host.family].nrpe
   return `${writeFunction}
 install -d -m 700 $record ${classicRecord}
@@ -166,7 +168,7 @@ fi`
 /** Returns the commands that remove each address that the setup has added to allowed_hosts, unless one of these lines needs it. */
 export function listReleases(host: NrpeHost, lines: readonly NrpeLine[]): string[] {
   const needed: string[] = listOurAddresses(lines)
-  return unique(listRecorded(host, 'allowed')).flatMap(entry => {
+  return uniq(listRecorded(host, 'allowed')).flatMap(entry => {
     const [, address = '', path = ''] = /^(\S+) (.*)/.exec(entry) ?? []
     if (needed.includes(address)) return []
     const line: NrpeLine | undefined = host.lines.findLast(

@@ -1,6 +1,6 @@
 /** Applies and removes what `lvs-checks permissions --no-door` prints for the user of NRPE. */
 
-import { listSystems, locateSudoRules, sudoRulesDirectory } from '@lvs/checks/core'
+import { listSystems, locateSudoRules, sudoRulesDirectory } from '@lvs/host/system'
 import { quoteWord, quoteWords, splitWords } from '@lvs/plugin/text'
 import { endOfRules } from '../../permissions/sudo-rules.ts'
 import { grantFunctions } from '../../ssh/host-steps.ts'

@@ -1,6 +1,6 @@
 /** Renders the script that removes what the classic setup has added to a director or real server. */
 
-import { systems } from '@lvs/checks/core'
+import { systems } from '@lvs/host/system'
 import { quoteWord } from '@lvs/plugin/text'
 import { type NrpeLine, nrpeMainFile } from '#agent/nrpe-lines.ts'
 import { classicRecord } from '../../ssh/host-start.ts'

@@ -1,6 +1,7 @@
 /** Surveys, sets up and removes NRPE and the permissions of the six checks on a director or real server. */
 
-import { type DistributionFamily, fix, inspect, systems } from '@lvs/checks/core'
+import { fix, inspect } from '@lvs/host/findings'
+import { type DistributionFamily, systems } from '@lvs/host/system'
 import { UserError } from '@lvs/objects/site'
 import { joinWords } from '@lvs/plugin/text'
 import { type NrpeLine, nrpeMainFile } from '#agent/nrpe-lines.ts'

@@ -1,7 +1,7 @@
 /** What one run of `setup --classic` knows about its hosts, and the files that follow from that. */
 
 import { basename } from 'node:path'
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
 import { type Checks, nameDirectors, type SixChecksPlan } from '@lvs/objects/plan'
 import type { Site } from '@lvs/objects/site'
 import { startDeadline } from '@lvs/plugin/runner'

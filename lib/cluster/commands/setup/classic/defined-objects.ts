@@ -2,7 +2,7 @@
 
 import { chownSync, mkdtempDisposableSync, statSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
-import { fix } from '@lvs/checks/core'
+import { fix } from '@lvs/host/findings'
 import { UserError } from '@lvs/objects/site'
 import type { Deadline } from '@lvs/plugin'
 import type { GeneratedFile } from '../../objects/files.ts'

@@ -1,14 +1,16 @@
 /** Finds the hosts of a cluster for `setup --classic`, and gives them the names that the monitoring system has for them. */
 
-import { addressesOf, orderBy, parseAddress, unique } from '@lvs/checks/core'
+import { addressesOf, parseAddress } from '@lvs/host/addresses'
+import { orderBy } from '@lvs/host/data'
 import { listRealServers, listVips, listVirtualServices, nameDirectors } from '@lvs/objects/plan'
 import { emptySite, type Site, type SiteDirector, UserError } from '@lvs/objects/site'
+import { uniq } from 'es-toolkit/array'
 import type { Context } from '#agent/run-check.ts'
 import { listOrigins } from '#collect/origins.ts'
 import { Survey } from '#collect/survey.ts'
+import { type DirectorSource, undescribed } from '#load/file/directors.ts'
+import { defaultClusterOptions } from '#load/options/options.ts'
 import { describeOrigins } from '#report/sentences/gaps.ts'
-import { type DirectorSource, undescribed } from '#site/file/directors.ts'
-import { defaultClusterOptions } from '#site/options/options.ts'
 import { findOwnAddresses, identifyDirectors } from '../../init/directors.ts'
 import { findHostNames, nameRealServers } from '../../init/real-servers.ts'
 import { findDirector, type NamedDirector } from '../directors.ts'
@@ -100,7 +102,7 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
     const hosts: ClassicHost[] = [
       ...named.map(({ name, addresses }, at) => {
         const { machine, aliases } = logins[at] as NamedDirector
-        const all: string[] = unique([...aliases, ...addresses])
+        const all: string[] = uniq([...aliases, ...addresses])
         return { name, title: machine.name, machine, addresses: all, isDirector: true }
       }),
       ...servers,
@@ -118,8 +120,8 @@ export function discoverCluster(session: SetupSession, input: DiscoveryInput): P
         ...written,
         ...names,
         directors: sources.map(source => source.given),
-        'existing-hosts': unique([...written['existing-hosts'], ...existing.map(({ name }) => name)]),
-        monitoring: unique([...written.monitoring, ...(await findOwnAddresses(targets, context.deadline))]),
+        'existing-hosts': uniq([...written['existing-hosts'], ...existing.map(({ name }) => name)]),
+        monitoring: uniq([...written.monitoring, ...(await findOwnAddresses(targets, context.deadline))]),
       },
       sources,
       hosts,

@@ -1,10 +1,10 @@
 /** The steps of `setup --classic` on the directors and real servers. */
 
-import { toUserError, type UserError } from '@lvs/objects/site'
+import type { UserError } from '@lvs/objects/site'
 import { quoteWord } from '@lvs/plugin/text'
+import { toUserError } from '#load/user-error.ts'
 import { withHeader } from '../../objects/publish/header.ts'
-import type { NamedDirector } from '../directors.ts'
-import { findDirector } from '../directors.ts'
+import { findDirector, type NamedDirector } from '../directors.ts'
 import { choosePackage, installPackage, type PackageFile, readFacts } from '../package.ts'
 import { listServers } from '../real-servers.ts'
 import { locateRecords, type RecordedAgent } from '../record.ts'

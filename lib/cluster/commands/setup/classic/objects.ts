@@ -2,8 +2,10 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import { fix, namesOf, systems } from '@lvs/checks/core'
-import { findFamily } from '@lvs/checks/probe'
+import { namesOf } from '@lvs/host/data'
+import { fix } from '@lvs/host/findings'
+import { findFamily } from '@lvs/host/probes'
+import { systems } from '@lvs/host/system'
 import { agentServices, type PlanService } from '@lvs/objects/plan'
 import { UserError } from '@lvs/objects/site'
 import { joinWords, quoteWords } from '@lvs/plugin/text'

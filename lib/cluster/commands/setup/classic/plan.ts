@@ -1,10 +1,11 @@
 /** Builds the steps of `lvs-checks setup --classic`. The first run and each later one are the same. */
 
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
 import { nameDirectors } from '@lvs/objects/plan'
-import { emptySite, toUserError, type UserError } from '@lvs/objects/site'
+import { emptySite, type UserError } from '@lvs/objects/site'
 import { startDeadline } from '@lvs/plugin/runner'
 import { joinWords, quoteWords } from '@lvs/plugin/text'
+import { toUserError } from '#load/user-error.ts'
 import { renderAdvice } from '../../objects/advice.ts'
 import { listDifferences } from '../../objects/classic/differences.ts'
 import { renderClassicSite } from '../../objects/classic/site-file.ts'

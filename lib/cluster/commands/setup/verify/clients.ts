@@ -4,7 +4,7 @@ import { closeSync, constants, openSync, writeSync } from 'node:fs'
 import { connect } from 'node:net'
 import { dirname, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { readFile } from '@lvs/checks/probe'
+import { readFile } from '@lvs/host/files'
 import { readText } from '../../objects/publish/compare-directory.ts'
 import { readVariable } from '../../objects/publish/nagios-main.ts'
 

@@ -1,9 +1,9 @@
 /** The last step of the setup: the monitoring system itself runs the checks. */
 
-import type { Hint } from '@lvs/checks/core'
-import { unique } from '@lvs/checks/core'
+import type { Hint } from '@lvs/host/findings'
 import { emptySite, UserError } from '@lvs/objects/site'
 import { count, joinWords, quoteWord } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { internalFlag, readAnswer } from '../internal-calls.ts'
 import { adviseLog, icingaListener, type MonitoringInstallation, renderCallAs } from '../monitoring.ts'
 import { renderVerification } from '../objects.ts'
@@ -56,7 +56,7 @@ export function planVerification(
           hint,
           failures.slice(0, maxListed),
         )
-      const hosts: string[] = unique(results.map(({ host }) => host))
+      const hosts: string[] = uniq(results.map(({ host }) => host))
       session.report(`${title} has got a result from ${joinWords(hosts, maxListed)}.`)
       if (subject === 'agent') return
       const problems = results.filter(({ state }) => state !== 0)

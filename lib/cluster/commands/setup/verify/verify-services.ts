@@ -1,10 +1,11 @@
 /** Verifies a finished setup: makes Nagios or Icinga 2 check its services, and waits for the results. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { openStored, type Probes } from '@lvs/checks/probe'
+import type { Probes } from '@lvs/host/probes'
+import { openStored } from '@lvs/host/state'
 import { agentServices } from '@lvs/objects/plan'
 import { findOutputs } from '#collect/shared.ts'
-import { clusterFiles } from '#probe/stored-files.ts'
+import { clusterFiles } from '#wire/stored-files.ts'
 import { unreachableOutput } from '../../serve/options.ts'
 import type { MonitoringInstallation } from '../monitoring.ts'
 import { type LastResult, type MonitoringClient, openIcinga, openNagios } from './clients.ts'

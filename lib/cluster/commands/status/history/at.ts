@@ -1,17 +1,17 @@
 /** `lvs-checks status --at`: loads the snapshots of a past time from the history, instead of querying the hosts. */
 
-import { type Hint, orderBy, inspect as runTask } from '@lvs/checks/core'
+import { orderBy, undefinedIfEmpty } from '@lvs/host/data'
+import { type Hint, inspect as runTask } from '@lvs/host/findings'
 import { UserError } from '@lvs/objects/site'
 import { severity } from '@lvs/plugin'
-import { describeFailure } from '#agent/summarize.ts'
-import { undefinedIfEmpty } from '#core/lists.ts'
-import { formatTime } from '#core/time.ts'
+import type { ClusterOptions } from '#load/options/options.ts'
+import { formatSpan, type TimeResolver, type TypedTimeSpan } from '#load/options/time-option.ts'
 import { makeFailedSnapshot } from '#model/normalize/layout.ts'
-import type { ClusterOptions } from '#site/options/options.ts'
-import { formatSpan, type TimeResolver, type TypedTimeSpan } from '#site/options/time-option.ts'
+import { formatTime } from '#model/time.ts'
 import { findGap, type HistoryPeriod, hasFault } from '#wire/history.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { describeFailure } from '#wire/summarize.ts'
 import {
   describeGap,
   findEnd,

@@ -3,17 +3,18 @@
  * The monitoring system has written them, so they are untrusted input.
  */
 
-import { type Action, findMax, fix, groupAlike, namesOf, orderBy, sumOf, unique } from '@lvs/checks/core'
-import { openStored, type Probes, type StateDirectory } from '@lvs/checks/probe'
+import { findMax, groupAlike, namesOf, orderBy } from '@lvs/host/data'
+import { type Action, fix } from '@lvs/host/findings'
+import type { Probes } from '@lvs/host/probes'
+import { openStored, type StateDirectory } from '@lvs/host/state'
 import { UserError } from '@lvs/objects/site'
 import { advise, formatSize, joinWords, quote } from '@lvs/plugin/text'
-import { joinLists } from '#core/lists.ts'
-import { runsAsRoot } from '#core/user.ts'
-import { nameHistory } from '#history.ts'
-import { clusterFiles, listKeys } from '#probe/stored-files.ts'
-import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
-import { type ClusterOptions, namesCluster } from '#site/options/options.ts'
-import { writeMoment } from '#site/options/time-option.ts'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
+import { nameCluster, writeCommandLine } from '#load/options/command-line.ts'
+import { type ClusterOptions, namesCluster } from '#load/options/options.ts'
+import { writeMoment } from '#load/options/time-option.ts'
+import { nameHistory } from '#save/history.ts'
 import {
   type HistoryGapReason,
   type HistoryPeriod,
@@ -23,6 +24,8 @@ import {
 } from '#wire/history.ts'
 import { readSavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
+import { clusterFiles, listKeys } from '#wire/stored-files.ts'
+import { runsAsRoot } from '../../user.ts'
 import { listSiteFiles, nameAfterFile } from '../site-files.ts'
 
 /** The monitoring host. */
@@ -65,7 +68,7 @@ export async function findRecorded(
   { probes, siteDirectory }: MonitoringHostContext,
 ): Promise<RecordedClusters> {
   const stores = [...(await probes.monitoringStateDirectories()), probes.store]
-  const histories = await joinLists(stores.map(listHistories))
+  const histories = (await Promise.all(stores.map(listHistories))).flat()
   const byKey = Map.groupBy(
     histories.sort(orderBy(each => -findEnd(each))).slice(0, maxHistories),
     ({ periods }) => periods[0]?.key ?? '',
@@ -80,7 +83,7 @@ export async function findRecorded(
   for (const [key, histories] of byKey)
     if (own === undefined || key === own || !byKey.has(own))
       all.push({ key, histories, name: (await readName(histories)) ?? nameAfterKey(key) })
-  const names = unique(namesOf(all)).sort()
+  const names = uniq(namesOf(all)).sort()
   if (own !== undefined && !byKey.has(own))
     throw new UserError(
       `no history was found for ${quote(options.site ?? options.config.join(' '), 300)}, only for ${joinWords(names)}`,
@@ -120,7 +123,7 @@ async function listHistories(store: StateDirectory): Promise<SnapshotHistory[]> 
     // Two runs at once may exceed the limits for a moment.
     let bytes = 0
     const beyond = periods.findLastIndex(({ snapshots }) => {
-      bytes += sumOf(snapshots, each => Math.min(each.bytes, historyLimits.bytesOfOne))
+      bytes += sumBy(snapshots, each => Math.min(each.bytes, historyLimits.bytesOfOne))
       return bytes > 2 * historyLimits.bytes
     })
     const kept = periods.slice(beyond + 1).slice(-historyLimits.snapshots)

@@ -1,5 +1,6 @@
-import { orderBy, unique } from '@lvs/checks/core'
+import { orderBy } from '@lvs/host/data'
 import { severity } from '@lvs/plugin'
+import { uniq } from 'es-toolkit/array'
 import { type Cluster, makeCluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { describeProblem } from '#model/names.ts'
@@ -57,7 +58,7 @@ function addNotes<Whole extends Summary>(summary: Whole, more: readonly OutputLi
 
 /** Returns the sentences of the checks behind a fault, each once. */
 export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
-  return unique(problemsOf(fault).map(problem => describeProblem(problem, cluster)))
+  return uniq(problemsOf(fault).map(problem => describeProblem(problem, cluster)))
 }
 
 export function makeStatusResult({

@@ -12,7 +12,7 @@ import {
   maxFirstLineLength,
   separateBrackets,
 } from '@lvs/plugin/text'
-import { joinBlocks } from '#core/command.ts'
+import { joinBlocks } from '#load/options/command.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'

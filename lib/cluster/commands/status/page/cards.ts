@@ -1,11 +1,11 @@
 /** Renders the card of a service on the HTML status page, with its websites and servers. */
 
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
 import { listSome } from '@lvs/plugin/text'
-import { measureNames } from '#core/lists.ts'
 import type { Service } from '#model/parts.ts'
 import type { Rates } from '#report/rates.ts'
 import { abbreviateRates } from '#report/sentences/rates.ts'
+import { measureNames } from '../measure-names.ts'
 import { describeMark, describeRoute, type FoldedService, type FoldedWebsite } from '../picture/fold.ts'
 import type { FaultMark } from '../picture/marks.ts'
 import { describeServer, isNoteworthy, type ServerRow } from '../picture/services.ts'

@@ -1,4 +1,4 @@
-import { orderBy } from '@lvs/checks/core'
+import { orderBy } from '@lvs/host/data'
 import { count } from '@lvs/plugin/text'
 import { dayMs } from '#model/certificates.ts'
 import type { Cluster } from '#model/cluster.ts'

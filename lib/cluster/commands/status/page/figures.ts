@@ -3,7 +3,7 @@
  * They show that a healthy cluster is alive.
  */
 
-import { describeAge } from '@lvs/checks/core'
+import { describeAge } from '@lvs/host/data'
 import { count } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { listTakeovers } from '#report/measurements.ts'

@@ -1,11 +1,12 @@
 /** Renders the HTML status page of `lvs-checks status --html`. */
 
-import { orderBy, sumOf } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
+import { orderBy } from '@lvs/host/data'
 import { severity } from '@lvs/plugin'
 import { count, shorten } from '@lvs/plugin/text'
-import { formatTime } from '#core/time.ts'
+import { sumBy } from 'es-toolkit/math'
 import type { Fault } from '#model/fault.ts'
+import { formatTime } from '#model/time.ts'
 import type { Forecast } from '#predict/single-failures/forecasts.ts'
 import { verdicts } from '../../what-if/output/verdict.ts'
 import type { ChartSample, ChartSamples, ClusterDashboard } from './board.ts'
@@ -42,7 +43,7 @@ export function renderPage(
   const [{ status: worst }] = boards
   const all = boards.map(({ status }) => status.cluster)
   const ended = Math.max(...all.map(cluster => cluster.ended))
-  const checks = sumOf(all, ({ results }) => results.length)
+  const checks = sumBy(all, ({ results }) => results.length)
   const zone = /GMT[+-]\d{4}/.exec(new Date(ended).toTimeString())?.[0].replace('GMT', 'UTC')
   const clock = html`<p class="clock">${count(checks, 'check')} at <b>${formatTime(ended, ended)}</b> <span class="age"></span></p>`
   const runsOf = ({ status }: ClusterDashboard) => refresh?.runs.get(status.cluster.name) ?? []
@@ -111,7 +112,7 @@ function renderForecasts({
     ),
   )
   const rest = sorted.slice(max.rows)
-  const sum = (some: readonly Forecast[]) => sumOf(some, ({ failures }) => failures)
+  const sum = (some: readonly Forecast[]) => sumBy(some, ({ failures }) => failures)
   const safe = sum(forecasts.filter(({ state }) => state === 'OK'))
   const missing = cluster.isOneHost
     ? 'One host alone does not show it: use --site FILE on the monitoring host'

@@ -4,8 +4,10 @@
  * The fixed description of its rule stands in its place, with the names of what it is about.
  */
 
-import { aboutAll, type ProblemSubjects, shortenKey, unique } from '@lvs/checks/core'
+import { shortenKey } from '@lvs/host/addresses'
+import { aboutAll, type ProblemSubjects } from '@lvs/host/findings'
 import { count, joinWords, listSome, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import type { ListedSetting } from '#model/group/changes/inquiry.ts'
@@ -43,7 +45,7 @@ export function makePublicTexts(status: Status, since: number): PageTexts {
     return `${hosts && `${hosts}: `}${describeConcern({ rule, about }, check)}`
   }
   const listChanges = (fault: Fault): string[] =>
-    unique(status.explain(fault).details.inquiry?.changes.map(describeChange) ?? [])
+    uniq(status.explain(fault).details.inquiry?.changes.map(describeChange) ?? [])
   const { length: remarks } = status.remarks
   return {
     showsSettings: false,
@@ -90,7 +92,7 @@ function mentionSubjects(about: ProblemSubjects, { index }: Cluster): string {
   const parts = [trackers, interfaces, backEnds ?? realServers?.map(address => index.nameOf(address))]
   const target = [websites, pools, services?.map(shortenKey), vips, instances].find(names => names?.length)
   const lists: string[] = [...parts, target].flatMap(names =>
-    names?.length ? listSome(unique(names), maxNames) : [],
+    names?.length ? listSome(uniq(names), maxNames) : [],
   )
   return lists.length === 0 ? '' : ` (${lists.join('; ')})`
 }
@@ -104,6 +106,6 @@ function prepareHidingOfPaths({ trees }: Cluster): (text: string) => string {
   const paths: string[] = trees
     .flatMap(({ websites }) => websites.flatMap(({ routes }) => routes))
     .flatMap(({ path = '' }) => (path.length > 1 ? path : []))
-  const longestFirst: string[] = unique(paths).sort((one, other) => other.length - one.length)
+  const longestFirst: string[] = uniq(paths).sort((one, other) => other.length - one.length)
   return text => longestFirst.reduce((rest, path) => rest.replaceAll(path, '/…'), text)
 }

@@ -1,6 +1,6 @@
-import { describeAge, orderBy, uniqueBy } from '@lvs/checks/core'
+import { describeAge, orderBy, uniqueBy } from '@lvs/host/data'
 import { count } from '@lvs/plugin/text'
-import { formatTime } from '#core/time.ts'
+import { formatTime } from '#model/time.ts'
 import { listRolePeriods } from '#report/sentences/role-periods.ts'
 import { listEvents, type TimelineEntry } from '#report/sentences/timeline.ts'
 import type { ChartSample, ClusterDashboard } from './board.ts'

@@ -3,8 +3,9 @@
  * real servers.
  */
 
-import { namesOf, orderBy, unique } from '@lvs/checks/core'
+import { namesOf, orderBy } from '@lvs/host/data'
 import { count, listSome } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import { chooseServerNoun } from '#model/trees.ts'
 import type { DirectorBox, Picture, VipGroup } from '../picture/picture.ts'
 import { isNoteworthy } from '../picture/services.ts'
@@ -119,7 +120,7 @@ function describeTotals(
     service.servers.map(({ address }) => cluster.index.nameOf(address)),
   )
   const all = new Set([...configured, ...namesOf(servers)])
-  const broken = unique(namesOf(servers.filter(isNoteworthy)))
+  const broken = uniq(namesOf(servers.filter(isNoteworthy)))
   const withProblems = services.filter(({ health }) => health === 'troubled').length
   const websites = new Set(
     services.flatMap(service => service.websites.flatMap(({ names: [name] }) => name ?? [])),

@@ -1,7 +1,7 @@
 /** Renders the top of the HTML status page: the verdicts on clients and on redundancy, the cause, and one next step. */
 
 import { count, shorten } from '@lvs/plugin/text'
-import { formatTime } from '#core/time.ts'
+import { formatTime } from '#model/time.ts'
 import { type Cause, identifyCause } from '#report/notifications/causes.ts'
 import type { ChartSample, ClusterDashboard } from './board.ts'
 import { html, type Markup } from './markup.ts'

@@ -1,8 +1,9 @@
 /** Shortens the diagram of a large cluster for a terminal or a page: it groups equal rows, and replaces healthy ones by a count. */
 
-import { groupAlike, namesOf, orderBy, sumOf } from '@lvs/checks/core'
+import { groupAlike, namesOf, orderBy } from '@lvs/host/data'
 import { severity } from '@lvs/plugin'
 import { count, joinWords, plural } from '@lvs/plugin/text'
+import { sumBy } from 'es-toolkit/math'
 import { sumRates } from '#report/rates.ts'
 import type { FaultMark } from './marks.ts'
 import type { Picture } from './picture.ts'
@@ -80,7 +81,7 @@ export function foldPicture({ vips, directors, services }: Picture, capacity: Fo
     for (const each of group) listed.add(each)
   }
   const rest = services.filter(service => !listed.has(service))
-  const otherVips = sumOf(vips.slice(capacity.vips), ({ addresses }) => addresses.length)
+  const otherVips = sumBy(vips.slice(capacity.vips), ({ addresses }) => addresses.length)
   return {
     vips: vips.slice(0, capacity.vips),
     moreVips: otherVips === 0 ? undefined : count(otherVips, 'more VIP'),

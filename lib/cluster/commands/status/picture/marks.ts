@@ -1,6 +1,6 @@
 /** Decides which elements of the cluster diagram are marked as the cause or an effect of each fault. */
 
-import { keysOf, orderBy } from '@lvs/checks/core'
+import { keysOf, orderBy } from '@lvs/host/data'
 import { type State, severity, worst } from '@lvs/plugin'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
 import type { Summary } from '#report/summary.ts'

@@ -1,4 +1,5 @@
-import { addressesOf, groupAlike, orderBy } from '@lvs/checks/core'
+import { addressesOf } from '@lvs/host/addresses'
+import { groupAlike, orderBy } from '@lvs/host/data'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { findRole } from '#model/hosts.ts'

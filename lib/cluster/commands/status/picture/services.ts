@@ -1,20 +1,20 @@
 /** Builds the rows of the cluster diagram for each service: its websites, their pools, and their servers. */
 
+import { ipvs } from '@lvs/balancers/ipvs'
 import {
   type Balancer,
   hasServer,
-  ipvs,
   type Pool,
   type Server,
   type serverStates,
-  slowMs,
   summarizeServer,
-  sumPresent,
   type Website,
   type YesNoUnknown,
-} from '@lvs/checks/balancers'
-import { sumOf, uniqueBy } from '@lvs/checks/core'
+} from '@lvs/balancers/pools'
+import { slowMs, sumPresent } from '@lvs/balancers/traffic'
+import { uniqueBy } from '@lvs/host/data'
 import { plural } from '@lvs/plugin/text'
+import { sumBy } from 'es-toolkit/math'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
@@ -189,7 +189,7 @@ function drawServers(
 ): ServerRow[] {
   const countOf = ({ entries, connections }: Server): number | undefined =>
     isOfProxy ? connections : entries
-  const total: number = sumOf(servers, server => countOf(server) ?? 0)
+  const total: number = sumBy(servers, server => countOf(server) ?? 0)
   return servers.map(server => {
     const { name, inUse, alive, role, weight, configuredWeight, defect } = server
     const state: ServerRow['state'] = isOfProxy ? stateOfBackend(server) : stateInTable(server)

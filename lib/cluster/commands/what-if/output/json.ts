@@ -1,11 +1,11 @@
 import { version } from '@lvs/checks/runtime'
-import type { VipFailoverResult } from '@lvs/checks/simulation'
+import type { VipFailoverResult } from '@lvs/host/simulation'
 import type { UserError } from '@lvs/objects/site'
 import { exitCodes, type State } from '@lvs/plugin'
 import { renderFacts } from '@lvs/plugin/runner'
 import { findOutageSeconds, hasMoved, listRivals, nameVipOwners } from '#predict/moves.ts'
 import { listPastFailovers, type Prediction, stateOf } from '#predict/prediction.ts'
-import type { WhatIfResult } from '#what-if.ts'
+import type { WhatIfResult } from '#run/what-if.ts'
 import { describeLimit, findVerdict, listAllGaps, verdicts, type WhatIfStyle } from './verdict.ts'
 
 /** Renders everything as one JSON object. It names each key explicitly, so that the model can change without changing the JSON. */

@@ -1,17 +1,17 @@
 /** The tables in the text output of `lvs-checks what-if`. */
 
 import { stripVTControlCharacters } from 'node:util'
-import { findMax, groupAlike, orderBy, unique } from '@lvs/checks/core'
-import type { VipFailoverResult } from '@lvs/checks/simulation'
+import { findMax, groupAlike, orderBy } from '@lvs/host/data'
+import type { PredictedServiceImpact, VipFailoverResult } from '@lvs/host/simulation'
 import { severity } from '@lvs/plugin'
 import { paint } from '@lvs/plugin/runner'
 import { clean, count, joinWords, listSome } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import { findOutageSeconds, hasMoved, listNames, nameVipOwners } from '#predict/moves.ts'
 import { listPastFailovers, type Prediction, stateOf } from '#predict/prediction.ts'
 import { formatSeconds } from '#predict/sentences.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import { verdicts, type WhatIfStyle } from './verdict.ts'
 
 const max = { failures: 20, rows: 10, names: 3 }
@@ -120,7 +120,7 @@ export function renderServices(
   )
   const limit = style.isVerbose ? Infinity : max.names
   const describe = ({ outcome, before, after }: PredictedServiceImpact) => {
-    const names = listSome(unique(after.map(each => hosts.get(each) ?? each)), limit)
+    const names = listSome(uniq(after.map(each => hosts.get(each) ?? each)), limit)
     if (outcome === 'unknown') return 'unknown'
     if (outcome === 'missing' && listPastFailovers([prediction]).length > 0) return 'as in the last failover'
     if (outcome === 'sorry server') return 'only the sorry server'
@@ -131,7 +131,7 @@ export function renderServices(
   const { shown, rest } = cutList([...Map.groupBy(services, describe)], max.rows, 'line', style)
   const rows = shown.map(([servers, same]) => {
     const names = same.flatMap(({ key, websites }) => websites ?? nameService({ key, servers: [] }))
-    return [listSome(unique(names), limit), servers].map(clean)
+    return [listSome(uniq(names), limit), servers].map(clean)
   })
   return [...alignColumns(['service', `${nameServers(services)}s afterwards`], rows), ...rest]
 }

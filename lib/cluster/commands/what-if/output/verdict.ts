@@ -2,7 +2,7 @@ import { type Gap, type State, worst } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { listAssumptions, listUnseen, type Prediction, stateOf } from '#predict/prediction.ts'
 import { makeGap } from '#predict/sentences.ts'
-import type { WhatIfResult } from '#what-if.ts'
+import type { WhatIfResult } from '#run/what-if.ts'
 import type { TextStyle } from '../../status/output/text.ts'
 
 export interface WhatIfStyle extends TextStyle {

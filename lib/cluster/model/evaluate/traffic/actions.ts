@@ -1,13 +1,14 @@
 /** Chooses the actions for failed or slow requests of real clients: which log to read, and whether to drain a server. */
 
-import { formatLogCommand, type Server, slowMs, splitAddress } from '@lvs/checks/balancers'
-import { type Action, elsewhere, fix, inspect, namesOf, orElse, shortenKey, sumOf } from '@lvs/checks/core'
-import type { TableRow } from '@lvs/checks/simulation'
+import { formatLogCommand, type Server, splitAddress } from '@lvs/balancers/pools'
+import { type MeasuredServer, slowMs } from '@lvs/balancers/traffic'
+import { shortenKey } from '@lvs/host/addresses'
+import { namesOf } from '@lvs/host/data'
+import { type Action, elsewhere, fix, inspect, orElse } from '@lvs/host/findings'
+import { canDrain, poolsOf, type SimulatedPool, type TableRow } from '@lvs/host/simulation'
 import { joinWords } from '@lvs/plugin/text'
-import type { MeasuredServer } from '#balancers/traffic/verdict.ts'
-import { canDrain } from '#simulation/ipvs/drain.ts'
-import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
-import { writeCommandLine } from '#site/options/command-line.ts'
+import { sumBy } from 'es-toolkit/math'
+import { writeCommandLine } from '#load/options/command-line.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { findProgramOfTree } from '../../hosts.ts'
 import type { ClusterParts } from '../../parts.ts'
@@ -125,7 +126,7 @@ function listStaying({ siblings }: TrafficFinding): MeasuredServer[] {
 
 /** Returns the factor by which the load of the other servers grows if the outliers are drained. */
 function findLoad(finding: TrafficFinding): number {
-  const weigh = (some: readonly MeasuredServer[]): number => sumOf(some, ({ server }) => server.weight ?? 1)
+  const weigh = (some: readonly MeasuredServer[]): number => sumBy(some, ({ server }) => server.weight ?? 1)
   return 1 + weigh(finding.outliers) / weigh(listStaying(finding))
 }
 

@@ -1,6 +1,7 @@
 /** Decides which servers the traffic proves to give failed or slow responses, and what it leaves open. */
 
-import { listServing, type Server, slowMs, type TimeBucket, type Traffic } from '@lvs/checks/balancers'
+import { listServing, type Server } from '@lvs/balancers/pools'
+import { slowMs, type TimeBucket, type Traffic } from '@lvs/balancers/traffic'
 import type { TrafficFinding } from './subject.ts'
 
 /** Returns the servers that may have got the affected requests. Empty if the source does not show the pool. */

@@ -3,20 +3,10 @@
  * must give one finding. So the pools come first, and a wider subject only counts if no narrower one covers its requests.
  */
 
-import {
-  hasImpact,
-  hasServer,
-  joinTraffic,
-  listPoolNames,
-  mayAlarm,
-  nameWebsites,
-  type Pool,
-  type Website,
-} from '@lvs/checks/balancers'
-import { unique } from '@lvs/checks/core'
-import { showsStatus } from '#balancers/traffic/judge.ts'
-import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
-import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
+import { hasServer, listPoolNames, nameWebsites, type Pool, type Website } from '@lvs/balancers/pools'
+import { hasImpact, joinTraffic, mayAlarm, showsStatus, type TrafficVerdict } from '@lvs/balancers/traffic'
+import { uniq } from 'es-toolkit/array'
+import { minSecondsForNotification } from '#rules/traffic-thresholds.ts'
 import type { Facts } from '../../facts.ts'
 import type { DirectorTree } from '../../parts.ts'
 import { findOutliers, listActiveTrees } from '../../traffic.ts'
@@ -115,7 +105,7 @@ function judgeWider(
 
 function describeProgram(scope: Scope, runs: EarlierRuns): TrafficSubject {
   const { websites, pools, traffic } = scope.tree
-  const services: string[] = unique(websites.flatMap(website => website.services))
+  const services: string[] = uniq(websites.flatMap(website => website.services))
   const subject: TrafficSubject = {
     ...scope,
     pool: undefined,

@@ -1,26 +1,28 @@
 /** Continues an alarm about real clients from run to run, until their requests prove a repair. */
 
+import type { Pool, Server } from '@lvs/balancers/pools'
 import {
   bucketRangeSeconds,
   defaultFailureThreshold,
   evidence,
   evidenceBelowShare,
   evidenceForThreshold,
+  findPoolTraffic,
   hasReached,
   isRepaired,
+  listJudged,
   medianShare,
-  type Pool,
-  presentSeconds,
   rateImpact,
-  type Server,
   shareOf,
+  showsStatus,
   sumBuckets,
   sumPresent,
   type Traffic,
-} from '@lvs/checks/balancers'
-import { findNamed, hasNamed } from '@lvs/checks/core'
-import { findPoolTraffic, listJudged, showsStatus, type TrafficLimits } from '#balancers/traffic/judge.ts'
-import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
+  type TrafficLimits,
+  type TrafficVerdict,
+} from '@lvs/balancers/traffic'
+import { findNamed, hasNamed } from '@lvs/host/data'
+import { presentSeconds } from '@lvs/host/network'
 import type { TrafficAlarm } from '#wire/occurrences.ts'
 
 /**

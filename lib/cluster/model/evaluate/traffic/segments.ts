@@ -3,12 +3,15 @@
  * An IPVS director only forwards packets, so a loss there shows on its real servers.
  */
 
-import { findImpact, type Server, shareOf, splitAddress, type TrafficImpact } from '@lvs/checks/balancers'
-import { type Action, elsewhere, groupAlike, inspect, orderBy, sumOf } from '@lvs/checks/core'
+import { type Server, splitAddress } from '@lvs/balancers/pools'
+import { findImpact, shareOf, type TrafficImpact } from '@lvs/balancers/traffic'
+import { groupAlike, orderBy } from '@lvs/host/data'
+import { type Action, elsewhere, inspect } from '@lvs/host/findings'
 import { formatCount } from '@lvs/plugin/text'
-import { describeWindow } from '#balancers/traffic/sentences.ts'
-import { resentLimits } from '#balancers/traffic/thresholds.ts'
+import { sumBy } from 'es-toolkit/math'
 import { clusterRules } from '#rules/cluster.ts'
+import { describeWindow } from '#rules/traffic-sentences.ts'
+import { resentLimits } from '#rules/traffic-thresholds.ts'
 import type { HostView } from '#wire/answer.ts'
 import { measureSince } from '#wire/occurrence-times.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -104,7 +107,7 @@ function findLoss({ host, segments }: HostView, since: number, parts: ClusterPar
   const isHeavy: boolean = lossy.length === 0 && shareOf(impact) >= heavyLoss.begin
   if (isHeavy && !findImpact(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined
   const address: string | undefined = lossy.length === 1 && pings.length > 1 ? lossy[0]?.server : undefined
-  const sum = (key: 'sent' | 'lost'): number => sumOf(address ? lossy : pings, ping => ping[key])
+  const sum = (key: 'sent' | 'lost'): number => sumBy(address ? lossy : pings, ping => ping[key])
   const ofPings: string = `${sum('lost')} of ${sum('sent')} pings`
   const numbers: string = `${host} has resent ${formatCount(impact.failed)} of ${formatCount(impact.requests)} segments ${describeWindow(impact.age + impact.seconds)}`
   if (address !== undefined) {

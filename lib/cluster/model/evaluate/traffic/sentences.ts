@@ -1,9 +1,12 @@
 /** The sentences about failed and slow requests of real clients. */
 
-import { bucketRangeSeconds, type Server, shareOf, type TimeBucket, tooLarge } from '@lvs/checks/balancers'
-import { describeAge, namesOf, shortenKey, unique } from '@lvs/checks/core'
+import type { Server } from '@lvs/balancers/pools'
+import { bucketRangeSeconds, shareOf, type TimeBucket, tooLarge } from '@lvs/balancers/traffic'
+import { shortenKey } from '@lvs/host/addresses'
+import { describeAge, namesOf } from '@lvs/host/data'
 import { formatCount, joinWords, plural, withVerb } from '@lvs/plugin/text'
-import { describeUnit, describeWait, describeWindow } from '#balancers/traffic/sentences.ts'
+import { uniq } from 'es-toolkit/array'
+import { describeUnit, describeWait, describeWindow } from '#rules/traffic-sentences.ts'
 import { isUncompared, listCandidates, listCulprits, mayBeOfProxy } from './culprits.ts'
 import type { TrafficFinding } from './subject.ts'
 
@@ -37,7 +40,7 @@ function nameSubject({ websites, pool, services, tree }: TrafficFinding): string
   if (first !== undefined) return websites.length > 1 ? `${first} and ${websites.length - 1} more` : first
   // Nothing shows the port.
   if (pool === undefined && services.length > 1)
-    return joinWords(unique(services.map(key => shortenKey(key).replace(/:\d+$/, ''))), 1)
+    return joinWords(uniq(services.map(key => shortenKey(key).replace(/:\d+$/, ''))), 1)
   const isPart: boolean =
     Boolean(pool?.name) &&
     tree.pools.some(each => each !== pool && each.services.some(key => services.includes(key)))

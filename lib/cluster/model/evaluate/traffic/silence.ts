@@ -1,8 +1,9 @@
 /** Reports the clients that have vanished together with a failover, a change or an outage. */
 
-import { type Action, describeAge, elsewhere, groupAlike, inspect, keysOf } from '@lvs/checks/core'
+import { describeAge, groupAlike, keysOf } from '@lvs/host/data'
+import { type Action, elsewhere, inspect } from '@lvs/host/findings'
 import { count, joinWords } from '@lvs/plugin/text'
-import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
+import { minSecondsForNotification } from '#rules/traffic-thresholds.ts'
 import { type ClientSilence, isSteady } from '../../evidence/client-rates.ts'
 import type { Facts } from '../../facts.ts'
 import type { RuleHandlers } from '../../handlers.ts'

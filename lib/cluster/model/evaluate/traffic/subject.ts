@@ -1,10 +1,17 @@
 /** Judges the traffic of one pool, website or program since its last repair. */
 
-import { type Pool, presentSeconds, type Traffic } from '@lvs/checks/balancers'
+import type { Pool } from '@lvs/balancers/pools'
+import {
+  judgePool,
+  judgeWhole,
+  type Traffic,
+  type TrafficLimits,
+  type TrafficQuestion,
+  type TrafficVerdict,
+} from '@lvs/balancers/traffic'
+import { presentSeconds } from '@lvs/host/network'
 import { shorten } from '@lvs/plugin/text'
-import { judgePool, judgeWhole, type TrafficLimits, type TrafficQuestion } from '#balancers/traffic/judge.ts'
-import { mayBeTestRequests, minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
-import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
+import { mayBeTestRequests, minSecondsForNotification } from '#rules/traffic-thresholds.ts'
 import { measureSince } from '#wire/occurrence-times.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'

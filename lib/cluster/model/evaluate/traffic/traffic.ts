@@ -1,7 +1,9 @@
 /** Reports failed and slow requests of real clients, and the servers that do worse than the others of their pool. */
 
-import { bucketRangeSeconds, presentSeconds } from '@lvs/checks/balancers'
-import { type Action, orderBy, type ProblemSubjects } from '@lvs/checks/core'
+import { bucketRangeSeconds } from '@lvs/balancers/traffic'
+import { orderBy } from '@lvs/host/data'
+import type { Action, ProblemSubjects } from '@lvs/host/findings'
+import { presentSeconds } from '@lvs/host/network'
 import type { Facts } from '../../facts.ts'
 import { findProgramOfTree } from '../../hosts.ts'
 import type { ClusterParts, Service } from '../../parts.ts'

@@ -1,4 +1,4 @@
-import { namesOf } from '@lvs/checks/core'
+import { namesOf } from '@lvs/host/data'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { GoodSnapshot } from '../../settings/settings.ts'

@@ -3,7 +3,7 @@
  * failing host differs from the others. None of them is called the cause, unless the rule of the fault blames that setting.
  */
 
-import { namesOf, orderBy } from '@lvs/checks/core'
+import { namesOf, orderBy } from '@lvs/host/data'
 import { findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'

@@ -1,7 +1,8 @@
 /** Lists the changes that somebody has made to the settings of the hosts, from the journals in a snapshot. */
 
-import { groupAlike, namesOf, unique } from '@lvs/checks/core'
-import { healthCheckedSettings } from '#balancers/ipvs/settings.ts'
+import { healthCheckedSettings } from '@lvs/balancers/ipvs'
+import { groupAlike, namesOf } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
 import { findRule } from '#rules/rule-index.ts'
 import type { SectionDifference, SettingChange } from '#wire/settings/pack.ts'
 import { joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
@@ -33,7 +34,7 @@ export function listChanges(
 /** Returns all changes after a time, including those that were undone: one list for each snapshot that found some, oldest first. */
 export function listAllChanges(since: number, context: FaultContext): OnHosts<SettingChange>[][] {
   const { settings, directors } = context
-  const all = unique([...namesOf(directors), ...settings.listHosts()]).flatMap(host => {
+  const all = uniq([...namesOf(directors), ...settings.listHosts()]).flatMap(host => {
     const changes = settings.readChanges(host).filter(({ until }) => until > since)
     return groupAlike(changes, ({ until }) => until).flatMap(own =>
       withoutKeepalivedIpvsChanges(own, host, context),

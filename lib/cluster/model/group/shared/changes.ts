@@ -1,6 +1,6 @@
 /** Joins the faults that one changed setting has caused. Only a rule that blames this setting proves that. */
 
-import { type NonEmpty, orderBy } from '@lvs/checks/core'
+import { type NonEmpty, orderBy } from '@lvs/host/data'
 import { findRule } from '#rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
 import { problemsOf } from '../../problem.ts'

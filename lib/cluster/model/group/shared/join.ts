@@ -1,7 +1,9 @@
 /** Joins the pools that fail together and in the same way into one fault, if they share something that the working ones do not. */
 
-import { isPaused, locateDefect, type Server, splitAddress } from '@lvs/checks/balancers'
-import { groupAlike, type NonEmpty, networkOf, parseAddress, unique } from '@lvs/checks/core'
+import { isPaused, locateDefect, type Server, splitAddress } from '@lvs/balancers/pools'
+import { networkOf, parseAddress } from '@lvs/host/addresses'
+import { groupAlike, type NonEmpty } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
 import type { FaultContext } from '../context.ts'
@@ -49,7 +51,7 @@ export function joinSharedCauses(context: FaultContext): readonly Fault[] {
     const whole: Fault = merge(group, effects, context)
     for (const member of members) joined.set(member, whole)
   }
-  return unique(faults.map(fault => joined.get(fault) ?? fault))
+  return uniq(faults.map(fault => joined.get(fault) ?? fault))
 }
 
 function splitByTime(losses: readonly ServerLoss[]): NonEmpty<ServerLoss>[] {

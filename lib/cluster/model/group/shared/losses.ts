@@ -3,8 +3,9 @@
  * The description is the same for all balancers, so that simultaneous faults can be merged under one cause.
  */
 
-import { isPaused, locateDefect, type Pool, type Server } from '@lvs/checks/balancers'
-import { findMax, unique } from '@lvs/checks/core'
+import { isPaused, locateDefect, type Pool, type Server } from '@lvs/balancers/pools'
+import { findMax } from '@lvs/host/data'
+import { uniq } from 'es-toolkit/array'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { FailureLocation, Fault } from '../../fault.ts'
 import { identifyProblem } from '../../occurrences/incidents.ts'
@@ -73,7 +74,7 @@ export function listServerLosses(faults: readonly Fault[], context: FaultContext
       fault,
       location,
       directors: hostsOf(fault.alike).toSorted(),
-      pools: unique(own.map(({ pool }) => pool)),
+      pools: uniq(own.map(({ pool }) => pool)),
       servers,
       onset: findOnset(fault, context, servers),
     }

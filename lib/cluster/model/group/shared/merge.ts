@@ -1,5 +1,7 @@
-import { type NonEmpty, unique, worstImpact } from '@lvs/checks/core'
+import { worstImpact } from '@lvs/checks/rules'
+import type { NonEmpty } from '@lvs/host/data'
 import { worst } from '@lvs/plugin'
+import { uniq } from 'es-toolkit/array'
 import type { ClientImpact, Fault } from '../../fault.ts'
 import { problemsOf } from '../../problem.ts'
 import type { FaultContext } from '../context.ts'
@@ -20,7 +22,7 @@ export function absorbFaults(groups: readonly NonEmpty<Fault>[], context: FaultC
     }
     for (const member of members) joined.set(member, whole)
   }
-  return unique(context.faults.map(fault => joined.get(fault) ?? fault))
+  return uniq(context.faults.map(fault => joined.get(fault) ?? fault))
 }
 
 /**
@@ -36,7 +38,7 @@ export function mergeFaults(members: NonEmpty<Fault>, context: FaultContext): Fa
     consequences: members.flatMap(({ consequences }) => consequences),
     state: worst(members.map(({ state }) => state)),
     clients: worstImpact(felt) ?? first.clients,
-    hurting: unique(members.flatMap(({ hurting: affecting }) => affecting)),
+    hurting: uniq(members.flatMap(({ hurting: affecting }) => affecting)),
     hurtsUsers: felt.length > 0,
     isUnproven: felt.length > 0 && felt.every(({ isUnproven }) => isUnproven),
     impacts: joinImpacts(

@@ -1,6 +1,6 @@
 /** Merges faults whose requests fail at the same time and in the same way, if they share their service or their servers. */
 
-import type { NonEmpty } from '@lvs/checks/core'
+import type { NonEmpty } from '@lvs/host/data'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'

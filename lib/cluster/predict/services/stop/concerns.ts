@@ -3,13 +3,20 @@
  * so far.
  */
 
-import { addressesOf, elsewhere, findMax, fix, inspect, namesOf, orElse, unique } from '@lvs/checks/core'
+import { addressesOf } from '@lvs/host/addresses'
+import { findMax, namesOf } from '@lvs/host/data'
+import { elsewhere, fix, inspect, orElse } from '@lvs/host/findings'
+import {
+  isDown,
+  isServing,
+  type PredictedServiceImpact,
+  predictOutcome,
+  type SimulatedServer,
+} from '@lvs/host/simulation'
 import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
+import { uniq } from 'es-toolkit/array'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { predictOutcome } from '#simulation/ipvs/outcome.ts'
-import { isDown, isServing, type SimulatedServer } from '#simulation/ipvs/pool.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
 import {
   aboutServices,
   expireTemplates,
@@ -32,7 +39,7 @@ function describe(shares: readonly VirtualServerMembership[], { host }: DrainPro
   const pools = shares.map(({ pool }) => pool)
   return {
     services: nameServices(pools),
-    directors: joinWords(unique(shares.map(({ director }) => director.name))),
+    directors: joinWords(uniq(shares.map(({ director }) => director.name))),
     about: aboutServices(pools, undefined, host.addresses),
   }
 }
@@ -42,7 +49,7 @@ function describeUses(uses: readonly PoolUse[], { host }: DrainProgress) {
   const isBehindProxy: boolean = uses.some(({ membership }) => membership)
   return {
     services: nameServices(services),
-    directors: unique(uses.map(({ director }) => director)),
+    directors: uniq(uses.map(({ director }) => director)),
     about: {
       ...aboutServices(services, undefined, host.addresses),
       ...(isBehindProxy && { backEnds: [host.name] }),
@@ -213,7 +220,7 @@ export function* judgeOthers(progress: DrainProgress, cluster: Cluster): Generat
   )
   const name = (members: readonly SimulatedServer[]) => nameServers(cluster, addressesOf(members))
   const out = name(others.filter(other => !isServing(other)))
-  const hosts = unique([...name(others), ...namesOf(cluster.situation.directors)])
+  const hosts = uniq([...name(others), ...namesOf(cluster.situation.directors)])
   const busy = hosts.filter(
     each => cluster.planned.includes(each) && !out.includes(each) && each !== host.name,
   )

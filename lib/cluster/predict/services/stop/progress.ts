@@ -1,11 +1,20 @@
 /** Computes how far the drain of a server has come, from the IPVS tables, the pools of the proxies and the agent of the server. */
 
-import { type Balancer, ipvs, listChosen, listServing } from '@lvs/checks/balancers'
-import { addressesOf, findMax, sumOf, unique } from '@lvs/checks/core'
+import { ipvs } from '@lvs/balancers/ipvs'
+import { type Balancer, listChosen, listServing } from '@lvs/balancers/pools'
+import { addressesOf } from '@lvs/host/addresses'
+import { findMax } from '@lvs/host/data'
+import {
+  countOpen,
+  hasHealthCheck,
+  isServing,
+  type PlacedPool,
+  type PredictedServiceImpact,
+  type SimulatedServer,
+} from '@lvs/host/simulation'
+import { uniq } from 'es-toolkit/array'
+import { sumBy } from 'es-toolkit/math'
 import type { Cluster } from '#model/cluster.ts'
-import { countOpen, hasHealthCheck, isServing, type SimulatedServer } from '#simulation/ipvs/pool.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
-import type { PlacedPool } from '#simulation/ipvs/vip-owners.ts'
 import { findBrokenCheck } from '../../broken.ts'
 import { addUpKnown } from '../../prediction.ts'
 import { listPlaces } from '../places.ts'
@@ -84,11 +93,11 @@ export function findDrainProgress(cluster: Cluster, host: ServerOrHost): DrainPr
     serving: active.filter(({ own }) => own.some(isServing)),
     open: addUpKnown(uses.flatMap(({ isActive, open }) => (isActive ? [open] : []))),
     flows: Math.max(
-      sumOf(udp, ({ own, pool }) => (pool.block.onePacket ? 0 : countEntries(own))),
+      sumBy(udp, ({ own, pool }) => (pool.block.onePacket ? 0 : countEntries(own))),
       countMarkedFlows(active, host),
     ),
     ...findSaved(drained, host),
-    reusable: sumOf(reusing, ({ own, pool }) =>
+    reusable: sumBy(reusing, ({ own, pool }) =>
       pool.key.startsWith('UDP') ? 0 : countEntries(own) - (countOpen(own) ?? 0),
     ),
     ...readAgent(cluster, host, active),
@@ -144,15 +153,15 @@ function findLeading(membership: Membership, cluster: Cluster): DrainProgress['l
 }
 
 function countEntries(members: readonly SimulatedServer[]): number {
-  return sumOf(members, ({ entries }) => entries)
+  return sumBy(members, ({ entries }) => entries)
 }
 
 function countMarkedFlows(active: readonly VirtualServerMembership[], { addresses }: ServerOrHost): number {
   const marks = active.filter(({ pool, own }) => pool.vip === undefined && countEntries(own) > 0)
-  const flows = unique(marks.map(({ director }) => director)).flatMap(
+  const flows = uniq(marks.map(({ director }) => director)).flatMap(
     ({ kernel }) => kernel?.sample?.flows ?? [],
   )
-  return sumOf(flows, ([address, entries]) => (addresses.includes(address) ? entries : 0))
+  return sumBy(flows, ([address, entries]) => (addresses.includes(address) ? entries : 0))
 }
 
 export function keepsClients({ director, pool }: VirtualServerMembership): boolean {
@@ -164,7 +173,7 @@ function findSaved(
   { addresses }: ServerOrHost,
 ): Pick<DrainProgress, 'sticky' | 'remembered'> {
   const sticky = drained.filter(keepsClients)
-  const samples = unique(sticky.map(({ director }) => director.kernel?.sample))
+  const samples = uniq(sticky.map(({ director }) => director.kernel?.sample))
   const found = samples.flatMap(
     sample => sample?.remembered.filter(([address]) => addresses.includes(address)) ?? [],
   )
@@ -172,7 +181,7 @@ function findSaved(
   const seconds = findMax(found, ([, , left]) => left)
   return {
     sticky: found.length > 0 ? sticky : [],
-    remembered: { clients: sumOf(found, ([, clients]) => clients), seconds },
+    remembered: { clients: sumBy(found, ([, clients]) => clients), seconds },
   }
 }
 
@@ -186,7 +195,7 @@ function readAgent(
     (isSorry ? pool.block.sorryServer : real)?.method !== 'NAT'
   const marks = new Map(services.map(({ key, vip }) => [key, vip]))
   const direct = active.filter(share => share.own.some(server => isDirect(server, share)))
-  const vips = unique(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))
+  const vips = uniq(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))
   const isChecked = (member: SimulatedServer, { director, pool }: VirtualServerMembership) =>
     hasHealthCheck(member) && !findBrokenCheck(cluster, director.name, pool.key, member)
   const passes =
@@ -205,7 +214,7 @@ export function formatConnections(uses: readonly PoolUse[]): string | undefined 
   const addresses: string[] = uses
     .flatMap(({ membership }) => addressesOf(membership?.own ?? []))
     .filter(address => /^[\w.:[\]-]+$/.test(address))
-  const filter: string = unique(addresses)
+  const filter: string = uniq(addresses)
     .map(address => `dst ${address}`)
     .join(' or ')
   return filter === '' ? undefined : `ss -Htn state established ${filter}`

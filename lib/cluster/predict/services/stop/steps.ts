@@ -1,11 +1,13 @@
 /** Lists the steps that take a server out of service, and marks those that are done. */
 
-import { ipvs, isPaused, type ServerAdminState, type SwitchRequest } from '@lvs/checks/balancers'
-import { type Action, elsewhere, familyOf, fix, groupAlike, unique } from '@lvs/checks/core'
+import { ipvs } from '@lvs/balancers/ipvs'
+import { isPaused, type ServerAdminState, type SwitchRequest } from '@lvs/balancers/pools'
+import { familyOf } from '@lvs/host/addresses'
+import { groupAlike } from '@lvs/host/data'
+import { type Action, elsewhere, fix } from '@lvs/host/findings'
+import { isDown, isServing, lacksFallback, type PredictedServiceImpact } from '@lvs/host/simulation'
 import { count, joinWords, plural } from '@lvs/plugin/text'
-import { lacksFallback } from '#simulation/ipvs/outcome.ts'
-import { isDown, isServing } from '#simulation/ipvs/pool.ts'
-import type { PredictedServiceImpact } from '#simulation/ipvs/service-impact.ts'
+import { uniq } from 'es-toolkit/array'
 import type { WorkStep } from '../../prediction.ts'
 import { formatSeconds, lowerFirst, nameServices } from '../../sentences.ts'
 import { adviseOnHash } from '../outcomes.ts'
@@ -67,7 +69,7 @@ function* draftLeader({ host, leading }: DrainProgress): Generator<Draft> {
 }
 
 function nameDirectors(uses: readonly PoolUse[]): string {
-  return joinWords(unique(uses.map(({ director }) => director)))
+  return joinWords(uniq(uses.map(({ director }) => director)))
 }
 
 function listServers(uses: readonly PoolUse[]): SwitchRequest['servers'] {
@@ -180,7 +182,7 @@ function hidesWeight({ own, pool }: VirtualServerMembership): boolean {
 function drain(shares: readonly VirtualServerMembership[], host: string): Draft[] {
   const weighted = shares.filter(({ own }) => own.some(({ isSorry }) => !isSorry))
   if (weighted.length === 0) return []
-  const directors = joinWords(unique(weighted.map(({ director }) => director.name)))
+  const directors = joinWords(uniq(weighted.map(({ director }) => director.name)))
   const serving = shares.filter(({ own }) => own.some(isServing))
   const hashed = serving.filter(({ pool }) => lacksFallback(pool))
   const isFailing = weighted.some(({ own, pool }) =>

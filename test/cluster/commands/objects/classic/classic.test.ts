@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { failure, success } from '../../../../../lib/checks/probe/outcome.ts'
+import { failure, success } from '../../../../../lib/host/probes/outcome.ts'
 import { makeDirectory } from '../../../../support/temporary.ts'
 import { classic, copiesOf, objects, readFiles, root, withoutCommand } from './support.ts'
 
 // The names of the directors have addresses, and no test asks a name server.
-vi.mock(import('../../../../../lib/checks/probe/net/resolve.ts'), async load => ({
+vi.mock(import('../../../../../lib/host/requests/resolve.ts'), async load => ({
   ...(await load()),
   resolve: async (host: string) =>
     host.startsWith('LVS_') ? failure('missing', 'no such name') : success(['192.0.2.2']),

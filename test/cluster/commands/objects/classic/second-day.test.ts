@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
-import { success } from '../../../../../lib/checks/probe/outcome.ts'
+import { success } from '../../../../../lib/host/probes/outcome.ts'
 import { makeWorkplace, readFiles, withoutCommand } from './support.ts'
 
 // No test asks a name server.
-vi.mock(import('../../../../../lib/checks/probe/net/resolve.ts'), async load => ({
+vi.mock(import('../../../../../lib/host/requests/resolve.ts'), async load => ({
   ...(await load()),
   resolve: async () => success(['192.0.2.2']),
 }))

@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
 import { parse } from 'yaml'
-import { success } from '../../../../../lib/checks/probe/outcome.ts'
 import { readOwnConfiguration } from '../../../../../lib/cluster/commands/objects/publish/earlier-output.ts'
+import { success } from '../../../../../lib/host/probes/outcome.ts'
 import { siteOf } from '../../../../support/plan.ts'
 import { makeWorkplace, objects, readFiles } from './support.ts'
 
 // No test asks a name server.
-vi.mock(import('../../../../../lib/checks/probe/net/resolve.ts'), async load => ({
+vi.mock(import('../../../../../lib/host/requests/resolve.ts'), async load => ({
   ...(await load()),
   resolve: async () => success(['192.0.2.2']),
 }))

@@ -1,8 +1,8 @@
 import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { realProbes } from '../../../../../lib/checks/runtime/real-probes.ts'
 import { runObjects } from '../../../../../lib/cluster/commands/objects/objects.ts'
 import { runCheck } from '../../../../../lib/cluster/registry.ts'
+import { realProbes } from '../../../../../lib/host/probes/real-probes.ts'
 import { checks } from '../../../../support/contract.ts'
 import { makeDirectory } from '../../../../support/temporary.ts'
 

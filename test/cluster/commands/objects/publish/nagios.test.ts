@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { fix } from '../../../../../lib/checks/core/action.ts'
 import type { PublishSettings } from '../../../../../lib/cluster/commands/objects/publish/publication.ts'
+import { fix } from '../../../../../lib/host/findings/action.ts'
 import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 import { contentOf, type LiveNagios, makeNagios, nagiosFilesOf, ownTemporary, run } from './support.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { renderIcingaCommands } from '../../../../../lib/cluster/commands/objects/write/icinga2-commands.ts'
 import { renderFiles } from '../../../../../lib/cluster/commands/objects/write/render.ts'
-import { makeClusterPlan } from '../../../../../lib/cluster/site/plan/make-cluster-plan.ts'
+import { makeClusterPlan } from '../../../../../lib/cluster/load/plan/make-cluster-plan.ts'
 import { renderNagiosCommands } from '../../../../../lib/objects/write/nagios-commands.ts'
 import { verifyIcinga } from '../../../../integration/monitoring-systems/icinga.ts'
 import { verifyNagios } from '../../../../integration/monitoring-systems/nagios.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type FactSource, factSources } from '../../../../../lib/checks/core/permissions.ts'
+import { type FactSource, factSources } from '../../../../../lib/checks/runtime/permissions.ts'
 import { renderSudoers } from '../../../../../lib/cluster/commands/objects/write/sudoers.ts'
 import { readCall, wordsOf } from '../../../../../lib/objects/plan/call.ts'
 import { textsOf } from '../../../../../lib/plugin/options/parse.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { validatePlan } from '../../../../../lib/cluster/commands/objects/validate-plan.ts'
 import { renderFiles } from '../../../../../lib/cluster/commands/objects/write/render.ts'
-import { makeClusterPlan } from '../../../../../lib/cluster/site/plan/make-cluster-plan.ts'
+import { makeClusterPlan } from '../../../../../lib/cluster/load/plan/make-cluster-plan.ts'
 import { checks, pair, siteOf, sourceOf } from '../../../../support/plan.ts'
 import { tracking } from '../../../lvs-failover/cluster.ts'
 

@@ -1,0 +1,347 @@
+/** Finds the state of each server of HAProxy. The first source that shows it counts: the statistics, the log, a connection. */
+
+import { isLoopbackAddress, parseEndpoint } from '@lvs/host/addresses'
+import { limits } from '@lvs/host/data'
+import { advisePermissions } from '@lvs/host/files'
+import { fix, type Hint, inspect } from '@lvs/host/findings'
+import { readUnitLog, type UnitLine } from '@lvs/host/log'
+import { type Failure, failure, noteGap, type Probes, pause } from '@lvs/host/probes'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { sumBy } from 'es-toolkit/math'
+import { reportSource, type SourceReport } from '#pools/source.ts'
+import { listPoolNames } from '#pools/tree.ts'
+import { connectToUnknown } from '#proxy/connect.ts'
+import { askPatroni } from '#proxy/patroni.ts'
+import { joinPortGroups, type PortGroup } from '#proxy/port-groups.ts'
+import type {
+  ConfiguredBackend,
+  ConfiguredPool,
+  ConnectionUsage,
+  PortsRequest,
+  PortsTraffic,
+  ProxyConfig,
+  ProxyObservation,
+  ProxyObservationRequest,
+  RunningProxy,
+} from '#proxy/proxy.ts'
+import { explainUnloaded } from '#proxy/reload.ts'
+import { demandReportedRoles } from '#proxy/reported-roles.ts'
+import { failRoleless } from '#proxy/roles.ts'
+import { joinTraffic } from '#traffic/join.ts'
+import { applyStates, firstCheckSeconds, type Reported } from './apply-states.ts'
+import { logFiles } from './log.ts'
+import { parseRequestLine } from './log-format.ts'
+import {
+  type HaproxyState,
+  parseStateLine,
+  parseStatistics,
+  type ServerState,
+  type StateChange,
+} from './state.ts'
+import { testAsClient } from './test-as-client.ts'
+import { addTraffic, followLogAlone, followStatistics } from './traffic.ts'
+
+/** The pause before the second sample of the statistics. Each busy proxy has a queue for a moment. */
+const secondReadingMs: number = 1_500
+
+const queuesGap: string = 'the queues and limits of HAProxy'
+
+const offerStatistics: Hint = [
+  fix('Give HAProxy a stats socket, and reload it. See', 'lvs-checks docs back-ends'),
+]
+
+export async function observeHaproxy(
+  request: ProxyObservationRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ProxyObservation> {
+  const complete = async (pools: readonly ConfiguredPool[]): Promise<ConfiguredPool[]> => {
+    const connected = failRoleless(await connectToUnknown({ ...request, pools }, probes, deadline))
+    const tested = await testAsClient({ ...request, pools: connected }, probes, deadline)
+    const asked = await askPatroni(tested, probes, deadline)
+    return request.trustsRoleChecks ? asked : demandReportedRoles(asked, probes, deadline)
+  }
+  const { state: first, refusal, problem } = await readStatistics(request.config, probes, deadline)
+  request.noteSource?.(reportStatistics(problem))
+  if (first === undefined) {
+    if (refusal !== undefined) noteGap(queuesGap, refusal, probes)
+    const [pools, traffic] = await Promise.all([
+      readLoggedStates(request, refusal, probes, deadline).then(complete),
+      followLogAlone(request, probes, deadline),
+    ])
+    const lacksStatistics = refusal === undefined || undefined
+    return { ...addTraffic(pools, traffic), lacksStatistics }
+  }
+  const readAgain = async (): Promise<HaproxyState | undefined> =>
+    (await readStatistics(request.config, probes, deadline)).state
+  const confirmQueues = async (): Promise<HaproxyState | undefined> => {
+    await pause(secondReadingMs, deadline)
+    const later = await readStatistics(request.config, probes, deadline)
+    if (later.problem !== undefined) noteGap(queuesGap, later.problem, probes)
+    return later.state
+  }
+  const watch = async (): Promise<ProxyObservation> => {
+    const second = isBusy(first) ? await confirmQueues() : undefined
+    const pools = await complete(applyStatistics(request, first, second, probes, deadline))
+    return { pools, ...(second && compareLimits(first, second)) }
+  }
+  const [watched, traffic] = await Promise.all([
+    watch(),
+    followStatistics(request, first, readAgain, probes, deadline),
+  ])
+  return { ...watched, ...addTraffic(watched.pools, traffic) }
+}
+
+export async function readPortsTraffic(
+  { proxy, config, ports, noteSource }: PortsRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<PortsTraffic[]> {
+  const groups: PortGroup[] = joinPortGroups(
+    ports.map(({ key, entrances }) => ({
+      keys: [key],
+      records: new Set(listPoolNames(entrances.flatMap(({ websites }) => websites))),
+    })),
+  )
+  const pools = config.pools.filter(({ name }) => groups.some(({ records }) => records.has(name)))
+  const request = { proxy, config, pools, services: ports.map(({ key }) => key), isEdited: false, noteSource }
+  const read = async (): Promise<HaproxyState | undefined> =>
+    (await readStatistics(config, probes, deadline)).state
+  const { state: first, problem } = await readStatistics(config, probes, deadline)
+  noteSource?.(reportStatistics(problem))
+  const all = await (first
+    ? followStatistics(request, first, read, probes, deadline)
+    : followLogAlone(request, probes, deadline))
+  return groups.flatMap(({ keys, records }) => {
+    const own = [...records]
+      .flatMap(name => all.get(name) ?? [])
+      .filter(({ source }) => source !== 'connections')
+    const whole = own.length > 1 ? joinTraffic('counters', own) : own[0]
+    // Only a failing HAProxy has its log read, but the judge compares real servers with the same source.
+    return whole?.buckets.length ? { keys, traffic: [{ ...whole, source: 'counters' as const }] } : []
+  })
+}
+
+/** Applies the statistics to the configured pools. `second` is a later sample, which is only taken of a busy HAProxy. */
+function applyStatistics(
+  request: ProxyObservationRequest,
+  first: HaproxyState,
+  second: HaproxyState | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): ConfiguredPool[] {
+  const age: number = (deadline.today() - request.proxy.loaded) / 1000
+  return request.pools.flatMap((pool): ConfiguredPool | [] => {
+    const seen = (second ?? first).pools.get(pool.name)
+    if (seen === undefined) {
+      noteGap(`the pool ${pool.name}`, explainUnloaded(request.proxy), probes)
+      return []
+    }
+    const listed = new Map(pool.servers.map(server => [server.name, server]))
+    const role = pool.needs === 'any' ? 'none' : 'unknown'
+    const pairs = [...seen.servers].flatMap(([name, state]): Reported | [] => {
+      // A server-template keeps free slots.
+      if (!listed.has(name) && (state.defect?.kind === 'unresolved' || state.status === 'maintenance'))
+        return []
+      return {
+        server: listed.get(name) ?? { name, address: '', inUse: 'unknown', alive: 'unknown', role, link: {} },
+        state,
+      }
+    })
+    return {
+      ...applyStates(pool, pairs, age),
+      queued: second && first.pools.get(pool.name)?.queued ? seen.queued : 0,
+      hadClient: seen.hadClient,
+      isPartial: undefined,
+    }
+  })
+}
+
+/** Reports the statistics as a source. A missing socket and a missing permission have remarks of their own. */
+function reportStatistics(problem: Failure | undefined): SourceReport {
+  return {
+    ...reportSource('the statistics of HAProxy', problem),
+    hidesRequests: problem?.kind === 'closed' || undefined,
+  }
+}
+
+/**
+ * Reads the statistics from a socket, or else from a stats page on the loopback.
+ * A page comes last, because HAProxy logs each request for it. Another address may lead to the other director.
+ */
+async function readStatistics(
+  { statistics }: ProxyConfig,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<{
+  readonly state?: HaproxyState
+  readonly refusal?: Failure | undefined
+  readonly problem?: Failure
+}> {
+  const places = [
+    ...statistics.filter(({ address }) => address.startsWith('/')),
+    ...statistics.filter(({ address }) => isLoopbackAddress(parseEndpoint(address)?.host ?? '')),
+  ]
+  let refusal: Failure | undefined
+  let problem: Failure = failure('missing', 'its configuration has no stats socket', offerStatistics)
+  for (const place of places.slice(0, 4)) {
+    const text = await probes.statistics(place, withinSeconds(1.5, deadline))
+    const state = text.ok ? parseStatistics(text.value) : undefined
+    if (state !== undefined) return { state }
+    const reason: string = text.ok ? 'the answer has an unknown format' : text.text
+    const start: string = reason.includes(place.address) ? '' : `${place.address}: `
+    problem = failure('closed', start + reason, [fix('Reload HAProxy, so that it opens its socket again')])
+    if (!text.ok && text.kind === 'denied')
+      refusal ??= probes.helper ? text : { ...text, hint: advisePermissions() }
+  }
+  return { refusal, problem: refusal ?? problem }
+}
+
+/** The share of a connection limit from which it counts as nearly reached. A single reading may show a short burst. */
+const nearly: number = 0.9
+/**
+ * The smallest maxconn of a server that counts.
+ * A smaller one is meant to be reached: it only lets so many requests work at once.
+ */
+const smallestLimit: number = 30
+
+function isBusy(state: HaproxyState): boolean {
+  return listTight(state).length > 0 || state.pools.values().some(({ queued }) => queued)
+}
+
+/** Finds the connection limits that HAProxy has reached, or nearly, in both samples. A single sample may show a short burst. */
+export function compareLimits(
+  first: HaproxyState,
+  second: HaproxyState,
+): Pick<ProxyObservation, 'full' | 'nearlyFull'> {
+  const earlier = new Map(listTight(first).map(usage => [`${usage.scope} ${usage.name}`, usage]))
+  const full = new Map<string, number>()
+  const nearlyFull: ConnectionUsage[] = []
+  for (const usage of listTight(second)) {
+    const before: ConnectionUsage | undefined = earlier.get(`${usage.scope} ${usage.name}`)
+    if (before === undefined) continue
+    const isFull: boolean = [before, usage].every(({ used, limit }) => used >= limit)
+    // A pool is only full if it has a queue.
+    if (isFull && usage.scope !== 'pool') full.set(usage.name, usage.limit)
+    else nearlyFull.push(usage)
+  }
+  return { full, nearlyFull }
+}
+
+function listTight({ usage, pools }: HaproxyState): ConnectionUsage[] {
+  const ofPools = [...pools].flatMap(([name, { servers }]): ConnectionUsage | [] => {
+    const able = [...servers.values()].filter(({ status }) => ['up', 'changing', 'no check'].includes(status))
+    const chosen = able.some(({ isBackup }) => !isBackup) ? able.filter(({ isBackup }) => !isBackup) : able
+    if (chosen.length === 0 || chosen.some(({ limit = 0 }) => limit < smallestLimit)) return []
+    const add = (key: 'connections' | 'limit'): number => sumBy(chosen, state => state[key] ?? 0)
+    return { scope: 'pool', name, used: add('connections'), limit: add('limit') }
+  })
+  return [...usage, ...ofPools].filter(({ used, limit }) => used >= nearly * limit)
+}
+
+/**
+ * Reads the state of each server from the log, for a HAProxy without statistics.
+ * A server begins as up, and HAProxy logs each change.
+ * So only a log that reaches back to its start shows that a server without a line is in use.
+ */
+async function readLoggedStates(
+  { proxy, config, pools }: ProxyObservationRequest,
+  refusal: Failure | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ConfiguredPool[]> {
+  if (!pools.some(({ servers }) => servers.length > 0)) return [...pools]
+  const journal: UnitLine[] =
+    proxy.unit === undefined ? [] : await readUnitLog(proxy.unit, true, probes, deadline)
+  const isPrinted: boolean = !config.isQuiet && proxy.words.some(word => word === '-Ws' || word === '-db')
+  const { lines, isComplete } =
+    journal.length > 0 && isPrinted
+      ? selectSinceStart(journal, proxy)
+      : { lines: await readLogFile(proxy, probes), isComplete: false }
+  const now: number = deadline.today()
+  const changes = new Map<string, ServerState>()
+  for (const { text, time } of lines.toReversed()) {
+    const change: StateChange | undefined = parseStateLine(text)
+    const seconds = time && Math.max(0, Math.round((now - time) / 1000))
+    if (change === undefined) continue
+    // During a switchover, the log does not show that the old leader has begun to fail.
+    const isNew: boolean =
+      change.state.status === 'up' && seconds !== undefined && seconds < firstCheckSeconds
+    const key: string = `${change.pool}/${change.name}`
+    // A drained server may stop. The result of a health check does not end its drain.
+    if (changes.get(key)?.status === 'draining' && text.includes(' is DOWN, reason: Layer')) continue
+    changes.set(key, {
+      ...change.state,
+      seconds,
+      isFromLog: true,
+      ...(isNew && { status: 'changing' }),
+    })
+  }
+  const asked = new Set(lines.map(({ text }) => parseRequestLine(text)?.pool))
+  const age: number = (now - proxy.loaded) / 1000
+  const assumeState = ({ inUse, link: { checkSeconds } }: ConfiguredBackend): ServerState | undefined => {
+    if (!isComplete || inUse === 'no') return undefined
+    if (checkSeconds === undefined) return { status: 'no check' }
+    return { status: age > firstCheckSeconds + checkSeconds ? 'up' : 'changing' }
+  }
+  const found = pools.map(pool => {
+    const pairs = pool.servers.map(server => ({
+      server,
+      state: changes.get(`${pool.name}/${server.name}`) ?? assumeState(server),
+    }))
+    const applied: ConfiguredPool = applyStates(pool, pairs, age)
+    // A log may lack the requests, and the time of a change.
+    return {
+      ...applied,
+      hadServer: applied.hadServer || undefined,
+      hadClient: asked.has(pool.name) || undefined,
+    }
+  })
+  if (found.some(({ servers }) => servers.some(({ inUse }) => inUse === 'unknown'))) {
+    const isClosed: boolean = proxy.unit !== undefined && journal.length === 0 && probes.helper === undefined
+    const hint =
+      refusal?.hint ??
+      (isClosed ? advisePermissions() : [inspect('Give it a stats socket', 'lvs-checks docs back-ends')])
+    const text: string = 'this user gets neither its statistics, nor its log since its start'
+    noteGap('the health checks of HAProxy', failure('denied', text, hint), probes)
+  }
+  return found
+}
+
+interface LogLine {
+  readonly text: string
+  readonly time?: number
+}
+
+function selectSinceStart(
+  journal: readonly UnitLine[],
+  proxy: RunningProxy,
+): { readonly lines: readonly LogLine[]; readonly isComplete: boolean } {
+  // The workers of 1.8 may print nothing.
+  const starts = journal.filter(({ text }) => /new worker/i.test(text))
+  const isOnTime: boolean = starts.some(({ time }) => Math.abs(time - proxy.loaded) < 5_000)
+  // After a step of the clock, only the process id shows the start.
+  const start = starts[0]?.text.includes(`(${proxy.worker})`) ? starts[0] : undefined
+  const loaded: number = isOnTime ? proxy.loaded : (start?.time ?? proxy.loaded)
+  const since: number = Math.max(loaded - 100, journal.find(({ isLoss }) => isLoss)?.time ?? 0)
+  // HAProxy resolves the names before it starts its worker.
+  const previous: number = starts.find(({ time }) => time < loaded - 5_000)?.time ?? 0
+  const isOwn = ({ text, time }: UnitLine): boolean =>
+    time >= since || (time > previous && time > loaded - 60_000 && text.includes('could not resolve'))
+  return { lines: journal.filter(isOwn), isComplete: since < loaded && (isOnTime || start !== undefined) }
+}
+
+/**
+ * Reads the last lines of this worker from a syslog file, newest first.
+ * A state needs no time, so any template of syslog will do.
+ */
+async function readLogFile({ worker }: RunningProxy, probes: Probes): Promise<LogLine[]> {
+  for (const path of logFiles) {
+    const end = await probes.readFileEnd(path, limits.proxyLog)
+    // Without a log, the states stay unknown, and the agent connects to the servers itself.
+    const lines = end.ok ? end.value.bytes.toString('latin1').split('\n') : []
+    const own = lines.flatMap(line => line.split(` haproxy[${worker}]: `, 2)[1] ?? [])
+    if (own.length > 0) return own.toReversed().map(text => ({ text }))
+  }
+  return []
+}

@@ -1,0 +1,199 @@
+/** Measures the traffic of each real server from the IPVS connection list, which every user may read. */
+
+import {
+  estimateStateTimeouts,
+  formatHexEndpoint,
+  type IpvsConnection,
+  type TableService,
+} from '@lvs/host/ipvs'
+import { type Probes, pause } from '@lvs/host/probes'
+import { type Deadline, remaining } from '@lvs/plugin'
+import { continueTraffic, keyOfServer, loadTraffic, poolOf } from '#traffic/saved-traffic.ts'
+import { listByServer, type ServerTraffic, scaleTraffic } from '#traffic/select.ts'
+import {
+  maxRunIntervalSeconds,
+  minFailures,
+  shareOf,
+  sumBuckets,
+  type TimeBucket,
+  type Traffic,
+} from '#traffic/traffic.ts'
+import { listRemoteAges } from '#traffic/visitors/remote.ts'
+import { countConnections, isUnanswered, listBorders, listBuckets } from './counts.ts'
+import { type Entry, groupConnectionsByServer, type PoolEntries } from './entries.ts'
+import { type ConnectionListSample, compareLifetimes, isSuspicious } from './lifetimes.ts'
+
+export interface ConnectionList {
+  readonly services: readonly TableService[]
+  /** The connections that this director forwards. The copies from the sync daemon do not show how a connection ends. */
+  readonly connections: readonly IpvsConnection[]
+  /** When they were read, in milliseconds since the epoch. */
+  readonly time: number
+  /** Only for a sample: it contains one of so many connections. */
+  readonly oneIn: number | undefined
+  /** Returns undefined after a failure. An empty list would mean that all connections have ended. */
+  readAgain(): Promise<readonly IpvsConnection[] | undefined>
+}
+
+/** Milliseconds between two readings, and for all that follows the last one. */
+const interval: number = 1_000
+const redundancy: number = 3_000
+const maxReadings: number = 7
+
+/** Compares the connection list with that of the last run, and returns the traffic of each real server. */
+export async function followConnections(
+  list: ConnectionList,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ServerTraffic[]> {
+  const { services, connections, time, oneIn } = list
+  const pools: PoolEntries[] = groupConnectionsByServer(services, connections)
+  if (pools.length === 0) return []
+  const networks = await probes.attachedNetworks?.()
+  const remote = new Map(pools.map(pool => [pool.key, listRemoteAges(listAnswered(pool), networks)]))
+  const buckets = countConnections(pools, oneIn === undefined, key => remote.get(key) !== undefined)
+  const memory = await loadTraffic('ipvs', probes, deadline)
+  const counted = await continueTraffic(memory, { source: 'connections', time, buckets })
+  for (const [key, each] of counted) counted.set(key, { ...each, remote: remote.get(poolOf(key)) })
+  const scaled = [...counted, ...(await followHandshakes(pools, list, probes, deadline))].map(
+    ([key, each]): [string, Traffic] => [
+      key,
+      oneIn === undefined ? each : { ...scaleTraffic(each, oneIn), oneIn },
+    ],
+  )
+  return listByServer([...scaled, ...(await followLifetimes(pools, list, probes, deadline))])
+}
+
+function* listAnswered({ servers }: PoolEntries): Generator<{ client: string; age: number }> {
+  const answered: Entry[] = servers.flatMap(({ entries }) => entries.filter(entry => !isUnanswered(entry)))
+  for (const { client, age } of answered.sort((one, other) => one.age - other.age))
+    yield { client: formatHexEndpoint(client), age }
+}
+
+interface KeptHandshakes {
+  readonly rates: readonly UsualRate[]
+  /** The timeout of each state. */
+  readonly times: Readonly<Record<string, number>>
+}
+
+async function followHandshakes(
+  pools: readonly PoolEntries[],
+  { services, connections, time, oneIn }: ConnectionList,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Map<string, Traffic>> {
+  const memory = await loadTraffic<KeptHandshakes>('ipvs-handshakes', probes, deadline)
+  const times = new Map(estimateStateTimeouts(connections))
+  // Only new connections show the timeouts. Without them, the old ones would look young.
+  const mayLackNew: boolean = connections.filter(isUnanswered).length >= 2 * minFailures
+  for (const [state, seconds] of mayLackNew ? times : [])
+    times.set(state, Math.max(seconds, memory.own?.times?.[state] ?? 0))
+  const aged: readonly PoolEntries[] = mayLackNew
+    ? groupConnectionsByServer(services, connections, times)
+    : pools
+  const { buckets, rates } = findCutOff(aged, memory.own?.rates, time, oneIn)
+  const own: KeptHandshakes = { rates, times: rates.length > 0 ? Object.fromEntries(times) : {} }
+  return continueTraffic(memory, { source: 'handshakes', time, buckets, own })
+}
+
+/**
+ * Compares the connection lifetimes by reading the list for some seconds.
+ * It does so only if a real server differs from its siblings, or did so in the last run.
+ */
+async function followLifetimes(
+  pools: readonly PoolEntries[],
+  { services, readAgain }: ConnectionList,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Map<string, Traffic>> {
+  const memory = await loadTraffic('ipvs-lifetimes', probes, deadline)
+  const known = new Set(memory.subjects.keys().map(poolOf))
+  const watched = new Map<string, ConnectionListSample[]>(
+    pools.filter(pool => known.has(pool.key) || isSuspicious(pool)).map(({ key }) => [key, []]),
+  )
+  const buckets = new Map<string, TimeBucket[]>()
+  const began: number = deadline.elapsed()
+  for (
+    let at = 0;
+    at < maxReadings && watched.size > 0 && remaining(deadline) > interval + redundancy;
+    at++
+  ) {
+    if (at > 0) await pause(interval, deadline)
+    const seconds: number = (deadline.elapsed() - began) / 1000
+    const connections: readonly IpvsConnection[] | undefined = await readAgain()
+    if (connections === undefined) break
+    for (const pool of groupConnectionsByServer(services, connections)) {
+      const glimpses: ConnectionListSample[] | undefined = watched.get(pool.key)
+      glimpses?.push({ seconds, pool })
+      const found = glimpses && compareLifetimes(glimpses, known.has(pool.key))
+      if (found === undefined) continue
+      watched.delete(pool.key)
+      if (found !== 'alike') for (const [key, own] of found) buckets.set(key, own)
+    }
+  }
+  if (known.size + buckets.size === 0) return new Map()
+  return continueTraffic(memory, { source: 'lifetimes', time: deadline.today(), buckets })
+}
+
+/**
+ * The answered connections per second of a virtual server, and when a run has last confirmed them.
+ * `findCutOff` finds the virtual servers whose clients get no response from any real server, as with a wrong return route.
+ * A SYN flood leaves the same entries, but in addition to the usual connections. Here they replace them.
+ */
+type UsualRate = readonly [key: string, perSecond: number, time: number]
+
+const min = { connections: 10, clients: 3, perSecond: 0.5 }
+/** Thresholds for the share of unanswered connections. */
+const shares = { calm: 0.2, cutOff: 0.7 }
+
+/**
+ * Returns the time buckets of the real servers whose clients are cut off, and the usual rates for the next run.
+ * @param oneIn the list is a sample of one in so many connections
+ */
+function findCutOff(
+  pools: readonly PoolEntries[],
+  stored: readonly UsualRate[] | undefined,
+  now: number,
+  oneIn: number = 1,
+): { readonly buckets: Map<string, TimeBucket[]>; readonly rates: UsualRate[] } {
+  const isRecent = (each: UsualRate): boolean => now - each?.[2] < maxRunIntervalSeconds * 1000
+  const known = new Map((Array.isArray(stored) ? stored : []).filter(isRecent).map(each => [each[0], each]))
+  const buckets = new Map<string, TimeBucket[]>()
+  const rates = pools.flatMap(({ key, reach, servers }): [UsualRate] | [] => {
+    const all: Entry[] = servers.flatMap(({ entries }) => entries)
+    const course: TimeBucket[] = listConnectionBuckets(all, reach)
+    const [, earlier] = known.get(key) ?? []
+    const { size: clients } = new Set(all.filter(isUnanswered).map(({ client }) => client))
+    const lost: number | undefined =
+      clients < min.clients ? undefined : findLostRate(course, earlier && earlier / oneIn)
+    for (const { endpoint, entries } of lost === undefined ? [] : servers)
+      buckets.set(keyOfServer(key, endpoint), listConnectionBuckets(entries, reach))
+    const rate: number | undefined = lost ?? findCalmRate(course)
+    return rate === undefined ? [] : [[key, rate * oneIn, now]]
+  })
+  return { buckets, rates }
+}
+
+function listConnectionBuckets(entries: readonly Entry[], reach: number): TimeBucket[] {
+  const answered: Entry[] = entries.filter(entry => !isUnanswered(entry))
+  return listBuckets(answered, entries.filter(isUnanswered), listBorders(reach))
+}
+
+/** Returns the rate of connections before the clients were cut off, or undefined if they are not cut off. */
+function findLostRate(course: readonly TimeBucket[], saved: number | undefined): number | undefined {
+  return course.flatMap((_, at) => {
+    const since: TimeBucket = sumBuckets(course.slice(0, at + 1))
+    const { requests, failed, seconds } = since
+    const usual: number | undefined = saved ?? findCalmRate(course.slice(at + 1))
+    if (usual === undefined || failed < min.connections || shareOf(since) < shares.cutOff) return []
+    const expected: number = usual * seconds
+    return expected >= min.connections && requests - failed < expected / 4 ? usual : []
+  })[0]
+}
+
+function findCalmRate(course: readonly TimeBucket[]): number | undefined {
+  const sum: TimeBucket = sumBuckets(course)
+  const answered: number = sum.requests - sum.failed
+  const isBusy: boolean = answered >= Math.max(2 * min.connections, min.perSecond * sum.seconds)
+  return isBusy && shareOf(sum) < shares.calm ? answered / sum.seconds : undefined
+}

@@ -1,0 +1,114 @@
+/** Lets the many checks in one process share their queries for routes, addresses and neighbours, so that ip starts less often. */
+
+import { type CommandOutcome, type Probes, pause, success } from '@lvs/host/probes'
+import { type Deadline, withinSeconds } from '@lvs/plugin'
+import { uniq } from 'es-toolkit/array'
+
+/** Milliseconds between two programs that answer the same kind of query. */
+const intervalMs = 250
+/** After this many queries at once, the interval is longer. The checks of a large cluster wait for seconds anyway. */
+const crowd = { questions: 10, intervalMs: 600 }
+/** The time limit of a shared program, in seconds. If it hangs, each check runs its own query, within its own time limit. */
+const sharedTimeoutSeconds = 2
+const matchRoute = 'route get fibmatch'
+
+type Answers = ReadonlyMap<string, CommandOutcome>
+
+/**
+ * Returns a `command` probe in which queries to ip that follow each other closely wait for one common program. Each silent
+ * service queries its route, the interfaces and the neighbours, and with thousands of open connections, starting a program
+ * blocks this process for 10 ms or more. Each response is still read after its query.
+ */
+export function batchIpQueries(probes: Probes, deadline: Deadline): Probes['command'] {
+  const limit = () => withinSeconds(sharedTimeoutSeconds, deadline)
+  const askRoute = makeBatches(addresses => matchRoutes(addresses, probes, limit()), deadline)
+  const askList = makeBatches(async lines => {
+    const answers = lines.map(
+      async line => [line, await probes.command('ip', line.split(' '), limit())] as const,
+    )
+    return new Map(await Promise.all(answers))
+  }, deadline)
+  return async (program, argv, deadline) => {
+    const line = program === 'ip' ? argv.join(' ') : ''
+    const [, address] = new RegExp(`^-j ${matchRoute} ([\\da-f.:]+)$`).exec(line) ?? []
+    const isList = /^(?:-\w )+(?:address|neigh) show$/.test(line)
+    const shared = address !== undefined ? await askRoute(address) : isList ? await askList(line) : undefined
+    return shared?.ok ? shared : probes.command(program, argv, deadline)
+  }
+}
+
+/** Returns a function that batches queries. The first is answered at once. Later ones are collected until the interval is over. */
+function makeBatches(
+  answer: (questions: readonly string[]) => Promise<Answers>,
+  deadline: Deadline,
+): (question: string) => Promise<CommandOutcome | undefined> {
+  let open: { readonly questions: string[]; readonly answers: Promise<Answers> } | undefined
+  let earliest = 0
+  const collect = () => {
+    const questions: string[] = []
+    const answers = pause(Math.max(0, earliest - deadline.elapsed()), deadline).then(() => {
+      open = undefined
+      earliest = deadline.elapsed() + (questions.length < crowd.questions ? intervalMs : crowd.intervalMs)
+      return answer(uniq(questions))
+    })
+    return { questions, answers }
+  }
+  return async question => {
+    open ??= collect()
+    open.questions.push(question)
+    return (await open.answers).get(question)
+  }
+}
+
+/**
+ * Looks up the routes to many addresses with one call of ip.
+ * It prints a line for each route, and names the number of each query that has none.
+ */
+async function matchRoutes(
+  addresses: readonly string[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Answers> {
+  const script = `printf '${matchRoute} %s\\n' "$@" | ip -j -force -batch -`
+  const run = await probes.command('sh', ['-c', script, 'sh', ...addresses], deadline)
+  if (!run.ok) return new Map()
+  const errors = new Map(
+    [...run.value.stderr.matchAll(/^(.*\n)Command failed -:(\d+)$/gm)].map(([, text = '', line]) => [
+      Number(line) - 1,
+      text,
+    ]),
+  )
+  const routes = run.value.stdout.match(/^\[\{.*\n/gm) ?? []
+  if (routes.length + errors.size !== addresses.length) return new Map()
+  const remaining = routes.values()
+  return new Map(
+    addresses.map((address, at) => {
+      const stderr = errors.get(at)
+      const printed =
+        stderr === undefined
+          ? { exitCode: 0, stdout: remaining.next().value ?? '', stderr: '' }
+          : { exitCode: 2, stdout: '', stderr }
+      return [address, success({ ...run.value, ...printed })]
+    }),
+  )
+}
+
+/** Returns probes that share the routes of the monitoring host between hundreds of services. */
+export function shareRoutes(probes: Probes, deadline: Deadline): Probes {
+  const kept = new Map<string, { readonly until: number; readonly read: ReturnType<Probes['readFile']> }>()
+  const readFile: Probes['readFile'] = (path, limit, piece) => {
+    if (!sharedRoutes.files.includes(path)) return probes.readFile(path, limit, piece)
+    const known = kept.get(path)
+    if (known !== undefined && deadline.elapsed() < known.until) return known.read
+    const read = probes.readFile(path, limit, piece)
+    kept.set(path, { until: deadline.elapsed() + sharedRoutes.ms, read })
+    return read
+  }
+  return { ...probes, readFile, command: batchIpQueries(probes, deadline) }
+}
+
+/**
+ * The files in which each check of a VIP looks up whether this host has it.
+ * Checks that start within `ms` milliseconds share one read.
+ */
+export const sharedRoutes = { files: ['/proc/net/fib_trie', '/proc/net/ipv6_route'], ms: 100 }

@@ -1,0 +1,178 @@
+/**
+ * Plans the checks for services that the directors serve themselves, such as HAProxy, including the test requests to each
+ * standby.
+ */
+
+import { familyOf } from '@lvs/host/addresses'
+import { findNamed, hasNamed, keysOf } from '@lvs/host/data'
+import {
+  type CheckCall,
+  type ConfiguredService,
+  callService,
+  dropSwitchedOff,
+  endpointOf,
+  isDnsOrUdpCall,
+  isSecretOption,
+  keyOfCall,
+  listOwnVips,
+  listVirtualServices,
+  type NamedDirector,
+  nameDirectors,
+  optionsOfFile,
+  optionsOfTakeover,
+  withFirewall,
+} from '@lvs/objects/plan'
+import { type Site, toSiteKey } from '@lvs/objects/site'
+import type { DirectorSource } from '../file/directors.ts'
+import type { ClusterHost, ClusterPlan, DirectRequest } from './cluster-plan.ts'
+import { listBoundServices } from './listeners.ts'
+
+/**
+ * Adds the checks of local services to the hosts of the directors.
+ * A director is its own real server for each service without a virtual server.
+ */
+export function addLocalCalls(
+  hosts: readonly ClusterHost[],
+  directors: readonly NamedDirector[],
+  { local, balanced }: Readonly<Record<'local' | 'balanced', readonly ConfiguredService[]>>,
+  site: Site,
+): ClusterHost[] {
+  // A firewall mark, or a virtual server with port 0, may take the packets of any port.
+  const wide = balanced.flatMap(({ key, service }) =>
+    service.kind === 'fwmark' ? [site.services[key]?.address] : service.port === 0 ? [service.address] : [],
+  )
+  const checked = local.flatMap(service => {
+    const [given, endpoint] = [site.services[service.key], endpointOf(service)]
+    if (endpoint === undefined || given?.check === 'none') return []
+    if (wide.some(vip => vip === undefined || vip === endpoint.vip)) return []
+    const call = callService(service, endpoint, given, site.options.check_vip_service)
+    // Silence would not show whether a standby is ready.
+    const isAsked = given?.['ask-real-servers'] !== false && call?.options['no-reply-needed'] === undefined
+    return { ...endpoint, key: service.key, call: isAsked ? call : undefined }
+  })
+  const vipsBy = new Map(directors.map(director => [director, new Set(listOwnVips(director))]))
+  // Of three directors, only two may share a VIP.
+  const mayHold = (director: NamedDirector, vip: string): boolean =>
+    vipsBy.get(director)?.has(vip) === true ||
+    director.model.instances.length === 0 ||
+    vipsBy.values().every(vips => !vips.has(vip))
+  return hosts.map(host => {
+    const director = findNamed(directors, host.name)
+    const own = checked.filter(({ vip }) => director !== undefined && mayHold(director, vip))
+    if (director === undefined || own.length === 0) return host
+    const keys = keysOf(own)
+    const requests = own.flatMap(({ call, vip }) => (call ? planRequest(call, vip, host.address) : []))
+    return { ...host, local: { keys, call: callLocalServices(keys, director, site), requests } }
+  })
+}
+
+/** Reduces a plan to the part that shows whether the standbys could serve. */
+export function narrowToStandbys(plan: ClusterPlan): ClusterPlan {
+  const hosts = plan.hosts.filter(({ local }) => local !== undefined)
+  const keys = new Set(hosts.flatMap(({ local }) => local?.keys ?? []))
+  const vips = new Map(plan.hosts.map(({ name, address }) => [name, address]))
+  const services = plan.services.filter(({ host, call, command }) =>
+    command === undefined
+      ? call !== undefined && keys.has(toSiteKey(keyOfCall(vips.get(host) ?? '', call)))
+      : hasNamed(hosts, host),
+  )
+  const isAsked = ({ name }: ClusterHost): boolean => services.some(({ host }) => host === name)
+  return { ...plan, services, hosts: plan.hosts.filter(isAsked) }
+}
+
+/**
+ * Lists for each director the services that the present sockets of all directors show.
+ * Until a director responds, its last known sockets count.
+ */
+export function listBoundPorts(sources: readonly DirectorSource[]): string[][] {
+  const listeners = sources.flatMap(
+    ({ description, age, isAwaited }) => ((age === undefined || isAwaited) && description?.listening) || [],
+  )
+  // Beside IPVS, a program on each address is not meant for the VIPs.
+  const proxied = sources.flatMap(
+    ({ model, description }) => (model.virtualServers.length === 0 && description?.proxied) || [],
+  )
+  return sources.map(source => listBoundServices(listOwnVips(source), listeners, proxied))
+}
+
+/** Lets the agents check the services that the sockets of the directors show. No request is sent, because its form is unknown. */
+export function addBoundServices(
+  plan: ClusterPlan,
+  sources: readonly DirectorSource[],
+  site: Site,
+): ClusterPlan {
+  const balanced = listVirtualServices(nameDirectors(sources))
+  const bound = listBoundPorts(sources)
+  const hosts = plan.hosts.map((host, at) => {
+    const source = sources[at]
+    const keys = (bound[at] ?? []).filter(key => balanced.every(service => service.key !== key))
+    if (source === undefined || keys.length === 0) return host
+    return { ...host, local: { keys, call: callLocalServices(keys, source, site), requests: [] } }
+  })
+  return { ...plan, hosts }
+}
+
+/** Returns the call of check_lvs_realserver for the local services of a director. Each key is like `192.0.2.10:80`. */
+function callLocalServices(
+  keys: readonly string[],
+  director: Pick<NamedDirector, 'given' | 'description'>,
+  site: Site,
+): CheckCall {
+  const check = 'check_lvs_realserver'
+  // The other options of this check are for real servers.
+  const { state, firewall, 'role-checks': roleChecks } = dropSwitchedOff(site.options[check])
+  const options: CheckCall['options'] = {
+    'local-service': [keys.join(',')],
+    ...optionsOfFile('check_lvs_director', director, site),
+    ...(state !== undefined && { state }),
+    ...optionsOfTakeover(check, site),
+    ...(firewall !== undefined && { firewall }),
+    ...(roleChecks !== undefined && { 'role-checks': roleChecks }),
+  }
+  return withFirewall({ check, options }, site)
+}
+
+function planRequest(call: CheckCall, vip: string, address: string): DirectRequest {
+  const onDirector = redirect(call, vip, familyOf(vip) === 4 ? '127.0.0.1' : '::1')
+  return {
+    key: keyOfCall(vip, call),
+    call: redirect(call, vip, address),
+    agentCall: isPublic(onDirector) ? onDirector : undefined,
+  }
+}
+
+/** Returns the same request for another address, without its time thresholds: a standby is idle and cold. */
+function redirect(call: CheckCall, vip: string, address: string): CheckCall {
+  const { warning: _w, critical: _c, realserver: _r, config: _f, 'config-id': _i, ...kept } = call.options
+  const {
+    'keepalived-version': _k,
+    'on-directors': _o,
+    'use-ipv4': _4,
+    'use-ipv6': _6,
+    hostname = vip,
+    ...options
+  } = kept
+  const usesTls = options.ssl !== undefined || options.certificate !== undefined
+  const place: CheckCall['options'] =
+    call.mode === 'tcp' || isDnsOrUdpCall(call)
+      ? { hostname: address, ...(usesTls && { sni: options.sni ?? hostname }) }
+      : { 'IP-address': address, hostname }
+  // The database on a standby is a replica until the failover.
+  const role = options.protocol !== undefined && options.protocol !== 'smtp' && { 'read-only': true as const }
+  return { ...call, options: { ...options, ...place, ...role, connections: '1' } }
+}
+
+/** The options that may be passed to an agent: they name no file of the monitoring host, and send nothing that may be a secret. */
+const publicOptions: ReadonlySet<string> = new Set(
+  `IP-address hostname port url method connections timeout state expect string not-string header-string regex eregi linespan
+  invert-regex pagesize max-age no-body max-body ssl sni server-name no-verify certificate continue-after-certificate all
+  refuse mismatch maxbytes proxy-protocol haproxy-protocol http-version query type answer transport rcode any-answer
+  expect-nxdomain expect-authority protocol read-only user database`.split(/\s+/),
+)
+
+function isPublic({ options }: CheckCall): boolean {
+  return (
+    Object.keys(options).every(name => publicOptions.has(name)) &&
+    !Object.entries(options).some(isSecretOption)
+  )
+}

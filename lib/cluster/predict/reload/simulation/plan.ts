@@ -1,0 +1,278 @@
+/** Predicts what a reload of keepalived does on one director, by comparing the loaded configuration with the new file. */
+
+import type {
+  DescribedChecker,
+  DescribedInstance,
+  DescribedModel,
+  DescribedVirtualServer,
+} from '@lvs/host/keepalived-conf'
+import { identifyInstance, type SimulatedDirector } from '@lvs/host/simulation'
+import type { DescribedOutline, Outline, OutlineEntry } from '#wire/description/outline-entries.ts'
+import { compareOutlines, type OutlineDifference } from './compare-outlines.ts'
+import { type DefectName, listDefects } from './defects.ts'
+import { findEffect, type ReloadEffect } from './effects.ts'
+import { planServices, type ServicePlan } from './services.ts'
+
+/** A configuration without its secrets. */
+export interface Configuration {
+  readonly model: DescribedModel
+  /** Absent: only the model is known. */
+  readonly outline?: DescribedOutline | undefined
+}
+
+interface NewFile extends Configuration {
+  /** True if the file has a mistake on which keepalived exits. */
+  readonly isFatal: boolean
+  /** `keepalived -t` fails. */
+  readonly failsTest: boolean
+}
+
+export interface Edit extends OutlineDifference {
+  readonly effect: ReloadEffect
+}
+
+/** An instance of the new file, and the loaded one that it follows. */
+interface InstanceMatch {
+  readonly instance: DescribedInstance
+  /** Absent if the instance is new. */
+  readonly predecessor?: DescribedInstance
+  /** True if keepalived does not recognise the instance: it gives up the old one, and starts this one from the beginning. */
+  readonly isRemade: boolean
+}
+
+interface MovedVip {
+  readonly address: string
+  /** The name of the loaded instance. */
+  readonly from: string
+  readonly to: DescribedInstance
+}
+
+/** What a reload does on one director. */
+export interface ReloadPlan {
+  /**
+   * Whether keepalived loads the file. `refused`: it cannot change a setting at a reload.
+   * `test fails`: the loaded file has reload_check_config. With these two, it keeps the loaded file.
+   * `strict`: it exits, because the new file has that keyword and a mistake.
+   */
+  readonly result: 'loaded' | 'refused' | 'test fails' | 'fatal' | 'strict'
+  readonly edits: readonly Edit[]
+  /** What was compared. `not the virtual servers`: only their main keywords. `only the model`: nothing but those. */
+  readonly compared: 'all' | 'not the virtual servers' | 'only the model'
+  /** This field and the following ones describe the new file, even if keepalived does not load it. */
+  readonly movedVips: readonly MovedVip[]
+  readonly services: readonly ServicePlan[]
+  readonly defects: readonly DefectName[]
+}
+
+export function planReload(
+  loaded: Configuration,
+  next: NewFile,
+  state: Pick<SimulatedDirector, 'table' | 'kernel'>,
+): ReloadPlan {
+  const instances = matchInstances(loaded.model, next.model)
+  const compared =
+    loaded.outline === undefined || next.outline === undefined
+      ? 'only the model'
+      : loaded.outline.lacksServers || next.outline.lacksServers
+        ? 'not the virtual servers'
+        : 'all'
+  const predecessors = new Map(
+    instances.map(({ instance, predecessor }) => [instance.name, predecessor?.name]),
+  )
+  const lines = (side: Configuration): Outline => chooseLines(side, compared)
+  const differences = compareOutlines(lines(loaded), lines(next), predecessors)
+  const services = planServices({ ...state, model: loaded.model }, next.model)
+  const edits = [...listEdits(differences, instances, services, loaded.model.global.version)]
+  return {
+    result: findResult(loaded, next, edits),
+    edits,
+    compared,
+    movedVips: listMovedVips(instances),
+    services,
+    defects: listDefects({ differences, services, loaded: loaded.model, next: next.model }),
+  }
+}
+
+/**
+ * Matches each new instance with a loaded one.
+ * keepalived ignores the names, but people mean the same instance if it has the same name or VIP.
+ */
+function matchInstances(loaded: DescribedModel, next: DescribedModel): InstanceMatch[] {
+  const identify = (instance: DescribedInstance) => identifyInstance(instance, loaded.global.version)
+  const known = new Map(loaded.instances.map(instance => [identify(instance), instance]))
+  const kept = new Set(next.instances.map(identify))
+  const free = new Set(loaded.instances.filter(instance => !kept.has(identify(instance))))
+  const byName = new Map(free.values().map(each => [each.name, each]))
+  const byVip = new Map(
+    free.values().flatMap(each => each.vips.map(({ address }) => [address, each] as const)),
+  )
+  return next.instances.map(instance => {
+    const same = known.get(identify(instance))
+    if (same !== undefined) return { instance, predecessor: same, isRemade: false }
+    const similar = [byName.get(instance.name), ...instance.vips.map(({ address }) => byVip.get(address))]
+    const predecessor = similar.find(each => each !== undefined && free.delete(each))
+    return { instance, predecessor, isRemade: predecessor !== undefined }
+  })
+}
+
+/**
+ * Lists the VIPs that go from one instance to another, while both continue.
+ * One may add the address before the other removes it.
+ */
+function listMovedVips(successions: readonly InstanceMatch[]): MovedVip[] {
+  const kept = successions.flatMap(({ instance, predecessor, isRemade }) =>
+    predecessor === undefined || isRemade ? [] : { instance, predecessor },
+  )
+  const owners = new Map(kept.flatMap(each => each.predecessor.vips.map(({ address }) => [address, each])))
+  return kept.flatMap(({ instance }) =>
+    instance.vips.flatMap(({ address }) => {
+      const owner = owners.get(address)
+      const isKept =
+        owner === undefined ||
+        owner.instance === instance ||
+        owner.instance.vips.some(vip => vip.address === address)
+      return isKept ? [] : { address, from: owner.predecessor.name, to: instance }
+    }),
+  )
+}
+
+/** Returns the outline of one side for the comparison. Both sides must be of the same kind. */
+function chooseLines({ model, outline }: Configuration, compared: ReloadPlan['compared']): Outline {
+  if (outline !== undefined && compared === 'all') return outline.entries
+  const entries: Outline = compared === 'only the model' ? [] : (outline?.entries ?? [])
+  return [
+    ...entries.filter(([keyword]) => keyword !== 'virtual_server'),
+    ...model.virtualServers.map(outlineServer),
+  ]
+}
+
+function* listEdits(
+  differences: readonly OutlineDifference[],
+  instances: readonly InstanceMatch[],
+  services: readonly ServicePlan[],
+  version: string,
+): Generator<Edit> {
+  const remade = new Set(instances.flatMap(({ instance, isRemade }) => (isRemade ? instance.name : [])))
+  const explained = new Set<string>()
+  const resent = new Set(
+    differences.flatMap(difference => (isSending(difference) ? difference.within.slice(-1) : [])),
+  )
+  for (const difference of differences) {
+    const [kind, name = ''] = difference.within[0] ?? []
+    const isRemade = kind === 'vrrp_instance' && remade.has(name)
+    if (isRemade) explained.add(name)
+    const owner = difference.within.at(-1)
+    const isUnsent = hasKeyword(difference, /^[lu]threshold$/) && owner !== undefined && !resent.has(owner)
+    const effect = isRemade
+      ? 'made again'
+      : isUnsent
+        ? 'ignored until a restart'
+        : findEffect(difference, version)
+    yield { ...difference, effect }
+  }
+  for (const { instance, predecessor, isRemade } of instances) {
+    const head = (name: string) => ['vrrp_instance', name, ''] as const
+    if (predecessor !== undefined && predecessor.name !== instance.name)
+      yield {
+        effect: isRemade ? 'made again' : 'changed in place',
+        within: [],
+        before: [head(predecessor.name)],
+        after: [head(instance.name)],
+      }
+    // A global setting has changed it.
+    else if (isRemade && !explained.has(instance.name))
+      yield { effect: 'made again', within: [head(instance.name)], before: [], after: [] }
+  }
+  for (const { key, isRemade } of services)
+    if (isRemade) yield { effect: 'made again', within: [['service', key, '']], before: [], after: [] }
+}
+
+/** True for a change of weight or lvs_method. Only these make keepalived send a real server to the kernel again. */
+function isSending(difference: OutlineDifference): boolean {
+  return hasKeyword(difference, /^(?:weight|lvs_method)$/)
+}
+
+function hasKeyword({ before, after }: OutlineDifference, pattern: RegExp): boolean {
+  return [...before, ...after].some(([keyword]) => pattern.test(keyword))
+}
+
+/** Decides whether the file is loaded, in the order of keepalived: the test, the settings of the parent, and then the children. */
+function findResult(loaded: Configuration, next: NewFile, edits: readonly Edit[]): ReloadPlan['result'] {
+  if (hasTest(loaded) && (next.failsTest || next.isFatal)) return 'test fails'
+  if (edits.some(({ effect }) => effect === 'refused')) return 'refused'
+  if (next.isFatal) return 'fatal'
+  return hasTest(next) && next.failsTest ? 'strict' : 'loaded'
+}
+
+/** True if the configuration has reload_check_config. */
+function hasTest({ outline }: Configuration): boolean {
+  return (outline?.entries ?? []).some(
+    ([keyword, , , block]) =>
+      keyword === 'global_defs' && block?.some(([each]) => each === 'reload_check_config'),
+  )
+}
+
+type Value = string | number | boolean | undefined
+
+/** Builds the outline of a virtual server from the model, for a description that is too long for its lines. */
+function outlineServer(block: DescribedVirtualServer): OutlineEntry {
+  const { persistence, sorryServer: sorry } = block
+  const targets = block.targets.map(target => ({
+    value:
+      target.kind === 'fwmark'
+        ? `fwmark ${target.fwmark}`
+        : join(...new Set([target.first, target.last]), target.port),
+  }))
+  return toBlock('virtual_server', block.name, [
+    ...toLines({
+      protocol: block.protocol,
+      lb_algo: join(block.scheduler, ...block.flags),
+      ops: block.onePacket,
+      persistence_timeout: persistence?.timeout,
+      persistence_granularity: persistence?.granularity,
+      persistence_engine: persistence?.engine,
+      quorum: block.quorum,
+      hysteresis: block.hysteresis,
+      ha_suspend: block.haSuspend,
+      sorry_server: sorry && join(sorry.address, sorry.port, sorry.method),
+    }),
+    toList('virtual_server_group', block.name.startsWith('group ') ? targets : []),
+    ...block.realServers.map(({ address, port, weight, method, checkers }) =>
+      toBlock('real_server', join(address, port), [
+        ...toLines({ weight, lvs_method: method }),
+        ...checkers.map(outlineChecker),
+      ]),
+    ),
+  ])
+}
+
+function outlineChecker({
+  type,
+  address,
+  port,
+  timeout,
+  subject,
+  virtualHost,
+}: DescribedChecker): OutlineEntry {
+  const lines = { connect_ip: address, connect_port: port, connect_timeout: timeout }
+  return toBlock(type, '', toLines({ ...lines, path: subject, virtualhost: virtualHost }))
+}
+
+function toBlock(keyword: string, name: string, entries: Outline): OutlineEntry {
+  return [keyword, name, '', entries]
+}
+
+function toList(keyword: string, lines: readonly { readonly value: string }[]): OutlineEntry {
+  const entries = lines.map(({ value }): OutlineEntry => ['', value, ''])
+  return toBlock(keyword, '', entries)
+}
+
+function toLines(settings: Readonly<Record<string, Value>>): OutlineEntry[] {
+  return Object.entries(settings).flatMap(([keyword, value]): OutlineEntry[] =>
+    value === undefined || value === false ? [] : [[keyword, value === true ? '' : `${value}`, '']],
+  )
+}
+
+function join(...words: readonly Value[]): string {
+  return words.filter(word => word !== undefined).join(' ')
+}

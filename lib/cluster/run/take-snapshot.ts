@@ -1,0 +1,152 @@
+/** Provides the snapshot of a whole cluster: takes a new one, or reuses the one that another service has shared. */
+
+import type { Context } from '#agent/run-check.ts'
+import { findPlannedHosts } from '#collect/planned-hosts.ts'
+import {
+  findOutputs,
+  findShared,
+  locateSharedFile,
+  readMoment,
+  type SharedFile,
+  share,
+} from '#collect/shared.ts'
+import { type ClusterOptions, collectionOptions, isService } from '#load/options/options.ts'
+import { expandWords } from '#load/options/positional-arguments.ts'
+import type { TakenSnapshot } from '#model/cluster.ts'
+import { hasTakenOver } from '#wire/handover.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
+
+/** The options that change what a run queries or finds. Services with other values get a snapshot of their own. */
+const snapshotKeyOptions = ['config', 'config-id', 'skip-copy', 'cluster', ...collectionOptions] as const
+
+export async function takeSnapshot(given: ClusterOptions, context: Context): Promise<TakenSnapshot> {
+  const options: ClusterOptions = await expandWords(given, context.probes)
+  const declared: string[] = options['no-keepalived'] ? ['no keepalived'] : []
+  const place: SharedFile = locateSharedFile(
+    options,
+    'snapshot',
+    ...snapshotKeyOptions.map(name => options[name]),
+    ...declared,
+  )
+  const shared: Snapshot | undefined = await readSnapshot(place, options, context)
+  const taken: TakenSnapshot = shared
+    ? { snapshot: shared }
+    : await takeAndStoreSnapshot(place, options, context)
+  const { snapshot } = taken
+  if (options.certificates === 'only') {
+    const { addSavedCertificates } = await import('#save/certificates.ts')
+    return { snapshot: await addSavedCertificates(snapshot, options, context.probes) }
+  }
+  if (options.generated === undefined || snapshot.problem !== undefined) return taken
+  const { checkGenerated } = await import('#collect/generated.ts')
+  const errors = await checkGenerated(snapshot, options, context.probes)
+  return errors.length === 0
+    ? taken
+    : { snapshot: { ...snapshot, collectionErrors: [...(snapshot.collectionErrors ?? []), ...errors] } }
+}
+
+/** Marks the hosts in maintenance. Each service applies its own current downtimes, also to a shared snapshot. */
+function addDowntimes(snapshot: Snapshot, { downtimes }: ClusterOptions): Snapshot {
+  if (snapshot.problem !== undefined) return snapshot
+  return { ...snapshot, ...findPlannedHosts({ planned: snapshot.planned ?? [], downtimes }, snapshot) }
+}
+
+async function readSnapshot(
+  place: SharedFile,
+  options: ClusterOptions,
+  { probes, deadline }: Context,
+): Promise<Snapshot | undefined> {
+  // A change counts once two runs have seen it, so the two must not use the same snapshot.
+  if (options.previous?.memory?.isChanging) return undefined
+  const shared = await findShared(place, options.shared, probes, deadline)
+  if (shared === undefined) return undefined
+  const [compared = ''] = shared.text.split(' ', 1)
+  const saved: Snapshot | undefined = readOwnSnapshot(shared.text.slice(compared.length))
+  // Only a new snapshot picks up the state that another node has handed over.
+  if (saved === undefined || !hasTakenOver(saved.occurrences, options)) return undefined
+  const snapshot: Snapshot = { ...saved, isLate: undefined, age: shared.age }
+  return options.configuration
+    ? selectConfiguration(snapshot, Number(compared))
+    : addDowntimes(snapshot, options)
+}
+
+/**
+ * Parses what writeSavedSnapshot() of this version has written to the private state directory.
+ * Returns undefined for damaged text.
+ * It skips the schema that validates foreign files, which would double the cost of most services of a cluster.
+ */
+function readOwnSnapshot(text: string): Snapshot | undefined {
+  try {
+    return JSON.parse(text, text.includes('{"number":"') ? restoreNumber : undefined).snapshot
+  } catch {
+    return undefined
+  }
+}
+
+function restoreNumber(_: string, value: unknown): unknown {
+  const { number } = Object(value)
+  return ['NaN', 'Infinity', '-Infinity'].includes(number) ? Number(number) : value
+}
+
+/**
+ * Reduces a full snapshot to what --configuration needs. Returns undefined if a director has sent no description: a full
+ * snapshot explains that in another way, so --configuration then takes its own.
+ */
+function selectConfiguration(snapshot: Snapshot, compared: number): Snapshot | undefined {
+  if (snapshot.sources === undefined || snapshot.sources.some(({ silence }) => silence !== undefined))
+    return undefined
+  return {
+    ...snapshot,
+    reports: snapshot.reports.slice(snapshot.reports.length - compared),
+    collectionErrors: snapshot.collectionErrors?.filter(({ kind }) => kind !== 'silent agent'),
+    views: [],
+    direct: undefined,
+    websites: undefined,
+    skipped: undefined,
+    isOnlyConfiguration: true,
+  }
+}
+
+async function takeAndStoreSnapshot(
+  place: SharedFile,
+  options: ClusterOptions,
+  context: Context,
+): Promise<TakenSnapshot> {
+  const { watchStateDirectory } = await import('#collect/watch-state-directory.ts')
+  return watchStateDirectory(context.probes, isService(options), probes =>
+    retakeSnapshot(place, options, { ...context, probes }),
+  )
+}
+
+async function retakeSnapshot(
+  place: SharedFile,
+  options: ClusterOptions,
+  context: Context,
+): Promise<TakenSnapshot> {
+  const { probes, deadline } = context
+  const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
+  const moment = isShared ? await readMoment(probes, deadline) : undefined
+  const outputs = new Map<string, string | undefined>()
+  const { snapshot: present, compared = 0 } = await (await import('#collect/whole-cluster.ts')).surveyWhole(
+    { ...options, downtimes: undefined },
+    { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
+  )
+  const own: Snapshot = addDowntimes(present, options)
+  const isPartial: boolean = options.standby || own.problem !== undefined || own.isOnlyConfiguration === true
+  const taken: TakenSnapshot = isPartial
+    ? { snapshot: own }
+    : await (await import('./evaluate-run.ts')).evaluateRun(own, options, probes)
+  if (moment === undefined) return taken
+  const { writeSavedSnapshot } = await import('#wire/saved-snapshot.ts')
+  const text: string = writeSavedSnapshot({ snapshot: { ...taken.snapshot, planned: present.planned } })
+  await Promise.all([
+    share(place, `${compared} ${text.trimEnd()}`, moment, probes),
+    // An agent that does not respond must not keep its last outputs.
+    ...[...outputs].map(([address, sent = '[]']) =>
+      share(findOutputs(options, address), sent, moment, probes),
+    ),
+  ])
+  const { recordSnapshot } = await import('#save/history.ts')
+  await recordSnapshot(taken, options, probes, { text, interval: options.shared?.seconds })
+  return taken
+}

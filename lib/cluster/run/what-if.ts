@@ -1,0 +1,254 @@
+/** Answers the questions of `lvs-checks what-if`. */
+
+import { findNamed, namesOf } from '@lvs/host/data'
+import { fix, orElse } from '@lvs/host/findings'
+import { failure } from '@lvs/host/probes'
+import { listTracked } from '@lvs/host/simulation'
+import { UserError } from '@lvs/objects/site'
+import { advise, joinWords, plural, quote, quoteWord } from '@lvs/plugin/text'
+import type { Context } from '#agent/run-check.ts'
+import type { AskedCluster } from '#collect/agents.ts'
+import { askAboutBoot } from '#collect/boot.ts'
+import { readFiles } from '#collect/files.ts'
+import { surveyWhole } from '#collect/whole-cluster.ts'
+import type { ClusterOptions } from '#load/options/options.ts'
+import { assumeHealthyHosts, type Cluster, hasConfiguration, makeCluster } from '#model/cluster.ts'
+import type { ClusterRealServer, Director } from '#model/parts.ts'
+import { addDirectors } from '#predict/assess.ts'
+import { type FailureEvent, predictFailure, predictFailures } from '#predict/failures.ts'
+import { findSimulated } from '#predict/moves.ts'
+import { hasKeepalived } from '#predict/other-servers.ts'
+import { addReturn, predictReboot, predictStop, scheduleDowntime } from '#predict/planned-work.ts'
+import type { Prediction } from '#predict/prediction.ts'
+import { addAssumptions } from '#predict/programs.ts'
+import { judgeRebootOutcome } from '#predict/reboot/judge.ts'
+import { predictServerFailure, predictServerStop } from '#predict/services/server.ts'
+import { findSubject, listSubjects, type ServerOrHost } from '#predict/services/subjects.ts'
+import type { Snapshot } from '#wire/snapshot.ts'
+import { askReload, askRestart } from './collect-for-reload.ts'
+
+/** The options of `what-if`. At most one of the first five is set. Without any, every single failure is predicted. */
+interface WhatIfQuestions {
+  /** `HOST` or `HOST:TRACKER` */
+  readonly fail: readonly string[]
+  readonly stop: string | undefined
+  readonly reboot: string | undefined
+  readonly restart: string | undefined
+  readonly reload: readonly { readonly host: string; readonly file?: string }[]
+  /** New real servers that the user has checked. */
+  readonly confirmed: readonly string[]
+  readonly 'files-only': boolean
+  readonly 'keepalived-version': string | undefined
+}
+
+/** Where the data about the hosts comes from. */
+interface Sources {
+  readonly snapshot?: Snapshot
+  /** Absent if the hosts cannot be queried again. */
+  readonly found?: AskedCluster | undefined
+}
+
+export interface WhatIfResult {
+  readonly cluster: Cluster
+  readonly predictions: readonly Prediction[]
+}
+
+/**
+ * Collects the cluster, or only reads its files, and returns the requested predictions.
+ * @throws UserError
+ */
+export async function askWhatIf(
+  questions: WhatIfQuestions,
+  options: ClusterOptions,
+  context: Context,
+): Promise<WhatIfResult> {
+  if (questions['files-only']) {
+    const files = await readFiles(options, questions['keepalived-version'], context)
+    const cluster = assumeHealthyHosts(makeCluster(files))
+    return { cluster, predictions: await predict(questions, cluster, {}, context) }
+  }
+  const { snapshot, found } = await surveyWhole(options, context)
+  const predicted: WhatIfResult = await predictFromSnapshot(questions, snapshot, context, found)
+  if (options.site === undefined) refuseFilesWithoutHosts(options.config, predicted.cluster)
+  return predicted
+}
+
+/**
+ * Rejects a run in which files name all directors and none of these hosts responds.
+ * The user has probably meant only the files.
+ * @throws UserError
+ */
+function refuseFilesWithoutHosts(words: readonly string[], { directors }: Cluster): void {
+  if (directors.length === 0 || directors.some(({ copy, agent }) => copy === undefined || agent.or(false)))
+    return
+  const names: string[] = namesOf(directors)
+  throw new UserError(
+    `the files stand for the ${plural(names.length, 'host', 'hosts')} ${joinWords(names, 3)}, but no agent answers there`,
+    [
+      fix(
+        'To judge only the files, ask no host',
+        `lvs-checks what-if --files-only ${words.map(quoteWord).join(' ')}`,
+      ),
+      orElse(fix('Name the directors instead of their files', 'lvs-checks what-if lvs1 lvs2 --ssh')),
+    ],
+  )
+}
+
+/**
+ * Returns the requested predictions for a snapshot.
+ * @param found absent for a saved snapshot, whose hosts cannot be queried again
+ * @throws UserError
+ */
+export async function predictFromSnapshot(
+  questions: WhatIfQuestions,
+  snapshot: Snapshot,
+  context: Context,
+  found?: AskedCluster,
+): Promise<WhatIfResult> {
+  const cluster = { ...makeCluster(snapshot), isSaved: found === undefined }
+  if (cluster.failure !== undefined) throw new UserError(cluster.failure.text, cluster.failure.actions)
+  if (!hasConfiguration(cluster))
+    throw new UserError('this snapshot does not contain the configuration of the directors', [
+      fix('Save one on the monitoring host', 'lvs-checks status --site FILE --save snapshot.json'),
+    ])
+  return { cluster, predictions: await predict(questions, cluster, { snapshot, found }, context) }
+}
+
+async function predict(
+  questions: WhatIfQuestions,
+  cluster: Cluster,
+  sources: Sources,
+  context: Context,
+): Promise<Prediction[]> {
+  const predictions = await answer(questions, cluster, sources, context)
+  const isWork = (questions.stop ?? questions.reboot ?? questions.restart) !== undefined
+  // A backend needs no downtime: the maintenance mode of its proxy suppresses the alarm.
+  if (!isWork || findWithoutAgent(questions.stop ?? '', cluster) !== undefined) return predictions
+  return predictions.map(prediction => ({
+    ...prediction,
+    steps: [scheduleDowntime([prediction.question.host], cluster), ...(prediction.steps ?? [])],
+  }))
+}
+
+async function answer(
+  { fail, stop, reboot, restart, reload, confirmed }: WhatIfQuestions,
+  cluster: Cluster,
+  { snapshot, found }: Sources,
+  { probes, deadline }: Context,
+): Promise<Prediction[]> {
+  const context = { probes, deadline, asking: found?.asking, snapshot, confirmed }
+  if (reload.length > 0) {
+    const requests = reload.map(each => ({
+      ...each,
+      host: findKeepalived('--reload', each.host, cluster),
+    }))
+    if (new Set(requests.map(({ host }) => host)).size < requests.length)
+      throw new UserError('--reload names a director twice')
+    return askReload(cluster, requests, context)
+  }
+  if (restart !== undefined)
+    return [await askRestart(cluster, findKeepalived('--restart', restart, cluster), context)]
+  const [failing = '', other] = fail
+  const subject = findWithoutAgent(stop ?? reboot ?? (other === undefined ? failing : ''), cluster)
+  if (subject !== undefined) {
+    if (reboot !== undefined)
+      throw new UserError(
+        `--reboot must ask the host, but a backend has no agent: use --stop ${subject.name}`,
+      )
+    const predictServer = stop === undefined ? predictServerFailure : predictServerStop
+    return addDirectors([predictServer(cluster, subject)], cluster)
+  }
+  if (stop !== undefined) {
+    const host = findHost('--stop', stop, cluster)
+    return isDirector(host)
+      ? [predictStop(cluster, host.name)]
+      : addDirectors([predictServerStop(cluster, host)], cluster)
+  }
+  if (reboot !== undefined) {
+    const host = findHost('--reboot', reboot, cluster)
+    if (cluster.isFilesOnly) throw new UserError('--reboot must ask the host: use --stop with --files-only')
+    const planned = found?.plan.hosts.find(
+      planHost => planHost.kind !== 'VIP' && planHost.addresses[0] === host.addresses[0],
+    )
+    const heard =
+      found && planned
+        ? await askAboutBoot(planned, found)
+        : failure('missing', 'a saved snapshot does not contain it', [
+            fix('Run this command without --from or --at'),
+          ])
+    const restored = judgeRebootOutcome(cluster, host.name, heard)
+    if (isDirector(host)) return [predictReboot(cluster, host.name, restored)]
+    return addDirectors([predictServerStop(cluster, host)], cluster).map(prediction =>
+      addReturn(prediction, restored),
+    )
+  }
+  return addAssumptions(fail.length > 0 ? predictNamed(fail, cluster) : predictFailures(cluster), cluster)
+}
+
+/** Returns the name of the director that `word` names. Throws a UserError if it has no keepalived. */
+function findKeepalived(option: string, word: string, cluster: Cluster): string {
+  const { name } = findHost(option, word, cluster, true)
+  if (hasKeepalived(cluster.findDirector(name))) return name
+  throw new UserError(`cannot tell: ${option} is about keepalived, but ${name} has none`)
+}
+
+function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] {
+  const named = words.map(word => readFailure(word, cluster))
+  const [first, ...others] = named.flatMap(each => ('addresses' in each ? [] : each))
+  const [server] = named.flatMap(each => ('addresses' in each ? each : []))
+  if (server !== undefined && named.length === 1)
+    return addDirectors([predictServerFailure(cluster, server)], cluster)
+  if (server !== undefined || first === undefined)
+    throw new UserError('--fail takes one real server, or any failures of directors')
+  return [predictFailure(cluster, [first, ...others])]
+}
+
+/**
+ * Parses a value of --fail into a failure of a director, or a real server.
+ * An IPv6 address and a tracker may both contain colons.
+ */
+function readFailure(word: string, cluster: Cluster): FailureEvent | ClusterRealServer {
+  const names = listNames(cluster)
+  const cuts = [word.length, ...[...word.matchAll(/:/g)].map(({ index }) => index).toReversed()]
+  const cut = cuts.find(at => names.has(word.slice(0, at))) ?? cuts[1] ?? word.length
+  const host = findHost('--fail', word.slice(0, cut), cluster)
+  if (cut === word.length) return isDirector(host) ? { host: host.name } : host
+  const name = word.slice(cut + 1)
+  const director = findSimulated(cluster.situation, host.name)
+  if (!isDirector(host) || director === undefined)
+    throw new UserError(`--fail: ${host.name} is a real server, so it has no trackers`)
+  const tracked = listTracked(director)
+  const tracker = findNamed(tracked, name)
+  if (tracker !== undefined) return { host: host.name, tracker }
+  if (tracked.length === 0)
+    throw new UserError(`--fail: the trackers of ${host.name} are unknown`, host.silence?.hint)
+  const known = namesOf(tracked)
+  const advice = advise(name, known, 'lvs-checks what-if lists all failures')
+  throw new UserError(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
+}
+
+type AnyHost = Director | ClusterRealServer
+
+const isDirector = (host: AnyHost): host is Director => 'keepalived' in host
+
+/** Each host by its name and its addresses. A director that is a real server too counts as a director. */
+function listNames({ directors, realServers }: Cluster): Map<string, AnyHost> {
+  return new Map(
+    [...realServers, ...directors].flatMap(host =>
+      [...host.addresses, host.name].map(name => [name, host] as const),
+    ),
+  )
+}
+
+function findWithoutAgent(word: string, cluster: Cluster): ServerOrHost | undefined {
+  return listNames(cluster).has(word) ? undefined : findSubject(word, cluster)
+}
+
+function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): AnyHost {
+  const found = listNames(cluster).get(name)
+  if (found !== undefined && (isDirector(found) || !mustBeDirector)) return found
+  const hosts = [...cluster.directors, ...(mustBeDirector ? [] : listSubjects(cluster))]
+  const names = namesOf(hosts)
+  const advice = advise(name, names, 'lvs-checks status shows their names')
+  throw new UserError(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
+}

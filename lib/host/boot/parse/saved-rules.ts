@@ -1,0 +1,192 @@
+/** Parses the firewall rules that a host loads at boot, from hand-written files and commands for iptables and nftables. */
+
+import { parseIptablesSave } from '#firewall/parse/iptables.ts'
+import { nameProtocol } from '#firewall/protocols.ts'
+import {
+  type FirewallAction as Action,
+  type Chain,
+  type ChainBase,
+  type Condition,
+  type FirewallRule,
+  type Hook,
+  type Ruleset,
+  unknownCondition,
+  type ValueRange,
+} from '#firewall/ruleset.ts'
+
+/** The chains of iptables by their tables, each with its policy and its rules. */
+type Tables = Map<string, Map<string, { policy: string; rules: string[] }>>
+
+/** The first line of a text that adds to the earlier rules instead of replacing them. */
+export const keepRules = '# --noflush\n'
+
+const builtIn = /^(?:PREROUTING|INPUT|FORWARD|OUTPUT|POSTROUTING)$/
+
+/**
+ * Builds the ruleset that results from applying `texts` in order.
+ * Each is a file for iptables-restore, or the arguments of a call of iptables.
+ */
+export function joinSavedIptables(texts: readonly string[], family: 4 | 6): Ruleset | undefined {
+  const tables: Tables = new Map()
+  for (const text of texts) {
+    let open: string | undefined
+    for (const raw of text.split('\n').map(line => line.trim().replace(/^\[\d+:\d+\] /, ''))) {
+      if (raw === '' || raw.startsWith('#')) continue
+      if (raw.startsWith('*')) {
+        open = raw.slice(1)
+        if (!text.startsWith(keepRules)) tables.delete(open)
+      } else if (raw === 'COMMIT') open = undefined
+      else if (!applyLine(raw, open ?? 'filter', tables)) return undefined
+    }
+    if (open !== undefined) return undefined
+  }
+  const saved: string[] = [...tables].flatMap(([table, chains]) => [
+    `*${table}`,
+    ...[...chains].map(([name, { policy }]) => `:${name} ${policy}`),
+    ...[...chains].flatMap(([name, { rules }]) => rules.map(rule => `-A ${name} ${rule}`)),
+    'COMMIT',
+  ])
+  return parseIptablesSave(`${saved.join('\n')}\n`, family)
+}
+
+/** Applies one line to the tables. Returns false for a line that the agent does not know. */
+function applyLine(raw: string, usual: string, tables: Tables): boolean {
+  const line: string = raw
+    .replace(/(?:^| )(?:-t \w+|-w|--wait)(?= |$)/g, '')
+    .replace(/--set-mark (\w+)$/, '--set-xmark $1')
+    .replace(/^:(\S+) (\S+).*/, '-P $1 $2')
+    .trim()
+  const [, verb, name = '', rest = ''] = /^-([AINPFXZ])(?: (\S+))?(?: (.*))?$/.exec(line) ?? []
+  const chains = tables.getOrInsert(/(?:^| )-t (\w+)/.exec(raw)?.[1] ?? usual, new Map())
+  if (verb === 'F') for (const [each, chain] of chains) if (name === '' || name === each) chain.rules = []
+  if (verb === undefined || 'FXZ'.includes(verb)) return verb !== undefined
+  if ('AI'.includes(verb) && !builtIn.test(name) && !chains.has(name)) return false
+  const chain = chains.getOrInsert(name, { policy: builtIn.test(name) ? 'ACCEPT' : '-', rules: [] })
+  const [, position = '1', rule = ''] = /^(?:(\d+) )?(.*)/.exec(rest) ?? []
+  if (verb === 'P') chain.policy = rest
+  if (verb === 'A') chain.rules.push(rule)
+  if (verb === 'I') chain.rules.splice(Number(position) - 1, 0, rule)
+  return !/--[ds]ports? /.test(rule) || /-p /.test(rule)
+}
+
+const familiesOf: Readonly<Record<string, readonly (4 | 6)[]>> = { ip: [4], ip6: [6], inet: [4, 6] }
+const priorities: Readonly<Record<string, number>> = {
+  raw: -300,
+  mangle: -150,
+  dstnat: -100,
+  filter: 0,
+  srcnat: 100,
+}
+
+/**
+ * Parses a file for `nft -f`, with the texts of its includes.
+ * Returns undefined if it has a command that the agent does not know.
+ */
+export function parseSavedNft(text: string): Ruleset | undefined {
+  const chains = new Map<
+    string,
+    Omit<Chain, 'base' | 'rules'> & { base?: ChainBase; rules: FirewallRule[] }
+  >()
+  const open = (table: string, name: string) =>
+    chains.getOrInsert(`${table} ${name}`, {
+      table: `nft ${table}`,
+      name,
+      families: familiesOf[table.split(' ')[0] ?? ''] ?? [],
+      rules: [],
+    })
+  const variables = new Map<string, string>()
+  const blocks: string[] = []
+  for (const written of listStatements(text)) {
+    const line: string = written.replace(/\$(\w+)/g, (all, name: string) => variables.get(name) ?? all)
+    const [, verb, family = 'ip', table = '', name = '', rest = ''] =
+      /^(add rule|insert rule|(?:add )?chain|(?:add )?table) (?:(ip6?|inet|arp|bridge|netdev) )?(\w[\w-]*)(?: ([\w-]+))?(?: (.*))?$/.exec(
+        line,
+      ) ?? []
+    const [, variable, value = ''] = /^define (\w+) ?= ?(.{1,1000})$/.exec(line) ?? []
+    const [, owner, chain] = /^(\S+ \S+) (\S+)$/.exec(blocks.at(-1) ?? '') ?? []
+    const opens: boolean = line.endsWith('{')
+    if (variable !== undefined) variables.set(variable, value)
+    else if (line === '}') {
+      if (blocks.pop() === undefined) return undefined
+    } else if (blocks.length > 0 && opens) blocks.push(verb === 'chain' ? `${blocks[0]} ${table}` : '')
+    else if (owner !== undefined && chain !== undefined) readInChain(line, open(owner, chain))
+    else if (blocks.length > 0) continue
+    else if (line === 'flush ruleset') chains.clear()
+    else if (verb === undefined) return undefined
+    else if (verb === 'add rule') open(`${family} ${table}`, name).rules.push(readRule(rest))
+    else if (verb === 'insert rule') open(`${family} ${table}`, name).rules.unshift(readRule(rest))
+    else if (opens) blocks.push(`${family} ${table} ${name}`.trim())
+  }
+  return blocks.length === 0 ? [...chains.values()] : undefined
+}
+
+/** Splits an nft file into statements. Each brace of a block ends one. A set stays in its rule, without blanks. */
+function listStatements(text: string): string[] {
+  return text
+    .replace(/comment "[^"\n]{0,200}"|#.*|\\\n/g, ' ')
+    .replace(/\s+/g, blanks => (blanks.includes('\n') ? '\n' : ' '))
+    .replace(/\b((?:table|chain|set|map|flowtable) [\w -]{1,100})\n?\{/g, '$1 \0\n')
+    .replace(/\{([^{}\0]*)\}/g, (_, items: string) => `(${items.replace(/\s?([,-])\s?/g, '$1').trim()})`)
+    .replaceAll('\0', '{')
+    .replaceAll('}', '\n}\n')
+    .split(/[;\n]/)
+    .map(line => line.replace(/ +/g, ' ').trim())
+    .filter(Boolean)
+}
+
+function readInChain(line: string, chain: { base?: ChainBase; rules: FirewallRule[] }): void {
+  const [, type, hook, priority = '', offset = '0'] =
+    /^type (\w+) hook (\w+) (?:device \S+ )?priority (-?\w+)(?: ([+-] \d+))?$/.exec(line) ?? []
+  const number: number = (priorities[priority] ?? Number(priority)) + Number(offset.replace(' ', ''))
+  if (hook !== undefined)
+    chain.base = { hook: hook as Hook, priority: number, isNat: type === 'nat', drops: false }
+  else if (line.startsWith('policy ') && chain.base)
+    chain.base = { ...chain.base, drops: line.endsWith('drop') }
+  else chain.rules.push(readRule(line))
+}
+
+const fields: Readonly<Record<string, 'address' | 'source' | 'protocol' | 'in' | 'out' | 'state'>> = {
+  ...{ daddr: 'address', saddr: 'source', protocol: 'protocol', nexthdr: 'protocol', l4proto: 'protocol' },
+  ...{ iif: 'in', iifname: 'in', oif: 'out', oifname: 'out', state: 'state' },
+}
+const services: Readonly<Record<string, number>> = { ssh: 22, domain: 53, http: 80, https: 443 }
+const expression =
+  / ?(?:(?:(ip6?|tcp|udp|sctp|icmp|icmpv6|meta|ct) )?(daddr|saddr|protocol|nexthdr|l4proto|[io]if(?:name)?|state|dport|sport|type) (!= )?(?!vmap)(\S+)|(?:meta )?mark set (\w+)$|(accept|drop|return|reject)(?: with .*)?$|(jump|goto) (\S+)$|redirect to :(\d+)$|(snat|masquerade)\b.*|counter(?: packets \d+ bytes \d+)?|log(?: prefix "[^"]*")?|(.+?)(?= accept$| drop$|$))/g
+
+function readRule(text: string): FirewallRule {
+  const [conditions, actions]: [Condition[], Action[]] = [[], []]
+  for (const part of text.slice(0, 2_000).replace(/, /g, ',').matchAll(expression)) {
+    const [, layer = '', field, not, value = '', mark, verdict, jump, chain = '', port, masks, other] = part
+    if (field !== undefined)
+      conditions.push(...readLayer(layer), { ...readCondition(field, value), ...(not && { not: true }) })
+    if (mark !== undefined) actions.push({ do: 'mark', value: Number(mark), mask: 0xffff_ffff })
+    if (verdict !== undefined)
+      actions.push({ do: verdict === 'accept' || verdict === 'return' ? verdict : 'drop' })
+    if (jump !== undefined) actions.push({ do: jump === 'jump' ? jump : 'goto', chain })
+    if (port !== undefined) actions.push({ do: 'redirect', to: `port ${port}` })
+    if (masks !== undefined) actions.push({ do: 'source' })
+    if (other === undefined) continue
+    conditions.push(unknownCondition)
+    if (/\b(?:vmap|jump|goto|reject|queue|[ds]nat|masquerade|redirect|mark set)\b/.test(other))
+      actions.push({ do: 'unknown' })
+  }
+  return { text, conditions, actions }
+}
+
+function readLayer(layer: string): Condition[] {
+  if (layer.startsWith('ip')) return [{ on: 'family', values: [layer === 'ip' ? '4' : '6'] }]
+  return /^(?:meta|ct|)$/.test(layer) ? [] : [{ on: 'protocol', values: [layer] }]
+}
+
+function readCondition(field: string, text: string): Condition {
+  const values: string[] = text.replace(/[()"]/g, '').split(',').filter(Boolean)
+  const on = fields[field]
+  if (/[@$]/.test(text) || field === 'type') return unknownCondition
+  if (on !== undefined) return { on, values: on === 'protocol' ? values.map(nameProtocol) : values }
+  const ranges = values.map((each): ValueRange => {
+    const [from = NaN, to = from] = each.split('-').map(port => services[port] ?? Number(port))
+    return [from, to]
+  })
+  if (!ranges.flat().every(Number.isInteger)) return unknownCondition
+  return { on: field === 'dport' ? 'port' : 'source port', ranges }
+}

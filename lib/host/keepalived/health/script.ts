@@ -1,0 +1,36 @@
+import type { Deadline } from '@lvs/plugin'
+import type { HealthCheckRequest } from '#keepalived-conf/model.ts'
+import type { Probes } from '#probes/probes.ts'
+import { type HealthCheckResult, passed, unknown, wrongAnswer } from './verdict.ts'
+
+/**
+ * Runs the program of a MISC_CHECK with its arguments, without a shell. As root, it runs as the configured user, like
+ * keepalived. Another user runs it with its own permissions, so a failure may have another cause there.
+ */
+export async function runScript(
+  { words, account, dynamic }: Extract<HealthCheckRequest, { kind: 'script' }>,
+  probes: Pick<Probes, 'command' | 'helper'>,
+  deadline: Deadline,
+): Promise<HealthCheckResult> {
+  const [program = '', ...argv] = words
+  const isRoot = process.getuid?.() === 0
+  const user = account?.user
+  const asUser = ['--reuid', user ?? '', '--regid', account?.group ?? user ?? '', '--init-groups', '--']
+  // In the privileged helper, the script must not inherit the capability to read every file.
+  const withoutRights = probes.helper && ['--inh-caps=-dac_read_search', '--']
+  const change = isRoot && user !== undefined && user !== 'root' ? asUser : withoutRights
+  const result = await (change === undefined
+    ? probes.command(program, argv, deadline)
+    : probes.command('setpriv', [...change, program, ...argv], deadline))
+  const name = program.replace(/^.*\//, '')
+  const note = isRoot ? '' : ' when this user runs it'
+  if (!result.ok) {
+    if (result.kind === 'denied') return unknown(result.text)
+    const problem = result.kind === 'timeout' ? 'does not end' : 'cannot run'
+    return { result: 'failed', kind: result.kind, text: `${name} ${problem}${note}` }
+  }
+  const { exitCode, signal } = result.value
+  if (withoutRights && exitCode === 126) return unknown(`cannot run ${program}: permission denied`)
+  if (exitCode === 0 || (dynamic && exitCode !== undefined && exitCode >= 2)) return passed
+  return wrongAnswer(`${name} exits with ${exitCode ?? signal}${note}`, '0')
+}

@@ -1,0 +1,7 @@
+/** The result of a test request to a real server, bypassing the director. */
+export interface DirectResult {
+  readonly address: string
+  readonly port?: number
+  readonly answers: boolean
+  readonly seconds?: number
+}

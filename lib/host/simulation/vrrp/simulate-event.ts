@@ -1,0 +1,262 @@
+/**
+ * Simulates an event in keepalived's VRRP.
+ * It runs the timers of all instances that the event concerns, from the state that the directors report.
+ * It repeats that for each assumption about what is unknown: a result is only certain if all runs agree.
+ */
+
+import { isInSubnet, networkOf } from '#addresses/subnet.ts'
+import type { DescribedInstance, DescribedModel } from '#keepalived-conf/configuration.ts'
+import type {
+  Event,
+  InstanceState,
+  SimulatedCluster,
+  SimulatedDirector,
+  TrackerRef,
+} from '../cluster-state.ts'
+import { hasSwitch } from './adverts.ts'
+import { type AssumedState, findReports } from './assumed-state.ts'
+import type { FailoverResult, VipFailoverResult } from './failover-result.ts'
+import { type ElectionLayout, findLayout, type VrrpElection } from './layout.ts'
+import { type ElectionResult, resolveElection, resolveUntouchedElection } from './resolve.ts'
+import { findTrackers, isSameTracker, keyOfTracker } from './trackers.ts'
+
+/** Runs the timers of keepalived for one event, and returns where each VIP ends up. */
+export function simulateEvent(situation: SimulatedCluster, event: Event): FailoverResult {
+  const { directors } = situation
+  const director = directors.find(({ name }) => name === event.director)
+  const next =
+    director !== undefined && event.kind === 'reloads' ? { ...director, model: event.model } : undefined
+  const layout = findLayout(directors, next)
+  const reports = findReports(situation)
+  const resolved = new Map(
+    listConcerned(layout, event).map(election => [election, resolveElection(election, reports, event)]),
+  )
+  const idle = findIdle(reports, event.director)
+  const vips: VipFailoverResult[] = []
+  for (const election of layout.elections)
+    for (const course of resolved.get(election)?.vips ?? idle(election)) vips.push(course)
+  const changed = directors.map(simulatedDirector =>
+    simulatedDirector === director ? apply(simulatedDirector, event) : simulatedDirector,
+  )
+  const after = { ...situation, directors: addStates(changed, resolved.values()) }
+  return dropSecondaries(situation, { after, vips })
+}
+
+function listConcerned({ elections, users }: ElectionLayout, event: Event): VrrpElection[] {
+  if (event.kind === 'fails' || event.kind === 'recovers')
+    return [...(users.get(event.director)?.get(keyOfTracker(event.tracker)) ?? [])]
+  return elections.filter(({ instances }) => instances.some(({ director }) => director === event.director))
+}
+
+const idles = new WeakMap<
+  AssumedState['reports'],
+  Map<string, WeakMap<VrrpElection, readonly VipFailoverResult[]>>
+>()
+
+/** Returns a cached lookup of the results for elections that an event does not touch. All failures of a director share them. */
+function findIdle(
+  reports: AssumedState['reports'],
+  director: string,
+): (election: VrrpElection) => readonly VipFailoverResult[] {
+  const known = idles
+    .getOrInsertComputed(reports, () => new Map())
+    .getOrInsertComputed(director, () => new WeakMap())
+  const make = (election: VrrpElection): readonly VipFailoverResult[] =>
+    resolveUntouchedElection(election, reports, director)
+  return election => known.getOrInsertComputed(election, make)
+}
+
+/** Applies an event to a director, except for the roles of its instances. */
+function apply(director: SimulatedDirector, event: Event): SimulatedDirector {
+  switch (event.kind) {
+    case 'dies':
+      return { ...director, keepalived: 'host down', instances: {} }
+    case 'stops':
+      return director.keepalived === 'host down'
+        ? director
+        : { ...director, keepalived: 'stopped', instances: {} }
+    case 'starts':
+      return { ...director, keepalived: 'running' }
+    case 'fails':
+    case 'recovers': {
+      const isOther = (ref: TrackerRef): boolean => !isSameTracker(ref, event.tracker)
+      const failing = [
+        ...director.failing.filter(isOther),
+        ...(event.kind === 'fails' ? [event.tracker] : []),
+      ]
+      return { ...director, failing, unseen: director.unseen.filter(isOther) }
+    }
+    case 'reloads':
+      return {
+        ...director,
+        model: event.model,
+        instances: {},
+        failing: translateFailing(director, event.model),
+      }
+  }
+}
+
+/**
+ * Translates the failing trackers for a reloaded configuration.
+ * With a new `reverse`, the same result of a tracker has the opposite meaning.
+ */
+function translateFailing(
+  { model, failing }: SimulatedDirector,
+  next: SimulatedDirector['model'],
+): TrackerRef[] {
+  const [old, fresh] = [findTrackers(model), findTrackers(next)]
+  const failed = new Set(failing.map(keyOfTracker))
+  const isKept = (key: string): boolean => old.has(key) && fresh.has(key)
+  const kept = [...fresh].filter(
+    ([key, { healthy }]) => isKept(key) && old.get(key)?.[failed.has(key) ? 'failed' : 'healthy'] !== healthy,
+  )
+  return [...failing.filter(ref => !isKept(keyOfTracker(ref))), ...kept.map(([, { tracked }]) => tracked)]
+}
+
+export function addStates(
+  directors: readonly SimulatedDirector[],
+  resolved: Iterable<ElectionResult>,
+): SimulatedDirector[] {
+  const changes = new Map<string, [string, InstanceState][]>()
+  const known = new Map(directors.map(({ name, instances }) => [name, instances]))
+  for (const { states } of resolved) {
+    for (const [{ director, instance }, state] of states) {
+      const old = known.get(director)?.[instance.name]
+      if (old?.role !== state.role || old.priority !== state.priority)
+        changes.getOrInsert(director, []).push([instance.name, state])
+    }
+  }
+  return directors.map(director => {
+    const own = changes.get(director.name)
+    return own === undefined
+      ? director
+      : { ...director, instances: { ...director.instances, ...Object.fromEntries(own) } }
+  })
+}
+
+/**
+ * Several VIPs of a director with the same interface, network and prefix length.
+ * The first IPv4 address of a subnet on an interface is its primary one.
+ * Unless promote_secondaries is 1, the kernel removes all others with it, and keepalived does not notice that.
+ */
+interface Subnet {
+  readonly device: string
+  readonly vips: readonly string[]
+  /** Absent if it is unknown which VIP came first. */
+  readonly primary?: string
+  /** True if the director has reported that no other address is primary, and that the kernel promotes none. */
+  readonly isSeen: boolean
+}
+
+/** A VIP that a director lacks afterwards, although its instance is MASTER. */
+interface LostVip {
+  readonly director: string
+  readonly vip: string
+  /** The primary VIP whose removal also removes this one. */
+  readonly primary: string
+  readonly isCertain: boolean
+}
+
+/** Corrects a result that has only followed the roles: the kernel removes secondary VIPs together with their primary one. */
+function dropSecondaries(before: SimulatedCluster, course: FailoverResult): FailoverResult {
+  if (before.directors.every(director => listSubnets(director).length === 0)) return course
+  const courseOf = new Map(course.vips.flatMap(result => result.vips.map(vip => [vip, result] as const)))
+  const losses = before.directors.flatMap((director, at) => {
+    const { model } = course.after.directors[at] ?? director
+    return listSubnets(director).flatMap(subnet =>
+      promotes(model, subnet.device) ? [] : findLosses(director, subnet, courseOf),
+    )
+  })
+  const lossOf = new Map(losses.map(loss => [loss.vip, loss]))
+  const directors = course.after.directors.map(simulatedDirector => {
+    const vips = losses.filter(({ director, isCertain }) => director === simulatedDirector.name && isCertain)
+    return vips.length === 0 && simulatedDirector.lostVips === undefined
+      ? simulatedDirector
+      : { ...simulatedDirector, lostVips: vips.map(({ vip }) => vip) }
+  })
+  return { after: { directors }, vips: course.vips.flatMap(vip => split(vip, lossOf)) }
+}
+
+function findLosses(
+  { name, lostVips = [] }: SimulatedDirector,
+  { vips, primary, isSeen }: Subnet,
+  courseOf: ReadonlyMap<string, VipFailoverResult>,
+): LostVip[] {
+  const held = vips.filter(vip => courseOf.get(vip)?.before.includes(name))
+  // After a short vacancy, keepalived has added the VIP again.
+  const stays = (vip: string) => {
+    const { after = [], vacant } = courseOf.get(vip) ?? {}
+    return after.includes(name) && vacant === undefined
+  }
+  const isKnown = primary !== undefined && held.includes(primary)
+  const leaving = (isKnown ? [primary] : held).find(vip => !stays(vip))
+  return held.filter(stays).flatMap(vip => {
+    const isLost = lostVips.includes(vip)
+    if (leaving === undefined && !isLost) return []
+    const isCertain = isLost || (isSeen && isKnown)
+    return { director: name, vip, primary: leaving ?? primary ?? '', isCertain }
+  })
+}
+
+function split(course: VipFailoverResult, lossOf: ReadonlyMap<string, LostVip>): VipFailoverResult[] {
+  if (course.doubt !== undefined || !course.vips.some(vip => lossOf.has(vip))) return [course]
+  return [...Map.groupBy(course.vips, vip => lossOf.get(vip)?.primary).values()].map(vips => {
+    const loss = lossOf.get(vips[0] ?? '')
+    if (loss === undefined) return { ...course, vips }
+    const { director, primary, isCertain } = loss
+    if (!isCertain) return { ...course, vips, doubt: { director, kind: 'secondary', subject: primary } }
+    const after = course.after.filter(each => each !== director)
+    return { ...course, vips, after, obstacles: [{ director, kind: 'secondary', primary }] }
+  })
+}
+
+/** True if keepalived itself sets promote_secondaries on this interface. */
+function promotes({ instances }: DescribedModel, device: string): boolean {
+  return instances.some(
+    instance => instance.interface?.value === device && hasSwitch(instance, 'promote_secondaries'),
+  )
+}
+
+const known = new WeakMap<DescribedModel, WeakMap<object, readonly Subnet[]>>()
+
+/** Returns the subnets in which a VIP may be the primary address. They are cached, because each simulated failure needs them. */
+function listSubnets(director: SimulatedDirector): readonly Subnet[] {
+  return known
+    .getOrInsertComputed(director.model, () => new WeakMap())
+    .getOrInsertComputed(director.links ?? director.addresses, () => findSubnets(director))
+}
+
+function findSubnets({ model, links, addresses }: SimulatedDirector): Subnet[] {
+  const all = model.instances.flatMap(instance =>
+    instance.vips.flatMap(({ family, address, prefix, device = instance.interface?.value }) => {
+      // keepalived always sets promote_secondaries on an interface of its own.
+      const isOnOwn = instance.ownInterface !== undefined && isOnInterface(instance, device)
+      if (family === 6 || prefix === 32 || device === undefined || isOnOwn) return []
+      return { address, prefix, device, network: networkOf(address, prefix) ?? '', instance }
+    }),
+  )
+  return [...Map.groupBy(all, ({ device, network }) => `${device} ${network}`).values()].flatMap(same => {
+    const [first, second] = same
+    if (first === undefined || second === undefined) return []
+    const { address, prefix, device, network, instance } = first
+    const subnet = { device, vips: same.map(each => each.address) }
+    const link = links?.find(link => link.device === device)
+    if (link === undefined) {
+      // Most directors have an address in the subnet of their VIPs, so only evidence raises a doubt.
+      const source = isOnInterface(instance, device) ? instance.unicastSource?.value : undefined
+      const own = addresses.length > 0 ? addresses : source === undefined ? [] : [source]
+      const isForeign = own.length > 0 && !own.some(each => isInSubnet(each, address, prefix))
+      return isForeign ? { ...subnet, isSeen: false } : []
+    }
+    const present = link.addresses.flatMap(([each, length]) =>
+      networkOf(each, length) === network ? each : [],
+    )
+    if (link.promotes || present.some(each => !subnet.vips.includes(each))) return []
+    const primary = present.length === 1 ? present[0] : undefined
+    return { ...subnet, primary, isSeen: link.promotes === false }
+  })
+}
+
+function isOnInterface(instance: DescribedInstance, device: string | undefined): boolean {
+  return device === instance.interface?.value || device === instance.ownInterface
+}

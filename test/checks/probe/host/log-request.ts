@@ -1,5 +1,0 @@
-import type { LogRequest } from '../../../../lib/checks/probe/host/log-request.ts'
-
-export const now = Date.parse('2026-11-25T10:00:00Z')
-export const minute = 60_000
-export const request: LogRequest = { since: now - 15 * minute, kernel: true }
