@@ -43,7 +43,7 @@ export interface Mode<T extends OptionTable = OptionTable, Facts = unknown, Prob
   neededSeconds?(options: Given<T>): number
   /** Declares when an option has no effect. */
   readonly idle?: readonly IneffectiveOptions<Given<T>>[]
-  /** The rules that this call can report, if the check has others too. `--state` gets a note for those. */
+  /** The rules that this call can report; by default all of the check. A `--state` for any other rule gets a note. */
   listRules?(options: Given<T>): Rules
   /** True if this call checks the host that it runs on. Its findings in JSON then name this host. */
   isAboutItsHost?(options: Given<T>): boolean
@@ -100,13 +100,13 @@ export interface RunEnvironment<Probes = unknown> {
   readonly probes: Probes
   /** Whether stdout is a terminal with colours. */
   readonly colour: boolean
-  /** Whether it is any terminal. Other output may become a notification. */
+  /** True if stdout is a terminal, with or without colours. Any other output may become a notification. */
   readonly isTerminal?: boolean
   /** Ends the process with a result. Only for a process with one check. */
   readonly exit?: (result: Result) => never
   /** True if the process was started for this check, so that the monitoring system has been waiting since its start. */
   readonly isOwnProcess?: boolean
-  /** See `Deadline`. */
+  /** True if nobody has chosen the time limit, because the check is one of many in a run. See `Deadline`. */
   readonly isHurried?: boolean
 }
 

@@ -60,6 +60,7 @@ export function idleOnMetrics<const Name extends string>(...options: readonly Na
   return { options, when: 'on metrics', applies: ({ output }: CommonValues) => output === 'prometheus' }
 }
 
+/** Declares when the common options have no effect. The output then has a note. */
 export const commonIdle: readonly IneffectiveOptions<CommonValues>[] = [idleOnMetrics('verbose')]
 
 /** The names of -4 and -6. */

@@ -1,3 +1,5 @@
+/** Renders the text of `--help` from the option tables and the examples of a check. */
+
 import type { Check, Mode } from '../check.ts'
 import { quoteWord } from '../text/shell-word.ts'
 import { commonOptionsBeside } from './common.ts'
@@ -22,7 +24,7 @@ export function renderHelp(check: Manual, mode: ManualMode, version: string, wor
   return `${[...title, '', ...(found.length > 0 ? found : renderMain(check, mode))].join('\n')}\n`
 }
 
-/** The examples of the short help. With several modes, the lines that name the others need the room of the third. */
+/** The examples of the short help: three, or two if the lines that name the other modes need the space. */
 function listMainExamples(check: Manual, mode: ManualMode): ManualMode['examples'] {
   return mode.examples.slice(0, check.modes.length > 1 ? 2 : 3)
 }

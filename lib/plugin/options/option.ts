@@ -37,16 +37,22 @@ interface OptionMetadata {
   readonly secret?: boolean
   /** A later value replaces an earlier one, as suits a threshold or a setting: `-t 10 $ARG1$`. */
   readonly lastWins?: true
-  /** An empty value counts as if the option were not given: `-s '$ARG2$'`. A name allows that only beside this other option. */
+  /**
+   * An empty value counts as if the option were not given: `-s '$ARG2$'`.
+   * A string is the name of another option: the value may then only be empty if that option is given too.
+   */
   readonly mayBeEmpty?: true | string
-  /** If the option is not given, an empty word counts as its value and is refused, because the default would check another host. */
+  /**
+   * For the option that takes plain words, such as the host. If it is not given, an empty word (an unset `'$ARG1$'`) counts as
+   * its value and is refused, because the default would check another host.
+   */
   readonly claimsEmptyWord?: true
   /**
    * The name of another option. A value that only repeats that option's value yields to a second one:
    * `-H ADDRESS -I ADDRESS -H NAME`.
    */
   readonly mayRepeat?: string
-  /** For the option that takes plain words: the other options that plain numbers stand for, with their values. */
+  /** For the option that takes plain words: maps the words that are numbers to other options, as long name and value. */
   readNumbers?(numbers: readonly string[]): Readonly<Record<string, string>> | undefined
   /** Advice for an unknown option that people try in a command with this one. */
   adviseUnknown?(written: string): string | undefined

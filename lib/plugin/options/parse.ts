@@ -1,3 +1,4 @@
+/** Parses a command line with an option table: `scan` splits it into options, and `assign` parses their values. */
 import { blameLookalike, explainLookalike, hasTypographicQuotes, toAscii } from '../text/lookalike.ts'
 import { hideTokens } from '../text/password.ts'
 import { listSome, quote } from '../text/text.ts'
@@ -177,6 +178,7 @@ function asPositional(table: OptionTable, word: string, positional: string | und
   return { name: positional, typed: `--${positional}`, value: word }
 }
 
+/** Drops the empty words. If the `positional` option has `claimsEmptyWord` and is not given, it gets an empty value. */
 function resolveEmptyWords(
   table: OptionTable,
   all: readonly GivenOption[],
@@ -190,16 +192,16 @@ function resolveEmptyWords(
   return isClaimed ? [...given, { name: positional, typed: `--${positional}`, value: '' }] : given
 }
 
-/** Removes the values that only a command definition has put there: allowed empty values, and those that repeat another option. */
+/** Removes filler values: empty ones (`mayBeEmpty`), and one that repeats another option (`mayRepeat`) if it is given again. */
 function dropFillers(table: OptionTable, all: readonly GivenOption[]): GivenOption[] {
   const mayBeEmpty = ({ mayBeEmpty: beside }: Partial<Option> = {}): boolean =>
     beside === true || all.some(({ name }) => name === beside)
   const given: GivenOption[] = all.filter(({ name, value }) => value !== '' || !mayBeEmpty(table[name]))
-  const givesWay = ({ name, value }: GivenOption): boolean =>
+  const isRepetition = ({ name, value }: GivenOption): boolean =>
     table[name]?.mayRepeat !== undefined &&
     given.some(other => other.name === table[name]?.mayRepeat && other.value === value) &&
     given.some(other => other.name === name && other.value !== value)
-  return given.filter(option => !givesWay(option))
+  return given.filter(option => !isRepetition(option))
 }
 
 function scanLong(table: OptionTable, word: string, words: string[], synonyms: Synonyms): GivenOption {
@@ -268,9 +270,8 @@ function scanShort(table: OptionTable, word: string, words: string[], synonyms: 
 }
 
 /**
- * Returns the value that is attached to a short option. `'$ARG1$'` makes one word of `-p 8080`.
- * As in the other plugins, a text keeps the blank, and a number or a path works.
- * They do not read further options in this word either.
+ * Returns the value that is attached to a short option. `'$ARG1$'` makes one word of `-p 8080`, so a blank may begin it. As in
+ * other plugins, a text keeps that blank, a number or a path loses it, and the word cannot contain further options.
  */
 function readAttached(option: Option | undefined, attached: string): string | undefined {
   if (!attached.startsWith(' ') || !takesValue(option)) return attached || undefined
@@ -376,7 +377,7 @@ export function isValid(option: WithValue, text: string): boolean {
 function splitList({ kind }: Many<unknown>, text: string): readonly string[] {
   const [first = '', ...others] = text.split(/, ?/)
   const isList = others.length > 0 && kind.parse(text) === undefined && kind.parse(first) !== undefined
-  // `a, b` arrives as two words.
+  // The shell splits `a, b` into two words, so the first one ends with an empty value.
   return isList ? [first, ...others].filter(Boolean) : [text]
 }
 

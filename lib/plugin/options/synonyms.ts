@@ -3,7 +3,10 @@ import { nearest } from '../text/nearest.ts'
 /** Words for the same thing, one line for each meaning: `url uri path`. The first word that names an option is suggested. */
 export type Synonyms = readonly string[]
 
-/** The option in a table that a user of another check or program means with this word or letter. */
+/**
+ * Returns the option that an unknown name or letter probably means, for "did you mean". `names` are the long names of the
+ * check. A name may be a typo of an option or of its synonym, but a letter must be listed in `synonyms`.
+ */
 export function findSynonym(
   written: string,
   names: readonly string[],

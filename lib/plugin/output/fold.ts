@@ -1,6 +1,6 @@
 /**
  * Fits the text of an alarm into a short first line and continuation lines.
- * It only looks at punctuation, as word wrapping looks at blanks.
+ * It finds the places to cut by punctuation alone, without understanding the text.
  */
 
 import { shorten } from '../text/text.ts'
@@ -78,7 +78,7 @@ export function splitSentences(text: string): string[] {
  * It does not cut before "but" or "expected", because the fault follows them.
  */
 function cut(sentence: string, capacity: number): string {
-  // One word between colons only announces what follows.
+  // Does not cut after a single word between two colons, as in `failed: error: …`. That word only announces what follows.
   const ends: number[] = findBreaks(sentence, /(?<!: \S{1,30})[:;] |, (?:and|although|because|so|which) /g)
   const plain: string = removeBrackets(sentence)
   const choices: string[] = [sentence.length, ...ends.toReversed()].flatMap(end => {
@@ -89,6 +89,7 @@ function cut(sentence: string, capacity: number): string {
     length <= capacity && length >= Math.min(minClauseLength, capacity / 2, plain.length)
   const start: string = plain.slice(0, capacity - 2)
   const [comma, blank] = [start.lastIndexOf(', '), start.lastIndexOf(' ')]
+  // If no clause fits, cuts at a comma or a blank in the last quarter of the line, or else inside a word.
   const end: number = [comma, blank].find(each => each > capacity * 0.75) ?? capacity - 3
   const words: string = start.slice(0, end).replace(/[,:;]$| \u2026$/, '')
   return choices.find(isUsable) ?? `${words.toWellFormed()}...`

@@ -1,3 +1,5 @@
+/** Writes the result of a check to stdout and stderr, and handles a slow reader and a failed write. */
+
 import { fstatSync, ftruncateSync, readFileSync, writeSync } from 'node:fs'
 import { exitCodes } from '../result/state.ts'
 import { codeOf, describeSystemError } from '../text/system-error.ts'
@@ -7,7 +9,7 @@ import { nagiosBlock, renderLine } from './render.ts'
 export interface Result {
   readonly exitCode: 0 | 1 | 2 | 3
   readonly stdout: string
-  /** Only for people: monitoring systems would show it instead of the result. No check has it. */
+  /** Remarks of a command for people. Checks never set it: a monitoring system would show it instead of the result. */
   readonly stderr?: string
 }
 
@@ -24,6 +26,7 @@ interface Unwritten {
 export function printResult(service: string, result: Result, maxWait: number): Result['exitCode'] {
   const lost = write(1, result.stdout, maxWait)
   const lostRemarks = write(2, result.stderr ?? '', maxWait)
+  // After a check has ended, a Nagios worker reads only `nagiosBlock` more bytes.
   if (Buffer.byteLength(result.stdout) > nagiosBlock) waitForNagios()
   // A reader such as head(1) has closed the pipe on purpose.
   if (lost !== undefined && codeOf(lost.error) !== 'EPIPE') {
@@ -63,8 +66,8 @@ function write(descriptor: number, text: string, maxWait: number): Unwritten | u
 }
 
 /**
- * Waits until a parent Nagios worker has read the output, because a busy one would cut it.
- * The write has woken it, and it only sleeps again when it has read all.
+ * Waits up to a second until a parent Nagios worker has read the output, because a busy worker would cut it.
+ * The write has woken the worker. It only sleeps again (state S) when it has read everything.
  */
 function waitForNagios(): void {
   const readParent = (name: string): string => readFileSync(`/proc/${process.ppid}/${name}`, 'latin1')

@@ -1,3 +1,5 @@
+/** Turns the state, the problems and the perfdata of a check into the text format of Prometheus. */
+
 import type { Unit } from '../result/metric.ts'
 import { exitCodes, type State } from '../result/state.ts'
 import { clean } from '../text/text.ts'

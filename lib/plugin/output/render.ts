@@ -45,7 +45,7 @@ const valueBytes = 12
 
 const colours = { OK: '32', ADVICE: '36', WARNING: '33', CRITICAL: '31', UNKNOWN: '35' } as const
 
-/** Renders the first line with all perfdata, then the tree, worst first. */
+/** Renders the first line with all perfdata, then the tree, worst first. `facts` are only given for -vvv. */
 export function renderText(
   finding: Finding,
   style: Style,
@@ -65,6 +65,7 @@ export function renderText(
   if (left > 0)
     lines.unshift(`${left} metrics are missing here: the limit for perfdata is ${formatSize(perfdataLimit)}`)
   const first: string = items.length === 0 ? head : `${head} | ${items.join(' ')}`
+  // `memory` is text that the monitoring system passes to the next run. It comes first if Nagios may cut the end.
   if (finding.memory !== undefined) {
     const isSafe: boolean = Buffer.byteLength([first, ...lines, finding.memory].join('\n')) < nagiosBlock
     lines.splice(isSafe ? lines.length : 0, 0, finding.memory)
@@ -118,6 +119,7 @@ export function renderJson(
   }
   const omitted = facts === undefined ? [] : ['facts']
   let text = tryWith({}) ?? (facts === undefined ? undefined : tryWith({ facts: undefined, omitted }))
+  // Each round keeps fewer findings (`max`) and less perfdata (400 bytes for each finding), until the JSON fits.
   for (let max = 256; text === undefined; max = Math.floor(max * 0.75)) {
     const perfdata = fitting(result.perfdata, max * 400)
     const parts = [...omitted, ...(perfdata.length < result.perfdata.length ? ['perfdata'] : []), 'finding']
@@ -138,6 +140,7 @@ export type PublishedFinding<F extends Finding = Finding> = Omit<F, 'text' | 'ob
   readonly children: readonly PublishedFinding<F>[]
 }
 
+/** Converts a finding for `--output json`. It drops `observed`, which is only for a program that runs the check. */
 export function publish(
   { observed: _, ...finding }: Finding,
   children = finding.children.map(child => publish(child)),
@@ -145,7 +148,7 @@ export function publish(
   return { ...finding, text: formatPhrase(finding.text), hint: formatHint(finding.actions), children }
 }
 
-/** Reduces a tree to its worst findings, without details and metrics. `longest` is the maximum length of its lists. */
+/** Reduces a tree to its worst `capacity.left` findings, without details and metrics. `longest` limits the lists in `about`. */
 function prune(finding: Finding, capacity: { left: number }, longest: number): PublishedFinding {
   const children = worstFirst(finding.children).flatMap(child =>
     capacity.left-- > 0 ? prune(child, capacity, longest) : [],
@@ -157,7 +160,7 @@ function prune(finding: Finding, capacity: { left: number }, longest: number): P
     // Half a command must not be pasted.
     ...(hint.length > lineLimit ? { actions: [] } : { hint: hint || undefined }),
     span: span && { ...span, file: shorten(span.file, lineLimit) },
-    // At the end, even long names and values must go.
+    // In the last round (`longest` is 0), names and values are dropped too.
     about: about && longest > 0 ? cutLists(about, longest) : undefined,
     values: longest > 0 ? others.values : undefined,
     explanation: undefined,
@@ -260,6 +263,7 @@ function renderGaps({ unchecked = [] }: Finding, style: Style): string[] {
 }
 
 function renderHint(action: Action, { isTerminal, isWhole, verbosity }: Style): string {
+  // -v shows the command as in a terminal, unless it contains a redirection.
   const isAskedFor: boolean = verbosity > 0 && !action.command?.includes('>')
   return `hint: ${showAction(action, isTerminal === true || isWhole === true || isAskedFor)}`
 }

@@ -35,7 +35,10 @@ export function numberCommands(commands: readonly string[]): string {
   return commands.map((command, at) => (commands.length === 1 ? command : `(${at + 1}) ${command}`)).join(' ')
 }
 
-/** Formats an action for the lines below the first line of a check. Even in a terminal, only the perfdata may follow a pipe. */
+/**
+ * Formats an action for the lines below the first line. Outside a terminal, a command that Nagios would damage is split into
+ * numbered commands, or else left out. A `|` is always replaced, because it would begin the perfdata.
+ */
 export function showAction(action: Action, isTerminal: boolean): string {
   const { command = '' } = action
   if (isTerminal || !removedByNagios.test(command))

@@ -1,7 +1,6 @@
 /** One thing to do about a problem. The output shows it as a hint. */
 export interface Action {
-  /** `fix` changes something. `look` only inspects, to find out more. */
-  /** The manual shows both words in the JSON. */
+  /** `fix` changes something. `look` only inspects, to find out more. Both words are documented values of the JSON. */
   readonly kind: 'fix' | 'look'
   /** One sentence that begins with the verb, without a full stop. */
   readonly text: string

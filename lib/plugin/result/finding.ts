@@ -110,7 +110,10 @@ export interface StateChoice<R extends Rule = Rule> {
   readonly metric?: R extends { state: 'range' } ? Metric : never
 }
 
-/** Returns the function that reports the rules of a table, each in the state that the table gives it. */
+/**
+ * Returns the function that reports the rules of a table. The state comes from `metric`, `state`, the named `case` or the
+ * table, in this order. A rule with thresholds (`range`) is a WARNING if none of these decides.
+ */
 export function makeReporter<Table extends Rules>(
   table: Table,
 ): <Id extends keyof Table & string>(

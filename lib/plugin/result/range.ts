@@ -58,14 +58,14 @@ export function formatNumber(value: number): string {
   return fixed === '-0' ? '0' : fixed
 }
 
-/** Whether a value is outside its range. */
+/** True if a value triggers the range: it is outside, or inside a range with `@`. */
 export function alerts(range: Range, value: number): boolean {
   const below = value < range.start
   const above = range.atEnd === true ? value >= range.end : value > range.end
   return range.inside ? !below && !above : below || above
 }
 
-/** True if any value from 0 to `max` is outside its range. */
+/** True if any value from 0 to `max` triggers the range. */
 export function canAlert(range: Range, max: number = Infinity): boolean {
   return range.inside ? range.start <= max && range.end >= 0 : alerts(range, 0) || alerts(range, max)
 }

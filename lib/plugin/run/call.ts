@@ -64,7 +64,10 @@ export async function loadCall<C extends Check>(
   }
 }
 
-/** Puts the options of files before the command line. The option between them keeps a host from continuing their last value. */
+/**
+ * Puts the options of files before the command line. The empty --extra-opts only separates them: without it, the parser
+ * could take a host at the start of the command line for the rest of a secret from the file.
+ */
 function prependFileWords(fileWords: readonly string[], argv: readonly string[]): readonly string[] {
   return fileWords.length === 0 ? argv : [...fileWords, '--extra-opts=', ...argv]
 }
@@ -196,11 +199,11 @@ function hasOption(table: OptionTable, written: string): boolean {
 
 function unknownRule(check: Check, values: OptionValues<typeof commonOptions>): string | undefined {
   const names = Object.keys(check.rules)
-  const stranger = values.state.find(each => !names.includes(each.rule))
-  if (stranger === undefined) return undefined
+  const unknownEntry = values.state.find(each => !names.includes(each.rule))
+  if (unknownEntry === undefined) return undefined
   const explain = check.suite?.explainCommand
-  const advice = advise(stranger.rule, names, explain && `${explain} ${check.name} lists them`)
-  return `--state: unknown rule ${quote(stranger.rule)}, ${advice}`
+  const advice = advise(unknownEntry.rule, names, explain && `${explain} ${check.name} lists them`)
+  return `--state: unknown rule ${quote(unknownEntry.rule)}, ${advice}`
 }
 
 /** The options of a call as they were written: those of its files, and those on its command line. */

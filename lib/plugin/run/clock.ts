@@ -13,7 +13,10 @@ export interface RunningDeadline extends Deadline, Disposable {
 /** Time for the probes to kill their children and return partial results. */
 export const graceMs = 500
 
-/** The lost time (see lost-time.ts) at the start of a run, by the signal of its deadline. The checks of that run inherit it. */
+/**
+ * The lost time at the start of a run, by the signal of its deadline. The checks of that run inherit it.
+ * Lost time is the time in which an overloaded or paused host has not run this process: see lost-time.ts.
+ */
 const lostAtStart = new WeakMap<Signal, number>()
 
 /**
@@ -38,12 +41,13 @@ export function startDeadline(seconds: number, outer: Signal, isHurried = false)
     signal.abort()
     timers.push(setTimeout(resolve, graceMs))
   }
+  // Runs when the time is over. `starvedMs` of lost time or more means that this host is overloaded.
   const decide = (): void => {
     const lost: number = readLostTime() - lostBefore
     const owed: number = seconds * 1000 + lost - elapsed()
     if (lost < starvedMs) expire()
     else if (isHurried && owed > 0) timers.push(setTimeout(decide, owed))
-    // Timers fire before I/O is read, although responses may have been waiting for seconds.
+    // Node.js runs timers before I/O. Responses may have been waiting for seconds, so they are read first.
     else setImmediate(() => signal.aborted || expire())
   }
   const stop = (): void => {

@@ -4,7 +4,7 @@
  */
 
 /** Milliseconds between two measurements. Most checks have ended before the first one. */
-const beatMs = 200
+const intervalMs = 200
 /** How long a measurement is reused, in milliseconds. Thousands of connections may need it at once. */
 const sharedMs = 5
 
@@ -17,8 +17,9 @@ interface ThreadTimes {
 
 let watchers = 0
 let timer: NodeJS.Timeout | undefined
+/** When the timer should fire next, in milliseconds since the start of the process. */
 let due = 0
-let hasBeaten = false
+let hasTimerFired = false
 let last: ThreadTimes | undefined
 let lost = 0
 
@@ -44,25 +45,26 @@ export function readLostTime(): number {
   const now: ThreadTimes = read()
   const late: number = now.time - Math.max(due, last.time)
   const busy: number = now.active === undefined || last.active === undefined ? 0 : now.active - last.active
-  // Nothing shows when a long standstill has begun.
-  const kept: number = late > beatMs ? now.time - last.time : Math.max(late, busy)
-  lost += Math.max(0, kept - (now.cpu - last.cpu))
+  // `blocked` is the time in which the thread was late or busy. The part of it without CPU time is lost.
+  // Nothing shows when a long standstill has begun, so all the time since the last measurement counts then.
+  const blocked: number = late > intervalMs ? now.time - last.time : Math.max(late, busy)
+  lost += Math.max(0, blocked - (now.cpu - last.cpu))
   last = now
   return lost
 }
 
 function schedule(): void {
-  due = process.uptime() * 1000 + beatMs
+  due = process.uptime() * 1000 + intervalMs
   timer = setTimeout(() => {
-    hasBeaten = true
+    hasTimerFired = true
     readLostTime()
     schedule()
-  }, beatMs).unref()
+  }, intervalMs).unref()
 }
 
 function read(): ThreadTimes {
   const { user, system } = process.threadCpuUsage()
   // The first use of `performance` loads a module, which a short check must not pay for.
-  const active: number | undefined = hasBeaten ? performance.eventLoopUtilization().active : undefined
+  const active: number | undefined = hasTimerFired ? performance.eventLoopUtilization().active : undefined
   return { time: process.uptime() * 1000, cpu: (user + system) / 1000, active }
 }

@@ -6,7 +6,7 @@ export const starvedMs = 3_000
 
 /**
  * The reason and the hint for anything that fails because this host is overloaded.
- * Other versions search for this text, so it must not change.
+ * Other versions of these checks search for this text, so it must not change.
  */
 export const overload: { readonly text: string; readonly hint: readonly Action[] } = {
   text: 'the host of the check is overloaded',

@@ -40,6 +40,7 @@ export function present(call: Call, examined: UnrenderedResult, surroundings?: R
   const finding: Finding = { ...annotated, notes: notes.length === 0 ? undefined : notes }
   const exitCode = exitCodes[finding.state]
   const answer = examined.facts === undefined ? undefined : mode.answer?.(examined.facts, values)
+  // A mode may respond to another program, instead of the usual output.
   if (answer !== undefined) return { exitCode, stdout: answer }
   if (values.output === 'prometheus') {
     const problems = statementsOf(finding).filter(finding => finding.state !== 'OK')
@@ -52,7 +53,7 @@ export function present(call: Call, examined: UnrenderedResult, surroundings?: R
   const facts = all !== undefined && mode.selectFacts ? mode.selectFacts(all) : all
   const perfdata = mode.listLabels && fillLabels(mode.listLabels(values, examined.facts), metricsOf(finding))
   if (values.output === 'json') {
-    // Not imported: it would slow down each start.
+    // node:os is loaded on demand, because an import would slow down each start.
     const located = mode.isAboutItsHost?.(values)
       ? withHost(finding, process.getBuiltinModule('node:os').hostname())
       : finding

@@ -1,3 +1,5 @@
+/** Runs one call of a check within its deadline: gathers the facts, judges them, and renders the result. */
+
 import type { Call, Check, Run, RunEnvironment, Supervisor, UnrenderedResult } from '../check.ts'
 import type { Result } from '../output/print.ts'
 import type { Action } from '../result/action.ts'
@@ -41,9 +43,9 @@ export function reportOverload(call: Call, reason: string): Result {
 }
 
 /**
- * Limits for the milliseconds from the start of a process to its check. After `slow`, even little computing takes long.
- * After `hopeless`, a long check would take longer than the 60 s after which Nagios kills it and reports CRITICAL.
- * A -t above 30 s raises `hopeless`.
+ * Limits for the milliseconds that a process needs to start. After `slow`, even little computing takes long.
+ * After `hopeless`, the check gives up at once: it might exceed the 60 s after which Nagios kills it and reports CRITICAL.
+ * If a third of -t is longer, it replaces `hopeless`.
  */
 const startMs = { slow: 3_000, hopeless: 10_000 }
 

@@ -3,7 +3,7 @@ import { readLostTime } from './lost-time.ts'
 /** Milliseconds. A timer that fires later than this shows that the process was busy. */
 const usualDelay = 50
 /** The minimum extra milliseconds that a server gets, once the process is free again. */
-const minRest = 500
+const minExtension = 500
 /** A wait that has lost fewer milliseconds than this does not get them back. */
 const minLoss = 1_000
 
@@ -19,13 +19,13 @@ export interface Timer {
  */
 export function limitWaiting(ms: number, expire: () => void): Timer {
   const [began, lostBefore] = [process.uptime() * 1000, readLostTime()]
-  let hasRested = false
+  let wasExtended = false
   const decide = (): void => {
     const lost: number = readLostTime() - lostBefore
     const delay: number = process.uptime() * 1000 - began - ms
-    const rest: number = hasRested || delay < usualDelay ? 0 : Math.min(ms, minRest + delay)
-    const more: number = Math.max(rest, lost < minLoss ? 0 : lost - delay)
-    hasRested = true
+    const extension: number = wasExtended || delay < usualDelay ? 0 : Math.min(ms, minExtension + delay)
+    const more: number = Math.max(extension, lost < minLoss ? 0 : lost - delay)
+    wasExtended = true
     if (more <= 0) expire()
     else timer = setTimeout(decide, more).unref()
   }

@@ -1,3 +1,5 @@
+/** Heuristics that find and mask passwords and tokens in text that a message repeats. */
+
 import { toAscii } from './lookalike.ts'
 import { isPlainPath } from './url-path.ts'
 
@@ -7,6 +9,7 @@ const announced: RegExp =
 /** A shorter word is no token, whatever its characters are. */
 const minTokenLength: number = 6
 
+/** True for a word that looks random. `isPlainPath` accepts only words as people write them, such as `health` or `web1`. */
 function isToken(word: string): boolean {
   return word.length >= minTokenLength && !isPlainPath(`/${word}`)
 }

@@ -1,3 +1,5 @@
+/** Makes text from outside safe for plugin output, and formats counts and lists for sentences. */
+
 /**
  * Characters that plugin output must not contain, and what replaces them. `|` starts the perfdata. Control characters
  * cut or reorder the text in some monitoring systems. `<` and `>` are markup in a web interface.

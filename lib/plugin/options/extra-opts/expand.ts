@@ -38,6 +38,7 @@ export async function readFileWords(
   const named = syntaxes.find(syntax => scan(syntax, argv)?.some(({ name }) => name === syntax.flag))
   // The file may select the mode, and then the first one need not understand the command line.
   const guess = named ?? syntaxes.find(syntax => scan(syntax, argv) !== undefined) ?? syntaxes[0]
+  // The default sections: that of the check, then those of the plugins that it replaces.
   const defaults = [check, ...((named ?? syntaxes[0]).replaces ?? [])]
   const read = await readEntries(scan(guess, argv) ?? [], defaults, files)
   if (!read.ok) return { ...read, text: `--extra-opts: ${read.text}` }
@@ -74,7 +75,7 @@ async function readEntries(
 
 /**
  * Converts the entries to words. The command line replaces an option of the file with the same name, and -4 replaces -6.
- * Lists only grow.
+ * Repeatable options and counters add up instead, unless the option has `replacesFile`.
  */
 function writeWords(
   table: OptionTable,
@@ -131,6 +132,7 @@ function readEntry(table: OptionTable, { key, value, pasted }: FileEntry, synony
     : { ok: true, name, words }
 }
 
+/** Returns the words for one entry: none for a flag that is switched off, and undefined if the value is invalid. */
 function writeOption(name: string, option: Option, value: string): string[] | undefined {
   if (value.includes(undecodable)) return undefined
   if ('kind' in option && isValid(option, value)) return [`--${name}=${value}`]

@@ -58,7 +58,7 @@ export async function readSection(
     const at: number = lines.findIndex(line => toAscii(line).trim() === `[${names[0]}]`)
     return at < 0 ? failure(`${quote(file)} has no section ${expected}`) : refuse(at + 1)
   }
-  // An empty section of the check has one use: it hides that of the plugin which the check replaces.
+  // An empty section is a mistake, unless it hides the next default section: that of the plugin which the check replaces.
   if (entries.length === 0 && replaced === undefined)
     return failure(`the section ${quote(`[${name}]`)} of ${quote(file)} has no option`, [
       { kind: 'fix', text: 'Write its options without # or ;, or remove --extra-opts' },
