@@ -25,7 +25,10 @@ export function readCertificateList(text: string): ListedCertificate[] {
   })
 }
 
-/** Completes `access` of each website from a bind line. It is absent unless the port speaks HTTP or TLS. */
+/**
+ * Completes `access` of each website from the `options` of a bind line. It is absent unless the port speaks HTTP or TLS.
+ * Its `obstacle` is why a test request would fail. A website is split if only some of its names demand a client certificate.
+ */
 export function addAccess(
   websites: readonly ListedWebsite[],
   section: HaproxySection,
@@ -36,7 +39,7 @@ export function addAccess(
   if (protocol === undefined) return websites.map(({ access: _, ...each }) => each)
   const demanding: ListedCertificate[] = certificates.filter(certificate => certificate.demandsCertificate)
   const guarded = new Set(demanding.flatMap(({ names }) => names))
-  // Without a filter, only the certificate itself has its names.
+  // A crt-list line without names applies to those in its certificate, which are unknown here. So it may guard any name.
   const isAnyGuarded: boolean = demanding.some(({ names }) => names.length === 0)
   const common = isAnyGuarded ? 'client certificate' : findObstacle(section, options)
   const isGuarded = (name: string): boolean => guarded.has(name) || guarded.has(name.replace(/^[^.]*/, '*'))

@@ -1,10 +1,13 @@
-/** Turns the states that HAProxy reports into those of the tree. */
+/**
+ * Turns the states that HAProxy reports into `inUse`, `alive` and `role` of each server.
+ * `needs` of a pool is the database role that its health check asks for, or `any`.
+ */
 import { isVaultStandby } from '@lvs/host/keepalived-conf'
 import { locateDefect } from '#pools/defect.ts'
 import type { ConfiguredBackend, ConfiguredPool } from '#proxy/proxy.ts'
 import type { ServerState } from './state.ts'
 
-/** Seconds beside its interval, until the first health check of a server has a result. */
+/** The first health check of a server is assumed to have a result within its interval plus so many seconds. */
 export const firstCheckSeconds: number = 15
 
 export interface Reported {
@@ -17,6 +20,7 @@ export interface Reported {
 export function applyStates(pool: ConfiguredPool, all: readonly Reported[], age: number): ConfiguredPool {
   const hasBeenUp = ({ server, state }: Reported): boolean => {
     if (state === undefined || server.inUse === 'no') return false
+    // `state.seconds` is the time since the last change. A server that went down long after the start was up until then.
     const isLater: boolean =
       age - (state.seconds ?? age) > firstCheckSeconds + (server.link.checkSeconds ?? 0)
     return state.wasUp === true || isLater || !['down', 'no check', 'changing'].includes(state.status)
@@ -41,11 +45,12 @@ function applyState(
   switch (status) {
     case 'up':
       return { ...used, alive: 'yes', role: needs === 'any' ? 'none' : needs }
+    // Up, but its last health check has failed, or its first one has not ended. So `alive` stays as it is.
     case 'changing':
     case 'no check':
       return used
     case 'weight 0':
-      // With use-server, its file counts it as usable although it has this weight.
+      // A use-server rule also sends clients to a server with weight 0. Only then does the file not give `inUse: 'no'`.
       return listed.weight === 0 && listed.inUse !== 'no'
         ? used
         : { ...server, inUse: 'no', whyUnused: 'draining' }
@@ -55,7 +60,7 @@ function applyState(
     case 'down':
       if (needs === 'any' || !mayHaveOtherRole(server, isFromLog))
         return { ...server, inUse: 'no', whyUnused: 'failed', alive: 'no' }
-      // Its manager gives the same answer if the database is dead, so only a connection shows that it is alive.
+      // The role check fails in the same way if the database is dead. So `alive` stays as it is, until a connection shows it.
       return {
         ...server,
         inUse: 'no',

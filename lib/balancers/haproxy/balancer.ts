@@ -1,3 +1,4 @@
+/** Describes HAProxy as a balancer: the commands that drain or disable a server, and how to recognize its process and files. */
 import { fix } from '@lvs/host/findings'
 import { joinWords, plural } from '@lvs/plugin/text'
 import { uniq } from 'es-toolkit/array'

@@ -20,9 +20,13 @@ export type Follow = (
   certified: readonly (readonly string[])[],
 ) => HaproxyRouting
 
+/** The limits for following chains. Beyond `depth`, `links` or `websites`, the result has a gap: a note on what is unchecked. */
 const max = { depth: 3, links: 10, routes: 100, websites: 2_000 }
 
-/** Returns followRules() for frontends, with the websites and pools at the end of each chain. */
+/**
+ * Returns a function that lists the websites of a frontend for one bind line, with the pools at the end of each chain.
+ * That function takes the host names of each certificate of the bind line as `certified`.
+ */
 export function followChains(
   fronts: readonly HaproxySection[],
   pools: readonly ConfiguredPool[],
@@ -85,6 +89,10 @@ function findLinks(fronts: readonly HaproxySection[], pools: readonly Configured
   )
 }
 
+/**
+ * Replaces each route to a chained pool with the routes of the next frontend. `inner` has those frontends by pool name.
+ * A website without names that sends everything there is replaced with the websites of that frontend.
+ */
 function continueWebsite(
   website: Website,
   inner: ReadonlyMap<string | undefined, HaproxyRouting>,

@@ -57,7 +57,8 @@ function listValues(rest: HaproxyLine): string[] {
 
 /**
  * Returns a function that evaluates the condition of a rule in this section.
- * Its result is empty if no request on this bind line meets the rule.
+ * Its result is empty if no request on this bind line meets the rule. Without `bind`, tests of TLS and ports are uncertain.
+ * `lists` has the texts of the files that `-f` names, by their paths.
  */
 export function readConditions(
   { lines }: HaproxySection,
@@ -114,6 +115,7 @@ function splitCondition(words: HaproxyLine): Term[][] {
   return alternatives
 }
 
+/** Evaluates one test, such as `hdr(host) -i shop.example.com`. An unknown one may match any request, but not certainly. */
 function readTest(
   [sample = '', ...rest]: HaproxyLine,
   bind: Bind | undefined,

@@ -1,4 +1,7 @@
-/** Reads from haproxy.cfg which ports lead to which pools (configuration.txt of HAProxy, chapters 4 and 5). */
+/**
+ * Reads from haproxy.cfg which ports lead to which pools (configuration.txt of HAProxy, chapters 4 and 5).
+ * A line is a list of words. One inside a conditional block has the extra first word `.if`, because it may not apply.
+ */
 
 import { formatEndpoint, parseAddress } from '@lvs/host/addresses'
 import { asksForActiveVault, findAskedRole } from '@lvs/host/keepalived-conf'
@@ -66,11 +69,12 @@ export function parseHaproxyConfig(
     address: toTarget(address),
     isAdmin: options.includes('admin') && address.includes('/'),
   }))
+  // With these keywords, the log does not show each server that is down.
   const isQuiet: boolean = global.some(([key]) => key === 'quiet' || key === 'server-state-file')
   return {
     entrances: fronts.flatMap(front => readEntrances(front, follow, lists)),
     pools,
-    needs: uniq(sections.flatMap(({ lines }) => lines.flatMap(line => listNeeds(line, global)))),
+    needs: uniq(sections.flatMap(({ lines }) => lines.flatMap(line => listRequiredFiles(line, global)))),
     certificates: listCertificates(fronts, global, lists),
     lists: lists.size === 0 ? undefined : [...lists.keys()],
     statistics: [...fronts.flatMap(readPages), ...sockets],
@@ -86,14 +90,17 @@ function isEnabled(section: HaproxySection): boolean {
 }
 
 /** The keywords with which a backend can respond itself, and so needs no server. */
-const ownAnswers = /^(?:error(?:files?|loc\d*)|http-error|http-request|tcp-request|redirect|stats|dispatch)$/
+const respondingKeywords =
+  /^(?:error(?:files?|loc\d*)|http-error|http-request|tcp-request|redirect|stats|dispatch)$/
 
 /** The maximum for `noticeSeconds`. A longer time says nothing about a failover. */
 const maxNoticeSeconds: number = 86_400
 
 /** What all servers of a pool have in common. */
 interface PoolDefaults {
+  /** The database role that the health check asks for, or `any`. */
   readonly needs: Pool['needs']
+  /** True with `option redispatch`. */
   readonly triesOthers: boolean
   readonly isHttp: boolean
   readonly hasSource: boolean
@@ -137,7 +144,7 @@ function readPool(section: HaproxySection, detours: Detours): ConfiguredPool | [
     ([key, next]) => key === 'server-template' || (key === '.if' && next?.startsWith('server')),
   )
   const needsServer: boolean =
-    section.kind === 'backend' && !section.lines.some(([key = '']) => ownAnswers.test(key))
+    section.kind === 'backend' && !section.lines.some(([key = '']) => respondingKeywords.test(key))
   if ((servers.length === 0 && !isPartial && !needsServer) || answersAll(section)) return []
   return {
     name: section.name,
@@ -192,6 +199,7 @@ function findNeed(lines: readonly HaproxyLine[]): Pool['needs'] {
   return paths.some(path => /^\/(?:a?sync|quorum|read-only)/.test(path)) ? 'follower' : 'any'
 }
 
+/** Reads the words after `server`. `usual` are the options of default-server. */
 function readServer(
   [name = '', address = '', ...own]: HaproxyLine,
   usual: HaproxyLine,
@@ -210,13 +218,14 @@ function readServer(
   return {
     name,
     address: toTarget(address),
-    // An operator may change that while HAProxy runs.
+    // The file cannot prove that a server is in use, because an operator may change that while HAProxy runs.
     inUse: whyUnused === undefined ? 'unknown' : 'no',
     whyUnused,
     alive: 'unknown',
     role: pool.needs === 'any' ? 'none' : 'unknown',
     weight,
     isBackup: has('backup'),
+    // True if HAProxy keeps sending clients to this server after it has failed.
     isUnchecked: (!hasHealthCheck && (!pool.triesOthers || pool.needs !== 'any')) || undefined,
     link: {
       checkSeconds: hasHealthCheck && readInterval(words),
@@ -252,9 +261,10 @@ function toTarget(written: string): string {
   return formatEndpoint(isAny ? '127.0.0.1' : (parseAddress(host)?.text ?? host), Number(port))
 }
 
+/** Lists the TCP addresses and ports on which a frontend listens, each with its websites. */
 function readEntrances(section: HaproxySection, follow: Follow, lists: Targets['lists']): ProxyListener[] {
   const paths = new Map<string, HaproxyRouting>()
-  const doubtful: HaproxyRouting = {
+  const unknownRouting: HaproxyRouting = {
     websites: [],
     forAcme: [],
     gaps: [
@@ -271,7 +281,7 @@ function readEntrances(section: HaproxySection, follow: Follow, lists: Targets['
       ? undefined
       : parseListening(address.replace(/^\w+@/, ''))
     if (listening === undefined) return []
-    if (conditional.includes(line)) return { name: section.name, ...listening, ...doubtful }
+    if (conditional.includes(line)) return { name: section.name, ...listening, ...unknownRouting }
     const bind: Bind = { ports: listening.ports, usesTls: options.includes('ssl') }
     const path: HaproxyRouting = paths.getOrInsertComputed(JSON.stringify([bind, options]), () => {
       const certificates = uniq(listCertificateFiles(options)).flatMap(file =>
@@ -313,7 +323,8 @@ function readPages(section: HaproxySection): ProxyConfig['statistics'] {
   )
 }
 
-function listNeeds(line: HaproxyLine, global: readonly HaproxyLine[]): string[] {
+/** Lists the files in a line that HAProxy needs for a start. A relative path only counts with crt-base or ca-base. */
+function listRequiredFiles(line: HaproxyLine, global: readonly HaproxyLine[]): string[] {
   return line.flatMap((word, at) => {
     const key: string = line[0] === 'errorfile' && at === 2 ? 'errorfile' : (line[at - 1] ?? '')
     if (!/^(?:crt|crt-list|ca-file|errorfile|-f|lua-load)$/.test(key)) return []
@@ -335,7 +346,7 @@ function listCertificates(
     file => lists.get(file)?.match(/^[^\s#]+/gm) ?? [],
   )
   const bases: HaproxyLine[] = global.filter(([key]) => key === 'crt-base')
-  return uniq([...named, ...listed]).flatMap(path => listNeeds(['crt', path], bases))
+  return uniq([...named, ...listed]).flatMap(path => listRequiredFiles(['crt', path], bases))
 }
 
 /**

@@ -18,18 +18,19 @@ export interface PoolCounts {
 /** The columns that count responses. A 1xx is followed by another response, unless it begins a tunnel. */
 const answers: readonly string[] = ['hrsp_2xx', 'hrsp_3xx', 'hrsp_4xx', 'hrsp_5xx', 'hrsp_other']
 /** rtime is a moving average of so many requests: TIME_STATS_SAMPLES in defaults.h. The manual wrongly gives 1,024. */
-const window: number = 512
+const rtimeSamples: number = 512
 
 function add(row: StatisticsRow, ...columns: readonly string[]): number {
   return sumBy(columns, column => (/^\d{1,15}$/.test(row(column)) ? Number(row(column)) : 0))
 }
 
+/** Returns the cumulative counters of a backend and of each server, from their rows of `show stat`. */
 export function countPool(backend: StatisticsRow, servers: ReadonlyMap<string, StatisticsRow>): PoolCounts {
   const isHttp: boolean = backend('mode') === 'http'
   const addServers = (column: string): number =>
     servers.values().reduce((sum, row) => sum + add(row, column), 0)
   const refused: number = addServers('econ')
-  // These have got no server: they have waited in the queue, or the pool was empty.
+  // These requests have got no server: they have waited in the queue (only with maxconn, `slim`), or the pool was empty.
   const unplaced: number = Math.max(0, add(backend, 'econ') - refused)
   const failures = { 'no connection': refused, [addServers('slim') > 0 ? 'queue' : 'proxy']: unplaced }
   const whole: RequestCounts = isHttp
@@ -75,9 +76,9 @@ export function measureBucket(after: RequestCounts, before: RequestCounts): numb
   const [now, earlier] = [after.ms, before.ms ?? 0]
   // rtime is rounded, and the formula would multiply that error.
   if (now === undefined || Math.abs(now - earlier) <= 1) return now
-  // Until its window is full, it is the plain mean.
-  const plain: number = Math.max(before.requests, Math.min(window, after.requests))
-  const kept: number = (before.requests / plain) * (1 - 1 / window) ** (after.requests - plain)
+  // Until it has `rtimeSamples` requests, rtime is the plain mean. `kept` is the weight that the earlier value still has in it.
+  const plain: number = Math.max(before.requests, Math.min(rtimeSamples, after.requests))
+  const kept: number = (before.requests / plain) * (1 - 1 / rtimeSamples) ** (after.requests - plain)
   const min: number = (now - kept * (earlier + 1)) / (1 - kept)
   return Math.max(0, Math.round(min))
 }

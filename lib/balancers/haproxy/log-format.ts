@@ -31,6 +31,10 @@ const maxFormats: number = 5
 const maxFields: number = 60
 const maxFormatLength: number = 8_000
 
+/**
+ * Returns the log formats of the frontends, and whether the configuration may keep some requests out of the log.
+ * It returns no format unless each shows the pool before any text of a client. Otherwise a client could forge lines.
+ */
 export function readRequestLog(
   fronts: readonly HaproxySection[],
   all: readonly HaproxySection[],
@@ -57,7 +61,7 @@ function findFormat(lines: readonly HaproxyLine[]): string | undefined {
   return variant === 'clf' ? '%ci %r' : options.get(value)
 }
 
-/** The log variables with a number, and below those with a word. No client can choose their text. */
+/** The log variables whose text no client can choose: `numbers` have a number, and `words` have a word. */
 const numbers = /^(?:[BU]|ST|T[acdhiqrtuwsR]|[abfrs]c|[bs]q|[bcfs]p|rt|lc|ms|pid)$/
 const words = /^(?:[bfsHt]|ft|[bcfs]i|tr[gl]?|T[l]?|tsc?|sslc|sslv)$/
 const groups: Readonly<Record<string, string>> = {
@@ -159,19 +163,19 @@ export function compileFormats(formats: readonly string[]): LinePattern[] {
   }))
 }
 
-const usualPatterns: readonly string[] = [httplog, tcplog]
-let usual: LinePattern[] | undefined
+const defaultFormats: readonly string[] = [httplog, tcplog]
+let defaultPatterns: LinePattern[] | undefined
 
 /** Parses the log line of a request. Returns undefined for any other message. */
 export function parseRequestLine(
   message: string,
   patterns?: readonly LinePattern[],
 ): RequestLine | undefined {
-  usual ??= compileFormats(usualPatterns)
-  // The sections of haproxy.cfg have lost their quotes.
+  defaultPatterns ??= compileFormats(defaultFormats)
+  // The parser of haproxy.cfg has removed the quotes from the format, so the line must lose them too.
   const text: string = message.slice(0, 1_000).replaceAll('"', '')
   let found: Partial<Record<string, string>> | undefined
-  for (const { pattern, isJson } of patterns ?? usual)
+  for (const { pattern, isJson } of patterns ?? defaultPatterns)
     found ??= pattern.exec(isJson ? message.slice(0, maxJsonLength) : text)?.groups
   if (found?.pool === undefined) return undefined
   const server: string | undefined = found.server?.startsWith('<') ? undefined : found.server
@@ -201,7 +205,7 @@ function findFailure(
 ): RequestFailure | undefined {
   const code: number | undefined = status !== undefined && status >= 500 && status < 600 ? status : undefined
   if (code !== undefined && hasServer && hasAnswer) return { kind: 'status', code }
-  // A 503 may belong to a client that gave up.
+  // Without the termination state, a 503 does not count: it may belong to a client that gave up.
   if (state === undefined)
     return hasServer && code !== undefined && code !== 503 ? guessFailure(code) : undefined
   const end: string = state.slice(0, 2)

@@ -17,7 +17,7 @@ export const logFiles: readonly string[] = [ownFile, '/var/log/syslog', '/var/lo
 /** The cost of one journal entry in bytes. A line of journalctl has about 200 bytes, but costs as much as three in a file. */
 const bytesOfEntry: number = 600
 
-/** Reads the messages of the worker from the last `bytes` of a syslog file, newest first. */
+/** Reads the messages of the worker (a pid) from the last `bytes` of a syslog file, newest first, back to the time `start`. */
 export async function readFileMessages(
   { worker }: Pick<RunningProxy, 'worker'>,
   bytes: number,
@@ -69,7 +69,7 @@ export async function findDenial(probes: Probes): Promise<Failure | undefined> {
 
 /**
  * Selects the messages of a worker from log lines, or those of any process if `worker` is undefined.
- * The first message before `oldest` is the last one.
+ * `lines` have the newest first, and the result ends with the first message that is older than `oldest`.
  * The tag must follow the host, because other programs log untrusted texts too.
  */
 export function readMessages(

@@ -50,6 +50,7 @@ const offerStatistics: Hint = [
   fix('Give HAProxy a stats socket, and reload it. See', 'lvs-checks docs back-ends'),
 ]
 
+/** Returns the pools with the state and the traffic of each server, and the connection limits that HAProxy has reached. */
 export async function observeHaproxy(
   request: ProxyObservationRequest,
   probes: Probes,
@@ -69,6 +70,7 @@ export async function observeHaproxy(
       readLoggedStates(request, refusal, probes, deadline).then(complete),
       followLogAlone(request, probes, deadline),
     ])
+    // A refusal was just noted as a gap ("not checked" in the output). The flag is for statistics that are otherwise missing.
     const lacksStatistics = refusal === undefined || undefined
     return { ...addTraffic(pools, traffic), lacksStatistics }
   }
@@ -92,6 +94,7 @@ export async function observeHaproxy(
   return { ...watched, ...addTraffic(watched.pools, traffic) }
 }
 
+/** Reads the traffic of each port for a HAProxy on a real server. Ports that share a pool get one result. */
 export async function readPortsTraffic(
   { proxy, config, ports, noteSource }: PortsRequest,
   probes: Probes,
@@ -117,7 +120,7 @@ export async function readPortsTraffic(
       .flatMap(name => all.get(name) ?? [])
       .filter(({ source }) => source !== 'connections')
     const whole = own.length > 1 ? joinTraffic('counters', own) : own[0]
-    // Only a failing HAProxy has its log read, but the judge compares real servers with the same source.
+    // The judge only compares real servers that have the same source. So traffic from the log is labelled `counters` too.
     return whole?.buckets.length ? { keys, traffic: [{ ...whole, source: 'counters' as const }] } : []
   })
 }
@@ -157,7 +160,10 @@ function applyStatistics(
   })
 }
 
-/** Reports the statistics as a source. A missing socket and a missing permission have remarks of their own. */
+/**
+ * Reports the statistics as a source. Only a socket or page that fails (`closed`) is said to hide requests.
+ * A missing socket and a missing permission have remarks of their own.
+ */
 function reportStatistics(problem: Failure | undefined): SourceReport {
   return {
     ...reportSource('the statistics of HAProxy', problem),
@@ -168,6 +174,7 @@ function reportStatistics(problem: Failure | undefined): SourceReport {
 /**
  * Reads the statistics from a socket, or else from a stats page on the loopback.
  * A page comes last, because HAProxy logs each request for it. Another address may lead to the other director.
+ * Without a `state`, `problem` says why, and `refusal` is set if this user lacks a permission.
  */
 async function readStatistics(
   { statistics }: ProxyConfig,
@@ -198,7 +205,7 @@ async function readStatistics(
 }
 
 /** The share of a connection limit from which it counts as nearly reached. A single reading may show a short burst. */
-const nearly: number = 0.9
+const nearLimitShare: number = 0.9
 /**
  * The smallest maxconn of a server that counts.
  * A smaller one is meant to be reached: it only lets so many requests work at once.
@@ -206,7 +213,7 @@ const nearly: number = 0.9
 const smallestLimit: number = 30
 
 function isBusy(state: HaproxyState): boolean {
-  return listTight(state).length > 0 || state.pools.values().some(({ queued }) => queued)
+  return listNearLimit(state).length > 0 || state.pools.values().some(({ queued }) => queued)
 }
 
 /** Finds the connection limits that HAProxy has reached, or nearly, in both samples. A single sample may show a short burst. */
@@ -214,10 +221,10 @@ export function compareLimits(
   first: HaproxyState,
   second: HaproxyState,
 ): Pick<ProxyObservation, 'full' | 'nearlyFull'> {
-  const earlier = new Map(listTight(first).map(usage => [`${usage.scope} ${usage.name}`, usage]))
+  const earlier = new Map(listNearLimit(first).map(usage => [`${usage.scope} ${usage.name}`, usage]))
   const full = new Map<string, number>()
   const nearlyFull: ConnectionUsage[] = []
-  for (const usage of listTight(second)) {
+  for (const usage of listNearLimit(second)) {
     const before: ConnectionUsage | undefined = earlier.get(`${usage.scope} ${usage.name}`)
     if (before === undefined) continue
     const isFull: boolean = [before, usage].every(({ used, limit }) => used >= limit)
@@ -228,7 +235,7 @@ export function compareLimits(
   return { full, nearlyFull }
 }
 
-function listTight({ usage, pools }: HaproxyState): ConnectionUsage[] {
+function listNearLimit({ usage, pools }: HaproxyState): ConnectionUsage[] {
   const ofPools = [...pools].flatMap(([name, { servers }]): ConnectionUsage | [] => {
     const able = [...servers.values()].filter(({ status }) => ['up', 'changing', 'no check'].includes(status))
     const chosen = able.some(({ isBackup }) => !isBackup) ? able.filter(({ isBackup }) => !isBackup) : able
@@ -236,7 +243,7 @@ function listTight({ usage, pools }: HaproxyState): ConnectionUsage[] {
     const add = (key: 'connections' | 'limit'): number => sumBy(chosen, state => state[key] ?? 0)
     return { scope: 'pool', name, used: add('connections'), limit: add('limit') }
   })
-  return [...usage, ...ofPools].filter(({ used, limit }) => used >= nearly * limit)
+  return [...usage, ...ofPools].filter(({ used, limit }) => used >= nearLimitShare * limit)
 }
 
 /**
@@ -253,6 +260,7 @@ async function readLoggedStates(
   if (!pools.some(({ servers }) => servers.length > 0)) return [...pools]
   const journal: UnitLine[] =
     proxy.unit === undefined ? [] : await readUnitLog(proxy.unit, true, probes, deadline)
+  // In the foreground (-Ws, -db), HAProxy prints each change of a state, and the journal keeps that.
   const isPrinted: boolean = !config.isQuiet && proxy.words.some(word => word === '-Ws' || word === '-db')
   const { lines, isComplete } =
     journal.length > 0 && isPrinted
@@ -264,7 +272,7 @@ async function readLoggedStates(
     const change: StateChange | undefined = parseStateLine(text)
     const seconds = time && Math.max(0, Math.round((now - time) / 1000))
     if (change === undefined) continue
-    // During a switchover, the log does not show that the old leader has begun to fail.
+    // A server that has just come up counts as `changing`: in a switchover, the log does not show that the old leader fails.
     const isNew: boolean =
       change.state.status === 'up' && seconds !== undefined && seconds < firstCheckSeconds
     const key: string = `${change.pool}/${change.name}`
@@ -290,7 +298,7 @@ async function readLoggedStates(
       state: changes.get(`${pool.name}/${server.name}`) ?? assumeState(server),
     }))
     const applied: ConfiguredPool = applyStates(pool, pairs, age)
-    // A log may lack the requests, and the time of a change.
+    // A log may lack the requests, and the time of a change. So it can only prove `true`.
     return {
       ...applied,
       hadServer: applied.hadServer || undefined,
@@ -313,11 +321,15 @@ interface LogLine {
   readonly time?: number
 }
 
+/**
+ * Selects the journal lines since the worker started (`proxy.loaded`). `journal` has the newest first.
+ * `isComplete`: the line of that start was found, and journald has dropped no lines (`isLoss`) since.
+ */
 function selectSinceStart(
   journal: readonly UnitLine[],
   proxy: RunningProxy,
 ): { readonly lines: readonly LogLine[]; readonly isComplete: boolean } {
-  // The workers of 1.8 may print nothing.
+  // HAProxy 1.8 may print no such line.
   const starts = journal.filter(({ text }) => /new worker/i.test(text))
   const isOnTime: boolean = starts.some(({ time }) => Math.abs(time - proxy.loaded) < 5_000)
   // After a step of the clock, only the process id shows the start.

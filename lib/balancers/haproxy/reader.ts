@@ -7,6 +7,7 @@ import { listNameFiles } from './websites.ts'
 
 const maxLists: number = 100
 
+/** Reads a running HAProxy: its command line, its files and its state. A process with `-c` only tests files, and is skipped. */
 export const reader: ProxyReader = {
   readCommand: words => (words.includes('-c') ? undefined : { words, paths: listFollowing(words, '-f') }),
   findWorker: async ([newest]) => newest,

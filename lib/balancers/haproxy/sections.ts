@@ -1,5 +1,6 @@
 /** The syntax of haproxy.cfg (configuration.txt of HAProxy, chapter 2). */
 
+/** The words of one line, without quotes, backslashes and comments. */
 export type HaproxyLine = readonly string[]
 
 export interface HaproxySection {
@@ -12,6 +13,7 @@ export interface HaproxySection {
 export const sectionKinds =
   /^(?:global|defaults|frontend|backend|listen|peers|resolvers|userlist|mailers|program|cache|ring|http-errors|log-forward|log-profile|fcgi-app|crt-store|traces|acme)$/
 
+/** Splits haproxy.cfg into sections. Each one links to the `defaults` section that applies to it. */
 export function readSections(text: string): HaproxySection[] {
   const sections: HaproxySection[] = []
   const named = new Map<string, HaproxySection>()
@@ -23,11 +25,12 @@ export function readSections(text: string): HaproxySection[] {
     if (kind === '.if' || kind === '.endif') depth = Math.max(0, depth + (kind === '.if' ? 1 : -1))
     if (kind === undefined) continue
     if (!sectionKinds.test(kind)) {
-      // The environment of HAProxy decides about such a line.
+      // A line in a conditional block gets the extra first word `.if`: the environment decides whether it applies.
       sections.at(-1)?.lines.push(depth > 0 ? ['.if', ...line] : line)
       continue
     }
     const parent = line.at(-2) === 'from' ? named.get(line.at(-1) ?? '') : last
+    // An address after the name, as in `listen web 192.0.2.10:80`, counts as a bind line.
     const lines: HaproxyLine[] = third?.includes(':') ? [['bind', third]] : []
     const section: HaproxySection = { kind, name, defaults: kind === 'defaults' ? undefined : parent, lines }
     if (kind === 'defaults') {
@@ -57,11 +60,12 @@ export function findValue(words: HaproxyLine, key: string): string | undefined {
   return at < 0 ? undefined : words[at + 1]
 }
 
+/** Returns the lines of a section, after the first 200 lines of its defaults. */
 export function inherit({ defaults, lines }: HaproxySection): HaproxyLine[] {
   return [...(defaults?.lines.slice(0, 200) ?? []), ...lines]
 }
 
-/** HAProxy replaces variables between double quotes, and its conditions test them. */
+/** True if the file depends on environment variables: it has one between double quotes, or a conditional block. */
 export function usesEnvironment(text: string): boolean {
   return text.split('\n').some(row => /^\s*\.if\b|^[^#"]*"[^#]*\$\{?[A-Za-z_]/.test(row.slice(0, 1_000)))
 }

@@ -1,4 +1,7 @@
-/** The lines of haproxy.cfg and of its maps as settings. */
+/**
+ * Converts haproxy.cfg and its maps to settings: named values that leave the host, to be compared between hosts and runs.
+ * Any word may be a secret, so a setting only shows the words that are known to be harmless, and a checksum for the rest.
+ */
 import { basename } from 'node:path'
 import { omission, type Setting, withChecksum } from '@lvs/host/data'
 import { isDottedName, isPlainFilePath } from '#proxy/declared.ts'
@@ -6,6 +9,7 @@ import { describeLine, describeUnknown, listWords, type Vocabulary } from '#prox
 import { fetchesName } from './conditions.ts'
 import { type HaproxyLine, sectionKinds, splitLine } from './sections.ts'
 
+/** The keywords that may show names, numbers, or only `fixedWords`. `plainPlace` matches a line up to a harmless word. */
 const vocabulary: Vocabulary = {
   withNames:
     /^(?:server(?:-template)?|bind|default_backend|use_backend|use-server|source|log|chroot|errorfile|nameserver|peer|c(?:a|rt)-base|monitor-uri|option httpchk|acl \S+ (?:req\.)?(?:hdr\w*\(host\)|ssl\w*_sni)\S*)$/,
@@ -25,6 +29,7 @@ const vocabulary: Vocabulary = {
     /^(?:(?:bind|server) .* (?:alpn|verify)|stats timeout|http-\w+ (?:set|add|del)-header|mode|balance) [\w./,-]{1,40}$/,
 }
 
+/** The keywords whose order matters. */
 const ordered: RegExp = /^(?:use_backend|redirect|(?:http|tcp)-(?:request|response|check))$/
 
 /**
@@ -66,6 +71,7 @@ function describeSetting(words: HaproxyLine, acls: ReadonlySet<string>): Setting
     ...describeLine([words.slice(0, length).join(' '), ...words.slice(length)], vocabulary, declared),
     label: keyword === 'server' ? name : undefined,
     isOrdered: ordered.test(keyword),
+    // Each host has its own value for these keywords, so a difference between hosts is normal.
     isOwn: ['node', 'localpeer', 'description'].includes(keyword),
   }
 }

@@ -57,6 +57,7 @@ export function parseStatistics(text: string): HaproxyState | undefined {
     const pool: string = read('pxname')
     const name: string = read('svname')
     const limit: number | undefined = readNumber(read('slim'))
+    // Type 3 is a listening socket.
     if (row === '' || read('type') === '3') continue
     if (read('status') === '') return undefined
     if (name === 'FRONTEND') {
@@ -109,7 +110,7 @@ function readServer(read: StatisticsRow, isDrained: boolean): ServerState {
     isBackup: read('bck') === '1' || undefined,
     connections: readNumber(read('scur')),
     limit: readNumber(read('slim')),
-    // A server begins as up, but its first failure ends that.
+    // A server begins as up, and its first failed check sets it down. So only a second failure proves that it was really up.
     wasUp: Number(read('chkfail')) > 1 || Number(read('chkdown')) > 1,
   }
   if (status === 'MAINT (resolution)') return { ...numbers, status: 'down', defect: { kind: 'unresolved' } }

@@ -16,7 +16,10 @@ import type {
 const maxPools: number = 3
 const maxSeconds: number = 2
 
-/** Sends test requests to one failed server of each pool. One is enough, because the others have the same health check. */
+/**
+ * Sends test requests to one failed server of each pool, and sets its `contrast`. The others have the same health check.
+ * It sends none if the files have changed since HAProxy loaded them (`isEdited`).
+ */
 export function testAsClient(
   { pools, entrances = [], isEdited }: ProxyObservationRequest,
   probes: Probes,
@@ -24,7 +27,7 @@ export function testAsClient(
 ): Promise<ConfiguredPool[]> {
   let left: number = isEdited ? 0 : maxPools
   const complete = async (pool: ConfiguredPool): Promise<ConfiguredPool> => {
-    // A follower serves clients too, but its health check is right.
+    // A pool that asks for a database role is skipped: a follower would answer the request, but fails the check rightly.
     const server = pool.needs === 'any' ? pool.servers.find(mayBeMisjudged) : undefined
     if (server?.link.check === undefined || left-- <= 0) return pool
     const website: string | undefined = entrances
@@ -53,6 +56,7 @@ export function testAsClient(
 function mayBeMisjudged({ defect, link }: ConfiguredBackend): boolean {
   if (defect === undefined || link.isUntestable) return false
   const { kind, code = 0 } = defect
+  // The health check uses another port than the clients.
   if (link.isCheckedElsewhere) return kind === 'refused' || kind === 'timeout'
   return kind === 'status' && (code < 500 || code === 501 || code === 505)
 }
@@ -78,6 +82,7 @@ async function findContrast(
     return reply.ok ? reply.value.status : 0
   }
   const code: number = defect?.code ?? 0
+  // The health check has failed with a 2xx, so it expects another status.
   if (isGood(code)) return { of: 'status', check: '', client: '', status: code }
   const client: ProxyTestRequest = { ...check, method: 'GET', version: '1.1', host: website ?? address }
   const status: number = await ask(client)

@@ -10,7 +10,7 @@ export function readTimeouts(lines: readonly HaproxyLine[]): Timeouts {
   return { connect: read('connect'), check: read('check') }
 }
 
-/** Returns the seconds between two health checks, from the options of a server. */
+/** Returns the seconds between two health checks, from the options of a server. HAProxy's default is 2. */
 export function readInterval(options: HaproxyLine): number {
   return readSeconds(findValue(options, 'inter')) ?? 2
 }

@@ -43,6 +43,7 @@ const silentLog: Failure = failure('missing', 'it has none of the requests that 
   inspect('Check that syslog runs, that its disk has space, and that HAProxy logs its requests'),
 ])
 
+/** Attaches the measured traffic to the pools and their servers. */
 export function addTraffic(
   pools: readonly ConfiguredPool[],
   all: Traffics,
@@ -105,18 +106,19 @@ export async function followStatistics(
   )
   const chosen = pools.flatMap(({ keys, isAffected }) => {
     const [own, seen] = [counted, logged].map(each => each.get(keys[0]))
-    const isComplete: boolean =
+    const isLogComplete: boolean =
       own?.source === 'counters' && agrees(own, keys[0], log, request, deadline.today())
-    const isRestless: boolean = isAffected || Number(seen?.buckets.length) > 1 || mayAlarm(seen?.past)
-    const isBetter: boolean = isComplete && isRestless && showsClients(seen)
+    // The log replaces the counters only if it has all requests, and a fault is possible. Healthy traffic has few buckets.
+    const mayHaveFault: boolean = isAffected || Number(seen?.buckets.length) > 1 || mayAlarm(seen?.past)
+    const prefersLog: boolean = isLogComplete && mayHaveFault && showsClients(seen)
     return keys.flatMap((key): [[string, Traffic]] | [] => {
       const [ofCounters, ofLog] = [counted.get(key), logged.get(key)]
       if (ofCounters === undefined || ofLog === undefined) return []
       // The end of a log may be too short to learn what is usual.
       const usual = { share: ofCounters.usual?.share, ms: ofCounters.usual?.ms ?? ofLog.usual?.ms }
       // Only the log distinguishes visitors.
-      const { past } = isComplete ? ofLog : ofCounters
-      return [[key, isBetter ? { ...ofLog, usual } : { ...addDetails(ofCounters, ofLog), past }]]
+      const { past } = isLogComplete ? ofLog : ofCounters
+      return [[key, prefersLog ? { ...ofLog, usual } : { ...addDetails(ofCounters, ofLog), past }]]
     })
   })
   return new Map([...counted, ...chosen, ...listUnplaced(request, logged)])
@@ -156,6 +158,7 @@ export async function followLogAlone(
   return new Map([...shown, ...listUnplaced(request, logged)])
 }
 
+/** Selects the counters of the pools in HTTP mode, or of those in TCP mode. `run` changes with each start or reload. */
 function takeReading(
   request: ProxyObservationRequest,
   state: HaproxyState,
@@ -177,6 +180,7 @@ function takeReading(
   }
 }
 
+/** True if the counters show at least one request a second, so a working log cannot be empty. */
 function isBusy(traffic: Traffic): boolean {
   const { requests, seconds } = sumPresent(traffic)
   return (
@@ -255,7 +259,7 @@ async function readRequests(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Log> {
-  // The past of a filtered log must not outlast its filter.
+  // A filtered log has a state file of its own, so that its incomplete history does not count after the filter is removed.
   const name: string = nameProxyStateFile(
     { proxy, services },
     config.requestLog?.isFiltered ? 'filtered-log' : 'log',
@@ -277,6 +281,7 @@ async function readRequests(
     // The line of a request that a frontend has rejected has no pool.
     if (!names.has(pool) && (server !== undefined || Number(status) < 300)) continue
     const own: string[] = server === undefined ? [pool] : [pool, keyOfServer(pool, server)]
+    // A request without keys only serves to find pages that have lost their route.
     const keys: string[] = names.has(pool) ? own : []
     requests.push({
       time,
@@ -309,6 +314,7 @@ async function followLog(
     earlier,
     requests: [...byPool.values()].flat(),
     since: new Map([keyOfAll, ...pools.flat()].map(key => [key, since])),
+    // This log does not mark the test requests.
     hasOwn: true,
     config: measureConfig(request.proxy, request.config),
   }
@@ -335,6 +341,10 @@ function agrees(
   return [whole, present].some(each => agreesWith(sumBuckets(each), pool, log, request, now))
 }
 
+/**
+ * True if the log has at least about half of the counted requests, and the same share of failures, apart from chance.
+ * `covered` is the part of the counted time that the log reaches.
+ */
 function agreesWith(
   counted: TimeBucket,
   pool: string,

@@ -74,6 +74,7 @@ export function showsStatistics(line: HaproxyLine): boolean {
   return line[0] === 'stats' || line.includes('prometheus-exporter')
 }
 
+/** True if a rule of this section makes HAProxy respond to every request itself. */
 export function answersAll(section: HaproxySection): boolean {
   const readRule = readConditions(section, undefined, new Map())
   return listAnswers(section).some(rule => readRule(rule).some(isEverything))
@@ -114,7 +115,8 @@ export function listDetours(fronts: readonly HaproxySection[]): Detours {
 
 /**
  * Evaluates the rules of a frontend for one bind line, and returns its websites and their pools.
- * `certified` holds the names of each certificate in its crt-list.
+ * `certified` holds the names of each certificate in its crt-list. `gaps` of the result says what could not be followed.
+ * A match is certain (`isCertain`) if every request with its names and path meets the rule. Empty `names` mean any name.
  */
 export function followRules(
   section: HaproxySection,
@@ -288,7 +290,7 @@ function groupWebsites(
       ...new Map(all.map(toRoute).map(route => [JSON.stringify(route), route])).values(),
     ]
     const root: Choice | undefined = last ?? rest[0] ?? (orphans.has(names[0] ?? '') ? everything : undefined)
-    // Nothing shows that the default pool knows a name without a rule. Another rule may refuse some clients.
+    // The page `/` only names its pool if rules send these names to pools. The default pool may not know a name without a rule.
     const isSure: boolean =
       same.length > 0 && same.every(choice => choice.path !== undefined || isPool(choice))
     const toPage = (choice: Choice): WebsitePage => ({

@@ -10,22 +10,24 @@ import type { Entry, PoolEntries } from './entries.ts'
 
 /** After so many seconds in SYN_RECV, a connection counts as unanswered. A client answers a SYN-ACK at once. */
 const synAckWaitSeconds: number = 3
+/** The ages in seconds at which the time buckets begin and end. */
 const borders: readonly number[] = [0, synAckWaitSeconds, 6, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60]
 /** The seconds of a bucket without unanswered connections. */
-const calmStep: number = 10
+const calmBucketSeconds: number = 10
 /** The name of this source. Later runs look for it, so it never changes. */
 export const connectionList: string = 'the connections of IPVS'
 /** How many connections two runs of the monitoring host send to each real server. */
 export const ownConnections: number = 4
 
 /**
- * Returns the time buckets of each real server. An idle virtual server has none.
- * @param isWhole the list is complete. A sample rarely contains a client twice
- * @param hasRemote true for the key of a virtual server that is not idle, however few connections it has
+ * Returns the time buckets of each real server. A virtual server that only has the connections of test requests gets none.
+ * `isPinned`: each client stays with one real server. `reach`: the seconds for which the list keeps an ended connection.
+ * @param isCompleteList false for a sample, which rarely contains a client twice
+ * @param hasRemote true for the key of a virtual server with clients from other networks. It counts however few they are.
  */
 export function countConnections(
   pools: readonly PoolEntries[],
-  isWhole: boolean,
+  isCompleteList: boolean,
   hasRemote?: (key: string) => boolean,
 ): Map<string, TimeBucket[]> {
   const counted = pools.flatMap(({ key, isPinned, reach, servers }) => {
@@ -34,13 +36,16 @@ export function countConnections(
       answered.filter(({ age }) => age < reach).length <= ownConnections * servers.length
     if (isThin && !hasRemote?.(key)) return []
     const hasUnanswered: boolean = servers.some(({ entries }) => entries.some(isUnanswered))
-    // With lc and wlc, all the forged addresses of a short flood may reach the same server.
+    // An unanswered connection only counts if its client also has an answered one: with lc and wlc, all the forged addresses
+    // of a short flood may reach the same server. A sample cannot show that, unless clients are pinned.
     const clients = new Set(hasUnanswered ? answered.map(({ client }) => client) : [])
-    const isClient = ({ client }: Entry): boolean => clients.has(client) || !(isWhole || isPinned)
+    const isClient = ({ client }: Entry): boolean => clients.has(client) || !(isCompleteList || isPinned)
     // A few buckets show whether the clients have stopped coming, or have only just begun.
     const oldest: number = answered.reduce((max, { age }) => (age < reach ? Math.max(max, age) : max), 0)
     const ages: number[] = listBorders(reach).filter(
-      age => hasUnanswered || ((age % calmStep === 0 || age === reach) && age <= oldest + calmStep),
+      age =>
+        hasUnanswered ||
+        ((age % calmBucketSeconds === 0 || age === reach) && age <= oldest + calmBucketSeconds),
     )
     return servers.map(({ endpoint, entries }): [string, TimeBucket[]] => {
       const unanswered: Entry[] = entries.filter(entry => isUnanswered(entry) && isClient(entry))

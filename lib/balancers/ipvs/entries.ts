@@ -43,7 +43,10 @@ export function hasEnded({ state }: Entry): boolean {
   return state !== 'ESTABLISHED' && state !== 'SYN_RECV'
 }
 
-/** Groups the connections by virtual server and real server. Virtual servers without a connection are omitted. */
+/**
+ * Groups the connections by virtual server and real server. Virtual servers without a connection are omitted.
+ * `times` has the timeout of each TCP state. An entry only shows the seconds that are `left`, so its age is the difference.
+ */
 export function groupConnectionsByServer(
   services: readonly TableService[],
   connections: readonly IpvsConnection[],

@@ -36,9 +36,9 @@ interface ServerOutcomes {
 const longSeconds: number = (2 * slowMs) / 1000
 /** The kernel keeps a connection for so many seconds after its reset. */
 const recentSeconds: number = 10
-/** The minimum share of long or reset connections on an outlier. Its siblings must have at most a quarter of its share. */
+/** The minimum share of long or reset connections on an outlier. It must also be `outlierFactor` times that of its siblings. */
 const minShares = { long: 1 / 3, reset: 0.8 } as const
-const factor: number = 4
+const outlierFactor: number = 4
 /** The minimum statistical evidence for an outlier. Chance produces that much about once in 500 times. A known fault needs less. */
 const evidence = { ofNew: 7.5, ofKnown: 4 }
 /** Minimum numbers of connections. With fewer, watching for some seconds could prove nothing. */
@@ -47,6 +47,7 @@ const min = { open: 3, ofSiblings: 6, newAndLong: 2, quick: 3 }
 /**
  * True if one reading suggests that a server differs from its siblings.
  * By Little's law, connections last over a second if more are open than end in a second.
+ * If each client stays with one server (`isPinned`), a client counts once. Resets (CLOSE) only count with NAT.
  */
 export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
   const loads = selectUsed(servers).map(({ entries, isNat }) => {
@@ -65,9 +66,9 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
     const ofSiblings: number = all.ended - ended
     if (ofSiblings < min.ofSiblings) return false
     const expected: number = ((all.open - open) * ended) / ofSiblings
-    const minimum: number = Math.max(ended / recentSeconds, min.open + factor * expected)
+    const minimum: number = Math.max(ended / recentSeconds, min.open + outlierFactor * expected)
     const isSlow: boolean = waiting >= min.open && open >= minimum
-    const share: number = Math.max(minShares.reset / 2, (factor * (all.reset - reset)) / ofSiblings)
+    const share: number = Math.max(minShares.reset / 2, (outlierFactor * (all.reset - reset)) / ofSiblings)
     return isSlow || (reset >= minFailures && reset / ended >= share)
   })
 }
@@ -75,19 +76,19 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
 /**
  * Compares the connections of the servers of a pool. Returns one bucket for each server if one is an outlier, `alike` if
  * enough connections show no difference, and undefined if it is too early to tell.
- * @param glimpses of one virtual server, the oldest first
+ * @param readings of one virtual server, the oldest first
  * @param isKnown the last run has found a difference
  */
 export function compareLifetimes(
-  glimpses: readonly ConnectionListSample[],
+  readings: readonly ConnectionListSample[],
   isKnown: boolean,
 ): ReadonlyMap<string, TimeBucket[]> | 'alike' | undefined {
-  const last: ConnectionListSample | undefined = glimpses.at(-1)
+  const last: ConnectionListSample | undefined = readings.at(-1)
   if (last === undefined) return undefined
   const { key, servers, isPinned } = last.pool
   const all: ServerOutcomes[] = selectUsed(servers).map(server => {
-    const outcomes: ConnectionOutcome[] = listConnectionOutcomes(server, glimpses)
-    return { endpoint: server.endpoint, outcomes: isPinned ? keepUsualOfEachClient(outcomes) : outcomes }
+    const outcomes: ConnectionOutcome[] = listConnectionOutcomes(server, readings)
+    return { endpoint: server.endpoint, outcomes: isPinned ? keepTypicalOfEachClient(outcomes) : outcomes }
   })
   const needed: number = isKnown ? evidence.ofKnown : evidence.ofNew
   const [slow, resetting] = [
@@ -120,9 +121,9 @@ function selectUsed(servers: readonly ServerEntries[]): ServerEntries[] {
  */
 function listConnectionOutcomes(
   { endpoint, isNat }: ServerEntries,
-  glimpses: readonly ConnectionListSample[],
+  readings: readonly ConnectionListSample[],
 ): ConnectionOutcome[] {
-  const occurrences = glimpses.flatMap(({ seconds, pool }, at) => {
+  const occurrences = readings.flatMap(({ seconds, pool }, at) => {
     const entries = pool.servers.find(server => server.endpoint === endpoint)?.entries ?? []
     return entries.map(entry => ({ entry, seconds, at }))
   })
@@ -140,12 +141,12 @@ function listConnectionOutcomes(
     const seconds: number = open.length === 0 ? 0 : last.seconds - (end?.entry.age ?? 0) - began
     if (Math.round(seconds) >= longSeconds) return { ...who, kind: 'long', seconds }
     const kind = end === undefined ? 'open' : isNat && end.entry.state === 'CLOSE' ? 'reset' : 'quick'
-    // The chance that a reading sees a short connection equals its duration in seconds.
+    // Readings are a second apart, so the number that saw a short connection open is on average its duration in seconds.
     return { ...who, kind, seconds: open.length }
   })
 }
 
-function keepUsualOfEachClient(outcomes: readonly ConnectionOutcome[]): ConnectionOutcome[] {
+function keepTypicalOfEachClient(outcomes: readonly ConnectionOutcome[]): ConnectionOutcome[] {
   return groupAlike(outcomes, ({ client }) => client).flatMap(outcomes => {
     const decided: ConnectionOutcome[] = selectDecided(outcomes)
     const kinds = Map.groupBy(decided.length > 0 ? decided : outcomes, ({ kind }) => kind)
@@ -179,7 +180,7 @@ function findLifetimeOutliers(
   const rest = measure(ofSiblings)
   const isOdd = ({ outcomes }: ServerOutcomes): boolean => {
     const own = measure(outcomes)
-    if (Math.min(own.size, rest.size) < minFailures || own.share < factor * rest.share) return false
+    if (Math.min(own.size, rest.size) < minFailures || own.share < outlierFactor * rest.share) return false
     // A restart of its application ends many old connections at once.
     if (outcomes.filter(outcome => outcome.isNew && outcome.kind === kind).length < min.newAndLong)
       return false
@@ -208,6 +209,7 @@ function measureLong(outcomes: readonly ConnectionOutcome[]): number {
   return 1000 * Math.round(times[Math.floor(times.length / 2)] ?? 0)
 }
 
+/** Returns the mean duration of the quick connections in milliseconds, or undefined unless most connections are quick. */
 function measureQuick(outcomes: readonly ConnectionOutcome[]): number | undefined {
   const quick: ConnectionOutcome[] = outcomes.filter(({ kind }) => kind === 'quick')
   if (quick.length === 0 || quick.length < outcomes.length * (1 - minShares.long)) return undefined

@@ -35,12 +35,15 @@ export interface ConnectionList {
   readAgain(): Promise<readonly IpvsConnection[] | undefined>
 }
 
-/** Milliseconds between two readings, and for all that follows the last one. */
-const interval: number = 1_000
-const redundancy: number = 3_000
+/** The pause between two readings, and the time to leave for all that follows the last one. */
+const intervalMs: number = 1_000
+const reserveMs: number = 3_000
 const maxReadings: number = 7
 
-/** Compares the connection list with that of the last run, and returns the traffic of each real server. */
+/**
+ * Returns the traffic of each real server from up to three sources: `connections` (answered or not), `handshakes` (all
+ * clients are cut off) and `lifetimes` (slow or reset on one server). Each source saves its history for the next run.
+ */
 export async function followConnections(
   list: ConnectionList,
   probes: Probes,
@@ -52,8 +55,8 @@ export async function followConnections(
   const networks = await probes.attachedNetworks?.()
   const remote = new Map(pools.map(pool => [pool.key, listRemoteAges(listAnswered(pool), networks)]))
   const buckets = countConnections(pools, oneIn === undefined, key => remote.get(key) !== undefined)
-  const memory = await loadTraffic('ipvs', probes, deadline)
-  const counted = await continueTraffic(memory, { source: 'connections', time, buckets })
+  const lastRun = await loadTraffic('ipvs', probes, deadline)
+  const counted = await continueTraffic(lastRun, { source: 'connections', time, buckets })
   for (const [key, each] of counted) counted.set(key, { ...each, remote: remote.get(poolOf(key)) })
   const scaled = [...counted, ...(await followHandshakes(pools, list, probes, deadline))].map(
     ([key, each]): [string, Traffic] => [
@@ -76,24 +79,28 @@ interface KeptHandshakes {
   readonly times: Readonly<Record<string, number>>
 }
 
+/**
+ * Finds the virtual servers whose clients get no response from any real server, as with a wrong return route.
+ * A SYN flood leaves the same entries, but in addition to the usual connections. Here they replace them.
+ */
 async function followHandshakes(
   pools: readonly PoolEntries[],
   { services, connections, time, oneIn }: ConnectionList,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
-  const memory = await loadTraffic<KeptHandshakes>('ipvs-handshakes', probes, deadline)
+  const lastRun = await loadTraffic<KeptHandshakes>('ipvs-handshakes', probes, deadline)
   const times = new Map(estimateStateTimeouts(connections))
   // Only new connections show the timeouts. Without them, the old ones would look young.
   const mayLackNew: boolean = connections.filter(isUnanswered).length >= 2 * minFailures
   for (const [state, seconds] of mayLackNew ? times : [])
-    times.set(state, Math.max(seconds, memory.own?.times?.[state] ?? 0))
+    times.set(state, Math.max(seconds, lastRun.own?.times?.[state] ?? 0))
   const aged: readonly PoolEntries[] = mayLackNew
     ? groupConnectionsByServer(services, connections, times)
     : pools
-  const { buckets, rates } = findCutOff(aged, memory.own?.rates, time, oneIn)
+  const { buckets, rates } = findCutOff(aged, lastRun.own?.rates, time, oneIn)
   const own: KeptHandshakes = { rates, times: rates.length > 0 ? Object.fromEntries(times) : {} }
-  return continueTraffic(memory, { source: 'handshakes', time, buckets, own })
+  return continueTraffic(lastRun, { source: 'handshakes', time, buckets, own })
 }
 
 /**
@@ -106,8 +113,8 @@ async function followLifetimes(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
-  const memory = await loadTraffic('ipvs-lifetimes', probes, deadline)
-  const known = new Set(memory.subjects.keys().map(poolOf))
+  const lastRun = await loadTraffic('ipvs-lifetimes', probes, deadline)
+  const known = new Set(lastRun.subjects.keys().map(poolOf))
   const watched = new Map<string, ConnectionListSample[]>(
     pools.filter(pool => known.has(pool.key) || isSuspicious(pool)).map(({ key }) => [key, []]),
   )
@@ -115,10 +122,10 @@ async function followLifetimes(
   const began: number = deadline.elapsed()
   for (
     let at = 0;
-    at < maxReadings && watched.size > 0 && remaining(deadline) > interval + redundancy;
+    at < maxReadings && watched.size > 0 && remaining(deadline) > intervalMs + reserveMs;
     at++
   ) {
-    if (at > 0) await pause(interval, deadline)
+    if (at > 0) await pause(intervalMs, deadline)
     const seconds: number = (deadline.elapsed() - began) / 1000
     const connections: readonly IpvsConnection[] | undefined = await readAgain()
     if (connections === undefined) break
@@ -132,18 +139,15 @@ async function followLifetimes(
     }
   }
   if (known.size + buckets.size === 0) return new Map()
-  return continueTraffic(memory, { source: 'lifetimes', time: deadline.today(), buckets })
+  return continueTraffic(lastRun, { source: 'lifetimes', time: deadline.today(), buckets })
 }
 
-/**
- * The answered connections per second of a virtual server, and when a run has last confirmed them.
- * `findCutOff` finds the virtual servers whose clients get no response from any real server, as with a wrong return route.
- * A SYN flood leaves the same entries, but in addition to the usual connections. Here they replace them.
- */
+/** The answered connections per second of a virtual server, and when a run has last confirmed them. */
 type UsualRate = readonly [key: string, perSecond: number, time: number]
 
+/** A cut-off needs so many unanswered connections and clients. A usual rate only counts from `perSecond`. */
 const min = { connections: 10, clients: 3, perSecond: 0.5 }
-/** Thresholds for the share of unanswered connections. */
+/** The share of unanswered connections below which a rate counts as usual, and from which clients count as cut off. */
 const shares = { calm: 0.2, cutOff: 0.7 }
 
 /**
@@ -161,14 +165,14 @@ function findCutOff(
   const buckets = new Map<string, TimeBucket[]>()
   const rates = pools.flatMap(({ key, reach, servers }): [UsualRate] | [] => {
     const all: Entry[] = servers.flatMap(({ entries }) => entries)
-    const course: TimeBucket[] = listConnectionBuckets(all, reach)
+    const timeline: TimeBucket[] = listConnectionBuckets(all, reach)
     const [, earlier] = known.get(key) ?? []
     const { size: clients } = new Set(all.filter(isUnanswered).map(({ client }) => client))
     const lost: number | undefined =
-      clients < min.clients ? undefined : findLostRate(course, earlier && earlier / oneIn)
+      clients < min.clients ? undefined : findLostRate(timeline, earlier && earlier / oneIn)
     for (const { endpoint, entries } of lost === undefined ? [] : servers)
       buckets.set(keyOfServer(key, endpoint), listConnectionBuckets(entries, reach))
-    const rate: number | undefined = lost ?? findCalmRate(course)
+    const rate: number | undefined = lost ?? findCalmRate(timeline)
     return rate === undefined ? [] : [[key, rate * oneIn, now]]
   })
   return { buckets, rates }
@@ -179,20 +183,23 @@ function listConnectionBuckets(entries: readonly Entry[], reach: number): TimeBu
   return listBuckets(answered, entries.filter(isUnanswered), listBorders(reach))
 }
 
-/** Returns the rate of connections before the clients were cut off, or undefined if they are not cut off. */
-function findLostRate(course: readonly TimeBucket[], saved: number | undefined): number | undefined {
-  return course.flatMap((_, at) => {
-    const since: TimeBucket = sumBuckets(course.slice(0, at + 1))
+/**
+ * Returns the rate of connections before the clients were cut off, or undefined if they are not cut off.
+ * They are if fewer than a quarter of the usual connections get a response. `timeline` has the newest bucket first.
+ */
+function findLostRate(timeline: readonly TimeBucket[], saved: number | undefined): number | undefined {
+  return timeline.flatMap((_, at) => {
+    const since: TimeBucket = sumBuckets(timeline.slice(0, at + 1))
     const { requests, failed, seconds } = since
-    const usual: number | undefined = saved ?? findCalmRate(course.slice(at + 1))
+    const usual: number | undefined = saved ?? findCalmRate(timeline.slice(at + 1))
     if (usual === undefined || failed < min.connections || shareOf(since) < shares.cutOff) return []
     const expected: number = usual * seconds
     return expected >= min.connections && requests - failed < expected / 4 ? usual : []
   })[0]
 }
 
-function findCalmRate(course: readonly TimeBucket[]): number | undefined {
-  const sum: TimeBucket = sumBuckets(course)
+function findCalmRate(timeline: readonly TimeBucket[]): number | undefined {
+  const sum: TimeBucket = sumBuckets(timeline)
   const answered: number = sum.requests - sum.failed
   const isBusy: boolean = answered >= Math.max(2 * min.connections, min.perSecond * sum.seconds)
   return isBusy && shareOf(sum) < shares.calm ? answered / sum.seconds : undefined

@@ -29,13 +29,16 @@ export interface VirtualServerFacts {
   readonly configured: readonly ConfiguredRealServer[]
   /** undefined if the table is unknown. */
   readonly row: TableRow | 'missing' | undefined
+  /** True if `row` has the number of connection entries of each server. */
   readonly hasEntries?: boolean
   /** The established connections of each server, in the order of `row`. An empty list means that no server has any. */
   readonly open?: readonly number[] | undefined
+  /** All connections of each server since it was added, in the order of `row`. */
   readonly totals?: readonly (number | null)[] | undefined
   readonly forwarded?: IpvsTrafficCounters | undefined
   /** True if the health check shows that this endpoint works, but has another role. */
   hasOtherRole(endpoint: string): boolean
+  /** Returns the result of a test request that went directly to this real server. */
   findDirect(server: Pick<ConfiguredRealServer, 'address' | 'port'>): DirectResult | undefined
   findTraffic?(endpoint: string): readonly Traffic[] | undefined
   nameOf(address: string): string
@@ -52,7 +55,7 @@ export function readVirtualServer(facts: VirtualServerFacts): Pool {
   const servers: Server[] = configured.map(server => {
     const endpoint: string = formatEndpoint(server.address, server.port)
     const same: readonly ConfiguredRealServer[] = byEndpoint.get(endpoint) ?? []
-    // A sorry server may share its entry with a real server. Only one of them has it.
+    // A sorry server may have the address and port of a real server. The entry is its own only if the row has `hasSorryTwin`.
     const isOfOther =
       same.length > 1 && same.some(server => server.isSorry) && server.isSorry !== row?.hasSorryTwin
     return readServer(server, isOfOther ? undefined : places.get(endpoint), needs, facts)

@@ -52,11 +52,13 @@ const errorFixes: readonly ErrorFix[] = [
   { status: 413, change: 'raise client_max_body_size' },
 ]
 
+/** nginx as a balancer: how to drain a server, how to fix common errors, and how to recognize its process and its files. */
 export const nginx: Balancer = {
   name: 'nginx',
   noun: 'backend',
   switchServers({ to, directors, servers, reload = 'nginx -t && systemctl reload nginx' }) {
     if (to === 'maintenance') return undefined
+    // `ofName`: the file only has a host name, and this server is one of its addresses. So it has no line that could be edited.
     const shared = servers.find(({ server }) => server.ofName !== undefined)?.server
     if (shared !== undefined) {
       const change: string = `${to === 'ready' ? 'Add' : 'Remove'} ${splitAddress(shared.address).host} ${to === 'ready' ? 'to' : 'from'}`

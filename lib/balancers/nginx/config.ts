@@ -104,6 +104,7 @@ function listErrorLogs(top: readonly Directive[], modules: readonly Directive[])
 type Listening = ProxyListener &
   NginxRouting & { readonly server: Directive; readonly options: readonly string[] }
 
+/** Lists the TCP addresses and ports of a server block. In `http`, one without `listen` has port 80. */
 function listEntrances(server: Directive, module: Directive, path: NginxRouting): Listening[] {
   const { block = [] } = server
   const given: (readonly string[])[] = select(block, 'listen').map(({ words }) => words.slice(1))
@@ -129,6 +130,7 @@ function findDefault(same: readonly Listening[]): Directive | undefined {
   return (named ?? same[0])?.server
 }
 
+/** Lists the websites of the `http` block with their locations and logs, which the reader of the access logs needs. */
 function listSites(all: readonly Listening[], listPlaces: ReturnType<typeof preparePlaces>): NginxSite[] {
   const defaults = new Set(groupByPort(all).map(findDefault))
   return [...Map.groupBy(all, ({ server }) => server)].flatMap(([server, listens]) => {
@@ -144,6 +146,7 @@ function listSites(all: readonly Listening[], listPlaces: ReturnType<typeof prep
   })
 }
 
+/** Adds what depends on all server blocks of a port: which website is the default, and how a client must connect. */
 function joinByPort(all: readonly Listening[], module: Directive): ProxyListener[] {
   const settings: Directive = {
     ...module,

@@ -1,3 +1,4 @@
+/** One directive of nginx.conf, such as `listen 80;`. Its first word is its name. */
 export interface Directive {
   readonly words: readonly string[]
   /** undefined unless it has a block. */

@@ -10,6 +10,7 @@ const usualDirectories = {
   client_body: ['/var/lib/nginx/body', '/var/lib/nginx/tmp', '/var/cache/nginx/client_temp'],
   proxy: ['/var/lib/nginx/proxy', '/var/lib/nginx/tmp', '/var/cache/nginx/proxy_temp'],
 } as const
+/** The default of worker_connections. */
 const usualConnections: number = 512
 const maxDirectories: number = 20
 
@@ -45,6 +46,7 @@ const signs: Readonly<Record<ResourceError['lacks'], RegExp>> = {
   ports: /^(?:connect\(\) to \S+|bind\(\S+\)) failed \(9[89]: /,
 }
 
+/** Finds the lines of an error log that show a lack of disk space, files, connections or ports. */
 export function parseComplaints(text: string): ResourceError[] {
   const lines = text.matchAll(/^([\d/]{10}) ([\d:]{8}) \[(?:crit|alert)\] \d+#\d+: (?:\*\d+ )?(.{1,500})/gm)
   return [...lines].flatMap(([, day = '', clock, message = '']): ResourceError | [] => {

@@ -31,11 +31,16 @@ const maxLogs: number = 5
  * It only quotes those of a server after "upstream sent".
  */
 const ofAnswer: RegExp = /^[^"]*(?:upstream sent [^"]*".*)?while reading response header/
+/** Matches the errors that the configuration or a permission causes (13 is EACCES). */
 const ofConfiguration: RegExp =
   /^[^,"]*(?:no resolver defined|redirection cycle|"[^"]*" (?:failed|is forbidden) \(13: )/
 /** Matches the warnings of PHP. They look like errors of its server, but the request may succeed. */
 const ofApplication: RegExp = /^[^"]*FastCGI sent in stderr: /
 
+/**
+ * Returns the pools with the state and the traffic of each server, and the most frequent recent error.
+ * With `isEdited`, the files have changed since nginx loaded them, so it contacts none of their servers.
+ */
 export async function observeNginx(
   request: ProxyObservationRequest,
   probes: Probes,
@@ -52,28 +57,31 @@ export async function observeNginx(
   const resolved: Resolved = request.isEdited
     ? new Map()
     : await resolveServers(request.pools, probes, deadline)
-  const inLog = ({ address }: ConfiguredBackend): string => resolved.get(address)?.[0] ?? address
+  const addressInLog = ({ address }: ConfiguredBackend): string => resolved.get(address)?.[0] ?? address
   const split: ConfiguredPool[] = request.pools.map(pool => splitByAddress(pool, resolved))
   const pools = (await connectToUnknown({ ...request, pools: split }, probes, deadline)).map(
     (pool): ConfiguredPool => {
+      // Errors only count against a server if another one has none.
       const hasHealthy: boolean = pool.servers.some(
-        server => isUsable(server) && !server.isBackup && !byServer.has(inLog(server)),
+        server => isUsable(server) && !server.isBackup && !byServer.has(addressInLog(server)),
       )
       const servers = pool.servers.map(server =>
-        markSlow(hasHealthy ? addErrors(server, byServer.get(inLog(server)) ?? []) : server),
+        markSlow(hasHealthy ? addErrors(server, byServer.get(addressInLog(server)) ?? []) : server),
       )
-      const hadClient: boolean = tried.has(pool.name) || servers.some(server => tried.has(inLog(server)))
+      const hadClient: boolean =
+        tried.has(pool.name) || servers.some(server => tried.has(addressInLog(server)))
       return { ...pool, servers, hadClient: hadClient || undefined }
     },
   )
-  const error: LoggedError | undefined = findMainError(recent, { ...request, pools }, inLog, now)
-  return { ...(await addTraffic({ ...request, pools }, inLog, all, probes, deadline)), error }
+  const error: LoggedError | undefined = findMainError(recent, { ...request, pools }, addressInLog, now)
+  return { ...(await addTraffic({ ...request, pools }, addressInLog, all, probes, deadline)), error }
 }
 
+/** Returns the most frequent recent error, without secrets, and the pools whose servers have caused it. */
 function findMainError(
   recent: readonly NginxError[],
   { pools, config }: ProxyObservationRequest,
-  inLog: (server: ConfiguredBackend) => string,
+  addressInLog: (server: ConfiguredBackend) => string,
   now: number,
 ): LoggedError | undefined {
   // Each client can cause errors about files, certificates and sizes.
@@ -93,7 +101,7 @@ function findMainError(
     ),
   )
   const names: string[] = pools.flatMap(({ name, servers }) =>
-    servers.some(server => upstreams.has(inLog(server))) ? name : [],
+    servers.some(server => upstreams.has(addressInLog(server))) ? name : [],
   )
   return error && names.length > 0 ? { ...error, pools: names.slice(0, maxErrors) } : error
 }
@@ -139,13 +147,13 @@ function addErrors(server: ConfiguredBackend, errors: readonly NginxError[]): Co
 }
 
 /**
- * Marks a server that lets clients wait as `isUnchecked`.
+ * Marks a server that lets clients wait as `isUnchecked`, which means that it keeps getting clients although it has failed.
  * nginx only tries the next server after its timeout, and soon tries this one again.
  */
 function markSlow(server: ConfiguredBackend): ConfiguredBackend {
   const kind = server.defect?.kind
   const isSlow: boolean = kind === 'timeout' || kind === 'hangs' || kind === 'late answers'
-  // Each attempt waits up to 3 s for ARP.
+  // With max_fails=0, nginx keeps trying an unreachable host, and each attempt waits up to 3 s for ARP.
   const isAwaited = kind === 'no connection' && server.link.isNeverSuspended
   return isSlow || isAwaited ? { ...server, isUnchecked: true } : server
 }
@@ -171,10 +179,7 @@ export function parseNginxErrors(text: string): NginxError[] {
   })
 }
 
-/**
- * The time limit for resolving the names of servers.
- * nginx makes a server of each address of a name, and its error log only has the addresses.
- */
+/** The time limit for resolving the names of servers. */
 const resolveSeconds: number = 2
 const maxAddresses: number = 16
 

@@ -14,9 +14,11 @@ import { listNginxSettings } from './settings.ts'
 const deepestInclude: number = 10
 const testConfig: Hint = [fix('Test it', 'nginx -t')]
 
+/** Reads a running nginx: its command line, its files with their includes, and its state. */
 export const reader: ProxyReader = {
   readCommand(line) {
     if (!line[0]?.startsWith('nginx: master process')) return undefined
+    // The title is `nginx: master process`, followed by the original command line.
     const words: string[] = line.join(' ').trim().split(' ').slice(3)
     const named: string[] = words.filter((_, at) => words[at - 1] === '-c')
     return { words, paths: named.length > 0 ? named : [findUsualFile(words[0] ?? '')] }
@@ -79,7 +81,7 @@ function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
         all.push([
           directive.block ? { ...directive, block: await expand(directive.block, depth) } : directive,
         ])
-      // It is long, and only has the types of files.
+      // mime.types is skipped: it is long, and only has the types of files.
       else if (!pattern.endsWith('mime.types'))
         for (const file of await files.expand(posix.resolve(posix.dirname(main), pattern)))
           all.push(await readFile(file, depth + 1))

@@ -100,6 +100,7 @@ export function readServerBlock(
     usesTls: isOn('proxy_ssl'),
     usesProxyProtocol: isOn('proxy_protocol'),
   }
+  // A block without a fixed name takes the names of its websites from the map that chooses its target.
   const keys: string[] = names.every(name => name.includes('*')) ? takeMappedNames(passes, module) : []
   const patterns: string[] = [...written, ...keys].filter(word => word.startsWith('~'))
   const groups: Group[] = groupByTargets(names, readNames(keys), passes, module.maps)
@@ -176,6 +177,9 @@ interface WebsiteWithPools {
   readonly isUnknown: boolean
 }
 
+/**
+ * Builds one website with a route for each pass, and adds its pools to `pools`. Pools for ACME or of other companies get none.
+ */
 function readWebsite(
   { names, passes }: Group,
   connecting: Connecting,
@@ -216,6 +220,7 @@ function readWebsite(
       if (!location[0]?.startsWith('~') && !isOneOfSeveral) pages.push({ path, pool: pool.name })
     }
   }
+  // If each route has a path, nginx answers the other requests itself. The empty route `{}` stands for that.
   const servesRest: boolean = !isUnknown && routes.every(({ path }) => path !== undefined)
   const access = { protocol: 'http', pages: choosePages([...pages, { path: '/' }]) } as const
   return {

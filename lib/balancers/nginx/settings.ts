@@ -1,9 +1,13 @@
-/** The directives of nginx as settings. */
+/**
+ * Converts the directives of nginx to settings: named values that leave the host, to be compared between hosts and runs.
+ * Any word may be a secret, so a setting only shows the words that are known to be harmless, and a checksum for the rest.
+ */
 import type { Setting } from '@lvs/host/data'
 import { isDottedName, isPlainFilePath } from '#proxy/declared.ts'
 import { describeLine, describeUnknown, listWords, type Vocabulary } from '#proxy/settings.ts'
 import { type Directive, select } from './directives.ts'
 
+/** The keywords that may show names, numbers, or only `fixedWords`. `plainPlace` matches a line up to a harmless word. */
 const vocabulary: Vocabulary = {
   withNames:
     /^(?:server|server_name|upstream|location|listen|(?:proxy|fastcgi|uwsgi|grpc)_pass|proxy_bind|root|alias|index|user|resolver|(?:access|error)_log|ssl_(?:trusted_|client_)?certificate(?:_key)?|[a-z_]{3,20}_temp_path)$/,
@@ -23,13 +27,15 @@ const vocabulary: Vocabulary = {
 /** The blocks that contain directives. Any other block contains data or code. */
 const withDirectives: RegExp = /^(?:events|http|stream|server|upstream|location|if|limit_except)$/
 
+/** A block with more `deny` lines than this is a list of bans. */
 const fewDenials: number = 5
 
+/** `isKnown` is false inside a block of data or code, such as `map`. Its lines then only show a checksum. */
 export function listNginxSettings(directives: readonly Directive[], isKnown: boolean = true): Setting[] {
   const hasBans: boolean = select(directives, 'deny').length > fewDenials
   return directives.flatMap(({ words, block, file, line }): Setting[] => {
     const [keyword = ''] = words
-    // Such a block lists clients, and so does a list of bans.
+    // A geo block and a list of bans contain the addresses of clients, so they are omitted.
     if (keyword === 'geo' || (hasBans && keyword === 'deny' && words[1] !== 'all')) return []
     // Nearly everything is in this block, so its name would tell nothing.
     if (keyword === 'http' && block !== undefined) return listNginxSettings(block, isKnown)

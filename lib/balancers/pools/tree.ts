@@ -218,7 +218,7 @@ export function listServing(pool: Pool, isGone: (server: Server) => boolean = ()
   return listChosen(pool, isGone).filter(server => server.alive !== 'no' && !isGone(server))
 }
 
-/** Whether the pool has a server for its clients. What is unknown never counts as serving. */
+/** Whether the pool has a server for its clients. What is unknown never counts as serving. `isGone` marks servers as dead. */
 export function hasServer(pool: Pool, isGone: (server: Server) => boolean = () => false): YesNoUnknown {
   const serving: Server[] = listServing(pool, isGone)
   if (serving.length === 0) return pool.isPartial ? 'unknown' : 'no'
@@ -241,7 +241,7 @@ export function hasDetour(
   )
 }
 
-/** Marks the backups that wait as not in use. The reader of a balancer calls this last. */
+/** Sets `inUse: 'no'` on the backups that get no clients yet. It needs the final states of all servers, so it runs last. */
 export function markBackups<Own extends Pool>(pool: Own): Own {
   const chosen = new Set<Server>(listChosen(pool))
   const servers = pool.servers.map(server =>

@@ -19,6 +19,7 @@ export async function examineCertificates(
   { certificates = [] }: ProxyConfig,
   probes: Probes,
 ): Promise<CertificateFile[] | undefined> {
+  // A user other than root may have chosen these paths.
   if (proxy.distrust) return undefined
   const queue: string[] = [...certificates]
   const files: CertificateFile[] = []
@@ -27,7 +28,7 @@ export async function examineCertificates(
     const about = await probes.describeFile(path)
     if (!about.ok || !plainPath.test(path)) continue
     const { type, modified, entered = 0 } = about.value
-    // A copy may keep the time of its source, and certbot only moves a link.
+    // `entered` is the ctime of the path. It counts too: a copy may keep the mtime of its source, and certbot only moves a link.
     if (type === 'file') files.push({ path, isChanged: isAfterLoad(Math.max(modified, entered), proxy) })
     else if (type === 'directory' && at < certificates.length)
       queue.push(...(await listDirectory(path, probes)))

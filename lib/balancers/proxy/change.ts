@@ -18,18 +18,19 @@ import { findProxies } from './running.ts'
 /** The maximum number of files that are examined for the start of one proxy. */
 export const maxNeeds: number = 100
 /** The precision in milliseconds with which the start of a process is known. */
-const tolerance: number = 300
+const toleranceMs: number = 300
 /** Milliseconds in which a reload starts new workers. nginx tries for 2.5 s to open a port. */
 const reloadMs: number = 3_000
 
 export function isAfterLoad(time: number, { loaded }: RunningProxy): boolean {
-  return time > loaded + tolerance
+  return time > loaded + toleranceMs
 }
 
 /**
  * Finds the last change of the files since the start of the worker. Its time is 0 if a file is missing.
- * `isOfConfig`: the files may name servers that the proxy does not use yet.
- * A directory also changes for the swap file of an editor.
+ * `files` are the configuration and its directories, `listed` the files found in those, and `needs` certificates and the like.
+ * `isOfConfig`: the configuration itself has changed, so it may name servers that the proxy does not use yet.
+ * A directory also changes for the swap file of an editor, so it only counts if a listed file has a new ctime (`entered`).
  */
 export async function findEdit(
   proxy: RunningProxy,
@@ -66,6 +67,10 @@ export async function hasEditedList(
   return described.some(outcome => outcome.ok && isAfterLoad(outcome.value.modified, proxy))
 }
 
+/**
+ * Tests the files that were changed at the time `edited`. Returns undefined unless the test or a reload has failed.
+ * `pasted` describes the lines with a lookalike character, such as a curly quote, which may be the cause.
+ */
 export async function testChange(
   proxy: RunningProxy,
   config: ProxyConfig & Pick<LocatedConfig, 'pasted'>,
@@ -95,7 +100,8 @@ export async function testChange(
 
 /**
  * Runs the configuration test of the proxy, and returns its error.
- * A file of HAProxy can run code, so the check only tests those that root has chosen.
+ * In the privileged helper (`probes.helper`), it tests no files that load scripts, because the test would run them.
+ * It only runs the binary of the process if the process is genuine and only root can change that file.
  */
 async function runTest(
   { name, process: program, words: [path = ''], isGenuine, runsCode, reader, paths }: RunningProxy,
@@ -155,6 +161,7 @@ async function findFailedReload(
   )
     return undefined
   await pause(Math.min(reloadMs, Math.max(0, last.value + reloadMs - deadline.today())), deadline)
+  // Without `share`, the processes are read again, and not taken from a cache.
   const running = await findProxies({ ...probes, share: undefined }, deadline)
   if (deadline.signal.aborted || !running.some(proxy => proxy.worker === worker)) return undefined
   const [lines, now] = [await readUnitLog(unit, true, probes, deadline), deadline.today()]

@@ -14,9 +14,13 @@ const connectSeconds: number = 2.5
 /** The time limit for an HTTP server to react. A busy program may need a while to accept a connection. */
 const reactSeconds: number = 5
 
+/** undefined if the attempt proves nothing. */
 type ConnectResult = Defect | 'answers' | undefined
 
-/** Connects once to each server that may be dead, and ends that as a client does. */
+/**
+ * Connects once to each server whose `alive` is unknown, and returns the pools with the results.
+ * It connects to none if the files have changed since the proxy loaded them (`isEdited`).
+ */
 export async function connectToUnknown(
   { proxy, pools, isEdited }: ProxyObservationRequest,
   probes: Probes,
@@ -73,6 +77,7 @@ function shareRefusals(pools: readonly ConfiguredPool[], refused: ReadonlySet<st
   return pools.map(pool => ({ ...pool, servers: pool.servers.map(correct) }))
 }
 
+/** Applies a result to a server. A dead one stays in use if the proxy does not notice its death (`isUnchecked`). */
 function addResult(server: ConfiguredBackend, tried: ConnectResult): ConfiguredBackend {
   if (tried === undefined) return server
   if (tried === 'answers') return { ...server, alive: 'yes' }
@@ -91,7 +96,7 @@ async function tryServer(
   const { usesTls, proxyProtocol, isRedis, isHttp } = link
   const soon: Deadline = withinSeconds(isHttp ? reactSeconds : connectSeconds, deadline)
   if (address.startsWith('/')) {
-    // HAProxy may look for it below its chroot.
+    // A Unix socket that cannot be tested proves nothing: HAProxy may look for it below its chroot.
     const reads = await probes.hasReader(address, soon)
     if (!reads.ok && reads.kind === 'denied') noteGap('some backends', reads, probes)
     return !reads.ok ? undefined : reads.value ? 'answers' : { kind: 'refused' }
@@ -100,7 +105,8 @@ async function tryServer(
   if (host === undefined || port === undefined) return undefined
   const tls = usesTls && { serverName: ofName ?? host, verify: false }
   const exchange = isRedis && ({ protocol: 'redis' } as const)
-  // The kernel completes the handshake for a program that hangs, too.
+  // The kernel completes the handshake for a program that hangs, too. So Redis must answer, and an HTTP server must close
+  // the connection after the check has closed its side.
   const ask = { exchange, toEnd: isHttp, endsAtOnce: isHttp }
   const reply = await probes.tcp({ target: { host, port, tls, proxyProtocol, isHttp }, ...ask }, soon)
   // If the whole check has run out of time, the server may still work.

@@ -21,6 +21,7 @@ export function listWithoutDefault(entrances: readonly ProxyListener[]): PortWit
   const byPort = groupAlike(entrances, ({ address, ports }) => `${address} ${ports}`)
   return byPort.flatMap((same): PortWithoutDefaultSite | [] => {
     const [first] = same
+    // Nothing is known about an invalid port, or about one with rules that the check could not follow (`gaps`).
     if (first.ports[0] > 65_535 || same.some(({ gaps }) => gaps.length > 0)) return []
     const place = { address: first.address, port: first.ports[0] }
     const websites = same.flatMap(listener => listener.websites)

@@ -12,7 +12,7 @@ import {
 } from '@lvs/host/probes'
 import { explainLookalike, formatCount, formatSize, listPastedLines } from '@lvs/plugin/text'
 
-const code = /^[ \t]*(?:lua-load|\w{1,40}_by_lua|perl_|js_(?:import|include))/m
+const loadsScript = /^[ \t]*(?:lua-load|\w{1,40}_by_lua|perl_|js_(?:import|include))/m
 
 /** The minimum number of bytes that a file counts for. Even an empty file costs time, so its includes must end. */
 const minBytes: number = 40
@@ -24,10 +24,11 @@ export class ProxyFiles {
   /** The files that a pattern has found in a directory. */
   readonly listed = new Set<string>()
   problem: Failure | undefined
-  /** The lines with a lookalike: `FILE:LINE contains …`. They may explain why the files are invalid. */
+  /** The lines with a lookalike character, such as a curly quote: `FILE:LINE contains …`. They may explain invalid files. */
   readonly pasted: string[] = []
-  /** See RunningProxy. It applies to all files after the first one that another user may change. */
+  /** Set from the first file that a user other than root may change. The privileged helper then reads only public files. */
   distrust: UntrustedSourceFailure | undefined
+  /** True if a file loads Lua, Perl or JavaScript. */
   runsCode: boolean = false
   readonly #own: Probes
   readonly #texts = new Map<string, string>()
@@ -55,7 +56,7 @@ export class ProxyFiles {
         this.pasted.push(`${path}:${line} ${explainLookalike(character)}`)
       this.distrust ??= await checkPathTrust(path, this.#own)
     }
-    this.runsCode ||= text.ok && code.test(text.value)
+    this.runsCode ||= text.ok && loadsScript.test(text.value)
     if (text.ok) this.#spend(Math.max(minBytes, text.value.length))
     else this.problem = text
     return text.ok ? text.value : ''

@@ -35,7 +35,10 @@ export async function askPatroni(
   )
   const listHosts = (test: (server: ConfiguredBackend) => boolean): Set<string> =>
     new Set(all.filter(test).flatMap(({ address }) => splitAddress(address).host ?? []))
-  const doubtful: Set<string> = listHosts(isWaiting).difference(listHosts(({ inUse }) => inUse === 'yes'))
+  // These hosts accept connections, but no pool uses them. Only Patroni shows whether their PostgreSQL runs.
+  const doubtful: Set<string> = listHosts(isAliveInOtherRole).difference(
+    listHosts(({ inUse }) => inUse === 'yes'),
+  )
   const stopped = new Set<string | undefined>()
   const members = new Map<string | undefined, PatroniMember | undefined>()
   await Promise.all(
@@ -55,7 +58,9 @@ export async function askPatroni(
     seconds: undefined,
   } as const
   const isDown = (server: ConfiguredBackend): boolean =>
-    server.link.isPatroni === true && isWaiting(server) && stopped.has(splitAddress(server.address).host)
+    server.link.isPatroni === true &&
+    isAliveInOtherRole(server) &&
+    stopped.has(splitAddress(server.address).host)
   return pools.map(pool => {
     const known = listReplications(pool, members, deadline.today())
     const complete = (server: ConfiguredBackend): ConfiguredBackend =>
@@ -83,7 +88,7 @@ function listReplications(
   return new Map(named.entries().map(([server, member]) => [server, findReplication(member, all, now)]))
 }
 
-function isWaiting({ whyUnused, alive }: ConfiguredBackend): boolean {
+function isAliveInOtherRole({ whyUnused, alive }: ConfiguredBackend): boolean {
   return whyUnused === 'other role' && alive === 'yes'
 }
 

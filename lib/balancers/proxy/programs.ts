@@ -53,7 +53,10 @@ export function listProxyProcesses(
   return proxies.flatMap(({ family, others }) => [family, ...others]).flatMap(({ members }) => members)
 }
 
-/** @param trustsRoleChecks a backend that fails a health check for a role need not report another one */
+/**
+ * Returns the facts of each program that serves one of these ports. `noteGap` reports what it could not check.
+ * @param trustsRoleChecks a backend that fails a health check for a database role need not report another role
+ */
 export async function gatherPrograms(
   ports: readonly LocallyServedPort[],
   proxies: readonly FoundProxy[],
@@ -102,6 +105,10 @@ function listListenersOfPort({ vip, port }: LocallyServedPort, config: ProxyConf
   return findProxyListeners({ address: vip, port }, config)
 }
 
+/**
+ * Returns the proxy that listens on a port. One that binds the VIP itself wins over one that listens on all addresses.
+ * `proxies` begins with the genuine ones (started by root or by their unit), and those win over all others.
+ */
 function findOwner(port: LocallyServedPort, proxies: readonly FoundProxy[]): FoundProxy | undefined {
   const findEntrance = ({ config }: FoundProxy) =>
     config.ok ? listListenersOfPort(port, config.value)[0] : undefined
@@ -110,6 +117,7 @@ function findOwner(port: LocallyServedPort, proxies: readonly FoundProxy[]): Fou
   return best.find(proxy => findEntrance(proxy)?.address) ?? best[0]
 }
 
+/** Gathers the websites and pools behind these ports, the states of their servers, and changes that the proxy has not loaded. */
 async function gatherProxy(
   proxy: FoundProxy,
   config: LocatedConfig,
@@ -125,12 +133,12 @@ async function gatherProxy(
   for (const { subject, reason } of reached.flatMap(({ gaps }) => gaps))
     noteGap(subject, failure('missing', reason), probes)
   const websites: Website[] = listWebsites(entrances)
-  const leading = new Map<string, Set<string>>()
+  const servicesByPool = new Map<string, Set<string>>()
   for (const website of websites)
     for (const pool of listPoolNames([website]))
-      for (const key of website.services) leading.getOrInsertComputed(pool, () => new Set()).add(key)
+      for (const key of website.services) servicesByPool.getOrInsertComputed(pool, () => new Set()).add(key)
   const used = config.pools.flatMap(pool => {
-    const first = ports.find(({ key }) => leading.get(pool.name)?.has(key))
+    const first = ports.find(({ key }) => servicesByPool.get(pool.name)?.has(key))
     return first === undefined ? [] : { ...pool, servers: pool.servers.map(server => addPort(server, first)) }
   })
   const edit = await findEdit(proxy, config, probes)
@@ -154,12 +162,12 @@ async function gatherProxy(
     ])
   const pools: Pool[] = truncatePools(watched, name, probes).map(pool => ({
     ...pool,
-    services: ports.flatMap(({ key }) => (leading.get(pool.name)?.has(key) ? key : [])),
+    services: ports.flatMap(({ key }) => (servicesByPool.get(pool.name)?.has(key) ? key : [])),
     servers: pool.servers.map(({ link: _, ...server }) => server),
   }))
   const listSkipped = (key: 'forAcme' | 'foreign'): string[] | undefined => {
     const names: string[] = uniq(reached.flatMap(listener => listener[key] ?? [])).filter(
-      each => !leading.has(each),
+      each => !servicesByPool.has(each),
     )
     if (names.length === 0) return undefined
     const reason: string =
@@ -205,7 +213,8 @@ async function gatherProxy(
       return own.length === 0 ? [] : { services: own, limit }
     }),
     nearlyFull: nearlyFull?.flatMap(usage => {
-      const own = usage.scope === 'pool' ? [...(leading.get(usage.name) ?? [])] : listServices(usage.name)
+      const own =
+        usage.scope === 'pool' ? [...(servicesByPool.get(usage.name) ?? [])] : listServices(usage.name)
       return own.length === 0 ? [] : { ...usage, services: own }
     }),
     reload: unit && formatReload(proxy),
@@ -255,6 +264,7 @@ function failureForExceededLimit(limit: number): Failure {
   return failure('malformed', `it has more than the limit of ${formatCount(limit)}`)
 }
 
+/** Keeps the first pools that together have at most `limits.backEnds` servers. */
 function truncatePools(pools: readonly ConfiguredPool[], program: string, probes: Probes): ConfiguredPool[] {
   let left: number = limits.backEnds
   const kept: ConfiguredPool[] = pools.filter(({ servers }) => {

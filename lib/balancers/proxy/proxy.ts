@@ -84,6 +84,7 @@ export interface RunningProxy {
   readonly process: string
   readonly reader: ProxyReader
   readonly unit: string | undefined
+  /** Its command line, and the configuration files and directories that this names. */
   readonly words: readonly string[]
   readonly paths: readonly string[]
   /**
@@ -155,7 +156,7 @@ export interface ResourceError {
 /** A configuration with the files and directories that it was read from. */
 export interface LocatedConfig extends ProxyConfig {
   readonly files: readonly string[]
-  /** See ProxyFiles. */
+  /** The lines with a lookalike character, such as a curly quote. */
   readonly pasted?: readonly string[]
   /** The files that a pattern has matched in a directory. */
   readonly listed: readonly string[]
@@ -209,6 +210,7 @@ export interface ConfiguredBackend extends Server {
     readonly checkSeconds?: number | undefined
     /** The health check uses another port than the clients, such as that of Patroni. */
     readonly isCheckedElsewhere?: true | undefined
+    /** The request of its HTTP health check, if the agent can repeat that at the port of the clients. */
     readonly check?: ProxyTestRequest | undefined
     /** The health check for a role. Unlike `check`, it may only go to its own port. */
     readonly roleCheck?: (ProxyTestRequest & { readonly usesTls: true | undefined }) | undefined
@@ -274,7 +276,7 @@ export interface ProxyObservation {
   readonly nearlyFull?: readonly ConnectionUsage[]
   readonly error?: LoggedError | undefined
   readonly lacksStatistics?: true | undefined
-  /** The traffic of the whole proxy. See Tree. */
+  /** All requests of the proxy, also those whose pool is unknown. */
   readonly traffic?: readonly Traffic[] | undefined
   findTraffic?(website: Website): readonly Traffic[] | undefined
 }

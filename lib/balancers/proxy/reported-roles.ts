@@ -1,4 +1,7 @@
-/** Asks the backends that fail a health check for a role whether they have another one. The path of that check proves nothing. */
+/**
+ * Asks the database backends that fail a health check for a role (leader or follower) whether they have another one.
+ * A path such as /primary does not prove that: a broken server fails this check too.
+ */
 
 import { formatEndpoint } from '@lvs/host/addresses'
 import { limits } from '@lvs/host/data'
@@ -48,7 +51,9 @@ export function demandReportedRoles(
   )
 }
 
-/** Repeats the health check with GET, because the response to OPTIONS or HEAD has no body. */
+/**
+ * True if the server reports a role. It repeats the health check with GET, because the response to OPTIONS or HEAD has no body.
+ */
 async function askRole(
   { address, link }: ConfiguredBackend,
   probes: Probes,

@@ -43,8 +43,10 @@ export interface FoundProxy extends RunningProxy {
 
 const maxProxies: number = 10
 const maxFamilies: number = 20
-const forksItself = /^(?:keepalived|sshd.*|cron|sudo|(?:ba|da)?sh|nrpe)$/
-const startsOthers = /^(?:crond?|sshd?|rc-local|keepalived.*|supervisord?|pacemaker)\.service$/
+/** Programs that are no proxy, although their children have their name. */
+const otherForkingPrograms = /^(?:keepalived|sshd.*|cron|sudo|(?:ba|da)?sh|nrpe)$/
+/** The units that start other programs. A proxy that runs in one of them has no unit of its own. */
+const unitsOfOtherPrograms = /^(?:crond?|sshd?|rc-local|keepalived.*|supervisord?|pacemaker)\.service$/
 
 /** Returns the proxies of this network namespace. Checks that run together share the result. */
 export async function findProxies(probes: Probes, deadline: Deadline): Promise<FoundProxy[]> {
@@ -88,7 +90,7 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<Outcome<
   for (const master of chosen) {
     const proxy = await readProxy(known.get(master.pid), master, listChildren(master), boot, probes)
     const others: ProxyProcessGroup[] = chosen.filter(each => each !== master).map(toFamily)
-    // After a reload, an older HAProxy finishes its connections.
+    // The first proxy with these files wins, the newest genuine one. After a reload, an older HAProxy finishes its connections.
     if (proxy !== undefined)
       found.getOrInsert(proxy.paths.join(), { ...proxy, family: toFamily(master), others })
   }
@@ -103,7 +105,7 @@ async function findRenamed(all: readonly Process[], probes: Probes): Promise<[pi
   const byPid = new Map(all.map(each => [each.pid, each]))
   const isWorker = ({ name, parent }: Process): boolean =>
     byPid.get(parent)?.name === name &&
-    !forksItself.test(name) &&
+    !otherForkingPrograms.test(name) &&
     !balancers.some(({ proxy }) => proxy?.process === name)
   const found: [number, Balancer][] = []
   for (const [master, workers] of [...Map.groupBy(all.filter(isWorker), ({ parent }) => parent)].slice(
@@ -120,7 +122,7 @@ async function findRenamed(all: readonly Process[], probes: Probes): Promise<[pi
   return found
 }
 
-/** The master process of a proxy. */
+/** The master process of a proxy. `isGenuine`: root has started it, or it is the main process of the unit with its name. */
 interface Master extends Process, Pick<RunningProxy, 'unit' | 'isGenuine'> {
   readonly isContained: boolean
 }
@@ -128,7 +130,7 @@ interface Master extends Process, Pick<RunningProxy, 'unit' | 'isGenuine'> {
 async function describeMaster(process: Process, probes: Probes, deadline: Deadline): Promise<Master> {
   const groups = await readTextFile(`/proc/${process.pid}/cgroup`, 65_536, probes)
   const starter: string | undefined = groups.ok ? parseStarter(groups.value) : undefined
-  const unit = starter?.endsWith('.service') && !startsOthers.test(starter) ? starter : undefined
+  const unit = starter?.endsWith('.service') && !unitsOfOtherPrograms.test(starter) ? starter : undefined
   const isMain = async (name: string): Promise<boolean> =>
     name.replace(/(?:@.*)?\.service$/, '') === process.name &&
     (await readUnitProperties(name, ['MainPID'], probes, deadline)).get('MainPID') === `${process.pid}`
@@ -140,7 +142,10 @@ async function describeMaster(process: Process, probes: Probes, deadline: Deadli
   }
 }
 
-/** @param children the newest first */
+/**
+ * Reads the command line and the files of one proxy. `children` have the newest first.
+ * undefined if it serves no clients, runs in another network namespace, or may be an imitation by another user.
+ */
 async function readProxy(
   balancer: Balancer | undefined,
   master: Master,

@@ -30,6 +30,7 @@ const hostOrName: RegExp = /^(?:(?:https?|grpcs?):\/\/)?(?:\[[\da-f:]{2,40}\]|[\
 
 /**
  * Returns a configuration line without the words that may be secret. If any is omitted, a checksum is added.
+ * `value` is compared between hosts and runs. `shown` replaces it in the output, and also has the words of `plainPlace`.
  * @param words the keyword first
  * @param declared for each word after the keyword, whether the line declares it as a website or a directory
  */

@@ -1,3 +1,4 @@
+/** Remembers which pools have ever been in use, to tell a pool that has failed from one that nobody needs. */
 import { checksum } from '@lvs/host/data'
 import { openStored, type StateFileProbes, storedFiles } from '@lvs/host/state'
 import { isPaused, type Pool, type Server } from '#pools/tree.ts'
@@ -22,7 +23,7 @@ export async function markUsedPools(
   services: readonly string[],
   { store }: StateFileProbes,
 ): Promise<Pool[]> {
-  // Without this file, an empty pool still alarms.
+  // A lost file costs little: a pool without servers still alarms.
   const file = openStored<string[]>(storedFiles.usedPools, `${checksum(services.join())}`, { store })
   const earlier = new Set<string>(await file.load())
   const used: string[] = pools.flatMap(pool => (showsUse(pool) || earlier.has(pool.name) ? pool.name : []))

@@ -29,7 +29,7 @@ export interface RequestCounts {
   readonly ms?: number | undefined
 }
 
-/** The request counters of a balancer at one moment. */
+/** The request counters of a balancer at one moment. The keys of `counts` name pools and servers. */
 export interface CounterReading {
   /** Identifies the period since the counters were last reset, as by a reload or a boot. */
   readonly run: string
@@ -38,6 +38,7 @@ export interface CounterReading {
   readonly counts: ReadonlyMap<string, RequestCounts>
 }
 
+/** The counters of one balancer, and how to read them again. */
 export interface CounterSource {
   /** A part of the name of the state file. */
   readonly name: string
@@ -64,15 +65,15 @@ interface StoredReading {
 }
 
 /** Milliseconds before each further reading. */
-const pauses: readonly number[] = [1_000, 2_000]
+const pausesMs: readonly number[] = [1_000, 2_000]
 /** The milliseconds to leave for all that follows the last reading. */
-const reserve: number = 3_000
+const reserveMs: number = 3_000
 /**
  * The usual share of failures to assume until the real one is known.
  * A healthy website may have this share, and must not slow down the snapshot.
  */
 const assumedShare: number = 0.015
-const nothing: RequestCounts = { requests: 0, failures: {} }
+const zeroCounts: RequestCounts = { requests: 0, failures: {} }
 
 /** Returns the traffic of each key from the rise of its counters, and saves the last reading for the next run. */
 export async function followCounters(
@@ -81,11 +82,11 @@ export async function followCounters(
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
   let last: TimedCounterReading = { ...first, time: deadline.today() }
-  const memory = await loadTraffic<StoredReading>(name, probes, deadline)
-  const start: TimedCounterReading | undefined = findStart(memory, last) ?? earlier
+  const saved = await loadTraffic<StoredReading>(name, probes, deadline)
+  const start: TimedCounterReading | undefined = findStart(saved, last) ?? earlier
   const taken: TimedCounterReading[] = start === undefined ? [last] : [last, start]
-  for (const milliseconds of readAgain === undefined ? [] : pauses) {
-    if (!needsAnotherReading(taken, memory, minShare) || remaining(deadline) < milliseconds + reserve) break
+  for (const milliseconds of readAgain === undefined ? [] : pausesMs) {
+    if (!needsAnotherReading(taken, saved, minShare) || remaining(deadline) < milliseconds + reserveMs) break
     await pause(milliseconds, deadline)
     const next: CounterReading | undefined = await readAgain?.()
     // A failed reading loses no request, because the next run counts from the last good one.
@@ -95,10 +96,10 @@ export async function followCounters(
   }
   const buckets = new Map([...last.counts.keys()].map(key => [key, listBuckets(key, taken, measure)]))
   const reading: StoredReading = { run: last.run, counts: [...last.counts] }
-  return continueTraffic(memory, { source, time: last.time, buckets, own: reading })
+  return continueTraffic(saved, { source, time: last.time, buckets, own: reading })
 }
 
-/** Returns the baseline: the reading of the last run, or else the moment at which all counters were zero. */
+/** Returns the baseline: the reading of the last run (`own`), or else the moment at which all counters were zero. */
 function findStart(
   { time = 0, own }: SavedTraffic<StoredReading>,
   now: TimedCounterReading,
@@ -106,10 +107,10 @@ function findStart(
   if (own?.run === now.run && now.time - time <= maxRunIntervalSeconds * 1000 && Array.isArray(own.counts))
     return { run: own.run, counts: new Map(own.counts), time }
   if (now.seconds === undefined) return undefined
-  // Without any failure, a long time shows as much as a short one.
+  // If no request has failed since the reset, none has failed recently either. So even an old reset can be the baseline.
   const isClean: boolean = now.counts.values().every(each => countFailed(each) === 0)
   if (now.seconds > maxRunIntervalSeconds && !isClean) return undefined
-  const counts = new Map([...now.counts.keys()].map(key => [key, nothing]))
+  const counts = new Map([...now.counts.keys()].map(key => [key, zeroCounts]))
   return { run: now.run, counts, time: now.time - now.seconds * 1000 }
 }
 
@@ -132,12 +133,13 @@ function needsAnotherReading(
     const kept = subjects.get(key)
     const recent = kept?.buckets.filter(({ age }) => age + (last.time - time) / 1000 < presentSeconds) ?? []
     const sum: TimeBucket = sumBuckets([...listBuckets(key, taken), ...recent])
-    // A short bucket has few failures, even during a fault.
+    // A short bucket has few failures, even during a fault. So fewer than `minFailures` already justify another reading.
     const min: number = sum.seconds < 2 ? 1 : minFailures - 2
     return sum.failed >= min && shareOf(sum) >= Math.max(minShare, 2 * (kept?.usual?.share ?? assumedShare))
   })
 }
 
+/** Returns one time bucket for each pair of consecutive readings. `taken` and the result have the newest first. */
 function listBuckets(
   key: string,
   taken: readonly TimedCounterReading[],

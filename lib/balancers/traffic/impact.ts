@@ -1,6 +1,7 @@
 /**
- * Detects failed or slow requests with one sequential test.
- * The time window grows until the requests prove that clients are affected.
+ * Detects failed or slow requests with one sequential test: the window grows from the newest time bucket backwards, until
+ * the requests prove that clients are affected. `age` is the seconds since the end of a bucket, and `failed` also counts
+ * slow responses. "Evidence" n means that chance gives such a result about once in e^n trials.
  */
 
 import { presentSeconds } from '@lvs/host/network'
@@ -53,17 +54,20 @@ const minImpactSeconds: number = 5
 export function findImpact(traffic: Traffic, expectation: TrafficExpectation): TrafficImpact | undefined {
   const { since = Infinity, slow } = expectation
   const past: readonly HistoryBucket[] = selectPast(traffic)
-  const whole: readonly TrafficWindow[] = selectImpact(past, slow?.minMs)
-  const all: TrafficWindow[] = whole.filter(
+  const history: readonly TrafficWindow[] = selectImpact(past, slow?.minMs)
+  const all: TrafficWindow[] = history.filter(
     ({ age, seconds }) => age + seconds <= since && age < maxWindowSeconds,
   )
   const newest: TrafficWindow | undefined = all.find(({ failed }) => failed > 0)
+  // Only a recent failure opens an alarm. A log with client addresses (`visitors`) may have thin traffic, so it gets longer.
   if (newest === undefined || newest.age >= (newest.visitors ? maxImpactAge : presentSeconds))
     return undefined
+  // If a source has only one time for each bucket, all requests of a slow bucket count as slow, and half of all must be.
   const isOfMedian: boolean = slow !== undefined && !countsSlowResponses(past, slow.minMs)
   const limit: number = isOfMedian ? medianShare : expectation.limit
   const minFailed: number = slow && isOfMedian ? slow.minRequests : minFailures
   const healthy: number = expectation.limit * healthyPart
+  // `expected` is the share that the failures must clearly exceed. The learned usual share gets a margin of 25 %.
   const usual: number = slow ? 0 : 1.25 * (traffic.usual?.share ?? 0)
   const expected: number = Math.min(0.9, Math.max(expectation.share ?? 0, healthy, usual))
   const weigh = (window: TrafficWindow): number =>
@@ -81,23 +85,24 @@ export function findImpact(traffic: Traffic, expectation: TrafficExpectation): T
       weigh(window) >= evidence.ofImpact,
   )
   const ranked: TrafficWindow[] = proving.toSorted((one, other) => weigh(other) - weigh(one))
+  // The output shows the strongest window within the last minute, or else the shortest one that proves the impact.
   const shown =
     ranked.find(window => Number(all[windows.indexOf(window)]?.age) < presentSeconds) ?? proving[0]
   if (shown === undefined) return undefined
   const proof: TrafficWindow = ranked[0] ?? shown
   if (hasEnded(all, proof, limit)) return undefined
-  // The history of a busy log may end before the last run, but its buckets do not.
+  // The history of a busy log may reach back less far than its recent buckets, so the duration is measured in both.
   const buckets = traffic.buckets.map(bucket =>
     slow ? { ...bucket, failed: isOfMedian ? 0 : (bucket.late ?? 0) } : bucket,
   )
   // A repair that has not helped must not shorten the duration, so `since` does not count here.
-  const courses: number[] = [whole, buckets].map(each => measureFaultDuration(each, shown).lasted)
-  // Below a second, an agent merges the buckets. Only the user sets such a threshold.
-  const lasted: number = Math.max(...courses, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
+  const durations: number[] = [history, buckets].map(each => measureFaultDuration(each, shown).lasted)
+  // Agents merge the buckets that are faster than `slowMs`. With a lower threshold, the whole proof counts as the duration.
+  const lasted: number = Math.max(...durations, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
   const affected: TrafficWindow[] = all
     .slice(0, windows.indexOf(shown) + 1)
     .filter(({ failed }) => failed > 0)
-  // One fault may follow another.
+  // One fault may follow another, so only the newest failures decide which kind of failure is reported.
   const enough: number = listWindows(affected).findIndex(({ failed }) => failed >= 2 * minFailures)
   const { failure } = sumBuckets(enough < 0 ? affected : affected.slice(0, enough + 1))
   return {
@@ -111,8 +116,9 @@ export function findImpact(traffic: Traffic, expectation: TrafficExpectation): T
 }
 
 /**
- * Returns the samples that may prove an impact.
- * A few affected visitors among many prove nothing, however many requests they have sent.
+ * Returns the samples that may prove an impact. A window without client addresses is its own sample.
+ * `equal` gives each visitor the same weight. It only counts if clearly more than the share `healthy` of them are affected.
+ * `main` has the addresses that usually bring most requests, such as a CDN. `rejected` visitors have only got 4xx.
  */
 function listSamples(window: TrafficWindow, healthy: number): TrafficSample[] {
   if (window.visitors === undefined) return [window]

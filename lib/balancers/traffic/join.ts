@@ -26,7 +26,7 @@ export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Tra
       .flatMap(bucket => cutBucket(bucket, bucketBorders[at] ?? 0, begin))
     return parts.length === 0 ? [] : sumBuckets(parts)
   })
-  const findMost = (key: keyof TrafficBaseline): number | undefined => {
+  const findMax = (key: keyof TrafficBaseline): number | undefined => {
     const known: number[] = all.flatMap(({ usual }) => usual?.[key] ?? [])
     return known.length === 0 ? undefined : Math.max(...known)
   }
@@ -35,12 +35,16 @@ export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Tra
     source,
     buckets,
     past: all.every(({ past }) => past) ? joinPasts(all.map(({ past = [] }) => past)) : undefined,
-    usual: { share: findMost('share'), ms: findMost('ms') },
+    usual: { share: findMax('share'), ms: findMax('ms') },
     lone: lone || undefined,
     slowShare: all.every(traffic => traffic.slowShare) ? all[0]?.slowShare : undefined,
   }
 }
 
+/**
+ * Merges the long-term histories of several servers. Beyond `bucketBorders`, the borders are the powers of 1.5 seconds.
+ * `visitors` (failures) and `waiting` (slow responses) are cumulative, so the oldest bucket up to a border has the total.
+ */
 function joinPasts(pasts: readonly (readonly HistoryBucket[])[]): HistoryBucket[] {
   const findBorder = ({ age }: HistoryBucket): number =>
     bucketBorders.find(border => border > age) ?? 1.5 ** Math.ceil(Math.log(age) / Math.log(1.5))
@@ -59,7 +63,11 @@ function joinPasts(pasts: readonly (readonly HistoryBucket[])[]): HistoryBucket[
   return shortenPast(joined, maxPastBuckets)
 }
 
-/** Merges the visitor counts of several servers. One visitor may reach all servers, so only the highest count is certain. */
+/**
+ * Merges the visitor counts of several servers. One visitor may reach all servers, so only the highest count is certain.
+ * `equal` and `main` are weighted samples of the impact. A server without one adds successes, in proportion to its visitors.
+ * `returned` has the later requests of affected visitors. It only counts if they are back on most servers that had an impact.
+ */
 function joinVisitors(all: readonly VisitorCounts[]): VisitorCounts | undefined {
   if (all.length === 0) return undefined
   const joinShares = (key: 'equal' | 'main'): TrafficSample | undefined => {

@@ -1,6 +1,7 @@
 /**
- * Decides whether traffic shows failing or slow requests.
+ * Decides whether traffic shows failing or slow requests. A verdict of undefined means that nothing is proven.
  * It compares a server with its siblings (the other servers of its pool), and a pool with its own past and with a threshold.
+ * Each source, such as a log or counters, is judged alone. A time bucket's `age` is the seconds since its end.
  */
 
 import { listChosen, type Pool, type Server } from '#pools/tree.ts'
@@ -55,13 +56,13 @@ export function judgePool(pool: Pool, question: TrafficQuestion): TrafficVerdict
   const { kind, limits, since = Infinity } = question
   const chosen: Server[] = listJudged(pool)
   // Failures from before a server left or returned have had an alarm of their own.
-  const ofPool: TrafficQuestion = { ...question, since: Math.min(...pool.servers.map(sinceChange), since) }
+  const ofPool: TrafficQuestion = { ...question, since: Math.min(...pool.servers.map(secondsInState), since) }
   const verdicts = trafficSources.flatMap((source): TrafficVerdict | [] => {
     const members: ComparedServer[] = listMembers(chosen, source, since)
     const isCalm: boolean =
       pool.traffic === undefined &&
       limits.slowMs === undefined &&
-      members.every(({ traffic }) => isHarmless(traffic))
+      members.every(({ traffic }) => hasNoSymptom(traffic))
     const whole: Traffic | undefined = isCalm ? undefined : findPoolTraffic(pool, source)
     if (whole === undefined) return []
     const found: TrafficVerdict | undefined =
@@ -72,10 +73,10 @@ export function judgePool(pool: Pool, question: TrafficQuestion): TrafficVerdict
         : (compareTimes(members, whole) ?? judgeTime(whole, ofPool))
     if (found === undefined) return []
     const verdict: TrafficVerdict = showPeak(found, whole, ofPool)
-    const isWhole: boolean =
+    const coversAllServers: boolean =
       !showsStatus(whole) || members.length === chosen.length || pool.traffic?.includes(whole) === true
     const part = { servers: members.map(({ server }) => server), share: members.length / chosen.length }
-    return isWhole ? verdict : { ...verdict, part }
+    return coversAllServers ? verdict : { ...verdict, part }
   })
   const first: TrafficVerdict | undefined =
     verdicts.find(({ outliers }) => outliers.length > 0) ?? verdicts[0]
@@ -86,7 +87,7 @@ export function judgePool(pool: Pool, question: TrafficQuestion): TrafficVerdict
  * True if no time bucket shows a failure, a delay or a denied request.
  * Most of a thousand virtual servers have none, and summing them would cost time.
  */
-function isHarmless({ buckets, past = [] }: Traffic): boolean {
+function hasNoSymptom({ buckets, past = [] }: Traffic): boolean {
   return !buckets.some(bucket => hasImpact(bucket) || bucket.denied) && !past.some(hasImpact)
 }
 
@@ -103,6 +104,7 @@ export function judgeWhole(all: readonly Traffic[], question: TrafficQuestion): 
   })[0]
 }
 
+/** If a part of the last minute has reached the CRITICAL threshold, the verdict gets the numbers of that part. */
 function showPeak(
   verdict: TrafficVerdict,
   whole: Traffic,
@@ -112,10 +114,11 @@ function showPeak(
   return { ...verdict, impact: { ...verdict.impact, ...findPeak(whole, limits.critical, since) } }
 }
 
-function sinceChange({ seconds = Infinity }: Server): number {
+function secondsInState({ seconds = Infinity }: Server): number {
   return seconds
 }
 
+/** Returns the servers that have traffic from this source. `repaired` is the seconds since the last repair. */
 function listMembers(
   servers: readonly Server[],
   source: TrafficSource,
@@ -124,12 +127,12 @@ function listMembers(
   return servers.flatMap((server): ComparedServer | [] => {
     const own: Traffic | undefined = server.traffic?.find(traffic => traffic.source === source)
     if (own === undefined) return []
-    // An estimate only proves as much as its sample.
+    // With `oneIn`, the counts are extrapolated from a sample. They only prove as much as the sample, so they are scaled back.
     const traffic: Traffic = own.oneIn ? scaleTraffic(own, 1 / own.oneIn) : own
     return {
       server,
       traffic,
-      since: Math.min(sinceChange(server), own.past && showsStatus(own) ? repaired : Infinity),
+      since: Math.min(secondsInState(server), own.past && showsStatus(own) ? repaired : Infinity),
     }
   })
 }
@@ -149,15 +152,20 @@ export function showsStatus({ source }: Pick<Traffic, 'source'>): boolean {
   return source === 'counters' || source === 'log'
 }
 
+/** Tests the failures against the WARNING threshold. `handshakes` only exists if the usual clients get no response. */
 function judgeFailures(traffic: Traffic, { limits, since }: TrafficQuestion): TrafficVerdict | undefined {
   const isOfClients: boolean = showsStatus(traffic) || traffic.source === 'handshakes'
   const impact = isOfClients ? findImpact(traffic, { limit: limits.warning, since }) : undefined
   return impact && { kind: 'failed', source: traffic.source, impact, outliers: [], siblings: [] }
 }
 
+/**
+ * Tests for slow responses. Without a threshold of the user, slow means 2 s for pages that were fast before (`slowShare`).
+ * Otherwise it also needs `factors.slow` times the usual time.
+ */
 function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): TrafficVerdict | undefined {
   const { source, usual, slowShare } = traffic
-  // A few long polls raise a mean.
+  // Only a log is compared with its usual time. Counters give a mean, which a few long polls would raise.
   const ofPast: number | undefined =
     source === 'log' && usual?.ms !== undefined ? Math.max(2 * slowMs, factors.slow * usual.ms) : undefined
   const minMs: number | undefined = limits.slowMs ?? (slowShare === undefined ? ofPast : 2 * slowMs)
@@ -183,9 +191,11 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Traffi
 interface ComparedServer {
   readonly server: Server
   readonly traffic: Traffic
+  /** Only the requests of the last so many seconds count. */
   readonly since: number
 }
 
+/** Finds the servers that fail much more often than their siblings. `whole` is the traffic of the pool. */
 function compareFailures(
   members: readonly ComparedServer[],
   whole: Traffic,
@@ -195,22 +205,23 @@ function compareFailures(
     findImpact(traffic, { limit, share, since })
   const { suspects, others, impact, siblings } = splitMembers(members, find)
   const rest: TimeBucket = sumBuckets(siblings.map(({ seen }) => seen))
-  // Siblings with few requests may fail as often.
+  // The share that an outlier must exceed. Half a failure is added, because siblings with few requests may only be lucky.
   const share: number = (factors.failed * (rest.failed + 0.5)) / (rest.requests + 1)
   const outliers = suspects.flatMap(suspect => {
     const seen: TrafficImpact | undefined = find(suspect, share)
     return seen === undefined ? [] : { server: suspect.server, seen }
   })
-  // Each real server needs its own proof that a 4xx is a failure, and one of them has that proof before the others.
-  const isShared = ({ traffic: { rejected } }: ComparedServer): boolean =>
+  // A 4xx only counts as a failure once the log of that server proves a lost page, and one server has this proof first.
+  // So there is no outlier if a sibling often gives the same status (`rejected`), although that does not count there yet.
+  const getsSameStatus = ({ traffic: { rejected } }: ComparedServer): boolean =>
     rejected !== undefined && rejected.code === impact.failure?.code && rejected.share > shareOf(impact) / 2
-  if (others.some(isShared)) return undefined
+  if (others.some(getsSameStatus)) return undefined
   const isClear: boolean = rest.requests >= min.ofSiblings && outliers.length === suspects.length
   return isClear ? describeOutliers('failed', whole, outliers, siblings) : undefined
 }
 
 /**
- * Finds the servers that give 4xx responses which their siblings do not give.
+ * Finds the servers that give 4xx responses (`denied`) which their siblings do not give, and to many clients (`isWide`).
  * All real servers get the same requests, so these are not mistakes of the clients.
  */
 function compareDenials(members: readonly ComparedServer[], limit: number): TrafficVerdict | undefined {
@@ -237,6 +248,7 @@ function compareDenials(members: readonly ComparedServer[], limit: number): Traf
   return verdict?.outliers.every(isWide) ? verdict : undefined
 }
 
+/** Finds the servers that respond much more slowly than their siblings. `late` counts the responses of a second or more. */
 function compareTimes(members: readonly ComparedServer[], whole: Traffic): TrafficVerdict | undefined {
   const { source } = whole
   const enough: number = source === 'own requests' ? min.ofOwn : min.ofServer
@@ -286,6 +298,7 @@ interface Split {
   readonly siblings: readonly MeasuredServer[]
 }
 
+/** Splits the servers into the suspects, for which `find` proves an impact, and the others. */
 function splitMembers(
   members: readonly ComparedServer[],
   find: (member: ComparedServer) => TrafficImpact | undefined,

@@ -25,11 +25,12 @@ export function hasImpact({ failed, late = 0, ms = 0 }: HistoryBucket): boolean 
 }
 
 /**
- * Sums history buckets.
+ * Sums history buckets. `visitors` and `waiting` are cumulative, so they come from the oldest one.
  * @param all consecutive buckets, the newest first
  */
 export function sumPast(all: readonly HistoryBucket[]): HistoryBucket {
   const { visitors, waiting } = all.at(-1) ?? {}
+  // These buckets only serve to get the median of `lateMs`, weighted by the slow responses (`late`).
   const waits = all.map(({ late = 0, lateMs }) => ({
     age: 0,
     seconds: 0,
@@ -66,7 +67,7 @@ export function shortenPast(past: readonly HistoryBucket[], maxCount: number): H
 }
 
 /**
- * Adds new buckets to the history of a source that has no client addresses.
+ * Adds new buckets to the history of a source that has no client addresses. `age` is the seconds since the end of a bucket.
  * @param pause seconds since the last run
  */
 export function continuePast(

@@ -1,6 +1,8 @@
 /**
  * Decides whether the requests since a fault show that it has ended. Silence shows nothing.
- * docs/traffic.md gives the rule in "When it ends".
+ * docs/traffic.md gives the rule in "When it ends". A window sums the time buckets from the newest one backwards.
+ * `retried` counts the requests that the fault would have affected, so not those of monitors that it has spared.
+ * Only a log has `visitors`: of their `count`, `hurt` were affected, and `returned` has the later requests of affected ones.
  */
 import { evidence, evidenceBelowShare } from './significance.ts'
 import { shareOf, type Traffic, testRequestsPerRun } from './traffic.ts'
@@ -20,14 +22,18 @@ export interface OpenFault {
 const recovery = { seconds: 3_000, requests: 20 }
 /** With enough visitors, an alarm ends after half the duration of its fault, but after so many seconds at most. */
 const maxEarlySeconds: number = 180
-/** So many visitors that a fault has spared may be monitors. */
+/** Up to so many of the visitors that a fault has spared are assumed to be monitoring systems. */
 const maxMonitors: number = 5
-/** The minimum length of a pause that ends a fault. A slow response only reaches the log at its end, so a shorter one shows as much. */
+/**
+ * The minimum pause that ends a fault of failures, and one of slow responses.
+ * A slow response only reaches the log at its end, so a shorter pause shows as much.
+ */
 const minPauseSeconds = { ofFailures: 2.5, ofWaits: 2 }
 
 /**
  * True if the requests since the fault of an open alarm end this alarm.
- * @param limit the threshold of the alarm. The share must fall to half of it, or to the usual share.
+ * @param limit the threshold of the alarm. The share must fall to half of it, or to the usual share plus 25 %.
+ * @param minMs set for an alarm about responses that take so long
  */
 export function isRepaired(
   traffic: Traffic,
@@ -47,7 +53,7 @@ export function isRepaired(
     return (
       (calmSeconds >= recovery.seconds &&
         retried >= recovery.requests &&
-        !lacksBrokenPages(window, proof) &&
+        !areBrokenPagesUntested(window, proof) &&
         window.failed <= maxShare * retried) ||
       (calmSeconds >= Math.min(lasted / 2, maxEarlySeconds) &&
         weighRepair(window, retried, proof, rateFault(proof)) >= evidence.ofOpenAlarm)
@@ -56,8 +62,8 @@ export function isRepaired(
 }
 
 /**
- * True if the newest requests of a proof no longer show its fault.
- * That needs little evidence, because isRepaired() guards an open alarm.
+ * True if the newest requests of the window `proof` no longer show its fault. `all` are the buckets, the newest first.
+ * That needs little evidence, because an open alarm only ends with isRepaired().
  */
 export function hasEnded(all: readonly TrafficWindow[], proof: TrafficWindow, limit: number): boolean {
   const { ofFailures, ofWaits } = minPauseSeconds
@@ -91,7 +97,7 @@ function estimateRetried({ requests, seconds, visitors }: TrafficWindow, fault: 
 }
 
 /** True if only a few pages have failed, and nobody has requested them since. The other pages have worked all the time. */
-function lacksBrokenPages({ visitors }: TrafficWindow, fault: TrafficWindow): boolean {
+function areBrokenPagesUntested({ visitors }: TrafficWindow, fault: TrafficWindow): boolean {
   const broken = fault.visitors?.brokenPages
   if (broken === undefined || visitors?.brokenPages?.requests !== 0) return false
   return broken.failed > 0.9 * fault.failed && shareOf(broken) > 2 * shareOf(fault)
@@ -113,7 +119,8 @@ function weighRepair(window: TrafficWindow, retried: number, fault: TrafficWindo
     after.brokenPages && before.brokenPages && before.brokenPages.failed > fault.failed / 2
       ? evidenceBelowShare(after.brokenPages, shareOf(before.brokenPages))
       : ofRequests
-  // A main address stands for all visitors. It may have changed, and after a failover nobody knows it, so all requests count.
+  // `main` has the addresses that bring most requests, such as a CDN. If the fault has affected them, all later requests count:
+  // such an address may have changed, and after a failover the new director does not know it.
   const isOfMain: boolean = before.main !== undefined && shareOf(before.main) >= share / 2
   const ofMain = isOfMain ? { requests: retried, failed: window.failed } : undefined
   const ofVisitors: number = Math.max(

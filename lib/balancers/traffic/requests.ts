@@ -22,6 +22,7 @@ import { bucketRangeSeconds, defaultFailureThreshold, slowMs, type Traffic } fro
 import { followVisitors } from './visitors/follow.ts'
 import { type EarlierVisits, minSlotMs } from './visitors/visits.ts'
 
+/** The recent requests of an access log. A "subject" is a program, a website, a pool or a server, and has a key. */
 export interface ParsedAccessLog {
   /** A part of the name of the state file. */
   readonly name: string
@@ -29,6 +30,7 @@ export interface ParsedAccessLog {
   readonly requests: readonly LoggedRequest[]
   /** Each subject that the log would show, with the time since which none of its requests is missing. */
   readonly since: ReadonlyMap<string, number>
+  /** The outcomes of the visitors' requests that earlier runs have saved. */
   readonly earlier: EarlierVisits
   readonly config?: LoadedConfig | undefined
   /** True if the log does not mark test requests, so that `requests` contains them after all. */
@@ -47,16 +49,17 @@ export async function followRequests(
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
   const time: number = deadline.today()
-  const memory = await loadTraffic<readonly SavedPage[]>(name, probes, deadline)
-  const known: SavedPage[] = selectValidSavedPages(memory.own, time)
+  const saved = await loadTraffic<readonly SavedPage[]>(name, probes, deadline)
+  const known: SavedPage[] = selectValidSavedPages(saved.own, time)
   const pages: LoggedPage[] = listPages(
     withoutOldDenials(sampleFloods(logged, hasUsualAnswers)),
     known,
     config,
   )
+  // A lost page has worked before, but now only gets 4xx. Such requests count as failed.
   const losses: LostPageRequest[] = findLostPageRequests(pages, time)
   const failed = new Map(losses.map(loss => [loss.request, markFailed(loss)]))
-  // The log has no line for a pool that has lost its route.
+  // A request for a lost page may count for a pool that has lost its route. The log has no line of that pool, so it is added.
   const since = new Map(shown)
   for (const { keys } of failed.values())
     for (const key of keys) since.getOrInsert(key, shown.get(keyOfAll) ?? time)
@@ -71,6 +74,7 @@ export async function followRequests(
     { earlier, requests: sampleFloods(requests), pages, known, slow, since, hasOwn },
     time,
   )
+  // Only real servers are compared by the 4xx of their regular clients, so the set is empty on a director.
   const regulars = collectClients(isOfRealServer ? pages.flatMap(({ served }) => served) : [])
   const networks = await probes.attachedNetworks?.()
   const summaries = summarizeSubjects(requests, { since, pasts, slow, slowed, regulars, networks, now: time })
@@ -79,7 +83,7 @@ export async function followRequests(
     slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(request => slowed.has(request)))
   const affected = new Set([...losses.map(({ page }) => page), ...slowPages])
   const own: SavedPage[] = selectPagesToSave(pages, affected, isQuick, known, time, config)
-  const all = await continueTraffic(memory, { source: 'log', time, buckets, pasts, own })
+  const all = await continueTraffic(saved, { source: 'log', time, buckets, pasts, own })
   return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...summaries.get(key)?.details }]))
 }
 

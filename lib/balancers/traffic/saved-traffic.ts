@@ -1,6 +1,7 @@
 /**
- * Saves the traffic of a host from one run to the next, and learns its usual values.
- * So each caller gets the same history, whichever user or host it is.
+ * Saves the traffic of a host from one run to the next, and learns its usual values. So each caller gets the same history.
+ * A "subject" is a program, a website, a pool or a server. It has the `buckets` of the last minutes and the long-term `past`,
+ * both the newest first. The `age` of a time bucket is the seconds since its end.
  */
 
 import { presentSeconds } from '@lvs/host/network'
@@ -116,12 +117,12 @@ export interface TrafficUpdate<Own> {
 
 /** Merges new traffic with the saved traffic, saves the result for the next run, and returns it. */
 export async function continueTraffic<Own>(
-  memory: SavedTraffic<Own>,
+  lastRun: SavedTraffic<Own>,
   { source, time, buckets, pasts, own }: TrafficUpdate<Own>,
 ): Promise<Map<string, Traffic>> {
-  const pause: number = (time - (memory.time ?? time)) / 1000
+  const pause: number = (time - (lastRun.time ?? time)) / 1000
   const all = [...buckets].map(([key, fresh]) => {
-    const earlier: SavedSubjectTraffic | undefined = memory.subjects.get(key)
+    const earlier: SavedSubjectTraffic | undefined = lastRun.subjects.get(key)
     const past = pasts?.get(key) ?? followPast(source, fresh, earlier, pause)
     return { key, buckets: addEarlier(fresh, earlier?.buckets ?? [], pause), past, usual: earlier?.usual }
   })
@@ -133,17 +134,18 @@ export async function continueTraffic<Own>(
       usual: learnUsualValues(each, pause),
     },
   ])
-  await memory.file?.save({ time, subjects, own })
-  // The judge compares the servers of a pool within the same seconds.
+  await lastRun.file?.save({ time, subjects, own })
+  // Healthy traffic is reduced to a few buckets. But if one server of a pool may have a fault, all of them keep their buckets,
+  // because the judge compares them within the same seconds.
   const alarming = new Set(all.flatMap(({ key, past }) => (mayAlarm(past) ? poolOf(key) : [])))
-  const restless = new Set(all.flatMap(({ key, ...each }) => (isCalm(each) ? [] : poolOf(key))))
+  const notCalm = new Set(all.flatMap(({ key, ...each }) => (isCalm(each) ? [] : poolOf(key))))
   return new Map(
     all.map(({ key, ...each }) => [
       key,
       {
         source,
         usual: each.usual,
-        buckets: restless.has(poolOf(key)) ? each.buckets : condense(each),
+        buckets: notCalm.has(poolOf(key)) ? each.buckets : condense(each),
         past: each.past && shortenPast(each.past, alarming.has(poolOf(key)) ? maxPastBuckets : calmBuckets),
       },
     ]),
@@ -165,6 +167,7 @@ function followPast(
   return source === 'counters' || sumBuckets(past).failed >= minFailures ? past : undefined
 }
 
+/** Appends the saved buckets that are older than the fresh ones. `pause` is the seconds since the last run. */
 function addEarlier(
   fresh: readonly TimeBucket[],
   earlier: readonly TimeBucket[],
@@ -177,7 +180,7 @@ function addEarlier(
   return shortenPast([...fresh, ...older], maxBuckets)
 }
 
-/** True if no threshold could turn this traffic into a fault. */
+/** True if no threshold could turn this traffic into a fault. The lowest one that a user can set is 0.5 %. */
 function isCalm({ buckets }: SavedSubjectTraffic): boolean {
   const { failed, denied = 0 } = sumBuckets(buckets)
   const hasFailures: boolean = failed >= minFailures && buckets.some(bucket => shareOf(bucket) >= 0.005)

@@ -11,7 +11,7 @@ export interface ServerTraffic {
   readonly traffic: readonly Traffic[]
 }
 
-/** Groups traffic by its key, which names a service and one of its servers. */
+/** Groups traffic by its key: a service, a line break, and one of its servers. */
 export function listByServer(all: Iterable<readonly [key: string, Traffic]>): ServerTraffic[] {
   return [...Map.groupBy(all, ([key]) => key)].map(([key, own]) => {
     const [service = '', server = ''] = key.split('\n')

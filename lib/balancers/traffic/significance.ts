@@ -3,7 +3,8 @@ import { shareOf, type TrafficSample } from './traffic.ts'
 
 /**
  * The evidence that each decision requires. Chance produces the evidence n once in e^n trials.
- * An open alarm has a trial in each run, for hours.
+ * `ofImpact`: requests fail. `ofVisitors`: not only those of a few visitors. `ofCritical`: they have reached a threshold.
+ * `ofEnd`: they have stopped failing. `ofOpenAlarm`: the same for an open alarm, which has a trial in each run, for hours.
  */
 export const evidence = { ofImpact: 6.5, ofVisitors: 8, ofEnd: 7, ofCritical: 2, ofOpenAlarm: 14 }
 /**

@@ -27,7 +27,7 @@ export interface LogContext {
   /** `slow`: the slow responses that are not slow by design. `slowed`: those of them whose pages were fast before. */
   readonly slow: ReadonlySet<LoggedRequest>
   readonly slowed: ReadonlySet<LoggedRequest>
-  /** The clients that get pages successfully. */
+  /** The clients that get pages successfully. Empty unless this is the log of a real server. */
   readonly regulars: ReadonlySet<string | undefined>
   readonly networks: readonly AttachedNetwork[] | undefined
   readonly now: number
@@ -38,6 +38,7 @@ export interface SubjectSummary {
   readonly details: Pick<Traffic, 'lone' | 'rejected' | 'slowShare' | 'remote'>
 }
 
+/** Returns the time buckets and details of each subject in `context.since`, by its key. A request counts for all its `keys`. */
 export function summarizeSubjects(
   requests: readonly LoggedRequest[],
   context: LogContext,
@@ -62,7 +63,7 @@ function groupBySubject(
   const recent: LoggedRequest[] = requests.filter(({ time }) => now - time < bucketRangeSeconds * 1000)
   const byKey = new Map<string, LoggedRequest[]>(since.keys().map(key => [key, []]))
   for (const request of recent) for (const key of request.keys) byKey.get(key)?.push(request)
-  // A lost page may have no pool left.
+  // The whole program gets every request, also one for a lost page whose pool is gone.
   const start: number | undefined = since.get(keyOfAll)
   if (start !== undefined)
     byKey.set(
@@ -75,6 +76,7 @@ function groupBySubject(
 /**
  * Returns the time buckets and details of one subject.
  * @param reach seconds that the log reaches back
+ * @param isLone the failures are those of one or two visitors. They then count in `lone`, and not in the buckets.
  */
 function summarizeSubject(
   requests: readonly LoggedRequest[],
@@ -102,7 +104,10 @@ function* listServed(requests: readonly LoggedRequest[], now: number): Generator
     if (client !== undefined && !failure && status < 400) yield { client, age: (now - time) / 1000 }
 }
 
-/** True if all failures of the last minutes belong to one or two visitors, such as a crawler. */
+/**
+ * True if all failures of the last minutes belong to one or two visitors, such as a crawler.
+ * `equal` only exists if at least three are affected. `main` has the addresses that stand for all clients, such as a CDN.
+ */
 function hasLoneFailures(past: readonly HistoryBucket[] = []): boolean {
   const { failed, visitors } = sumPast(past.filter(({ age }) => age < bucketRangeSeconds))
   return failed >= minFailures && !visitors?.main?.failed && !visitors?.equal

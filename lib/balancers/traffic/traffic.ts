@@ -8,10 +8,10 @@ import { sumBy } from 'es-toolkit/math'
 
 /** All sources of numbers about traffic. */
 export const trafficSources = [
-  'counters', // they also contain our own requests
+  'counters', // of a proxy; they also contain the test requests
   'log',
   'connections', // of IPVS, which sees no status, and cannot tell scanners from clients
-  'own requests', // of the monitoring host, past the director
+  'own requests', // the test requests that the monitoring host sends to real servers directly
   'lifetimes', // of the connections of IPVS, only if they differ between real servers
   'handshakes', // of IPVS, only if unanswered ones have taken the place of the usual clients
   'segments', // of TCP: a resent one has failed
@@ -27,7 +27,7 @@ export const failureKinds = [
   'broken off',
   'suspended', // the proxy has stopped using all servers for a while, after their errors
   'queue', // the request has waited too long for a free server
-  'proxy', // the proxy itself has done so
+  'proxy', // the proxy itself has answered with an error
 ] as const
 
 /** How a request has failed, with the HTTP status if there is one. */
@@ -214,7 +214,7 @@ export function sumPresent({ buckets }: Pick<Traffic, 'buckets'>, seconds = pres
   return sumBuckets(end < 0 ? buckets : buckets.slice(0, end))
 }
 
-/** Counts the newest buckets that have hardly any of the usual requests. */
+/** Counts the newest buckets that have at most a tenth of the request rate of the last minute. 0 if that whole minute is idle. */
 export function countIdle({ buckets }: Pick<Traffic, 'buckets'>): number {
   const { requests, seconds } = sumPresent({ buckets })
   const end: number = buckets.findIndex(
@@ -229,7 +229,7 @@ export const bucketBorders: readonly number[] = [
   ...[90, 120, 150, 180, 210, 240, 270, bucketRangeSeconds],
 ]
 
-/** Returns the part of a bucket between two ages. Its counts have fractions. */
+/** Returns the part of a bucket between the ages `end` (newer) and `begin` (older), or [] for none. Its counts have fractions. */
 export function cutBucket(whole: TimeBucket, end: number, begin: number): TimeBucket | [] {
   const age: number = Math.max(whole.age, end)
   const seconds: number = Math.min(whole.age + whole.seconds, begin) - age

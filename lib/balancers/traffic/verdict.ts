@@ -33,5 +33,8 @@ export interface TrafficVerdict {
  * `slow` also compares a pool with its own past.
  */
 export const factors = { failed: 4, slow: 10 }
-/** The minimum numbers of requests that show that siblings work, that a server is slow, and that a pool is slow. */
+/**
+ * The minimum numbers of requests that show that siblings work, that a server is slow, and that a pool is slow.
+ * `ofOwn` replaces `ofServer` for the test requests of the monitoring host.
+ */
 export const min = { ofSiblings: 5, ofServer: 5, ofOwn: 3, ofPool: 20 }

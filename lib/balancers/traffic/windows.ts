@@ -23,7 +23,8 @@ export interface TrafficWindow extends TimeBucket {
 const maxPause = { seconds: 30, requests: 10 }
 
 /**
- * Returns the buckets with the affected requests in `failed`.
+ * Returns the buckets with the affected requests in `failed`. A log counts its `timed` responses and the `late` ones
+ * (a second or more). `lateMs` is the time of its slowest 5 %, `ms` the median, and `waiting` counts the visitors.
  * @param minMs if given, a request is affected if it takes so long, and not if it fails
  */
 export function selectImpact(
@@ -87,7 +88,10 @@ export function listWindows(all: readonly TrafficWindow[]): TrafficWindow[] {
   })
 }
 
-/** Returns the share of affected requests of the typical visitor. Without addresses, each request is a visitor. */
+/**
+ * Returns the share of affected requests of the typical visitor. Without addresses, each request is a visitor.
+ * `equal` gives each visitor the same weight, and `main` has the addresses that bring most requests, such as a CDN.
+ */
 export function rateImpact(window: TrafficWindow): number {
   const { visitors } = window
   const samples = visitors ? [visitors.equal, visitors.main] : [window]
@@ -102,7 +106,10 @@ export function selectPast({ source, past, buckets }: Traffic): readonly History
   return source === 'connections' ? buckets : (past ?? buckets)
 }
 
-/** Returns how long the newest fault has lasted, and its longest pause. */
+/**
+ * Returns how long the newest fault has lasted, and its longest pause, in seconds. `all` has the newest bucket first.
+ * A bucket belongs to the fault if its share of failures is more than a third of that of `fault`.
+ */
 export function measureFaultDuration(
   all: readonly TimeBucket[],
   fault: TrafficSample,

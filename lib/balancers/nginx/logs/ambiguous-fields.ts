@@ -1,6 +1,7 @@
 /**
- * Splits a part of a log line in which a client may have written the separators.
+ * Splits a "run": adjacent variables of a log line, in which a client may have written the separators.
  * The true split is among those that fit the format. So a value is true if all splits agree on it.
+ * Each variable (`part`) has the separator `after` it. It has a `shape` (patterns) unless a client may choose any text.
  */
 import type { AdjacentVariables, LogFormatPart } from './layout.ts'
 
@@ -18,7 +19,10 @@ interface Spans {
 const extraSteps: number = 1_000
 const maxKnown: number = 1_000
 
-/** Replaces the text of a run with the values of its parts. */
+/**
+ * Replaces the text of a run in `values` with the values of its parts. The regex group of the first part has that text.
+ * A part with `needsProof`, such as $status, stays undefined unless all splits agree on it.
+ */
 export function splitRun(run: AdjacentVariables, values: LogValues): void {
   const text: string = values[run[0]?.group ?? 0] ?? ''
   for (const { group } of run) values[group] = undefined
@@ -97,7 +101,7 @@ function removeDeadEnds(all: readonly Spans[], length: number): void {
   }
 }
 
-/** Chooses where a value ends. Of several splits, it takes that of an ordinary request. */
+/** Chooses where a value ends. Of several splits, it takes that of an ordinary request, whose text `usual` matches. */
 function chooseEnd({ part: { shape, usual }, starts, ends }: Spans, text: string, start: number): number {
   if (ends.length === 1) return ends[0] ?? start
   if (shape) return ends[starts.lastIndexOf(start)] ?? start

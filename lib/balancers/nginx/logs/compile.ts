@@ -22,6 +22,10 @@ const minor: ReadonlySet<Field> = new Set(['bytes', 'proxyHost', 'headerTime'])
 /** The variables that are empty in many requests. */
 const optional: RegExp = /^(?:upstream_|http_(?!host|user_agent)|cookie_|ssl_|remote_user|gzip_ratio)/
 
+/**
+ * Returns how to parse the lines of a format, or why that is impossible. The time and the status are required.
+ * A "run" is adjacent variables whose separators a client can imitate. Only a variable that nginx controls has a `shape`.
+ */
 export function compileFormat(written: LogFormat): LineFormat | FormatProblem {
   // The check reads a log with one character for each byte.
   const format: LogFormat = { ...written, text: Buffer.from(written.text).toString('latin1') }
@@ -85,6 +89,7 @@ function selectClear(
   return parts.filter(part => !unclear.includes(part))
 }
 
+/** Returns a function that writes an example with two servers, for the upstream variables that are lists. */
 function joinServers(separator: string): (part: LogFormatPart) => string {
   return ({ example, shape }) => (shape?.isList ? `${example.slice(0, -1)}9${separator}${example}` : example)
 }

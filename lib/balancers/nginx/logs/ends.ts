@@ -15,6 +15,7 @@ import { reportLog } from './sources.ts'
 
 export interface UsableLog extends AccessLog {
   readonly lineFormat: LineFormat
+  /** The log as the locations refer to it, for comparisons by identity. */
   readonly origin: AccessLog
   /** The websites that it has. */
   readonly sites: readonly NginxSite[]
@@ -123,9 +124,10 @@ async function selectLive(
       noteSource(reportLog(log, current.ok ? 'open to all' : current))
       continue
     }
-    // nginx writes to the previous file until it is told to open the new one.
+    // The log is empty (offset 0), as after a rotation. nginx writes to the previous file until it is told to open the new one.
     const file = current.value.offset === 0 ? await readPrevious(log.path, 0, probes, now) : current.value
     const age: number = (now - (file?.modified ?? 0)) / 1000
+    // A log that has stopped growing may be on a full disk.
     if (age > reach.least && (await directories.getOrInsertComputed(posix.dirname(log.path), isFull))) {
       noteSource(reportLog(log, 'disk full'))
       continue
@@ -164,7 +166,7 @@ function prepareOpenFiles(worker: number, probes: Probes): (path: string) => Pro
 }
 
 /**
- * Computes the bytes to read of each log.
+ * Computes the bytes to read of each log in a second pass, from its bytes per second.
  * All of them reach back equally far, but one with failures shows the whole last minute.
  */
 function planMore(ends: readonly LogEnd[], now: number): number[] {
@@ -211,9 +213,9 @@ async function readEnd(
   if (oldest === undefined) return []
   if (isComplete || !file?.offset)
     return [{ log, lines, since: isComplete ? start : oldest, cutAt: undefined }]
-  // A part of the oldest second is missing.
+  // The read began in the middle of the log, so a part of the oldest second is missing. Count from the next one, if possible.
   const next: number = oldest % 1000 === 0 ? oldest + 1000 : oldest
-  // After a flood, the later seconds may only have test requests.
+  // The later seconds must have a twentieth of the lines. After a flood, they may only have test requests.
   const isUsable: boolean = next < now - 200 && Number(lines[Math.floor(lines.length / 20)]?.time) >= next
   return [{ log, lines, since: isUsable ? next : oldest, cutAt: bytes }]
 }

@@ -16,7 +16,10 @@ export interface ErrorLine {
   readonly text: string
 }
 
-/** The errors that lead to a status. A client chooses the words after the first comma. */
+/**
+ * The lines of the error log that explain a status. A client chooses the words after the first comma, so they do not count.
+ * The numbers are ENOMEM, ENFILE, EMFILE, ENOSPC, EROFS and EDQUOT.
+ */
 const causes: readonly (readonly [status: number, ending: RequestErrorCause, words: RegExp])[] = [
   [503, 'limited', /^[^,]*limiting (?:requests|connections)/],
   [502, 'suspended', /^[^,]*no live upstreams/],
@@ -40,7 +43,11 @@ export function isServerError({ status }: AccessLine): boolean {
   return status >= 500 && status <= 599 && status !== 501 && status !== 505
 }
 
-/** Returns a function that finds the reason of a 5xx. `errors` are the lines of the error log, oldest first. */
+/**
+ * Returns a function that finds the reason of a 5xx. `errors` are the lines of the error log, oldest first.
+ * An error explains the requests with its status in the same or the next second.
+ * `paths` has the locations (`place`) that the request may have reached, with their `return` statuses and rate limits.
+ */
 export function prepareEndings(
   errors: readonly ErrorLine[],
 ): (line: AccessLine, paths: readonly RequestPath[]) => RequestErrorCause {
@@ -57,18 +64,23 @@ export function prepareEndings(
     const second: number = Math.floor((isAfterReading ? latest : Math.max(time, earliest)) / 1000)
     const cause: RequestErrorCause | undefined =
       logged.get(`${status} ${second}`) ?? logged.get(`${status} ${second - 1}`)
-    const isOwn: boolean = upstream === ''
+    // `upstream` is empty if nginx has tried no server, and undefined if the log does not show that.
+    const isAnsweredByNginx: boolean = upstream === ''
     // The server for ACME only runs while a certificate is renewed.
     if (isForAcme(path)) return 'deliberate'
     if (!upstream) {
-      if (paths.some(({ place }) => place.returns === status || (isOwn && place.mayReturn.includes(status))))
+      if (
+        paths.some(
+          ({ place }) => place.returns === status || (isAnsweredByNginx && place.mayReturn.includes(status)),
+        )
+      )
         return 'deliberate'
       const limited = status === 503 ? paths.find(({ place }) => place.limit)?.place : undefined
-      if (limited !== undefined && (isOwn || cause === 'limited' || limited.limitsQuietly))
+      if (limited !== undefined && (isAnsweredByNginx || cause === 'limited' || limited.limitsQuietly))
         return limited.limit === 'all' ? 'proxy' : 'limited'
     }
     if (cause !== undefined && cause !== 'limited') return cause
-    if (isOwn) return 'proxy'
+    if (isAnsweredByNginx) return 'proxy'
     return status === 504 ? 'timeout' : 'status'
   }
 }

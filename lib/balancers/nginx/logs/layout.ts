@@ -28,10 +28,11 @@ export interface LogLineLayout {
 
 export const variableName: RegExp = /\$(\{\w+\}|\w+)/g
 
-/** No value contains a `border`, because nginx escapes it. */
+/** How a line is cut, and the pattern of a client's text. No value contains a `border`, because nginx escapes it. */
 const escaped = { border: /(["\t\n])/, text: String.raw`[^"\t\n\\]*(?:\\.[^"\t\n\\]*)*` }
 const unescaped = { border: /(\n)/, text: String.raw`[^\n]*` }
 
+/** Returns a pattern for whole lines with one group for each variable, and the runs that need a further split. */
 export function compileLayout({ text, escaping }: LogFormat): LogLineLayout {
   const syntax = escaping === 'none' ? unescaped : escaped
   const parts: LogFormatPart[] = []
@@ -72,6 +73,7 @@ function listParts(pieces: readonly string[], firstGroup: number): LogFormatPart
 /**
  * Returns the variables that a pattern cannot separate.
  * It removes from both ends those whose values cannot contain their separator.
+ * `shape` is absent if a client may choose any text. Its `letter` matches one character, and is absent for a fixed length.
  */
 function findRun(parts: readonly LogFormatPart[]): AdjacentVariables {
   const endsAt = ({ shape }: LogFormatPart, separator: string = ''): boolean =>

@@ -3,6 +3,7 @@ import { posix } from 'node:path'
 import type { AccessLine } from './format.ts'
 import type { NginxLocation, NginxSite } from './sites.ts'
 
+/** A route through nginx that a request may have taken. It is not the path of a URL. */
 export interface RequestPath {
   readonly site: NginxSite
   readonly place: NginxLocation
@@ -16,15 +17,17 @@ export type PoolNames = ReadonlyMap<string, ReadonlySet<string>>
 /** The websites that remain for a name and a port. */
 interface Scope<Result> {
   readonly sites: readonly NginxSite[]
+  /** The URL prefixes of their locations. `exact` has the paths of those with `=`. */
   readonly beginnings: ReadonlySet<string>
   /** The lengths of `beginnings`, the longest first. */
   readonly lengths: readonly number[]
   readonly exact: ReadonlySet<string>
+  /** Caches: the routes by the shortened URL path, and the results by all that `conclude` may use. */
   readonly ways: Map<string, RequestPath[]>
   readonly results: Map<string, Result>
 }
 
-/** The limit on combinations of a website and a line. Beyond it, the paths are not narrowed any further. */
+/** The limit on combinations of a website and a line. Beyond it, a line that is not in the cache gets no result. */
 const maxWork: number = 2_000_000
 
 /**
@@ -122,7 +125,7 @@ function makeScope<Result>(sites: readonly NginxSite[]): Scope<Result> {
   }
 }
 
-/** Reduces the path of a request to a short one that matches the same locations. */
+/** Reduces a URL path to a short one that matches the same locations. The final NUL keeps it from matching an exact location. */
 function shortenPath(written: string, { exact, beginnings, lengths }: Scope<unknown>): string {
   const decode = (code: string): string => String.fromCharCode(Number.parseInt(code.slice(1), 16))
   const path: string = /%|\/[/.]/.test(written)
@@ -141,6 +144,7 @@ function listRequestPaths(site: NginxSite, path: string | undefined): RequestPat
   })
 }
 
+/** Lists the locations that may get a URL path: the longest match, and the regular expressions and named ones that may follow. */
 function listPlaces({ places, pools }: NginxSite, path: string): NginxLocation[] {
   const fitting: NginxLocation[] = places.filter(place =>
     place.match === 'exact' ? place.path === path : path.startsWith(place.path),
@@ -156,6 +160,7 @@ function listPlaces({ places, pools }: NginxSite, path: string): NginxLocation[]
   return [best, ...(best.match === 'prefix' ? pattern : []), ...(mayLeave ? name : [])]
 }
 
+/** Keeps the routes that fit the status and the upstream of a line. `ofPath(undefined)` lists all routes. */
 function narrowPaths(
   ofPath: (path: string | undefined) => readonly RequestPath[],
   path: string | undefined,

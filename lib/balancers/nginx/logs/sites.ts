@@ -65,7 +65,7 @@ const inherited: RegExp = /^(?:access_log|limit_(?:req|conn)(?:_status|_log_leve
  * The variables of a harmless `if=` condition, which skips health checks or images.
  * Any other one may only let the errors through.
  */
-const ofRequest: RegExp = /^\$(?:request|request_uri|uri|http_user_agent|remote_addr)$/
+const harmlessVariables: RegExp = /^\$(?:request|request_uri|uri|http_user_agent|remote_addr)$/
 
 /** The directives that apply to a block, by their names. */
 type Settings = ReadonlyMap<string | undefined, readonly Directive[]>
@@ -82,6 +82,7 @@ export function preparePlaces(
   const usual: string = prefix === undefined ? '/var/log/nginx/access.log' : 'logs/access.log'
   const outer: Settings = inherit(new Map([['access_log', [{ words: ['access_log', usual] }]]]), http)
   const zones: Directive[] = [...select(http, 'limit_req_zone'), ...select(http, 'limit_conn_zone')]
+  // The key of such a zone does not depend on the client, so its limit applies to all clients together.
   const sharedZones = new Set<string | undefined>(
     zones.flatMap(({ words: [, key = '', ...rest] }) =>
       /\$(?!server_|host\b)/.test(key) ? [] : /zone=([^:]*)/.exec(rest.join(' '))?.[1],
@@ -178,8 +179,9 @@ function readFormat([, name = '', ...words]: readonly string[]): LogFormat {
   return { name, text, escaping: escaping ?? 'default' }
 }
 
+/** True if a map for `if=` tests a harmless variable, and logs by default. */
 function skipsFew({ words: [, source = ''], block = [] }: Directive): boolean {
-  return ofRequest.test(source) && /^[1-9a-z]/.test(select(block, 'default')[0]?.words[1] ?? '')
+  return harmlessVariables.test(source) && /^[1-9a-z]/.test(select(block, 'default')[0]?.words[1] ?? '')
 }
 
 function readStatus({ words: [, status = ''] }: Directive): number {

@@ -13,6 +13,7 @@ type LogProblem = Failure | 'open to all' | 'disk full' | 'other format' | 'dela
 
 const reopen: Hint = [fix('Reload nginx, so that it opens its logs again')]
 
+/** Reports whether one access log is readable. `hidesRequests` makes an OK result mention the problem. */
 export function reportLog({ path }: AccessLog, problem: LogProblem | undefined): SourceReport {
   const report: SourceReport = reportSource(
     `the access log ${path}`,

@@ -47,6 +47,7 @@ function keyOfWebsite(website: Pick<Website, 'names' | 'routes'>): string {
   return `website ${website.names[0]} ${listPoolNames([website])}`
 }
 
+/** Returns a function that tests whether a website listens on one of these addresses and ports. */
 function matchSites(entrances: readonly ProxyListener[]): (site: NginxSite) => boolean {
   const format = ({ address, ports }: NginxSite['listens'][number]): string => `${address} ${ports}`
   const reached = new Set<string>(entrances.map(format))
@@ -61,7 +62,7 @@ function listPoolNamesInLog(pools: readonly ConfiguredPool[], format = formatUps
   return new Map(pools.map(({ name, servers }) => [name, new Set([name, ...servers.map(format)])]))
 }
 
-function findOnly<Each>(all: readonly (Each | undefined)[]): Each | undefined {
+function findSingleValue<Each>(all: readonly (Each | undefined)[]): Each | undefined {
   const [only, other] = new Set(all.filter(each => each !== undefined))
   return other === undefined ? only : undefined
 }
@@ -106,11 +107,12 @@ export async function addTraffic(
     readErrors: async () => errors,
     listKeys(paths, { upstream = '' }) {
       if (!paths.some(({ site }) => own.has(site))) return []
-      const pool: string | undefined = findOnly(paths.map(path => path.pool))
-      const website: string | undefined = findOnly(paths.map(({ site }) => siteKeys.get(site)))
+      const pool: string | undefined = findSingleValue(paths.map(path => path.pool))
+      const website: string | undefined = findSingleValue(paths.map(({ site }) => siteKeys.get(site)))
       const keys = [keyOfAll, website, servers.has(pool) ? pool : undefined, servers.get(pool)?.get(upstream)]
       return keys.filter(key => key !== undefined)
     },
+    // Only the key of a server has a line break, after the name of its pool.
     listSiblings: key => (key.includes('\n') ? [...(servers.get(key.split('\n')[0])?.values() ?? [])] : []),
   }
   const all: ReadonlyMap<string, Traffic> = await followLogs(request, probes, deadline)
@@ -121,6 +123,7 @@ export async function addTraffic(
   return { ...attachTraffic(pools, find), findTraffic: website => find(keyOfWebsite(website)) }
 }
 
+/** Measures the traffic of each port on a real server. Ports that share a log without $server_port get one result. */
 export async function readPortsTraffic(
   { proxy, config, ports, noteSource = () => {} }: PortsRequest,
   readErrors: LogRequest['readErrors'],
@@ -182,6 +185,7 @@ const ofCheck: RegExp =
 /** A rate limit is too tight if it rejects more than so many clients, and more than half of all. */
 const maxLimited: number = 2
 
+/** The routes that a request may have taken through nginx (`ways`), and the subjects for which it counts (`keys`). */
 interface Assigned {
   readonly ways: readonly RequestPath[]
   readonly keys: readonly string[]
@@ -192,6 +196,7 @@ interface Entry extends Assigned {
   readonly line: AccessLine
 }
 
+/** Reads the ends of the access logs, classifies each request, and returns the traffic by the key of each subject. */
 async function followLogs(
   request: LogRequest,
   probes: Probes,
@@ -226,6 +231,7 @@ async function followLogs(
   const endings = entries.map(({ line, ways: paths }) =>
     isServerError(line) ? findEnding(line, paths) : findBreak(line),
   )
+  // A request that a rate limit has rejected only counts as a failure if the limit is too tight.
   const ofLimit = isLimitTight(entries, endings) ? 'proxy' : 'deliberate'
   const latest: number = since.values().reduce((one, other) => Math.max(one, other))
   const requests: LoggedRequest[] = []
@@ -233,7 +239,7 @@ async function followLogs(
     const ending: RequestErrorCause | undefined = endings[at]
     const kind = ending === 'limited' ? ofLimit : ending === 'exhausted' ? 'proxy' : ending
     if (kind === 'deliberate' && ending === 'limited') continue
-    // A deliberate error only counts for a lost page.
+    // An error that the configuration asks for gets no keys. It then only counts if its page has worked before.
     const keys: readonly string[] = kind === 'deliberate' ? [] : entry.keys
     const { time, status, client, path, upstream } = entry.line
     requests.push({
@@ -250,6 +256,7 @@ async function followLogs(
       path,
     })
   }
+  // Without the User-Agent, the test requests cannot be removed.
   const hasOwn: boolean = ends.some(({ log }) => log.lineFormat.groups.agent === undefined)
   const all = await followRequests(
     { name, config, isOfRealServer, requests, since, earlier, hasOwn },

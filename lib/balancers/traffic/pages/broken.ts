@@ -14,7 +14,10 @@ export type AffectedPage = readonly [checksum: number, time: number, impacts: nu
 const minImpacts: number = 3
 const maxPages: number = 100
 
-/** Adds the failed or slow requests that no earlier run has counted. The pages of an earlier fault drop out. */
+/**
+ * Adds the failed or slow requests that no earlier run has counted, and returns the pages to save, the broken ones first.
+ * A page drops out if its last impact is more than `maxImpactAge` seconds older than that of the newest broken page.
+ */
 export function countImpacts(
   earlier: readonly AffectedPage[],
   affected: readonly LoggedRequest[],
@@ -34,6 +37,7 @@ export function countImpacts(
     .slice(0, maxPages)
 }
 
+/** Returns the time of the last impact on a broken page, or 0 if no page is broken. */
 export function findLastBreak(pages: readonly AffectedPage[]): number {
   return pages.reduce((max, [, time, impacts]) => Math.max(max, impacts < minImpacts ? 0 : time), 0)
 }

@@ -1,7 +1,9 @@
 /**
  * Finds lost pages in an access log. A 4xx is usually a mistake of the client.
  * But it counts as a failure if the page has worked before, and nobody gets it any more.
- * A "place" is the server, or else the smallest subject that the log shows.
+ * The `keys` of a request name its program, website, pool and server, as far as the log shows them; empty if it reached none.
+ * Its "place" is the last key, and its "scope" is the same with the pool instead of a server. A page has worked in its `scopes`.
+ * Its "home" is the place of the request, or the scope that it should have reached. `known` is what earlier runs have saved.
  */
 
 import { groupAlike } from '@lvs/host/data'
@@ -60,15 +62,18 @@ function findMissedScope({ page: { scopes }, request }: LostPageRequest): string
   return scopes.includes(scopeOf(request)) || !mayBeMisrouted(request) ? undefined : scopes[0]
 }
 
-/** True if the proxy may have lost the route to the page. Another website may have the same path, and want a password. */
+/**
+ * True if the proxy may have lost the route to the page: the request reached nothing, or got a 404 or a redirect, or the
+ * proxy refused it itself. A 401 does not count, because another website may have the same path, and want a password.
+ */
 function mayBeMisrouted({ keys, status = 0, isOfProxy }: LoggedRequest): boolean {
   const isOfRule: boolean = isOfProxy === true && status !== 401 && status !== 429 && !tooLarge.has(status)
   return keys.length === 0 || isOfRule || status === 404 || status < 400
 }
 
 /**
- * True for a status that may show a lost page.
- * A 503 without a failure comes from the proxy itself. 499 stands for a client that gave up, and 410 is always intended.
+ * True for a status that may show a lost page. Failed requests never get here, so a 503 comes from the proxy itself.
+ * 499 stands for a client that gave up. 410 is always intended, and `listThrottled` judges 429.
  */
 function isRejected({ status = 0 }: LoggedRequest): boolean {
   return status === 503 || (status >= 400 && status < 500 && status !== 410 && status !== 429)
@@ -112,11 +117,15 @@ function listDenials(
   const { served, scopes } = page
   const newest = rejected.at(-1) as LoggedRequest
   const scope: string = scopeOf(newest)
-  const isAtHome: boolean = scopes.includes(scope)
-  // A size limit needs no history. A standby has none when it takes over.
-  if (!isAtHome && findMissedScope({ page, request: newest }) === undefined && !tooLarge.has(newest.status))
+  const hasWorkedInScope: boolean = scopes.includes(scope)
+  // A request that is too large (such as 413) counts even if the page has never worked here: a standby has no history.
+  if (
+    !hasWorkedInScope &&
+    findMissedScope({ page, request: newest }) === undefined &&
+    !tooLarge.has(newest.status)
+  )
     return []
-  const here = isAtHome ? served.filter(request => placeOf(request) === placeOf(newest)) : served
+  const here = hasWorkedInScope ? served.filter(request => placeOf(request) === placeOf(newest)) : served
   const last: number = here.at(-1)?.time ?? 0
   const isOverdue: boolean = isSuccessOverdue(page, here, now)
   const isSudden: boolean = beganAfter(rejected, last)
@@ -132,17 +141,20 @@ function listDenials(
     return []
   const since: LoggedRequest[] = rejected.filter(({ time }) => time > last)
   const begin: number = (since[0]?.time ?? 0) + logDisorderMs
-  const lucky = collectClients(served.filter(request => request.time > begin && scopeOf(request) === scope))
+  const stillServed = collectClients(
+    served.filter(request => request.time > begin && scopeOf(request) === scope),
+  )
   return since.map(request => ({
     page,
     request,
     isOverdue,
     isSudden,
-    worksElsewhere: lucky.has(request.client),
+    worksElsewhere: stillServed.has(request.client),
     isOfRegular: regulars.has(request.client),
   }))
 }
 
+/** True if the rejections began after the time `success`: at most a fifth as many came before it as after it. */
 function beganAfter(rejected: readonly LoggedRequest[], success: number): boolean {
   const before: number = rejected.filter(({ time }) => time < success - logDisorderMs).length
   return before <= rejected.filter(({ time }) => time > success).length / 5
@@ -165,9 +177,10 @@ export type { LostPageRequest }
 
 /** The number of lost paths that is more than a removed article, or a ban of bots. */
 const minPaths: number = 5
+/** The number of lost paths of one page, such as /orders/17 and /orders/18, that shows that its route is gone. */
 const minNumbers: number = 3
-/** A main page has so many clients, and so many requests for each of another page. */
-const main = { clients: 8, share: 0.2 }
+/** A main page has at least so many rejected clients, and its rejections are this share of the successes of its place. */
+const mainPage = { clients: 8, share: 0.2 }
 const script: RegExp = /\.(?:m?js|css)$/
 const asset: RegExp = /\.(?:m?js|css|png|jpe?g|gif|svg|webp|avif|woff2?|ttf)$/
 
@@ -246,12 +259,11 @@ function selectProven(denials: readonly Denial[], served: readonly LoggedRequest
   const isMany: boolean = countPaths(suspects.filter(({ isOverdue }) => isOverdue)) >= minPaths
   const all = groupAlike(suspects, ({ page }) => page).flatMap(denials => {
     const isBusy: boolean = denials.some(({ isOverdue }) => isOverdue)
-    // Several numbers of one page, such as /orders/17, only vanish together with their route.
     if (isBusy && (isMany || countPaths(denials) >= minNumbers)) return denials
     const isMain: boolean =
       isBusy &&
-      countClients(denials) >= main.clients &&
-      denials.length >= main.share * countSince(denials, served)
+      countClients(denials) >= mainPage.clients &&
+      denials.length >= mainPage.share * countSince(denials, served)
     return withoutScanners(denials).filter(denial => isMany || !mayBeIntended(denial, isMain))
   })
   const isWide: boolean = countClients(all) >= minClients
@@ -264,14 +276,14 @@ function isOutage(denials: readonly Denial[], served: readonly LoggedRequest[]):
   // A proven outage needs no new proof when the traffic becomes thin.
   if (denials.some(denial => wasLost(denial) && (isMost || findMissedScope(denial)))) return true
   const sudden: Denial[] = denials.filter(({ isSudden }) => isSudden)
-  const isAway: boolean = sudden.every(findMissedScope)
+  const isMisroutedOnly: boolean = sudden.every(findMissedScope)
   // Test requests may still reach a pool that has lost its route.
-  const factor: number = isAway ? 2 : 10
+  const factor: number = isMisroutedOnly ? 2 : 10
   if (sudden.length < minRequestsOfBusyPage || sudden.length <= factor * countSince(sudden, served))
     return false
   const overdue: Denial[] = sudden.filter(({ isOverdue }) => isOverdue)
   // Behind a CDN, one address is everybody.
-  if (isAway && withoutScanners(overdue).length >= minRequestsOfBusyPage) return true
+  if (isMisroutedOnly && withoutScanners(overdue).length >= minRequestsOfBusyPage) return true
   return countClients([...overdue, ...withoutScanners(sudden)]) >= minClients || isSpread(sudden)
 }
 
@@ -282,7 +294,7 @@ function isOutage(denials: readonly Denial[], served: readonly LoggedRequest[]):
 function lacksManyPages(denials: readonly Denial[], served: readonly LoggedRequest[]): boolean {
   const missing: Denial[] = denials.filter(({ request, isSudden }) => isSudden && request.status === 404)
   if (countPaths(missing.filter(wasLost)) > 1) return true
-  const isLarge: boolean = missing.length >= main.share * countSince(missing, served)
+  const isLarge: boolean = missing.length >= mainPage.share * countSince(missing, served)
   return isLarge && countPaths(missing) >= 2 * minPaths && isSpread(missing)
 }
 
@@ -296,6 +308,7 @@ function isSpread(denials: readonly Denial[]): boolean {
   return clients.length >= minClients && countPaths(others) >= minPaths
 }
 
+/** True if an earlier run has found the page lost, and it has not worked since. */
 function wasLost({ page }: LostPageRequest): boolean {
   return page.known?.isLost === true && findLastSuccess(page) <= page.known.time
 }
@@ -310,6 +323,7 @@ function mayBeIntended({ page, request, worksElsewhere }: Denial, isMain: boolea
   return request.status === 404 || (needsLogin && !isMain && !wasLost({ page, request }))
 }
 
+/** Keeps only the rejections of clients that get other pages. If such clients are common among them, it keeps all. */
 function withoutScanners(all: readonly Denial[]): readonly Denial[] {
   const ofRegulars: Denial[] = all.filter(({ isOfRegular }) => isOfRegular)
   // The other requests of a client may have gone to another real server.
@@ -345,9 +359,11 @@ function listThrottled(pages: readonly LoggedPage[], served: readonly LoggedRequ
   )
   if (throttled.length === 0) return []
   const since: number = findFirst(throttled) + logDisorderMs
-  const met = collectClients(throttled.map(({ request }) => request))
-  const others: number = collectClients(served.filter(({ time }) => time > since)).difference(met).size
-  // One of them may be the monitoring host.
-  const { size } = others <= 1 ? met : met.intersection(collectClients(served))
+  const throttledClients = collectClients(throttled.map(({ request }) => request))
+  const others: number = collectClients(served.filter(({ time }) => time > since)).difference(
+    throttledClients,
+  ).size
+  // One other client does not count, because it may be the monitoring host.
+  const { size } = others <= 1 ? throttledClients : throttledClients.intersection(collectClients(served))
   return size > Math.max(1, others) ? throttled : []
 }

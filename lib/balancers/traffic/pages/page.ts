@@ -25,6 +25,7 @@ export interface SavedPage {
   readonly isSlowByDesign?: boolean | undefined
 }
 
+/** When a proxy has loaded its configuration, and how large that is. A smaller one shows that something was removed. */
 export interface LoadedConfig {
   /** Milliseconds since the epoch. */
   readonly time: number
@@ -55,6 +56,7 @@ export function selectValidSavedPages(stored: readonly SavedPage[] | undefined, 
   )
 }
 
+/** Groups the requests by page. `known` are the pages that the last run has saved. */
 export function listPages(
   requests: readonly LoggedRequest[],
   known: readonly SavedPage[],
@@ -68,10 +70,11 @@ export function listPages(
   return [...Map.groupBy(usable, namePage)].map(([name, own]) => {
     const served: LoggedRequest[] = own.filter(isServed)
     const earlier: SavedPage | undefined = byChecksum.get(checksum(name))
-    // A typo removes nothing. After a 503, a pool that has only lost its website is more likely a mistake.
+    // If the configuration has shrunk, the page may be gone on purpose, so its saved scopes are dropped. A typo shrinks nothing.
+    // The exception is a 503 with as many pools as before: a pool that has only lost its website is more likely a mistake.
     const isRemoved: boolean =
       hasFewer('pools', earlier) || (hasFewer('websites', earlier) && own.at(-1)?.status !== 503)
-    // The adapter has assigned the lines before a reload by the new routes.
+    // The lines from before a reload were assigned to pools by the new routes, so they do not show where a page has worked.
     const begin: number = earlier || hasShrunk ? (config?.time ?? 0) : 0
     const present: string[] = served.filter(({ time }) => time >= begin).map(scopeOf)
     const scopes: string[] = [...new Set([...present, ...(isRemoved ? [] : (earlier?.scopes ?? []))])]
@@ -84,6 +87,7 @@ export function namePage({ path = '' }: LoggedRequest): string {
   return path.replace(/\/(?:\d+|[\da-f-]{16,})(?=\/|$)/g, '/0')
 }
 
+/** True for a 2xx or a 304. A request without `keys` belongs to no website or pool, and never counts as served. */
 function isServed({ status = 0, keys }: LoggedRequest): boolean {
   return keys.length > 0 && (status === 304 || (status >= 200 && status < 300))
 }
@@ -133,12 +137,12 @@ export function selectPagesToSave(
       isSlowByDesign: isQuick.get(page) === false || undefined,
     }
   }
-  const works = ({ name, scopes, served, unserved, known: earlier }: LoggedPage): boolean => {
+  const hasWorked = ({ name, scopes, served, unserved, known: earlier }: LoggedPage): boolean => {
     const rejected: number = earlier?.isLost ? 0 : unserved.filter(({ status = 0 }) => status >= 400).length
     return name !== '' && scopes.length > 0 && served.length > 10 * rejected
   }
   const working: LoggedPage[] = pages
-    .filter(works)
+    .filter(hasWorked)
     .sort((one, other) => other.served.length - one.served.length)
   const all: SavedPage[] = [...[...affected, ...working].slice(0, max.pages / 2).map(describe), ...known]
   return groupAlike(all, page => page.checksum)

@@ -18,8 +18,10 @@ export interface SlowResponses {
 /** The responses of one server for one page, the oldest first. */
 interface Series {
   readonly page: LoggedPage
+  /** The server, or else the smallest subject that the log shows, such as a pool. */
   readonly place: string | undefined
   readonly answers: readonly LoggedRequest[]
+  /** The slow responses that count: see `selectLate`. */
   readonly late: readonly LoggedRequest[]
 }
 
@@ -27,14 +29,16 @@ interface Series {
 const download: RegExp =
   /\.(?:zip|t?gz|xz|bz2|zst|7z|rar|tar|iso|img|bin|exe|msi|dmg|apk|deb|rpm|pdf|mp[34]|mkv|mov|webm)$/i
 const poll: RegExp = /[/_-](?:(?:long-?)?poll(?:ing)?|sse|cometd?|signalr|sockjs|socket\.io)(?:\/|$)/i
+/** A slow response counts if `minShare` of the `count` responses around it, within `maxMs`, are slow too. */
 const neighbours = { count: 9, maxMs: 60_000, minShare: 0.6 }
+/** The newest responses also count if at least so many in a row are slow. */
 const minInRow: number = 4
-/** No healthy website lets several of its quick pages take so many milliseconds now and then. */
+/** A response of so many milliseconds is a stall. No healthy website has stalls on several of its fast pages. */
 const stallMs: number = 5_000
 /** The maximum number of pages that can be slow by design. */
 const maxSlowByDesign: number = 3
 /** The milliseconds within which a polling worker sends its next request. */
-const maxWorkerPause: number = 1_500
+const maxWorkerPauseMs: number = 1_500
 
 /**
  * Returns the responses that are slow, and not by design.
@@ -57,9 +61,9 @@ export function findSlowResponses(pages: readonly LoggedPage[], hasQuickPast: bo
     const before: number = slow.size
     for (const series of isPolled(page, workers) ? [] : own) {
       const { late = 0, quick = 0 } = places.get(series.place) ?? {}
-      const isGeneral: boolean = late > Math.max(maxSlowByDesign, quick)
-      const isAllThereIs: boolean = !hasQuickPage && (wasQuick === undefined || !hasQuickPast)
-      if (wasQuick || isGeneral || isAllThereIs) for (const request of series.late) slow.add(request)
+      const areMostPagesSlow: boolean = late > Math.max(maxSlowByDesign, quick)
+      const lacksFastPages: boolean = !hasQuickPage && (wasQuick === undefined || !hasQuickPast)
+      if (wasQuick || areMostPagesSlow || lacksFastPages) for (const request of series.late) slow.add(request)
       if (wasQuick) for (const request of series.late) slowed.add(request)
     }
     const next: boolean | undefined = slow.size > before ? wasQuick : (wasQuick ?? false)
@@ -135,7 +139,7 @@ function wasPageFast({ known }: LoggedPage, series: readonly Series[]): boolean 
   )
   const isClear: boolean = earlier.length >= minRequestsOfBusyPage
   const isQuick: boolean = earlier.filter(isLate).length <= earlier.length / 10
-  // A lasting fault must not become normal.
+  // `known` is from earlier runs. A page that was fast then still counts as fast, so that a lasting fault never becomes normal.
   if (known?.isQuick || (known?.isSlowByDesign && !isClear)) return known.isQuick === true
   const isMixed: boolean = series.some(
     ({ answers, late: [first] }) => first && !answers.slice(answers.indexOf(first)).every(isLate),
@@ -143,7 +147,10 @@ function wasPageFast({ known }: LoggedPage, series: readonly Series[]): boolean 
   return earlier.length === 0 || (isMixed && !isClear) ? undefined : isQuick
 }
 
-/** Counts the kinds of pages that are late on one server, and those that have been quick meanwhile. A cache may keep the start page quick. */
+/**
+ * Counts the top-level directories with slow pages on one server, and those whose pages have been fast meanwhile.
+ * The start page does not count as fast, because a cache may serve it.
+ */
 function countKinds(series: readonly Series[]): { readonly late: number; readonly quick: number } {
   const { late = [], quick = [] } = Object.groupBy(series, each => (each.late.length > 0 ? 'late' : 'quick'))
   const first: number = late.reduce((min, each) => Math.min(min, Number(each.late[0]?.time)), Infinity)
@@ -172,7 +179,7 @@ function isPolled({ served }: LoggedPage, workers: ReadonlySet<string | undefine
   let balance: number = 0
   for (const { client, time, ms = 0 } of workers.size > 0 ? served : []) {
     const pause: number = time - ms - (lastEnds.get(client) ?? 0)
-    if (ms >= slowMs) balance += workers.has(client) && Math.abs(pause) <= maxWorkerPause ? 1 : -2
+    if (ms >= slowMs) balance += workers.has(client) && Math.abs(pause) <= maxWorkerPauseMs ? 1 : -2
     lastEnds.set(client, time)
   }
   return balance > 0

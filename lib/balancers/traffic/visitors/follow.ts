@@ -1,6 +1,7 @@
 /**
- * Adds the log lines of one run to the visits of the earlier runs, and counts the affected visitors of each subject.
- * Each visitor has one vote, however many requests it sends.
+ * Adds the log lines of one run to the visits of the earlier runs, and counts the affected visitors of each subject
+ * (a program, a website, a pool or a server). A visitor is a client address, and a visit is its requests with one outcome.
+ * Each visitor has one vote, however many requests it sends. A page is "broken" if it has failed or was slow repeatedly.
  */
 
 import { checksum } from '@lvs/host/data'
@@ -47,9 +48,12 @@ export interface RatedLog {
   /** The requests, in which those for lost pages are marked as failed. */
   readonly requests: readonly LoggedRequest[]
   readonly pages: readonly LoggedPage[]
+  /** The pages that earlier runs have seen working. */
   readonly known: readonly SavedPage[]
   readonly slow: ReadonlySet<LoggedRequest>
+  /** For the key of each subject, the time since which the log has all its requests. */
   readonly since: ReadonlyMap<string, number>
+  /** True if `requests` may contain the test requests of the monitoring host. */
   readonly hasOwn: boolean
 }
 
@@ -70,11 +74,9 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
   const byKey = new Map<string, Visit[]>(since.keys().map(key => [key, []]))
   for (const visit of all) for (const key of visit.keys) byKey.get(key)?.push(visit)
   if (byKey.has(keyOfAll)) byKey.set(keyOfAll, all)
-  const strangers: SuspectedCrawlers = findSuspectedCrawlers(fresh)
+  const crawlers: SuspectedCrawlers = findSuspectedCrawlers(fresh)
   const hasBrokenPages: boolean = now - findLastBreak(pages) < maxImpactAge * 1000
-  const findShares = memoizeByItems((visits: readonly Visit[]) =>
-    findMainAddresses(visits, strangers, hasOwn),
-  )
+  const findShares = memoizeByItems((visits: readonly Visit[]) => findMainAddresses(visits, crawlers, hasOwn))
   const count = memoizeByItems((visits: readonly Visit[], main: MainAddressShares | undefined) =>
     countVisits(visits, { main: main ?? new Map(), hasBrokenPages }, now),
   )
@@ -138,6 +140,7 @@ function rateAnswer({ status = 0, ms = slowMs }: LoggedRequest): VisitOutcome {
 
 /** What `countVisits` needs besides the visits of a subject. */
 interface CountContext {
+  /** The addresses that stand for all clients, such as those of a CDN, with their shares of the usual traffic. */
   readonly main: MainAddressShares
   /** True if the host still knows broken pages, although their visits may have dropped out of a busy history. */
   readonly hasBrokenPages: boolean
@@ -151,7 +154,7 @@ interface Vote {
   counts: boolean
 }
 
-/** So many of the worst visitors only count as much as the next one. */
+/** So many of the worst affected visitors only count as much as the next one. So one or two crawlers prove nothing. */
 const maxLone: number = 2
 /** The number of most recent impacts that count. Older ones may belong to another fault. */
 const lastImpacts: number = 40
@@ -228,7 +231,8 @@ class VisitorTally {
         brokenPages: this.#context.hasBrokenPages ? { ...this.#brokenPages } : undefined,
       }
     const { requests, failed, impacts, regulars } = this.#returned
-    // Most affected visitors may never come again. Several that were affected repeatedly show as much.
+    // The affected visitors count as back if those with most of the impacts are, or several that were affected repeatedly.
+    // The second case is needed because most affected visitors may never come again.
     const areBack: boolean = impacts > this.#allImpacts / 2 || regulars > maxLone
     const returned = areBack ? { requests, failed } : { requests: 0, failed: 0 }
     const rejected: number | undefined = this.#votes.size - count || undefined
@@ -244,6 +248,7 @@ class VisitorTally {
     }
   }
 
+  /** Returns the impact if each visitor has the same weight. undefined if at most `maxLone` are affected. */
   #rateEqually(): VisitorCounts['equal'] {
     const shares: number[] = this.#affectedVotes.map(vote => vote.affected / vote.requests)
     const highest: number | undefined = new Float64Array(shares).sort().at(-1 - maxLone)
@@ -252,6 +257,7 @@ class VisitorTally {
     return toSample(sum, this.#count, this.#variance)
   }
 
+  /** Returns the impact on the main addresses that were ever affected. undefined if they bring too little of the traffic. */
   #rateMain(): VisitorCounts['main'] {
     const sums = { ofHurt: 0, weight: 0, impact: 0, variance: 0 }
     for (const [visitor, weight] of this.#context.main) {
@@ -342,7 +348,7 @@ function sumVisits(visits: readonly Visit[], now: number): HistoryBucket {
   }
 }
 
-/** Returns the time that so many requests have needed at least. @param timed the slowest first */
+/** Returns the response time that the slowest `requests` requests have needed at least. `timed` has the slowest first. */
 function findTime(timed: readonly Visit[], requests: number): number | undefined {
   let left: number = requests
   for (const visit of timed) {

@@ -1,6 +1,7 @@
 /**
  * Finds the main addresses of a pool. Behind a CDN, a NAT or a proxy, one address stands for all clients.
- * Unlike a crawler, such an address has brought most of the healthy traffic.
+ * Unlike a crawler, such an address has brought most of the healthy traffic. That is measured in `minutes`: each time slot
+ * is divided among its requests, so a flood earns no more than a quiet slot. A `visitor` is the hash of an address.
  */
 
 import { groupAlike } from '@lvs/host/data'
@@ -24,6 +25,7 @@ export interface FreshVisit extends Visit {
 
 /** Affected addresses stand for all clients if they usually bring this share of the traffic. */
 export const minMainShare: number = 0.4
+/** The minimum share of the usual traffic for one main address. */
 const minShare: number = 0.1
 /** With at most so many regular clients, each of them stands for all. */
 const maxRegulars: number = 2
@@ -75,8 +77,8 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
 
 export function findSuspectedCrawlers(visits: readonly FreshVisit[]): SuspectedCrawlers {
   const affected = collectAffected(visits)
-  const strangers = new Set<number>()
-  if (affected.size > maxJudged) return strangers
+  const crawlers = new Set<number>()
+  if (affected.size > maxJudged) return crawlers
   for (const [visitor, own] of Map.groupBy(
     visits.filter(visit => affected.has(visit.visitor)),
     visit => visit.visitor,
@@ -84,19 +86,20 @@ export function findSuspectedCrawlers(visits: readonly FreshVisit[]): SuspectedC
     if (own.filter(({ isUsual }) => isUsual).length >= own.length / 2) continue
     const paths = new Set(own.map(({ path }) => path))
     const repeats: boolean = paths.size === 1 && !paths.has(undefined)
-    if (repeats || paths.size > own.length / 2) strangers.add(visitor)
+    if (repeats || paths.size > own.length / 2) crawlers.add(visitor)
   }
-  return strangers
+  return crawlers
 }
 
 /**
  * Returns the main addresses with their shares of the usual traffic.
- * @param all the visits of one subject, the newest first
+ * @param all the visits of one pool, website or program, the newest first
+ * @param hasTestRequests one of the visitors may be the monitoring host
  */
 export function findMainAddresses(
   all: readonly Visit[],
-  strangers: SuspectedCrawlers,
-  hasOwn: boolean,
+  crawlers: SuspectedCrawlers,
+  hasTestRequests: boolean,
 ): MainAddressShares {
   const visits: readonly Visit[] = selectSinceMove(all)
   const weights = new Map<number, number>()
@@ -109,20 +112,21 @@ export function findMainAddresses(
     left -= minutes
     if (left < 0) break
   }
-  // During a fault, nobody earns time. A crawler is still one among many then.
+  // An affected visitor earns no minutes. It still counts as a visitor, so that a crawler stays one among many during a fault.
   const { size: others } = affected.difference(weights)
   const earned: number = maxMinutes - left
   const bonus: number = isEstablished(weights, earned) ? 0 : minutesOfVisitor
   const total: number = earned + (weights.size + others) * bonus
-  const isFew: boolean = weights.size + others <= maxRegulars + Number(hasOwn)
+  const isFew: boolean = weights.size + others <= maxRegulars + Number(hasTestRequests)
+  // In a log without addresses, the unknown visitor stands for all clients.
   const shares = new Map<number, number>([[unknownVisitor, 1]])
   for (const [visitor, minutes] of weights) {
     const weight: number = minutes + bonus
-    const min: number = isFew && !strangers.has(visitor) ? minMainShare : 0
+    const min: number = isFew && !crawlers.has(visitor) ? minMainShare : 0
     if (weight >= minShare * total && visitor !== unknownVisitor)
       shares.set(visitor, Math.max(min, weight / total))
   }
-  for (const [visitor, share] of findSoleVisitors(visits, strangers, hasOwn))
+  for (const [visitor, share] of findSoleVisitors(visits, crawlers, hasTestRequests))
     if (share >= minShare) shares.set(visitor, Math.max(share, shares.get(visitor) ?? 0))
   return shares
 }
@@ -160,8 +164,8 @@ function selectSinceMove(visits: readonly Visit[]): readonly Visit[] {
  */
 function findSoleVisitors(
   visits: readonly Visit[],
-  strangers: SuspectedCrawlers,
-  hasOwn: boolean,
+  crawlers: SuspectedCrawlers,
+  hasTestRequests: boolean,
 ): [visitor: number, share: number][] {
   const newest: number = visits[0]?.time ?? 0
   const recent: Visit[] = visits.filter(({ time }) => newest - time < bucketRangeSeconds * 1000)
@@ -170,7 +174,7 @@ function findSoleVisitors(
   const ofAffected: Visit[] = recent.filter(({ visitor }) => affected.has(visitor))
   const requests: number = countRequests(ofAffected)
   const { size } = new Set(visits.filter(isServed).map(({ visitor }) => visitor)).difference(affected)
-  const isAlone: boolean = size <= Number(hasOwn)
+  const isAlone: boolean = size <= Number(hasTestRequests)
   const isBusy: boolean = requests >= 2 * minFailures
   const isSole: boolean =
     (isAlone || isBusy) &&
@@ -178,11 +182,11 @@ function findSoleVisitors(
     affected.size <= monitors.maxCount + maxRegulars &&
     countRequests(others.filter(({ time }) => newest - time < presentSeconds * 1000)) <=
       monitors.maxPerMinute &&
-    countRequests(others) <= monitors.maxShare * requests + (hasOwn ? testRequestsPerRun : 0)
+    countRequests(others) <= monitors.maxShare * requests + (hasTestRequests ? testRequestsPerRun : 0)
   if (!isSole) return []
   // A CDN only requests the pages that its cache lacks, and an API may have one path. So both may look like crawlers.
   return [...Map.groupBy(ofAffected, visit => visit.visitor)]
-    .filter(([visitor]) => !strangers.has(visitor) || (isAlone && isBusy))
+    .filter(([visitor]) => !crawlers.has(visitor) || (isAlone && isBusy))
     .map(([visitor, own]) => [visitor, countRequests(own) / requests])
 }
 

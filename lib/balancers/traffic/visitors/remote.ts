@@ -12,10 +12,16 @@ export interface ServedClient {
   readonly age: number
 }
 
-/** So many remote clients within so many seconds are regular ones. A repair needs fewer, but more than one monitoring host. */
+/**
+ * `regular` remote clients within `seconds` show that a website has regular ones.
+ * `ofRepair` are enough to show the end of an outage. A single one could be the monitoring host.
+ */
 export const remoteClients = { regular: 4, seconds: 60, ofRepair: 2 } as const
 
-/** Returns `Traffic.remote`. `served` is sorted, the newest first. */
+/**
+ * Returns the seconds since each of the last remote clients has got a response. `served` and the result have the newest first.
+ * undefined if there are too few, or if the networks of this host are unknown.
+ */
 export function listRemoteAges(
   served: Iterable<ServedClient>,
   networks: readonly AttachedNetwork[] | undefined,

@@ -22,6 +22,7 @@ export type VisitOutcome =
 
 /** The requests of one visitor that have the same outcome. */
 export interface Visit {
+  /** The subjects for which they count, such as a website, a pool and a server. The smallest comes last. */
   readonly keys: readonly string[]
   readonly outcome: VisitOutcome
   readonly failure?: RequestFailure | undefined
@@ -61,9 +62,11 @@ export interface EarlierVisits {
 
 /** The visitor id for a log line without an address. */
 export const unknownVisitor: number = 0
+/** The length of the newest time slots. The state file joins the equal visits of a visitor within a slot. */
 export const minSlotMs: number = 30_000
 
 const dayMs: number = 86_400_000
+/** The maximum rows in the state file: for one pool, and for all together. */
 const maxRows = { ofPool: 500, ofLog: 4_000 }
 /** A pool with failed or slow requests gets so many times the rows of another one. */
 const weightOfImpact: number = 10
