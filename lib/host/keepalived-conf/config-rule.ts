@@ -2,7 +2,10 @@ import type { Level } from '@lvs/plugin'
 import type { CausalLinks, Rule } from '#findings/rule.ts'
 import type { ScriptRefusal } from '#log/parse/tracking.ts'
 
-/** A problem in keepalived.conf that a check can report. */
+/**
+ * A problem in keepalived.conf that a check can report. Its causal links tell the cluster model which components fail because
+ * of it (`breaks`), and which other rules it causes (`explains`).
+ */
 export interface ConfigRule extends CausalLinks, Pick<Rule, 'basis' | 'clients' | 'traits'> {
   readonly state: Level
   /** When the problem is reported, as a clause. */
@@ -17,7 +20,7 @@ export interface ConfigRule extends CausalLinks, Pick<Rule, 'basis' | 'clients' 
   readonly refusal?: ScriptRefusal
 }
 
-/** A table of rules as it is written. The default of `basis` is `lint`. */
+/** A table of rules as it is written. `basis` says how a rule knows about an impact on clients; the default is `lint`. */
 export type ConfigRules = Readonly<Record<string, Omit<ConfigRule, 'basis'> & Partial<Pick<Rule, 'basis'>>>>
 
 /** The state and the causal links of a mistake that may make keepalived lose whole blocks. */

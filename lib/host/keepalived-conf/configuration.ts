@@ -1,5 +1,6 @@
 /**
- * The zod schemas for the part of the keepalived.conf model that may leave a director. model.ts explains the keys.
+ * The zod schemas of a description: the part of the keepalived.conf model that a director sends to the monitoring host.
+ * model.ts explains the keys.
  * Import only the types where zod is not needed: it is slow to load.
  * A key that is added here must be optional, or needs a migration: stored descriptions lack it.
  */
@@ -146,7 +147,7 @@ export const elections = {
   }),
 }
 
-/** How each kind of block reacts to a failure. These keys are absent if the configuration `isAbridged`. */
+/** How each kind of block reacts to a failure. These keys are absent if the description was too long (`isAbridged`). */
 export const balancing = {
   virtualServer: z.object({ alpha: z.boolean() }).partial(),
   sorryServer: z.object({ inhibit: z.boolean() }).partial(),
@@ -180,6 +181,7 @@ const instance = z.object({
   version: sourced(z.literal([2, 3])),
   authentication: z.object({ type: z.enum(['PASS', 'AH']), password: word, mark }).optional(),
   hmac: hmac.optional(),
+  /** Always empty, because the keys are secret. Without `hmac`, it shows an auth_hmac block that keepalived ignores. */
   hmacSecrets: list(word, 0).optional(),
   nopreempt: mark.optional(),
   unicastSource: sourced(address).optional(),

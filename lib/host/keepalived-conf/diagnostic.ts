@@ -17,7 +17,7 @@ export interface Diagnostic<Rule extends string = ParserRule, Text extends Phras
   readonly keepsValue?: true
   /** Other positions that belong to the problem, each with its part in it. */
   readonly related?: readonly { readonly mark: LineMark; readonly text: string }[]
-  /** Where the effect of the problem begins: diagnostics of later lines may be mere consequences. */
+  /** For a missing closing brace: the line before which it belongs. Diagnostics of later lines may be mere consequences. */
   readonly from?: LineMark
   /** Positions in the blocks that the problem concerns. Default: its mark and the related ones. */
   readonly affected?: readonly LineMark[]

@@ -28,6 +28,7 @@ const dropping: readonly ParserRule[] = [
 ]
 
 function mayDrop(rule: ParserRule): boolean {
+  // The rules that lose whole blocks spread `losesBlocks`, so they all share this one array.
   const { explains }: ConfigRule = parserRules[rule]
   return dropping.includes(rule) || explains === losesBlocks.explains
 }
@@ -40,13 +41,13 @@ export function describeDropped(files: ConfigFiles): string | undefined {
   const marks = readConfigOf(files).diagnostics.flatMap(({ rule, mark }) => (mayDrop(rule) && mark) || [])
   const { main, includes } = files.sources
   const all = [main, ...includes.values()].flat()
-  // What seems to be missing may be in that file.
+  // `grant` marks a file that this user may not read. What seems to be missing may be in that file.
   if (all.some(({ grant }) => grant !== undefined)) return undefined
   const places = marks.slice(0, 10).map(({ file, line }) => {
     const text: string = all.find(({ path }) => path === file)?.text.split('\n', line)[line - 1] ?? ''
     return { place: `${file}:${line}`, pasted: findPasted(text).found[0]?.name }
   })
-  // A lookalike also causes mistakes in the lines before it, such as an empty virtual server.
+  // A lookalike (a pasted character that only looks like ASCII) comes first: it also causes mistakes in the lines before it.
   const first = places.find(({ pasted }) => pasted) ?? places[0]
   return (
     first &&
@@ -57,7 +58,7 @@ export function describeDropped(files: ConfigFiles): string | undefined {
 /** Maximum number of lines of a file that is parsed a second time. */
 const maxLines = 2_000
 
-/** False if the oldest version finds the same VIPs and servers as the one that has read the files. */
+/** True if the oldest keepalived would find other VIPs or servers in these files, or if they are too long to test that. */
 export function dependsOnVersion(files: ConfigFiles): boolean {
   const { model, parsed } = readConfigOf(files)
   if (parsed.lines > maxLines) return true

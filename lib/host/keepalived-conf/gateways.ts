@@ -15,7 +15,7 @@ export function findPrefix({ family, prefix }: { readonly family: 4 | 6; readonl
   return prefix === (family === 4 ? 32 : 128) ? usualPrefix[family] : prefix
 }
 
-/** One range of addresses can stand for millions. */
+/** Maximum number of services in the result. One range of addresses can stand for millions. */
 const maxServices: number = 20_000
 
 const known = new WeakMap<DescribedModel, ReadonlyMap<string, readonly string[]>>()
@@ -43,6 +43,7 @@ function findGateways(model: DescribedModel): Map<string, readonly string[]> {
     const near = sizes
       .filter(({ family }) => family === real.family)
       .flatMap(({ prefix }) => networks.get(`${networkOf(real.address, prefix)} ${prefix}`) ?? [])
+    // The network of an IPv4 VIP with /32 is a guess. Such a VIP only counts if no other one fits.
     const certain = near.filter(({ isGuess }) => !isGuess)
     const addresses: string[] = addressesOf(certain.length > 0 ? certain : near)
     if (addresses.length === 0) continue

@@ -31,7 +31,7 @@ function indexVerdicts(diagnostics: readonly Diagnostic[]): ReadonlyMap<string, 
   for (const { rule, mark, related = [] } of diagnostics) {
     const { state, silence }: ConfigRule = parserRules[rule]
     const isMistake: boolean = state !== 'advice' && state !== 'OK'
-    // If keepalived is silent about this advice, its complaint has another reason.
+    // `silence` marks a rule that `keepalived -t` does not report. Such advice does not explain a complaint about the line.
     if (!isMistake && silence !== undefined) continue
     for (const { file, line } of [mark ?? [], related.map(each => each.mark)].flat()) {
       const key: string = keyOf(file, line)

@@ -8,7 +8,7 @@ import type { Model, VirtualServerTarget, VrrpInstance } from './model.ts'
 import { nameOf } from './report.ts'
 import { removeStrict } from './vrrp/lint.ts'
 
-/** Finds problems that no single block shows, only the whole configuration. */
+/** Finds problems that only the whole configuration shows: balanced addresses that are no VIP, and VIPs that drop packets. */
 export function lintModel(model: Model): Diagnostic[] {
   return [...findStrayAddresses(model), ...findDroppedVips(model)]
 }

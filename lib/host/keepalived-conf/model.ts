@@ -1,3 +1,5 @@
+/** The types of the parsed keepalived.conf. A `mark` is a position in a file: its name, line and column. */
+
 import type { Protocol } from '#addresses/service.ts'
 import type { LineMark } from '#data/mark.ts'
 import type { Timeouts } from '#ipvs/parse/limits.ts'
@@ -122,6 +124,7 @@ export interface VrrpInstance {
   readonly vips: readonly ConfiguredVip[]
   readonly trackScripts: readonly TrackedScript[]
   readonly trackInterfaces: readonly TrackedInterface[]
+  /** The settings that decide its elections. Absent if it has too many trackers for the simulation. */
   readonly candidate?: ElectionSettings
 }
 
@@ -276,6 +279,7 @@ export interface RealServer {
   readonly inhibitOnFailure: boolean
   /** The real server has a script in notify_down. */
   readonly notifiesDown?: true
+  /** uthreshold and lthreshold; 0 if they are not set. */
   readonly upper: number
   readonly lower: number
   readonly checkers: readonly Checker[]

@@ -1,3 +1,5 @@
+/** Collects all problems that the files of keepalived.conf show, and looks up their lines without secrets. */
+
 import type { LineMark } from '#data/mark.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import { createLines, type Lines } from './file/lines.ts'
@@ -53,6 +55,7 @@ function findConsequences(
         rules.includes(rule) && mark ? [`${mark.file}:${mark.line}`] : [],
       ),
     )
+  // A byte order mark spoils the first word of its line (`marked`). CR alone joins several lines into one (`joined`).
   const [marked, joined] = [places('byte-order-mark', 'byte-order-mark-alone'), places('carriage-return')]
   return ({ rule, mark }) => {
     if (mark === undefined) return false
@@ -74,7 +77,7 @@ function isEmpty({ parsed }: ReadConfig, { main }: Sources): boolean {
   return !known && parsed.conditions.size === 0 && main.every(({ status }) => status === 'read')
 }
 
-/** Returns the passwords and keys, because any definition may contain them. */
+/** Returns the passwords and keys. They are masked wherever they appear, because a `$NAME=` definition may contain them. */
 function secretsOf({ instances }: Model): string[] {
   return instances.flatMap(({ authentication, hmacSecrets = [] }) =>
     [authentication?.password ?? '', ...hmacSecrets].filter(secret => secret !== ''),

@@ -8,7 +8,7 @@ import type { ParserRule } from './rules.ts'
 import { type Statement, textOf, type Word } from './tree.ts'
 import { inBlock, refuseLine } from './value.ts'
 
-/** Reads the lines of a block in order, each with the row of its keyword. */
+/** Reads the lines of a block in order. The row of each keyword stores its value in `draft`, which collects the settings. */
 export function readLines<Draft extends BlockDraft>(
   statements: readonly Statement[],
   keywords: Keywords<Draft>,
@@ -17,7 +17,7 @@ export function readLines<Draft extends BlockDraft>(
   for (const statement of statements) {
     const { keyword, block } = statement
     const row = getOwn(keywords, keyword)
-    // If keepalived skips a block only from a certain line on, the lines before it count.
+    // If keepalived drops a block at a certain line, the lines before it still count.
     if (draft.dropped) return
     if (row?.value === undefined || (block?.kind === 'skipped' && block.statements.length === 0)) continue
     readLine(statement, row, row.value, draft, keywords)
@@ -56,6 +56,7 @@ function readLine<Draft extends BlockDraft>(
 ): void {
   const { keyword, words } = statement
   const { report, taken } = draft
+  // `rules` has the rule ids that this part of the file uses. Without `silent`, extra words and replaced values pass.
   const { rules } = report
   if (row.deprecated !== undefined)
     report(rules.deprecated, words[0].mark, `${keyword} is deprecated${inBlock(draft)}`, row.deprecated)
@@ -76,7 +77,7 @@ function readLine<Draft extends BlockDraft>(
   if (value.take(draft, statement, row) === false) return
   taken.set(key, statement)
   if (rules.silent === undefined) return
-  // If a block has no name, keepalived ignores all words after its keyword.
+  // A block without `missing` needs no name, so keepalived ignores all words after its keyword.
   const isNameless = row.shape === 'block' && row.missing === undefined
   const isKeyword = ({ text }: Word) => [keywords, row.children ?? {}].some(each => Object.hasOwn(each, text))
   const count = isNameless ? 0 : (value.words ?? words.length)
@@ -108,7 +109,7 @@ function reportExtra(
   if (words.length <= count + 1) return
   const extra = words.slice(count + 1)
   const [first] = extra
-  // The word starts a block on the line of another keyword. The parser has already reported the effect of its brace.
+  // Such a word starts a block on the line of another keyword. The parser has already reported the effect of its brace.
   if (first === undefined || /^(?:[A-Z]+_(?:CHECK|GET)|real_server|url|host)$/.test(first.text)) return
   const isOff = count === 0 && /^(?:false|off|no|0)$/.test(first.text)
   const text = quote(textOf(extra))

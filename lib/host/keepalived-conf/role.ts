@@ -25,14 +25,14 @@ export function findAskedRole(text: string): 'leader' | 'follower' | undefined {
  */
 export function findReportedRole(body: string): 'leader' | 'follower' | undefined {
   const read = (key: string): string | undefined => new RegExp(`"${key}" ?: ?"([^"]{1,40})"`).exec(body)?.[1]
-  // Patroni also lists the states of the replicas of a leader.
+  // Only the first `state` counts, because Patroni also lists the states of the replicas of a leader.
   if (!/^(?:running|streaming)$/.test(read('state') ?? 'running')) return undefined
   const word: string = read('role') ?? body.trim()
   const isName: boolean = /^[a-z_-]{1,40}$/i.test(word) && !/^(?:is|check|role)/i.test(word)
   return isName ? findAskedRole(word.replace(/^secondary$/i, 'replica')) : undefined
 }
 
-/** True if the body of a response shows why a healthy server fails the health check with this path. */
+/** True if a server fails the health check of this path only because of the role that it reports in `body`. */
 export function reportsOtherRole(body: string, path: string): boolean {
   const [reported, asked] = [findReportedRole(body), findAskedRole(path.replace(/\?.*/s, ''))]
   if (reported === undefined) return false

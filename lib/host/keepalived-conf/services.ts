@@ -1,3 +1,5 @@
+/** Derives IPVS services, VIPs and the sync daemon from the model of keepalived.conf. */
+
 import { parseAddress } from '#addresses/address.ts'
 import type { Protocol, ServiceId } from '#addresses/service.ts'
 import type { DescribedModel, DescribedVirtualServer } from './configuration.ts'
@@ -47,7 +49,7 @@ export function listVipsWithoutVrrp({
 
 /**
  * Returns the VIPs that a director without VRRP needs all the time.
- * With ha_suspend or ldirectord, another program such as Pacemaker may move a VIP.
+ * With ha_suspend, or for a service known only from the kernel's table (as with ldirectord), Pacemaker may move the VIP.
  */
 export function listNeededVips(model: Model): string[] {
   const virtualServers = model.virtualServers.filter(

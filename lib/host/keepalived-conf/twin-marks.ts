@@ -36,7 +36,7 @@ export function findTwinMarks(own: DescribedModel, peer: DescribedModel): TwinMa
 
 /** Pairs the marks of two directors. All of them lead to the same addresses. */
 function pairUp(here: readonly FwmarkService[], there: readonly FwmarkService[]): TwinMarks[] {
-  // If only one file has NAT, only that one has ports.
+  // With NAT on one director and DR or TUN on the other, only one file has ports. One mark on each side then still matches.
   const ignoresPorts: boolean =
     here.length === 1 && there.length === 1 && [...here, ...there].some(({ keepsPort }) => keepsPort)
   const keyOf = ({ servers }: FwmarkService): string => (ignoresPorts ? '' : servers)

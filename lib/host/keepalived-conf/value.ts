@@ -1,6 +1,6 @@
 /**
  * The value types of the keyword tables: numbers, times, switches and words.
- * Each reads a value as keepalived does, and reports its problems.
+ * Each reads a value as keepalived does, stores it in the draft that collects the settings of its block, and reports problems.
  */
 
 import { countBytes, cutBytes } from '#data/bytes.ts'
@@ -65,7 +65,11 @@ export function refuseWord(draft: Owner, keyword: string, word: Word, problem: s
   return refuseLine(draft, word.mark, `${keyword} ${quoted(word)} ${problem}`, hint)
 }
 
-/** Returns the number that keepalived uses; undefined if it uses none. Reports problems with it. */
+/**
+ * Returns the number that keepalived uses, or undefined, and reports problems. `reading.lenient` is the 100 of `100x`.
+ * `strict` refuses such a word, `instead` replaces an invalid number, `zeroIsOne` reports that 0 becomes 1, and with
+ * `zeroIsUsual` a refused 0 is harmless.
+ */
 export function takeNumber(
   draft: Owner,
   keyword: string,
@@ -117,7 +121,7 @@ export function oneWord<Draft>(take: TakeWord<Draft>): Value<Draft> {
   }
 }
 
-/** A value that keepalived reads differently since a change. */
+/** A value whose parser depends on the version of keepalived: `later` for the versions that have `change`. */
 export function changedBy<Draft extends BlockDraft>(
   change: ChangeName,
   earlier: Value<Draft>,

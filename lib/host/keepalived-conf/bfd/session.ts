@@ -91,6 +91,7 @@ export function closeSession(draft: SessionDraft, { names, sessions, report }: B
     drop(draft, mark, problem, 'Write two IPv4 addresses or two IPv6 addresses')
     return
   }
+  // The defaults of keepalived for ttl (IPv4) and hoplimit (IPv6).
   const ttl = draft.ttl?.value ?? (neighbour.family === 6 ? 64 : 255)
   if (hops !== undefined && hops.value > ttl) {
     const text = `max_hops ${hops.value} is above the ttl of ${ttl}: keepalived uses ${ttl} (${owner})`

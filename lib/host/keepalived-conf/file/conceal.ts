@@ -27,13 +27,13 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
         ? pieces.values().some(each => each.startsWith(word.slice(0, -1)))
         : pieces.has(word),
     )
-  // Masking a password that is a plain word in the fixed texts would reveal it.
+  // A password of only letters may also be a word of the fixed text. Masking it there would reveal it.
   const known = lines.secrets.filter(secret => /[^A-Za-z_]/.test(secret))
-  const shownBefore = new Set<string>()
+  const hiddenPieces = new Set<string>()
   const hiddenWords = new Set<string>()
   const hideInWord = (word: string) => {
     const pieces = word.match(piece)?.filter(isSecret) ?? []
-    for (const piece of pieces) shownBefore.add(piece)
+    for (const piece of pieces) hiddenPieces.add(piece)
     if (pieces.length === 0 && !lines.secrets.some(secret => word.includes(secret))) return word
     hiddenWords.add(word)
     // The keyword of `auth_pas=SECRET` stays visible.
@@ -42,12 +42,13 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
       pieces.length > 0 && !name.match(piece)?.some(isSecret) && looksLikeKeyword(name)
     return isPublic ? start + hidden : hidden
   }
-  const hideOdd = (sentence: string) =>
+  const hidePasswordLike = (sentence: string) =>
     known
       .reduce((shown, secret) => shown.replaceAll(secret, hidden), sentence)
       .replace(piece, word => (passwordLikeWord.test(word) && isSecret(word) ? hidden : word))
+  // Inside quotes, any word may be secret. Outside of them, only known secrets and words that look like a password are.
   const hide = (sentence: string) =>
-    hideOdd(
+    hidePasswordLike(
       sentence.replace(
         quotation,
         quoted =>
@@ -61,10 +62,10 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
   const sentence = joinPhrases(
     partsOf(text).map(part => (typeof part === 'string' ? hide(part) : { parts: [part] })),
   )
-  // A short word may be part of the fixed text, unless it is the name of a definition.
+  // A piece of one or two characters may be a part of the fixed text, so it is only hidden as the name of a definition.
   const hideAgain = (words: string) =>
-    hideOdd(words).replace(piece, (word, at: number, all: string) =>
-      shownBefore.has(word) && (word.length > 2 || /[${]/.test(all.charAt(at - 1))) ? hidden : word,
+    hidePasswordLike(words).replace(piece, (word, at: number, all: string) =>
+      hiddenPieces.has(word) && (word.length > 2 || /[${]/.test(all.charAt(at - 1))) ? hidden : word,
     )
   // Quotes in a hint belong to a command, and a shell would expand asterisks.
   const hideInHint = (words: string) => hideAgain(words).replaceAll(hidden, 'HIDDEN')
@@ -102,6 +103,7 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
 
 const piecesOfLines = new WeakMap<object, ReadonlySet<string>>()
 
+/** The pieces of words that occur only in the secret part of a line. `foreign` is the split for an unknown keyword. */
 function listSecretPieces(line: Line): ReadonlySet<string> {
   const list = (texts: readonly string[]) => new Set(texts.flatMap(text => clean(text).match(piece) ?? []))
   const [secret = '', rest = ''] = line.foreign

@@ -7,7 +7,7 @@ let keywords: ReadonlyMap<string, string> | undefined
 
 /**
  * Returns the keyword that a word is, or is a typo of: `lb_kind` for `lb_knd`, `LB-KIND` and `lb.kind`.
- * Any other word at the beginning of a line may be a password.
+ * `typos` is the maximum number of wrong letters. Callers mask any other word, because it may be a password.
  */
 export function guessKeyword(written: string, typos?: number): string | undefined {
   keywords ??= new Map(
@@ -23,7 +23,7 @@ export function guessKeyword(written: string, typos?: number): string | undefine
   const similar = [...keywords.keys()].filter(
     key => key[0] === plain[0] && Math.abs(key.length - plain.length) <= 2,
   )
-  // Passwords have capitals and hyphens too, so such a word must be closer.
+  // A word with mixed case or punctuation may be a password, so it may differ in at most two letters.
   return keywords.get(nearest(plain, similar, typos ?? (isUsual ? undefined : 2)) ?? '')
 }
 

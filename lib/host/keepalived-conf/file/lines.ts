@@ -41,14 +41,16 @@ const repetitionLimit = 1_000
 
 /**
  * Creates the lookup of lines. It works lazily, because most configurations have no mistakes.
- * `strangers` are the positions of the words that keepalived does not know.
+ * `unknownMarks` are the positions of the words that keepalived does not know.
  */
 export function createLines(
   configs: readonly Files[],
   secrets: readonly string[],
-  strangers: readonly LineMark[],
+  unknownMarks: readonly LineMark[],
 ): Lines {
-  const unknown = new Map(strangers.map(stranger => [`${stranger.line} ${stranger.file}`, stranger]))
+  const unknown = new Map(
+    unknownMarks.map(unknownMark => [`${unknownMark.line} ${unknownMark.file}`, unknownMark]),
+  )
   const all = configs.flatMap(({ sources }) => listFiles(sources))
   const texts = new Map(all.map(({ path, text }) => [path, text]))
   const readFile = memoize(path => {
@@ -68,20 +70,21 @@ export function createLines(
     const text = file.lines[at]
     if (text === undefined) return undefined
     const written = file.secretIn(at)
-    const stranger = unknown.get(place)
-    const foreign = stranger && findSecretInUnknownLine(text, stranger)
+    const unknownMark = unknown.get(place)
+    const foreign = unknownMark && findSecretInUnknownLine(text, unknownMark)
     let secret = foreign && foreign.start < (written?.start ?? text.length) ? foreign : written
     const parts = [split(text, secret).map(decodeBytes)]
     // Definitions and includes can move any text to the position of a secret.
     const { places, secretIn } = readExpanded('')
     for (const [index, line] of places.get(place)?.slice(0, repetitionLimit) ?? []) {
+      // A statement that begins inside the secret, as after a brace, is secret as a whole. Not so the line that ~LST repeats.
       const isInside = secret !== undefined && columnOf(line, 0) > secret.start && !text.includes('~LST')
       const range = isInside ? { start: 0, end: line.text.length } : secretIn(index)
       parts.push(split(line.text, range))
       const start = range === undefined || isInside ? text.length : columnOf(line, range.start) - 1
       if (start < (secret?.start ?? text.length)) secret = { start, end: text.length }
     }
-    // A word is only public if it is so after the definitions are replaced.
+    // A word only counts as public if it is outside of the secret after the definitions are replaced.
     const others = parts.length > 1 ? parts.slice(1) : parts
     return {
       text,
@@ -127,7 +130,7 @@ export function showLine(mark: LineMark, lines: Lines): readonly string[] {
   const found = lines.find(mark)
   if (found === undefined) return []
   const text = found.text.endsWith('\r') ? found.text.slice(0, -1) : found.text
-  // A comment may contain anything. If the mistake is in it, it only shows without a known password.
+  // A comment may contain anything. It is only shown if the mistake is in it, and if it contains no known password.
   const comment = text.slice(0, found.secret?.start).search(/[#!]/) + 1
   const isHidden =
     comment > 0 &&

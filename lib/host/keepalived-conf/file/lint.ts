@@ -294,6 +294,7 @@ function detectUtf16(text: string): string | undefined {
   const nuls = [0, 0]
   for (let at = 0; at < head.length; at++) if (head[at] === '\0') nuls[at % 2] = (nuls[at % 2] ?? 0) + 1
   const [even = 0, odd = 0] = nuls
+  // In pure ASCII, half of the bytes would be NUL. 40 % leaves room for other characters.
   if (odd > head.length * 0.4 && even === 0) return 'UTF-16LE'
   if (even > head.length * 0.4 && odd === 0) return 'UTF-16BE'
   return undefined

@@ -75,6 +75,7 @@ export function findPasted(line: string): { readonly found: LineLookalike[]; rea
       (program !== undefined && kind === 'space') ||
       breaksArguments(corrected, text, lookalike)
     const isQuoted: boolean = text.slice(0, index).split('"').length % 2 === 0
+    // `isInText`: the character is punctuation of a Chinese or other non-ASCII text, so it is probably intended.
     if (isInText || (isQuoted && !isSyntax && kind !== 'invisible')) continue
     // Another rule reports a byte order mark at the beginning of the file.
     if (index === 0 && character === '\ufeff') continue
@@ -170,7 +171,7 @@ export function blamePasted(
   const suspects = new Map<string, LookalikeSuspect>()
   const correct = (file: SourceFile): SourceFile => {
     const lines: string[] = file.text.split('\n').map((text, at) => {
-      // Nobody has read the file that a corrected include would name.
+      // An include stays as it is: the file that the corrected line would name has not been read.
       if (!/[\x80-\xff]/.test(text) || /^\s*include\w?[ \t]/.test(text)) return text
       const { found, corrected } = findPasted(text)
       const pasted: LineLookalike | undefined = found.find(isBraceOrCommentSign) ?? found[0]

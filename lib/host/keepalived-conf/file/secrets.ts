@@ -64,9 +64,11 @@ export function findSecret(line: string, from = maxLength): TextRange | undefine
   let start = Math.min(from, line.length)
   for (const pattern of beforeSecrets) {
     const found = pattern.exec(head)
+    // `PASS` is the value of auth_type, and does not announce a secret.
     if (found !== null && !/^PASS[ \t]/.test(found[0])) start = Math.min(start, found.index + found[0].length)
   }
   for (const { 0: path, index } of head.matchAll(pagePath)) {
+    // hidePath() puts `…` where the path begins to look like a token.
     const cut: number = hidePath(path).indexOf('…')
     if (cut >= 0) start = Math.min(start, index + cut)
   }

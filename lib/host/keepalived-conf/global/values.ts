@@ -1,4 +1,7 @@
-/** Parsers for the settings of global_defs that are more than one plain value. See keepalived's global_parser.c. */
+/**
+ * Parsers for the settings of global_defs that are more than one plain value. See keepalived's global_parser.c.
+ * Each `take` stores the value of one line in the draft, or only validates it. It returns false if the line has no effect.
+ */
 
 import { quote } from '@lvs/plugin/text'
 import { countBytes } from '#data/bytes.ts'
@@ -67,6 +70,7 @@ export const nftablesForIpvs: Value<GlobalDraft> = {
   ...nftablesTable,
   take: (draft, statement, rules) => {
     if (nftablesTable.take(draft, statement, rules) === false) return false
+    // The default of nftables_ipvs_start_fwmark.
     draft.nftablesStart = { value: 1000, mark: statement.words[0].mark }
     draft.nftablesIpvs = true
     return true

@@ -1,3 +1,8 @@
+/**
+ * The keyword table of bfd_instance. `exitsWithout`: keepalived exits if the value is missing. `strict`: it refuses `100x`
+ * instead of reading 100. A name after the range, such as `'ttl'`, is the field that stores the value.
+ */
+
 import {
   type BfdConfigDraft,
   closeSession,

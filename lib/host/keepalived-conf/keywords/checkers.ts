@@ -1,3 +1,8 @@
+/**
+ * The keyword tables of the health checks. `exitsWithout` and `ignoredWithout` say what keepalived does if the value is missing.
+ * A name such as `'retry'` is the field that stores the value. keyword.ts explains the other columns.
+ */
+
 import { exitsWithout, ignoredWithout, type Keyword, type Keywords } from '../keyword.ts'
 import { block } from '../reader.ts'
 import { anySwitch, flag, oneOf, onOff, seconds, text, timerMax, whole } from '../value.ts'
@@ -147,7 +152,7 @@ const bfd: Keywords<CheckerDraft> = {
 /** Options of the checkers that have no timer: another part of keepalived notifies them of changes. */
 const untimed = { connects: false, timed: false }
 
-/** Checkers of a real server: see keepalived's check_*.c. */
+/** Checkers of a real server, each with its keywords, its final validation and its own defaults: see keepalived's check_*.c. */
 export const checkerKeywords: Keywords<RealServerDraft> = {
   MISC_CHECK: check(misc, closeMisc, { connects: false, retry: 0 }),
   SMTP_CHECK: check(smtp, closeSmtp),

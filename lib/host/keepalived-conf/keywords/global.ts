@@ -1,3 +1,9 @@
+/**
+ * The keyword tables of the global settings. `exitsWithout` and `ignoredWithout` say what keepalived does if the value is
+ * missing. A name such as `'routerId'` is the field that stores the value. `{}` is a keyword whose value no check needs.
+ * keyword.ts explains the other columns. The limit 4294 is 2^32 microseconds in seconds.
+ */
+
 import type { GlobalDraft } from '../global/draft.ts'
 import { syncDaemon, timeouts } from '../global/lvs.ts'
 import {

@@ -4,7 +4,10 @@ import { text } from '../value.ts'
 import type { VrrpProcessDraft } from '../vrrp/draft.ts'
 import { closeWatched, initialFile, openTracked, type TrackedDraft, trackedWeight } from '../vrrp/tracked.ts'
 
-/** Keywords of a track_file block: add_track_file_keywords() of keepalived's track_file.c. */
+/**
+ * Keywords of a track_file block: add_track_file_keywords() of keepalived's track_file.c. keepalived ignores `file` and `weight`
+ * without a value, and uses only their first line. The default weight is 1, which also replaces an invalid one (`instead`).
+ */
 const lines: Keywords<TrackedDraft> = {
   file: ignoredWithout(text('subject'), { repeated: 'first' }),
   weight: ignoredWithout(trackedWeight, { repeated: 'first', instead: 1 }),

@@ -1,3 +1,8 @@
+/**
+ * The keyword tables of virtual_server and real_server. `exitsWithout` and `ignoredWithout` say what keepalived does if the
+ * value is missing. A name such as `'retry'` is the field that stores the value. keyword.ts explains the other columns.
+ */
+
 import {
   type BlockDraft,
   exitsWithout,

@@ -1,3 +1,9 @@
+/**
+ * The keyword tables of the VRRP process. `exitsWithout` and `ignoredWithout` say what keepalived does if the value is missing.
+ * A name such as `'priority'` is the field that stores the value. `{}` is a keyword whose value no check needs.
+ * `strict`: keepalived refuses `100x` instead of reading 100. `instead` replaces an invalid number. keyword.ts has the others.
+ */
+
 import {
   exitsWithout,
   ignoredWithout,

@@ -63,6 +63,7 @@ interface ConfigReadState {
   readonly budget: GlobBudget
   bytes: number
   included: number
+  /** The limit that was exceeded, as a clause. Reading stops then. */
   excess: string | undefined
   readonly owner: ConfigFileOrigin
   /** `/proc/PID/root` for the files of a container, otherwise empty. */
@@ -87,7 +88,7 @@ export function readConfigFiles(
   kept?: ConfigFilesCache,
 ): Outcome<ConfigFiles> {
   if (kept === undefined) return watchConfigFiles(path, configId, deadline, reader, owner).outcome
-  // Checks name the same keepalived and the same id in different ways.
+  // The key has the resolved id and version, because checks name the same keepalived and the same id in different ways.
   const program: ProgramVersion = typeof reader === 'string' ? { version: reader } : readVersion(reader)
   const key: string = JSON.stringify([path, configId ?? findOwnId(), program.version])
   const fits = (each: CachedConfigFiles): boolean => each.owner === undefined || each.owner === owner
@@ -138,6 +139,7 @@ export function watchConfigFiles(
       typeof reader === 'string' ? { version: reader } : readVersion(reader),
     )
     if (outcome.ok && tries < attemptLimit && !stamps.areUnchanged()) continue
+    // `areOld` is false if a file had changed just before it was read, so that a further change may go unnoticed.
     const isCurrent = () =>
       stamps.areOld && stamps.areUnchanged() && searches.every(isSame => isSame()) && findId() === id
     return { outcome, isCurrent }
@@ -161,7 +163,7 @@ function readAll(
   const includes = new Map<string, readonly SourceFile[]>()
   const sources: Sources = { main: main.value, includes }
   const directory = main.value[0]?.folder ?? ''
-  // Definitions can form the word too.
+  // A `$NAME` definition can also produce the word `include`.
   const mayInclude = main.value.some(({ text }) => /include|\$/.test(text))
   for (let round = 0; mayInclude && reading.excess === undefined; round++) {
     const { wanted: expected } = expand(sources, configId, program.version)
@@ -225,6 +227,7 @@ function findProblem(path: string, about: Stats | Error): Failure | undefined {
 }
 
 function readIncluded(reading: ConfigReadState, { folder, pattern }: IncludeRequest): SourceFile[] {
+  // The search collects in `closed` the directories that this user may not list. Each becomes an unreadable file.
   reading.budget.closed?.clear()
   const paths = search(reading, reading.root + folder, pattern)
   const files = [...(reading.budget.closed ?? [])].map(
@@ -334,6 +337,7 @@ function explainDenied(given: string, permission: 'r' | 'rx' = 'r'): Failure & P
           `${grantAccess(user, 'x', directory)}; ${grant}`,
         ),
   ]
+  // Only under NRPE, the first line of the output gets the command too.
   const advice: string | undefined = adviseInFirstLine(hint[0]?.command ?? grant)
   if (advice !== undefined)
     return { ...failure('denied', `cannot read keepalived.conf: ${advice}`, hint), advice }

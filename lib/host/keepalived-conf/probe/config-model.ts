@@ -11,8 +11,8 @@ import { type ConfigFiles, listFiles } from '../sources.ts'
  * Returns the model of keepalived.conf or of an ipvsadm rules file, for checks that need its names and addresses.
  * check_keepalived_config reports its errors.
  * The parser is loaded on demand, so that a check without --config starts faster. `configId` is keepalived's -i.
- * `reader` is the keepalived that reads the file: by default the installed one for its usual file.
- * Any other file may be a copy from another host.
+ * `reader` is the keepalived whose version applies: by default the installed one (undefined) for its usual file.
+ * Any other file may be a copy from another host, so its version is unknown (`[]`).
  */
 export async function readModel(
   path: string,
@@ -37,6 +37,7 @@ export async function readModel(
 
 /** Matches a file in UTF-16, and one whose lines end in CR alone. The parser finds nothing in them, and neither does keepalived. */
 const withoutLines = /^(?:\xff\xfe|\xfe\xff|[^\r\n]*\r+[^\r\n])/
+/** The problems that hide a part of the configuration from the parser. */
 const hidingRules: readonly string[] = ['too-much', 'utf-16', 'carriage-return']
 
 /**

@@ -49,8 +49,8 @@ export function withProcessRoot<T extends Pick<Probes, 'readFile' | 'readFileSta
 const ofServices = /^\/(?:run|proc|sys|dev|tmp|var\/tmp|home|root|etc\/netns)(?:\/|$)/
 
 /**
- * Compares the mounts of a process with those of the check. `root`: it has another root directory.
- * `some`: it has other files in some directory.
+ * Compares the mounts of a process with those of the check. `root`: it has another root directory. `some`: it has other files
+ * in some directory. A mount shows the directory `folder` of a file system at the mount point `place`.
  */
 export function compareMounts(mounts: readonly Mount[], ofCheck: readonly Mount[]): 'root' | 'some' | 'same' {
   // A process that is ending has no mounts.
@@ -117,14 +117,15 @@ export async function matchContainerFile(
   container: ContainerizedKeepalived,
   probes: NeededProbes,
 ): Promise<ContainerFile | 'other' | 'unknown'> {
-  const sight = await readContainer(container, probes)
-  const { inner, own, ofHost } = sight
-  const file = fileOf(container, sight)
+  const view = await readContainer(container, probes)
+  const { inner, own, ofHost } = view
+  const file = fileOf(container, view)
   const about = await probes.describeFile(given)
   const path = valueIfOk(about)?.direct ?? resolve(given)
   const hostSide = file.isCopied ? file.path : findHostSide(inner, own, ofHost)
   if (path === hostSide || (await isSameFile(given, file.source, probes))) return file
   if (!about.ok && about.kind === 'missing') return path === inner ? file : 'other'
+  // The file of the container is mounted from another path of the host.
   if (hostSide !== undefined && findMount(inner, own)?.place !== '/') return 'other'
   // The start script of the container copies the file from a mount, as in kolla.
   const mounted = translatePath(path, ofHost, own) ?? path

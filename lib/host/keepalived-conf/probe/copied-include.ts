@@ -2,7 +2,10 @@
 
 import type { IncludeRequest } from '../sources.ts'
 
-/** Whose keepalived.conf it is: that of this host, a copy of another host's, or one of the two. `saved` is probably a copy. */
+/**
+ * Whose keepalived.conf it is. That decides where an include of /etc/keepalived/… is searched. `this host`: only there.
+ * `another host`: only next to the copy. `unknown`: there first. `saved` (probably a copy): next to the copy first.
+ */
 export type ConfigFileOrigin = 'this host' | 'another host' | 'unknown' | 'saved'
 
 export const usualDirectory = '/etc/keepalived/'
@@ -10,7 +13,7 @@ export const usualDirectory = '/etc/keepalived/'
 /**
  * Returns the locations in which to search for an include, in order. An absolute path in a copy leads to files of this host,
  * but whoever copies a director's directory has the included files next to the copy.
- * `folder` is the directory of the main file.
+ * `directory` is that of the main file.
  */
 export function listIncludeLocations(
   request: IncludeRequest,

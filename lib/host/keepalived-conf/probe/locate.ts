@@ -72,7 +72,9 @@ export interface ConfigLocation {
 /** The files of this host's own keepalived. */
 interface Host {
   readonly service: UnitOptions | undefined
+  /** The file that keepalived reads without -f. */
   readonly usual: string
+  /** The file that keepalived.service would load. */
   readonly ofService: string
 }
 
@@ -109,10 +111,11 @@ async function locate(request: ConfigRequest, probes: ProbesWithState): Promise<
   const [service, usual] = await Promise.all([readServiceOptions(probes), findDefaultConfig(probes)])
   const host = { service, usual, ofService: service?.config ?? usual }
   const reading = await findKeepalived({ pidFile, config, configId, preferred: host.ofService }, probes)
+  // `apart` is a keepalived that runs with another file. Any user can fake a process, so only one of root is trusted.
   const { running, apart } = valueIfOk(reading) ?? {}
   if (running === undefined || !(await isStartedByRoot(running.parent.pid, probes))) {
     const location = await locateStopped(request, host, running, probes)
-    // A new file for the only keepalived of this host names the scripts of its container.
+    // The file may be a draft for a keepalived that runs in a container. Its scripts are then searched in that container.
     const isDraft = location.isExtra && location.manager === undefined && apart?.contained
     if (!isDraft || apart.network !== 'same') return success(location)
     return success({ ...location, isDraft, root: apart.root, programs: await listPrograms(apart, probes) })
@@ -121,6 +124,7 @@ async function locate(request: ConfigRequest, probes: ProbesWithState): Promise<
   const several = isOwner ? await explainSeveral(running, configId, usual, probes) : undefined
   if (several !== undefined) return several
   const isChosen = config !== undefined || pidFile !== undefined
+  // The running keepalived may be a second one, while that of keepalived.service is down.
   if (!isChosen && (await hidesOwnKeepalived(running, host.ofService, probes))) {
     if (await isOwnExpected(running, probes))
       return success(await locateStopped(request, host, undefined, probes))
@@ -168,7 +172,7 @@ async function locateRunning(
   const isInside = path === used.value.path ? used.value.isInside : undefined
   const { namespace } = running.arguments
   for (const key of new Set([config, path])) {
-    // The option -s alone does not make a file the usual one of this host.
+    // Saved for when keepalived is stopped. The key undefined is for calls without --config, and does not get the -s.
     const known = { path, isInside, manager, namespace: key === undefined ? undefined : namespace }
     await saveKeepalivedState({ ...request, config: key }, known, probes)
   }
@@ -239,7 +243,7 @@ async function locateStopped(
     manager,
     isExtra,
     isGone: config === undefined ? known?.isInside : undefined,
-    // The program of the host says nothing about a container.
+    // An empty list means that the version is unknown: the binary of the host says nothing about a container.
     programs: manager?.isContainer ? [] : undefined,
   }
 }

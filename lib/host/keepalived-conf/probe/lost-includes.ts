@@ -54,6 +54,7 @@ export async function findUncopiedDirectory(
   return undefined
 }
 
+/** The saved state: the inodes of keepalived's VRRP sockets, and the included files at the first run that saw these sockets. */
 interface LoadedFiles {
   readonly sockets: string
   readonly paths: readonly string[]

@@ -1,6 +1,6 @@
 import type { ConfigRules } from '../config-rule.ts'
 
-/** Problems of a bfd_instance: lib/host/keepalived-conf/bfd. */
+/** Problems of a bfd_instance: lib/host/keepalived-conf/bfd. `breaks` lists the cluster components that fail because of one. */
 export const bfdRules = {
   'bfd-instance-lost': {
     state: 'CRITICAL',

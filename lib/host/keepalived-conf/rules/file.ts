@@ -3,7 +3,10 @@ import { type ConfigRules, losesBlocks, onlyLogged } from '../config-rule.ts'
 const takenForLetter = 'keepalived reads it as a letter: the word is not the one that you see on the screen.'
 const endsAtNul = 'keepalived ends each line at the first NUL and may have nothing to complain about.'
 
-/** Problems in the bytes of a file, whatever it contains: lib/host/keepalived-conf/file/lint.ts. */
+/**
+ * Problems in the bytes of a file, whatever it contains: lib/host/keepalived-conf/file/lint.ts. `losesBlocks` is CRITICAL.
+ * `leavesBlock`: the effect may concern the whole file. `silence`: why the rule matters although `keepalived -t` is silent.
+ */
 export const fileRules = {
   'utf-16': {
     state: 'UNKNOWN',

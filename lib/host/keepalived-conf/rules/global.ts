@@ -1,6 +1,9 @@
 import type { ConfigRules } from '../config-rule.ts'
 
-/** Problems of global_defs and of the keywords outside of all blocks: lib/host/keepalived-conf/global. */
+/**
+ * Problems of global_defs and of the keywords outside of all blocks: lib/host/keepalived-conf/global. `breaks` lists the
+ * cluster components that fail because of a problem. `silence` is for the docs, if `keepalived -t` does not report it.
+ */
 export const globalRules = {
   'global-value': {
     state: 'WARNING',

@@ -2,7 +2,8 @@ import type { ConfigRules } from '../config-rule.ts'
 
 /**
  * Rules for valid settings that cannot have the effect that the administrator expects:
- * lib/host/keepalived-conf/lint-model.ts.
+ * lib/host/keepalived-conf/lint-model.ts. `breaks` lists the cluster components that fail, and `explains` the rules that follow
+ * from the problem. `inferred`: the setting implies an impact on clients. `silence`: why keepalived's own test misses it.
  */
 export const semanticRules = {
   'empty-configuration': {

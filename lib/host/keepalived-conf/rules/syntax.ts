@@ -1,6 +1,9 @@
 import { type ConfigRules, losesBlocks, notReported, onlyLogged } from '../config-rule.ts'
 
-/** Problems of lines, words and blocks: lib/host/keepalived-conf/syntax. */
+/**
+ * Problems of lines, words and blocks: lib/host/keepalived-conf/syntax. `losesBlocks` is CRITICAL. `leavesBlock`: the effect
+ * may concern the whole file. `isFatal`: keepalived exits. `silence`: why the rule matters although `keepalived -t` is silent.
+ */
 export const syntaxRules = {
   'missing-brace': {
     ...losesBlocks,

@@ -4,7 +4,12 @@ const udpFlows = ['clients-would-stay:flows stay', 'clients-would-stay:flows wai
 
 const passesTest = 'keepalived -t does not report it.'
 
-/** Problems of virtual servers: lib/host/keepalived-conf/virtual-server. */
+/**
+ * Problems of virtual servers: lib/host/keepalived-conf/virtual-server. `breaks` lists the cluster components that fail:
+ * `entry` (a virtual server in the IPVS table), `member` (a real server in it), `choice` (clients go to the right servers).
+ * With `breaks: []`, the problem cannot explain a symptom. `explains` lists rules that follow from it, as RULE or RULE:VARIANT.
+ * `leavesBlock`: the effect may concern the whole file. `silence`: why the rule matters although `keepalived -t` is silent.
+ */
 export const virtualServerRules = {
   'invalid-virtual-server': {
     state: 'CRITICAL',

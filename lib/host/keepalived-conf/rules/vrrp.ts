@@ -1,6 +1,10 @@
 import { atRunTime, type ConfigRules, notReported } from '../config-rule.ts'
 
-/** Problems of the blocks of the VRRP process: lib/host/keepalived-conf/vrrp. */
+/**
+ * Problems of the blocks of the VRRP process: lib/host/keepalived-conf/vrrp. `breaks` lists the cluster components that fail;
+ * with `[]`, the problem cannot explain a symptom. `explains` lists rules that follow from it. `isFatal`: the process ends.
+ * `leavesBlock`: the effect may concern the whole file. `silence`: why the rule matters although `keepalived -t` is silent.
+ */
 export const vrrpRules = {
   'vrrp-block-refused': {
     state: 'CRITICAL',

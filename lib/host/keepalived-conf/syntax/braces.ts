@@ -69,9 +69,9 @@ export function findUnclosedBlocks(
 ): SyntaxMistake[] {
   const unclosed = Math.max(0, ...readings.map(reading => reading.unclosed))
   const lost = findLostBlocks(lines, readings, root)
-  const strangers = collectUnknownKeywords(readings).filter(line => line.opens)
-  if (unclosed === 0 && lost.length === 0 && strangers.length === 0) return []
-  const impact = [...lost, ...strangers.map(stranger => stranger.at)]
+  const unknownBlocks = collectUnknownKeywords(readings).filter(line => line.opens)
+  if (unclosed === 0 && lost.length === 0 && unknownBlocks.length === 0) return []
+  const impact = [...lost, ...unknownBlocks.map(block => block.at)]
   const harmful = findUnclosed(lines, root).filter(
     ({ seen }) => unclosed > 0 || impact.some(at => at >= seen),
   )
@@ -111,6 +111,7 @@ function findLostBlocks(
     // `track_file {` without a name is a part of an instance, which other processes rightly skip.
     if (line.text === word && Object.values(root).some(({ children = {} }) => Object.hasOwn(children, word)))
       return []
+    // `heads` are the lines that this process took for the beginning of a block, and `refused` those that it skipped on purpose.
     const missing = readings.some(
       ({ process, heads, refused }) =>
         keyword.processes.includes(process) && !heads.has(at) && !refused.has(at),

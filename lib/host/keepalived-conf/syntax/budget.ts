@@ -6,10 +6,12 @@
 import { listFiles, type Sources } from '../sources.ts'
 import type { TextLine } from './text-line.ts'
 
+/** What the budget roughly allows, in generated lines and in real servers. The message about a used-up budget names them. */
 export const configLimits = { generated: 30_000, realServers: 40_000 } as const
 
 /**
  * Returns the budget for expanding these files, roughly in bytes of memory.
+ * That is 50 MB plus 100 times their size, and at most 200 MB.
  * It is enough for `configLimits` if a generated line has five words and 30 characters.
  */
 export function budgetFor(sources: Sources): number {

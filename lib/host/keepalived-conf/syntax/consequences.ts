@@ -69,6 +69,7 @@ function isIn({ file, line }: LineMark, region: DisplacedRegion): boolean {
 
 /** Returns the lines of the top-level blocks around the place where the brace is missing. */
 function toRegion(cause: Diagnostic, { trees }: ParsedSyntax): DisplacedRegion[] {
+  // Only the diagnostic of a missing brace has `from`: the line before which the brace belongs.
   const { from } = cause
   if (from === undefined) return []
   const { file } = from

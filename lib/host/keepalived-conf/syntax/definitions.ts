@@ -95,6 +95,7 @@ export function substitute(
     cost += costOfReading(current.text)
     if (definition?.multiline) more = definition.lines.slice(1)
     from = found.start
+    // The value begins a sequence (~SEQ, ~LST), so the rest of the line is replaced at each repetition.
     if (/^[ \t]*~/.test(value)) return { line: current, more, changed, cost, diagnostics: [] }
   }
   return { line: { ...line, text: '' }, more: [], changed: true, cost, diagnostics: [describeLoop(line)] }

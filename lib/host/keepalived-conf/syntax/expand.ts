@@ -34,6 +34,7 @@ export interface Expansion {
   readonly conditions: ReadonlyMap<string, boolean>
 }
 
+/** Maximum rounds of replacement in one line. With more, a definition uses itself. */
 const recheckLimit = 100
 
 /**
@@ -67,6 +68,7 @@ export function expand(sources: Sources, configId: string, version: string = new
 
 /** Processes one line: it may define a name, open other lines to read, or add lines to the result. */
 function processLine(state: ExpansionState, read: TextLine): void {
+  // `open` names a definition whose last line has ended with a backslash.
   if (state.open !== undefined && state.frames.at(-1)?.kind === 'file') {
     continueDefinition(state, state.open, read)
     return
@@ -114,6 +116,7 @@ function prepare(state: ExpansionState, given: TextLine, isAfterBrace: boolean):
     if (!replaced.changed) break
     line = replaced.line
     if (replaced.more.length > 0 && !openDefinition(state, replaced.more, given)) return undefined
+    // Versions without `replacesOnce` process the result again if it begins with `@id` or contains a `$`.
     if (state.changes.has('replacesOnce') || !/^@|\$/.test(line.text)) break
     if (round > recheckLimit) {
       report(state, [describeLoop(given)])
@@ -354,7 +357,7 @@ function describeSkipped({ keyword, mark }: Include, file: SourceFile): Diagnost
         rule: 'include-unreadable',
         text: `cannot read the included file ${name}: its content is unknown`,
         ...facts,
-        // With the place of the include, the first line would have no room for the command.
+        // `advice` has the command that grants access. Beside the place of the include, it would not fit into the first line.
         ...(file.advice && { text: `cannot read an included file: ${file.advice}`, mark: undefined }),
         hint: /^\/proc\/\d+\/root\//.test(file.identity)
           ? [fix('Mount it into the container from the host, or run the check as root')]

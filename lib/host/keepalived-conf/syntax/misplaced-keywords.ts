@@ -25,9 +25,9 @@ export function collectUnknownKeywords(readings: readonly ProcessParseResult[]):
  * True for a keyword of another block, a value of a list, or a brace. An earlier mistake has moved such a line
  * here.
  */
-export function isDisplaced(stranger: UnknownKeywordLine, places: KeywordBlocks): boolean {
-  const { word } = stranger
-  if (findSince(stranger) !== undefined) return false
+export function isDisplaced(unknown: UnknownKeywordLine, places: KeywordBlocks): boolean {
+  const { word } = unknown
+  if (findSince(unknown) !== undefined) return false
   return word.text === '}' || places.has(word.text) || isValue(word.text)
 }
 
@@ -59,15 +59,15 @@ function isTranslated({ word, words: [, value] }: UnknownKeywordLine): boolean {
   return /^[^ -~]/.test(word.text) && /^[ -~]+$/.test(value?.text ?? '')
 }
 
-export function describeUnknownKeyword(stranger: UnknownKeywordLine, places: KeywordBlocks): Diagnostic {
-  const { word, path } = stranger
+export function describeUnknownKeyword(unknown: UnknownKeywordLine, places: KeywordBlocks): Diagnostic {
+  const { word, path } = unknown
   if (word.text === '}') return { ...extraBrace, mark: word.mark }
-  if (beginsComment(word.text) && !isTranslated(stranger)) return describeForeignComment(word)
+  if (beginsComment(word.text) && !isTranslated(unknown)) return describeForeignComment(word)
   return {
     rule: isIgnorableKeyword(word.text) ? 'no-effect' : 'unknown-keyword',
-    text: `unknown keyword ${quote(word.text)} ${describePlace(path)}${describeSince(stranger)}: keepalived ignores this line`,
+    text: `unknown keyword ${quote(word.text)} ${describePlace(path)}${describeSince(unknown)}: keepalived ignores this line`,
     mark: word.mark,
-    hint: [suggest(stranger, places)],
+    hint: [suggest(unknown, places)],
     values: { keyword: word.text },
   }
 }
@@ -86,22 +86,22 @@ export function describeRedundantLine({ word, path }: UnknownKeywordLine): Diagn
  * Reports an unknown keyword with a block after it. keepalived ignores the keyword, and reads the block as part
  * of the enclosing block.
  */
-export function describeUnknownBlock(stranger: UnknownKeywordLine, places: KeywordBlocks): SyntaxMistake {
-  const { word, path, at } = stranger
+export function describeUnknownBlock(unknown: UnknownKeywordLine, places: KeywordBlocks): SyntaxMistake {
+  const { word, path, at } = unknown
   const outer = path.at(-1)
   const effect =
     outer === undefined
       ? 'keepalived reads its lines as keywords of the top level'
       : `its lines fall into ${titleOfStatement(outer)}, which ends at its closing brace`
-  const text = `unknown block ${quote(word.text)} ${describePlace(path)}${describeSince(stranger)}: ${effect}`
-  const facts = { mark: word.mark, hint: [suggest(stranger, places)], values: { keyword: word.text } }
+  const text = `unknown block ${quote(word.text)} ${describePlace(path)}${describeSince(unknown)}: ${effect}`
+  const facts = { mark: word.mark, hint: [suggest(unknown, places)], values: { keyword: word.text } }
   return { at, diagnostic: { rule: 'unknown-block', text, ...facts }, related: [] }
 }
 
-function describeSince(stranger: UnknownKeywordLine): string {
-  const since = findSince(stranger)
+function describeSince(unknown: UnknownKeywordLine): string {
+  const since = findSince(unknown)
   if (since === undefined || isNewer(since, newestVersion)) return ''
-  return ` (new in keepalived ${since}, this is ${stranger.version})`
+  return ` (new in keepalived ${since}, this is ${unknown.version})`
 }
 
 function describePlace(path: UnknownKeywordLine['path']): string {
@@ -113,13 +113,14 @@ function listPlaces(blocks: readonly string[]): string {
   return blocks.map(block => (block === '' ? 'at the top level' : `in ${block}`)).join(' or ')
 }
 
-function suggest(stranger: UnknownKeywordLine, places: KeywordBlocks): Action {
-  const { word, keywords, version } = stranger
+/** Returns the most specific hint. `places` maps each keyword to the blocks that may contain it. */
+function suggest(unknown: UnknownKeywordLine, places: KeywordBlocks): Action {
+  const { word, keywords, version } = unknown
   const here = Object.keys(keywords).filter(name => !isNewer(keywords[name]?.since, version))
-  const since = findSince(stranger)
+  const since = findSince(unknown)
   if (isNewer(since, newestVersion)) return fix(`keepalived ${newestVersion} does not know it yet: remove it`)
   if (since !== undefined) return fix(`It needs keepalived ${since}: upgrade, or ${adviseOlder(word.text)}`)
-  // Written in a file, such a word is a condition or a definition.
+  // keepalived resolves `@id` and `$NAME=` in a file. So this word has come out of a definition, where it has no effect.
   if (/^(?:@|\$\w+=)/.test(word.text)) return fix('Write it into the file itself, not into a definition')
   const [name = ''] = word.text.split(/[:=]/, 1)
   if (name !== word.text && here.includes(name)) return fix(`Write a space after ${name}, without : or =`)

@@ -42,6 +42,7 @@ export interface UnknownKeywordLine {
 export interface ProcessParseResult {
   readonly process: KeepalivedProcessRole
   readonly statements: readonly Statement[]
+  /** The problems other than unknown keywords and odd braces. */
   readonly remarks: readonly LineDiagnostic[]
   readonly strangers: readonly UnknownKeywordLine[]
   /** Unexpected braces, and blocks without an opening brace. */
@@ -73,11 +74,12 @@ interface BlockParserState {
   readonly braces: ProcessParseResult['braces'][number][]
   readonly heads: Set<number>
   readonly refused: Set<number>
+  /** Names that may occur only once, for the `refuse` functions of the keywords. */
   readonly seen: Set<string>
   /** Index of the line read last. */
   at: number
   depth: number
-  /** Number of open braces in the block to skip; -1 before its first brace. */
+  /** Number of open braces in the block to skip; -1 before its first brace, and 0 if nothing is skipped. */
   skip: number
   /** True if the process skips this block because keepalived refuses it. */
   refusing: boolean

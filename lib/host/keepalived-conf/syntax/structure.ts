@@ -18,7 +18,7 @@ import type { TextLine } from './text-line.ts'
 /**
  * Reports problems of braces and keywords, each once. keepalived logs a line for every consequence of a missing
  * brace, and each of its processes repeats it. Here the cause is one diagnostic, with its consequences
- * attached.
+ * attached. `readings` has the result of each process, and `at` is the index of a line.
  */
 export function explainStructure(
   lines: readonly TextLine[],
@@ -26,7 +26,7 @@ export function explainStructure(
   root: RootKeywords,
 ): Diagnostic[] {
   const strangers = collectUnknownKeywords(readings)
-  const opened = new Set(strangers.filter(stranger => stranger.opens).map(stranger => stranger.at + 1))
+  const opened = new Set(strangers.filter(unknown => unknown.opens).map(unknown => unknown.at + 1))
   const odd = readings.flatMap(reading => reading.braces)
   // Only mistakes need the index, and it takes long to build.
   const places = indexKeywords(strangers.length + odd.length > 0 ? root : {})
@@ -38,12 +38,12 @@ export function explainStructure(
   ]
   // If a known block is in the wrong place after an earlier mistake, that mistake has displaced it. So the
   // block is not a cause.
-  const unknownBlocks = strangers.filter(stranger => stranger.opens && !isDisplaced(stranger, places))
+  const unknownBlocks = strangers.filter(unknown => unknown.opens && !isDisplaced(unknown, places))
   const first = Math.min(...[...braces, ...unknownBlocks].map(each => each.at))
   const isCause = (line: UnknownKeywordLine) => line.opens && !(line.at > first && isDisplaced(line, places))
   const found = [
     ...braces,
-    ...strangers.filter(isCause).map(stranger => describeUnknownBlock(stranger, places)),
+    ...strangers.filter(isCause).map(unknown => describeUnknownBlock(unknown, places)),
   ]
   found.sort((a, b) => a.at - b.at)
   const causes = keepFirst(found, ({ diagnostic }) => identifyDiagnostic(diagnostic))
@@ -53,19 +53,20 @@ export function explainStructure(
     if (cause === undefined) loose.push(diagnostic)
     else addNote(cause, diagnostic)
   }
-  for (const stranger of strangers) {
-    if (isCause(stranger)) continue
+  for (const unknown of strangers) {
+    if (isCause(unknown)) continue
     const diagnostic: Diagnostic =
-      causes.length === 0 && isRedundant(stranger, places, readings)
-        ? describeRedundantLine(stranger)
-        : describeUnknownKeyword(stranger, places)
-    if (isDisplaced(stranger, places)) attach(stranger.at, diagnostic)
+      causes.length === 0 && isRedundant(unknown, places, readings)
+        ? describeRedundantLine(unknown)
+        : describeUnknownKeyword(unknown, places)
+    if (isDisplaced(unknown, places)) attach(unknown.at, diagnostic)
     else loose.push(diagnostic)
   }
   for (const { kind, mark, at } of odd) {
     if (kind === 'extra' || (kind === 'unexpected' && opened.has(at)))
       attach(at, describeOddBrace(kind, mark))
   }
+  // If nothing else is wrong, an extra closing brace has displaced no line.
   const isIntact: boolean =
     causes.length === 0 &&
     readings.every(({ remarks }) => remarks.length === 0) &&
@@ -89,25 +90,25 @@ function downgradeExtraBrace(diagnostic: Diagnostic): Diagnostic {
  * that know its keyword, within the nearest enclosing block that has any.
  */
 function isRedundant(
-  stranger: UnknownKeywordLine,
+  unknown: UnknownKeywordLine,
   places: KeywordBlocks,
   readings: readonly ProcessParseResult[],
 ): boolean {
-  const homes: readonly string[] = places.get(stranger.word.text) ?? []
+  const homes: readonly string[] = places.get(unknown.word.text) ?? []
   if (homes.length === 0) return false
   const listHomes = (statements: readonly Statement[]): Statement[] =>
     statements.flatMap(statement =>
       homes.includes(statement.keyword) ? [statement] : listHomes(statement.block?.statements ?? []),
     )
   const scopes = [
-    ...stranger.path.toReversed().map(each => [each]),
+    ...unknown.path.toReversed().map(each => [each]),
     readings.flatMap(reading => reading.statements),
   ]
   const meant: Statement[] | undefined = scopes
     .values()
     .map(listHomes)
     .find(({ length }) => length > 0)
-  const line: string = textOf(stranger.words)
+  const line: string = textOf(unknown.words)
   const hasLine = ({ block }: Statement): boolean =>
     block?.statements.some(({ words }) => textOf(words) === line) === true
   return meant?.every(hasLine) === true

@@ -1,4 +1,7 @@
-/** Parses the lines of a virtual_server that control how it balances. See check_parser.c of keepalived. */
+/**
+ * Parses the lines of a virtual_server that control how it balances. See check_parser.c of keepalived.
+ * Each parser stores its value in the draft, and returns false if keepalived ignores the line.
+ */
 
 import { advise, quote } from '@lvs/plugin/text'
 import { countBits, formatIpv4Number, parseIpv4Number } from '#addresses/ipv4-number.ts'
@@ -40,6 +43,7 @@ export const forwarding: Value<BlockDraft & { method?: Method | undefined }> = {
 /**
  * Returns the parser for a flag of the sh or mh scheduler.
  * The scheduler must be set in a line above: see lbflags_handler() of check_parser.c.
+ * `of` is the scheduler that has the flag, undefined for both. `bit` is the IPVS flag to set: 1 for fallback, 2 for port.
  */
 export function hashFlag(of: 'sh' | 'mh' | undefined, bit?: 1 | 2): Value<VirtualServerDraft> {
   return {
@@ -79,6 +83,7 @@ export const protocol: Value<VirtualServerDraft> = {
 
 const timeout: Value<VirtualServerDraft> = whole(1, 86_400 * 31, 'persistence')
 
+/** Parses persistence_timeout. Without a number, keepalived uses 360 seconds. */
 export const persistence: Value<VirtualServerDraft> = {
   ...timeout,
   take: (draft, statement, rules) => {
@@ -112,6 +117,7 @@ export const granularity = oneWord<VirtualServerDraft>((draft, word, keyword) =>
     if (mask === undefined) return refuseWord(draft, keyword, word, 'is not a mask', exampleMask)
     const bits = mask.toString(2).padStart(32, '0')
     draft.granularity = countBits(mask)
+    // A proper mask begins with ones, and has only zeros after them.
     if (/01|^0/.test(bits)) {
       const text = `keepalived reads ${keyword} ${quote(word.text)} as the mask ${formatIpv4Number(mask)}: unrelated clients share a real server${inBlock(draft)}`
       const isLength = /^\d+$/.test(word.text) && mask >= 1 && mask <= 32

@@ -30,6 +30,7 @@ export function check(
     close(draft, statement)
     if (draft.dropped) return
     const { type, script, hosts } = draft
+    // `queue` records whether each queued check connects. That decides whether an HTTP_GET without a url crashes keepalived.
     if (type !== 'FILE_CHECK') server.world.queue.push(kind.connects)
     if (script !== undefined) server.scripts.push(script)
     server.checkers.push(draft, ...hosts.map(host => ({ ...host, type })))

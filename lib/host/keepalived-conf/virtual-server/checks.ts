@@ -70,7 +70,8 @@ export const statusCodes: Value<UrlDraft> = {
 
 export function closeHttp(draft: CheckerDraft, statement: Statement): void {
   if (draft.pages.length === 0) {
-    // After keepalived 2.2.7 drops the check, it reads the connection of the previous one, even if this was the first.
+    // After keepalived 2.2.7 drops the check, it reads the connection of the previous one, and crashes if there is none.
+    // `queue` has one entry for each earlier check: true if it has a connection.
     const survives = draft.report.changes.has('dropsEmptyChecks') || draft.server.world.queue.at(-1) === true
     const crash = survives ? '' : ', and keepalived crashes on it'
     dropChecker(

@@ -5,6 +5,7 @@ import type { Statement } from '../tree.ts'
 import { inBlock, oneWord, refuseWord } from '../value.ts'
 import { type ServerDraft, setFamily, type VirtualServerDraft } from './draft.ts'
 
+/** Parses ip_family. The first line that implies a family decides it. */
 export const family = oneWord<VirtualServerDraft>((draft, word, keyword) => {
   const given = word.text === 'inet' ? 4 : word.text === 'inet6' ? 6 : undefined
   if (given === undefined)
@@ -40,7 +41,7 @@ export function closeVirtualServer(draft: VirtualServerDraft): void {
   const { sorry, statement, front, realServers } = draft
   if (sorry !== undefined && !fitsFamily(draft, 'sorry server', sorry, statement)) draft.sorry = undefined
   if (draft.family !== undefined || front.kind === 'group') return
-  // This is a firewall mark, and all its servers use tunnels.
+  // Only a firewall mark without servers other than tunnels has no family yet. It gets theirs, or IPv4 if they differ.
   const [only = 4, second] = new Set([draft.sorry, ...realServers].flatMap(each => each?.family ?? []))
   draft.family = second === undefined ? only : 4
 }

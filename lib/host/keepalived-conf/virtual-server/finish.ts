@@ -142,6 +142,10 @@ function describeSorry(
   return { family, address, port, method: own, ...tunnelOf(sorry, draft), inhibit, mark }
 }
 
+/**
+ * Returns the function that gives a server its port in the kernel. `front` is what the virtual_server line names.
+ * With DR and TUN, that is the port of the service: 0 for a firewall mark, undefined if each entry of a group has its own.
+ */
 function choosePorts({ front, group, report }: VirtualServerDraft, byMark: boolean): PortRule {
   return (server, method) => {
     if (!report.changes.has('correctsPorts')) return server.port

@@ -18,15 +18,21 @@ export const groupEntries: Value<CheckerProcessDraft> = {
     const read = lines.flatMap(words => readEntry(words, { owner, report }) ?? [])
     const entries = report.changes.has('mixesFamilies') ? read : keepFirstFamily(read, { owner, report })
     const [has4 = false, has6 = false] = [4, 6].map(family => entries.some(entry => entry.family === family))
-    const open = entries.find(entry => entry.family === undefined)
+    const withoutFamily = entries.find(entry => entry.family === undefined)
     const end = endOf(statement)
     if (entries.length === 0) {
       const text = `${owner} has no usable entry: keepalived removes it`
       report('empty-group', mark, text, 'Write ADDRESS PORT', ...end)
       removed.set(name.text, mark)
-    } else if (has4 && has6 && open !== undefined) {
-      const text = `${owner} has IPv4, IPv6 and ${open.name} without a family: keepalived removes it`
-      report('mixed-group', mark, text, `Write ${open.name} inet or ${open.name} inet6`, ...end)
+    } else if (has4 && has6 && withoutFamily !== undefined) {
+      const text = `${owner} has IPv4, IPv6 and ${withoutFamily.name} without a family: keepalived removes it`
+      report(
+        'mixed-group',
+        mark,
+        text,
+        `Write ${withoutFamily.name} inet or ${withoutFamily.name} inet6`,
+        ...end,
+      )
       removed.set(name.text, mark)
     } else if (groups.has(name.text)) {
       const text = `${owner} is defined twice: keepalived only uses the first one`
@@ -40,6 +46,7 @@ export const groupEntries: Value<CheckerProcessDraft> = {
   },
 }
 
+/** For versions that cannot mix IPv4 and IPv6 in a group: drops the addresses whose family differs from that of the first one. */
 function keepFirstFamily(entries: readonly GroupEntry[], owner: Owner): GroupEntry[] {
   const family = entries.find(({ kind }) => kind === 'address')?.family
   return entries.filter(entry => {

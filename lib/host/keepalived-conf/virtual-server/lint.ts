@@ -5,7 +5,10 @@ import type { Checker, RealServer, VirtualServer } from '../model.ts'
 import type { VirtualServerDraft } from './draft.ts'
 import { suggestCheck } from './suggest-check.ts'
 
-/** Reports settings that keepalived accepts without a message, although nobody can have intended them. */
+/**
+ * Reports settings of a virtual server that keepalived accepts without a message, although nobody can have intended them.
+ * `draft` has the settings as they are written, and `made` those that keepalived uses.
+ */
 export function lintVirtualServer(draft: VirtualServerDraft, made: VirtualServer): void {
   const { owner, report, engine, granularity } = draft
   reportUnchecked(draft, made)

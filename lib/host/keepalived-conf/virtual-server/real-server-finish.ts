@@ -85,7 +85,10 @@ const untimed = {
   warmup: undefined,
 }
 
-/** Completes a check with the settings that it inherits, like validate_check_config() of keepalived's check_data.c. */
+/**
+ * Completes a check with the settings that it inherits, like validate_check_config() of keepalived's check_data.c.
+ * The defaults are keepalived's: 60 s for delay_loop and 5 s for connect_timeout. FILE_CHECK and BFD_CHECK are not `timed`.
+ */
 function finishChecker(checker: CheckerDraft, server: RealServerDraft, outer: VirtualServerDraft): Checker {
   const { type, mark, address, subject, port } = checker
   const { connects, timed, retry, delayBeforeRetry } = checker.kind
@@ -107,6 +110,7 @@ function finishChecker(checker: CheckerDraft, server: RealServerDraft, outer: Vi
   const inherited = (pick: (draft: TimingDraft) => Written<number> | undefined) =>
     (pick(checker) ?? pick(server) ?? pick(outer))?.value
   const delayLoop = inherited(draft => draft.delayLoop) ?? 60
+  // Of the timed checks, only MISC_CHECK does not connect. Its timeout is misc_timeout, or the virtual server's delay_loop.
   const timeout = connects
     ? (inherited(draft => draft.timeout) ?? 5)
     : ((checker.timeout ?? outer.delayLoop)?.value ?? 60)

@@ -1,3 +1,5 @@
+/** Parses sorry_server and its settings. Each `take` stores a line in the draft, and returns false if keepalived ignores it. */
+
 import { quote } from '@lvs/plugin/text'
 import type { Value } from '../keyword.ts'
 import type { Statement } from '../tree.ts'

@@ -82,6 +82,7 @@ export function readVirtualServers(
     queue: [],
   }
   readLines(tree.statements, keywords, world)
+  // With nftables_ipvs, groups get firewall marks, which count up from `next`.
   const pool: MarkPool | undefined = next === undefined ? undefined : { taken: new Map(), next }
   const made: VirtualServer[] = []
   for (const draft of world.virtualServers) {
@@ -199,14 +200,14 @@ function keyOf({ targets, protocol }: VirtualServer): string {
 
 /** Returns pairs of virtual servers that share a service, the earlier one first. Each later one is in only one pair. */
 function findOverlaps(servers: readonly VirtualServer[]): [VirtualServer, VirtualServer][] {
-  const buckets = servers
+  const spans = servers
     .flatMap((server, at) =>
       server.targets.map(target => ({ server, at, ...serviceSpanOf(target, server.protocol) })),
     )
     .sort((a, b) => compare(a.line, b.line) || compare(a.first, b.first) || a.at - b.at)
   const found = new Map<number, [VirtualServer, VirtualServer]>()
-  let widest = buckets[0]
-  for (const range of buckets.slice(1)) {
+  let widest = spans[0]
+  for (const range of spans.slice(1)) {
     if (widest === undefined || range.line !== widest.line) widest = range
     else {
       if (range.first <= widest.last && range.at !== widest.at) {

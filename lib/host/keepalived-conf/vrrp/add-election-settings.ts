@@ -32,7 +32,7 @@ export function addCandidates(
   const groups = new Map(
     linked.flatMap(group => group.members.map(({ instance }) => [instance, group.group])),
   )
-  const owned = new Set(
+  const groupsWithOwner = new Set(
     world.instances.flatMap((draft, at) =>
       instances[at]?.priority.value === addressOwnerPriority ? (groups.get(draft) ?? []) : [],
     ),
@@ -45,6 +45,7 @@ export function addCandidates(
     if (found === undefined) return watch
     const { script, interval, fall, rise } = found
     const sought = findSoughtProgram(script.words)
+    // For a script such as `pgrep nginx`: the process or unit that it tests. `*` means that a part of the name is enough.
     const looksFor: string | undefined = sought && `${sought.isPart ? '*' : ''}${sought.name}`
     return { ...watch, program: findProgram(script), looksFor, interval, fall, rise }
   }
@@ -53,7 +54,7 @@ export function addCandidates(
     const group = groups.get(draft)
     if (countTracked(draft) + countTracked(group) > maxTrackers) return instance
     const priority = instance.priority.value
-    const hasOwner = group !== undefined && owned.has(group)
+    const hasOwner = group !== undefined && groupsWithOwner.has(group)
     const watches = listWatches(draft, priority === addressOwnerPriority, group, hasOwner).map(addTiming)
     const mayWait = instance.state.value === 'BACKUP' && !instance.strict
     const candidate: ElectionSettings = {
@@ -108,6 +109,7 @@ function listWatches(
   group: GroupDraft | undefined,
   hasOwner: boolean,
 ): DetailedTracker[] {
+  // `weighted` is sync_group_tracking_weight.
   const isUnweighted = group !== undefined && group.weighted === undefined
   const trackers = listWritten(draft)
     .filter(({ kind, name }) => kind !== 'interface' || name !== draft.interface?.value)
@@ -151,6 +153,7 @@ function dropWeight(watch: DetailedTracker, isOwner: boolean, isUnweighted: bool
   // keepalived logs that it ignores the weight of an interface in a sync group, but it has registered that weight before.
   const isDropped = isOwner || (isUnweighted && kind !== 'process' && kind !== 'interface')
   if (weight === 0 || !isDropped) return watch
+  // The default weight of a file is 1, and `listWritten` has negated it for `reverse`.
   const isDefault = kind === 'file' && weight === (isReversed ? -1 : 1)
   if (isDefault) return { ...watch, weight: 0 }
   return { ...watch, ignoredFor: isOwner ? 'priority 255' : 'sync group' }

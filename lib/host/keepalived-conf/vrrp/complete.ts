@@ -81,6 +81,7 @@ function checkVips({ draft, version, family, strict }: InstanceContext, hmac: Hm
   const allowsNone = draft.withoutVips !== undefined && !strict
   const needsVip = !allowsNone && (version === 3 || family === 6 || strict)
   const { changes } = report
+  // A unicast instance with a source address needs no interface from 2.1.0 to 2.2.4 (if it has peers), and since 2.2.8.
   const mayBeRouted = changes.has('needsInterface')
     ? changes.has('allowsNoInterface')
     : changes.has('allowsPeersAlone') && draft.peers.length > 0
@@ -107,7 +108,7 @@ function checkVips({ draft, version, family, strict }: InstanceContext, hmac: Hm
     report('no-vip', mark, text, 'Write the VIPs in a virtual_ipaddress block')
   }
   const signature = hmac === undefined || hmac.mode === 'receive-only' ? 0 : 28
-  // Counts like keepalived: with the headers of Ethernet, IP and VRRP.
+  // Counts like keepalived: an MTU of 1500 less the headers of Ethernet, IPv6 and VRRP, and the 28 bytes of a signature.
   const max = family === 4 ? 255 : Math.floor((1500 - 14 - 40 - 8 - signature) / 16)
   const extra = vips[max]
   if (extra === undefined) return
@@ -132,6 +133,7 @@ function checkUnicast(draft: InstanceDraft, isUnicast: boolean): void {
   }
 }
 
+/** Converts an address line. A VIP without `dev`, or with the instance's interface, goes to the vmac if that has its family. */
 function toVip(
   line: AddressLine,
   draft: InstanceDraft,

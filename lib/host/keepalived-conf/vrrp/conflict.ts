@@ -57,6 +57,7 @@ const kinds: readonly TrackKind[] = ['interface', 'script', 'file', 'bfd']
 
 /** Reports weights without an effect: in a sync group without sync_group_tracking_weight, or with priority 255. */
 export function checkWeights(draft: InstanceDraft, priority: number, linked: LinkedGroup | undefined): void {
+  // `group` is only set for a sync group that lacks sync_group_tracking_weight.
   const group = linked?.group.weighted === undefined ? linked?.group : undefined
   if (group === undefined && priority !== 255) return
   const why = group === undefined ? 'priority 255' : `vrrp_sync_group ${group.owner}`
@@ -73,6 +74,7 @@ export function checkWeights(draft: InstanceDraft, priority: number, linked: Lin
     reportWeights(draft, kind, otherWay, weight => {
       if (kind === 'interface' && group !== undefined && priority !== 255)
         return `keepalived logs that it ignores the weight in ${why}, but a failure only lowers this priority`
+      // keepalived still tracks a file with the default weight 1, and an interface in a sync group, but without the weight.
       const isTracked = kind === 'file' ? weight === 1 : kind === 'interface' && group !== undefined
       return `because of ${why} keepalived ${isTracked ? 'ignores the weight' : 'does not track it'}`
     })

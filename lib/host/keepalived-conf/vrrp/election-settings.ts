@@ -58,10 +58,11 @@ export function readElectionSettings(
     return readSwitch(lines, name, bare.includes(name)) ?? defaults.switches.has(name)
   }
   const limitsTtl = listLines(lines, 'unicast_peer').some(({ words }) => words.length > 1)
+  // Settings that change elections in a way that the simulation does not know. The result lists those in use.
   const unmodelled = {
-    // The BFD session ends with the other director, if that is its peer.
+    // If the other director is the BFD peer, its failure also ends the session.
     track_bfd: draft.tracks.bfd.length + (group?.tracks.bfd.length ?? 0) > 0,
-    // The number of hops is unknown.
+    // The number of hops between the directors is unknown, so the TTL of their adverts is too.
     min_ttl: limitsTtl && isOn('check_unicast_src'),
     // Strict mode corrects the state of the instance, but not that of its group.
     'state BACKUP with priority 255 in a strict sync group':

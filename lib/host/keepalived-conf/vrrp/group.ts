@@ -5,6 +5,7 @@ import { endOf, quoted, type ReportDiagnostic } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
 import { type GroupDraft, type InstanceDraft, newStateDraft, type VrrpProcessDraft } from './draft.ts'
 
+/** Parses the `group` block. If it is empty, `end` keeps it for the message about a sync group without members. */
 export const members: Value<GroupDraft> = {
   take: (draft, statement) => {
     const words = (statement.block?.statements ?? []).flatMap(line => line.words)
@@ -63,6 +64,7 @@ export function linkGroups({ groups, instances, report }: VrrpProcessDraft): Lin
 
 /** Reports a group in which only some members have priority 255. It finds the same cases as keepalived's vrrp_sync.c. */
 export function checkOwners({ group, members }: LinkedGroup, report: ReportDiagnostic): void {
+  // `state` is MASTER while all members so far have state MASTER and priority 255. A later state BACKUP is then reported.
   let state: 'MASTER' | 'BACKUP' | undefined
   for (const { word, instance } of members) {
     const given = instance.state?.value

@@ -45,6 +45,7 @@ export function lintInstance(draft: InstanceDraft, isStrict: boolean): void {
   }
 }
 
+/** Reports an IPv6 VIP that the kernel may choose as a source address. `deprecated` (as with preferred_lft 0) prevents that. */
 function lintPrefix(
   { family, address, prefix, deprecated, mark }: AddressLine,
   report: ReportDiagnostic,

@@ -19,6 +19,7 @@ const laterWords = ['add', 'append', 'prepend', 'vrf']
 type Kind = 'route' | 'rule'
 
 interface ParsedRouteLine {
+  /** The keywords in the line, such as `dev` and `via`. */
   readonly found: ReadonlySet<string>
   readonly destination: Word | undefined
   readonly interfaces: readonly Word[]

@@ -38,6 +38,7 @@ export function closeTrackGroup(
   statement: Statement,
 ): void {
   const [head, name] = statement.words
+  // `taken` has the keywords that were used, so it is empty unless a group block has members.
   if (taken.size > 0 || !statement.block?.statements.length) return
   report('vrrp-value', head.mark, `track_group ${name === undefined ? '' : quoted(name)} has no members`)
 }

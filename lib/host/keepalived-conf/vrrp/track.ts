@@ -31,8 +31,8 @@ export function tracks(kind: TrackKind): Value<StateDraft> {
 function readTrack(line: Statement, kind: TrackKind, draft: StateDraft): void {
   const [word, option, , order] = line.words
   const { owner, report, world, tracks: known } = draft
-  const own = kind === 'interface' ? noWeight : world.trackable[kind].get(word.text)
-  if (own === undefined) {
+  const defined = kind === 'interface' ? noWeight : world.trackable[kind].get(word.text)
+  if (defined === undefined) {
     const text = `${kind} ${quoted(word)} is not defined above: keepalived does not track it (${owner})`
     report('track-unknown', word.mark, text, `Put a ${definedBy[kind]} block of that name above`)
     return
@@ -46,12 +46,12 @@ function readTrack(line: Statement, kind: TrackKind, draft: StateDraft): void {
     report('track-option', option.mark, text, 'Write weight and a number')
     return
   }
-  const weight = option === undefined ? own.weight : readWeight(line, kind, own.weight, draft)
+  const weight = option === undefined ? defined.weight : readWeight(line, kind, defined.weight, draft)
   if (weight === undefined) return
-  const isReversed = order === undefined ? own.isReversed : order.text === 'reverse'
+  const isReversed = order === undefined ? defined.isReversed : order.text === 'reverse'
   draft.listed.add(`${kind} ${word.text}`)
-  const weightMark = option?.mark ?? own.weightMark
-  known[kind].push({ ...own, name: word.text, mark: word.mark, weight, isReversed, weightMark })
+  const weightMark = option?.mark ?? defined.weightMark
+  known[kind].push({ ...defined, name: word.text, mark: word.mark, weight, isReversed, weightMark })
 }
 
 export function toTrackedScript({ name, mark, isReversed }: TrackedEntry): TrackedScript {
@@ -66,7 +66,7 @@ export function toTrackedInterface({ name, mark, weight, isReversed }: TrackedEn
 function readWeight(
   { words: [word, option, value, reverse] }: Statement,
   kind: TrackKind,
-  own: number,
+  defined: number,
   { owner, report }: StateDraft,
 ): number | undefined {
   if (value === undefined) {
@@ -76,7 +76,7 @@ function readWeight(
   }
   const limit = kind === 'bfd' ? 253 : 254
   const reading = readInt(value, -limit, limit)
-  let weight = reading.value ?? reading.lenient ?? own
+  let weight = reading.value ?? reading.lenient ?? defined
   const isCapped = reading.problem === undefined && Math.abs(weight) === 254 && capped.includes(kind)
   if (isCapped) weight = Math.sign(weight) * 253
   if (isCapped || reading.problem !== undefined) {

@@ -83,7 +83,10 @@ export const scriptWeight: Value<TrackedDraft> = {
   },
 }
 
-/** Parses the weight of a process or file. keepalived only detects that it was set if it differs from the default. */
+/**
+ * Parses the weight of a process or file. Only the first weight counts, but keepalived takes the default (`rules.instead`) for
+ * "not set". So this returns false for the default, and a later line may still replace it.
+ */
 export const trackedWeight: Value<TrackedDraft> = {
   take: (draft, statement, rules) => {
     const { keyword } = statement
@@ -101,6 +104,7 @@ export function takeQuorum(draft: TrackedDraft, value: number, mark: LineMark): 
   else refuseLine(draft, mark, `quorum ${value} is above quorum_max`)
 }
 
+/** Stores quorum_max of a tracked process. 0 means that no such process may run, and also sets quorum to 0. */
 export function takeQuorumMax(draft: TrackedDraft, value: number, mark: LineMark): void {
   if ((value > 0 || draft.quorum > 1) && value < draft.quorum) {
     refuseLine(draft, mark, `quorum_max ${value} is below quorum`)

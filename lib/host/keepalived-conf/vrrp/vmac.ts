@@ -82,6 +82,7 @@ function judgeMac(text: string): string | undefined {
     return 'is not a valid MAC address'
   const values = octets.map(octet => Number.parseInt(octet, 16))
   if (((values[0] ?? 0) & 1) === 1) return 'is a multicast MAC address'
+  // 00:00:5e:00:01:xx and 00:00:5e:00:02:xx are the virtual MAC addresses of VRRP for IPv4 and IPv6.
   const own = values.slice(0, 4).join() === '0,0,94,0' && (values[4] === 1 || values[4] === 2)
   return own ? 'is a MAC address that VRRP reserves' : undefined
 }
@@ -121,6 +122,7 @@ export function checkVmac(draft: InstanceDraft, family: 4 | 6): void {
   }
   if (transmitBase !== undefined && vmac === undefined)
     conflict(transmitBase.mark, 'vmac_xmit_base needs use_vmac: keepalived ignores it')
+  // Reports use_vmac on an address that the instance puts on a vmac anyway.
   for (const { vmac: hasOwn, device, mark, address, family: own } of [...draft.vips, ...draft.excluded]) {
     if (!hasOwn) continue
     const isOnInterface = device === undefined || device.value === draft.interface?.value
