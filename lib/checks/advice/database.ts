@@ -1,3 +1,5 @@
+/** The hints for problems of MySQL, MariaDB and PostgreSQL. Any `protocol` other than `mysql` gets those of PostgreSQL. */
+
 import { type Action, fix, inspect, orElse } from '@lvs/host/findings'
 import type { CommitStall, Replication } from '@lvs/host/requests'
 import { quoteWord } from '@lvs/plugin/text'
@@ -20,6 +22,7 @@ export function adviseOnReplication(
   return inspect(`Read the log of the database on ${name}: it shows why it cannot follow`)
 }
 
+/** Returns the next steps for commits that hang: because of a full disk, a missing synchronous replica, or an unknown cause. */
 export function adviseOnStall(protocol: string, cause: CommitStall['cause']): Action[] {
   if (cause === 'disk')
     return [

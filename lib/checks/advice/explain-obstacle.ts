@@ -21,7 +21,10 @@ export type ObstacleExplanation = readonly [because: Phrase, fix?: Phrase]
 export const promoteSecondaries =
   'On all directors, add promote_secondaries to the instances of these VIPs, and reload keepalived'
 
-/** Says why a standby does not take over, and how to fix that. */
+/**
+ * Says why a standby does not take over, and how to fix that. In `obstacle`, `director` is the standby, `holder` is the VIP
+ * owner, and `failing` lists the trackers that fail on the standby. `deaf` (it accepts no adverts) is not handled here.
+ */
 export function explainObstacle(
   obstacle: Exclude<FailoverObstacle, { kind: 'deaf' }>,
   { instance, vips, trackers, isForeseen }: ExpectedFailover,
@@ -29,9 +32,9 @@ export function explainObstacle(
 ): ObstacleExplanation {
   const standby = nameOf(obstacle.director)
   const names = listTrackers(trackers) || 'its trackers'
-  // Not "no weight": a tracked file then has weight 1, and a tracked script that of its vrrp_script.
+  // The hint says "weight 0". Without any weight, a tracked file has weight 1, and a tracked script that of its vrrp_script.
   const useWeight = (weight: number, name = names) => `Use weight ${weight} for ${name} on all directors`
-  const order =
+  const useSameOrder =
     'Use the same sync groups on all directors, and give their members the same order of priorities'
   switch (obstacle.kind) {
     case 'weight': {
@@ -43,7 +46,8 @@ export function explainObstacle(
         return [say`${nameTrackers(failing)} ${plural(failing.length, 'fails', 'fail')} on ${standby}${end}`]
       }
       const contest = say`priority ${holderPriority} on ${nameOf(obstacle.holder)} ${isForeseen ? 'would not be' : 'is not'} below ${priority} on ${standby}`
-      if (first === undefined) return [say`in ${obstacle.instance}, ${contest}`, order]
+      if (first === undefined) return [say`in ${obstacle.instance}, ${contest}`, useSameOrder]
+      // The weight is 0 if this member of the sync group does not track what has failed.
       if (weight === 0)
         return [
           `${obstacle.instance} is in the same sync group, but does not track ${names}`,
@@ -65,19 +69,19 @@ export function explainObstacle(
         say`${useWeight(0)}, or lower preempt_delay on ${standby}`,
       ]
     case 'tracker ignored': {
-      const [where, path] =
+      const [where, alternative] =
         obstacle.reason === 'sync group'
           ? ['in a sync group', 'move it to the vrrp_sync_group']
           : ['with priority 255', 'a priority below 255']
       return [
         `keepalived ignores ${nameTrackers(trackers.slice(0, 1))}: a weight has no effect ${where}`,
-        `${useWeight(0, trackers[0]?.name)}, or ${path}`,
+        `${useWeight(0, trackers[0]?.name)}, or ${alternative}`,
       ]
     }
     case 'sync group':
       return [
         say`${obstacle.instance} is in the same sync group on ${standby}, and cannot become MASTER`,
-        order,
+        useSameOrder,
       ]
     case 'FAULT': {
       const describe = ({ kind, name }: TrackerRef) => `${name} ${kind === 'interface' ? 'is down' : 'fails'}`

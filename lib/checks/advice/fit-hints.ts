@@ -16,7 +16,7 @@ import { joinWords, quoteWord } from '@lvs/plugin/text'
 import type { FindingOf } from '#core/finding.ts'
 import { commandToStart } from './persistent-fixes.ts'
 
-/** Rewrites the keepalived commands in a finding and its children for its container or unit. */
+/** Rewrites the keepalived commands in a finding and its children. `manager` is undefined for a plain keepalived.service. */
 export function fitHints<Id extends string, Values extends object>(
   finding: FindingOf<Id, Values>,
   manager: KeepalivedManager | undefined,
@@ -44,6 +44,11 @@ export function runInside(pid: number | string, command: string): string {
   return `nsenter -t ${pid} -m -r ${command.includes('&&') ? `sh -c ${quoteWord(command)}` : command}`
 }
 
+/**
+ * Rewrites one action from its `intent`. Each step there is a plain command, or has a purpose (`wants`) and the command for
+ * keepalived.service (`usual`). A step without a command for this host becomes a sentence, which follows `lead`.
+ * `isElsewhere`: the action is for another host. `isSelfEvident`: the command needs no text.
+ */
 function fitAction(action: Action, manager: KeepalivedManager | undefined): Action {
   const { steps, lead, text = '' } = action[intent] ?? {}
   if (steps === undefined || manager === undefined || action.isElsewhere) return action
@@ -66,7 +71,7 @@ function fitAction(action: Action, manager: KeepalivedManager | undefined): Acti
   return { kind: action.kind, text: lead ? lead + words : words.charAt(0).toUpperCase() + words.slice(1) }
 }
 
-/** True if keepalived can be reloaded. Otherwise only a restart loads the file. */
+/** True if keepalived can be reloaded. Otherwise only a restart loads the file, as in a container with a copy of it. */
 function canReload({ isContainer, isCopied, unit, pid }: KeepalivedManager): boolean {
   return !isCopied && (pid !== undefined || (!isContainer && unit !== undefined))
 }
@@ -80,7 +85,7 @@ function writeCommand(step: Steps[number], manager: KeepalivedManager): string |
   if (step.wants === 'lint') return config === undefined ? step.usual : `${step.usual} ${quoteWord(config)}`
   if (step.wants === 'files')
     return isContainer && pid !== undefined ? runInside(pid, step.usual) : step.usual
-  return control(step.wants === 'reload' && !canReload(manager) ? 'restart' : step.wants, manager)
+  return writeControlCommand(step.wants === 'reload' && !canReload(manager) ? 'restart' : step.wants, manager)
 }
 
 /** Instructions in place of commands, for a container whose engine is unknown. */
@@ -96,7 +101,11 @@ const inWords = {
 
 const listContainers = 'crictl ps -a --name keepalived'
 
-function control(
+/**
+ * Returns the command that does what this verb of systemctl does, or undefined if none is known. `words` is the command line
+ * of a keepalived without a unit or a container. `unstarted` says why its unit does not start at boot.
+ */
+function writeControlCommand(
   step: SystemctlVerb,
   { isContainer, unit, engine, id, pid, words, unstarted }: KeepalivedManager,
 ): string | undefined {
@@ -108,7 +117,7 @@ function control(
     const start = words.map(quoteWord).join(' ')
     if (isInspection) return 'ps -C keepalived -o pid,args'
     if (step === 'stop') return pid === undefined ? undefined : `kill ${pid}`
-    // It refuses to start while the old one has its pid files.
+    // A restart waits for the old process, because keepalived refuses to start while that has its pid files.
     return step === 'start' || pid === undefined
       ? start
       : `kill ${pid}; tail --pid=${pid} -f /dev/null; ${start}`

@@ -15,7 +15,7 @@ export function forecast(effect: string, checksPass?: boolean, link = ':'): Phra
   return placeholder('forecast', `${link} clients ${effect}${checksPass === undefined ? '' : checks}`)
 }
 
-/** Removes the predicted effect from a sentence. It only applies to the clients and health checks of an ordinary real server. */
+/** Removes the predicted effect from a sentence. It only fits the clients and health checks of an ordinary real server. */
 export function withoutForecast(text: Phrase): Phrase {
   const parts = partsOf(text).filter(part => typeof part === 'string' || part.of !== 'forecast')
   return joinPhrases([{ parts }])

@@ -96,6 +96,7 @@ export function restoreOr(lost: string, otherwise: string): Action {
   return fix(`Restore ${lost} if it was lost. Otherwise ${otherwise}`)
 }
 
+/** Marks an action with the addresses that its command adds, deletes or moves. */
 export function changing(addresses: readonly string[], action: Action): Action {
   return { ...action, [changedAddresses]: addresses }
 }

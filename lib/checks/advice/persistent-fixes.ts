@@ -1,4 +1,4 @@
-/** Fixes that the next boot undoes, each with the step that makes it last. */
+/** Fixes that the next boot undoes. Each `keep…` function adds to such a fix the step that makes it last. */
 
 import { type Action, fix, inspect, runCommand, untilReboot } from '@lvs/host/findings'
 import type { BootStartBlocker } from '@lvs/host/system'
@@ -95,7 +95,7 @@ export function toFileName(name: string): string {
   return name.replace(/[^\w.-]/g, '-')
 }
 
-/** The command that starts a unit, now and at each boot. */
+/** The command that starts a unit. If `unstarted` says that it is disabled or masked, the command also enables it. */
 export function commandToStart(unit: string, unstarted: BootStartBlocker | undefined): string {
   const name: string = quoteWord(unit)
   if (unstarted === undefined) return `systemctl start ${name}`

@@ -51,7 +51,7 @@ export function adviseOnCause(
   { kind, name = '' }: Pick<LoggedCause, 'kind' | 'name'>,
   device?: string,
 ): Action[] {
-  // Nagios removes quotes from a notification, so a dot stands for the blank.
+  // The grep pattern has a dot instead of a blank, because Nagios removes quotes from a notification.
   const find = (block: string) => daemon.search(`grep -r -A 5 ${quoteWord(`${block}.${name}`)}`)
   switch (kind) {
     case 'script':

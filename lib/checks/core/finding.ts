@@ -1,3 +1,5 @@
+/** The type of a finding, the function that reports a problem, and helpers that combine findings into one result. */
+
 import {
   type Action,
   aboutAll,
@@ -33,7 +35,7 @@ export interface FindingOf<Id extends string = string, Values extends object = o
   readonly actions?: readonly Action[]
 }
 
-/** The facts of a problem. */
+/** The details that a judge gives to a reporter: subjects, impact, values, and what selects the state. */
 export type ProblemFacts<R extends Rule = Rule, Given = unknown> = Extras<FindingOf> &
   StateChoice<R> &
   Pick<FindingOf, 'variant' | 'about' | 'clients'> & {
@@ -46,7 +48,10 @@ export type Reporter<Table extends Rules> = <Id extends keyof Table & string, co
   facts?: ProblemFacts<Table[Id], Given>,
 ) => FindingOf<keyof Table & string>
 
-/** Returns the function that reports the rules of a table. Each problem gets its impact on clients, and its lasting steps. */
+/**
+ * Returns the function that reports the rules of a table.
+ * Each problem gets its impact on clients, and the steps that make its fixes survive a reboot.
+ */
 export function makeReporter<Table extends Rules>(table: Table): Reporter<Table> {
   const report = makePluginReporter<Rules>(table)
   return (rule, text, { variant, about = {}, clients, values = {}, ...others } = {}) => {
@@ -117,14 +122,14 @@ export function withoutMetrics<F extends FindingOf>(finding: F): F {
 }
 
 /**
- * Returns `well` if all these findings are OK.
- * Otherwise returns the only problem, or a group of them, with the metrics and details of `well`.
+ * Returns `okFinding` if all findings of `judged` are OK.
+ * Otherwise returns the only problem, or a group of them, with the metrics and details of `okFinding`.
  */
-export function combineProblems<F extends FindingOf>(well: F, judged: readonly F[]): F {
+export function combineProblems<F extends FindingOf>(okFinding: F, judged: readonly F[]): F {
   const problems = judged.filter(each => each.state !== 'OK')
-  const { metrics, details } = well
-  if (problems.length < 2) return { ...(problems[0] ?? well), metrics, details }
-  return group(well.text, problems.map(withoutMetrics), { metrics, details })
+  const { metrics, details } = okFinding
+  if (problems.length < 2) return { ...(problems[0] ?? okFinding), metrics, details }
+  return group(okFinding.text, problems.map(withoutMetrics), { metrics, details })
 }
 
 /**

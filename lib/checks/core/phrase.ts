@@ -11,6 +11,7 @@ export function listPhrases(items: readonly Phrase[], max = 5): Phrase {
   return shown.length < 2 ? last : say`${joinPhrases(shown.slice(0, -1), ', ')} and ${last}`
 }
 
+/** A check prints these two placeholders as they are. The cluster tool replaces them with names. */
 export const thisDirector = placeholder('host', 'this director')
 
 export const requestingHost = placeholder('asker', 'this host')

@@ -1,4 +1,7 @@
-/** The fields that many rules have in common. */
+/**
+ * The fields that many rules have in common. `basis` says how a rule knows about an impact on clients: `inferred` from a
+ * setting or a state, `risk` if that needs another event such as a failover, and `lint` for a mere flaw.
+ */
 
 /** The common fields of each rule that means that the check could not find out. That says nothing about clients. */
 export const unknownRuleDefaults = { state: 'UNKNOWN', basis: 'risk' } as const
@@ -9,7 +12,7 @@ export const inferredOutage = { state: 'CRITICAL', basis: 'inferred' } as const
 /** The common fields of each CRITICAL rule that affects no client until something else happens. */
 export const majorRisk = { state: 'CRITICAL', basis: 'risk' } as const
 
-/** The common fields of each WARNING that affects no client yet, and cannot explain a symptom. */
+/** The common fields of each WARNING that affects no client yet. With an empty `breaks`, it is the cause of no symptom. */
 export const minorRisk = { state: 'WARNING', basis: 'risk', breaks: [] } as const
 
 /** The common fields of each rule for a flaw that is only advice. */

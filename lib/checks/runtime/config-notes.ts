@@ -21,7 +21,8 @@ const assumedVersionNote = `the version of keepalived is unknown, so ${newestVer
 
 /**
  * Returns a failure if a part of keepalived.conf is missing. The check then treats the whole file as unreadable, because
- * the rest would lead to false statements. `reader` is the keepalived that uses the file: a copy has none.
+ * the rest would lead to false statements. `reader` identifies the keepalived that uses the file by the paths of its binary.
+ * With a version string or an empty list instead, the file counts as a copy from another host.
  */
 export async function findLostPart(
   files: ConfigFiles,
@@ -33,7 +34,8 @@ export async function findLostPart(
   const isOwn: boolean = isNeverCopy || (typeof reader !== 'string' && reader?.length !== 0)
   const lost: Failure | undefined = await (isOwn ? findDeletedInclude : findUncopiedDirectory)(files, probes)
   if (isSubject) {
-    // A deleted include must not block the next reload.
+    // `isSubject`: the check tests the file for the next reload, which a deleted include must not block. So the loss is
+    // only noted as "not checked", except in the file of --peer.
     if (lost === undefined || files.sources.main[0]?.path === values.peer) return lost
     noteGap('missing includes', lost, probes)
     return undefined
@@ -41,7 +43,7 @@ export async function findLostPart(
   return lost ?? (reportsIncludes ? undefined : findMissingInclude(files))
 }
 
-/** Adds notes: what was dropped from the file, and whether the version of keepalived was assumed. */
+/** Adds notes: what was dropped from keepalived.conf, and whether the version was assumed. Rules files of ipvsadm get none. */
 export function addConfigNotes(
   finding: FindingOf,
   configs: readonly ConfigFiles[],

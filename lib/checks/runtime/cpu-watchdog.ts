@@ -18,12 +18,12 @@ const harmlessBytes = 16_384
  */
 const harmlessBehindHelper = 262_144
 /**
- * The code after further connections is not watched.
+ * After this many connections, the code that follows a further one is not watched.
  * Each watch costs a thread, and a whole cluster has thousands of connections. Their responses have their own limits.
  */
 const watchedConnections = 200
 /**
- * A check that has lost this much time to an overloaded host ends at its deadline.
+ * A check ends at its deadline if an overloaded host has cost it more than `ms`, and more than this `share` of its run time.
  * Evaluating what it has collected would take many seconds.
  */
 const hopeless = { ms: 20_000, share: 0.9 }
@@ -100,7 +100,7 @@ export function watchComputing(
   }
 }
 
-/** Runs all code that waits for fulfilled promises. Returns false if it had to be stopped. */
+/** Runs all code that waits for fulfilled promises. Returns false if it had to be stopped after `ms`. */
 function runPromises(ms: number): boolean {
   try {
     // Node has no public name for this function. The binary contains its version of Node, and a test relies on it.

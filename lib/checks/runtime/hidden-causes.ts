@@ -4,8 +4,8 @@ import { say } from '@lvs/plugin/text'
 import type { FindingOf } from '#core/finding.ts'
 
 /**
- * Names an unread source in each alarm that it could explain, and makes reading it the first step.
- * The rule of the alarm lists these sources in `hiddenCauses`. An alarm with a fix already knows its cause.
+ * Names a gap (a source that the check has not read) in each alarm that it could explain, and makes reading it the first step.
+ * `hiddenCauses` of the alarm's rule maps each such kind of gap to a step. An alarm with a fix already knows its cause.
  */
 export function nameHiddenCauses(finding: FindingOf, gaps: readonly Gap[], rules: Rules): FindingOf {
   if (finding.state === 'OK') return finding

@@ -20,6 +20,7 @@ async function readTrusted(file: string, maxBytes: number, probes: Probes): Prom
   const caller = Number(valueIfOk(probes.environment('SUDO_UID')) ?? '')
   if (caller === 0 || process.geteuid?.() !== 0) {
     const content = await probes.readFile(file, maxBytes)
+    // The privileged helper refuses the call if a user other than root may change the file.
     if (content.ok) probes.helper?.demandRoot(file)
     return content
   }

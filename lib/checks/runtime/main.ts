@@ -1,3 +1,5 @@
+/** The entry points that run a check or a command as a process: directly, with sudo, or through the privileged helper. */
+
 import { realProbes, withGuard } from '@lvs/host/probes'
 import { waitForClosing } from '@lvs/host/requests'
 import { isAgentCheck, sshVariable } from '@lvs/host/system'
@@ -18,9 +20,10 @@ export function main(start: (signal: AbortSignal) => Promise<Result> | Result): 
 /** Runs a check with the arguments of this process: in the executable, or from its source with `node plugins/check_x.ts`. */
 export function mainOf(check: Check): Promise<never> {
   const words: string[] = process.argv.slice(2)
-  // Node would have to load AbortController first.
+  // This is not an AbortController, because Node would have to load that class first.
   const signal = new AbortableSignal()
   const runHere = () => runViaHelperIfAvailable(check, words, signal, ownProcess())
+  // The monitoring host sets this variable in a call by ssh. `sudo` asks to run the check as root if its user may do that.
   if (process.env[sshVariable] !== 'sudo') return runGuarded(signal, runHere)
   return runGuarded(
     signal,

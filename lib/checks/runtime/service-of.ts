@@ -10,16 +10,20 @@ import { quote } from '@lvs/plugin/text'
 import type { FindingOf } from '#core/finding.ts'
 import type { Call } from './check.ts'
 
-/** Replaces the result with UNKNOWN if the call has not examined the host of its service. */
+/**
+ * Replaces the result with UNKNOWN if the call has not examined the host of its service.
+ * Icinga passes only the host. Nagios passes `$HOSTADDRESS$,$HOSTSTATEID$,$SERVICESTATEID$`.
+ */
 export async function judgeService(finding: FindingOf, call: Call, probes: Probes): Promise<FindingOf> {
   const { check, mode, values } = call
   const [host = '', hostState = '', serviceState] = `${values['service-of']}`.split(',')
-  // In a host check, Nagios only replaces the macros of hosts.
   const isNagios: boolean = serviceState !== undefined
+  // This is a host check, not a service, if Nagios has only replaced the macros of the host.
   if (/^\d$/.test(hostState) && !/^\d$/.test(`${serviceState}`)) return finding
   const onHost: string = isNagios
     ? `Use the command ${check.name}_by_nrpe or ${check.name}_by_ssh`
     : 'Run it on the agent of that host, with command_endpoint or "Run on agent"'
+  // With -H, such a mode only probes the host from outside. That is enough for a host check, but not for a service.
   if (mode.hostCheckLimit && values.hostname !== undefined) {
     if (finding.state !== 'OK') return finding
     const other: string = isNagios
@@ -33,7 +37,7 @@ export async function judgeService(finding: FindingOf, call: Call, probes: Probe
   return state('UNKNOWN', text, { actions: [fix(onHost)] })
 }
 
-/** It resolves no name, because the privileged helper accepts any value of this option. */
+/** True if an address or a name is that of this host. It resolves no name: the privileged helper accepts any --service-of. */
 async function isThisHost(host: string, probes: Probes): Promise<boolean> {
   const address: string | undefined = parseAddress(host)?.text
   if (address !== undefined)

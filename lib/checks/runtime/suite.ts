@@ -43,12 +43,12 @@ function addHostCheckLimit({ mode, values }: Call, finding: Finding): Finding {
  * They may be intended, so they are only reported if the result is not OK, or if a pattern that never matches makes it OK.
  */
 function describePasted(call: Call, { state }: Finding): string[] {
-  const allCount: boolean = state !== 'OK' || call.values['invert-regex'] === true
-  if (!allCount && !('not-string' in call.values)) return []
+  const checksAllOptions: boolean = state !== 'OK' || call.values['invert-regex'] === true
+  if (!checksAllOptions && !('not-string' in call.values)) return []
   const table: OptionTable = tableOf(call.check, call.mode)
   return listGiven(call).flatMap(({ name, typed, value = '' }) => {
-    const option = allCount || name === 'not-string' ? table[name] : undefined
-    // The message about a missing file has named it.
+    const option = checksAllOptions || name === 'not-string' ? table[name] : undefined
+    // Files are skipped, because the message about a missing file already names such a character.
     if (!takesValue(option) || option.kind.placeholder === 'FILE') return []
     const pasted = blameLookalike(value, () => hasTypographicQuotes(value), option.secret)
     return pasted === undefined ? [] : `the value of ${typed} ${pasted}, unless you mean it`

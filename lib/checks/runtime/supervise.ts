@@ -35,11 +35,13 @@ export function supervise({
 }: Run<Check, Probes>): Supervisor {
   const { mode, values } = call
   const { probes, exit } = surroundings
+  // `exit` only exists if the check has a process of its own, which the watchdog may end.
   const watch = exit && watchComputing(probes, deadline, isSlow, () => exit(giveUp()))
   const gaps: Gap[] = []
   const configs: ConfigFiles[] = []
   let { whyNoHelper } = probes
   const watched: Probes = watch?.probes ?? probes
+  // The probes that the mode gets. They collect gaps (unread sources) and configurations, and apply --keepalived-version.
   const noting: Probes = {
     ...watched,
     async configFiles(path, id, deadline, reader, ...rest) {
@@ -51,7 +53,7 @@ export function supervise({
       const { findLostPart } = await import('./config-notes.ts')
       return (await findLostPart(files.value, reader, call, noting)) ?? files
     },
-    // Most callers only use a ping to confirm a suspicion, and would drop its failure.
+    // A missing or forbidden ping is noted here. Most callers only ping to confirm a suspicion, and would drop the failure.
     ping: (request, deadline) =>
       watched.ping(request, deadline).then(reply => {
         if (reply.ok || (reply.kind !== 'missing' && reply.kind !== 'denied')) return reply

@@ -24,7 +24,7 @@ const targetOptions = [
 
 /** Describes the target of a call, without the secrets of its URL: `192.0.2.10 80 /health`. */
 export function describeTarget(call: Call): string {
-  // A section stands for its options, which may be secret.
+  // The options from the file of --extra-opts are left out, because they may be secret. The name of its section stands for them.
   const given = listGiven({ ...call, fileWords: [] })
   const words: string[] = given
     .filter(({ name, value }) => targetOptions.includes(name) && value !== '')

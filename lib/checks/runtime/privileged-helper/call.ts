@@ -35,9 +35,10 @@ export async function runBehindHelper(
 ): Promise<Result> {
   const { probes, colour, isTerminal } = surroundings
   const call = readCall(check, argv)
+  // A call with `exitCode` is already a result, such as a usage error. Without --agent, check_lvs_cluster needs no helper.
   if ('exitCode' in call || (check.name === 'check_lvs_cluster' && !argv.includes('--agent')))
     return run(check, argv, signal, surroundings)
-  // The helper also allows the file of the running keepalived, which this user may not see.
+  // Only the helper can decide about --config: it also allows the file of the running keepalived, which this user may not see.
   const refused: string | undefined = listUnallowed(check.name, listGiven(call)).find(
     option => !option.startsWith('config='),
   )
@@ -58,7 +59,10 @@ export async function runBehindHelper(
   return 'problem' in answer ? runWithoutHelper(check, argv, signal, surroundings, answer) : answer
 }
 
-/** Runs a check with the rights of this user, in the time that remains after the call to the privileged helper. */
+/**
+ * Runs a check with the rights of this user, in the time that remains after `seconds` of waiting for the privileged helper.
+ * The kind of `problem` is `denied` if the helper is not meant for this call, and `closed` if it does not run or has ended.
+ */
 export async function runWithoutHelper(
   check: Check,
   argv: readonly string[],
@@ -72,9 +76,9 @@ export async function runWithoutHelper(
     (problem.kind === 'closed' && (await findDistrustedProgram(surroundings.probes, problem))) || problem
   const probes: Probes = { ...surroundings.probes, whyNoHelper }
   const timeout: number = call.values.timeout - (problem.kind === 'denied' ? 0 : Math.floor(seconds))
-  // With less time, a healthy server might seem to be dead.
+  // The check only runs if half of -t is left. With less time, a healthy server might seem to be dead.
   if (timeout >= call.values.timeout / 2) {
-    // The wait must not count as a slow start.
+    // With `isOwnProcess`, the age of this process counts as a slow start. A wait or earlier calls (`hasStayed`) must not.
     const isOwnProcess = seconds < 1 && !hasStayed && surroundings.isOwnProcess
     return runCall({ ...call, values: { ...call.values, timeout } }, signal, {
       ...surroundings,

@@ -101,8 +101,8 @@ export async function requestHelperOnce(
   let timer: NodeJS.Timeout | undefined
   const expire = (): Failure => explainDelay(text, Math.round(deadline.elapsed() / 1000), user)
   const answer = await raceDeadline<Outcome<Result>>(deadline, expire, settle => {
-    // If the helper is frozen, time must remain for a check without it.
-    // On an overloaded host, the worker starts as slowly as this process.
+    // A silent helper gets at most half of the time, so that the check can still run without it.
+    // But on an overloaded host, its worker starts as slowly as this process has.
     const maxWait: number = Math.max(Math.min(silentMs, findCheckMs(deadline) / 2), 1_000, 5 * startMs)
     timer = setTimeout(() => setImmediate(() => text === '' && settle(expire())), maxWait)
     socket.on('data', (part: string) => {
@@ -150,6 +150,10 @@ function adviseRestart(user: HelperUser): Hint {
     : [open]
 }
 
+/**
+ * Parses the response: the progress bytes, the output, a NUL, and the digit of the exit code.
+ * A refusal has its reason in the first line. If the helper itself is at fault, a fix and its command follow.
+ */
 function readAnswer(text: string, user: HelperUser): Outcome<Result> {
   const stdout: string = text.slice(0, -2).replace(progress.queued, '').replace(progress.begun, '')
   const exitCode = ([0, 1, 2, 3] as const).find(each => text.endsWith(`\0${each}`))

@@ -24,7 +24,7 @@ const common: readonly string[] = [
   'no-keepalived',
   'service-of',
 ]
-const limits = (...kinds: readonly string[]): string[] =>
+const thresholdPairs = (...kinds: readonly string[]): string[] =>
   kinds.flatMap(kind => [`${kind}warning`, `${kind}critical`])
 
 /**
@@ -41,7 +41,7 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
     'loaded-within',
     'no-log',
     'ignore-empty-pools',
-    ...limits('errors-', 'transitions-', 'conntrack-'),
+    ...thresholdPairs('errors-', 'transitions-', 'conntrack-'),
   ],
   check_ipvs_drift: [
     'ipvsadm',
@@ -55,8 +55,8 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
     'per-service',
     'per-real-server',
     'counters',
-    ...limits('up-', 'connections-', 'server-connections-'),
-    ...limits(''),
+    ...thresholdPairs('up-', 'connections-', 'server-connections-'),
+    ...thresholdPairs(''),
   ],
   check_keepalived_config: ['copy', 'backup-age', 'peer-id'],
   check_vip_conflict: ['interface', 'owner', 'count'],
@@ -73,7 +73,7 @@ const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
     'gateway',
     'interface',
     'firewall',
-    ...limits(''),
+    ...thresholdPairs(''),
   ],
 }
 
@@ -82,7 +82,7 @@ export function listRiskyOptions({ check, options }: WrittenCall): string[] {
   const free: readonly string[] = [...common, ...(isAgentCheck(check) ? harmless[check] : [])]
   return (
     Object.entries(options)
-      // An id replaces ${_INSTANCE}, also in the path of an include.
+      // An id with path or pattern characters is risky: it replaces ${_INSTANCE}, also in the path of an include.
       .filter(
         ([name, given]) => !free.includes(name) || (name.endsWith('-id') && /[/*?[{$]|\.\./.test(`${given}`)),
       )

@@ -29,7 +29,11 @@ export function reportHelper({ text, hint }: Failure): FindingOf {
   })
 }
 
-/** Adds the failure of the privileged helper to the result of a check that needs the helper. */
+/**
+ * Adds the failure of the privileged helper to the result of a check that needs the helper.
+ * A `denied` problem means that the helper is not meant for this call, and only gives a note.
+ * `forCluster` is what an agent sends instead of `finding`, if that only lists the failure as "not checked".
+ */
 export async function addHelperFailure(
   call: Call,
   finding: FindingOf,

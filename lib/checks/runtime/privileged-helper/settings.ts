@@ -1,6 +1,5 @@
 /** Finds out whether and how root has set up the privileged helper for a user. */
 
-/** The user for whom a privileged helper runs. */
 import { existsSync, readFileSync } from 'node:fs'
 import { helperSettings, locateHelper } from '@lvs/host/system'
 
