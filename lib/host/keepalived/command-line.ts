@@ -1,3 +1,5 @@
+/** Parses the command line of a keepalived process, and recognizes such a process. */
+
 import { baseName, type Process } from '#system/parse/processes.ts'
 
 /** The command line of a running keepalived. Plain JSON. */
@@ -11,7 +13,7 @@ export interface KeepalivedArguments {
   readonly namespace?: string
   /** -P or -C: only this subsystem runs, whatever the configuration contains. */
   readonly only?: 'vrrp' | 'checkers'
-  /** keepalived writes a log file itself. */
+  /** --log-file or --no-syslog: keepalived writes a log file itself, or sends nothing to syslog. */
   readonly ownLog?: true
   /** -l: keepalived also writes its messages to stderr. */
   readonly logsToConsole?: true
@@ -45,6 +47,7 @@ const optionsWithValue: Readonly<Record<string, keyof KeepalivedArguments | unde
   s: 'namespace',
   namespace: 'namespace',
 }
+/** Options with a value that no check needs. They are listed so that their value is skipped. */
 const otherValued: readonly string[] = ['S', 'log-facility', 'A', 'snmp-agent-socket', 'u', 'umask']
 /** Options that have a value only if it is attached to the letter. */
 const maybeValued: readonly string[] = ['g', 'M', 't']

@@ -35,6 +35,7 @@ export async function runDnsCheck(
     ...labels.flatMap(label => [Buffer.from([Buffer.byteLength(label)]), Buffer.from(label)]),
     Buffer.from([0, 0, dnsTypes[type as keyof typeof dnsTypes], 0, 1]),
   ])
+  // A response has a header of 12 bytes, the id of the query, and the QR bit. The low 4 bits of its fourth byte are the RCODE.
   const isAnswer = (answer: Buffer) =>
     answer.length >= 12 && answer.subarray(0, 2).equals(id) && (answer[2] ?? 0) >= 128
   const answer = await probes.udp({ ...target, payload, isAnswer }, deadline)
@@ -54,7 +55,7 @@ export async function runUdpCheck(
 ): Promise<HealthCheckResult> {
   const bytes = payload === undefined ? Buffer.from(usualUdpPayload) : Buffer.from(payload, 'hex')
   const answer = await probes.udp({ ...target, payload: bytes }, deadline)
-  // Without require_reply, only an ICMP error is a failure.
+  // Without require_reply (`reply`), only an ICMP error is a failure. With empty `bytes`, any reply passes.
   if (!answer.ok) return reply === undefined && answer.kind === 'timeout' ? passed : failedWith(answer)
   if (reply === undefined || reply.bytes === '') return passed
   const { length } = answer.value

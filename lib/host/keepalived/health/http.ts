@@ -58,6 +58,7 @@ async function judgePage(
 ): Promise<HealthCheckResult> {
   const digest = new PageDigest()
   const halfTime = remaining(deadline) / 2
+  // True if data has still arrived in the second half of the time.
   let isArriving = false
   const watch = (part: Buffer) => {
     digest.add(part)
@@ -76,7 +77,7 @@ async function judgePage(
     if (reply.connection === undefined) return failedWith(reply)
     // The connection was open: the page is at fault, not the host.
     if (reply.kind === 'timeout') return fail('does not answer', 'timeout')
-    // With a virtualhost, request-as-client.ts tries SNI itself.
+    // The TLS handshake may need SNI. With a virtualhost, this hint is left out: request-as-client.ts then tries SNI itself.
     const mayNeedName = tls !== undefined && reply.kind !== 'malformed' && page.host === undefined
     const test =
       'Test the handshake. If it only works with -servername NAME, add virtualhost NAME and enable_sni'
@@ -110,7 +111,8 @@ async function judgePage(
     const flaw = findHeadFlaw(digest)
     return flaw === undefined ? wrongAnswer(`${path} has no valid HTTP answer`) : fail(`answers ${flaw}`)
   }
-  // keepalived reads until the server closes the connection. Without TLS, each part restarts its connect_timeout.
+  // `silent`: the deadline has come while the connection was still open. keepalived reads until the server closes it.
+  // Without TLS, each part restarts its connect_timeout.
   if (ended === 'silent') {
     if (!isArriving) return fail('answers, but the server does not close the connection')
     return tls === undefined

@@ -35,6 +35,7 @@ async function runChecker(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<HealthCheckResult> {
+  // `question` is what the check sends and expects. TCP_CHECK and PING_CHECK have none.
   const { type, address, port, question, source } = checker
   if (question?.kind === 'script') {
     const { runScript } = await import('./script.ts')

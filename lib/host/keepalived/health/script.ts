@@ -30,6 +30,7 @@ export async function runScript(
     return { result: 'failed', kind: result.kind, text: `${name} ${problem}${note}` }
   }
   const { exitCode, signal } = result.value
+  // setpriv exits with 126 if it cannot execute the program. With misc_dynamic, exit codes from 2 on only set the weight.
   if (withoutRights && exitCode === 126) return unknown(`cannot run ${program}: permission denied`)
   if (exitCode === 0 || (dynamic && exitCode !== undefined && exitCode >= 2)) return passed
   return wrongAnswer(`${name} exits with ${exitCode ?? signal}${note}`, '0')

@@ -14,7 +14,10 @@ import { startsAtBoot } from './service.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'describeFile'>
 
-/** True if the running keepalived can run beside that of keepalived.service, which has a configuration file of its own. */
+/**
+ * True if the running keepalived may be a second one, so that it proves nothing about keepalived.service: it has a container,
+ * an `instance` or a namespace, and does not use `ofService`. That is the file of keepalived.service, and must not be empty.
+ */
 export async function hidesOwnKeepalived(
   running: Keepalived,
   ofService: string,
@@ -26,10 +29,13 @@ export async function hidesOwnKeepalived(
   return (await relateToConfig(running, { config: ofService }, probes)) !== 'owner'
 }
 
-/** True if the host's own keepalived should run: it starts at boot, or has left its pid file behind. */
+/**
+ * True if the host's own keepalived should run: it starts at boot, or has left its pid file behind.
+ * The pid file only counts beside `other`, a running keepalived that is not the host's own.
+ */
 export async function isOwnExpected(other: Keepalived | undefined, probes: NeededProbes): Promise<boolean> {
   const pids = await Promise.all(listPidFiles({}).map(file => readPid(file, probes)))
-  // A container may share /run with the host.
+  // A container may share /run with the host. The pid file then has the id that `other` has inside (`ownPids`).
   const own = other && (other.ownPids?.[other.parent.pid] ?? other.parent.pid)
   return (other !== undefined && pids.some(pid => pid.ok && pid.value !== own)) || startsAtBoot(probes)
 }
@@ -40,7 +46,10 @@ export function explainTwoFiles({ arguments: { config = '' } }: Keepalived, ofSe
   ])
 }
 
-/** Returns a failure if several keepaliveds fit equally well, but use different configurations. */
+/**
+ * Returns a failure if several keepaliveds fit equally well, but use different configurations.
+ * `running.others` are the process ids of the other ones. `usual` is the file that keepalived reads without -f.
+ */
 export async function explainSeveral(
   running: Keepalived,
   configId: string | undefined,

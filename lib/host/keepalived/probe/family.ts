@@ -71,7 +71,10 @@ export function childrenOf(pid: number, candidates: readonly KeepalivedProcessCa
   return candidates.map(({ process }) => process).filter(({ parent }) => parent === pid)
 }
 
-/** All processes that run keepalived. A program can change its name, so the command lines count too. */
+/**
+ * Returns all processes that run keepalived. It first tests those with this name, with their parents and children.
+ * A process can change its name, so if that finds none, it reads the command lines of all processes.
+ */
 export async function readAllCandidates(
   probes: NeededProbes,
 ): Promise<Outcome<readonly KeepalivedProcessCandidate[]>> {
@@ -96,7 +99,7 @@ export async function readAllCandidates(
   return success(await readShared('command lines', () => select(programs), probes))
 }
 
-/** True if the process may run as root, which keepalived needs. In a container, root may have another user id outside. */
+/** True if the process may run as root, which keepalived needs. In a container (`depth` above 1), root may have another id. */
 async function mayBeRoot(pid: number, probes: NeededProbes): Promise<boolean> {
   const { user, depth } = await readProcessStatus(pid, probes)
   return user === undefined || user === 0 || depth > 1

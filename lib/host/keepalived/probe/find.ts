@@ -37,6 +37,11 @@ export async function findKeepalived(
   return inContainer === undefined ? reading : found(inContainer)
 }
 
+/**
+ * Tries the pid files, and then all processes. A keepalived that uses the requested file (`owner`) wins. The fallbacks are one
+ * that runs in its place with another file (`withOtherFile`), and one in an unexpected network namespace (`outside`).
+ * One that is `apart` can run beside the requested keepalived, so it never counts.
+ */
 async function searchHost(
   request: KeepalivedRequest,
   probes: NeededProbes,
@@ -104,7 +109,8 @@ async function searchContainers(
     if (each.root === undefined || relation === 'apart' || !isExpected(each, request)) continue
     const named = await findNamedProcess(pidFile, each, probes)
     if (named === undefined) continue
-    // The keepalived of the host has the same usual path, and removes the file when it ends.
+    // The keepalived of the host uses the same path, and removes the file when it ends. So a container only counts if the
+    // pid file is mounted into it, if the host lacks the keepalived.conf, or if the container uses that file.
     const isCertain =
       named.isMounted || !hasOwnFile || (await relateToConfig(each, { config }, probes)) === 'owner'
     if (isCertain) fitting.push({ ...each, from: pidFile, named: named.pid })
@@ -154,6 +160,7 @@ async function searchAll(
   )
   const elsewhere = families.filter(family => !here.includes(family)).map(({ each }) => each.parent.pid)
   const fitting = here.filter(({ relation }) => relation === 'owner' || relation === 'other file')
+  // The lowest rank wins. Without a requested file, the network namespace counts most, then the container, then the file.
   const rank = ({ each, relation }: Related) =>
     (takesAny && each.network === 'other' ? 4 : 0) +
     (takesAny && each.contained ? 2 : 0) +

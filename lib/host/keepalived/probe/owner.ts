@@ -31,8 +31,9 @@ interface Running extends KeepalivedNames {
 }
 
 /**
- * How a running keepalived relates to the requested file. `other file`: it has the pid files that this file would give it,
- * so it probably runs with the wrong file. `apart`: it can run beside the keepalived of this file, so it proves nothing.
+ * How a running keepalived relates to the requested file. `owner`: it uses this file. `other file`: it has the pid files that
+ * this file would give it, so it probably runs with the wrong file. `apart`: it can run beside the keepalived of this file, so
+ * it proves nothing. `unknown`: this user cannot look into its container.
  */
 export type ConfigRelation = 'owner' | 'other file' | 'apart' | 'unknown'
 
@@ -58,6 +59,7 @@ export async function relateToConfig(
   return hasOtherId && !hasSameNames ? 'apart' : 'owner'
 }
 
+/** Returns undefined unless the keepalived has a `root`: `/proc/PID/root`, because it sees other files than the check. */
 export function asContained({
   parent: { pid },
   root,

@@ -1,3 +1,5 @@
+/** Finds and reads the pid files of keepalived. Their names show the role of each process, and its `instance`. */
+
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { listNames, readTextFile } from '#files/text-file.ts'
 import { inspect } from '#findings/action.ts'
@@ -17,6 +19,7 @@ export interface KeepalivedNames {
   readonly instance?: string
 }
 
+/** Maximum bytes of a pid file. */
 const pidLimit = 64
 const pidDirectory = '/run/keepalived'
 

@@ -66,7 +66,7 @@ export async function describeKeepalived(
     readMounts('self', probes),
   ])
   const files = compareMounts(mounts, ownMounts)
-  // A container may share the process ids of its host, but it has other files.
+  // `depth` is above 1 in a PID namespace. A container may share the process ids of its host, but has another root directory.
   const contained = depth > 1 || files === 'root'
   const hasRoot = (contained || files === 'some') && (await isStartedByRoot(pid, probes))
   const root = hasRoot ? `/proc/${pid}/root` : undefined
@@ -111,7 +111,10 @@ export function processOf({ parent, children }: Keepalived, role: ChildRole): Pr
   return children.find(child => child.role === role) ?? parent
 }
 
-/** The process of a container that a pid file names. The path is that on the host, or else that in the container. */
+/**
+ * Returns the process of a container that a pid file names. The path is that on the host, or else that in the container.
+ * `isMounted` is true if the file is on the host, and mounted into the container.
+ */
 export async function findNamedProcess(
   pidFile: string,
   { parent, children, root = '', ownPids, arguments: options }: Keepalived,

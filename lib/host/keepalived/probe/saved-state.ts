@@ -58,6 +58,7 @@ async function describeSystem(probes: ProbesWithState): Promise<Stored> {
   return { boot: boot.trim(), system: valueIfOk(first)?.started }
 }
 
+/** Loads what an earlier run has saved. It ignores the state of another system on the same kernel, but not of an earlier boot. */
 export async function loadKeepalivedState(
   request: ConfigRequest,
   probes: ProbesWithState,

@@ -62,7 +62,7 @@ export async function findOtherKeepaliveds(
   return others
 }
 
-/** The configuration of another keepalived. undefined if its file is unknown, or if no permission can open it. */
+/** Reads the configuration of another keepalived. undefined if root has not started it, or if its file is unknown. */
 export async function readOtherModel(
   { arguments: { configId }, process: { pid } }: OtherKeepalived,
   probes: Probes,
@@ -76,7 +76,7 @@ export async function readOtherModel(
   const file = await findFileOf(other, await findDefaultConfig(probes), probes)
   if (!file.ok) return undefined
   const model = await readModel(file.value.source, configId, probes, deadline)
-  // No permission opens a container, so an alarm about it would never end.
+  // A failure in a container is dropped: no permission could be granted there, so its alarm would never end.
   return model.ok || !other.contained ? model : undefined
 }
 

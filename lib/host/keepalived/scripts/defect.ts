@@ -21,7 +21,8 @@ export function readInterpreter(text: string): string | undefined {
 /** Finds why a script cannot run, as far as its content and mode show. `text` is in latin1. */
 export function findTextFlaw(text: string, mode: number, runner: ScriptStarter): ScriptDefect | undefined {
   const interpreter = readInterpreter(text)
-  // Python and Perl accept CR LF, but the kernel does not in the first line.
+  // The kernel rejects a CR in the `#!` line. In other lines it only harms a shell, and not inside a comment.
+  // Python and Perl accept CR LF.
   const isShell: boolean = runner === 'shell' || interpreter === undefined || /sh$/.test(interpreter)
   const at: number = text
     .split('\n')

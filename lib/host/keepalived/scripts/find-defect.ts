@@ -4,7 +4,10 @@ import { findTextFlaw, readInterpreter, type ScriptDefect, type ScriptStarter } 
 /** Maximum bytes of a script. A longer file is not a script that somebody has written. */
 export const scriptLimit = 1_000_000
 
-/** Returns why a script cannot run, or undefined if nothing shows that. `text` is its content in latin1. */
+/**
+ * Returns why a script cannot run, or undefined if nothing shows that. `text` is its content in latin1.
+ * With the `runner` `shell`, it is started as `sh SCRIPT`, so its `#!` line does not matter.
+ */
 export async function findFlaw(
   text: string,
   mode: number,

@@ -42,7 +42,10 @@ export function accountOf({ account }: Script, { global }: Model): Account {
 /** The maximum number of bytes that are read of a script. */
 export const textLimit = 65_536
 
-/** The path under which keepalived starts a program: check_script_secure() of its notify.c. */
+/**
+ * Returns the path under which keepalived starts a program: check_script_secure() of its notify.c. Before 2.3.0 it resolves
+ * symbolic links. `direct` is the path without linked directories, and `target` the file with another name that it links to.
+ */
 export async function findStartedPath(
   path: string,
   version: string,

@@ -34,7 +34,7 @@ interface Pipeline {
 }
 
 const maxCommandLength = 300
-const ending = '(?: -(?:s |-signal[ =])?(?:2|9|15|(?:SIG)?(?:INT|TERM|KILL)|[xqfw]))*'
+const killOptions = '(?: -(?:s |-signal[ =])?(?:2|9|15|(?:SIG)?(?:INT|TERM|KILL)|[xqfw]))*'
 const daemon: string = String.raw`(?:/\S*/)?keepalived`
 const pidFile: string = String.raw`\S*/keepalived\.pid`
 const printPid: string = String.raw`(?:/\S*/)?(?:(?:cat |head -(?:n ?)?1 |< ?)${pidFile}|(?:pidof|pgrep)(?: -[xfos]+)* ${daemon})(?: 2> ?/dev/null)?`
@@ -42,17 +42,21 @@ const stopping = new RegExp(
   String.raw`(?:^| \| )(?:(?:sudo(?: -n)?|exec|nohup|setsid|timeout \w+) (?:/\S*/)?)*(?:${[
     String.raw`systemctl(?: -\S+)* (?:stop|kill|(?:disable|mask) --now)(?: \S+)* keepalived(?:\.service)?`,
     String.raw`(?:(?:(?:rc-)?service|invoke-rc\.d) )?keepalived stop`,
-    `(?:killall|pkill)${ending} ${daemon}`,
-    `pkill${ending} (?:-F|--pidfile) ${pidFile}`,
-    String.raw`kill${ending} (?:\$\(|\x60)${printPid}[)\x60]`,
-    String.raw`${printPid} \| xargs(?: -r)? kill${ending}$`,
+    `(?:killall|pkill)${killOptions} ${daemon}`,
+    `pkill${killOptions} (?:-F|--pidfile) ${pidFile}`,
+    String.raw`kill${killOptions} (?:\$\(|\x60)${printPid}[)\x60]`,
+    String.raw`${printPid} \| xargs(?: -r)? kill${killOptions}$`,
   ].join('|')})(?: |$)`,
 )
 const starting: RegExp = /\b(?:re)?start keepalived(?![\w-])|\bkeepalived (?:re)?start\b|^keepalived(?: -|$)/
 
-/** Finds the pitfalls in a script. A text that the parser does not understand has none. */
+/**
+ * Finds the pitfalls in a script. A text that the parser does not understand has none.
+ * Without `own`, the process of the script, it does not test whether the script finds itself.
+ */
 export function parseTrackedScript(text: string, own?: OwnProcess): ScriptPitfalls {
   const pipelines: Pipeline[] = [...listPipelines(parseShell(text, true))]
+  // A script that uses its own process id probably excludes itself from the search.
   const mayFilter: boolean = /\$\$|BASHPID/.test(text)
   const expectsNone: boolean = comparesWithZero(text)
   const findsItself = (pipeline: Pipeline): boolean => {
@@ -98,6 +102,7 @@ function comparesWithZero(text: string): boolean {
   return tests.length > 0 && tests.every(test => /[ "]0$|""$|-(?:lt|ge) "?1$|-[zn] $/.test(test))
 }
 
+/** True if a search with pgrep or `ps | grep` matches the process of the script, or the grep itself. */
 function matchesOwn(search: string, { name, commandLine }: OwnProcess): boolean {
   const [, flags, pattern] = /^pgrep((?: -[acfl]+)*) (\w[\w/-]*)$/.exec(search) ?? []
   if (pattern !== undefined) return (flags?.includes('f') ? commandLine : name).includes(pattern)
@@ -110,6 +115,7 @@ function matchesOwn(search: string, { name, commandLine }: OwnProcess): boolean 
     ? new RegExp(`(?<!\\w)${word}(?!\\w)`).test(commandLine)
     : commandLine.includes(word)
   if ((before ?? after) !== undefined) return isFound && !commandLine.includes('grep')
+  // Without `grep -v grep`, grep finds itself, unless its pattern begins with brackets: `[n]ginx`.
   return isFound || first.length === 1
 }
 

@@ -36,9 +36,10 @@ export function isHarmlessComplaint({ text, time = 0 }: LogLine, config: JudgedC
   const [, file, line, unknownWord] = complaint.exec(text) ?? []
   if (line === undefined) return false
   const verdict = config.judgeLine(file, Number(line))
-  // Without a verdict, keepalived knows more than the parser, for example what this host or its own build lacks.
+  // The file is unchanged since the log line, so its verdict applies. Without a verdict, the complaint counts: keepalived knows
+  // more than the parser, for example what this host or its own build lacks.
   if (config.modified <= time + tolerance) return verdict === 'advice'
-  // The lines may have moved. If nobody loads the new file, config-not-loaded reports that.
+  // The file has changed, so its lines may have moved. If nobody loads the new file, the rule config-not-loaded reports that.
   if (unknownWord === undefined) return verdict !== 'mistake'
   return isIgnorableKeyword(unknownWord) || beginsComment(unknownWord)
 }

@@ -12,7 +12,12 @@ const findSlowness = inspect('Find out why it is slow, or increase timeout and i
 /** Seconds within which keepalived runs almost any script again. */
 const longInterval = 60
 
-/** Log messages about the configuration, its scripts, and the virtual servers that keepalived adds to IPVS. */
+/**
+ * Log messages about the configuration, its scripts, and the virtual servers that keepalived adds to IPVS.
+ * `text`, `hint` and `subject` get the groups of the pattern; an empty group `()` keeps their positions equal. Each subject is
+ * one error, so `''` joins all lines. `lasts` makes the error a state: until a line matches `endedBy`, or for so many seconds
+ * after its last line. `explainedBy` hides it beside these errors. error-kind.ts explains the other keys.
+ */
 export const configErrors: readonly LogErrorKind[] = [
   {
     id: 'config-missing',

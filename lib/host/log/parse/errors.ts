@@ -76,8 +76,9 @@ const harmless =
 
 /** emerg, alert, crit and err of syslog(3). */
 const errorPriority = 3
-const maxBundles = 200
+const maxGroups = 200
 const maxTexts = 1_000
+/** The lines before and after a line that `isConfirmed` examines. */
 const lookAhead = 20
 
 /**
@@ -89,31 +90,28 @@ export function findLogErrors(
   present: LogAnalysisContext = { now: lines.at(-1)?.time ?? 0 },
   recent: ReadonlySet<LogLine> = new Set(lines),
 ): readonly LogError[] {
-  const bundles = new Map<string, LogErrorGroup>()
+  const errorGroups = new Map<string, LogErrorGroup>()
   const find = cacheMatches(present.config)
   for (const [at, line] of lines.entries()) {
-    removeEnded(bundles, line)
-    refreshRejections(bundles, line)
+    removeEnded(errorGroups, line)
+    refreshRejections(errorGroups, line)
     const match = find(line)
     if (match === undefined || (match.kind.lasts === undefined && !recent.has(line))) continue
     if (!isConfirmed(match.kind, lines, at)) continue
     const key = `${match.kind.id} ${subjectOf(match)}`
-    const known = bundles.get(key)
-    if (known !== undefined || bundles.size < maxBundles) bundles.set(key, addLine(known, match, line))
+    const known = errorGroups.get(key)
+    if (known !== undefined || errorGroups.size < maxGroups) errorGroups.set(key, addLine(known, match, line))
   }
-  const all = [...bundles.values()]
-  const courseOf = createStatusResolver(lines, present)
-  const reported = all.flatMap(bundle => {
-    if (bundle.count < (bundle.kind.atLeast ?? 1) || isExplained(bundle, all)) return []
-    const course = courseOf(bundle)
-    if (course === 'over') return []
+  const all = [...errorGroups.values()]
+  const statusOf = createStatusResolver(lines, present)
+  const reported = all.flatMap(group => {
+    if (group.count < (group.kind.atLeast ?? 1) || isExplained(group, all)) return []
+    const status = statusOf(group)
+    if (status === 'over') return []
     // Only one of the two messages about other VIPs contains the sender.
-    const sender = bundle.kind.id === 'other-vips' ? findMaster(lines, bundle) : undefined
-    const logError = toLogError(
-      { ...bundle, sender: bundle.sender ?? sender },
-      findHintContext(bundle, present),
-    )
-    return [course === 'unsure' ? { ...logError, unsure: true as const } : logError]
+    const sender = group.kind.id === 'other-vips' ? findMaster(lines, group) : undefined
+    const logError = toLogError({ ...group, sender: group.sender ?? sender }, findHintContext(group, present))
+    return [status === 'unsure' ? { ...logError, unsure: true as const } : logError]
   })
   const rank = ({ state }: LogError) => (state === 'critical' ? 0 : 1)
   return reported.toSorted((one, another) => rank(one) - rank(another))
@@ -154,11 +152,11 @@ export function listLogErrorOnsets(lines: readonly LogLine[]): readonly LogError
     const key = `${match.kind.id} ${subjectOf(match)}`
     const known = open.get(key)
     const lasts = known !== undefined && (line.time ?? 0) - (known.time ?? 0) <= sameOnsetMs
-    const bundle = addLine(lasts ? known : undefined, match, line)
-    if (known === undefined && open.size >= maxBundles) open.clear()
-    open.set(key, bundle)
+    const group = addLine(lasts ? known : undefined, match, line)
+    if (known === undefined && open.size >= maxGroups) open.clear()
+    open.set(key, group)
     const needed = match.kind.atLeast ?? 1
-    if (bundle.count === needed && !(lasts && known.count === needed)) found.push(toLogError(bundle))
+    if (group.count === needed && !(lasts && known.count === needed)) found.push(toLogError(group))
   }
   return found
 }
@@ -200,6 +198,7 @@ export function redactLogLine(line: LogLine): string {
   return isFixed ? text : redactKeepalivedMessage(text)
 }
 
+/** Finds the kind of error of a line. The groups `said` and `command` may contain secrets; `admitted` is the redacted line. */
 function findKind(line: LogLine): LogErrorMatch | undefined {
   if (line.source === 'keepalived' && harmless.test(line.text)) return undefined
   const isError =
@@ -226,24 +225,29 @@ function tidy(group: string | undefined): string | undefined {
   return group && shorten(clean(group), 160)
 }
 
-function removeEnded(bundles: Map<string, LogErrorGroup>, { source, text }: LogLine): void {
-  if (bundles.size === 0) return
+/**
+ * Removes the errors that this line ends (`endedBy`). If the line names a sender but the error does not, the error is only
+ * marked as `eased`: it is then over after a shorter silence.
+ */
+function removeEnded(errorGroups: Map<string, LogErrorGroup>, { source, text }: LogLine): void {
+  if (errorGroups.size === 0) return
   for (const ending of endings) {
     const found = ending.exec(text)
     if (found === null) continue
     const ended = tidy(found[1])
     const from = found.groups?.sender
-    for (const [key, bundle] of bundles) {
-      const { kind, subject, sender } = bundle
+    for (const [key, group] of errorGroups) {
+      const { kind, subject, sender } = group
       if (kind.endedBy !== ending || (source !== 'keepalived' && source !== kind.source)) continue
       const isMeant = ended === undefined || subject === ended || subject.startsWith(`${ended} `)
       if (!isMeant) continue
-      if (from === undefined || from === sender) bundles.delete(key)
-      else if (sender === undefined) bundles.set(key, { ...bundle, eased: true })
+      if (from === undefined || from === sender) errorGroups.delete(key)
+      else if (sender === undefined) errorGroups.set(key, { ...group, eased: true })
     }
   }
 }
 
+/** True if a line that matches `confirmedBy` follows within two seconds, and no second VRRP process logs at that time. */
 function isConfirmed({ confirmedBy }: LogErrorKind, lines: readonly LogLine[], at: number): boolean {
   if (confirmedBy === undefined) return true
   const { time = 0, source, pid } = lines[at] ?? {}

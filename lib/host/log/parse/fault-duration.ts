@@ -50,28 +50,28 @@ const slack = 2_000
 export function createStatusResolver(
   lines: readonly LogLine[],
   present: LogAnalysisContext,
-): (bundle: LogErrorGroup) => LogErrorStatus {
+): (group: LogErrorGroup) => LogErrorStatus {
   let roles: ReadonlyMap<string, VrrpState> | undefined
   const version = findVersion(lines)
   const isSince233 = version === undefined ? undefined : !isNewer('2.3.3', version)
-  return bundle => {
-    const { kind, subject, sender } = bundle
+  return group => {
+    const { kind, subject, sender } = group
     const instance = subject.split(' ')[0] ?? ''
     // keepalived logs the same line for a script that nothing tracks.
     if (kind.id === 'script-dropped' && present.droppableScripts?.has(subject) !== true) return 'over'
     if (kind.id === 'own-address' && present.selfAddressed?.has(instance) === true) return 'over'
-    if (version !== undefined && isFalseAlarm(bundle, version, lines)) return 'over'
+    if (version !== undefined && isFalseAlarm(group, version, lines)) return 'over'
+    // These kinds do not expire. Each other one is logged again while it lasts: with each advert, or within so many seconds.
     if (kind.lasts === undefined || kind.lasts === 'until ended') return 'lasts'
-    if (!isSilent(bundle, kind.lasts, instance, present)) return 'lasts'
+    if (!isSilent(group, kind.lasts, instance, present)) return 'lasts'
+    // Since 2.3.3, keepalived logs a rejection only once in each role. If the version is unknown, a named sender counts as 2.3.3.
     if (kind.lasts !== 'rejected' || !(isSince233 ?? sender !== undefined)) return 'over'
     // A BACKUP logs it again each time that it becomes BACKUP, and it accepts the adverts of its MASTER.
     roles ??= new Map(findTransitions(lines).map(({ instance: name, to }) => [name, to]))
     if (roles.get(instance) === 'MASTER') return 'unsure'
     // But in a sync group it stays BACKUP even if it accepts none. With --log-detail, keepalived logs each timeout.
     const time = findTimeout(lines, instance)
-    return isSilent({ ...bundle, time: time ?? bundle.time }, kind.lasts, instance, present)
-      ? 'over'
-      : 'lasts'
+    return isSilent({ ...group, time: time ?? group.time }, kind.lasts, instance, present) ? 'over' : 'lasts'
   }
 }
 

@@ -16,6 +16,7 @@ const ending = new RegExp(
 /**
  * Log messages that say why an instance is in FAULT state, if the cause is neither a tracked script nor visible on this
  * host. keepalived logs the cause when the state begins, and only some causes in the line of the instance.
+ * `text` and `hint` get the groups of the pattern. instanceLinePattern() adds the name of the instance as the first group.
  */
 export const faultErrors: readonly LogErrorKind[] = [
   {

@@ -17,7 +17,9 @@ const minute = 60_000
 const hour = 60 * minute
 const day = 24 * hour
 const zoneStep = 15 * minute
+/** The largest difference between two time zones: UTC-12 and UTC+14. */
 const maxDifference = 26 * hour
+/** Milliseconds that may pass between the time of a line and its write to the file. */
 const writeTime = 2_000
 
 /**
@@ -31,7 +33,8 @@ export function findOtherZone(file: FileTimes, clock: LogClock): LogClock | unde
   const shift = Math.round((modified - ends) / zoneStep) * zoneStep
   if (shift === 0 || Math.abs(shift) > maxDifference || Math.abs(modified - ends - shift) > writeTime)
     return undefined
-  // A copy or an export is written at once, long after its lines were logged. But `cp -p` keeps the time of the original.
+  // The times of a copy or an export prove nothing: it is written at once, long after its lines were logged.
+  // But `cp -p` keeps the modification time of the original (`isKept`).
   const isKept = modified < created - 1_000
   const isCopy = modified - created < 1_000 || (begins ?? Infinity) + shift < created - minute
   if (isCopy && !isKept) return undefined

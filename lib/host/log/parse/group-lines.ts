@@ -52,6 +52,7 @@ export function addLine(
     const seen = new Set([kind.identity?.(...groups) ?? []].flat())
     return { ...match, subject: subjectOf(match), count: 1, seen, since: time, time, pause: 0 }
   }
+  // Lines with the same identity, such as a process id, count once. With `keepsFirst`, later ones fill in the empty groups.
   const identity = kind.identity?.(...groups)
   const isNew = identity === undefined || !known.seen.has(identity)
   const isSame = identity !== undefined && identity === kind.identity?.(...known.groups)
@@ -71,11 +72,14 @@ export function addLine(
   }
 }
 
-export function isExplained(bundle: LogErrorGroup, all: readonly LogErrorGroup[]): boolean {
-  return Object.entries(bundle.kind.explainedBy ?? {}).some(([id, whose]) =>
+/** True if another error causes this one. `explainedBy` says when: always (`*`), with the `same` subject, or `at once`. */
+export function isExplained(errorGroup: LogErrorGroup, all: readonly LogErrorGroup[]): boolean {
+  return Object.entries(errorGroup.kind.explainedBy ?? {}).some(([id, whose]) =>
     all.some(other => {
       if (other.kind.id !== id) return false
-      return whose === 'at once' ? isAtOnce(bundle, other) : whose === '*' || other.subject === bundle.subject
+      return whose === 'at once'
+        ? isAtOnce(errorGroup, other)
+        : whose === '*' || other.subject === errorGroup.subject
     }),
   )
 }
@@ -83,18 +87,18 @@ export function isExplained(bundle: LogErrorGroup, all: readonly LogErrorGroup[]
 const atOnce = 10_000
 
 /** True if all lines of the error are within `atOnce` milliseconds of the other error. */
-function isAtOnce(bundle: LogErrorGroup, other: LogErrorGroup): boolean {
-  const times = [bundle.since, bundle.time, other.since, other.time]
+function isAtOnce(errorGroup: LogErrorGroup, other: LogErrorGroup): boolean {
+  const times = [errorGroup.since, errorGroup.time, other.since, other.time]
   if (times.includes(undefined)) return false
   const [since = 0, time = 0, otherSince = 0, otherTime = 0] = times
   return since >= otherSince - atOnce && time <= otherTime + atOnce
 }
 
 export function toLogError(
-  bundle: LogErrorGroup,
+  errorGroup: LogErrorGroup,
   configured: LogHintContext = { device: 'any', vip: undefined, modules: [] },
 ): LogError {
-  const { kind, subject, groups, sender, count, since, time } = bundle
+  const { kind, subject, groups, sender, count, since, time } = errorGroup
   const hint = typeof kind.hint === 'function' ? kind.hint(...groups) : kind.hint
   const named = [subject, ...subject.split(' '), sender]
   const logged = groups.flatMap(group => (group && !named.includes(group) ? [group] : []))
@@ -123,14 +127,14 @@ const received = instanceLinePattern(
  * Such an error lasts as long as the adverts arrive.
  */
 export function refreshRejections(
-  bundles: Map<string, LogErrorGroup>,
+  errorGroups: Map<string, LogErrorGroup>,
   { source, text, time }: LogLine,
 ): void {
-  const found = bundles.size === 0 || source !== 'keepalived' ? null : received.exec(text)
+  const found = errorGroups.size === 0 || source !== 'keepalived' ? null : received.exec(text)
   if (found === null || time === undefined) return
-  for (const [key, bundle] of bundles) {
-    const isMeant = bundle.kind.lasts === 'rejected' && bundle.subject.split(' ')[0] === found[1]
-    if (isMeant && bundle.sender === found.groups?.sender) bundles.set(key, { ...bundle, time })
+  for (const [key, errorGroup] of errorGroups) {
+    const isMeant = errorGroup.kind.lasts === 'rejected' && errorGroup.subject.split(' ')[0] === found[1]
+    if (isMeant && errorGroup.sender === found.groups?.sender) errorGroups.set(key, { ...errorGroup, time })
   }
 }
 

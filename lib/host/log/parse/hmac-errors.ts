@@ -13,12 +13,16 @@ const compareClocks = [
   inspect('Without chrony, use timedatectl'),
 ]
 
-/** Whether an advert is longer than expected by the length of a signature. */
+/** True if an advert is longer than expected by the 28 bytes of a signature. */
 function isSigned([length, expected]: readonly (string | undefined)[]): boolean {
   return Number(length) - Number(expected) === 28
 }
 
-/** Log messages about auth_hmac. keepalived 2.4.0 writes MAC instead of HMAC. */
+/**
+ * Log messages about auth_hmac. keepalived 2.4.0 writes MAC instead of HMAC. `text` and `hint` get the groups of the pattern,
+ * and instanceLinePattern() adds the name of the instance as the first one. `rejection` makes an error critical, and lets it
+ * last while the adverts are rejected. `explainedBy` hides an error beside another one about the same instance.
+ */
 export const hmacErrors: readonly LogErrorKind[] = [
   {
     id: 'signing-off',

@@ -7,7 +7,11 @@ import { aboutInterface, aboutService, aboutVip } from './subjects.ts'
 
 const source = 'kernel'
 
-/** Lines of the kernel that matter to a director. Martian sources do not: with log_martians they fill every log. */
+/**
+ * Lines of the kernel that matter to a director. Martian sources do not: with log_martians they fill every log.
+ * `text`, `hint` and `subject` get the groups of the pattern. Each subject is one error (default: the first group), so `''`
+ * joins all lines. `explainedBy` hides an error beside the listed ones.
+ */
 export const kernelErrors: readonly LogErrorKind[] = [
   {
     id: 'conntrack-full',
@@ -97,7 +101,7 @@ export const kernelErrors: readonly LogErrorKind[] = [
     id: 'scheduler-missing',
     state: 'critical',
     source,
-    // If keepalived only wanted to change a virtual server, that one stays. It logs a missing one itself.
+    // A failed EDIT ends this error: the virtual server keeps its old scheduler. keepalived itself logs one that is missing.
     endedBy:
       /^(?:IPVS cmd IP_VS_SO_SET_EDIT\(\d+\) error: Scheduler or|Reloading \.\.\.$|Starting Keepalived v)/,
     patterns: [/^IPVS: Scheduler module (ip_vs_\w{1,30}) not found/],

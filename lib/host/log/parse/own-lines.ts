@@ -22,15 +22,16 @@ export function selectOwnLines(
   lines: readonly LogLine[],
   { instance, unit, family }: KeepalivedLogIdentity,
 ): readonly LogLine[] {
-  const strangers = family && findForeignPids(lines, family)
-  // keepalived starts with the usual tag, and changes it when it has read its file.
+  const foreignPids = family && findForeignPids(lines, family)
+  // keepalived starts with the usual tag, and changes it when it has read its file. The lines are tested newest first, so
+  // `renamed` has the later tag of a process when its earlier lines come.
   const renamed = new Map<number | undefined, string>()
   const isOwn = ({ source, pid, text, instance: tagged }: LogLine): boolean => {
     if (source === 'systemd') return isOfUnit(text, instance, unit)
     if (source === 'logger' && text.startsWith('Suppressed'))
       return text.includes(unit ?? 'keepalived') && isOfUnit(text, instance, unit)
     if (source !== 'keepalived') return true
-    if (strangers?.has(pid)) return false
+    if (foreignPids?.has(pid)) return false
     // Lines of the console have neither a tag nor a process id.
     if (tagged !== undefined || pid === undefined) return (tagged ?? instance) === instance
     const next = /^Changing syslog ident to [Kk]eepalived_(\S+)/.exec(text)?.[1]

@@ -43,6 +43,7 @@ export interface UnparsedLogLines {
 export const maxTextLength = 2000
 
 const uptime = /^\[ {0,10}\d{1,10}\.\d{1,9}\] /
+/** Maximum number of copies that all "message repeated" lines of one text may produce. */
 const maxRepeats = 10_000
 /**
  * Limits the work for one file, counted in entries. No log of 16 MiB has more.
@@ -62,7 +63,7 @@ export function parseText(text: string, clock: LogClock): ParsedText {
     strict.lines.some(({ source, pid }) => source === 'keepalived' && pid !== undefined)
   )
     return putInOrder(strict)
-  // A container has no tag in its log, or its name as the tag.
+  // Parses again, and accepts the tags whose messages look like keepalived's. A container has no tag, or its name as the tag.
   return putInOrder(
     collect(readRows(text, clock, false), clock, entry => isNamed(entry) || strict.strangers.has(entry.tag)),
   )
@@ -95,8 +96,8 @@ function collect(
   let previous: LogLine | undefined
   /** Lines from before the clock was set back, and the first possible time after each of them. */
   const corrected = new Map<LogLine, number | undefined>()
-  let ahead: LogLine[] = []
-  let spare = maxRepeats
+  let futureLines: LogLine[] = []
+  let repeatsLeft = maxRepeats
   let effort = 0
   for (const { raw, entry } of rows) {
     effort += entry === undefined ? undatedEffort : 1
@@ -108,9 +109,9 @@ function collect(
     const { line, times } = readRepeats(entry, entry && source && makeLine(source, entry), previous)
     previous = entry === undefined ? previous : line
     if (begins === undefined || isFuture(begins, clock)) begins = pickEarlier(begins, entry?.time())
-    if (ahead.length > 0 && entry?.time() !== undefined && !isFuture(entry.time(), clock)) {
-      for (const line of ahead) corrected.set(line, entry.time())
-      ahead = []
+    if (futureLines.length > 0 && entry?.time() !== undefined && !isFuture(entry.time(), clock)) {
+      for (const line of futureLines) corrected.set(line, entry.time())
+      futureLines = []
     }
     last = entry ?? last
     if (isUnclear(raw, entry, line)) unclear = { count: (unclear?.count ?? 0) + 1, until: undefined }
@@ -118,13 +119,13 @@ function collect(
       unclear = { ...unclear, until: entry?.time() }
     if (line === undefined && entry !== undefined && soundsLikeKeepalived(entry)) strangers.add(entry.tag)
     if (line === undefined || entry?.text === undefined) continue
-    const copies = Math.max(0, Math.min(times - 1, spare))
-    spare -= copies
+    const copies = Math.max(0, Math.min(times - 1, repeatsLeft))
+    repeatsLeft -= copies
     for (let made = 0; made <= copies; made++) {
       const copy = { ...line }
       lines.push(copy)
       if (entry.isConsole === true) printed.add(copy)
-      if (isFuture(copy.time, clock)) ahead.push(copy)
+      if (isFuture(copy.time, clock)) futureLines.push(copy)
     }
   }
   const dated = withoutEchoes(lines, printed).map(line =>

@@ -52,7 +52,11 @@ export const linkDown = {
   ],
 } as const
 
-/** Log messages about the processes of keepalived on this host. */
+/**
+ * Log messages about the processes of keepalived on this host. `text`, `hint` and `subject` get the groups of the pattern; an
+ * empty group `()` keeps their positions equal. Each subject is one error, so `''` joins all lines. A line that matches
+ * `endedBy` ends an error, and `explainedBy` hides it beside the listed ones. error-kind.ts explains the other keys.
+ */
 export const processErrors: readonly LogErrorKind[] = [
   {
     id: 'out-of-memory',

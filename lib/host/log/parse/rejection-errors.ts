@@ -51,6 +51,7 @@ export function rejectsAdverts(name: string | undefined, address: string | undef
 const accepted = new RegExp(
   `${newConfiguration.source}|^${instanceName} (?:Master r|R)eceived advert from ${sender} with `,
 )
+/** The common keys of a rejection. With `lasts: 'rejected'`, it is a state that lasts as long as such adverts arrive. */
 export const rejection = { state: 'critical', lasts: 'rejected', endedBy: accepted } as const
 
 const authentication: Readonly<Record<string, string>> = { '0': 'none', '1': 'PASS', '2': 'AH' }
@@ -67,7 +68,8 @@ const preciseCauses = [
 
 /**
  * Log messages that a director rejects the adverts of another one, so that both become MASTER.
- * keepalived reports only the first difference.
+ * keepalived reports only the first difference. `text` and `hint` get the groups of the pattern: first the instance, and the
+ * sender where `from` or `sender` stands. An empty group `()` takes the place of a value that an older message lacks.
  */
 export const rejectionErrors: readonly LogErrorKind[] = [
   {

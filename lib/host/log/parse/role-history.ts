@@ -68,6 +68,7 @@ export function buildRoleHistories(
   intervals: ReadonlyMap<string, number> = new Map(),
 ): ReadonlyMap<string, RoleHistory> {
   const instances = new Map<string, RoleHistoryState>()
+  /** The last event of each kind that names no instance. */
   const common = new Map<RoleEventKind, TimedRoleEvent>()
   const readTransition = followTransitions()
   const follow = (name: string): RoleHistoryState | undefined =>
@@ -190,6 +191,7 @@ function explain(
 ): Explanation {
   /** A BACKUP becomes MASTER within this time. */
   const election = 4 * interval + atOnce
+  /** The last change of priority, if it is recent enough to be the cause. */
   const changed =
     priority && time - priority.time <= preemptDelay && find(['priority'], preemptDelay) && priority
   const ofLeader = leader && { cause: leader.cause, isUpset: leader.isUpset }
@@ -212,12 +214,14 @@ function explain(
     if (other !== undefined) return asRecovery(other.cause)
     return ofLeader ?? asDisruption(unlogged('keepalived left the MASTER role'))
   }
+  // The instance becomes MASTER.
   const lower = find(['lower advert'], election)
   if (lower !== undefined && changed && changed.to > changed.from) return asRecovery(changed.cause)
   if (before?.to === 'stopped' || before?.to === 'FAULT')
     return asRecovery(
       find(['start', 'recovery'], election)?.cause ?? { kind: 'start', text: 'keepalived started' },
     )
+  // A promotion within one election after a start, a recovery or an unexplained change keeps the cause of that change.
   const isReturning = before !== undefined && (!before.isUpset || before.cause.kind === 'unlogged')
   if (isReturning && before.cause.kind !== 'higher advert' && time - before.time <= election)
     return asRecovery(before.cause)

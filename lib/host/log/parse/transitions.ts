@@ -18,14 +18,14 @@ export function followTransitions(): (line: LogLine) => Transition | undefined {
   let begun: Set<string> | undefined
   return line => {
     if (reloadOf(line) === 'start') begun = new Set()
-    // Only a start and a reload log `entering FAULT state`.
-    const [, instance, begins, to, init] =
+    // Only a start and a reload log `entering FAULT state` in lower case.
+    const [, instance, faultAtLoad, to, init] =
       line.source === 'keepalived' ? (entering.exec(line.text) ?? []) : []
     if (instance === undefined) return undefined
     // Before keepalived 2, and after a tracked script, the line does not contain (init).
     const isFirst = begun !== undefined && !begun.has(instance) && to === 'BACKUP'
-    if (begins === undefined) begun?.add(instance)
-    const initial = init !== undefined || begins !== undefined || isFirst
+    if (faultAtLoad === undefined) begun?.add(instance)
+    const initial = init !== undefined || faultAtLoad !== undefined || isFirst
     return { time: line.time, instance, to: to as VrrpState, initial }
   }
 }

@@ -7,14 +7,20 @@ import { compareOrFind, fromSender } from './rejection-errors.ts'
 import { newConfiguration } from './reloads.ts'
 import { aboutVip } from './subjects.ts'
 
+/** Matches a line after which another director may be MASTER. It ends `other-vips`. */
 const otherMaster = new RegExp(
   `${newConfiguration.source}|^${instanceName} (?:Entering|master changed from ${sender} to) `,
 )
+/** Matches a line that ends `two-owners`, the conflict of two directors with priority 255. */
 const onlyOwner = new RegExp(
   `${newConfiguration.source}|^${instanceName} (?:Entering MASTER|Restoring our priority|rogue address owner appears)`,
 )
 
-/** Log messages about problems between the directors, other than rejected adverts and auth_hmac. */
+/**
+ * Log messages about problems between the directors, other than rejected adverts and auth_hmac. `text` and `hint` get the groups
+ * of the pattern, and instanceLinePattern() adds the instance as the first one. `lasts` makes an error a state: until a line
+ * matches `endedBy`, or with `adverts` only while keepalived repeats it. `atLeast` is the number of lines that a report needs.
+ */
 export const vrrpErrors: readonly LogErrorKind[] = [
   {
     // Since 2.3.3 keepalived accepts these adverts. The VIPs are lost if their sender is MASTER and does not have them.

@@ -78,7 +78,8 @@ export async function readJournal(
   const isCut = keepalived.value.cut !== undefined
   const isEmpty = lines.length === 0 && others.length === 0 && !isCut
   const lacksStart = request.parent !== undefined && findLastStart(lines)?.pid !== request.parent
-  // The rules for sudo may lack this query, and sudo sends an e-mail for each refusal.
+  // The oldest entry of the journal shows whether missing lines were deleted. With sudo, it is only requested for an empty
+  // result: the rules may lack this query, and sudo sends an e-mail for each refusal.
   const isAsked = request.matches === undefined && (isEmpty || (lacksStart && !isCut && !withSudo))
   const first = isAsked ? await readFirstTime(request, withSudo, probes, deadline) : undefined
   if (isEmpty && first?.ok !== true) return first ?? emptyJournal
@@ -101,6 +102,7 @@ export function keepalivedArguments({
   journal,
   namespace,
 }: LogRequest): readonly string[] {
+  // `matches` selects the entries of a container. For journalctl, `+` means "or".
   if (matches !== undefined) return argumentsFor(matches.flatMap(match => ['+', ...match]).slice(1), journal)
   // Every keepalived starts with the plain tag.
   const tags =
@@ -111,7 +113,7 @@ export function keepalivedArguments({
   // Any user can choose an identifier, but journald itself sets the fields that begin with _. The last part selects the
   // messages of systemd about the unit.
   const filters = [...own, '_UID=0', '+', `_SYSTEMD_UNIT=${unit}`, '+', `UNIT=${unit}`, '_PID=1']
-  // These stay in the default namespace, which the + includes.
+  // The messages of systemd stay in the default namespace, which the + before the name includes.
   return [
     ...argumentsFor(filters, journal),
     ...(namespace === undefined ? [] : [`--namespace=+${namespace}`]),
@@ -168,7 +170,7 @@ interface Lines {
   readonly last?: JournalPosition
 }
 
-/** Runs journalctl, and repeats it for older lines if a flood has displaced some that are needed. */
+/** Runs journalctl, and repeats it for older lines until they reach the time `needed`, or half of the deadline is used. */
 async function readBack(
   argv: readonly string[],
   needed: number | undefined,

@@ -53,6 +53,7 @@ interface NeededProbes {
 /** Bytes of the first read, which is usually enough for the last minutes. */
 const usualBytes = 262_144
 const byteLimit = 4_194_304
+/** If a rotated file ends more than a day before the current one begins, files between them may be missing. */
 const maxPauseMs = 86_400_000
 
 const useKnownFormat = [fix('Use --log with a file in the default format of syslog or journalctl')]
@@ -87,6 +88,7 @@ export async function readLogFile(path: string, probes: NeededProbes): Promise<O
   // Nothing was logged after the last change of a file: of an empty one, or of one that cannot be read.
   const begins = Math.min(...parts.map(part => part.begins ?? part.modified), unread?.until ?? Infinity)
   const others = parts.length > 2 ? count(parts.length - 1, 'rotated file') : oldest.path
+  // A later search for older lines cannot continue across a gap, or in the middle of a compressed or UTF-16 file.
   const canContinue =
     unread === undefined && (gap?.until ?? 0) <= begins && !(oldest.isConverted && oldest.offset > 0)
   return success({
@@ -116,11 +118,11 @@ interface LogFileSeries {
 async function addRotated(log: string, current: LogFilePart, probes: NeededProbes): Promise<LogFileSeries> {
   const { since, needed = Infinity } = probes.request
   const parts = [current]
-  const isOpen = ([oldest = current]: readonly LogFilePart[], time: number) =>
+  const needsOlderFile = ([oldest = current]: readonly LogFilePart[], time: number) =>
     oldest.offset === 0 && !reaches(oldest, time)
-  const rotated = isOpen(parts, since) ? await listRotated(log, probes.probes) : []
+  const rotated = needsOlderFile(parts, since) ? await listRotated(log, probes.probes) : []
   for (const { path, modified } of rotated) {
-    if (parts.length > 1 && !isOpen(parts, needed)) break
+    if (parts.length > 1 && !needsOlderFile(parts, needed)) break
     const left = limits.logFiles - sumBy(parts, ({ size }) => size)
     if (left <= 0) return { parts, isCut: true }
     // Only the lines within --since are worth a long wait.
@@ -137,7 +139,7 @@ async function addRotated(log: string, current: LogFilePart, probes: NeededProbe
   }
   return {
     parts,
-    isCut: (parts[0]?.offset ?? 0) > 0 || (parts.length > maxRotations && isOpen(parts, needed)),
+    isCut: (parts[0]?.offset ?? 0) > 0 || (parts.length > maxRotations && needsOlderFile(parts, needed)),
   }
 }
 

@@ -25,6 +25,7 @@ const pieceBytes = 1_048_576
 const maxBytes = 256 * pieceBytes
 /** The share of the deadline that remains for the rest of the check, even on a slow disk. */
 const spared = 0.5
+/** The limits for a compressed file: its size, and the bytes that are kept of its content. */
 const packedSizes = { packed: 4 * pieceBytes, unpacked: 32 * pieceBytes }
 /** Maximum numbers of keepalived's lines to test and to keep. */
 const maxTested = 300_000
@@ -60,7 +61,8 @@ export async function readOlderStates(
 
 /** Returns the rows that may be from keepalived, newest first. In keepalived's own log file, the rows do not contain its name. */
 function findOwnRows(piece: Buffer, max: number): string[] {
-  // The search is fast if the first character is rare.
+  // In keepalived's own file, each row has `: ` after its time. Both spellings of the name begin with a rare letter, which
+  // makes the search fast.
   const marks = /:\d\d[.\d]* \d{4}: /.test(piece.toString('latin1', 0, maxRowLength))
     ? [': ']
     : ['Keepalived', 'keepalived']

@@ -1,6 +1,7 @@
 import type { LoggingFailure, LogLine } from '../parse/event.ts'
 import type { KeepalivedLogPids } from '../parse/own-lines.ts'
 
+/** Which lines of keepalived and the kernel to read, and where to find them. */
 export interface LogRequest {
   /** Milliseconds since the epoch: older lines are ignored. */
   readonly since: number

@@ -73,7 +73,7 @@ async function findDeadDaemon(
 
 /**
  * True if no program reads /dev/log. rsyslogd removes that socket when it ends.
- * But a container of the monitoring agent never had it, as it has no kernel log.
+ * A missing socket only counts if /dev/kmsg exists. A container in which the check runs may have neither.
  */
 async function isUnread(probes: NeededProbes, deadline: Deadline): Promise<boolean> {
   const isRead = await probes.hasReader(syslogSocket, deadline)

@@ -1,3 +1,5 @@
+/** Chooses the source of keepalived's log (a named file, the journal or the files of syslog), and adds the kernel's lines. */
+
 import { basename, dirname, join } from 'node:path'
 import type { Deadline } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
@@ -57,6 +59,8 @@ export async function readLog(
     const reading = ofFile(file.value, request)
     return request.isApart ? addKernel(reading, neededProbes) : success(reading)
   }
+  // `filter`: journald drops the messages of keepalived, so only files count. A request for another journal directory
+  // (`journal`) or for the entries of a container (`matches`) never falls back to files.
   if (request.filter !== undefined) return readOthers(failure('missing', request.filter.text), neededProbes)
   const journal = await readJournal(request, probes, deadline)
   if (request.journal !== undefined) return journal.ok ? success(ofJournal(journal.value, request)) : journal
@@ -99,6 +103,7 @@ async function keepOwnHost(
   return failure('malformed', text, [fix('Use --log with a file that contains only the lines of this host')])
 }
 
+/** If the file lacks the last start of keepalived, adds the older lines that begin or end a role or a fault. */
 async function addOlder(file: LogFileEnd, neededProbes: NeededProbes): Promise<LogFileEnd> {
   const { request, probes, deadline } = neededProbes
   if (request.lastRun?.isSearched !== true || findLastStart(file.lines) !== undefined) return file
@@ -218,7 +223,7 @@ function findRun(
   const start = lastRun && findLastStart(lines)
   const logged = listPids(lines.slice(start === undefined ? 0 : lines.indexOf(start)))
   if (lastRun === undefined || !lastRun.pids.every(pid => logged.includes(pid))) return { since }
-  // Without its start, the lines may be those of several runs. That only matters if one is running.
+  // Without its start, the lines may be those of several runs. That only matters if keepalived is running (it has `pids`).
   const begins = start?.time ?? (lastRun.pids.length === 0 ? lastRun.since : since)
   return { since: Math.min(since, Math.max(begins, lastRun.since)), started: start?.time }
 }
@@ -228,7 +233,7 @@ function listPids(lines: readonly LogLine[]): number[] {
   return uniq(own)
 }
 
-/** Adds the messages of the kernel if they are in another log. Files of syslog contain them. */
+/** Adds the kernel's messages if they are unread, or if the log is keepalived's own file or a container's (`isApart`). */
 async function addKernel(reading: LogReadResult, probes: NeededProbes): Promise<Outcome<LogReadResult>> {
   const { kernel, since } = probes.request
   const isElsewhere =

@@ -67,6 +67,7 @@ export async function addDeletedLines(
   const file = open(key)
   const run = `${running.parent.pid} ${running.parent.started}`
   const loaded = (await file.load()) ?? (await open(findFormerLogKey(key, namespace)).load())
+  // Lines of an earlier keepalived process do not count.
   const stored = loaded?.run === run ? loaded : undefined
   const whole = stored === undefined ? log : restoreLines(log, stored, keepalived)
   const since: number = Math.min(
@@ -107,6 +108,7 @@ function makeKey({ running, file }: KeepalivedRun, namespace: number | string | 
   return encodeURIComponent(parts.filter(each => each !== undefined).join(' ')).slice(0, 200)
 }
 
+/** Inserts the saved lines that the log has lost, except those that may be outdated. */
 function restoreLines(log: LogReadResult, stored: SavedLogLines, keepalived: KeepalivedRun): LogReadResult {
   const secondOf = ({ time = 0 }: LogLine): number => Math.floor(time / 1000)
   const present = new Map(selectStates(log.lines, 0).map(line => [line.text, secondOf(line)]))

@@ -65,7 +65,7 @@ export function selectErrors(lines: readonly UnitLine[], since: number): UnitLin
   )
 }
 
-/** Returns the last error that a unit has logged since `since`. */
+/** Returns the last error since `since`. `declared` are names from the program's configuration, which its text may show. */
 export function findLastError(
   lines: readonly UnitLine[],
   since: number,

@@ -1,6 +1,6 @@
 /** Finds the month for a name in another language than English, as `date +%b` or journalctl prints it. */
 
-/** For each month, the names of glibc that Intl takes for another month, and those that it lacks in a widespread language. */
+/** For each month from January on: the names of glibc that Intl takes for another month, or lacks in a widespread language. */
 const exceptions: readonly string[] = [
   'chi jen pha phe san stu sun yan çil',
   'chk hla lut tlh yan փտր',

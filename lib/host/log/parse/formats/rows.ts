@@ -13,7 +13,7 @@ const maxRowsOfEntry = 500
 /** The first row of an entry of `journalctl -o verbose`, and of `-o export`. */
 const verboseStart = / \[s=[\da-f]{32};\S{1,200}\]$/
 const exportStart = /^__(?:CURSOR|REALTIME_TIMESTAMP)=/
-/** A part of a line, as Kubernetes and podman log it. The next row of that stream continues it. */
+/** A row as Kubernetes and podman log it. `F` ends a line. `P` is a part, which the next row of that stream continues. */
 const criPart = /^\S{20,40} (stdout|stderr) ([FP]) /
 
 /**

@@ -84,7 +84,7 @@ function resolveGroups(groups: Partial<Record<string, string>>, clock: LogClock)
   const times = readMonth(groups.month ?? '').flatMap(
     each => resolveTime({ ...written, month: each }, zoned) ?? [],
   )
-  // With the latest meaning of a month, no line seems older than it is.
+  // If the name fits several months, the latest time counts, so that no line seems older than it is.
   return times.length === 0 ? undefined : Math.max(...times)
 }
 
