@@ -30,8 +30,8 @@ export const watchingTime: number = 1_500
 const minConnections: number = 3
 
 /**
- * Replaces each finding that client connections contradict.
- * Other clients may take another path, so most problems remain a WARNING.
+ * Replaces each finding that client connections contradict. Its rule must have `refutedBy`, and the case `ifClientsConnect`
+ * with the new state. Other clients may take another path, so most problems remain a WARNING.
  */
 export function downgradeIfClientsConnect(
   findings: readonly Finding[],
@@ -43,6 +43,7 @@ export function downgradeIfClientsConnect(
     const level = cases?.[ifClientsConnect]
     if (level === undefined || refutedBy === undefined || finding.state === 'OK') return finding
     const values = { ...finding.values }
+    // True if the finding claims that all clients of its subjects fail.
     const isTotal: boolean = finding.clients === 'all fail' || finding.about?.realServers !== undefined
     if (refutedBy.if?.(values, isTotal) === false) return finding
     const witnesses: ClientConnections[] = selectContradictingConnections(finding, refutedBy, connected)
@@ -63,7 +64,10 @@ export function downgradeIfClientsConnect(
   })
 }
 
-/** Returns the connections that contradict a problem. Returns none unless each subject of the problem has one. */
+/**
+ * Returns the connections that contradict a problem, or none unless each of its subjects has one.
+ * `of` is the kind of subject to match, and `method` the only forwarding method that counts.
+ */
 function selectContradictingConnections(
   { about = {} }: Finding,
   { of, method }: Refutation,

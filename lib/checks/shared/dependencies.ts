@@ -15,7 +15,7 @@ export interface Dependency {
   readonly at?: 'holder' | 'each director' | 'each real server' | 'anywhere'
   /**
    * When the dependency applies. `NAT`, `TUN`: only for real servers with this forwarding method.
-   * `local`: the VIP owner is known, and serves the VIP itself.
+   * `local`: the VIP owner is known, and serves the VIP itself. `owner is unseen`: its agent does not respond.
    */
   readonly if?: 'no director is MASTER' | 'behind NAT' | 'NAT' | 'TUN' | 'local' | 'owner is unseen'
   /** A problem there may be the cause, but it need not be. */
@@ -47,9 +47,13 @@ const ownProgram: readonly Dependency[] = [
 const poolOfStandby: Dependency = { on: 'pool', at: 'each director', if: 'owner is unseen' }
 
 /**
- * What each part depends on.
- * A part that a check observes directly is not listed as a dependency: its symptom passes the failure on.
- * So a wrong password explains a failing service only if two directors really respond for its VIP.
+ * What each part depends on. A part that a check observes directly is not listed as a dependency: its symptom passes the
+ * failure on. So a wrong password explains a failing service only if two directors really respond for its VIP.
+ *
+ * Less obvious parts of a director: `arrival` (packets for a VIP get in), `choice` (IPVS picks the right servers), `way` (its
+ * packets reach a real server), `member` (keepalived keeps a real server), `answers` (forwarded clients get responses).
+ * Of a real server: `program` (its service runs), `delivery` (it accepts packets for the VIP, and its responses arrive).
+ * Of any host: `reach` (the monitoring host reaches it), `other` (any other problem).
  */
 export const dependencies: Readonly<Partial<Record<ClusterComponent, readonly Dependency[]>>> = {
   service: [

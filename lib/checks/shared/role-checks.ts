@@ -1,4 +1,4 @@
-/** The declaration for servers that fail a health check for a role, but do not report their own. */
+/** The option --role-checks and its hint. It declares that a server which fails a health check such as /primary is a standby. */
 
 import { type Action, elsewhere, fix } from '@lvs/host/findings'
 import { flag } from '@lvs/plugin'

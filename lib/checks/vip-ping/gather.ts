@@ -33,7 +33,7 @@ export async function gatherPing(
     answer: await probes.ping({ target, ...request }, deadline),
   })
   const pinged = Promise.all(names.map(name => turns.run(() => ping(name))))
-  // With several targets, it is unknown until the end which of them are silent.
+  // Only a single target may be inspected during the pings. Of several, it is unknown until the end which are silent.
   const findFirstHop = prepareFirstHop(
     names.length === 1 ? names.join() : undefined,
     pinged,
@@ -71,6 +71,7 @@ function isSilent({ target, answer, own }: TargetFacts): boolean {
   return answer.kind === 'unreachable' && parseAddress(target) !== undefined
 }
 
+/** Sets `own` for each target that is a VIP of this host itself, so that its ping proves nothing. */
 async function markOwn(
   targets: readonly TargetFacts[],
   { hostname }: PingOptions,
@@ -80,7 +81,7 @@ async function markOwn(
   const own = await findOwnAddresses(targets.map(addressOf), probes, deadline)
   return targets.map(target => {
     const found = own.get(addressOf(target))
-    // Hosts may ping themselves by their own address. keepalived.conf names only VIPs.
+    // An `ordinary` address is the host's own, and -H may name it on purpose. keepalived.conf only names VIPs.
     const isVip = found !== undefined && !(found.ordinary && hostname.includes(target.target))
     return isVip ? { ...target, own: found } : target
   })

@@ -72,6 +72,7 @@ function listLabels(
   phases: readonly string[] = [],
 ): string[] {
   let servers: string[] = realserver.map(endpoint => formatEndpoint(endpoint.host, endpoint.port ?? port))
+  // With --config, only the facts show the real servers. Without them, the labels are unknown.
   if (config !== undefined) {
     if (facts === undefined || facts.problem !== undefined) return []
     servers = [...facts.realServers.map(({ endpoint }) => endpoint), ...(facts.skipped ?? [])]
@@ -119,6 +120,7 @@ export const check: Check = defineCheck({
         },
       ],
       validate: validateHttp,
+      // Without -t, the time limit grows beyond -c, so that this threshold can trigger.
       neededSeconds: ({ critical }) =>
         critical && Number.isFinite(critical.end) ? Math.floor(critical.end) + 1 : 0,
       idle: httpIdle,

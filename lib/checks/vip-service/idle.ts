@@ -1,4 +1,7 @@
-/** Declares for each mode of check_vip_service when an option has no effect. */
+/**
+ * Declares for each mode of check_vip_service when an option has no effect ("idle"). If `applies` is true for a call that
+ * has one of the `options`, the output gets the note "--x has no effect" followed by `when`.
+ */
 
 import type { Given, IneffectiveOptions } from '@lvs/plugin'
 import { idleOnMetrics } from '@lvs/plugin/runner'
@@ -22,6 +25,7 @@ export const serviceIdle: readonly IneffectiveOptions<
     options: ['failed-warning', 'failed-critical'],
     when: 'on a single connection: use --connections',
     applies: ({ connections, certificate, realserver, config, 'certificate-server': servers = [] }) =>
+      // With --certificate and no named real server, the check makes further connections, to which these thresholds apply.
       connections === 1 &&
       (certificate === undefined || realserver.length + servers.length > 0 || config !== undefined),
   },
@@ -73,7 +77,7 @@ export const httpIdle: readonly IneffectiveOptions<HttpGiven>[] = [
   anyNameWithoutVerification,
   {
     ...withoutVerification,
-    // Unless it turns on TLS.
+    // --ca-cert still has an effect if it is what turns on TLS.
     applies: options =>
       options['no-verify'] &&
       !options['verify-cert'] &&

@@ -1,3 +1,5 @@
+/** Turns the test requests of each mode of check_vip_service into its result. All modes share `judgeService`. */
+
 import { familyOf, formatEndpoint, formatService, parseAddress, parseEndpoint } from '@lvs/host/addresses'
 import type { ProblemSubjects } from '@lvs/host/findings'
 import { group, statementsOf } from '@lvs/plugin'
@@ -110,34 +112,46 @@ function judgeService<Attempt extends ServiceAttempt, Options extends ServiceOpt
       about,
       actions: problem.hint,
     })
-  // --state counts here already: it decides which attempts have failed.
+  // --state is applied this early, because it decides which attempts count as failed.
   const states = new Map(options.state.map(each => [each.rule, each.state]))
   const judgeAttempt = (attempt: Attempt, verdict = judge(attempt, options, about)) => {
     const { tls } = attempt.firstConnection ?? attempt.connection ?? {}
     return { ...verdict, finding: override(verdict.finding, states), tls }
   }
-  const asked = throughVip.map(attempt => judgeAttempt(nameCause(attempt, firstHop)))
+  const vipVerdicts = throughVip.map(attempt => judgeAttempt(nameCause(attempt, firstHop)))
   const direct = realServers.map(server => {
     const address = findAddress(hostOf(server.endpoint), [server])
     const verdict = judge(server, options, { host: address, ...about, realServers: [address] })
     return { name: server.endpoint, address, ...judgeAttempt(server, verdict) }
   })
   const isUdp = service.protocol === 'UDP'
-  const isRefused = throughVip.every(({ trouble }) => trouble?.kind === 'refused') || isRefusedOverUdp(asked)
+  const isRefused =
+    throughVip.every(({ trouble }) => trouble?.kind === 'refused') || isRefusedOverUdp(vipVerdicts)
   const path = { isUnheard: throughVip.every(failedToConnect), isRefused, firstHop, isUdp }
-  const counted = judgeConnections(vip, asked, options, adviseNext(endpoint, asked, path, options))
-  const connected = isUdp ? nameCommonCause(vip, counted, asked) : counted
+  const counted = judgeConnections(
+    vip,
+    vipVerdicts,
+    options,
+    adviseNext(endpoint, vipVerdicts, path, options),
+  )
+  const connected = isUdp ? nameCommonCause(vip, counted, vipVerdicts) : counted
   const samples = certificates.map(certificate =>
     judgeAttempt(certificate, judgeCertificate(certificate, options, about)),
   )
-  const answered = judgeSamples(vip, connected, asked, samples, options)
-  const blame = findOwnHostFault(firstHop)
-  if (blame !== undefined) return reportOwnNetwork(blame, answered, direct, about)
+  const answered = judgeSamples(vip, connected, vipVerdicts, samples, options)
+  // Two cases say nothing about the cluster: the network of this host is at fault, or this host has the VIP itself (`own`).
+  const ownHostFault = findOwnHostFault(firstHop)
+  if (ownHostFault !== undefined) return reportOwnNetwork(ownHostFault, answered, direct, about)
   const finding = judgeOwnVip(own, answered, direct, about)
   const whole: Finding =
     realServers.length === 0
       ? finding
-      : judgeRealServers({ ...vip, finding, verdicts: asked, ...path }, direct, options, skipped?.length)
+      : judgeRealServers(
+          { ...vip, finding, verdicts: vipVerdicts, ...path },
+          direct,
+          options,
+          skipped?.length,
+        )
   const isAskedTwice: boolean = direct.some(
     ({ name, address }) => about.vips?.includes(address) && parseEndpoint(name)?.port === service.port,
   )
@@ -146,17 +160,23 @@ function judgeService<Attempt extends ServiceAttempt, Options extends ServiceOpt
     : undefined
   const isCausedByCertificates: boolean =
     statementsOf(whole).every(({ state }) => state !== 'UNKNOWN') &&
-    [...asked, ...direct, ...samples].every(each => each.finding.state === 'OK' || hasBadCertificate(each)) &&
+    [...vipVerdicts, ...direct, ...samples].every(
+      each => each.finding.state === 'OK' || hasBadCertificate(each),
+    ) &&
+    // `firstConnection` is only set after a redirect. A failure there is not about the certificate of this service.
     [...throughVip, ...realServers].every(each => !(each.firstConnection && each.trouble))
   return {
     ...addCertificates(whole, isCausedByCertificates, vip, facts, given),
     notes,
     observed: {
-      requests: [{ ...observeRequest(override(finding, states), asked, direct), network: firstHop?.network }],
+      requests: [
+        { ...observeRequest(override(finding, states), vipVerdicts, direct), network: firstHop?.network },
+      ],
     },
   }
 }
 
+/** Summarizes the requests as facts for the cluster model. `isSilent`: a datagram got no response, and needs none. */
 function observeRequest(
   { state }: Finding,
   throughVip: readonly AttemptVerdict[],

@@ -20,7 +20,8 @@ const ofPackages: RegExp = /^\/(?:usr\/)?(?:s?bin|lib\w*|share)\//
 const interpreter: RegExp = /^(?:(?:ba|da|k|z)?sh|python[\d.]*|perl|php[\d.]*|ruby|env|sudo|timeout)$/
 
 /**
- * Lists the scripts that need a backup, and notes a gap for those that it leaves out. A missing script has its own rule.
+ * Lists the scripts that need a backup. It leaves out those in the directories of packages, and all of another host or a
+ * container, and notes them as "not checked". A missing script has its own rule.
  * @param isHere the paths are those of this host
  */
 export async function listScripts(

@@ -10,8 +10,8 @@ import type { UsedFile } from './files.ts'
 const backupLimit = 128 * 1024 * 1024
 
 /**
- * Compares files with their backups. These are in a directory. If `backup` is that of the main file, the others are beside it.
- * @param files the main file first
+ * Compares files with their backups. `backup` is a directory, or the backup of the main file with the others beside it.
+ * @param files the main file first. A file without `text` is a script. `identity` is the absolute path, perhaps after links
  */
 export async function compareWithBackup(
   files: readonly UsedFile[],
@@ -41,7 +41,7 @@ export async function compareWithBackup(
       found.find(({ answer, isLink }) => isLink || (!answer.ok && answer.kind !== 'missing')) ??
       found[0]
     if (best === undefined) continue
-    // A script that was copied with its time is old, although its backup is not.
+    // `isExtra` exempts a file from --backup-age: a script, whose copy may keep its old time, or a file beside the named backup.
     facts.push({ ...best, isExtra: file.text === undefined || (!isDirectory && !isNamed) || undefined })
   }
   return facts
@@ -60,7 +60,7 @@ function listBackupPaths(file: UsedFile, main: UsedFile, directory: string): str
 /**
  * Returns the path of a backup in a directory: relative to the main file, or the full path if the file is outside of its
  * directory, as rsync -R and tar do it.
- * @param folder the absolute directory of the main file
+ * @param directory the absolute directory of the main file
  */
 export function backupPathOf(file: string, directory: string, backupDirectory: string): string {
   const relative = posix.relative(directory, file)

@@ -8,6 +8,7 @@ import type { BackupFact, Backups } from './facts.ts'
 import { type AgeRange, toSeconds } from './options.ts'
 import { report } from './rules.ts'
 
+/** Reports each backup that is missing or differs, and the age. `backup` is undefined without --backup. */
 export function judgeBackup(
   backup: Backups | undefined,
   { backup: path = '', 'backup-age': age }: { readonly backup?: string; readonly 'backup-age'?: AgeRange },
@@ -25,6 +26,7 @@ function judgeFailure(backup: string, { kind, text, hint }: Failure): Finding {
   return report('backup-missing', `backup ${backup} does not exist`, { values, actions })
 }
 
+/** `isLink`: the backup leads to the file in use. `isExtra`: it is that of a script, or of a file beside the named backup. */
 function judgeCopy({ path, backup, answer, isLink, isExtra }: BackupFact): Finding {
   if (!answer.ok && answer.kind === 'missing' && (isLink || isExtra)) {
     const reason: string = isLink ? 'leads to the same file' : 'does not exist'
@@ -54,7 +56,7 @@ function judgeCopy({ path, backup, answer, isLink, isExtra }: BackupFact): Findi
   })
 }
 
-/** Judges the oldest backup. */
+/** Judges the age of the oldest backup, in seconds. --backup-age does not apply to those with `isExtra`. */
 function judgeAge(backups: readonly BackupFact[], expected: AgeRange | undefined): Finding[] {
   const ages = backups.flatMap(({ answer, isExtra }) => (answer.ok && !isExtra ? [answer.value.age] : []))
   if (ages.length === 0) return []

@@ -38,7 +38,7 @@ export interface ServiceDrift {
   /** The sorry server if the kernel has it, whatever its weight. */
   readonly sorry: TableServer | undefined
   readonly sorryDifferences: readonly TableDifference[]
-  /** Only if the kernel has an entry that the sorry server shares with a real server. */
+  /** Whose entry the kernel has, if the sorry server is also a real server. */
   readonly twin?: SharedEntryRole
   /** Differences of the virtual server itself. */
   readonly differences: readonly TableDifference[]
@@ -78,6 +78,7 @@ export function compare(
   const { found, strays } = matchServices(services, table.services)
   const timeouts =
     table.source === 'proc' ? services.flatMap(service => timeoutsOf(service, found.get(service))) : []
+  // Units of a persistence timeout per second: /proc shows jiffies, ipvsadm shows seconds. undefined if it is unknown.
   const rate = table.source === 'proc' ? (table.hz ?? deduceRate(timeouts)) : 1
   const verdicts = new Map(health.map(fact => [`${fact.service} ${fact.server}`, fact.verdict]))
   const isInconsistent = rate === undefined && timeouts.every(fitsUsualRate)
@@ -158,7 +159,10 @@ function indexMarks(services: readonly TableService[]): MarkIndex {
   return marks
 }
 
-/** Guesses the key of a firewall mark whose family is unknown, or whose number keepalived has chosen. */
+/**
+ * Guesses the key of a firewall mark whose family is unknown (`familyAssumed`), or whose number keepalived has chosen
+ * (`chosenMark`). The latter is recognized by its real servers.
+ */
 function guessKey(
   { service, chosenMark, servers }: ExpectedService,
   left: ReadonlyMap<string, TableService>,
@@ -183,6 +187,10 @@ function timeoutsOf({ service, block }: ExpectedService, found: TableService | u
     : [{ service, seconds, jiffies }]
 }
 
+/**
+ * Compares one virtual server and its real servers with the kernel's entry. `block.origin` is absent for keepalived.conf.
+ * `table` means that the expectation was copied from the table, so the settings of the virtual server are not compared.
+ */
 function pairServers(
   configured: ExpectedService,
   found: TableService | undefined,
@@ -299,7 +307,7 @@ function findSharedEntryRole(
     // Within the hysteresis, a lost quorum stays lost.
     return weight !== 1 && weight < quorum + hysteresis ? 'sorry server' : 'real server'
   }
-  // keepalived may have more permissions than this check.
+  // `denied` is no proof, because keepalived may have more permissions than this check.
   const hasFailed = verdict?.result === 'failed' && verdict.kind !== 'denied'
   return hasFailed || weight !== 1 ? 'sorry server' : 'either'
 }

@@ -1,3 +1,5 @@
+/** Compares the settings of one virtual server, real server or sorry server with its entry in the kernel's table. */
+
 import { formatMask, type TableServer, type TableService, type Tunnel } from '@lvs/host/ipvs'
 import { granularityOf, type RealServer } from '@lvs/host/keepalived-conf'
 import type { ExpectedServer, ExpectedService } from './expected.ts'
@@ -47,6 +49,7 @@ export function compareServer(
   ) => differences.push({ rule, setting, ...values })
   if (found.port !== port) add('port-differs', 'port', { expected: port })
   differences.push(...compareForwarding(real, found), ...compareThresholds(real, found))
+  // Both cases omit `expected`. Callers recognize a real server that is down by that.
   if (status === 'inhibited') add('real-server-inhibited', 'weight', { found: 0 })
   else if (status === 'weightless') add('weight-differs', 'weight', { found: 0 })
   else if (!isPossibleWeight(real, found.weight)) {
@@ -126,6 +129,7 @@ export function compareService(
     compare('persistence-differs', 'persistence', describeTimeout(there, rate), timeout)
   }
   if (expected !== undefined && there !== undefined) {
+    // A source that shows the flags also shows the engine.
     if (found.flags !== undefined) {
       const engine = expected.engine ?? 'none'
       compare('persistence-differs', 'persistence engine', there.engine ?? 'none', engine)

@@ -83,16 +83,16 @@ function createServersOf({ realServers, sorryServer }: VirtualServer): (service:
   const made = new Map<string, Servers>()
   const sorry = sorryServer === undefined ? [] : [toRealServer(sorryServer)]
   return service => {
-    const own = service.kind === 'fwmark' ? 0 : service.port
+    const servicePort = service.kind === 'fwmark' ? 0 : service.port
     const place = (servers: readonly RealServer[]): ExpectedServer[] =>
       servers
         // Only a tunnel leads to the other family.
         .filter(real => real.family === service.family || real.method === 'TUN')
         .map(real => {
-          const port = real.port ?? own
+          const port = real.port ?? servicePort
           return { real, name: formatEndpoint(real.address, port), port }
         })
-    const key = `${service.kind} ${service.family} ${own}`
+    const key = `${service.kind} ${service.family} ${servicePort}`
     return made.getOrInsertComputed(key, () => ({ servers: place(realServers), sorry: place(sorry)[0] }))
   }
 }

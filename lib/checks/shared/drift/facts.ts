@@ -28,7 +28,7 @@ export interface HealthFact {
   /** Set if the path of the health check names a role, such as `/primary`. Vault has its own statuses for a standby. */
   readonly asksRole?: true | 'of Vault'
   readonly verdict: HealthCheckResult
-  /** Set if the server fails the health check for a role, but neither it nor --role-checks says that it has another one. */
+  /** Set if the server fails the health check for a role, but neither its response nor --role-checks shows another role. */
   readonly lacksOtherRole?: true | undefined
   /** Set if the real server does not respond, but its host answers ARP: something drops the packets. */
   readonly answersArp?: true
@@ -42,7 +42,7 @@ export interface HealthFact {
    * Absent if there was no second test.
    */
   readonly ignoredFor?: number
-  /** Set if the second test only read the table, because the service has had its one connection. */
+  /** Set if the second test only read the table: a service that has accepted a connection gets no second one. */
   readonly isOnce?: true
   /** Set if the result contradicts the table, but a second test needs a deadline of so many seconds. */
   readonly needs?: number
@@ -110,6 +110,7 @@ export interface ExpectedTableFacts {
 export interface TableFacts {
   /** Where the table was read: `/proc/30/net/ip_vs`, `ipvsadm -Sn`, or the path of a file. */
   readonly from: string
+  /** The format: that of /proc/net/ip_vs, of `ipvsadm -Sn` (`save`), or of `ipvsadm -Ln` (`list`). */
   readonly source: 'proc' | 'save' | 'list'
   /** Persistence timeouts are jiffies in `proc`, otherwise seconds. */
   readonly services: readonly TableService[]

@@ -2,6 +2,7 @@ import { type Action, firewallKind, fix, inspect } from '@lvs/host/findings'
 import type { FirewallSnapshot } from '@lvs/host/firewall'
 import { type Failure, failure, type Outcome, valueIfOk } from '@lvs/host/probes'
 
+/** The firewall rules, or why they are unknown. `gap` of a snapshot says why a part of them is unknown. */
 export type FirewallFacts = Outcome<FirewallSnapshot> | 'not asked'
 
 /**

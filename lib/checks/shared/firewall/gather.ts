@@ -9,8 +9,8 @@ import { type FirewallFacts, notAsked } from './facts.ts'
 import { isTooLong, listPackets, type PacketToTrace } from './packet-to-follow.ts'
 
 /**
- * True if the check should try to read the firewall; otherwise it records a gap.
- * Without the permission, sudo would log a complaint at every run.
+ * True if the check should try to read the firewall: with --firewall (`isWanted`), or with the permission to do so.
+ * Otherwise it records a gap, which the result shows as "not checked". Without the permission, sudo would log each run.
  */
 export async function mayReadFirewall(isWanted: boolean, probes: Probes): Promise<boolean> {
   if (isWanted || (await probes.hasSudoRules?.()) || (await hasNetAdmin(probes))) return true

@@ -25,7 +25,10 @@ const allowlistSteps: readonly Action[] = [
   ),
 ]
 
-/** A behaviour of ordinary clients that a firewall limit may block. */
+/**
+ * A behaviour of ordinary clients that a firewall limit may block. `isMetBy` recognizes a condition with such a limit,
+ * `concerns` selects the packets to test, and `change` makes a packet show the behaviour.
+ */
 interface ClientBehaviour {
   readonly limit: 'rate' | 'connections' | 'bytes' | 'chance' | 'length' | 'list'
   readonly isMetBy: (condition: Condition) => boolean
@@ -46,7 +49,7 @@ const connections = { own: 6, all: 30 }
 /** The bandwidth that a limit must allow: 1 Mbit/s, in bytes per second. */
 const bytes = 125_000
 
-const isFirst = ({ flags = ['syn'], port }: Packet) => flags.join() === 'syn' && port !== undefined
+const isFirstPacket = ({ flags = ['syn'], port }: Packet) => flags.join() === 'syn' && port !== undefined
 /** True for the usual web ports. For SSH or mail, a few connections for each client are enough. */
 const mayBeWeb = ({ port = 0 }: Packet) => port === 80 || port === 443 || (port >= 8000 && port < 9000)
 
@@ -54,7 +57,7 @@ const clientBehaviours: readonly ClientBehaviour[] = [
   {
     limit: 'rate',
     isMetBy: condition => condition.on === 'limit' && condition.perSecond <= fewPerSecond,
-    concerns: isFirst,
+    concerns: isFirstPacket,
     change: { rate: fewPerSecond },
     describe: (services, { chain }) =>
       `lets in hardly any new connection to ${services}, because a rule of ${chain} has a low limit`,
@@ -63,7 +66,7 @@ const clientBehaviours: readonly ClientBehaviour[] = [
     limit: 'connections',
     isMetBy: condition =>
       condition.on === 'connections' && condition.above < connections[condition.isShared ? 'all' : 'own'],
-    concerns: packet => isFirst(packet) && mayBeWeb(packet),
+    concerns: packet => isFirstPacket(packet) && mayBeWeb(packet),
     change: { connections },
     describe: (services, { rule }) =>
       `limits connections to ${services} to fewer than browsers need (${rule})`,
@@ -92,7 +95,7 @@ const clientBehaviours: readonly ClientBehaviour[] = [
   {
     limit: 'list',
     isMetBy: ({ on }) => on === 'listed',
-    concerns: isFirst,
+    concerns: isFirstPacket,
     change: { isUnlisted: true },
     describe: (services, { rule }) =>
       `opens ${services} only to a list of clients that the check cannot read (${rule})`,
@@ -100,8 +103,8 @@ const clientBehaviours: readonly ClientBehaviour[] = [
 ]
 
 /**
- * Reports firewall rules that let some packets of ordinary clients pass, but not all.
- * `factsOf` returns what these packets belong to, and whether clients use this host.
+ * Reports firewall rules that let some packets of ordinary clients pass, but not all: a packet of `journeys` passes as it is,
+ * but is dropped with a client behaviour. `factsOf` returns what these packets belong to, and the impact on their clients.
  */
 export function judgeLimits<J extends PacketToTrace>(
   ruleset: Ruleset,
@@ -148,8 +151,8 @@ export function judgeLimits<J extends PacketToTrace>(
 }
 
 /**
- * Reports that the firewall could not be read. The generated check commands set this rule to OK.
- * Then it must not take the first line of the result, but it still shows the fix.
+ * Reports that the firewall could not be read. The generated check commands set this rule to OK with --state.
+ * The finding is then OK from the start, so that it does not take the first line of the result, and its text has the fix.
  */
 export function reportUnreadable(
   { text, hint = [] }: Failure,

@@ -80,6 +80,7 @@ function adviseUfw({ chain }: FilterPosition): Action[] {
   return [inspect('Find the rule, and remove it with ufw delete', 'ufw status numbered')]
 }
 
+/** Returns the zone of firewalld that a chain belongs to: `public` for `filter_IN_public_allow`. */
 export function findZoneOf({ name }: Pick<Chain, 'name'>): string | undefined {
   return /^(?:[a-z]+_)?(?:IN|FWD|PRE)_(?!policy_)(.+?)(?:_(?:pre|log|deny|allow|post))?$/.exec(name)?.[1]
 }

@@ -51,7 +51,7 @@ export function findBlockedPackets<J extends PacketToTrace>(
     const subject = subjectOf(journey)
     if (blocked.has(subject)) continue
     blocked.add(subject)
-    // Where rules are missing, clients and health checks need different ones.
+    // `isMissing`: no rule allows the packet. Packets with a known source, such as health checks, need another rule than clients.
     const missing = stop.isMissing && journey.packet.source !== undefined
     const key = JSON.stringify([stop.how, stop.chain.table, stop.chain.name, stop.rule?.text, missing])
     const same = found.get(key)
@@ -61,6 +61,7 @@ export function findBlockedPackets<J extends PacketToTrace>(
   return [...found.values()]
 }
 
+/** True if a packet meets more rules than the check evaluates. */
 export function isTooLong(ruleset: Ruleset, journeys: readonly PacketToTrace[]): boolean {
   return (
     countReachable(ruleset) > limits.metRules &&
@@ -78,8 +79,9 @@ function followClients(ruleset: Ruleset, journey: PacketToTrace): PacketStop | u
   const field = clientFieldOf(packet)
   for (const client of clients) {
     stop = follow(ruleset, hooks, { ...packet, [field]: client })
-    // A port may be open only to clients that have not connected recently.
     const isBan = stop?.rule?.conditions.some(({ on, not }) => on === 'source' && not !== true)
+    // A ban proves nothing if there are more clients than these. Any other stop proves nothing if these clients may have
+    // used another port: this one may be open only to clients that have not connected recently.
     if (stop === undefined || stop.how === 'masked' || (isBan ? isSample : mayHaveOthers)) return undefined
   }
   return stop && { ...stop, clients }

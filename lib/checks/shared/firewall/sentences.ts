@@ -1,4 +1,8 @@
-/** Builds the texts and hints for findings about the firewall: names of rules and chains, and commands that let packets pass. */
+/**
+ * Builds the texts and hints for findings about the firewall: names of rules and chains, and commands that let packets pass.
+ * A stop is where a packet ends. It has no `rule` if the policy decides, and `isMissing` if no rule allows the packet.
+ * The `table` of a chain begins with its program: `iptables raw`, `nft inet filter`.
+ */
 
 import { type Action, disruptiveStep, fix, runCommand, type Values } from '@lvs/host/findings'
 import {
@@ -71,7 +75,7 @@ export function hintToPass(stop: PacketStop, packets: readonly [Packet, ...Packe
   if (isMissing || rule === undefined) return [allow(chain, packets)]
   const byOwner = adviseOwner({ chain, rule }, packets[0])
   const removal = removalOf(chain, rule)
-  // Unlike a rule that drops packets, such a rule may serve other clients.
+  // The removal of a NAT rule gets a warning: unlike a rule that drops packets, it may serve other clients.
   const isNat: boolean = /\b(?:[ds]nat|masquerade|redirect|netmap|tproxy)\b/i.test(rule.text)
   const command = removal && isNat ? disruptiveStep(removal, 'any service that needs this rule') : removal
   return byOwner ?? [keepFilterRule(fix('Remove the rule', command))]

@@ -1,4 +1,4 @@
-/** Records a gap if a firewall rule makes it impossible to decide whether a packet passes. */
+/** Records a gap ("not checked" in the result) if a firewall rule makes it impossible to decide whether a packet passes. */
 
 import { type Action, firewallGap, inspect } from '@lvs/host/findings'
 import {
@@ -44,24 +44,24 @@ export function noteAnyLoss(
   return undefined
 }
 
-/** Yields the later packets of the same connections, if rules may treat them differently. */
+/** Yields the later packets of the same connections, if rules may treat them differently: by TCP flags, or after a notrack. */
 function* listLater(ruleset: Ruleset, journeys: readonly PacketToTrace[]): Generator<PacketToTrace> {
   const rules = ruleset.flatMap(chain => chain.rules)
   const asksForFlags = rules.some(({ conditions }) => conditions.some(isAboutFlags))
-  const exempts = rules.some(({ actions }) => actions.some(action => action.do === 'notrack'))
-  if (!asksForFlags && !exempts) return
+  const hasNotrack = rules.some(({ actions }) => actions.some(action => action.do === 'notrack'))
+  if (!asksForFlags && !hasNotrack) return
   const serviceOf = ({ protocol, source, address, sourcePort, port }: Packet) =>
     `${protocol} ${sourcePort === undefined ? address : source} ${sourcePort ?? port}`
   const selectServices = (test: typeof isDropped) =>
     new Set(journeys.flatMap(({ hooks, packet }) => (test(ruleset, hooks, packet) ? serviceOf(packet) : [])))
   const dropped = selectServices(isDropped)
-  const untracked = exempts ? selectServices(mayBeUntracked) : undefined
+  const untracked = hasNotrack ? selectServices(mayBeUntracked) : undefined
   for (const { hooks, packet } of journeys) {
     if (dropped.has(serviceOf(packet))) continue
     const isEstablished = packet.states?.join() === 'established'
     if (asksForFlags && packet.flags?.includes('ack') && (isEstablished || !packet.flags.includes('syn')))
       for (const flags of [['ack'], ['psh', 'ack']]) yield { hooks, packet: { ...packet, flags } }
-    // Connection tracking may see only one direction.
+    // After a notrack, connection tracking may see only one direction, and takes such a packet for invalid or new.
     if (isEstablished && untracked?.has(serviceOf(packet)))
       for (const state of ['invalid', 'new'])
         yield { hooks, packet: { ...packet, states: [state], skipsNat: true } }

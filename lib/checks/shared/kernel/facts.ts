@@ -7,7 +7,7 @@ export type SlowLink = Shaper | { readonly name: string; readonly halfDuplex: nu
 export interface KernelLosses {
   /** Packets and entries that a full connection tracking table has dropped. */
   readonly conntrack?: CounterRise & { readonly limit: number }
-  /** Seconds since a run has found that the limit of this table was raised. */
+  /** Seconds since a run has found that nf_conntrack_max was raised. */
   readonly raisedAgo?: number
   /** Links of bonds that are down, or that have been down lately. */
   readonly links: readonly (BondedLink & { readonly rise?: CounterRise })[]

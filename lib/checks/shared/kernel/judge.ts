@@ -1,3 +1,5 @@
+/** Reports what loses or delays packets in the kernel: half duplex, traffic control, full connection tracking, bonds. */
+
 import { describeAge } from '@lvs/host/data'
 import { fix, inspect } from '@lvs/host/findings'
 import { presentSeconds, type Shaper } from '@lvs/host/network'
@@ -43,6 +45,7 @@ export function judgeLosses(
   return [...(conntrack === undefined || isFull ? [] : [reportDrops(conntrack)]), ...links.map(reportLink)]
 }
 
+/** The counter has risen `by` so many within `seconds`, last `ago` seconds ago. Only recent drops still affect clients. */
 function reportDrops({ by, seconds, limit, ago, lasted }: NonNullable<KernelLosses['conntrack']>): Finding {
   const text: string = `connection tracking was full, and dropped ${count(by, 'connection')} within ${describeAge(seconds)}`
   return report('conntrack-drops', text, {

@@ -38,7 +38,7 @@ const tolerance = 2_000
 
 /**
  * Decides whether keepalived has loaded the last change of its files.
- * @param patience seconds that a change may wait for a reload
+ * @param maxWait seconds that a change may wait for a reload
  */
 export function findLoaded(facts: LoadFacts, maxWait: number): ConfigLoadState {
   const started = findStartTime(facts)
@@ -48,7 +48,9 @@ export function findLoaded(facts: LoadFacts, maxWait: number): ConfigLoadState {
   const log = valueIfOk(facts.log)
   if (listLoads(facts).some(time => time + tolerance >= modified)) return 'yes'
   if (facts.now - modified < maxWait * 1000) return 'soon'
+  // `isCopied`: its container has a copy of the file, so only a restart loads a change.
   if (facts.manager?.isCopied) return 'no'
+  // A missing reload only proves something in a log that has messages of keepalived, and reaches back to the change.
   const completeSince = log?.knowsKeepalived === true ? log.completeSince : undefined
   return completeSince !== undefined && completeSince <= modified ? 'no' : 'unknown'
 }

@@ -17,6 +17,7 @@ interface ChangedFile {
   readonly modified: number
 }
 
+/** Whether the running keepalived has loaded its newest file. `stopped`: it does not run. */
 export interface LastLoad {
   readonly loaded: 'yes' | 'no' | 'unknown' | 'stopped'
   /** Seconds since keepalived has loaded its earlier files. */
@@ -65,6 +66,7 @@ export async function findLoad(
   if (findLoaded(known, 0) === 'yes') return { loaded: 'yes' }
   const { readLogOf } = await import('@lvs/host/log')
   const owner = { running: valueIfOk(keepalived)?.running, manager }
+  // `manager` is undefined for a plain keepalived.service.
   const unit = manager === undefined ? keepalivedUnit : manager.unit
   const [log, reloaded] = await Promise.all([
     options['no-log']
@@ -88,6 +90,7 @@ export async function findLoad(
 }
 
 interface RefusedReload {
+  /** `setting`: a reload cannot change one of the settings. `test`: the new file has failed the validation of keepalived. */
   readonly reason: 'setting' | 'test'
   /** When keepalived last accepted a configuration, in milliseconds since the epoch. 0 if the log does not show it. */
   readonly lastLoad: number

@@ -39,7 +39,10 @@ export interface LoadedModel {
 /** Milliseconds by which the time of a load may be too late: a time in the log is exact to a second. */
 const tolerance: number = 2_000
 
-/** @param present the model of the files at this location */
+/**
+ * Returns the model that an earlier run has saved, while an edit waits for its reload. Otherwise it returns `present`, the
+ * model of the files at this location, and saves that for later runs if keepalived seems to have loaded it.
+ */
 export async function findLoadedModel(
   location: ConfigLocation,
   present: Model,
@@ -47,19 +50,20 @@ export async function findLoadedModel(
   given: Probes,
   deadline: Deadline,
 ): Promise<LoadedModel> {
+  // `other` is set if keepalived uses another file than this one.
   if (location.running === undefined || location.other !== undefined) return { model: present }
-  // The caller reports the sources that its own verdict needs.
+  // Unread sources are not noted here. The caller reports those that its own verdict needs.
   const probes: Probes = { ...given, noteGap: undefined }
   const file = await openSavedConfig(location, present, probes)
   const current: SavedConfig = removeSecrets(present)
   const stored: SavedConfig | undefined = await file.load()
   const saved = stored?.version === current.version ? stored.model : undefined
-  const accept = async (): Promise<LoadedModel> => {
-    // An edit and its reload may have come since this check has read the files.
+  const savePresent = async (): Promise<LoadedModel> => {
+    // `readAt` is the start of this check, because an edit and its reload may have come since it has read the files.
     await file.save({ ...current, readAt: deadline.today() - deadline.elapsed() })
     return { model: present }
   }
-  if (saved !== undefined && isSameModel(saved, current.model)) return accept()
+  if (saved !== undefined && isSameModel(saved, current.model)) return savePresent()
 
   const keepalived = await findKeepalivedOf(location, options['pid-file'], present.global, probes)
   const running = valueIfOk(keepalived)?.running
@@ -75,7 +79,7 @@ export async function findLoadedModel(
   const load = await findLoad({ ...newest, modified }, keepalived, manager, options, probes, deadline)
   const now: number = deadline.today()
   // No load is later than a time in the future, so the file would seem to wait for ever.
-  if (load.loaded === 'yes' || modified > now + tolerance) return accept()
+  if (load.loaded === 'yes' || modified > now + tolerance) return savePresent()
 
   const edit: PendingEdit = {
     path: newest.path,
@@ -83,13 +87,14 @@ export async function findLoadedModel(
     isCertain: load.loaded === 'no',
   }
   const lastLoad: number = load.loadedAgo === undefined ? 0 : now - load.loadedAgo * 1000
+  // The loaded model is unknown if none was saved, or if keepalived has loaded other files since.
   if (saved === undefined || lastLoad > savedAt + tolerance)
-    return edit.isCertain || edit.seconds < reloadSeconds ? { model: present, edit } : accept()
+    return edit.isCertain || edit.seconds < reloadSeconds ? { model: present, edit } : savePresent()
   const model: Model = completeModel(saved, present)
   const changes: EntryChanges = compareEntries(model, present)
   const isPending =
     edit.isCertain || looksPending(edit, changes, await readEntries(running.parent.pid, probes))
-  return isPending ? { model, edit: { ...edit, changes: changes.services }, load } : accept()
+  return isPending ? { model, edit: { ...edit, changes: changes.services }, load } : savePresent()
 }
 
 /**

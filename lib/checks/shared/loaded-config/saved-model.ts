@@ -31,7 +31,7 @@ export async function openSavedConfig(
   return openStored<SavedConfig>(storedFiles.loadedConfig, `${key}`, { store: probes.store })
 }
 
-/** Removes the passwords, and replaces the request of each health check by a weak checksum. */
+/** Removes the passwords, and replaces the request (`question`) of each health check by a weak checksum in its `subject`. */
 export function removeSecrets({ global, instances, syncGroups, virtualServers }: Model): SavedConfig {
   const withoutPassword = ({ authentication, hmac, hmacSecrets, ...rest }: VrrpInstance): VrrpInstance => ({
     ...rest,
@@ -67,7 +67,7 @@ export function completeModel(saved: SavedModel, present: Model): Model {
   return { ...present, ...saved, virtualServers: mapCheckers(saved.virtualServers, complete) }
 }
 
-/** True if two models only differ in the files and lines of their settings. */
+/** True if two models only differ in the files and lines of their settings. The keys that end in "mark" hold those. */
 export function isSameModel(one: SavedModel, other: SavedModel): boolean {
   const format = (model: SavedModel): string =>
     JSON.stringify(model, (key: string, value: unknown) =>

@@ -50,7 +50,10 @@ export function leavesTableToOthers({ model, running }: DirectorSetup): boolean 
   return model.virtualServers.length === 0 && !hasCheckers && sharesTable({ model, running })
 }
 
-/** True if the IPVS table in the network namespace of the check is that of this director. */
+/**
+ * True if the IPVS table in the network namespace of the check is that of this director.
+ * False if that is unknown, because a mistake such as a lost brace may hide a part of keepalived.conf.
+ */
 export function sharesTable({ model: { global, mayHideInstances }, running }: DirectorSetup): boolean {
   const namespace: string | undefined = global.netNamespace ?? global.ipvsNamespace
   return namespace === undefined && running?.network !== 'other' && !mayHideInstances
@@ -114,7 +117,7 @@ export async function selectUnowned(
   if (isNode && program === undefined) return []
   const keepalived = await findOtherKeepalived(entries, running?.parent.pid, probes, deadline)
   const owned = new Set([...(program?.services ?? []), ...(keepalived?.services ?? [])])
-  // kube-proxy leaves entries behind while their connections end.
+  // On a Kubernetes node, only entries on our VIPs count, because kube-proxy leaves entries behind while their connections end.
   const vips = new Set(model.instances.flatMap(instance => instance.vips.map(({ address }) => address)))
   return entries.filter(
     ({ service }) =>

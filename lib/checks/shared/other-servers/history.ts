@@ -1,7 +1,6 @@
 /**
  * Saves the IPVS entries that a director has seen, and whether clients have used them. ldirectord and scripts remove a
  * failed real server from the table, and no file shows that it belongs there.
- * Scanners and failed test requests leave connections too.
  */
 
 import { formatEndpoint, formatService, isLoopbackAddress } from '@lvs/host/addresses'
@@ -65,8 +64,8 @@ interface EntryTrackingOptions {
 }
 
 /**
- * Merges the entries of the table with the saved ones, and saves all for the next run.
- * `path` is that of the stored file, at least if something has left the table.
+ * Merges the entries of the table with the saved ones, and saves all for the next run. In the result, `seen` equals `now` for
+ * what is still in the table. `path` is that of the stored file. It is only certain to be set if something has left the table.
  */
 export async function trackIpvsEntries(
   entries: readonly TableService[],
@@ -153,7 +152,7 @@ async function selectUnused(entries: readonly TableService[], probes: Probes): P
   const byService = Map.groupBy(all, ({ virtual }) => `TCP ${formatHexEndpoint(virtual)}`)
   const isUsed = (entry: TableService): boolean => {
     const { service, servers } = entry
-    // Only a TCP port gets test requests without being declared.
+    // Test requests only go to an undeclared entry if it is a TCP port. For any other entry, each connection is a client.
     const isTcpPort: boolean = service.kind === 'address' && service.protocol === 'TCP' && service.port > 0
     if (!isTcpPort || !list.ok) return countConnections(entry) > 0
     const connections: IpvsConnection[] | undefined = byService.get(formatService(service))

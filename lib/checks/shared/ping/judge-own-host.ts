@@ -35,8 +35,8 @@ export function reportProbedItself(
 }
 
 /**
- * Replaces the OK of a host check that has probed a VIP of its own host.
- * Only a VIP on a loopback is certain enough for UNKNOWN, which would mark the host as down.
+ * Replaces the OK of a host check that has probed a VIP of its own host. Only a `quiet` address (on lo, on a dummy interface
+ * or in a local route) is certainly a VIP and gives UNKNOWN, which would mark the host as down. Any other only gives advice.
  * `command` is the command that checks this host itself.
  */
 export function judgeProbeOfOwnVip(verdict: Finding, own: OwnAddress | undefined, command: string): Finding {
@@ -84,6 +84,7 @@ export function findOwnHostFault(hop: FirstHop | undefined): OwnFault | undefine
     return { text, hint: [elsewhere(inspect('Check the router, and the link of this host', command))] }
   }
   const [mac] = hop.macs ?? []
+  // `macs` answer ARP for the address. They are only known if the neighbour entry is permanent.
   if (mac === undefined || neighbour.mac === undefined || hop.macs?.includes(neighbour.mac)) return undefined
   const text = `this monitoring host has a permanent neighbour entry for ${neighbour.address} with ${neighbour.mac}, but ${mac} answers`
   return { text, hint: [fix('Remove the entry', neighbourRemoval(neighbour.address, neighbour.device))] }

@@ -16,6 +16,10 @@ import { type pingRules, report } from './rules.ts'
 
 type Facts = Extras & { readonly about: ProblemSubjects }
 
+/**
+ * Turns the pings into the result of check_vip_ping. A target is not judged if this host has it itself (`own`), or if the
+ * network of this host is at fault.
+ */
 export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptions): Finding {
   if (problem !== undefined) return report('no-targets', problem.text, { actions: problem.hint })
   const own = targets.filter(target => target.own !== undefined)
@@ -85,6 +89,7 @@ export function judgeTarget(
   const extras = { details: describeDetails(reply), metrics }
   if (reply.received === 0) return judgeSilence(subject, reply, firstHop, { about, ...extras })
   const time = say`${subject} answers in ${formatMs(rta.value)}`
+  // `sent` is absent if ping was killed before its summary.
   const { sent, received } = reply
   const judged = [
     sent === undefined
@@ -195,7 +200,7 @@ function judgeFailure(
   { kind, text, hint, cause }: Failure,
   facts: Facts,
 ): Finding {
-  // Ping waits for the name server and prints nothing.
+  // For a name, a timeout suggests the resolver: ping prints nothing while it waits for the name server.
   const isName = kind === 'timeout' && parseAddress(target) === undefined
   return report(
     ruleOf[cause === 'overloaded' ? 'timeout' : kind] ?? 'ping-failed',

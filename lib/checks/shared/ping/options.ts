@@ -113,6 +113,7 @@ export const pingOptions = {
 
 export type PingOptions = Given<typeof pingOptions>
 
+/** Returns the size and the source of the packets. -s sets the size if it is a number, and otherwise the source. */
 export function describePackets({ size, bytes, source }: PingOptions): { size: number; source?: string } {
   return typeof size === 'string'
     ? { size: bytes ?? usualBytes, source: size }

@@ -2,7 +2,7 @@ import { declareValues, type Rules } from '@lvs/host/findings'
 import { makeReporter } from '#core/finding.ts'
 import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 
-/** What the rules about a VIP have in common. Ping is not the service, so they explain no failing service. */
+/** The common fields of symptoms of a VIP. `breaks` is empty: ping is not the service, so they explain no failing service. */
 const ofVip = { basis: 'observed', shows: 'VIP', breaks: [] } as const
 
 /** What a ping of any host can show: check_lvs_realserver has these rules too, with its own links. */

@@ -64,9 +64,10 @@ export interface Handshake extends ServiceAttempt {
 export interface TcpAttempt extends ServiceAttempt, Partial<Timed> {
   readonly received?: string
   readonly bytes?: number
+  /** For each text of -e, in their order: whether the response contains it. */
   readonly found?: readonly boolean[]
   readonly ended?: string
-  /** With --protocol. */
+  /** The result of the protocol handshake. Only with --protocol. */
   readonly standing?: HandshakeResult
 }
 

@@ -41,13 +41,13 @@ export async function probeService<Attempt extends ServiceAttempt>(
   const vip = { host: service.host, port: service.port, family: chosenFamily(options) }
   const listed = await listRealServers(options, service, probes, deadline)
   if (!listed.ok) return factsWithoutRequests(listed)
-  // First, because a silent VIP takes all the time.
+  // Whether this host has the VIP itself is read before the requests, because a silent VIP takes all the time.
   const own = await findOwnVip(vip, service.protocol ?? 'TCP', probes, deadline)
   const total = options.connections + listed.value.length
   const askServer = ({ host, port = vip.port }: Endpoint, until: Deadline) =>
     ask({ ...vip, host, port }, until, total)
   const asked = Promise.all(Array.from({ length: options.connections }, () => ask(vip, deadline, total)))
-  // Otherwise this check would report an old certificate of one real server only now and then.
+  // A single connection reaches one real server. Without further ones, an old certificate would only be reported sometimes.
   const isSampled =
     options.certificate !== undefined &&
     options.connections === 1 &&

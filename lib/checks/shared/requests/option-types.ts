@@ -1,3 +1,5 @@
+/** The types of the option values of check_vip_service. `whyNeverTriggers` explains a valid value that can never alarm. */
+
 import { type Endpoint, parseEndpoint, parseHost, toAsciiName } from '@lvs/host/addresses'
 import type { TlsVersion } from '@lvs/host/requests'
 import { choice, type OptionValueType, parseRange, type Range, range, text } from '@lvs/plugin'

@@ -151,6 +151,7 @@ export function withoutTls<T extends Given<typeof serviceOptions>>(options: T): 
   }
 }
 
+/** Returns a usage error for the options that all modes share: the order of thresholds, --config-id, and -J with -K. */
 export function checkThresholds(options: ServiceOptions): string | undefined {
   const { warning, critical, certificate } = options
   const problem =

@@ -1,5 +1,5 @@
 /**
- * Learns from earlier runs whether a director sets a part up when it becomes MASTER.
+ * Learns from earlier runs whether a director only sets a part up, such as its IPVS table, when it becomes MASTER.
  * A notify script alone proves nothing: many only send an e-mail.
  */
 
@@ -14,6 +14,7 @@ import type { TakeoverEvidence } from './facts.ts'
 /** What this run sees of one part. */
 export interface TakeoverPart {
   readonly name: string
+  /** What may set the part up: `notify_master /usr/local/bin/start`. */
   readonly by: string
   readonly isStandby: boolean
   readonly works: boolean
@@ -55,6 +56,7 @@ export async function trackTakeover(
   return Object.fromEntries(parts.map(({ name, by }, at) => [name, { by, seen: summarize(saved[at]) }]))
 }
 
+/** Returns the next saved state. The proof of a takeover is a part that the standby lacked, and that works on the MASTER. */
 function advance(
   earlier: SavedPart | undefined,
   { isStandby, works, keepalived }: TakeoverPart,
@@ -64,7 +66,7 @@ function advance(
   const process: string | undefined = keepalived && `${keepalived.pid} ${keepalived.started}`
   if (!isStandby) {
     if (last !== 'lacking standby') return { last: 'master', proven }
-    // If the standby had lost the part, somebody has repaired it.
+    // A part that had worked on the standby proves nothing: somebody may have repaired it.
     return { last: 'master', proven: works && workedUnder === undefined ? (proven ?? now) : undefined }
   }
   const demoted: number | undefined = last === 'master' ? now : earlier?.demoted

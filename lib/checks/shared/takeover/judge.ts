@@ -1,3 +1,5 @@
+/** Judges a part that a standby lacks, such as its IPVS table, although a notify script (`by`) may set it up at a failover. */
+
 import { type Action, elsewhere, fix, orElse } from '@lvs/host/findings'
 import { state } from '@lvs/plugin'
 import { type Phrase, say } from '@lvs/plugin/text'
@@ -25,7 +27,7 @@ export function adviseDeclaration(by: string): Action {
 /**
  * Reports a part that a standby lacks, but may get at a failover.
  * The declaration is the first step, because the fix may break a standby that is meant to differ.
- * @param fault what the check would report if nothing could set the part up
+ * The last parameter is what the check would report if nothing could set the part up.
  */
 export function reportAwaited(
   lack: Phrase,

@@ -31,7 +31,9 @@ export function reportFailure(
   { kind, text, hint, code }: Failure,
   options: ServiceOptions & Partial<Pick<TcpGiven, 'refuse'>>,
 ): Finding {
+  // A failure only has a system error `code` if this host has not sent any packet.
   const rule = (code === undefined ? ruleOfFailure[kind] : undefined) ?? 'cannot-ask'
+  // -r of --tcp and --udp chooses the state, but only for a refusal before the connection was open.
   const chosen = rule === 'refused' && connection === undefined ? options.refuse : undefined
   return server.report(rule, say`${server.name}: ${text}`, {
     state: chosen && chosenStates[chosen],
@@ -43,7 +45,7 @@ export function reportFailure(
 
 /**
  * Suggests --tcp if the port may not speak HTTP. `-H VIP -p 5432` may come from a command of check_tcp.
- * Such a server accepts the connection, but not the request.
+ * Such a server accepts the connection, but not the request. Only the options of HTTP have `onredirect`.
  */
 function adviseTcp({ connection }: ServiceAttempt, options: HttpGiven | TcpGiven): Action[] | undefined {
   if (connection === undefined || !('onredirect' in options) || usesTls(options)) return undefined

@@ -85,7 +85,10 @@ export function measureTime(limits: ServiceOptions, seconds: number | undefined,
   return { label, value: seconds, unit: 's', warning, critical, min: 0, max: timeout }
 }
 
-/** Evaluates the response time. The result is UNKNOWN if it depends on time that this host has lost to overload. */
+/**
+ * Evaluates the response time. `lostMs` was subtracted from `totalMs`, because this host was overloaded.
+ * The result is UNKNOWN if the response is only fast enough without that time.
+ */
 export function judgeTime(
   server: ProbedServer,
   text: Phrase,
@@ -100,8 +103,9 @@ export function judgeTime(
       values: { seconds, ...values },
     })
   }
-  const min: Finding = judge(totalMs)
-  if (min.state !== 'OK' || lostMs === 0 || judge((totalMs ?? 0) + lostMs).state === 'OK') return min
+  const withoutLostTime: Finding = judge(totalMs)
+  if (withoutLostTime.state !== 'OK' || lostMs === 0 || judge((totalMs ?? 0) + lostMs).state === 'OK')
+    return withoutLostTime
   return server.report(
     'cannot-ask',
     say`${server.name} answers, but its speed is unknown, because ${overload.text}`,

@@ -1,7 +1,10 @@
 import { declareValues, type Rules } from '@lvs/host/findings'
 import { unknownRuleDefaults } from '#core/rule-defaults.ts'
 
-/** What the rules for a failed service and for a wrong response have in common. They are symptoms, and explain no other problem. */
+/**
+ * The common fields of the rules for a failed service and for a wrong response. They are symptoms: `shows` names the part
+ * that fails, and the empty `breaks` means that they explain no other problem. The cluster model tests for `traits`.
+ */
 export const noService = {
   state: 'CRITICAL',
   basis: 'observed',

@@ -3,8 +3,8 @@ import { adviseGrant } from '#advice/database.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 
 /**
- * Records a gap for each part of a database's condition that the server has not shown, for example because the account lacks
- * a privilege.
+ * Notes as "not checked" each part of a database's condition that the server has not shown, for example because the account
+ * lacks a privilege. `standing` of an attempt is the result of its protocol handshake.
  */
 export function noteHiddenParts(
   protocol: string,

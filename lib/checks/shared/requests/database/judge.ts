@@ -34,6 +34,10 @@ interface Database extends Pick<HandshakeResult, 'isReadOnly' | 'condition'> {
   readonly about: ProblemSubjects
 }
 
+/**
+ * Adds these problems to `verdict`, the result of the connections. `standing` of an attempt is its protocol handshake.
+ * A problem is reported for the real servers that show it, and otherwise once for the VIP.
+ */
 export function addDatabases(
   verdict: Finding,
   { vip, realServers }: ServiceFacts<TcpAttempt>,
@@ -88,7 +92,7 @@ function judgeConnections(
   const { connections, isRejecting } = condition ?? {}
   if (connections === undefined) return undefined
   const { limit } = connections
-  // The other connections of the check are open too.
+  // The server also counts the other connections of this check, so they are subtracted.
   const used: number = isRejecting ? connections.used : connections.used - (options.connections - 1)
   if (!isRejecting && !isNearLimit({ used, limit })) return undefined
   const end: string = isRejecting ? ', and rejects new clients' : ''

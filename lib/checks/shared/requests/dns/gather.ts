@@ -72,8 +72,9 @@ interface Query {
 
 /** The EDNS size that resolvers offer. Such a datagram passes each network unfragmented. */
 const ednsBytes: number = 1_232
+/** The time for the query with EDNS, before TCP is tried. */
 const ednsSeconds: number = 1.5
-const ids: number = 65_536
+const idCount: number = 65_536
 const wrongId: string = 'the answer has another id than the query'
 
 /**
@@ -82,6 +83,7 @@ const wrongId: string = 'the answer has another id than the query'
  */
 async function queryWithFallbacks(query: Query, target: Target, deadline: Deadline): Promise<DnsAttempt> {
   const first: DnsAttempt = await queryOverUdp(query, target, deadline)
+  // `answeredFrom` is set for a response from a wrong source, which clients ignore.
   const isIncomplete = first.answer?.isTruncated && first.answeredFrom === undefined
   if (!isIncomplete || !needsRecords(query.options)) return first
   const same: Target = { ...target, host: first.connection?.address ?? target.host }
@@ -108,16 +110,16 @@ async function queryOverUdp(
   const endpoint: string = formatEndpoint(target.host, target.port)
   // Each datagram has its own id, so a response shows whether the server is slow or a datagram was lost.
   const sent: number[] = []
-  const firstId: number = Math.floor(Math.random() * ids)
+  const firstId: number = Math.floor(Math.random() * idCount)
   const compose = (turn: number): Buffer => {
-    const id: number = (firstId + turn) % ids
+    const id: number = (firstId + turn) % idCount
     sent.push(id)
     return writeQuery(query.question, id, udpBytes)
   }
   const identify = (message: Buffer): number | string => {
     const id = identifyResponse(message, query.question)
     if (typeof id === 'string') return id
-    return sent.includes(id) ? (id - firstId + ids) % ids : wrongId
+    return sent.includes(id) ? (id - firstId + idCount) % idCount : wrongId
   }
   const outcome = await query.probes.udpExchange({ target, compose, identify }, deadline)
   if (!outcome.ok) return { endpoint, trouble: outcome, connection: outcome.connection }
@@ -131,7 +133,7 @@ const maxBytes: number = lengthBytes + 65_535
 
 async function queryOverTcp(query: Query, target: Target, deadline: Deadline): Promise<DnsAttempt> {
   const endpoint: string = formatEndpoint(target.host, target.port)
-  const id: number = Math.floor(Math.random() * ids)
+  const id: number = Math.floor(Math.random() * idCount)
   const message: Buffer = writeQuery(query.question, id)
   const send: Buffer = Buffer.concat([Buffer.from([message.length >> 8, message.length & 255]), message])
   const read = new BoundedBytes(maxBytes)
@@ -144,6 +146,7 @@ async function queryOverTcp(query: Query, target: Target, deadline: Deadline): P
   const { connection, totalMs, lostMs, ended } = outcome.value
   const answer: Buffer = read.bytes.subarray(lengthBytes, findEnd())
   if (!isComplete()) {
+    // A DNS message begins with the id of its query.
     const isDns: boolean = answer.length < 2 || answer.readUInt16BE() === id
     const text: string = `the answer stops after ${answer.length} of ${findEnd() - lengthBytes} bytes`
     const trouble = isDns

@@ -92,6 +92,10 @@ function judgeTruncation(
   return { finding: report('dns-truncated', say`${name}: ${reason}`, { actions }), reason }
 }
 
+/**
+ * Compares the records with -a. `found` has one flag for each value of -a, and is empty without it. `all` is -L.
+ * `unread` counts the records beyond the limits of the parser. `isFinal`: the server has followed each alias to its end.
+ */
 function judgeRecords(
   { name, report }: ProbedServer,
   answers: string,

@@ -23,6 +23,7 @@ export async function readHandshakeRequest(
   if (line === undefined) return success(exchange)
   if (!line.ok) return line
   const at: number = line.value.indexOf(':')
+  // The password itself only goes to a verified server, or with --cleartext-password.
   const mayDisclose: boolean = options['cleartext-password'] || isVerified(options)
   if (at >= 0)
     return success({

@@ -37,8 +37,9 @@ export function describeHandshakeResult(
 }
 
 /**
- * Returns the problem that the handshake shows, or undefined if the server serves.
- * Only the VIP must be writable, because a real server may be a replica.
+ * Returns the problem that the handshake shows, or undefined if the server serves. `words` is its error text.
+ * The kind `refuses us` only concerns the login or the host of the check, but `unclear` may concern all clients.
+ * Only the VIP must be writable, because a real server (with `about.host`) may be a replica.
  */
 export function judgeHandshakeResult(
   { name, report }: ProbedServer,

@@ -40,11 +40,12 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: Probl
     slow: 'too slow',
   }
   const time = judgeTime(server, say`${server.name} answers in ${formatSeconds(seconds)}`, attempt, options)
+  // With -C alone, the check has only read the certificate.
   if (!asksForPage(options) && certificate !== undefined) {
     const timed = (options.warning ?? options.critical) === undefined ? [] : [time]
     const { finding } = certificate
-    const well = { ...finding, metrics: [...finding.metrics, ...time.metrics] }
-    return { ...judgeAnswer(well, [finding, ...version, ...timed], reasons), seconds }
+    const okFinding = { ...finding, metrics: [...finding.metrics, ...time.metrics] }
+    return { ...judgeAnswer(okFinding, [finding, ...version, ...timed], reasons), seconds }
   }
   const size = judgeSize(server, attempt, options)
   const age = describeWrongAge(attempt, options)
@@ -58,11 +59,11 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: Probl
     ...(certificate === undefined ? [] : [certificate.finding]),
     ...version,
   ]
-  const well = state('OK', describeAnswer(server.name, attempt, seconds), {
+  const okFinding = state('OK', describeAnswer(server.name, attempt, seconds), {
     metrics: time.metrics.concat(certificate?.finding.metrics ?? [], measureAnswer(attempt, options)),
     details: listDetails(attempt),
   })
-  const verdict = judgeAnswer(well, judged, {
+  const verdict = judgeAnswer(okFinding, judged, {
     status: describeStatus(attempt),
     redirect: attempt.redirectProblem ?? 'unexpected redirect',
     content: [301, 302, 303, 307, 308].includes(attempt.status ?? 0)
@@ -148,7 +149,7 @@ const readMore = 'Read more of the page: --max-body BYTES'
 
 function judgeContent({ name, report }: ProbedServer, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const fail = (text: string) => report('content', say`${name}: ${text}`)
-  const doubt = (text: string, advice: string) =>
+  const reportUnknown = (text: string, advice: string) =>
     report('content', say`${name}: ${text}`, {
       case: 'if a part of the page was not searched',
       actions: [fix(advice)],
@@ -158,8 +159,9 @@ function judgeContent({ name, report }: ProbedServer, attempt: HttpAttempt, opti
   const page = isPart
     ? `the first ${attempt.searchedBytes ?? options['max-body']} bytes of the page`
     : 'the page'
-  const failMissing = (text: string) => (isPart ? doubt(text, readMore) : fail(text))
-  const doubtAbsence = (text: string) => doubt(`only ${page} were searched for ${quote(text)}`, readMore)
+  const failMissing = (text: string) => (isPart ? reportUnknown(text, readMore) : fail(text))
+  const doubtAbsence = (text: string) =>
+    reportUnknown(`only ${page} were searched for ${quote(text)}`, readMore)
   const { headers = [], strings = [], notStrings = [] } = attempt.searched ?? {}
   const patterns = [attempt.searched?.pattern ?? [], attempt.searched?.secondPattern ?? []].flat()
   const findings = headers
@@ -168,7 +170,7 @@ function judgeContent({ name, report }: ProbedServer, attempt: HttpAttempt, opti
   const isSearched = strings.length > 0 || notStrings.length > 0 || patterns.length > 0
   if (isSearched && attempt.decodeProblem !== undefined) {
     const text = `the page cannot be searched: ${attempt.decodeProblem}`
-    if (attempt.lacksDecoder) return [...findings, doubt(text, "Use -k 'Accept-Encoding: gzip'")]
+    if (attempt.lacksDecoder) return [...findings, reportUnknown(text, "Use -k 'Accept-Encoding: gzip'")]
     findings.push(fail(text))
   }
   for (const { text, found } of strings)
@@ -180,8 +182,12 @@ function judgeContent({ name, report }: ProbedServer, attempt: HttpAttempt, opti
   for (const pattern of patterns) {
     if (pattern.problem !== undefined) {
       findings.push(
-        doubt(`the page was not searched: ${pattern.problem}`, 'Use a pattern without nested repeats'),
+        reportUnknown(
+          `the page was not searched: ${pattern.problem}`,
+          'Use a pattern without nested repeats',
+        ),
       )
+      // A match is wrong with --invert-regex, and no match is wrong without it.
     } else if (pattern.found === options['invert-regex']) {
       if (pattern.found) findings.push(fail(`the page matches ${quote(pattern.text)}, expected no match`))
       else findings.push(failMissing(`${page} ${isPart ? 'do' : 'does'} not match ${quote(pattern.text)}`))
@@ -206,6 +212,7 @@ function judgeSize(
   const isCut: boolean = bodyCut === true && bodyBytes > searchedBytes
   const announced: number = isCut ? Number(findHeader(attempt, 'content-length')) : 0
   const bytes: number = announced || bodyBytes
+  // A cut page without Content-Length has at least `bytes`, so its real size may be on either side of a limit.
   const isMinimum: boolean = Number.isNaN(announced)
   const isWrong: boolean = alerts(pagesize, bytes)
   const isUnknown: boolean = isMinimum && bytes <= pagesize.end && (isWrong || Number.isFinite(pagesize.end))

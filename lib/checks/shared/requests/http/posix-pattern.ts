@@ -53,7 +53,7 @@ export function compilePattern(
 /** True if an expression needs no character of the text: `.*`, `^`, `(ok)?`, `up|`. */
 export function matchesEverything(text: string): boolean {
   if (text.includes('(?')) return false
-  // x stands for anything that a text must have.
+  // In `form`, x stands for anything that a text must have. The loop reduces each group to `x` or `x?`, the innermost first.
   let form: string = text.replace(brackets, 'x').replace(/\{0,\d*\}/g, '?')
   const isOptional = (alternatives: string, rest: RegExp): boolean =>
     alternatives.split('|').some(part => rest.test(part.replace(/[^*?+][*?][*?+]*/g, '')))

@@ -57,7 +57,7 @@ export function formatLink(options: HttpGiven): string {
   return origin + path
 }
 
-/** The options of both modes that turn on TLS. */
+/** The options of the HTTP mode and of --tcp that turn on TLS. Only the HTTP mode has `onredirect`, which tells them apart. */
 export type TlsChoice = Pick<
   HttpGiven,
   'hostname' | 'ssl' | 'certificate' | 'port' | 'ca-cert' | 'client-cert'
@@ -83,12 +83,12 @@ export function usesTls(options: TlsChoice): boolean {
   } = options
   if (ssl !== undefined || certificate !== undefined || hostname?.secure || typeof sni === 'string')
     return true
-  // A site file may give these options to services without TLS too, and a redirect may need them.
-  const isPrepared = (options['ca-cert'] ?? options['client-cert'] ?? options['server-name']) !== undefined
+  // These options only imply TLS on a TLS port: a site file may give them to plain services too, and a redirect may need them.
+  const hasTlsOption = (options['ca-cert'] ?? options['client-cert'] ?? options['server-name']) !== undefined
   // check_http uses TLS with -J on any port. Ports such as 8443 need it.
   const isTlsPort =
     port === 443 || (port % 1000 === 443 && 'onredirect' in options && options['client-cert'] !== undefined)
-  return isPrepared && isTlsPort
+  return hasTlsOption && isTlsPort
 }
 
 /**

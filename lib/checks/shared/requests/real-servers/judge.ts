@@ -25,7 +25,7 @@ interface VipVerdict extends PathToVip, TestedService {
   readonly verdicts: readonly AttemptVerdict[]
 }
 
-/** These findings about the VIP need no comparison with real servers that work. */
+/** These findings about the VIP need no comparison with real servers that work. Nor do those with the value `namesCause`. */
 const selfExplaining: readonly (string | undefined)[] = ['wrong-source', 'datagrams-lost', 'unconfirmed']
 
 /** Compares the VIP with its directly probed real servers, to find out whether the director or a real server is at fault. */
@@ -37,8 +37,8 @@ export function judgeRealServers(
 ): Finding {
   const unasked = realServers.filter(({ finding }) => finding.state === 'UNKNOWN')
   const failing = realServers.filter(({ finding }) => hasFailed(finding))
-  // A slow real server does not explain why connections are refused.
-  const explains =
+  // Failing real servers only explain a CRITICAL VIP if one is CRITICAL too: a slow one does not explain refused connections.
+  const serversExplainVip =
     vip.finding.state !== 'CRITICAL' || failing.some(({ finding }) => finding.state === 'CRITICAL')
   const isSilent = [...vip.verdicts, ...realServers].some(verdict => verdict.isSilent)
   const isExplained =
@@ -47,10 +47,11 @@ export function judgeRealServers(
   const compared =
     (isExplained ? vip.finding : undefined) ??
     judgeCertificates(vip.verdicts, realServers, vip.about) ??
-    compare(vip, explains ? failing : [], realServers.length - unasked.length, skipped, isSilent)
+    compare(vip, serversExplainVip ? failing : [], realServers.length - unasked.length, skipped, isSilent)
   const verdict = {
     ...compared,
-    ...(!explains && failing.length > 0 && { values: { ...compared.values, doubtful: failing.length } }),
+    ...(!serversExplainVip &&
+      failing.length > 0 && { values: { ...compared.values, doubtful: failing.length } }),
     children: [
       ...(isExplained ? vip.finding.children : [vip.finding]),
       ...realServers.map(({ name, finding, seconds }) => ({
@@ -62,7 +63,7 @@ export function judgeRealServers(
   const others = [
     ...reportUnasked(unasked, vip.about),
     ...reportSkipped(skipped, vip.about),
-    // Nothing else names them if the VIP is unknown.
+    // If the result for the VIP is UNKNOWN, no other finding names the failing real servers.
     ...(vip.finding.state === 'UNKNOWN' && failing.length > 0
       ? [reportFailing(count(failing.length, 'real server'), failing, vip.about)]
       : []),
@@ -101,8 +102,8 @@ function reportFailing(
 }
 
 /**
- * Builds one finding about the VIP and its real servers, with the next steps.
- * `isSilent` means that the service need not respond, and some server has not.
+ * Builds one finding about the VIP and its real servers, with the next steps. `asked` counts the real servers with a result,
+ * and `skipped` those for which there was no time. `isSilent` means that the service need not respond, and some server has not.
  */
 function compare(
   vip: VipVerdict,
@@ -139,15 +140,15 @@ function compare(
   } as const
   if (asked === 0) return report('vip-failed', cause.text, facts)
   const problem = verdicts.length === 1 ? cause.text : describeFailures(name, verdicts)
-  const isPartly = verdicts.some(verdict => verdict.finding.state === 'OK')
+  const someSucceed = verdicts.some(verdict => verdict.finding.state === 'OK')
   if (failing.length === 0) {
-    const actions = isPartly ? adviseEachServer(vip) : adviseTracingPath(vip.endpoint, vip)
+    const actions = someSucceed ? adviseEachServer(vip) : adviseTracingPath(vip.endpoint, vip)
     return report('vip-failed', say`${problem}, but ${answers}`, { ...facts, actions })
   }
   const actions =
-    failing.length === asked || verdicts.length === 1 || (facts.values?.namesCause && !isPartly)
+    failing.length === asked || verdicts.length === 1 || (facts.values?.namesCause && !someSucceed)
       ? [checkService(failing, ' first')]
-      : isPartly
+      : someSucceed
         ? [checkService(failing, ' and its health check: the director still sends clients there')]
         : adviseTracingPath(vip.endpoint, vip)
   const text = say`${problem}, and ${some} ${describeFailing(failing)}`

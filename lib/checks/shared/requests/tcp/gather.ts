@@ -26,32 +26,25 @@ export async function gatherTcp(
   const send = options.escape ? unescapeText(options.send) : options.send
   const quit = options.escape ? unescapeText(options.quit) : options.quit?.replace(/(?<!\n)$/, '\r\n')
   const conversation = { send, expect, all, quit, maxBytes: options.maxbytes, delay }
-  // Any text from a file may be secret.
+  // The server may repeat a secret text of the request. Any text from the file of --extra-opts counts as secret.
   const isSecret: boolean = options['extra-opts'].length > 0 || mayHoldSecret(`${send ?? ''}\n${quit ?? ''}`)
   const hide = isSecret && (await import('@lvs/host/secrets')).hideWords([send, quit])
-  const neededProbes = (words: Partial<TcpRequest>) => async (target: Target, until: Deadline) => {
+  const makeSender = (words: Partial<TcpRequest>) => async (target: Target, until: Deadline) => {
     const request = { target: { ...target, tls, proxyProtocol: proxyVersionOf(options) }, ...words }
     const attempt = await attemptTcp(request, probes, until)
     return hide && attempt.received ? { ...attempt, received: hide(attempt.received) } : attempt
   }
+  // The settings for the connections of --certificate-server and --certificate-name, which only read a certificate.
   const handshake =
     tls || hasTlsOnlyForHandshakes(options)
       ? { tls: tlsRequest, proxyProtocol: proxyVersionOf(options) }
       : undefined
   if (options.protocol === undefined)
-    return probeService(
-      options,
-      vip,
-      probes,
-      deadline,
-      neededProbes(conversation),
-      neededProbes({}),
-      handshake,
-    )
+    return probeService(options, vip, probes, deadline, makeSender(conversation), makeSender({}), handshake)
   const { hidePassword, readHandshakeRequest } = await import('../handshake/gather.ts')
   const exchange = await readHandshakeRequest(options.protocol, options, probes)
   if (!exchange.ok) return factsWithoutRequests(exchange)
-  const ask = neededProbes({ exchange: { ...exchange.value, asksCondition: true } })
+  const ask = makeSender({ exchange: { ...exchange.value, asksCondition: true } })
   const logIn = async (target: Target, until: Deadline) =>
     hidePassword(await ask(target, until), exchange.value)
   const { protocol, user, database } = options

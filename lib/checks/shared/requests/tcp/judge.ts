@@ -24,6 +24,7 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: Problem
   const { finding: certificate, reason: expiry } = judgeCertificate(server, attempt, expected) ?? {}
   const seconds = toSeconds(attempt.totalMs)
   const received = (attempt.received ?? '').trim()
+  // `jail` (-j) keeps the response out of the output. `standing` is the result of the handshake of --protocol.
   const answer = received === '' || expected.jail ? 'answers' : `answers ${quote(redactText(received))}`
   const [{ protocol }, { standing }] = [expected, attempt]
   const plain = attempt.bytes === 0 ? 'accepts a connection' : answer
@@ -41,13 +42,16 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: Problem
     slow: 'too slow',
     [exchange?.finding.rule ?? '']: exchange?.reason,
   }
-  // Advice has the state OK.
-  const well = exchange?.finding.state === 'OK' ? exchange.finding : slow
-  const isCut: boolean = !protocol && !expected.jail && redactText(received) !== received
-  const details: readonly string[] = isCut ? [`the whole answer: ${quote(received, 200)}`] : well.details
-  return { ...judgeAnswer({ ...well, metrics, details }, judged, reasons), seconds }
+  // A finding of the handshake with the state OK is advice, which must stay in the result.
+  const okFinding = exchange?.finding.state === 'OK' ? exchange.finding : slow
+  const isRedacted: boolean = !protocol && !expected.jail && redactText(received) !== received
+  const details: readonly string[] = isRedacted
+    ? [`the whole answer: ${quote(received, 200)}`]
+    : okFinding.details
+  return { ...judgeAnswer({ ...okFinding, metrics, details }, judged, reasons), seconds }
 }
 
+/** Compares the response with -e. `found` has one flag for each of its texts. `ended` is `limit` if -m has cut the response. */
 function judgeWords(
   { name, report }: ProbedServer,
   attempt: TcpAttempt,
@@ -57,7 +61,7 @@ function judgeWords(
   const { received = '', bytes, found = [] } = attempt
   if (found.length === 0 || (all ? found.every(Boolean) : found.some(Boolean))) return undefined
   const missing = expect.filter((_, at) => found[at] !== true).map(each => quote(each, 40))
-  // Unless -m chooses a limit, the limit is only the check's own.
+  // The text may come after the default limit, so the result is UNKNOWN. With a limit that the user chose, it is a mismatch.
   if (attempt.ended === 'limit' && expected.maxbytes === tcpOptions.maxbytes.fallback)
     return report(
       'cannot-ask',
@@ -68,11 +72,11 @@ function judgeWords(
     )
   const answer = jail ? `${bytes} bytes` : quote(redactText(received))
   const text = say`${name} answers ${answer}, expected ${missing.join(all ? ' and ' : ' or ')}`
-  const isCut: boolean = !jail && redactText(received) !== received.trim()
+  const isRedacted: boolean = !jail && redactText(received) !== received.trim()
   return report('mismatch', text, {
     state: chosenStates[mismatch],
     actions:
       adviseTls(attempt, expected) ??
-      (isCut ? [inspect('Use the option -v of check_vip_service to see the whole answer')] : undefined),
+      (isRedacted ? [inspect('Use the option -v of check_vip_service to see the whole answer')] : undefined),
   })
 }

@@ -39,8 +39,9 @@ export async function makeHandshakes(
   const names = uniq(options['certificate-name'].map(normalizeName)).filter(
     name => tls.acceptsAnyName || name !== tls.serverName,
   )
-  // Otherwise each server with a private issuer needs a second connection.
+  // Use the system's root certificates from the start. Otherwise each server with a private issuer needs a second connection.
   const usesAllRoots = (tls.verify && tls.ca === undefined) || undefined
+  // A tenth of the time stays for the rest of the check.
   const until = withinSeconds((0.9 * remaining(deadline)) / 1000, deadline)
   const slots = new Semaphore(maxAtOnce)
   const read = async (name: string | undefined, server: Endpoint): Promise<Handshake> => {
@@ -53,6 +54,7 @@ export async function makeHandshakes(
     return { ...about, trouble: outcome, connection: outcome.connection }
   }
   const readAll = async ([endpoint, server]: [string, Endpoint]): Promise<Handshake[]> => {
+    // undefined stands for the main name, which a server without a request has not been asked for yet.
     const wanted = unasked.has(endpoint) ? [undefined, ...names] : names
     if (wanted.length === 0) return []
     const first = await read(wanted[0], server)

@@ -20,11 +20,12 @@ export async function gatherUdp(options: UdpGiven, probes: Probes, deadline: Dea
   const model = await readOptionalModel(options, probes, deadline)
   if (!model.ok) return factsWithoutRequests(model)
   const service = { ...vipOf(options), protocol: 'UDP', model: model.value } as const
-  const own: Buffer | undefined = composeDatagram(options)
-  const found = own === undefined ? await findQuestion('udp', options, service) : undefined
+  const givenDatagram: Buffer | undefined = composeDatagram(options)
+  const found = givenDatagram === undefined ? await findQuestion('udp', options, service) : undefined
   if (found?.ok === false) return factsWithoutRequests(found)
   const configured: UdpCheck | undefined = found?.value
-  const datagram: Buffer = own ?? payloadOf(configured)
+  const datagram: Buffer = givenDatagram ?? payloadOf(configured)
+  // Without -s or --send-hex, the datagram is that of the UDP_CHECK. Its expectation only applies if no option sets one.
   const healthCheck = expectsAnswer(options) || options['no-reply-needed'] ? undefined : configured
   const isOneWay: boolean = options['no-reply-needed'] || (healthCheck !== undefined && !healthCheck.reply)
   // A payload may contain a password, and a server may repeat it.

@@ -49,6 +49,7 @@ export function judgeReply(
 function reportSource({ name, report }: ProbedServer, asked: string, answeredFrom: string): Finding {
   const text: Phrase = say`${name}: the answer comes from ${nameSources([answeredFrom])}, so clients ignore it`
   const finding: Finding = report('wrong-source', text, { values: { answeredFrom } })
+  // `host` is set if the request went directly to a real server.
   if (finding.about?.host !== undefined)
     return {
       ...finding,
@@ -89,13 +90,13 @@ function adviseOnSource(asked: string, sources: readonly string[]): Action[] {
   ].map(elsewhere)
 }
 
-/** The minimum number of connections with a lost datagram that is reported. A single lost datagram is normal. */
+/** Loss is reported if this many connections, and more than `toleratedShare` of all, had to repeat their datagram. */
 const minLosses: number = 2
 const toleratedShare: number = 0.1
 
 /**
  * Replaces the result of several connections if it would hide what they have in common, such as a wrong source address or
- * lost datagrams.
+ * lost datagrams. `connected` is that result, and `verdicts` are those of the single connections.
  */
 export function nameCommonCause(
   { name, endpoint, about }: TestedService,

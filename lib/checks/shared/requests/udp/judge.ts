@@ -56,7 +56,7 @@ function judgeSilence({ name, report }: ProbedServer, expected: UdpExpectation):
   return { finding, reason: 'no answer', isSilent: true }
 }
 
-/** Formats a response as text if it is text, or else in hexadecimal. */
+/** Formats a response as text, or in hexadecimal if it is binary. `received` is hexadecimal, and absent if it may be secret. */
 function describeAnswer(
   { received, bytes = 0 }: UdpAttempt,
   expected: UdpGiven,

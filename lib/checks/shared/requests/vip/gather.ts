@@ -31,6 +31,10 @@ export async function findOwnVip(
   }
 }
 
+/**
+ * Returns how IPVS forwards this service: by `NAT`, or `direct` (DR, TUN).
+ * Without a virtual server for it: `marks` if one with a firewall mark may match, and otherwise `nothing`.
+ */
 function findForwarding(
   address: string,
   port: number,

@@ -58,6 +58,7 @@ export async function gatherHttp(
   return probeService(options, vip, probes, deadline, ask, readCertificate, handshake)
 }
 
+/** Sends one request, and follows its redirects if -f says so. `total` counts all connections, which share the memory. */
 async function followRedirects(
   options: HttpGiven,
   target: Target,
@@ -67,7 +68,7 @@ async function followRedirects(
   total: number,
 ): Promise<HttpAttempt> {
   const atOnce = Math.min(total, Math.max(maxAtOnce, options.connections))
-  const capacity = keptHead * Math.min(1, manyConnections / total)
+  const headerChars = keptHead * Math.min(1, manyConnections / total)
   const limits = {
     maxKept: Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce)),
     maxHead: atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined,
@@ -108,7 +109,7 @@ async function followRedirects(
         searchesPage(options) || options['header-string'].length > 0
           ? await search(reply, options, probes, Math.min(1_000, remaining(deadline)))
           : undefined,
-      headers: keepHeaders(reply, capacity),
+      headers: keepHeaders(reply, headerChars),
     }
     const location = findRedirect(reply, options)
     if (location === undefined) return attempt
@@ -152,14 +153,14 @@ function explainFailure(failure: Failure, hops: readonly HttpRedirect[]): Failur
 
 /** Returns the first headers that fit into `characters`, and those that the evaluation needs. */
 function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['headers'] {
-  let capacity = characters
+  let headerChars = characters
   return headers
     .map(([name, value]) => [name, readHeaderValue(value).slice(0, 1_000)] as const)
     .filter((header, at, all) => {
       const [name, value] = header
-      capacity -= name.length + value.length
+      headerChars -= name.length + value.length
       return (
-        (capacity > 0 && at < 100) ||
+        (headerChars > 0 && at < 100) ||
         (judgedHeaders.includes(name) && all.find(each => each[0] === name) === header)
       )
     })

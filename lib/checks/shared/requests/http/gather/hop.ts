@@ -23,7 +23,7 @@ export interface HttpHop {
   readonly body: string | undefined
   /** The first request. Each later one for the same site goes to its address. */
   readonly first?: HttpHop
-  /** False after a redirect to another host or port: it gets no credentials. */
+  /** False after a redirect to another host or port. Such a request gets no credentials. */
   readonly trusted: boolean
 }
 
@@ -68,6 +68,7 @@ export function nextStep(
   const secure = url.protocol === 'https:'
   const urlPort = Number(url.port) || (secure ? 443 : 80)
   const isOwnSite = isNameOfSite(options, host)
+  // The port in the first Host header stands for the port of the first connection, which -p may have changed.
   const isFirstPort = isOwnSite && urlPort === first.namedPort
   const isSticky = options.onredirect === 'stickyport'
   const port = isFirstPort || isSticky ? first.target.port : urlPort
@@ -78,6 +79,7 @@ export function nextStep(
     first,
     target: {
       ...first.target,
+      // With -f sticky and stickyport, each request goes to the first address.
       host: isOwnSite || options.onredirect !== 'follow' ? first.target.host : host,
       port,
     },
@@ -150,8 +152,11 @@ export function buildRequest(
   if (step.trusted) defaults.push(...secrets.headers)
   // Another host gets none of the headers from the command line: any of them may be a secret.
   // The probe sends `Connection: close` by itself.
-  const own = step.trusted ? options.header.filter(([name]) => name.toLowerCase() !== 'connection') : []
-  const isReplaced = (name: string) => own.some(([given]) => given.toLowerCase() === name.toLowerCase())
+  const givenHeaders = step.trusted
+    ? options.header.filter(([name]) => name.toLowerCase() !== 'connection')
+    : []
+  const isReplaced = (name: string) =>
+    givenHeaders.some(([given]) => given.toLowerCase() === name.toLowerCase())
   return {
     target: {
       ...step.target,
@@ -163,7 +168,8 @@ export function buildRequest(
     path: step.path,
     headers: defaults
       .filter(header => !isReplaced(header[0]))
-      .concat(own)
+      .concat(givenHeaders)
+      // A header has one character for each byte.
       .map(([name, value]) => [name, Buffer.from(value).toString('latin1')]),
     body: step.body,
     readBody: !options['no-body'],

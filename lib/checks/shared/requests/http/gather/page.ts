@@ -18,7 +18,8 @@ export async function decodeIfNeeded(
   limit: number,
 ): Promise<HttpReply & Decoded> {
   const { body, bodyCut, encoding } = reply
-  // Only UTF-8 is searched beyond the part that is in memory.
+  // `found` lists the texts that the probe has found while reading, but it only searches for UTF-8. With another charset, a
+  // text outside ASCII can only be found in the part that is in memory, so the page counts as cut.
   const hasOtherText = ![...options.string, ...options['not-string']].every(isAscii)
   if (reply.found && hasOtherText && body.length < reply.bodyBytes && findCharset(reply))
     return { ...reply, found: undefined, bodyCut: true }
@@ -69,7 +70,7 @@ export async function search(
       (readDeclared(text)?.includes(text) ?? false),
   })
   const inHead = (text: string) => ({
-    // With curl, -d is the body of a POST.
+    // With curl, -d is the body of a POST. A value that looks like one may be a secret given by mistake, so it is hidden.
     text: /^(?:\{|\w+=)/.test(text) && mayHoldSecret(text) ? '***' : text,
     found: reply.headers.some(([name, value]) =>
       `${name}: ${readHeaderValue(value)}`.toLowerCase().includes(text.toLowerCase()),

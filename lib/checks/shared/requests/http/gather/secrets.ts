@@ -60,10 +60,12 @@ export async function makeHider(
     const { statusLine, hops, trouble } = attempt
     return {
       ...attempt,
+      // -e is matched here, before the status line is changed.
       isExpected: options.expect?.some(text => statusLine?.includes(text)),
       statusLine: statusLine?.replace(/(?<=^\S+ \d{3}).*/s, hide),
       headers: attempt.headers?.map(([name, value]) => [
         hide(name),
+        // A date stays as it is, because -M needs it.
         /^\w{3}, [\w :]{20} GMT$/.test(value) ? value : hide(value),
       ]),
       hops: hops.map(hop => ({ ...hop, to: hide(hop.to) })),
@@ -116,7 +118,7 @@ export async function readSource(
 ): Promise<Outcome<string> | undefined> {
   if (variable !== undefined) {
     const value = probes.environment(variable)
-    // A wrong option, or a `$` before the name, puts the secret itself here.
+    // The failure only names a variable that looks like a name: a wrong option, or a `$` before it, puts the secret itself here.
     return value.ok || /^[A-Z_]+\d?$/.test(variable)
       ? value
       : failure('missing', 'the environment variable is not set: give its name, not its value')
@@ -124,6 +126,7 @@ export async function readSource(
   if (file === undefined) return undefined
   const bytes = await probes.readFile(file, secretLimit)
   if (bytes.ok) return findSecret(bytes.value, file)
+  // Likewise, a file name that is not an absolute path may be the secret itself.
   return bytes.kind === 'denied' || /^\/.*\//.test(file)
     ? bytes
     : failure('missing', 'the file with the secret cannot be read: give its whole path, not its content')

@@ -24,7 +24,10 @@ interface SeenCertificate extends Handshake {
 
 const untilExpired: Range = { start: 0, end: Infinity, inside: false }
 
-/** Returns the options for the requests. If there are handshakes, `addCertificates` alone reports what expires soon. */
+/**
+ * Returns the options for the requests. `handshakes` are the extra connections of --certificate-server and --certificate-name.
+ * With them, `addCertificates` alone reports what expires soon.
+ */
 export function withoutExpiry<Options extends ServiceOptions>(options: Options, facts: Facts): Options {
   if (facts.handshakes === undefined || options.certificate === undefined) return options
   return { ...options, certificate: { warning: untilExpired, critical: untilExpired } }
@@ -52,6 +55,7 @@ export function addCertificates(
   }))
   const isRejected = ({ trouble, tls }: SeenCertificate): boolean =>
     trouble !== undefined || findEarliestExpiry(tls).daysLeft < 0
+  // All clients fail if each certificate for the main name is rejected. Only those of --certificate-name have a `name`.
   const isOutage = seen.every(each => each.name !== undefined || isRejected(each))
   const bad = judged.flatMap(each => {
     const { tls, trouble, expiry } = each
@@ -93,6 +97,7 @@ export function addCertificates(
   })
   const [first, ...others] = problems
   const rest = withoutDays(service)
+  // If bad certificates are why the requests fail, those failures become the evidence of the first certificate problem.
   const parts =
     first && isCausedByCertificates && service.state !== 'OK'
       ? [{ ...first, children: [rest] }, ...others]
@@ -121,7 +126,7 @@ function listCertificates({
     .toSorted((one, other) => findEarliestExpiry(one.tls).daysLeft - findEarliestExpiry(other.tls).daysLeft)
 }
 
-/** Names the real servers with a certificate. The VIP only shows that of one of them, so it is named if there is none. */
+/** Names the real servers that have this certificate, or else the VIP, which only shows the certificate of one of them. */
 function describeServers(
   alike: readonly SeenCertificate[],
   vip: TestedService,

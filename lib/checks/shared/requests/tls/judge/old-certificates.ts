@@ -52,10 +52,10 @@ export function judgeCertificates(
 ): Finding | undefined {
   const bad = realServers.filter(hasBadCertificate)
   const good = realServers.filter(({ finding }) => finding.state === 'OK')
-  const isAll = [...vip, ...realServers].every(
+  const hasNoOtherProblem = [...vip, ...realServers].every(
     verdict => verdict.finding.state === 'OK' || hasBadCertificate(verdict),
   )
-  if (bad.length === 0 || !isAll) return undefined
+  if (bad.length === 0 || !hasNoOtherProblem) return undefined
   const parts = [...Map.groupBy(bad, describe)].map(
     ([what, alike]) => say`${hasOf(alike, good.length > 0)} ${what}`,
   )
@@ -109,9 +109,9 @@ const findProcess = inspect(
 )
 
 /**
- * Adds what the extra certificate connections through the VIP have seen.
+ * Adds what `samples`, the extra connections through the VIP that only read the certificate, have seen.
  * A single connection only sometimes reaches the one real server that has an old certificate, or no TLS at all.
- * `answered` is the result without them.
+ * `asked` are the test requests, and `answered` is their result.
  */
 export function judgeSamples(
   vip: TestedService,

@@ -90,13 +90,14 @@ export function summarizeAttempts(verdicts: readonly AttemptVerdict[]): {
   const countWith = (impact: Impact) =>
     failed.filter(all => all.some(finding => finding.clients === impact)).length
   const reasons = groupByFrequency(failed, ([first]) => first?.rule)
-  const isLimited = isRefusedOverUdp(tried)
-  const commonest = isLimited ? reasons.find(([rule]) => rule === 'refused') : reasons[0]
+  const isClosedUdpPort = isRefusedOverUdp(tried)
+  const commonest = isClosedUdpPort ? reasons.find(([rule]) => rule === 'refused') : reasons[0]
   const numbers = verdicts.length > 1 ? { connections: tried.length, failed: failed.length } : {}
   const [symptom] = groupByFrequency(
-    tried.filter(({ finding }) => hasFailed(finding) && (!isLimited || finding.rule === 'refused')),
+    tried.filter(({ finding }) => hasFailed(finding) && (!isClosedUdpPort || finding.rule === 'refused')),
     ({ reason }) => reason,
   )
+  // These flags must hold for all failures with the commonest rule. `namesCause`: the server itself has explained the failure.
   const isConnected = commonest?.[1].every(([first]) => first?.values?.isConnected) || undefined
   const answeredFrom = tried.find(verdict => verdict.answeredFrom !== undefined)?.answeredFrom
   const namesCause = commonest?.[1].every(([first]) => first?.values?.namesCause) || undefined
@@ -114,6 +115,7 @@ export function summarizeAttempts(verdicts: readonly AttemptVerdict[]): {
   return { clients: countWith('slow') > 0 ? 'slow' : 'nothing yet', values }
 }
 
+/** Reports the percentage of failed connections, with the metrics of all. `tried` has no UNKNOWN results. */
 export function judgeShare(
   { name: vip, about }: TestedService,
   tried: readonly AttemptVerdict[],
@@ -134,9 +136,10 @@ export function judgeShare(
   const measured = measure(text, share)
   const worstFailure = worst([...failed.map(verdict => verdict.finding.state), 'OK'])
   // No threshold makes it OK that all connections fail.
-  const isBlind: boolean = percent === 100 && measured.state === 'OK'
+  const isTotalFailureOk: boolean = percent === 100 && measured.state === 'OK'
   return report('connections-failed', measured.text, {
-    state: isBlind || severity(worstFailure) > severity(measured.state) ? worstFailure : measured.state,
+    state:
+      isTotalFailureOk || severity(worstFailure) > severity(measured.state) ? worstFailure : measured.state,
     about,
     ...summarizeAttempts(tried),
     actions,

@@ -73,7 +73,7 @@ export function adviseNext(
   if (failed.some(({ finding }) => finding.rule === 'certificate-expires'))
     return [inspect(`${add} which of them has this certificate`)]
   // A single wrong page needs no further advice.
-  if (verdicts.length === 1 && !failed.some(({ finding }) => isCut.includes(finding.rule ?? '')))
+  if (verdicts.length === 1 && !failed.some(({ finding }) => cutOffRules.includes(finding.rule ?? '')))
     return undefined
   const question =
     failed.length < verdicts.length ? 'which real server fails' : 'whether all real servers fail'
@@ -91,7 +91,7 @@ function adviseOnDirector(vip: string, { firstHop, isUdp }: PathToVip): Action[]
 }
 
 /** The rules for a service that accepts connections, but whose response does not arrive. */
-const isCut = ['no-answer', 'broken-off']
+const cutOffRules = ['no-answer', 'broken-off']
 
 /** Returns the steps that find the hop where the packets stop. */
 export function adviseTracingPath(vip: string, { firstHop, isRefused }: PathToVip): Action[] {
@@ -101,7 +101,7 @@ export function adviseTracingPath(vip: string, { firstHop, isRefused }: PathToVi
       runOnDirector('check_ipvs_drift'),
       elsewhere(inspect('If it finds nothing, run there', 'check_lvs_director --firewall')),
     ]
-  const walk = runOnDirector('check_lvs_director --firewall')
+  const checkDirector = runOnDirector('check_lvs_director --firewall')
   // Another host in the network of the VIP may respond for it.
   const isNear = firstHop?.route !== undefined && firstHop.route.gateway === undefined
   const host = hostOf(vip)
@@ -109,13 +109,13 @@ export function adviseTracingPath(vip: string, { firstHop, isRefused }: PathToVi
     'If it finds nothing, run on this host',
     `check_vip_conflict -H ${quoteWord(host)}`,
   )
-  return isNear ? [walk, elsewhere(conflict)] : [walk]
+  return isNear ? [checkDirector, elsewhere(conflict)] : [checkDirector]
 }
 
 /**
- * True if the response of a VIP on this host shows nothing about clients.
- * Without IPVS, a program on this host serves clients too, such as HAProxy.
- * So its response counts, but not its silence if there are real servers.
+ * True if the response of a VIP on this host shows nothing about clients. That is so for a `quiet` VIP (on lo, as on a real
+ * server), and if IPVS forwards it `direct` (DR, TUN), because no response can come back. With `marks`, IPVS may not see it.
+ * Without IPVS, a program such as HAProxy serves clients too. So its response counts, but not its silence with real servers.
  */
 function isMisleading(
   { quiet, ipvs }: LocallyBoundVip,
