@@ -61,6 +61,7 @@ export const check: Check = defineCheck({
       gather: async (...given) => (await import('./gather.ts')).gatherDrift(...given),
       listLabels: listDriftLabels,
       judge: judgeDrift,
+      // With --agent, this replaces the usual output with the data that --remote reads.
       answer: describePools,
     }),
     defineMode({

@@ -1,4 +1,4 @@
-/** Fits the hints of a finding to the way in which this director runs keepalived, and fills its table. */
+/** Adapts the hints of a finding to how this director runs keepalived, and to what fills its IPVS table. */
 
 import { formatService } from '@lvs/host/addresses'
 import { fitHints } from '#advice/fit-hints.ts'
@@ -8,11 +8,12 @@ import type { DriftFacts } from './facts.ts'
 import { enterNamespace } from './undo.ts'
 import { fitToOrigin } from './without-keepalived.ts'
 
+/** Rewrites the commands for the container or unit of keepalived (`manager`), and for the network namespace of the table. */
 export function fitToHost(finding: Finding, { manager, table }: DriftFacts): Finding {
   return enterNamespace(fitHints(finding, manager), table.ok ? table.value.enter : undefined)
 }
 
-/** Returns a function that fits a problem to virtual servers which do not come from keepalived.conf. */
+/** Returns a function that replaces the hints if the virtual servers come from a rules file, or only from the table. */
 export function fitToSource(
   { config, expected }: DriftFacts,
   services: readonly ServiceDrift[],

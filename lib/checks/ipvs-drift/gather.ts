@@ -46,9 +46,12 @@ import { gatherShares } from './shares/gather.ts'
 /** Milliseconds that keepalived needs to load a configuration. */
 const loadingTime = 2_000
 /** Milliseconds after which a changed file is not expected to be loaded any more. */
-const newFor = 30_000
+const recentChangeMs = 30_000
 
-/** Reads the configuration and the kernel's table. Both are read again if keepalived may be loading a new file. */
+/**
+ * Gathers all facts of check_ipvs_drift: the configuration, the kernel's table (or the saved one of --table), the repeated
+ * health checks, and the load. The first two are read again if keepalived may be loading a new file.
+ */
 export async function gatherDrift(
   options: DriftOptions,
   probes: Probes,
@@ -61,8 +64,8 @@ export async function gatherDrift(
     loadingTime,
     deadline,
   )
-  const canAsk = options.table === undefined && !options['no-health-checks']
-  const checked = canAsk ? await repeatChecks(settled, read, options, probes, deadline) : settled
+  const repeatsChecks = options.table === undefined && !options['no-health-checks']
+  const checked = repeatsChecks ? await repeatChecks(settled, read, options, probes, deadline) : settled
   const facts = await markKeptFlows(checked, probes, deadline)
   const { expected } = facts
   if (!expected.ok) return facts
@@ -117,6 +120,7 @@ async function examineSavedTable(
   return owner?.services.length ? { otherOwner: owner } : {}
 }
 
+/** Reads the table, and what it should contain (`expected`): according to keepalived.conf, a rules file, or earlier runs. */
 async function readConfigAndTable(
   options: DriftOptions,
   probes: Probes,
@@ -149,9 +153,10 @@ async function readConfigAndTable(
   const table = await readLiveTable(options, located.value, value, probes, deadline)
   if (!table.ok) return { config, manager, expected: success(value), table }
   const { instances } = model
-  const isLeft: boolean =
+  // A keepalived that only does VRRP leaves the table to a rules file or to another program.
+  const isVrrpOnly: boolean =
     instances.length > 0 && value.errors.length === 0 && leavesTableToOthers({ model, running })
-  const others = isLeft
+  const others = isVrrpOnly
     ? await expectWithoutKeepalived(table.value, { model, running }, probes, deadline)
     : undefined
   const hasOthers: boolean = others?.faultyRules !== undefined || Boolean(others?.virtualServers.length)
@@ -230,7 +235,7 @@ async function mayBeLoading(
   // This comes first because it is cheaper than a comparison.
   const files = await Promise.all(expected.value.files.map(path => probes.describeFile(path)))
   const now = deadline.today()
-  if (!files.some(file => file.ok && Math.abs(now - file.value.modified) < newFor)) return false
+  if (!files.some(file => file.ok && Math.abs(now - file.value.modified) < recentChangeMs)) return false
   const { services, strays, inconsistentTimeouts } = compare(expected.value, table.value, addresses)
   const isSame = services.every(isAsConfigured) && strays.length + inconsistentTimeouts.length === 0
   return !isSame || expected.value.edit !== undefined || expected.value.errors.length > 0

@@ -59,6 +59,7 @@ import { driftRules } from './rules.ts'
 import { judgeShares } from './shares/judge.ts'
 import { dropUselessReload } from './undo.ts'
 
+/** Compares the configuration with the IPVS table, and returns the result of check_ipvs_drift with its perfdata. */
 export function judgeDrift(facts: DriftFacts, options: DriftOptions): Finding {
   return fitToHost(judgeFacts(facts, options), facts)
 }
@@ -76,7 +77,7 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const unread = expected.value.errors.find(({ rule }) => rule === 'include-unreadable')
   if (unread !== undefined && table.value.services.length > 0)
     return reportUnreadable('config-unreadable', failure('denied', unread.text, unread.hint))
-  // Those that are not selected are compared, too: they help to find out how long a jiffy is.
+  // Virtual servers that the options do not select are compared too, because they help to find out how long a jiffy is.
   const all = compare(expected.value, table.value, addresses, facts.health)
   if (all.excess) errors.push(reportExcess(config, all.services.length))
   const { strays, details } = removeOwnedByOthers(all.strays, facts.otherOwner)
@@ -92,16 +93,18 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   }
   const problems = judgeTable(drift, table.value, config, options, errors.length > 0)
   const configured = all.services.map(service => service.expected.service)
-  const isLeft: boolean =
+  // With --only-differences, the Nagios services of pools and real servers (--remote) report their failures, so these are OK
+  // here. That does not apply if the whole table is wrong, or if this director reaches no real server.
+  const leavesToRemote: boolean =
     options['only-differences'] && !isTableWrong(facts, drift.services) && !isCutOff(facts, drift.services)
-  // A virtual server that a script has added is in no keepalived.conf, so it has no services.
+  // A virtual server that a script has added is in no keepalived.conf, so it has no such Nagios service.
   const scripted = new Set(
     drift.services.flatMap(({ expected: { block, service } }) =>
       block.origin === expected.value.origin ? [] : formatService(service),
     ),
   )
-  const leave = (problem: Finding): Finding =>
-    isLeft && hasOtherOwner(problem) && !problem.about?.services?.some(key => scripted.has(key))
+  const muteIfRemote = (problem: Finding): Finding =>
+    leavesToRemote && isReportedByRemote(problem) && !problem.about?.services?.some(key => scripted.has(key))
       ? { ...problem, state: 'OK' }
       : problem
   const globals =
@@ -109,17 +112,17 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const readings = listLoadMeasurements(drift.services, table.value, facts.load, options)
   const findings = [
     ...problems
-      .map(leave)
+      .map(muteIfRemote)
       .map(fitToSource(facts, drift.services))
       .map(finding => blameOwner(finding, facts.otherOwner, configured))
       .concat(globals)
       .map(finding => dropUselessReload(finding, expected.value.edit)),
-    // check_lvs_director reports it too.
+    // check_lvs_director also reports an edit that waits for its reload.
     ...(options['only-differences'] ? [] : judgeEdit(expected.value, config, options)),
     ...errors,
     ...ofRules,
     ...judgeShares(drift.services, facts.shares),
-    ...judgeLoad(drift.services, readings, table.value, facts.load, options).map(leave),
+    ...judgeLoad(drift.services, readings, table.value, facts.load, options).map(muteIfRemote),
   ]
   if (drift.services.length + errors.length + ofRules.length === 0) {
     findings.push(judgeNothing(config, expected.value, options))
@@ -139,8 +142,8 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   return { ...summary, details: [...summary.details, ...details], metrics, observed, notes }
 }
 
-/** True if the service of a pool or a real server reports this problem. A server on the loopback has none. */
-function hasOtherOwner({ rule, about }: Finding): boolean {
+/** True if the Nagios service of a pool or a real server reports this problem. A server on the loopback has none. */
+function isReportedByRemote({ rule, about }: Finding): boolean {
   if (rule === 'servers-up' || outageKinds.some(kind => kind === rule)) return true
   const isDown: boolean = rule === 'real-server-missing' || rule === 'real-server-inhibited'
   return isDown && !about?.realServers?.some(isLoopbackAddress)
@@ -200,7 +203,7 @@ function judgeTable(
 
 /** Returns notes about the filters that match no virtual server, and the thresholds that no selected one can reach. */
 function listNotes(all: Drift, selected: readonly ServiceDrift[], options: DriftOptions): string[] {
-  // That is UNKNOWN already.
+  // An empty selection is already reported as UNKNOWN.
   if (selected.length === 0) return []
   const filters: string[] = describeUnmatched('ignore', listUnmatched(all, options.ignore), 'virtual server')
   const max: number = selected.reduce((max, drift) => Math.max(max, countServers(drift)), 0)

@@ -12,7 +12,8 @@ import { type DriftOptions, isSelected } from './options.ts'
 export function listDriftLabels(options: DriftOptions, facts?: DriftFacts): string[] {
   const expected = facts?.expected.ok ? facts.expected.value : undefined
   const table = facts?.table.ok && !facts.table.value.noModule ? facts.table.value : undefined
-  // Such a table may have the format of `ipvsadm -Sn`, which has no labels for the connections.
+  // A saved table, or one in the namespace of net_namespace_ipvs, may come from `ipvsadm -Sn`, which shows no connections.
+  // So its labels are unknown until it was read.
   const source = (options.table ?? expected?.global.ipvsNamespace) === undefined ? 'proc' : table?.source
   if (source === undefined) return []
   const empty: TableFacts = { from: '', source, services: [], saved: table?.saved }

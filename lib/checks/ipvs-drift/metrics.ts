@@ -41,7 +41,7 @@ export function metricsOf(
 /** Returns the metric for the share of real servers that are up, have weight 0 as configured, or are standbys. */
 export function measureHealthyShare(drift: ServiceDrift, thresholds: Thresholds): Metric {
   const { critical } = thresholds
-  // The default of -w would alarm although the expected number of real servers is up.
+  // --up-warning replaces the default of -w, which would alarm although the expected number of real servers is up.
   const isReplaced: boolean =
     thresholds['up-warning'] !== undefined && thresholds.warning === driftOptions.warning.fallback
   const warning = isReplaced ? undefined : thresholds.warning

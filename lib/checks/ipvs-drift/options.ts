@@ -87,6 +87,7 @@ export function serverShare(example: string): OptionValueType<Range> {
     expected: 'a lower threshold in percent',
     parse: text => {
       const share: Range | undefined = parseRange(text)
+      // A range that alarms at 0.1 % has a lower limit. Any other must be no plain number, and must not alarm at 100 %.
       if (share === undefined || alerts(share, 0.1)) return share
       return alerts(share, 100) || parseDecimal(text) !== undefined ? undefined : share
     },

@@ -32,7 +32,7 @@ export function restoreServer({ drift, pair: { expected, found, status } }: Serv
   const { service } = drift.expected
   const { name, real } = expected
   if (found === undefined) return [putServer('-a', service, name, real)]
-  // The command must not overrule a health check.
+  // The command keeps a weight that a health check may have set.
   const keepsWeight = status === 'inhibited' || (status === 'up' && isPossibleWeight(real, found.weight))
   const settings = keepsWeight ? { ...real, weight: found.weight } : real
   if (found.port !== expected.port)
@@ -93,7 +93,10 @@ export function undo(commands: Steps): Action {
 
 const ifByHand: string = 'If somebody used ipvsadm, undo it'
 
-/** Removes the reload before an undo if the table was compared with what keepalived has loaded. A reload then repairs nothing. */
+/**
+ * Turns the two hints of `adviseUndo` into one fix if the table was compared with what keepalived has loaded, because a reload
+ * then repairs nothing. That is so without a pending edit, or if its `changes` are known. `intent` has the steps of an action.
+ */
 export function dropUselessReload(finding: Finding, edit: PendingEdit | undefined): Finding {
   const [reload, second, ...others] = finding.actions ?? []
   const { text, steps = [] } = second?.[intent] ?? {}

@@ -50,7 +50,7 @@ function adviseTable({ about, rule }: Finding, history: string | undefined): Act
 
 /**
  * Returns the hints for a difference from a rules file.
- * @param own those of the services that the finding is about
+ * @param drifts those of the services that the finding is about
  */
 function adviseRules(
   finding: Finding,

@@ -1,7 +1,7 @@
 import type { Rules } from '@lvs/host/findings'
 import { inferredOutage, minorRisk } from '#core/rule-defaults.ts'
 
-/** The name of a case that a judge selects. */
+/** The case in which `weight-differs` is CRITICAL. */
 export const ifTooFewRemain = 'if weight 0 leaves fewer real servers than -c expects'
 
 /** The common fields of rules for a table that differs from the file. These symptoms explain no other problem. */
@@ -10,7 +10,7 @@ const ofLoadedFile = { ...minorRisk, shows: 'loaded file' } as const
 /** The common fields of rules for a difference that only a manual change with ipvsadm causes. */
 const setByHand = (what: string) => ({ setByHand: what, blames: ['ipvs'] }) as const
 
-/** Other differences between the table and the configuration. */
+/** The rules for differences between the table and the configuration, other than outages and failed real servers. */
 export const differenceRules = {
   'virtual-server-stray': {
     ...ofLoadedFile,

@@ -1,7 +1,7 @@
 import { declareValues, type Rules } from '@lvs/host/findings'
 import { inferredOutage } from '#core/rule-defaults.ts'
 
-/** What the repeated health checks have shown. */
+/** What the repeated health checks have shown. Each number counts real servers, and each string is a list with commas. */
 export type HealthValues = {
   readonly failure?: string
   readonly httpStatus?: string

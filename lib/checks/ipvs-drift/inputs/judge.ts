@@ -1,3 +1,5 @@
+/** Reports why the comparison is incomplete or impossible: errors and pending edits of the file, or unreadable input. */
+
 import { describeAge } from '@lvs/host/data'
 import { fix, inspect } from '@lvs/host/findings'
 import type { Failure } from '@lvs/host/probes'

@@ -26,7 +26,7 @@ import { type DriftOptions, isSelected, isWholeTable } from '../options.ts'
 import { hasLowerLimit } from './thresholds.ts'
 
 /**
- * Reads the counters and the standby state, as far as the options need them.
+ * Reads the traffic counters for --counters. For a lower threshold of connections, it finds out where this host is a standby.
  * Returns undefined if they need nothing but the table.
  */
 export async function gatherLoad(
@@ -60,7 +60,8 @@ async function readCounters(
   deadline: Deadline,
 ): Promise<Pick<LoadFacts, 'total' | 'counters'>> {
   const mayAsk: boolean = options.ipvsadm || (await mayRunIpvsadm({ ...probes, noteGap: undefined }))
-  // Root gets the sum of the selected virtual servers, which stays right if the table grows.
+  // `isWhole`: the totals of IPVS stand for the selection. If ipvsadm may run, any filter leads to the sum of the selected
+  // virtual servers instead, which stays right if the table grows. `enter` is not empty for a table in another namespace.
   const isWhole: boolean = mayAsk
     ? isWholeTable(options) &&
       options.ignore.length === 0 &&

@@ -15,6 +15,7 @@ import { report } from '../rules.ts'
 import type { LoadMeasurement } from './readings.ts'
 import { hasLowerLimit, listConnectionRanges } from './thresholds.ts'
 
+/** Reports the numbers of real servers and connections that are outside their thresholds, or that the check cannot judge. */
 export function judgeLoad(
   services: readonly ServiceDrift[],
   readings: readonly LoadMeasurement[],
@@ -47,7 +48,7 @@ function reportReading({ kind, drift, server, metric }: LoadMeasurement): Findin
   const values = { found: metric.value }
   const actions = [inspect('See its real servers', 'ipvsadm -Ln')]
   const facts = { about, values, actions, metric }
-  // The root of the result has all metrics.
+  // The metric only decides the state here, because the root of the result has all metrics.
   if (kind === 'up') return withoutMetrics(report('servers-up', `${name} has ${describeUp(drift)}`, facts))
   const isUdp: boolean = service.kind === 'address' && service.protocol === 'UDP'
   const number: string = count(metric.value ?? 0, isUdp ? 'flow' : 'open connection')
@@ -60,6 +61,7 @@ function reportReading({ kind, drift, server, metric }: LoadMeasurement): Findin
 function judgeUnknown(table: TableFacts, load: LoadFacts | undefined, options: DriftOptions): Finding[] {
   if (listConnectionRanges(options).length === 0 || table.services.length === 0) return []
   const runThere = fix('Run the check on the director, in the network namespace of its table')
+  // `save` is the format of ipvsadm -Sn, which has no connections. `saved` means that the table comes from --table.
   if (table.source === 'save') {
     const actions = [table.saved ? fix('Save the table with its connections', 'ipvsadm -Ln') : runThere]
     const text = `cannot apply the threshold for connections: ${table.from} does not show them`

@@ -49,6 +49,10 @@ export function listAllServers({ expected, pairs, strays, sorry }: ServiceDrift)
   return [...byName.values()]
 }
 
+/**
+ * Measures what the threshold options ask for: real servers that are up, and connections of virtual and real servers.
+ * A lower threshold of connections only applies where clients should arrive: not on a standby, and not with weight 0.
+ */
 export function listLoadMeasurements(
   services: readonly ServiceDrift[],
   { source }: TableFacts,
@@ -71,6 +75,7 @@ export function listLoadMeasurements(
       source === 'save' ? undefined : countConnections(service, servers)
     const readings: LoadMeasurement[] = []
     if (up !== undefined) {
+      // With ha_suspend, the health checks wait for the VIP, so the number means nothing yet.
       const isWaiting: boolean = drift.pairs.some(({ status }) => status === 'suspended')
       const metric = measure(`${name} real_servers_up`, countUp(drift), isWaiting ? {} : up)
       readings.push({ kind: 'up', drift, metric })

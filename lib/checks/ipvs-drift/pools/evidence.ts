@@ -1,4 +1,4 @@
-/** Decides which answers of the directors count, and which failures of the monitoring host's own requests. */
+/** For `--remote`: decides which answers of the directors count, and which failed requests of the monitoring host. */
 
 import type { FailedVerdict } from '@lvs/host/keepalived'
 import type { DirectorPools, OwnRequest, RemoteFacts, ReportedProblem } from './facts.ts'
@@ -26,8 +26,9 @@ export function listFailed({ requests }: RemoteFacts): FailedRequest[] {
 }
 
 /**
- * Lists the failed requests that show a fault of the real server.
- * A firewall or an access list may only admit the directors, so most failures need to be uncontradicted.
+ * Lists the failed requests that show a fault of the real server. A firewall or an access list may only admit the directors.
+ * So a failure counts if a director has removed the server, or with a status of 500 or more. It also counts if the port is
+ * closed or no director checks the server, unless the check on the server itself (`agent`) has found nothing.
  */
 export function listFaults(facts: RemoteFacts): FailedRequest[] {
   const servers = listAnswers(facts).flatMap(answer => answer.servers)

@@ -70,6 +70,7 @@ function parseRequest(type: string, words: string): HealthCheckRequest | undefin
   const [, host, path, first = 0, last = 0] =
     /^([\w.:[\]-]+)?(\/[!-~]*)(?: (\d{3})-(\d{3}))?$/.exec(words) ?? []
   if (!/^(?:HTTP|SSL)_GET$/.test(type) || !path) return undefined
+  // A status below 400 always passes. Without a range in the option, the second one is 0-0 and matches nothing.
   const status = [
     [100, 399],
     [Number(first), Number(last)],

@@ -1,4 +1,4 @@
-/** Recognizes the faults that concern a director as a whole. The services of its pools and real servers leave them to it. */
+/** Recognizes the faults of a whole director. Its own check reports them, not the Nagios services of pools and real servers. */
 
 import { isFailed, listServers, type ServiceDrift } from '#shared/drift/compare.ts'
 import type { DriftFacts } from '../facts.ts'

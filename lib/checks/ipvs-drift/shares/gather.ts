@@ -11,14 +11,15 @@ import type { ShareFact, ShareFacts } from '../facts.ts'
 import { countConnections, findSkew, type Skew } from './skew.ts'
 
 /** Milliseconds in which the check counts new connections. */
-const watching = 2_000
+const watchingMs = 2_000
 const maxSkews = 20
 const maxFiles = 100
 /** The earliest file time that is believable. Images and packages give their files a time in 1970. */
 const earliest = Date.UTC(2000, 0)
 
 /**
- * Looks for evidence about unevenly spread connections. Without those, and without weight 0, it reads nothing.
+ * Looks for evidence about each skew: a virtual server in which one real server (`busy`) has nearly all connections.
+ * It also reads the age of each file that configures weight 0. Without either, it returns undefined.
  * @param read compares the configuration and the table again
  */
 export async function gatherShares(
@@ -74,8 +75,8 @@ async function observe(
   const grouped = wide.map(skew => countClients(skew, selectOwn(skew, before)))
   // A standby has only synced connections.
   const serving = unknown.filter(skew => selectOwn(skew, before).length > 0)
-  if (serving.length === 0 || remaining(deadline) < 2 * watching) return grouped
-  await pause(watching, deadline)
+  if (serving.length === 0 || remaining(deadline) < 2 * watchingMs) return grouped
+  await pause(watchingMs, deadline)
   const fresh = selectNewConnections([...copies, ...before], await list())
   const later = new Map((await read()).map(drift => [formatService(drift.expected.service), drift]))
   const lasting = serving.filter(skew => isUnchanged(skew, later.get(keyOf(skew))))

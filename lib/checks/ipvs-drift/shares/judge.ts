@@ -29,6 +29,7 @@ const minFresh = 20
 /** The minimum number of clients that proves a too wide persistence netmask. A few clients may be neighbours. */
 const minClients = 10
 
+/** Reports each skew (one `busy` real server has nearly all connections), and servers that have long had weight 0. */
 export function judgeShares(services: readonly ServiceDrift[], facts: ShareFacts | undefined): Finding[] {
   const observed = new Map(facts?.observed.map(fact => [fact.service, fact]))
   const uneven = services.flatMap(drift => {

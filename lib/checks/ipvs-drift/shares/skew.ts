@@ -53,6 +53,7 @@ function findCause(
     return isWide ? 'persistence_granularity' : undefined
   }
   const weightOf = (server: UsedServer) => (scheduler.startsWith('w') ? server.found.weight : 1)
+  // The weights alone give the busy server at least 90 %.
   if (weightOf(busy) >= 9 * sumBy(idle, weightOf)) {
     // Another rule reports a weight that differs, and a health check may change it.
     const isConfigured = [busy, ...idle].every(server => server.found.weight === server.expected.real.weight)
@@ -60,7 +61,8 @@ function findCause(
   }
   if (idle.every(isAtLimit)) return 'uthreshold'
   if (scheduler.endsWith('rr')) return 'unknown'
-  // A few long connections outweigh many short ones (ip_vs_dest_conn_overhead in ip_vs.h).
+  // lc and wlc count an active connection as 256 inactive ones (ip_vs_dest_conn_overhead in ip_vs.h).
+  // They should prefer an idle server with less than half the load of the busy one.
   const loadOf = (server: UsedServer) =>
     (256 * (server.found.active ?? 0) + (server.found.inactive ?? 0)) / weightOf(server)
   return idle.some(server => 2 * loadOf(server) < loadOf(busy)) ? 'unknown' : undefined

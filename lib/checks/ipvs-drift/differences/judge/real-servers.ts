@@ -20,6 +20,8 @@ interface DifferingServer extends ServerInService {
 /**
  * Judges the configured real servers. One host with the same problem in several virtual servers is one finding, and so are
  * several real servers with the same problem in one virtual server.
+ * A difference without `setting` is a missing real server. One without `expected` is missing or has weight 0.
+ * @param canRepair hints may change the table: it is that of this host, and no error hides what belongs there
  */
 export function judgeServers(
   servers: readonly ServerInService[],
@@ -60,13 +62,13 @@ function reportServers(
       ? say`${serversWithVerb(names)} missing from`
       : say`${serversWithVerb(names, 'has', 'have')} ${found === undefined ? `the wrong ${setting}` : `${setting} ${found}`} in`
   const place = isSpread ? count(services.length, 'virtual server') : services.join()
-  const wish = expected === undefined ? '' : `, expected ${expected}`
+  const expectation = expected === undefined ? '' : `, expected ${expected}`
   const more = isSpread
     ? `: ${listSome(services)}`
     : isDown(first)
       ? explainDown(first.drift, pairs, thresholds)
       : ''
-  const text = say`${head} ${place}${wish}${more}${isDown(first) ? blameCheck(pairs) : ''}`
+  const text = say`${head} ${place}${expectation}${more}${isDown(first) ? blameCheck(pairs) : ''}`
   const about = aboutServers(problems)
   if (!isDown(first)) {
     const actions = canRepair ? adviseUndo(...problems.flatMap(restoreServer)) : undefined

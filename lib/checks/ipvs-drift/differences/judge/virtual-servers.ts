@@ -1,3 +1,8 @@
+/**
+ * Reports wrong settings of virtual servers and sorry servers, and "strays": entries of the table that are not configured.
+ * `canRepair` allows hints that change the table: it is that of this host, and no error hides what belongs there.
+ */
+
 import { addressesOf, formatService, hostPrefixLength, type ServiceId } from '@lvs/host/addresses'
 import { groupAlike } from '@lvs/host/data'
 import { daemon, fix, type Hint, hostAt, inspect, runAfter, splitWarning } from '@lvs/host/findings'
@@ -173,7 +178,7 @@ function adviseOnStrays(
 ): Hint {
   const removals = strays.map(removeService)
   const isUsed: boolean = strays.some(hasConnections)
-  // So many entries, or a whole table, are the work of a program. A restart would not remove them.
+  // Many strays, or a table of only strays, are the work of another program. A restart of keepalived would not remove them.
   const isOfProgram: boolean = strays.length > commandLimit || configured.length === 0
   if (!isUsed && !isOfProgram && !strays.some(stray => mayFollowScript(stray, configured)))
     return adviseReloadOrUndo(removals)

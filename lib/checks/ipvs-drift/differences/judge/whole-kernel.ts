@@ -41,6 +41,7 @@ function judgeDaemon(daemon: SyncDaemon, found: RunningDaemon): Finding[] {
     interface: daemon.interface,
     id: daemon.id,
     maxlen: daemon.maxlen && Math.max(daemon.maxlen, min),
+    // These are the defaults of IPVS.
     group: daemon.group ?? '224.0.0.81',
     port: daemon.port ?? 8848,
     ttl: daemon.ttl ?? 1,

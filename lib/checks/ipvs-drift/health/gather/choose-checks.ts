@@ -59,6 +59,7 @@ export function chooseChecks(
       const candidate = pair && pickCheck(drift, pair, drift.pairs.indexOf(pair), turn, runsScripts)
       return candidate === undefined || !isQuick(candidate.checker) ? [] : [candidate]
     })
+  // One connection is kept for a real server that is up.
   const chosen = limitTo(totalLimit - 1, inTurns)
   return [...chosen, ...limitTo(Math.min(sampleLimit, totalLimit - new Set(chosen.map(keyOf)).size), up)]
 }
@@ -79,6 +80,7 @@ function limitTo(limit: number, candidates: readonly CheckCandidate[]): CheckCan
   })
 }
 
+/** True if this real server is also the sorry server, and their one entry in the table may be that of the sorry server. */
 function mayBeSorryEntry({ twin, expected }: ServiceDrift, pair: ServerPair): boolean {
   return (twin === 'either' || twin === 'sorry server') && pair.expected.name === expected.sorry?.name
 }
@@ -99,6 +101,7 @@ function listChecks({ expected }: ServerPair): Checker[] {
   return withoutWeaker(expected.real.checkers.flatMap(splitPages))
 }
 
+/** True for a check with an address, and with --run-scripts for a script. `question` is what a check sends or runs. */
 function canRepeat({ address, question }: Checker, runsScripts: boolean): boolean {
   return address !== undefined || (runsScripts && question !== undefined)
 }

@@ -15,11 +15,11 @@ const margin = 1
  * The minimum timeout in seconds.
  * The first check also loads programs, and the kernel needs more than a second to show that it drops its own packets.
  */
-const shortest = 2
+const minTimeout = 2
 
 /**
  * True if keepalived can have got the same results. A firewall or SELinux may forbid the user of this check what keepalived
- * may do: then not even the real servers that keepalived uses respond.
+ * may do: then not even the real servers that keepalived uses (`isUp`) respond. A wrong answer counts as a response.
  */
 export function isTrusted(answers: readonly RepeatedCheckResult[]): boolean {
   const up = answers.filter(({ candidate, verdict }) => candidate.isUp && verdict.result !== 'unknown')
@@ -48,12 +48,15 @@ export function isUnreached({ verdict }: RepeatedCheckResult): boolean {
   return verdict.result === 'failed' && verdict.cause === 'silent'
 }
 
-/** True if keepalived uses a real server that fails, or does not use one that passes. */
+/**
+ * True if keepalived uses a real server that fails, or does not use one that passes its only check (`isOnly`).
+ * `isTwin`: the entry may be that of the sorry server, so it fits any result.
+ */
 export function contradictsTable(answer: RepeatedCheckResult): boolean {
   const { isUp, isOnly, isTwin } = answer.candidate
   if (isTwin) return false
   if (answer.verdict.result === 'passed') return !isUp && isOnly
-  // keepalived may have more permissions, or a TLS library that accepts older servers.
+  // Other failures prove nothing: keepalived may have more permissions, or a TLS library that accepts older servers.
   return isUp && !isTlsAlert(answer) && failsWith(answer, 'refused', 'timeout', 'unreachable', 'answer')
 }
 
@@ -81,7 +84,7 @@ export function ignoreMissingClientCertificate(answer: RepeatedCheckResult): Rep
  */
 export function healthCheckTimeoutOf({ checker, isUp }: CheckCandidate): number {
   const { timeout = 5 } = checker
-  return Math.max(isUp ? 2 * timeout : timeout, shortest)
+  return Math.max(isUp ? 2 * timeout : timeout, minTimeout)
 }
 
 /**

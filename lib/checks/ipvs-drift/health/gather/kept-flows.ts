@@ -36,7 +36,7 @@ export async function markKeptFlows(
     const { weight, inactive } = pairs.get(key)?.found ?? {}
     return weight === 0 && inactive !== 0
   })
-  // A resolver takes a new port for each query.
+  // DNS is skipped: a resolver takes a new port for each query, so it never stays with an old flow.
   const removed: string[] = keys.filter(key => !pairs.get(key)?.found && !key.includes(':53 '))
   const { pid } = table.value
   const kept: string[] = [
@@ -69,10 +69,14 @@ async function listRenewed(
   const after: FlowsByServer = await readFlows(pid, probes)
   const readTimer = (flows: readonly IpvsConnection[] | undefined): number =>
     flows ? Math.max(...flows.map(({ left }) => left)) : Number.NaN
+  // `left` is the time until a flow expires. It only falls by less than 2 s if a datagram has renewed it.
   return keys.filter(key => readTimer(after.get(key)) > readTimer(before.get(key)) - 2)
 }
 
-/** Returns those of the removed real servers whose datagrams IPVS drops. The flows of one client may be test requests. */
+/**
+ * Returns those of the removed real servers whose datagrams IPVS drops, because expire_nodest_conn is 0.
+ * A server needs flows of two clients, because those of one may be test requests.
+ */
 async function listStranded(
   keys: readonly string[],
   pid: number | undefined,

@@ -34,8 +34,9 @@ const reserve = 1_000
 const grace = 2_000
 
 /**
- * Repeats health checks of keepalived. If a result contradicts the table, keepalived may not have noticed yet.
- * Then the table is read again after keepalived's reaction time, if the deadline allows that.
+ * Repeats health checks of keepalived, and returns the facts with the results in `health`.
+ * If a result contradicts the table, keepalived may not have noticed yet. Then the table is read again after keepalived's
+ * reaction time, and a contradiction that lasts gets `ignoredFor`. If the deadline is too short, it gets `needs` instead.
  * @param read reads the configuration and the table again
  */
 export async function repeatChecks(
@@ -51,7 +52,7 @@ export async function repeatChecks(
   // keepalived reaches the real servers from its network namespace, but this check may not.
   if (pid !== undefined && (await compareNetworkNamespace(pid, probes)) === 'other') return facts
   const services = compareFacts(facts).filter(({ expected }) => isSelected(expected.service, options))
-  // The same path on the host is another program.
+  // The scripts of a keepalived in a container are not run, because the same path on the host is another program.
   const runsScripts = options['run-scripts'] && facts.manager?.isContainer !== true
   const chosen = chooseChecks(services, deadline.today(), runsScripts)
   const clients = await readSyncedConnections(chosen, pid, probes)
@@ -78,13 +79,14 @@ export async function repeatChecks(
     client: served.get(keyOfClient(answer.candidate)),
     lacksOtherRole: (!options['role-checks'] && lacksOtherRole(answer)) || undefined,
   })
-  const doubtful = answers.filter(contradictsTable)
-  const seconds = Math.max(0, ...doubtful.map(reactionTime))
-  const neededProbes = doubtful.some(isUnreached)
-    ? Math.max(...doubtful.map(result => healthCheckTimeoutOf(result.candidate)))
+  const suspects = answers.filter(contradictsTable)
+  const seconds = Math.max(0, ...suspects.map(reactionTime))
+  const retestSeconds = suspects.some(isUnreached)
+    ? Math.max(...suspects.map(result => healthCheckTimeoutOf(result.candidate)))
     : 1
-  const needed = (seconds + neededProbes) * 1000 + reserve
-  if (doubtful.length === 0 || needed > remaining(deadline)) {
+  const needed = (seconds + retestSeconds) * 1000 + reserve
+  if (suspects.length === 0 || needed > remaining(deadline)) {
+    // The -t that would be enough, rounded up to a multiple of 5 s.
     const needs = Math.ceil((deadline.elapsed() + needed) / 5000) * 5
     return {
       ...facts,
@@ -93,15 +95,15 @@ export async function repeatChecks(
   }
   await pause(seconds * 1000, deadline)
   let later = await read()
-  const delay = Math.max(...doubtful.map(possibleDelay)) * 1000
-  const spare = Math.min(grace + delay, remaining(deadline) - neededProbes * 1000 - 2 * reserve)
+  const delay = Math.max(...suspects.map(possibleDelay)) * 1000
+  const spare = Math.min(grace + delay, remaining(deadline) - retestSeconds * 1000 - 2 * reserve)
   const end = deadline.elapsed() + spare
-  for (let left = spare; left > 0 && findIgnored(doubtful, later).length > 0; ) {
+  for (let left = spare; left > 0 && findIgnored(suspects, later).length > 0; ) {
     await pause(Math.min(grace, left), deadline)
     later = await read()
     left = Math.min(left - grace, end - deadline.elapsed())
   }
-  const ignored = findIgnored(doubtful, later)
+  const ignored = findIgnored(suspects, later)
   // Each service gets one connection. So only those are tested again that have not accepted one.
   const closed = ignored.filter(isUnconnected).map(({ candidate }) => candidate)
   const open = ignored.filter(result => !isUnconnected(result))
@@ -177,6 +179,7 @@ function makeFact(answer: RepeatedCheckResult, reached: ReadonlySet<string>, own
   const { address = '' } = checker
   const owner = owners.get(address)
   const verdict = owner === undefined ? answer.verdict : reportOwners(answer.verdict, address, owner)
+  // One passed check proves nothing about a removed real server that has further checks.
   const proves = verdict.result !== 'passed' || isUp || isOnly
   return {
     ...identity,
@@ -203,7 +206,7 @@ interface AddressOwner {
  * The maximum number of addresses to probe. ARP requests need a second.
  * If more real servers fail, their hosts are hardly the cause.
  */
-const limit = 8
+const maxProbedAddresses = 8
 /** Milliseconds that the requests and the rest of the check need. */
 const needed = 3_000
 
@@ -219,10 +222,10 @@ export async function findOwners(
   const listAddresses = (wanted: (answer: RepeatedCheckResult) => boolean) =>
     new Set(answers.flatMap(answer => (wanted(answer) ? (answer.candidate.checker.address ?? []) : [])))
   const silent = listAddresses(mayBeAbsent)
-  const doubtful = listAddresses(
+  const suspects = listAddresses(
     answer => mayBeAbsent(answer) || (!answer.candidate.isUp && failsWith(answer, 'refused')),
   )
-  const neighbours = doubtful.size === 0 ? undefined : await readNeighbours(probes, deadline)
+  const neighbours = suspects.size === 0 ? undefined : await readNeighbours(probes, deadline)
   if (neighbours?.ok !== true) return new Map()
   // If nobody else answers on an interface in this family either, this director may be at fault.
   const linkOf = (device: string, address: string) => `${device} ${familyOf(address)}`
@@ -237,9 +240,9 @@ export async function findOwners(
   )
   // If the address is silent on another interface, a route may lead there.
   const lost = new Set(neighbours.value.flatMap(({ address, mac }) => (mac === undefined ? [address] : [])))
-  const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))
+  const known = neighbours.value.filter(({ address }) => suspects.has(address) && !lost.has(address))
   const { probeNeighbourMacs } = await import('@lvs/host/network')
-  const canAsk = known.length <= limit && remaining(deadline) > needed
+  const canAsk = known.length <= maxProbedAddresses && remaining(deadline) > needed
   const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, AddressOwner][]> => {
     const { address } = neighbour
     const macs = await probeNeighbourMacs(neighbour, probes, deadline)

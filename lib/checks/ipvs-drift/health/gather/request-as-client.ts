@@ -61,7 +61,7 @@ export function keyOfClient(candidate: CheckCandidate): string {
 
 /**
  * Lists the combinations of changes to try, fewer changes first.
- * Each request goes to the address and the port that clients use.
+ * Each request goes to `served`, the address and the port that clients use.
  */
 function listTrials({ candidate: { checker, served }, verdict }: RepeatedCheckResult): CheckChange[][] {
   if (verdict.result !== 'failed' || served === undefined) return []
@@ -85,7 +85,7 @@ function listTrials({ candidate: { checker, served }, verdict }: RepeatedCheckRe
     checker => ({ ...checker, timeout: (checker.timeout ?? 5) + extraTime }),
   ]
   const isLate = verdict.kind === 'timeout' && isConnected
-  // A web server answers plain HTTP on a port for TLS with 400.
+  // A web server answers plain HTTP on a TLS port with 400, or with no status. A wrong digest (`isOtherPage`) rules TLS out.
   const mayNeedTls = isAsked && !isLate && (verdict.status ?? 400) === 400 && verdict.isOtherPage !== true
   // SNI takes no address. A virtualhost may also contain a port, or headers.
   const lacksName = checker.type === 'SSL_GET' && !page?.tlsName && /^[\w.-]*[a-z]$/i.test(page?.host ?? '')
@@ -106,7 +106,7 @@ function listRequestChanges(
   const isOld = question?.kind === 'http' && question.protocol !== '1.1'
   const startPage = { path: '/', status: [[200, 299]], digest: undefined, hasRegex: undefined } as const
   const changes: readonly (CheckChange | false)[] = [
-    // A browser accepts these answers.
+    // A browser accepts each status from 200 to 399.
     status >= 200 &&
       status < 400 && ['status', changePage({ status: [[status, status]], digest: undefined })],
     isOtherPage === true && ['digest', changePage({ digest: undefined })],
@@ -160,6 +160,7 @@ export async function examineStandby(
   const { candidate, verdict } = answer
   const { served, isUp, port, elsewhere } = candidate
   if (isUp || served === undefined || !hasOtherRole({ ...candidate, verdict })) return answer
+  // Without another port or host, the health check has already connected to the service.
   if (port === undefined && elsewhere === undefined) return answer
   if (remaining(deadline) / 1000 < requestTimeoutSeconds + reserve) return answer
   const { repeatCheck } = await import('@lvs/host/keepalived')

@@ -10,9 +10,9 @@ import type { CheckCandidate } from './choose-checks.ts'
 import { isUnreached, type RepeatedCheckResult } from './contradiction.ts'
 
 /** The minimum number of new connections that proves anything. A single one may be an old one that was idle. */
-const enough = 2
+const minNewConnections = 2
 /** A list with fewer connections than this is complete. */
-const whole = 5_000
+const completeListSize = 5_000
 
 /** Reads the connections of the other director, if real servers are down here. The sync daemons of IPVS copy them. */
 export async function readSyncedConnections(
@@ -35,11 +35,11 @@ function findAnswering(
 ): ReadonlySet<string> {
   const known = new Set(before.map(keyOfConnection))
   // The end of a long list may be cut at another place than before: entries there are not new.
-  const certain = after.length < whole ? after : after.slice(0, after.length * 0.9)
+  const certain = after.length < completeListSize ? after : after.slice(0, after.length * 0.9)
   const fresh = certain.filter(
     connection => connection.state !== 'SYN_RECV' && !known.has(keyOfConnection(connection)),
   )
-  return new Set(fresh.length < enough ? [] : fresh.map(({ server }) => formatHexEndpoint(server)))
+  return new Set(fresh.length < minNewConnections ? [] : fresh.map(({ server }) => formatHexEndpoint(server)))
 }
 
 /** Seconds to wait for a client of the other director, if no real server answers this one. */

@@ -12,8 +12,9 @@ import { adviseCorrection } from './blame.ts'
 import { isOwnFault, isPassing } from './reasons.ts'
 
 /**
- * Returns the hint for real servers that are down.
- * It only covers the first one, because the others mostly have the same cause.
+ * Returns the hint for real servers that are down: `missing` from the table, `inhibited` (weight 0 from a health check),
+ * `weightless` (weight 0 by hand) or `drained` (weight 0 as configured). It only covers one failure, because the others mostly
+ * have the same cause. First comes a fault of this host, then a server that serves a client although its health check fails.
  * @param canRepair commands may change the table: it is that of this host, and no error hides what belongs there
  */
 export function adviseDown(down: readonly ServerInService[], canRepair: boolean): Hint | undefined {
@@ -22,11 +23,11 @@ export function adviseDown(down: readonly ServerInService[], canRepair: boolean)
   const [failed] = failures
   const missing = having('missing')
   if (failed !== undefined) {
-    const service = failures.find(({ pair }) => isOwnFault(pair))
+    const ownFault = failures.find(({ pair }) => isOwnFault(pair))
     const served = failures.find(({ pair }) => pair.health?.client !== undefined)
     // A dead primary matters more than the answer of its standby.
     const broken = failures.find(({ pair }) => pair.health === undefined || !hasOtherRole(pair.health))
-    const { drift, pair } = service ?? served ?? broken ?? failed
+    const { drift, pair } = ownFault ?? served ?? broken ?? failed
     const cause = adviseCause(pair, countUp(drift) > 0)
     if (cause !== undefined) return cause
     const refused = missing.find(isRefusedWithSync)
@@ -67,7 +68,11 @@ function enableServer({ drift, pair: { expected } }: ServerInService): string {
   return putServer('-e', drift.expected.service, expected.name, expected.real)
 }
 
-/** Returns the hint for a health check that was repeated and fails here, too. */
+/**
+ * Returns the hint for a health check that was repeated and fails here, too. `isServed`: another real server is up.
+ * `answersOthers`, `answersArp` and `passesOthers` each show that the host runs. `elsewhere` is the target of connect_ip.
+ * `client` is set if a request like that of a client succeeds.
+ */
 function adviseCause(pair: ServerPair, isServed: boolean): Hint | undefined {
   const { expected, health } = pair
   if (health?.verdict.result !== 'failed') return undefined
@@ -87,7 +92,7 @@ function adviseCause(pair: ServerPair, isServed: boolean): Hint | undefined {
   const correction: Action = adviseCorrection(health, address, place)
   if (health.client !== undefined && kind !== 'answer') return [correction]
   if (health.answersArp || (cause === 'silent' && health.passesOthers)) return [findBlock]
-  // A service that only hangs would accept connections.
+  // `silent`: the connection got no reply at all. That points to the host, because a service that only hangs would accept it.
   if (cause === 'silent')
     return [
       inspect(
@@ -97,7 +102,7 @@ function adviseCause(pair: ServerPair, isServed: boolean): Hint | undefined {
     ]
   if (kind !== 'answer' || url === undefined) return hint ?? [adviseInspection(pair)]
   const header = host === undefined ? '' : ` -H ${quoteWord(`Host: ${host}`)}`
-  // A URL without its token is another page.
+  // A URL that ends in … has lost its secret part, so curl would get another page.
   const seeAnswer: Action = url.endsWith('…')
     ? adviseInspection(pair)
     : inspect('See what it answers', `curl -gi${header} ${quoteWord(url)}`)

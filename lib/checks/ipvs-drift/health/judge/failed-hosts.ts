@@ -97,6 +97,7 @@ function mayBeRunning({ drift, pair }: ServerInService): boolean {
   return pair.status === 'up' && pair.expected.real.checkers.length > 0
 }
 
+/** Returns a key that is equal for hosts that share a finding. */
 function placesOf({ failures, expectedIn, isDown }: FailedHost): string {
   return isDown ? 'down' : [expectedIn, ...servicesOf(failures)].join()
 }

@@ -12,13 +12,16 @@ import { type HealthFact, hasOtherRole } from '#shared/drift/facts.ts'
 import { nameServers } from '../../names.ts'
 import type { HealthValues } from '../rules.ts'
 
-/** Adds the repeated health checks to the real servers that they belong to. */
+/**
+ * Adds the repeated health checks to the real servers that they belong to.
+ * A server that only fails a check for a role becomes a `standby`, as long as other real servers serve the clients.
+ */
 export function attachHealth(
   services: readonly ServiceDrift[],
   health: readonly HealthFact[] = [],
 ): readonly ServiceDrift[] {
   if (health.length === 0) return services
-  // A firewall mark has no port. That of its health check only matters if nothing else fails.
+  // A firewall mark has no port, so the port of its health check is only named if nothing else fails.
   const isMark = ({ service }: HealthFact) => service.startsWith('FWM')
   const isAlone = health.every(fact => isMark(fact) || fact.verdict.result !== 'failed')
   const shown = health.map(fact => (isMark(fact) && !isAlone ? { ...fact, port: undefined } : fact))
@@ -119,13 +122,13 @@ export function describeReason(
   { kind, cause, text, expected, port, elsewhere, answersArp }: FailureReason,
   servers?: Phrase,
 ): Phrase {
-  const wish = expected === undefined ? '' : `, expected ${expected}`
+  const expectation = expected === undefined ? '' : `, expected ${expected}`
   // With connect_ip, the real server itself may be well.
   if (elsewhere !== undefined) {
     const whose = servers === undefined ? 'its health check' : say`the health check of ${servers}`
-    return say`${whose} asks ${elsewhere}: ${text}${wish}`
+    return say`${whose} asks ${elsewhere}: ${text}${expectation}`
   }
-  const rest = `${port === undefined ? '' : ` on port ${port}`}${wish}${answersArp ? ', although ARP is answered' : ''}`
+  const rest = `${port === undefined ? '' : ` on port ${port}`}${expectation}${answersArp ? ', although ARP is answered' : ''}`
   if (servers === undefined) return text + rest
   if (cause === 'no-own-route') return say`${thisHost} has no route to ${servers} (network unreachable)`
   if (cause === 'no-route-at-router') return say`a router has no route to ${servers}`

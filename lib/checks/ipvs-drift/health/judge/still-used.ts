@@ -16,7 +16,8 @@ import { failureOf, listReasons, valuesOf } from './reasons.ts'
 
 /**
  * Judges the real servers that fail their health check, although keepalived has had the time to remove them: its health checker
- * hangs.
+ * hangs. `ignoredFor` is the time that this check has waited, and `isOnce` means that it has seen the failure only once.
+ * `needs` is set instead if it could not wait, and is the -t that would be enough.
  */
 export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
   const used = listServers(services).filter(({ pair }) => pair.status === 'up')

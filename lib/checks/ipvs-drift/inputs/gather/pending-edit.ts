@@ -15,6 +15,7 @@ export function expectBeforeReload(
   edit: PendingEdit | undefined,
 ): ExpectedTableFacts {
   if (edit === undefined) return expected
+  // With `changes`, an earlier run has saved the loaded configuration, and `expected` already comes from that.
   if (edit.changes !== undefined) return { ...expected, edit }
   if (table.services.length === 0) return expected
   const { services, strays } = compare(expected, table)
@@ -29,7 +30,10 @@ export function expectBeforeReload(
   return { ...expected, virtualServers, edit: { ...edit, changes: changes } }
 }
 
-/** True if the table has other settings or entries. A real server that is only missing, or has weight 0, may have failed. */
+/**
+ * True if the table has other settings or entries. A difference without `expected` does not count: that real server is only
+ * missing or has weight 0, so it may have failed.
+ */
 function mayBeEdited({ found, strays, pairs, differences }: ServiceDrift): boolean {
   const hasOtherServer: boolean = pairs.some(pair =>
     pair.differences.some(({ expected }) => expected !== undefined),

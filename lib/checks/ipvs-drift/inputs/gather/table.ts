@@ -39,7 +39,7 @@ export async function readTableFile(path: string, probes: Probes): Promise<Outco
 }
 
 /**
- * Reads the table that keepalived maintains in this kernel.
+ * Reads the table that keepalived maintains in this kernel: from /proc, and with ipvsadm what only that shows, if it may run.
  * @param location undefined without keepalived: then the table is that of the check's own network namespace
  */
 export async function readLiveTable(
@@ -49,11 +49,11 @@ export async function readLiveTable(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<TableFacts>> {
-  const mayAsk = options.ipvsadm || (await mayRunIpvsadm(probes))
+  const usesIpvsadm = options.ipvsadm || (await mayRunIpvsadm(probes))
   const place: Outcome<TablePlace> =
     location === undefined
       ? success({ isElsewhere: false })
-      : await findPlace(options, mayAsk, location, expected.global, probes)
+      : await findPlace(options, usesIpvsadm, location, expected.global, probes)
   if (!place.ok) return place
   const seen = await readProc(place.value, probes)
   if (!seen.ok) return seen
@@ -66,17 +66,18 @@ export async function readLiveTable(
   const { namespace } = place.value
   const about = { pid, enter: await findNamespacePrefix(namespace, pid, probes) }
   const own = toFacts(found, { ...about, hz: isPersistent ? await readJiffiesRate(probes) : undefined })
-  if (!mayAsk) return success(own)
-  const isApart =
+  if (!usesIpvsadm) return success(own)
+  // The table is in a namespace that /proc has not shown, so only ipvsadm can read it.
+  const isUnseenByProc =
     namespace !== undefined && (pid === undefined || expected.global.ipvsNamespace !== undefined)
-  const isNeeded = options.ipvsadm || isApart
+  const isNeeded = options.ipvsadm || isUnseenByProc
   const limit = isNeeded ? deadline : withinSeconds(deadline.seconds * detailShare, deadline)
-  // No rule of sudo can name a process.
+  // With sudo (--ipvsadm), ipvsadm does not use nsenter, because no sudo rule can name the pid.
   const enter = options.ipvsadm && namespace === undefined ? [] : about.enter
-  // Only now, because ipvsadm loads a missing module, and the outage would be hidden.
+  // ipvsadm runs after /proc was read, because it loads a missing module, which would hide that outage.
   const saved = await readIpvsadmTable(enter, probes, limit)
-  if (!saved.ok) return isNeeded ? offerProc(saved, isApart) : success({ ...own, unread: saved })
-  const isSame = !isApart && saved.value.table.services.size === own.services.length
+  if (!saved.ok) return isNeeded ? offerProc(saved, isUnseenByProc) : success({ ...own, unread: saved })
+  const isSame = !isUnseenByProc && saved.value.table.services.size === own.services.length
   const table =
     isSame || !isNeeded
       ? addSaved({ ...own, from: `${own.from} and ${saved.value.from}` }, saved.value.table)
@@ -105,8 +106,8 @@ async function findNamespacePrefix(
   return isInside ? ['nsenter', `--net=/proc/${pid}/ns/net`] : []
 }
 
-function offerProc(problem: Failure, isApart: boolean): Failure {
-  if (isApart || problem.kind === 'denied' || problem.kind === 'timeout') return problem
+function offerProc(problem: Failure, isUnseenByProc: boolean): Failure {
+  if (isUnseenByProc || problem.kind === 'denied' || problem.kind === 'timeout') return problem
   const without = fix('Run the check without --ipvsadm')
   return { ...problem, hint: problem.hint === undefined ? [without] : [...problem.hint, orElse(without)] }
 }
@@ -122,7 +123,7 @@ interface TablePlace {
 
 async function findPlace(
   options: DriftOptions,
-  mayAsk: boolean,
+  usesIpvsadm: boolean,
   location: ConfigLocation,
   global: ExpectedTableFacts['global'],
   probes: Probes,
@@ -131,7 +132,7 @@ async function findPlace(
   const { ipvsNamespace } = global
   const netNamespace = location.namespace ?? global.netNamespace
   if (ipvsNamespace !== undefined && pidFile === undefined)
-    return findTableInIpvsNamespace(ipvsNamespace, mayAsk, probes)
+    return findTableInIpvsNamespace(ipvsNamespace, usesIpvsadm, probes)
   const reading = await findKeepalivedOf(location, pidFile, global, probes)
   const running = reading.ok ? reading.value.running : undefined
   const namespace = ipvsNamespace ?? netNamespace
@@ -153,11 +154,11 @@ async function findPlace(
  */
 async function findTableInIpvsNamespace(
   namespace: string,
-  mayAsk: boolean,
+  usesIpvsadm: boolean,
   probes: Probes,
 ): Promise<Outcome<TablePlace>> {
   if (await isInNamespace(namespace, probes)) return success({ isElsewhere: false })
-  if (mayAsk) return success({ namespace, isElsewhere: false })
+  if (usesIpvsadm) return success({ namespace, isElsewhere: false })
   const text = `cannot read the IPVS table: it is in the network namespace ${namespace}`
   const hint = [
     fix('Run the check there', `ip netns exec ${quoteWord(namespace)} check_ipvs_drift`),
@@ -193,6 +194,7 @@ function toFacts(
 function addSaved(table: TableFacts, { services: saved }: Table): TableFacts {
   let { hz } = table
   const services = table.services.map((service): TableService => {
+    // /proc does not always show the family of a firewall mark, so it may be IPv6.
     const other = service.familyAssumed
       ? saved.get(formatService({ ...service.service, family: 6 }))
       : undefined

@@ -17,6 +17,7 @@ export async function gatherTakeover(
   deadline: Deadline,
 ): Promise<TakeoverEvidence | undefined> {
   const by: string | undefined = nameScript(instances)
+  // `enter` is not empty if the table is in another network namespace, whose interfaces this check does not see.
   if (by === undefined || !expected.ok || !table.ok || table.value.enter?.length) return undefined
   const interfaces = await readInterfaces(probes, deadline)
   if (!interfaces.ok) return undefined

@@ -10,7 +10,10 @@ import { type DriftOptions, isSelected, isWholeTable } from '../../options.ts'
 
 export const hiddenSettings = 'the settings that only ipvsadm shows'
 
-/** Notes the settings of keepalived.conf that the sources of the table do not show. */
+/**
+ * Notes as "not checked" the settings of keepalived.conf that the source of the table does not show.
+ * `unread` of the table is why ipvsadm has not shown them. `saved` means that the table comes from the file of --table.
+ */
 export function noteUnchecked(facts: DriftFacts, options: DriftOptions, probes: GapRecorder): void {
   if (!facts.expected.ok || !facts.table.ok || facts.table.value.services.length === 0) return
   const expected = facts.expected.value
@@ -29,6 +32,7 @@ export function noteUnchecked(facts: DriftFacts, options: DriftOptions, probes: 
       : explainUnread(table)
     noteGap(syncDaemonGap, problem, probes)
   }
+  // `either`: a real server is also the sorry server, and it is unknown whose entry the table has.
   const doubtful = services.find(({ twin }) => twin === 'either')
   if (doubtful !== undefined) {
     const text = 'the sorry server is also a real server, whose health checks were not all repeated'

@@ -59,7 +59,7 @@ function findOutage(drift: ServiceDrift): OutageKind | undefined {
   if (found === undefined) return 'virtual-server-missing'
   if (isSuspended(drift)) return undefined
   if (sorry !== undefined && sorry.weight > 0) return 'sorry-server-active'
-  // keepalived ignores a block without real servers.
+  // keepalived ignores a block without real servers. One with an `origin` is from a rules file or the table, and needs some.
   const needsServers: boolean = pairs.length > 0 || drift.expected.block.origin !== undefined
   if (needsServers && findDown(drift).length === pairs.length) return 'no-real-server'
   return pairs.length === 0 || hasQuorum(drift) ? undefined : 'quorum-lost'
@@ -123,7 +123,7 @@ function reportOutages(same: NonEmpty<Outage>, hosts: FailedHosts, canRepair: bo
   const down = listServers(drifts).filter(({ pair }) => pair.status !== 'up')
   const pairs = down.map(({ pair }) => pair)
   const isOne = same.length === 1
-  // keepalived never uses a sorry server beside the real servers.
+  // keepalived never uses a sorry server while it has its quorum, so somebody has enabled it with ipvsadm.
   const isByHand = kind === 'sorry-server-active' && drifts.every(hasQuorum)
   const repair = isByHand ? drifts.flatMap(restoreSorry) : [daemon.restart]
   const advice = kind === 'virtual-server-missing' ? adviseReloadOrUndo(repair) : adviseUndo(...repair)
@@ -142,7 +142,7 @@ function reportOutages(same: NonEmpty<Outage>, hosts: FailedHosts, canRepair: bo
       ...(isOne &&
         kind === 'quorum-lost' && { weight: totalWeight(first), quorum: first.expected.block.quorum }),
     },
-    // keepalived removes real servers while a sorry server is active.
+    // While a sorry server is active, keepalived removes the real servers itself, so the hint must not add them again.
     actions:
       kind === 'virtual-server-missing' || isByHand
         ? undo

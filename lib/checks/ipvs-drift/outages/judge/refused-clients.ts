@@ -37,11 +37,11 @@ export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
     const names = refusing.map(server => hostAt(server.address, isOne ? nameOf(server) : undefined))
     const list = isOne ? '' : `: ${listSome(nameServices(drifts))}`
     const text = say`${subject} some clients: ${scheduler} sends them to ${listPhrases(names)}, which ${plural(names.length, 'has', 'have')} weight 0, because ${fallback} is not set${list}`
-    // Another scheduler or a missing flag is a difference, with its own hint.
-    const isWritten = block.scheduler !== scheduler || block.flags.includes(fallback)
+    // If keepalived.conf has another scheduler or has the flag, the table differs from it, and that finding has the hint.
+    const isFileCorrect = block.scheduler !== scheduler || block.flags.includes(fallback)
     const where = isOne ? `the virtual server at ${placeOf(block.mark)}` : 'these virtual servers'
     const addFlag = runAfter(`Add ${fallback} to ${where} on both directors, then`, daemon.reload)
-    const actions = isWritten ? [] : [elsewhere(addFlag)]
+    const actions = isFileCorrect ? [] : [elsewhere(addFlag)]
     return report('clients-refused', text, {
       about: aboutServices(drifts, addresses),
       values: { scheduler },
@@ -62,6 +62,7 @@ function findRefusal(drift: ServiceDrift): RefusingService | undefined {
   // If the table shows no flags, the configured ones count, but only for the configured scheduler.
   const flags = found.flags ?? (block.scheduler === found.scheduler ? block.flags : undefined)
   if (flags === undefined || flags.includes(fallback)) return undefined
+  // `skipsUnused`: the hash skips a real server that has never had a weight above 0, such as one configured with weight 0.
   const hashed = pairs.filter(({ status }) => !skipsUnused || status !== 'drained')
   const servers = [...hashed.map(pair => pair.found), ...strays, sorry].filter(server => server !== undefined)
   const refusing = servers.filter(({ weight }) => weight === 0)

@@ -13,6 +13,7 @@ import { report } from '../../rules.ts'
 /**
  * Recognizes the table of another cluster: most virtual servers of the file are missing, and most of the table is on
  * addresses that the file does not contain. All their differences are one problem.
+ * `strays` are the entries of the table that are not configured. `saved` means that the table comes from --table.
  */
 export function judgeForeign(
   services: readonly ServiceDrift[],
@@ -25,7 +26,7 @@ export function judgeForeign(
   const all = common + strays.length
   const known = new Set(services.map(({ expected }) => targetOf(expected.service)))
   const strangers = strays.filter(({ service }) => !known.has(targetOf(service))).length
-  // With one virtual server on each side, somebody has probably moved it.
+  // It takes three differences: with one virtual server on each side, somebody has probably moved it.
   if (missing <= common || strangers <= all / 2 || missing + strangers < 3) return undefined
   const what = common === 0 ? 'no virtual server' : `only ${common} of ${count(all, 'virtual server')}`
   const whose = saved === true ? 'this table' : 'this file'

@@ -42,7 +42,8 @@ export async function gatherRemote(
       }),
     )
   }
-  // The directors add a server with their next health check. After a host was down, Nagios would notify this gap at once.
+  // The directors only add a returned server with their next health check. After its host was down, Nagios would notify that
+  // delay at once, so the check waits. `maxAge` counts from the start of the check, so this value means "at most 0.5 s old".
   if (await hasJustReturned(facts, probes))
     for (let wait = 0; isReported() && remaining(deadline) > wait + lastQuestionMs; wait = 1_000) {
       await pause(wait, deadline)
@@ -50,7 +51,7 @@ export async function gatherRemote(
     }
   if (program.ok && (isReported() || listFaults(facts).length > 0))
     facts = { ...facts, agent: await askServer(program.value, options, probes, deadline) }
-  // The shared answer may be from before a failure, or from before its repair.
+  // If the directors and the requests disagree, the shared answer may be from before a failure, or from before its repair.
   if (listAnswers(facts).length === 0 || isReported() !== listFaults(facts).length > 0)
     facts = { ...facts, directors: await askAgain(options['max-age'] / 4) }
   noteGaps(facts, probes)

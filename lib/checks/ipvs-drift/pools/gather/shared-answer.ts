@@ -1,4 +1,7 @@
-/** Asks a director about its pools. All services share one answer, so their number does not matter to the director. */
+/**
+ * Asks a director by NRPE about its pools. All Nagios services share one answer through a file in the state directory, so
+ * their number does not matter to the director. A claim in that file lets only one call ask at a time.
+ */
 
 import { checksum } from '@lvs/host/data'
 import { failure, type Outcome, type Probes, pause } from '@lvs/host/probes'
@@ -26,7 +29,7 @@ export async function askDirector(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<DirectorPools>> {
-  // A call has the time to wait for a claim that was abandoned, and then to ask itself.
+  // A question gets half of the time, so that a call can wait for an abandoned claim, and then still ask itself.
   const seconds: number = deadline.seconds / 2
   const file = openStored<SavedAnswer>(
     storedFiles.directorPools,
@@ -45,7 +48,7 @@ export async function askDirector(
       hasClaimed = true
     }
     if (remaining(deadline) < 2_000) return failure('timeout', 'no answer in time')
-    // Of two calls that claim at the same time, the later one finds its id.
+    // A new claim is read back after 30 ms. Of two calls that claim at the same time, only the later one finds its id.
     await pause(isTaken ? 250 : 30, deadline)
   }
   const run = await runNrpe(

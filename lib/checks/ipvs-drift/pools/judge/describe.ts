@@ -134,7 +134,7 @@ function judgeServer(host: FailedHost | undefined, options: DriftOptions): Findi
   const findings: Finding[] = host.isSpread
     ? judgeHosts(new Map([[host.address, { ...host, failures }]]), new Map(), options, true)
     : judgeServers(failures, options, true)
-  // How many others are left is a matter of the pool.
+  // One failed server is only a WARNING. The finding of its pool judges how many others are left.
   return findings.flatMap(finding =>
     finding.rule?.startsWith('real-server-') ? { ...finding, state: 'WARNING' } : [],
   )

@@ -35,7 +35,7 @@ export function judgeRemote(facts: RemoteFacts, options: RemoteOptions): Finding
   const having: NamedPools[] = answers.filter(({ pools, servers }) => pools.length + servers.length > 0)
   const subject: string = pool ?? joinWords(realserver)
   const [reported] = worstFirst(listProblems(having))
-  // A director that does not answer may be the one that has it.
+  // The subject is only missing if all directors answer, because a silent one may be the one that has it.
   if (having.length === 0 && answers.length === facts.directors.length)
     return report('not-in-cluster', `no director has ${subject} in its configuration`, {
       actions: [fix('If it was removed on purpose, run lvs-checks objects again, and install the new files')],
@@ -119,9 +119,9 @@ function judgeServer(
   return state('OK', `${subject}: ${evidence.join(', and ')}`, { metrics })
 }
 
-function reportFault(fault: FailedRequest, isKept: boolean): Finding {
+function reportFault(fault: FailedRequest, hasDirectorAnswer: boolean): Finding {
   return report('health-check-fails', describeFault(fault), {
-    case: isKept ? undefined : ifNoDirectorAnswers,
+    case: hasDirectorAnswer ? undefined : ifNoDirectorAnswers,
     actions: [
       inspect(`Check the service on ${fault.endpoint}`),
       fix(
@@ -135,7 +135,10 @@ function describeFault({ endpoint, verdict }: FailedRequest): string {
   return `${endpoint} fails its health check: ${verdict.text}`
 }
 
-/** Adds what the monitoring host and the real server have seen. The server knows best why a port is closed. */
+/**
+ * Adds what the monitoring host (`fault`) and the check on the real server (`agent`) have seen.
+ * The server knows best why a port is closed, so its sentence then comes first.
+ */
 function addCause(problem: Finding, fault: FailedRequest | undefined, agent: RemoteFacts['agent']): Finding {
   const ofServer: string | undefined = agent?.isCritical ? agent.text : undefined
   // No health check sees a fault such as a missing VIP, so the server may still get clients of other virtual servers.
@@ -151,7 +154,10 @@ function addCause(problem: Finding, fault: FailedRequest | undefined, agent: Rem
   return { ...problem, text, explanation }
 }
 
-/** A director that does not know the cause may offer to add the server again, which would give clients a failed one. */
+/**
+ * Returns the hints of the real server, or else those of the problem. While the server fails, the fixes of a director are
+ * dropped: it may offer to add the server again, which would give clients a failed one.
+ */
 function listSteps(
   { rule, actions = [] }: Finding,
   fault: FailedRequest | undefined,
